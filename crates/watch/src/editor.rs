@@ -6,7 +6,7 @@ use backlings_ui::editor::{Editor, Location};
 
 use super::Message;
 use super::effects::EffectRunner;
-use super::session::Notice;
+use super::session::{Event, Notice};
 
 /// The name under which the tip about `--auto-open` is stored.
 const AUTO_OPEN_TIP: &str = "auto_open";
@@ -104,7 +104,9 @@ impl EffectRunner {
             if let Ok(status) = child.wait()
                 && !status.success()
             {
-                let _ = tx.send(Message::EditorFailed(format!("{name} failed ({status})")));
+                let _ = tx.send(Message::Event(Event::Notice(Notice::warn(format!(
+                    "{name} failed ({status})"
+                )))));
             }
         };
         // The editor still works if the thread can't be spawned.

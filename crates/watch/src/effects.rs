@@ -344,7 +344,9 @@ impl EffectRunner {
             if !notes.is_empty() {
                 let _ = self
                     .tx
-                    .send(Message::DeferredNotice(Notice::warn(notes.join("; "))));
+                    .send(Message::Event(Event::DeferredNotice(Notice::warn(
+                        notes.join("; "),
+                    ))));
             }
         }
     }

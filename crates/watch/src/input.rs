@@ -10,6 +10,7 @@ use backlings_ui::keyboard;
 use backlings_ui::terminal::Restorer;
 
 use super::Message;
+use super::session::Event;
 
 /// Accompanies a key. The next key isn't read until this is dropped, so that the reader can't steal
 /// input from an editor that the key opened in this terminal.
@@ -27,7 +28,7 @@ pub(super) fn send_keys_to(tx: Sender<Message>) -> io::Result<()> {
             let _ = tx.send(Message::Input(input, handled));
             let _ = dropped.recv();
         }
-        let _ = tx.send(Message::Gone);
+        let _ = tx.send(Message::Event(Event::Gone));
     };
     sync::spawn("keys", read).map(drop)
 }
@@ -63,8 +64,8 @@ impl Signals {
             for number in &mut signals {
                 let message = match number {
                     SIGWINCH => Message::Resized,
-                    SIGTSTP => Message::Signal(Signal::Stop),
-                    SIGCONT => Message::Signal(Signal::Continue),
+                    SIGTSTP => Message::Event(Event::Signal(Signal::Stop)),
+                    SIGCONT => Message::Event(Event::Signal(Signal::Continue)),
                     SIGINT if ignore_sigint.load(Ordering::SeqCst) => continue,
                     number => {
                         let number = u8::try_from(number).unwrap_or(SIGTERM as u8);
@@ -72,7 +73,7 @@ impl Signals {
                             restorer.restore();
                             std::process::exit(128 + i32::from(number));
                         }
-                        Message::Signal(Signal::End(number))
+                        Message::Event(Event::Signal(Signal::End(number)))
                     }
                 };
                 if tx.send(message).is_err() {

@@ -34,7 +34,7 @@ impl EffectRunner {
                 let result =
                     result.unwrap_or_else(|error| Inspection::Failed(format!("{error:#}")));
                 // Sending fails only during shutdown.
-                let _ = tx.send(Message::Inspected(item, result));
+                let _ = tx.send(Message::Work(Event::Inspected(item, result)));
             }
         };
         match BackgroundTask::spawn("inspect", work) {
@@ -73,7 +73,9 @@ fn inspect(
     let (dir, notes) =
         workspace.save_evidence(exercise, &evidence, &html::page(&evidence.dashboard))?;
     if !notes.is_empty() {
-        let _ = tx.send(Message::DeferredNotice(Notice::warn(notes.join("; "))));
+        let _ = tx.send(Message::Event(Event::DeferredNotice(Notice::warn(
+            notes.join("; "),
+        ))));
     }
     Ok(Inspection::Ready {
         has_traces: evidence.has_traces(),

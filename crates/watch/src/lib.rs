@@ -42,14 +42,11 @@ use effects::EffectRunner;
 use exercise_list::ExerciseList;
 use input::{KeyHandled, Signals};
 use mode::Mode;
-use session::{
-    Checked, Effect, Event, Judged, Notice, Purpose, Reload, Session, Signal, Start, Tip,
-};
+use session::{Effect, Event, Judged, Notice, Purpose, Reload, Session, Start, Tip};
 use update_notice::Installation;
 use watcher::{Change, FileWatcher, FsEvent};
 use worker::Worker;
 
-use backlings_judge::JudgeStep;
 use backlings_ui::editor::Editor;
 use backlings_ui::keyboard::{Input, Key};
 use backlings_ui::terminal::Terminal;
@@ -67,40 +64,13 @@ enum Message {
     Input(Input, KeyHandled),
     #[cfg_attr(not(unix), expect(dead_code, reason = "only Unix has signals"))]
     Resized,
-    Gone,
-    #[cfg_attr(not(unix), expect(dead_code, reason = "only Unix has signals"))]
-    Signal(Signal),
     FsEvent(FsEvent),
-    Step(u64, JudgeStep),
+    /// An event that goes to the session as it is.
+    Event(Event),
+    /// An event about the work on an item, which means nothing once the list has been replaced.
+    Work(Event),
     Judged(u64, Option<Arc<Judged>>),
-    Checking {
-        id: u64,
-        done: usize,
-        total: usize,
-    },
-    Checked(u64, Option<Vec<(usize, Checked)>>),
-    Advice(usize, Vec<String>),
-    RealCheck(usize, Box<backlings_ops::real_tools::Report>),
-    Inspected(usize, session::Inspection),
-    EditorFailed(String),
-    DeferredNotice(Notice),
     Broken,
-}
-
-impl Message {
-    /// Whether it is about work on an item, which means nothing once the list has been replaced.
-    fn is_about_item(&self) -> bool {
-        matches!(
-            self,
-            Self::Step(..)
-                | Self::Judged(..)
-                | Self::Checking { .. }
-                | Self::Checked(..)
-                | Self::Advice(..)
-                | Self::RealCheck(..)
-                | Self::Inspected(..)
-        )
-    }
 }
 
 /// Runs watch mode until the learner quits, a termination signal arrives or the terminal closes.
@@ -257,7 +227,8 @@ impl Watch {
     fn reload(&mut self, reason: Reload, reopen: Reopen<'_>) -> anyhow::Result<()> {
         let shown = self.session.item().name.clone();
         let events = self.runner.reload(reason, shown, reopen)?;
-        let waiting = Vec::from_iter(self.messages.try_iter().filter(|it| !it.is_about_item()));
+        let mut waiting = Vec::from_iter(self.messages.try_iter());
+        waiting.retain(|it| !matches!(it, Message::Work(_) | Message::Judged(..)));
         events.into_iter().for_each(|event| self.event(event));
         self.screen.forget();
         self.begin();
@@ -356,13 +327,11 @@ impl Watch {
                 self.screen.forget();
                 self.event(Event::Resized(Terminal::size()));
             }
-            Message::Gone => self.event(Event::Gone),
-            Message::Signal(signal) => self.event(Event::Signal(signal)),
+            Message::Event(event) | Message::Work(event) => self.event(event),
             Message::FsEvent(fs_event) => {
                 let changes = self.runner.files.handle_event(fs_event, Instant::now());
                 self.changed(changes);
             }
-            Message::Step(id, step) => self.event(Event::Step(id, step)),
             Message::Judged(id, judged) => {
                 if let Some(judged) = &judged {
                     self.runner.join_group(&judged.verdict);
@@ -374,15 +343,6 @@ impl Watch {
                     on_disk,
                 });
             }
-            Message::Checking { id, done, total } => {
-                self.event(Event::Checking { id, done, total })
-            }
-            Message::Checked(id, results) => self.event(Event::Checked(id, results)),
-            Message::Advice(item, advice) => self.event(Event::Advice(item, advice)),
-            Message::Inspected(item, result) => self.event(Event::Inspected(item, result)),
-            Message::RealCheck(item, report) => self.event(Event::RealCheck(item, Some(report))),
-            Message::EditorFailed(why) => self.event(Event::Notice(Notice::warn(why))),
-            Message::DeferredNotice(notice) => self.event(Event::DeferredNotice(notice)),
             Message::Broken => return Err(WatchError::Broken),
         }
         Ok(())

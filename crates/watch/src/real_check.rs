@@ -38,7 +38,10 @@ impl EffectRunner {
             };
             if let Ok(report) = request.run(cancel, &|_| {}) {
                 // Sending fails only during shutdown.
-                let _ = tx.send(Message::RealCheck(item, Box::new(report)));
+                let _ = tx.send(Message::Work(Event::RealCheck(
+                    item,
+                    Some(Box::new(report)),
+                )));
             }
         };
         match BackgroundTask::spawn("real", work) {

@@ -12,7 +12,7 @@ use backlings_workspace::{Workspace, older_course_warning};
 
 use super::Message;
 use super::exercise_list::ExerciseList;
-use super::session::Notice;
+use super::session::{Event, Notice};
 
 /// Moves renamed exercises to their new directories so that they can be watched, and returns a
 /// notice that lists them.
@@ -40,7 +40,7 @@ pub(super) fn check_in_background(
         } else {
             return;
         };
-        let _ = tx.send(Message::DeferredNotice(notice));
+        let _ = tx.send(Message::Event(Event::DeferredNotice(notice)));
     };
     // If the thread can't be spawned, `backlings update` still reports the same information.
     drop(backlings_base::sync::spawn("update-check", check));

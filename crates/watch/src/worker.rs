@@ -17,7 +17,7 @@ use backlings_workspace::{Workspace, annotate, finished_hints};
 
 use super::Message;
 use super::exercise_list::ExerciseList;
-use super::session::{Checked, Judged};
+use super::session::{Checked, Event, Judged};
 
 /// A job for the thread.
 pub(super) enum Job {
@@ -188,7 +188,7 @@ impl WorkerThread {
                 }
                 Task::Job(Job::Check { id, items }) => {
                     let results = self.check(id, &items, &cancel);
-                    self.send(Message::Checked(id, results));
+                    self.send(Message::Work(Event::Checked(id, results)));
                     self.judge.servers().keep_only(&servers);
                     disk_use::evict_old_builds(&self.judge, &cancel);
                 }
@@ -221,7 +221,7 @@ impl WorkerThread {
             }
             if last.as_ref() != Some(&step) {
                 last = Some(step.clone());
-                self.send(Message::Step(id, step));
+                self.send(Message::Work(Event::Step(id, step)));
             }
         };
         self.judge
@@ -312,7 +312,7 @@ impl WorkerThread {
             .map(|one| one.rendered)
             .collect();
         if !rendered.is_empty() {
-            self.send(Message::Advice(item, rendered));
+            self.send(Message::Work(Event::Advice(item, rendered)));
         }
     }
 
@@ -325,7 +325,7 @@ impl WorkerThread {
         run_parallel(items, cores(), &work, &mut |index, (result, key)| {
             found.push((items[index], result, key));
             let done = found.len();
-            self.send(Message::Checking { id, done, total });
+            self.send(Message::Work(Event::Checking { id, done, total }));
         });
         if found.len() < total {
             return None;
