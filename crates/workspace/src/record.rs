@@ -55,13 +55,14 @@ impl WorkingCopy<'_> {
             warnings.push(format!("this result could not be recorded: {error}"));
         }
         if verdict.passed()
-            && let Some(exercise) = &exercise.variant_in(&sources.files)
+            && let Some(variant) = &exercise.variant_in(&sources.files)
         {
-            match self.write_solution(store.progress()) {
+            let copy = self.workspace.working_copy(self.course, variant);
+            match copy.write_solution(store.progress()) {
                 Ok(notes) => warnings.extend(notes),
                 Err(error) => warnings.push(format!(
                     "the solution could not be written to {}: {error:#}",
-                    exercise.solution_dir()
+                    variant.solution_dir()
                 )),
             }
         }
