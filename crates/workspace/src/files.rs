@@ -12,9 +12,14 @@ use backlings_course::{Exercise, File};
 use backlings_judge::{Sources, added_files, all_files};
 use backlings_progress::{StateError, Store, locks_work};
 
+use super::contents::Contents;
 use super::formatting::is_equivalent;
 use super::overwrite::{Overwrite, Saved};
+use super::reset::EDITED_TESTS;
 use super::{STATE, Workspace};
+
+/// The reason for a snapshot whose files seem to differ from the course's only in formatting.
+pub(super) const FORMATTING: &str = "formatting";
 
 impl Workspace {
     /// Returns an exercise's directory.
@@ -99,16 +104,21 @@ impl Workspace {
         why: &str,
         store: &mut Store,
     ) -> Result<Saved, StateError> {
+        let has_no_work = |file: &File| match Contents::of(&self.dir(exercise).join(&file.name)) {
+            Contents::Missing => true,
+            Contents::Bytes(bytes) => self.matches_base(exercise, base_name(&file.name), &bytes),
+            _ => false,
+        };
+        let is_formatting = why != EDITED_TESTS && files.iter().chain(also_save).all(has_no_work);
         let change = Overwrite {
             dir: &exercise.dir(),
             folder: &exercise.snapshot_dir(),
-            why,
+            why: if is_formatting { FORMATTING } else { why },
             write: files,
             delete: &[],
             also_save,
             is_untouched: &|name, current| {
-                // An earlier update may have written the base version next to the learner's file.
-                let name = name.strip_suffix(".new").unwrap_or(name);
+                let name = base_name(name);
                 let is = |original: Option<Vec<u8>>| original.is_some_and(|it| current.is(&it));
                 is(self.base_version(exercise, name)) || is(self.neutral_version(exercise, name))
             },
@@ -129,4 +139,9 @@ impl Workspace {
                 .into(),
         )
     }
+}
+
+/// An earlier update may have written a file's base version next to it, as `NAME.new`.
+fn base_name(name: &str) -> &str {
+    name.strip_suffix(".new").unwrap_or(name)
 }

@@ -7,6 +7,7 @@ use jiff::Timestamp;
 
 use super::contents::Contents;
 use super::error::ResetError;
+use super::files::FORMATTING;
 use super::overwrite::Saved;
 use super::project::changes::Current;
 use super::project::replace::Replacement;
@@ -46,7 +47,7 @@ pub enum RestoreError {
 
 impl WorkingCopy<'_> {
     /// Returns the snapshots that differ from the current files or bring back a ticket's repository,
-    /// newest first.
+    /// newest first. Those that only saved a reformatted stub come last.
     ///
     /// # Errors
     /// Fails if the snapshots are unreadable.
@@ -69,6 +70,7 @@ impl WorkingCopy<'_> {
         };
         let mut snapshots = self.all_snapshots(store)?;
         snapshots.retain(|snapshot| snapshot.why != EDITED_TESTS && is_different(snapshot));
+        snapshots.sort_by_key(|snapshot| snapshot.why == FORMATTING);
         Ok(snapshots)
     }
 

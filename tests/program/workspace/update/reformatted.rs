@@ -71,6 +71,23 @@ fn reformatted_files_are_saved_before_they_are_replaced() {
 }
 
 #[test]
+fn restore_prefers_real_work_to_a_newer_reformatted_stub() {
+    for args in [&["update"][..], &["reset", "first"]] {
+        let project = project(|text| text);
+        project.save("first", "// mine");
+        project.succeed(&["reset", "first"]);
+        let read = || fs::read_to_string(project.file("first")).unwrap();
+        write(&project.file("first"), &reformat(read()));
+        release_a_new_signature(&project);
+        project.succeed(args);
+        let list = project.succeed(&["restore", "first", "--list"]);
+        assert_has(&list, "formatting");
+        project.succeed(&["restore", "first"]);
+        assert_has(&read(), "// mine");
+    }
+}
+
+#[test]
 fn a_comment_is_an_edit() {
     let project = project(|text| reformat(text) + "// mine\n");
     let text = stdout(&project.run(&["run", "first"]));
