@@ -156,8 +156,15 @@ impl Languages {
     }
 
     /// Merges in a later version, which wins if both have a value.
-    pub(super) fn merge(&mut self, later: Self) {
+    pub(super) fn merge(&mut self, mut later: Self) {
         if !later.order.is_empty() {
+            // A question that the later version leaves open may have been answered in this one.
+            match later.implied {
+                _ if self.order.is_empty() || self.implied.is_some() => {}
+                Some(language) if self.accepts(language) => later.add(language),
+                Some(language) => later.remove(language),
+                None => {}
+            }
             let is_open = |it: &Language| !self.accepts(*it) || self.held_back == Some(*it);
             self.held_back = later.held_back.filter(is_open);
             (self.order, self.implied) = (later.order, later.implied);

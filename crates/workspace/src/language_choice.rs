@@ -129,12 +129,14 @@ impl Context {
         self.require_no_coding_mock()?;
         let before = self.store.progress().languages.clone();
         let (old, new) = (before.problems(), choice.problems());
-        // Someone who only moves their coding problems keeps the design exercises that they began.
-        if old.has_design_exercises() && new.has_coding_problems() {
-            let mut with_old = choice.clone();
-            with_old.add(old);
-            if with_old != choice && self.has_work_in(old, &with_old) {
-                choice = with_old;
+        // A list that has coding problems keeps the design exercises that the learner began.
+        let designed = before.accepted().iter().copied();
+        for language in designed.filter(|it| it.has_design_exercises() && new.has_coding_problems())
+        {
+            let mut longer = choice.clone();
+            longer.add(language);
+            if longer != choice && self.has_work_in(language, &longer) {
+                choice = longer;
             }
         }
         self.store.update(|it| it.languages.choose(choice))?;

@@ -225,8 +225,10 @@ fn switching_to_python_keeps_rust_exercises_that_were_started() {
     for (edited, is_kept) in [("both", false), ("rust_only", true)] {
         let project = workspace("rust");
         write(&project.file(edited), "// mine");
-        project.unwrapped(&["roadmap", "--language", "python"]);
-        assert_eq!(has_rust(&project), is_kept, "{edited}");
+        for time in ["first", "second"] {
+            project.unwrapped(&["roadmap", "--language", "python"]);
+            assert_eq!(has_rust(&project), is_kept, "{edited}, {time} time");
+        }
         assert!(project.unwrapped(&["show", "both"]).contains("both.py"));
     }
 }

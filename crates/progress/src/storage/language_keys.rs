@@ -122,6 +122,16 @@ mod tests {
         }
     }
 
+    #[test]
+    fn merging_keeps_an_answer_that_the_later_copy_lacks() {
+        for (wanted, expected) in [(true, &[Python, Rust][..]), (false, &[Python])] {
+            let keys = format!("problems = 'python'\nrust_exercises = {wanted}");
+            let mut merged: Languages = toml::from_str(&keys).unwrap();
+            merged.merge(toml::from_str("problems = 'python'").unwrap());
+            assert_eq!((merged.accepted(), merged.implied()), (expected, None));
+        }
+    }
+
     proptest! {
         #![proptest_config(ProptestConfig {
             rng_seed: RngSeed::Fixed(1),
