@@ -91,13 +91,21 @@ pub enum InitError {
 }
 
 impl Workspace {
+    /// Checks that a workspace can be created in `dir`, and returns its absolute path.
+    ///
+    /// # Errors
+    /// See [`InitError`].
+    pub fn check_new(dir: &Path) -> Result<PathBuf, InitError> {
+        let dir = std::path::absolute(dir).unwrap_or_else(|_| dir.into());
+        check(&dir).map(|()| dir)
+    }
+
     /// Creates a workspace in a new or empty directory. Existing files are never overwritten.
     ///
     /// # Errors
     /// See [`InitError`].
     pub fn init(dir: &Path, course: &Course, options: &InitOptions) -> Result<Created, InitError> {
-        let dir = std::path::absolute(dir).unwrap_or_else(|_| dir.into());
-        check(&dir)?;
+        let dir = Self::check_new(dir)?;
         let is_new_dir = !dir.exists();
         populate(&dir, course, options).map_err(|source| {
             // Clean up, because a partial workspace would later be mistaken for a complete one.

@@ -144,8 +144,15 @@ pub(super) fn require_warm_up(course: &Course) -> Result<(), UsageError> {
     }
 }
 
-/// Asks the questions and creates a workspace. Returns `None` if the learner cancels. Errors caused
-/// by the arguments are reported as usage errors.
+/// Turns the errors that the arguments caused into usage errors.
+fn classify(error: InitError) -> anyhow::Error {
+    match error {
+        InitError::Failed { .. } => error.into(),
+        error => UsageError(error.to_string()).into(),
+    }
+}
+
+/// Asks the questions and creates a workspace. Returns `None` if the learner cancels.
 pub(super) fn create(
     global: &Global,
     mut course: Course,
@@ -154,6 +161,7 @@ pub(super) fn create(
     if options.warm_up {
         require_warm_up(&course)?;
     }
+    Workspace::check_new(&options.dir).map_err(classify)?;
     let Some(choices) = questions::ask(&course, options)? else {
         output::lines(["Canceled. No workspace was created."])?;
         return Ok(None);
@@ -166,10 +174,7 @@ pub(super) fn create(
         languages: languages.clone(),
         minimal: options.minimal || prompt::possible(),
     };
-    let created = Workspace::init(&options.dir, &course, &init).map_err(|error| match error {
-        InitError::Failed { .. } => anyhow::Error::from(error),
-        error => UsageError(error.to_string()).into(),
-    })?;
+    let created = Workspace::init(&options.dir, &course, &init).map_err(classify)?;
     let mut language_note = Vec::new();
     let mut overview = Vec::new();
     let is_default = |it: Language| it == Language::default();

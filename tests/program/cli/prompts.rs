@@ -38,6 +38,15 @@ fn esc_cancels_the_prompt() {
 }
 
 #[test]
+fn init_rejects_its_directory_before_it_asks_anything() {
+    let dir = tempfile::tempdir().unwrap();
+    crate::support::write(&dir.path().join("mine/notes.txt"), "");
+    let mut terminal = spawn(dir.path(), &["init", "mine"]);
+    terminal.wait_for_text("empty:");
+    assert_eq!(terminal.wait_for_exit().code(), Some(2));
+}
+
+#[test]
 fn interrupting_a_prompt_restores_the_terminal() {
     type Interrupt = fn(&Terminal);
     let interrupts: [(&str, Interrupt, i32); 4] = [
