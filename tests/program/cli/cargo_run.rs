@@ -3,7 +3,9 @@
 use std::fs;
 use std::process::Command;
 
-use crate::support::programs::{as_if_by_cargo_run, cargo_run};
+#[cfg(unix)]
+use crate::support::programs::as_if_by_cargo_run;
+use crate::support::programs::cargo_run;
 use crate::support::{Exercise, TestProject, stderr, stdout};
 
 /// Runs a command and returns its output, without the flag that `cargo test --release` would add.

@@ -5,7 +5,9 @@ use std::path::PathBuf;
 
 use serde_json::Value;
 
-use super::fixture::{INFO, PROJECT_CHAPTER, course, workspace_with};
+#[cfg(unix)]
+use super::fixture::PROJECT_CHAPTER;
+use super::fixture::{INFO, course, workspace_with};
 use crate::support::plans::{create_plan, tasks};
 #[cfg(unix)]
 use crate::support::pty::Terminal;

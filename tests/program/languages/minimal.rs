@@ -5,7 +5,9 @@ use std::path::Path;
 
 use backlings::course::Course;
 
-use super::fixture::{course, workspace_with};
+#[cfg(unix)]
+use super::fixture::course;
+use super::fixture::workspace_with;
 use crate::support::{TestProject, for_each_file, write};
 
 fn minimal(language: &str) -> TestProject {
