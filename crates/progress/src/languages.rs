@@ -82,9 +82,12 @@ impl Languages {
 
     /// Like [`Exercise::pick_version`], but passes over a version that is [held back](Self::holds_back).
     pub fn pick_version(&self, exercise: &Exercise, accepted: &[Language]) -> Option<Language> {
-        let skipped = self.held_back.filter(|_| self.holds_back(exercise));
-        let mut ranked = accepted.iter().copied().chain([Language::Any]);
-        ranked.find(|it| Some(*it) != skipped && exercise.has_version(*it))
+        if !self.holds_back(exercise) {
+            return exercise.pick_version(accepted);
+        }
+        let mut others = accepted.to_vec();
+        others.retain(|it| Some(*it) != self.held_back);
+        exercise.pick_version(&others)
     }
 
     /// Returns the language whose coding exercises the learner has yet to switch to.
