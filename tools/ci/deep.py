@@ -21,7 +21,7 @@ from pathlib import Path
 ROOT = Path(__file__).resolve().parents[2]
 DEV_CHECK = ("target/debug/backlings", "dev", "check", "--allow-stale")
 
-# All costs are wall-clock seconds on two idle cores. The rest of `.ci/run` takes about 12 minutes.
+# All costs are wall-clock seconds on two idle cores. The rest of `.ci/run` takes about 8 minutes.
 BUDGET = 480
 # The part of the budget for exercises with stale records, and how many of each sort it may include.
 STALE_BUDGET = 180
