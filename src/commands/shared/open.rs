@@ -66,23 +66,6 @@ pub(crate) fn created(
 fn at(workspace: Workspace, global: &Global, cwd: PathBuf) -> anyhow::Result<Context> {
     let mut store = open_store(&workspace)?;
     let course = load_course::for_workspace(&workspace, &mut store, global)?;
-    Ok(with_course(workspace, store, course, global, cwd))
-}
-
-fn open_store(workspace: &Workspace) -> anyhow::Result<Store> {
-    let (store, notices) = Store::open(&workspace.state())?;
-    notices.iter().for_each(output::note);
-    Ok(store)
-}
-
-/// Repairs the workspace's state and adapts it to the course.
-fn with_course(
-    workspace: Workspace,
-    store: Store,
-    course: Course,
-    global: &Global,
-    cwd: PathBuf,
-) -> Context {
     let notices = workspace.repair_state(&course, &store);
     notices.iter().for_each(output::note);
     workspace
@@ -103,7 +86,13 @@ fn with_course(
     }
     // A failure only affects cargo and the editor, and the next command tries again.
     let _ = context.workspace.cargo(&context.course).follow_move();
-    context
+    Ok(context)
+}
+
+fn open_store(workspace: &Workspace) -> anyhow::Result<Store> {
+    let (store, notices) = Store::open(&workspace.state())?;
+    notices.iter().for_each(output::note);
+    Ok(store)
 }
 
 /// Describes what another command needs to open the same workspace from the current directory.

@@ -1,6 +1,6 @@
 //! The conventions of Go versions, and their kit.
 
-use crate::{Bundle, CourseError, Exercise, File, Runner};
+use crate::{Bundle, CourseError, Exercise, File};
 
 /// The course directory with the module `kit`: the test helpers and the program that runs the tests.
 pub const KIT: &str = "kit/go";
@@ -11,13 +11,6 @@ pub const DRIVER: &str = "runtests";
 
 /// What `go test` leaves in an exercise's directory when it writes a profile, as file name endings.
 pub const OUTPUTS: [&str; 4] = [".test", ".test.exe", ".pprof", ".prof"];
-
-impl Exercise {
-    /// Returns whether the exercise exists only in Go, because it teaches Go's own tools.
-    pub fn is_about_go(&self) -> bool {
-        self.versions().all(|it| it.runner() == Runner::Go)
-    }
-}
 
 /// Returns the kit without its own tests. The names are relative to [`KIT`].
 pub fn kit(bundle: &Bundle) -> Result<Vec<File>, CourseError> {
