@@ -1,0 +1,20 @@
+// # Two Sum
+//
+// A payment matches no open invoice, but it covers two of them. Given the invoice amounts `nums`,
+// return the indices of the two that add up to `target`, in either order.
+//
+// 1. Exactly one pair adds up to `target`.
+// 2. An amount can't be paired with itself, but two equal amounts can form a pair.
+// 3. There are 2 to 250,000 unsorted amounts. The amounts and `target` are between -10^9 and 10^9.
+// 4. Aim for O(n) time. Checking every pair is too slow.
+//
+// Example: `twoSum([]int{8, 3, 5, 6}, 9)` returns `[1, 3]`, because 3 + 6 = 9.
+//
+// How it's tested: examples and random slices are checked against a brute-force solution. A slice of
+// 250,000 amounts must take less than a second of CPU time.
+
+package twosum
+
+func twoSum(nums []int, target int) []int {
+	panic("step 1: look for each amount's complement among earlier amounts")
+}

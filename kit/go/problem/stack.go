@@ -1,0 +1,86 @@
+package problem
+
+import (
+	"os"
+	"path"
+	"runtime"
+	"slices"
+	"strconv"
+	"strings"
+)
+
+const maxFrames = 3
+
+// stackBuffer isn't on the heap, where it would count against MaxKiB.
+var stackBuffer [256 << 10]byte
+
+// stacks returns a trace of each goroutine, starting with the caller's.
+func stacks() []string {
+	return strings.Split(string(stackBuffer[:runtime.Stack(stackBuffer[:], true)]), "\n\n")
+}
+
+// isDeadlocked reports whether every other goroutine is waiting for a channel or a lock.
+func isDeadlocked() bool {
+	for _, stack := range stacks()[1:] {
+		_, state, _ := strings.Cut(stack, "[")
+		if !strings.HasPrefix(state, "chan ") && !strings.HasPrefix(state, "select") && !strings.HasPrefix(state, "sync.") {
+			return false
+		}
+	}
+	return true
+}
+
+func wherePanicked() string {
+	buffer := make([]byte, 64<<10)
+	return answerLines(string(buffer[:runtime.Stack(buffer, false)]))
+}
+
+// whereStopped shows what the answer is doing. The lines of code come first, because backlings
+// treats everything from there on as details that may vary between runs.
+func whereStopped(cause string) string {
+	for _, stack := range stacks() {
+		if lines := answerLines(stack); lines != "" && strings.Contains(stack, "kit/problem.attempt") {
+			lines += "\nThe call was stopped there " + cause + "."
+			if strings.Contains(stack, "\nfmt.Print") {
+				lines += "\nIt was printing. Printing a whole slice or map in a loop is slow, so try without that."
+			}
+			return lines
+		}
+	}
+	return ""
+}
+
+// answerLines quotes the innermost lines of a stack trace that are in the answer's package.
+func answerLines(stack string) string {
+	var lines []string
+	function := ""
+	for line := range strings.SplitSeq(stack, "\n") {
+		place, isPlace := strings.CutPrefix(line, "\t")
+		if !isPlace {
+			function = line
+			continue
+		}
+		place, _, _ = strings.Cut(place, " +0x")
+		file, number, isGo := strings.Cut(place, ".go:")
+		if isGo && strings.HasPrefix(function, answerModule) && !strings.HasSuffix(file, "_test") {
+			quoted := "\n" + path.Base(place) + sourceLine(file+".go", number)
+			if len(lines) < maxFrames && !slices.Contains(lines, quoted) {
+				lines = append(lines, quoted)
+			}
+		}
+	}
+	return strings.Join(lines, "")
+}
+
+// answerModule starts the import path of every exercise.
+const answerModule = "exercises/"
+
+// sourceLine returns a colon and a line of code, or nothing if the file can't be read.
+func sourceLine(file, number string) string {
+	source, err := os.ReadFile(file)
+	lines := strings.Split(string(source), "\n")
+	if n, _ := strconv.Atoi(number); err == nil && n >= 1 && n <= len(lines) {
+		return ": " + strings.TrimSpace(lines[n-1])
+	}
+	return ""
+}
