@@ -5,6 +5,7 @@ pub mod exit;
 pub mod fs_util;
 pub mod installation;
 pub mod invisible;
+pub mod punctuation;
 pub mod supervise;
 pub mod sync;
 pub mod text;

@@ -1,15 +1,15 @@
 //! Points out what neither the learner nor the tests would notice in a file: invisible characters,
-//! its encoding, a repeated JSON key, a query in a schema, or that nothing reads it.
+//! pasted punctuation, its encoding, a repeated JSON key, a query in a schema, or that nothing reads it.
 //!
 //! Whatever depends on a file's meaning, such as an unknown key, is left to the exercise's tests.
 
 use std::collections::HashSet;
 use std::path::Path;
 
-use backlings_base::invisible;
 use backlings_base::text::is_word_break;
+use backlings_base::{invisible, punctuation};
 use backlings_course::project::config::{CONFIG, ProjectConfig};
-use backlings_course::{Exercise, ExerciseKind, File, Language, did_you_mean};
+use backlings_course::{Exercise, ExerciseKind, File, Language, did_you_mean, problem_text};
 
 use crate::{Sources, Verdict, VerdictKind};
 
@@ -18,6 +18,8 @@ const MAX_NOTES: usize = 4;
 const CONFIGURATION: &str = "Dockerfile dockerignore env ini json sql tf tfvars toml yaml";
 /// Source code can have a reason for any character, so it is only checked if it fails.
 const CODE: &str = "go py rs";
+/// Other formats in which typographic punctuation is a mistake.
+const SCRIPTS: &str = "graphql lua sh";
 /// Real tools read these paths, but an exercise's sources never include hidden files.
 const HIDDEN: [&str; 4] = [".dockerignore", ".env", ".github", ".gitlab-ci.yml"];
 
@@ -34,6 +36,17 @@ pub(crate) fn add(workspace: &Path, exercise: &Exercise, sources: &Sources, verd
     }));
     for file in &sources.files {
         let is_among = |formats: &str| formats.split(' ').any(|it| it == format_of(&file.name));
+        let may_be_at_fault = if is_among(CODE) {
+            // A project's syntax error may only show when its service starts.
+            verdict.passed.is_empty()
+        } else {
+            (is_among(CONFIGURATION) || is_among(SCRIPTS)) && !verdict.passed()
+        };
+        if may_be_at_fault && !file.bytes.is_ascii() {
+            let text = file.text();
+            let header = problem_text::header(&file.name, &text).lines().count();
+            notes.extend(punctuation::describe(&file.name, &text, header));
+        }
         if is_among(CODE) {
             if !verdict.passed() {
                 notes.extend(about_contents(file));
@@ -46,7 +59,10 @@ pub(crate) fn add(workspace: &Path, exercise: &Exercise, sources: &Sources, verd
             unread.push(&file.name);
         }
     }
-    if matches!(exercise.kind, ExerciseKind::Files) && exercise.data.is_empty() {
+    if matches!(exercise.kind, ExerciseKind::Files)
+        && exercise.data.is_empty()
+        && exercise.needs().programs.is_empty()
+    {
         let read = exercise.files.join(", ");
         for name in unread {
             notes.push(format!("The tests ignore {name}. They only read {read}."));

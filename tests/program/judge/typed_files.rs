@@ -31,6 +31,13 @@ fn judge(project: &TestProject, answer: impl AsRef<[u8]>, expected: i32) -> Stri
 }
 
 #[test]
+fn pasted_punctuation_is_named_if_the_tests_fail() {
+    let project = project();
+    assert!(judge(&project, "{“a”: 1}", 1).contains("a.json:1 has a curly quote"));
+    assert!(!judge(&project, "{“a”: 42}", 0).contains("curly"));
+}
+
+#[test]
 fn invisible_characters_and_the_encoding_are_named() {
     let project = project();
     let said = judge(
