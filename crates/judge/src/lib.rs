@@ -129,6 +129,11 @@ pub enum JudgeStep {
         /// The number of earlier stages.
         total: usize,
     },
+    /// A stage's own tests have passed, and some of them are running again, for longer.
+    Soak {
+        /// The number of the stage's own tests.
+        passed: usize,
+    },
     /// A test failed while others may still be running. Only interactive runs report this.
     Failed(Failure),
 }

@@ -128,6 +128,7 @@ pub fn describe(step: &JudgeStep) -> String {
         JudgeStep::Regressions { done, total, .. } => {
             format!("its own tests passed; running the regression tests: {done} of {total} stages")
         }
+        JudgeStep::Soak { .. } => "running the random tests for longer".into(),
         JudgeStep::Failed(_) => "testing: a test failed".into(),
     }
 }

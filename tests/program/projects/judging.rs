@@ -209,3 +209,26 @@ fn a_stage_whose_predecessor_is_pending_holds_nobody_up() {
     assert_has(&output, "next: plain");
     assert_has(&output, "`backlings watch three`");
 }
+
+#[test]
+fn a_stage_passes_only_if_its_soak_tests_do() {
+    let project = TestProject::with_uncompiled_project();
+    let info = project.course_dir().join("info.toml");
+    write(
+        &info,
+        &(fs::read_to_string(&info).unwrap() + "soak_tests = 'number'\n"),
+    );
+    write(
+        &project.own("backlings.toml"),
+        &SH_CONFIG.replace("\"./main.sh\"", "'sh', 'main.sh'"),
+    );
+    for (names, expected) in [("${BACKLINGS_SOAK:-one}", (1, 0)), ("one", (0, 1))] {
+        write(&project.own("main.sh"), &script(names));
+        let (code, verdict) = project.verdict("one");
+        assert_eq!(
+            (code, verdict["passed"].as_u64().unwrap()),
+            expected,
+            "{verdict}"
+        );
+    }
+}

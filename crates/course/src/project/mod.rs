@@ -52,6 +52,8 @@ pub struct Project {
     /// shell. A name that ends in `*` is a prefix.
     #[serde(default)]
     pub variables: Vec<String>,
+    /// Once a stage's tests pass, those whose names contain this text run again as soak tests.
+    pub soak_tests: Option<String>,
     /// The scheme of the URL that `serve` prints, if it isn't `http`.
     scheme: Option<String>,
     /// A command that connects to the service, with `{host}` and `{port}` for its address.

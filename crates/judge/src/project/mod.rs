@@ -26,6 +26,7 @@ mod sample;
 mod selection;
 mod service;
 mod slow_start;
+mod soak;
 mod stage_tests;
 mod symptoms;
 mod system;
@@ -88,6 +89,7 @@ pub(crate) fn attempt(
                 ticket::test(request, &mut service, verdict)?;
             } else {
                 test_service(request, &service, verdict)?;
+                soak::test(request, &service, verdict)?;
             }
             verdict.known_mistake = symptoms::recognize(course, stage, &service.build, verdict)
                 .or_else(|| mistakes::recognize_mistake(request, verdict));

@@ -58,7 +58,15 @@ pub(super) fn test_stage(
     service: &Service,
     verdict: &mut Verdict,
 ) -> Result<(), JudgeError> {
-    let mut binary = tests_for(request, service, verdict)?;
+    run(request, tests_for(request, service, verdict)?, verdict)
+}
+
+/// Runs a binary that [`tests_for`] has returned.
+pub(super) fn run(
+    request: &StageRequest<'_>,
+    mut binary: Executable,
+    verdict: &mut Verdict,
+) -> Result<(), JudgeError> {
     let replays = request.judge.cache.join("replay");
     if let Some(shown) = request.judge.invocation.path_to(&replays) {
         set_env(&mut binary.env, SHOWN_REPLAY_VARIABLE, shown);

@@ -303,7 +303,7 @@ fn verdict_body(session: &Session, rows: usize) -> Vec<String> {
         _ => None,
     };
     if let Work::Judging {
-        step: Some(JudgeStep::Regressions { passed, .. }),
+        step: Some(JudgeStep::Regressions { passed, .. } | JudgeStep::Soak { passed }),
         ..
     } = session.work
     {

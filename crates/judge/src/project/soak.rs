@@ -1,0 +1,39 @@
+//! Runs a stage's random tests again, for longer, once the learner has seen its own result.
+
+use super::exercise::StageRequest;
+use super::service::Service;
+use super::stage_tests::{run, tests_for};
+use crate::{JudgeError, JudgeStep, TestFilter, Verdict, set_env};
+
+/// Runs the project's soak tests if they are part of a passing verdict, and replaces their results.
+pub(super) fn test(
+    request: &StageRequest<'_>,
+    service: &Service,
+    verdict: &mut Verdict,
+) -> Result<(), JudgeError> {
+    let (course, stage) = (request.course, request.stage);
+    let project = course.project_of(&stage).filter(|_| verdict.passed());
+    let Some(part) = project.and_then(|it| it.soak_tests.clone()) else {
+        return Ok(());
+    };
+    let is_soak_test = |test: &String| test.contains(&part) && !test.contains("::");
+    if !verdict.passed.iter().any(is_soak_test) {
+        return Ok(());
+    }
+    let passed = verdict.passed.len();
+    request.report(JudgeStep::Soak { passed });
+    let mut judge = request.judge.clone();
+    judge.plan.first.clear();
+    judge.plan.filter.get_or_insert(TestFilter::Contains(part));
+    let quiet = judge.request(course, &stage, request.sources, request.cancel);
+    let (mut result, quiet) = (quiet.new_verdict(), quiet.for_stage(stage));
+    result.endpoints.clone_from(&verdict.endpoints);
+    let mut binary = tests_for(&quiet, service, &mut result)?;
+    set_env(&mut binary.env, "BACKLINGS_SOAK", "1");
+    run(&quiet, binary, &mut result)?;
+    let repeated = std::mem::take(&mut result.expected);
+    verdict.passed.retain(|test| !repeated.contains(test));
+    verdict.run += result.run;
+    verdict.append(result);
+    Ok(())
+}
