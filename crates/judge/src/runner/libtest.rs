@@ -112,13 +112,12 @@ impl Reader {
         saw_event
     }
 
-    /// Returns the number of finished tests.
-    pub fn ended(&self) -> usize {
-        self.report
-            .tests
-            .iter()
-            .filter(|test| test.end.is_some())
-            .count()
+    /// Returns the numbers of finished tests and of all tests, without those known to be ignored.
+    pub fn progress(&self) -> (usize, usize) {
+        let results = || self.report.tests.iter().filter_map(|it| it.end.as_ref());
+        let ignored = results().filter(|it| **it == TestResult::Ignored).count();
+        let total = self.report.planned.saturating_sub(ignored);
+        (results().count() - ignored, total)
     }
 
     /// Consumes any unterminated last line and returns the report.
@@ -282,6 +281,18 @@ mod tests {
             reader.push(chunk);
         }
         reader.finish()
+    }
+
+    #[test]
+    fn an_ignored_test_is_not_counted_as_progress() {
+        let mut reader = Reader::default();
+        reader.push(
+            br#"{ "type": "suite", "event": "started", "test_count": 3 }
+{ "type": "test", "event": "started", "name": "serve" }
+{ "type": "test", "name": "serve", "event": "ignored" }
+"#,
+        );
+        assert_eq!(reader.progress(), (0, 2));
     }
 
     #[test]

@@ -387,10 +387,8 @@ impl<'a> TestRunner<'a> {
             &mut |stream, bytes| match stream {
                 Stream::Out => {
                     if reader.push(bytes) {
-                        on(JudgeStep::Testing {
-                            done: reader.ended(),
-                            total: reader.report.planned,
-                        });
+                        let (done, total) = reader.progress();
+                        on(JudgeStep::Testing { done, total });
                         if self.plan.interactive {
                             self.report_failures(&reader, &mut reported, on);
                         }
