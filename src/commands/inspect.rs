@@ -127,11 +127,23 @@ pub(crate) fn run(global: &Global, options: &Options) -> anyhow::Result<Exit> {
 /// often isn't the current exercise.
 fn incident<'a>(context: &'a Context, name: Option<&str>) -> anyhow::Result<&'a Exercise> {
     let exercise = context.exercise(name)?;
-    if context.course.can_inspect(exercise) {
-        return Ok(exercise);
-    }
     let last = context.workspace.last_inspected(&context.course);
-    let last = last.filter(|_| name.is_none());
+    let last = last.filter(|it| name.is_none() && it.name != exercise.name);
+    if context.course.can_inspect(exercise) {
+        let is_in_its_directory = context
+            .workspace
+            .exercise_containing(&context.course, &context.cwd)
+            .is_some();
+        let last =
+            last.filter(|it| !is_in_its_directory && !context.store.progress().is_done(&it.name));
+        if let Some(last) = last {
+            let (last, current) = (&last.name, &exercise.name);
+            output::note(format!(
+                "this is {last}, which you inspected last; `backlings inspect {current}` switches"
+            ));
+        }
+        return Ok(last.unwrap_or(exercise));
+    }
     let (course, kind) = (&context.course, ["an incident", "incidents"]);
     Ok(last.ok_or_else(|| wrong_kind(course, exercise, kind, Exercise::is_incident))?)
 }

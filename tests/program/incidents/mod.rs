@@ -229,6 +229,19 @@ fn inspect_defaults_to_the_last_incident_if_the_current_exercise_is_not_one() {
     assert_fails(&project.run(&["inspect", "plain"]), 2, "not an incident");
 }
 
+#[test]
+fn inspect_stays_with_the_last_incident_until_that_passes() {
+    let project = course();
+    let added = author(&project, &["new", "basics", "other", "--kind", "incident"]);
+    assert!(added.status.success(), "{}", stderr(&added));
+    let project = start(project);
+    project.succeed(&["skip", "plain"]);
+    project.succeed(&["inspect", "other"]);
+    assert_eq!(project.json(&["inspect"]).1["exercise"], "other");
+    project.mark_done("other");
+    assert_eq!(project.json(&["inspect"]).1["exercise"], NAME);
+}
+
 #[cfg(unix)]
 #[test]
 fn watch_mode_shows_the_failures_and_a_live_dashboard() {
