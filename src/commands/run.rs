@@ -132,12 +132,20 @@ struct RunJson<'a> {
     real: Option<RealJson<'a>>,
 }
 
-/// Rejects a filter that can't match, before that would install an exercise. Once it is installed,
-/// only the judge knows its tests, because the learner may have added some.
+/// Rejects a filter that can't match, before that would install an exercise or open a ticket. After
+/// that, only the judge knows the tests, because the learner may have added some.
 fn check_filter(context: &Context, exercise: &Exercise, filter: &str) -> anyhow::Result<()> {
-    if context.workspace.is_left_out(exercise) && !exercise.edits_project() {
-        let source = context.course.tests(exercise)?.bytes;
-        let names = format!("tests {}", String::from_utf8_lossy(&source));
+    let is_closed = context.ticket(exercise).is_some_and(|it| !it.is_open());
+    if context.workspace.is_left_out(exercise) || is_closed {
+        let mut names = String::from("tests");
+        for it in context
+            .course
+            .regression_stages(exercise)
+            .into_iter()
+            .chain([exercise])
+        {
+            names += &format!(" {} {}", it.name, context.course.tests(it)?.text());
+        }
         if !filter.split([':', '.']).all(|it| names.contains(it)) {
             let tests = context.course.apparent_tests(exercise)?;
             return Err(no_such_test(exercise, filter, &tests).into());

@@ -40,6 +40,7 @@ const USAGE_ERRORS: &[&str] = &[
     "review stage",
     "run both --seed 1",
     "run rust_only --real",
+    "run rust_only --test unknown",
     "serve rust_only",
     "show unknown",
     "skip both unknown",

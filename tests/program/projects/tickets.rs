@@ -207,6 +207,13 @@ fn a_pull_request_is_upgraded_from_main_and_its_regression_test_gets_the_branch(
 }
 
 #[test]
+fn a_filter_that_matches_no_test_does_not_open_a_ticket() {
+    let project = uncompiled_workspace();
+    project.fail(2, &["run", "typo", "--test", "unknown"]);
+    assert!(!file(&project, ".git").exists());
+}
+
+#[test]
 fn a_spoiled_ticket_comes_with_its_explanation() {
     let project = uncompiled_workspace();
     let after = project
