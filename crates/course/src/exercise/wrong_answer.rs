@@ -103,6 +103,11 @@ impl WrongAnswer {
         })
     }
 
+    /// Returns whether the diff changes this file.
+    pub(super) fn changes(&self, file: &str) -> bool {
+        self.diffs.iter().any(|it| it.file == file)
+    }
+
     /// Applies the diff to the solution's files and returns the result.
     ///
     /// # Errors

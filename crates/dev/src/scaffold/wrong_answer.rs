@@ -118,6 +118,9 @@ impl<'a> Draft<'a> {
     /// Fails if the diff is empty or cannot be written.
     pub fn write(&self, why: &str, hint: &str) -> anyhow::Result<()> {
         let mut text = format!("why: {}\nhint: {}\n", one_line(why), one_line(hint));
+        for (key, code) in self.existing().iter().flat_map(WrongAnswer::conditions) {
+            text.push_str(&format!("{key}:{code}\n"));
+        }
         for (old, new) in self.solution.iter().zip(&self.answer) {
             text.push_str(&unified_diff(old, new));
         }

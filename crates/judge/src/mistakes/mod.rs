@@ -36,7 +36,10 @@ pub(super) fn recognize_mistake(request: &Request<'_>, verdict: &Verdict) -> Opt
         return None;
     }
     let answer = course.wrong_answer(exercise, &name).ok()?.ok()?;
-    Some(KnownMistake {
+    let solution = course.solution(exercise).ok()?;
+    let solution = course.wrong_answer_base(exercise, &name, &solution).ok()?;
+    let fits = answer.hint_fits(&sources.files, &solution, exercise.edits_project());
+    fits.then_some(KnownMistake {
         name: answer.name,
         why: answer.why,
         hint: answer.hint,

@@ -40,6 +40,10 @@ fn a_known_mistake_shows_its_hint() {
         hint("if number == 0 { 0 } else { todo!(\"step 1: the rest\") }"),
         None
     );
+    // The code contradicts the hint.
+    let square = "solution/wrong/square.diff";
+    course.change("one", square, "hint:", "unless: pow(2) + 0\nhint:");
+    assert_eq!(hint("number.pow(2) + 0"), None);
     // The match is ambiguous when two wrong answers fail in the same way.
     course.write(
         &Course::exercise_path("one", "solution/wrong/power.diff"),

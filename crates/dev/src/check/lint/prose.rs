@@ -210,7 +210,17 @@ fn wrong_answers(course: &Course, exercise: &Exercise) -> Vec<Finding> {
     for (name, answer) in answers {
         let place = format!("{dir}/{name}.diff");
         let apply = || -> anyhow::Result<_> {
-            Ok(answer?.apply(&course.wrong_answer_base(exercise, &name, &solution)?)?)
+            let (answer, base) = (
+                answer?,
+                course.wrong_answer_base(exercise, &name, &solution)?,
+            );
+            let files = answer.apply(&base)?;
+            anyhow::ensure!(
+                answer.conditions().next().is_none()
+                    || answer.hint_fits(&files, &base, exercise.edits_project()),
+                "its code doesn't meet its own `if:` and `unless:` lines"
+            );
+            Ok(files)
         };
         let files = match apply() {
             Ok(files) => files,

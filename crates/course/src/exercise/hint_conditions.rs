@@ -1,0 +1,76 @@
+//! Decides whether a wrong answer's hint can be true of the learner's code. Two mistakes may fail the
+//! same tests with the same messages, so the failures alone don't settle that.
+
+use super::problem_text;
+use crate::{File, Language, WrongAnswer};
+
+impl WrongAnswer {
+    /// Returns the key and the text of the header's `if:` and `unless:` lines.
+    pub fn conditions(&self) -> impl Iterator<Item = (&str, &str)> {
+        let lines = self.head.lines().filter_map(|it| it.split_once(':'));
+        lines.filter(|(key, _)| ["if", "unless"].contains(key))
+    }
+
+    /// Returns whether `code` is consistent with the hint. It has to meet the header's `if:` and
+    /// `unless:` lines. Where the hint quotes code that sets this answer apart from the `solution`,
+    /// it also has to agree with this answer.
+    pub fn hint_fits(&self, code: &[File], solution: &[File], is_project: bool) -> bool {
+        // A project's code can be in any file.
+        let is_relevant =
+            |name: &str| self.changes(name) || is_project && Language::of_file(name).is_some();
+        let wrong = self.apply(solution).unwrap_or_default();
+        let [code, solution, wrong] = [code, solution, &wrong].map(|files| {
+            let files = files.iter().filter(|it| is_relevant(&it.name));
+            String::from_iter(files.map(|it| normalize(&without_comments(it))))
+        });
+        let is_met = |(key, text)| code.contains(&normalize(text)) == (key == "if");
+        let mut quoted = self.hint.split('`').skip(1).step_by(2);
+        self.conditions().all(is_met)
+            && quoted.all(|text| {
+                let is_in = |code: &str| code.contains(&normalize(text));
+                is_in(&wrong) == is_in(&solution) || is_in(&wrong) == is_in(&code)
+            })
+    }
+}
+
+/// Returns a file's text without its statement and the lines that are only a comment.
+fn without_comments(file: &File) -> String {
+    let text = file.text();
+    let text = text.trim_start_matches('\u{feff}');
+    let lines = text[problem_text::header(&file.name, text).len()..].lines();
+    let is_comment = |line: &str| ["//", "# ", "-- "].iter().any(|it| line.starts_with(it));
+    lines.filter(|it| !is_comment(it.trim_start())).collect()
+}
+
+fn normalize(code: &str) -> String {
+    code.to_lowercase().split_whitespace().collect()
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    fn fits(header: &str, code: &str) -> bool {
+        let diff = "--- a/a.sh\n+++ b/a.sh\n@@ -1 +1 @@\n-awk 1 | sort -u\n+awk 1 | uniq\n";
+        let answer = WrongAnswer::parse("x", &format!("why: x\n{header}\n{diff}")).unwrap();
+        let code = [File::new("a.sh", code), File::new("b.sh", "awk uniq")];
+        answer.hint_fits(&code, &[File::new("a.sh", "awk 1 | sort -u\n")], false)
+    }
+
+    #[test]
+    fn a_hint_neither_blames_absent_code_nor_asks_for_what_is_there() {
+        assert!(fits("hint: `uniq` needs sorted input.", "cut -f1 | uniq"));
+        assert!(!fits("hint: `uniq` needs sorted input.", "cut -f1"));
+        assert!(fits("hint: Add `sort -u`.", "# Try sort -u.\ncut -f1"));
+        assert!(!fits("hint: Add `sort -u`.", "cut -f1 | sort  -u"));
+        assert!(fits("hint: `/a` appears twice, even with `awk`.", "cut"));
+    }
+
+    #[test]
+    fn the_header_can_require_code_or_rule_it_out() {
+        let header = "hint: x\nif: awk\nunless: sort";
+        assert!(fits(header, "AWK 1"));
+        assert!(!fits(header, "grep x\n  # not awk"));
+        assert!(!fits(header, "awk 1 | sort"));
+    }
+}
