@@ -71,9 +71,9 @@ impl Language {
         }
     }
 
-    /// Returns whether the coding problems are offered in this language, so that a learner needs no
-    /// second one. A language can have a [`Runner`] and some exercises without that.
-    pub fn has_coding_problems(self) -> bool {
+    /// Returns whether every coding problem is offered in this language. Another language may still
+    /// have those of the roadmaps.
+    pub fn has_all_problems(self) -> bool {
         self.coverage() >= Coverage::CodingProblems
     }
 
@@ -81,14 +81,6 @@ impl Language {
     /// and interview plans make up for them with projects, chapters and capacity sheets.
     pub fn has_design_exercises(self) -> bool {
         self.coverage() >= Coverage::SystemDesign
-    }
-
-    /// Returns the first of `languages` that [has coding problems](Self::has_coding_problems).
-    pub fn for_problems(languages: &[Self]) -> Option<Self> {
-        languages
-            .iter()
-            .copied()
-            .find(|it| it.has_coding_problems())
     }
 
     /// Returns the language of a source file, going by its extension.

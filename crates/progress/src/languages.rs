@@ -1,5 +1,6 @@
 //! The programming languages that the learner has chosen.
 
+use std::cmp::max_by_key;
 use std::collections::BTreeMap;
 
 use backlings_course::{Exercise, Language};
@@ -18,9 +19,16 @@ pub struct Languages {
     pub(super) exercises: BTreeMap<String, Language>,
     /// A language at the end of `order` that an earlier release included without asking.
     pub(super) implied: Option<Language>,
-    /// A language in `order` that had no coding exercises when the learner chose it. They are
-    /// offered those instead of being switched silently.
-    pub(super) held_back: Option<Language>,
+    pub(super) held_back: Option<HeldBack>,
+}
+
+/// The coding exercises that a language has gained since the learner chose it. They are offered
+/// those instead of being switched silently.
+#[derive(Clone, Copy, Debug, PartialEq)]
+pub(super) struct HeldBack {
+    pub(super) language: Language,
+    /// The lowest [`Exercise::since_revision`] among them.
+    pub(super) since_revision: u32,
 }
 
 impl Languages {
@@ -53,17 +61,17 @@ impl Languages {
         self.accepted()[0]
     }
 
-    /// Returns the language of the coding problems: the first one that they can be in. A learner who
+    /// Returns the *base language*: the first one that has every coding problem. A learner who
     /// accepts no such language gets their first.
-    pub fn problems(&self) -> Language {
-        Language::for_problems(self.accepted()).unwrap_or(self.first())
+    pub fn base(&self) -> Language {
+        self.for_interviews().last().copied().unwrap_or_default()
     }
 
-    /// Returns the languages of plans and mock interviews, which end with that of the
-    /// [problems](Self::problems). Nobody interviews in a language that they only fall back on.
+    /// Returns the languages of plans and mock interviews, which end with the
+    /// [base language](Self::base). Nobody interviews in a language that they only fall back on.
     pub fn for_interviews(&self) -> &[Language] {
         let accepted = self.accepted();
-        let last = accepted.iter().position(|it| it.has_coding_problems());
+        let last = accepted.iter().position(|it| it.has_all_problems());
         &accepted[..=last.unwrap_or(0)]
     }
 
@@ -86,19 +94,22 @@ impl Languages {
             return exercise.pick_version(accepted);
         }
         let mut others = accepted.to_vec();
-        others.retain(|it| Some(*it) != self.held_back);
+        others.retain(|it| Some(*it) != self.held_back());
         exercise.pick_version(&others)
     }
 
     /// Returns the language whose coding exercises the learner has yet to switch to.
     pub fn held_back(&self) -> Option<Language> {
-        self.held_back
+        self.held_back.map(|it| it.language)
     }
 
     /// Returns whether an exercise is one of those that the learner has yet to switch to.
     pub fn holds_back(&self, exercise: &Exercise) -> bool {
-        let mut runners = exercise.versions().map(|it| it.runner().language());
-        (self.held_back).is_some_and(|held| runners.any(|it| it == held))
+        self.held_back.is_some_and(|held| {
+            exercise.versions().any(|it| {
+                it.runner().language() == held.language && it.since_revision >= held.since_revision
+            })
+        })
     }
 
     /// Switches to the versions that were [held back](Self::holds_back).
@@ -117,10 +128,10 @@ impl Languages {
         self.exercises.get(exercise).copied()
     }
 
-    /// Replaces the list and the projects' language. A new language for the problems also applies
-    /// to those that were switched individually.
+    /// Replaces the list and the projects' language. A new base language also applies to the
+    /// exercises that were switched individually.
     pub fn choose(&mut self, mut choice: Self) {
-        if choice.problems() == self.problems() {
+        if choice.base() == self.base() {
             choice.exercises = std::mem::take(&mut self.exercises);
         }
         *self = choice;
@@ -139,7 +150,7 @@ impl Languages {
         if language != self.first() {
             self.order.retain(|it| *it != language);
             self.implied.take_if(|it| *it == language);
-            self.held_back.take_if(|it| *it == language);
+            self.held_back.take_if(|it| it.language == language);
         }
     }
 
@@ -168,8 +179,10 @@ impl Languages {
                 Some(language) => later.remove(language),
                 None => {}
             }
-            let is_open = |it: &Language| !self.accepts(*it) || self.held_back == Some(*it);
-            self.held_back = later.held_back.filter(is_open);
+            self.held_back = match (self.held_back, later.held_back) {
+                (Some(own), Some(other)) => Some(max_by_key(own, other, |it| it.since_revision)),
+                (_, other) => other.filter(|it| !self.accepts(it.language)),
+            };
             (self.order, self.implied) = (later.order, later.implied);
         }
         self.project = later.project.or(self.project);

@@ -4,7 +4,8 @@ use std::collections::BTreeSet;
 
 use backlings_base::text::count;
 use backlings_course::{Course, Exercise, Language};
-use backlings_progress::Progress;
+use backlings_progress::{Languages, Progress};
+use backlings_study::interview::problem_language;
 use backlings_study::{Optional, is_optional, why_optional};
 use backlings_workspace::{Context, problem_languages};
 
@@ -52,7 +53,7 @@ pub fn roadmap_note(context: &Context, roadmap: &str) -> Option<String> {
     }
     let (rust, total) = (count_rust(own.iter().copied()), own.len());
     let needed = format!("Rust is needed for {rust} of this roadmap's {total} exercises");
-    if let Some(other) = alternative.filter(|_| languages.problems() == main) {
+    if let Some(other) = alternative.filter(|_| languages.base() == main) {
         let has_both = |it: &&&Exercise| it.needs().writes == Some(main) && it.has_version(other);
         let switch = match own.iter().filter(has_both).count() {
             0 => format!("To switch to {other}"),
@@ -87,6 +88,24 @@ pub fn held_back_offer(context: &Context) -> Option<String> {
             command_to_add(languages.accepted(), language)
         )
     })
+}
+
+/// Says which language the coding problems are in or, as an error, how to get some.
+pub fn about_problems(course: &Course, languages: &Languages) -> Result<String, String> {
+    let base = languages.base();
+    match problem_language(course, languages) {
+        Some(first) if first == base => Ok(format!("The coding problems are in {base}.")),
+        Some(first) => Ok(format!(
+            "The coding problems are in {first}, or else in {base}."
+        )),
+        None => {
+            let added = languages.held_back().or(problem_languages(course).pop());
+            let command = command_to_add(languages.accepted(), added.unwrap_or_default());
+            Err(format!(
+                "You have no coding problems in {base}. To add some, run `{command}`."
+            ))
+        }
+    }
 }
 
 /// Says what the learner's languages leave out, and what each other language would add.

@@ -160,7 +160,8 @@ impl AgendaSources<'_> {
                 .filter(|(task, _)| !matches!(task.work, Work::Rehearsal(_)))
                 .map(|(_, items)| items)
                 .sum(),
-            mock: planned_mock.or_else(|| self.guide.plan.as_ref().map(|_| self.coding_mock())),
+            mock: planned_mock
+                .or_else(|| self.guide.plan.as_ref().and_then(|_| self.coding_mock())),
             tasks: tasks.into_iter().map(|(task, _)| task).collect(),
         }
     }
@@ -238,7 +239,7 @@ impl AgendaSources<'_> {
                 "Write some of your stories today: run `backlings watch {}`.",
                 name?
             )),
-            TaskKind::MockCoding => Work::Mock(self.coding_mock()),
+            TaskKind::MockCoding => Work::Mock(self.coding_mock()?),
             TaskKind::MockDesign | TaskKind::CapacitySheet => {
                 let design = self.guide.design(name?)?;
                 let (name, title) = (design.name.clone(), design.title.clone());
@@ -264,11 +265,11 @@ impl AgendaSources<'_> {
         })
     }
 
-    fn coding_mock(&self) -> MockChoice {
+    fn coding_mock(&self) -> Option<MockChoice> {
+        crate::interview::problem_language(self.course, &self.progress.languages)?;
         let plan = self.progress.active_interview_plan(self.today);
-        MockChoice::Coding {
-            company: plan.and_then(|plan| plan.company.clone()),
-        }
+        let company = plan.and_then(|plan| plan.company.clone());
+        Some(MockChoice::Coding { company })
     }
 
     fn review(&self, due: &Due<'_>) -> Option<Review> {

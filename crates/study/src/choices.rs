@@ -22,11 +22,10 @@ pub fn follow_languages(course: &Course, progress: &mut Progress) {
 }
 
 /// Adds the warm-up to the sequence or removes it, and moves the current exercise accordingly.
-/// Taking it also adds its language.
+/// The learner has to accept [its language](warm_up_language) first.
 pub fn set_warm_up(course: &Course, progress: &mut Progress, wanted: bool) {
     progress.warm_up = wanted;
     if wanted {
-        progress.languages.add(warm_up_language(course));
         restart_sequence(course, progress);
     } else {
         follow_sequence(course, progress);

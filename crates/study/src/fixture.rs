@@ -44,6 +44,14 @@ pub fn learner(languages: &[Language]) -> Progress {
     progress
 }
 
+/// Returns the progress of a learner who chose Go alone before it had the coding problems.
+pub fn go_learner_without_problems() -> Progress {
+    let keys = "order = ['go']\nrust_exercises = false\ngo_exercises = true";
+    let mut progress = Progress::default();
+    progress.languages = toml::from_str(keys).unwrap();
+    progress
+}
+
 /// Returns the progress of a learner who chose Go and Python before Go had coding exercises.
 pub fn earlier_go_learner() -> Progress {
     let keys =

@@ -43,7 +43,7 @@ pub fn is_optional(progress: &Progress, exercise: &Exercise) -> bool {
 /// subject is the language itself.
 pub(crate) fn teaches_its_language(exercise: &Exercise) -> bool {
     let mut languages = exercise.versions().map(|it| it.runner().language());
-    languages.all(|it| !it.has_coding_problems())
+    languages.all(|it| !it.has_all_problems())
 }
 
 /// Returns whether an exercise teaches a language to someone who doesn't write it. Unlike other
@@ -70,12 +70,12 @@ pub fn teaches_other_language(course: &Course, progress: &Progress, section: &Se
 /// Returns an exercise's language if it may surprise the learner: Rust, or the second language of
 /// someone whose first one has only some of the exercises.
 pub fn other_language(progress: &Progress, exercise: &Exercise) -> Option<Language> {
-    let unexpected = |it: &Language| it.is_rust() && *it != progress.languages.problems();
+    let unexpected = |it: &Language| it.is_rust() && *it != progress.languages.base();
     if let Some(language) = exercise.needs().writes.filter(unexpected) {
         return Some(language);
     }
     let (first, language) = (progress.languages.first(), exercise.language());
-    let is_second = !first.has_coding_problems() && ![first, Language::Any].contains(&language);
+    let is_second = !first.has_all_problems() && ![first, Language::Any].contains(&language);
     (is_second && !exercise.is_stage()).then_some(language)
 }
 
@@ -98,7 +98,8 @@ pub fn skipped_lab_note(course: &Course, passed: &Exercise) -> Option<Note> {
     let all = course.exercises().iter();
     let mut later = all.skip_while(|it| it.name != passed.name).skip(1);
     let next = later.find(|it| !it.is_optional_stage())?;
-    let is_for_learner = next.pick_version(&[passed.language()]).is_some();
+    let is_for_learner = next.pick_version(&[passed.language()]).is_some()
+        && (!passed.is_stage() || next.project() == passed.project());
     let error = missing_software(next).filter(|_| is_for_learner)?;
     let kind = match next.kind {
         _ if next.is_self_contained() => "exercise",

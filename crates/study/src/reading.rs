@@ -247,7 +247,7 @@ pub fn language(
         versions.all(|it| it == language || it == Language::Any)
     };
     let first = Some(progress.languages.first()).filter(|it| has_passage_in(course, section, *it));
-    let mut candidates = first.into_iter().chain([progress.languages.problems()]);
+    let mut candidates = first.into_iter().chain([progress.languages.base()]);
     candidates.find(|it| has_exercises_only_in(*it))
 }
 

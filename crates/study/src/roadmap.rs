@@ -58,14 +58,14 @@ pub fn suggested_topics<'c>(
     roadmap: &str,
 ) -> &'c [String] {
     match course.roadmap(roadmap) {
-        Some(it) if progress.languages.problems().has_design_exercises() => &it.without_rust,
+        Some(it) if progress.languages.base().has_design_exercises() => &it.without_rust,
         _ => &[],
     }
 }
 
 /// Makes `roadmap=` in a filter select what the roadmap has for this learner.
 pub fn for_learner(filter: Filter, progress: &Progress) -> Filter {
-    filter.for_learner(progress.languages.problems().has_design_exercises())
+    filter.for_learner(progress.languages.base().has_design_exercises())
 }
 
 /// Returns a roadmap's exercises by block for this learner, including the optional ones. The

@@ -148,6 +148,7 @@ fn populate(dir: &Path, course: &Course, options: &InitOptions) -> Result<Create
             workspace.install_file(exercise, &file)?;
         }
     }
+    workspace.install_displaced_versions(course, languages)?;
     for starter in missing_starters(&workspace, course, languages.project())? {
         for (path, bytes) in starter.paths() {
             write(&dir.join(path), bytes)?;

@@ -19,7 +19,7 @@ pub fn problem_languages(course: &Course) -> Vec<Language> {
     };
     Language::FOR_EXERCISES
         .into_iter()
-        .filter(|it| it.has_coding_problems() && has_exercises(it))
+        .filter(|it| it.has_all_problems() && has_exercises(it))
         .collect()
 }
 
@@ -128,11 +128,10 @@ impl Context {
     pub fn choose_languages(&mut self, mut choice: Languages) -> anyhow::Result<Vec<String>> {
         self.require_no_coding_mock()?;
         let before = self.store.progress().languages.clone();
-        let (old, new) = (before.problems(), choice.problems());
+        let (old, new) = (before.base(), choice.base());
         // A list that has coding problems keeps the design exercises that the learner began.
         let designed = before.accepted().iter().copied();
-        for language in designed.filter(|it| it.has_design_exercises() && new.has_coding_problems())
-        {
+        for language in designed.filter(|it| it.has_design_exercises() && new.has_all_problems()) {
             let mut longer = choice.clone();
             longer.add(language);
             if longer != choice && self.has_work_in(language, &longer) {
@@ -145,7 +144,10 @@ impl Context {
             self.select_languages();
         }
         self.follow_list(before.accepted())?;
-        self.switch_starters()
+        let languages = &self.store.progress().languages;
+        (self.workspace).install_displaced_versions(&self.course, languages)?;
+        self.switch_starters()?;
+        Ok(self.describe_starters())
     }
 
     /// Appends a language to the learner's list.
@@ -158,7 +160,7 @@ impl Context {
     /// Removes a language from the learner's list, unless it is their first.
     pub fn remove_language(&mut self, language: Language) -> anyhow::Result<()> {
         let before = self.store.progress().languages.clone();
-        if language == before.problems() {
+        if language == before.base() {
             self.require_no_coding_mock()?;
         }
         self.store.update(|it| it.languages.remove(language))?;
@@ -179,23 +181,32 @@ impl Context {
         Ok(())
     }
 
-    /// Replaces the unedited starters that aren't in the learner's language. Returns sentences
-    /// about the projects.
-    pub fn switch_starters(&mut self) -> anyhow::Result<Vec<String>> {
-        let Some(project) = self.store.progress().languages.project() else {
-            return Ok(Vec::new());
-        };
+    /// Replaces the unedited starters that aren't in the learner's language.
+    fn switch_starters(&mut self) -> anyhow::Result<()> {
         let (course, workspace) = (&self.course, &self.workspace);
-        let (mut switched, mut notes) = (Vec::new(), Vec::new());
         for first in first_stages(course) {
-            if !course.project_languages(first).contains(&project) {
+            if let Some(language) = self.store.progress().languages.project()
+                && course.project_languages(first).contains(&language)
+                && workspace.project_language(first) != Some(language)
+            {
+                let project = workspace.project(course, first);
+                project.switch_starter(language, &mut self.store)?;
+            }
+        }
+        Ok(())
+    }
+
+    /// Says which projects are in the learner's language.
+    pub fn describe_starters(&self) -> Vec<String> {
+        let Some(project) = self.store.progress().languages.project() else {
+            return Vec::new();
+        };
+        let (mut switched, mut notes) = (Vec::new(), Vec::new());
+        for first in first_stages(&self.course) {
+            if !self.course.project_languages(first).contains(&project) {
                 continue;
             }
-            if workspace.project_language(first) == Some(project)
-                || workspace
-                    .project(course, first)
-                    .switch_starter(project, &mut self.store)?
-            {
+            if self.workspace.project_language(first) == Some(project) {
                 switched.push(first.code_dir());
             } else {
                 notes.push(format!(
@@ -213,7 +224,7 @@ impl Context {
             _ if notes.is_empty() => Some(format!("The projects are in {project}.")),
             _ => Some(format!("The other projects are in {project}.")),
         });
-        Ok(notes)
+        notes
     }
 
     /// Gives the learner the versions that were held back, except where they have started another.

@@ -18,7 +18,7 @@ impl Context {
         selected: &mut Vec<&Exercise>,
         filters: &[String],
     ) -> anyhow::Result<Vec<SkippedLabs>> {
-        let (judge, own) = (self.judge()?, self.store.progress().languages.problems());
+        let (judge, own) = (self.judge()?, self.store.progress().languages.base());
         let runners = BTreeSet::from_iter(selected.iter().map(|it| it.runner()));
         let others = runners.into_iter().filter(|it| it.language() != own);
         let missing = BTreeSet::from_iter(others.filter(|it| judge.compiler(*it).is_err()));

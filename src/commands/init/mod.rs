@@ -120,8 +120,8 @@ pub(super) fn create(
     let mut context = open::created(created.workspace.clone(), course, global)?;
     let mut sentences = Vec::new();
     let is_default = |it: Language| it == Language::default();
-    if !languages.project().is_none_or(is_default) || !is_default(languages.problems()) {
-        sentences = context.switch_starters()?;
+    if !languages.project().is_none_or(is_default) || !is_default(languages.base()) {
+        sentences = context.describe_starters();
         if choices.first == FirstStep::Roadmap {
             sentences.extend(language::roadmap_note(&context, &choices.roadmap));
         }

@@ -5,6 +5,7 @@ use backlings_base::text::count;
 use backlings_course::project::Project;
 use backlings_course::{Course, Exercise, FULL_ROADMAP, Hours, Roadmap};
 use backlings_progress::{InterviewPlan, Languages, Progress};
+use backlings_study::interview::problem_language;
 use backlings_study::plan::Settings;
 use backlings_study::{open_stage, reading, warm_up_language};
 use backlings_ui::table::{Column, Table};
@@ -152,13 +153,13 @@ fn ask_first_step(
         // Their language is only available there.
         let is_first = languages
             .project()
-            .is_some_and(|it| it != languages.problems());
+            .is_some_and(|it| it != problem_language(course, languages).unwrap_or(it));
         answers.insert(usize::from(!is_first), (row, Answer::Project));
     }
     if course.guide().is_ok_and(|guide| guide.plan.is_some()) {
         answers.push(("An interview that is coming up".into(), Answer::Interview));
     }
-    let is_own_language = languages.problems() == warm_up_language(course);
+    let is_own_language = languages.base() == warm_up_language(course);
     if let Some(topic) = course.warm_up().filter(|_| is_own_language) {
         let chapters = topic.sections.iter().map(|it| it.minutes).sum();
         let size = size(&Vec::from_iter(course.warm_up_exercises()), chapters);

@@ -1,8 +1,9 @@
 //! Starts a timed mock coding interview.
 
-use backlings_base::exit::{Exit, bail_usage};
+use backlings_base::exit::{Exit, UsageError, bail_usage};
 use backlings_base::text::count;
 use backlings_course::{COMPANIES, Exercise, unknown};
+use backlings_report::language::about_problems;
 use backlings_study::interview::{Mock, draw, draw_practical};
 use backlings_study::plan::NO_COMPANY;
 use backlings_study::today;
@@ -30,12 +31,17 @@ pub(super) struct Options {
 }
 
 pub(super) fn run(global: &Global, context: Context, options: &Options) -> anyhow::Result<Exit> {
-    ensure_can_start(&context)?;
+    about_problems(&context.course, &context.store.progress().languages).map_err(UsageError)?;
+    ensure_none_running(&context)?;
     let activity = context.activity()?;
     let progress = context.store.progress();
     if options.practical {
         let Some(exercise) = draw_practical(&context.course, progress, &activity).cloned() else {
-            bail_usage!("the course has no practical problems that you haven't skipped");
+            bail_usage!(
+                "the course has no practical problems in {} that you haven't skipped; run \
+                 `backlings mock coding` without `--practical`",
+                progress.languages.base()
+            );
         };
         let minutes = options.minutes.unwrap_or(exercise.minutes);
         return start(global, context, &[exercise], minutes, None);
@@ -58,18 +64,6 @@ pub(super) fn run(global: &Global, context: Context, options: &Options) -> anyho
         bail_usage!("the course has no matching interview problems that you haven't skipped");
     }
     start(global, context, &drawn, minutes, company)
-}
-
-fn ensure_can_start(context: &Context) -> anyhow::Result<()> {
-    let language = context.store.progress().languages.problems();
-    if !language.has_coding_problems() {
-        bail_usage!(
-            "there are no coding problems in {language}; add a second language, as in \
-             `backlings roadmap --language {},python`",
-            language.name()
-        );
-    }
-    ensure_none_running(context)
 }
 
 fn start(

@@ -5,6 +5,8 @@ use backlings_base::text::count;
 use backlings_course::{Course, Language};
 use backlings_judge::Toolchain;
 use backlings_progress::Languages;
+use backlings_report::language::about_problems;
+use backlings_study::interview::problem_language;
 use backlings_ui::{output, prompt};
 use backlings_workspace::{Context, course_languages, find_language, problem_languages};
 use clap_complete::engine::{ArgValueCandidates, CompletionCandidate};
@@ -43,7 +45,7 @@ impl LanguageOptions {
 
     /// Like [`Self::choice`] for an existing workspace, and says so if the learner cancels.
     pub(crate) fn ask(&self, context: &Context) -> anyhow::Result<Option<Languages>> {
-        let current = context.store.progress().languages.problems();
+        let current = context.store.progress().languages.base();
         let choice = self.choice(&context.course, Some(current))?;
         if choice.is_none() {
             output::lines(["Canceled. Nothing was changed."])?;
@@ -70,7 +72,10 @@ impl LanguageOptions {
         let project = accepted[0];
         let mut others = problem_languages(course);
         others.sort_by_key(|it| it.is_rust());
-        let is_enough = accepted.len() > 1 || others.contains(&project);
+        // A script that names only Go has always been given a second language.
+        let is_enough = accepted.len() > 1
+            || others.contains(&project)
+            || prompt::possible() && has_problems(course, project);
         let second = match &self.problem_language {
             Some(name) if name.eq_ignore_ascii_case(NONE) => None,
             Some(_) if accepted.len() > 1 => {
@@ -90,7 +95,7 @@ impl LanguageOptions {
         };
         if second.is_some() {
             // The second language is for the coding problems, so nothing may rank above it for those.
-            accepted.retain(|it| !it.has_coding_problems());
+            accepted.retain(|it| !it.has_all_problems());
         }
         accepted.extend(second);
         accepted.dedup();
@@ -104,15 +109,9 @@ pub(crate) fn switch(
     choice: Languages,
     format: CalendarFormat,
 ) -> anyhow::Result<()> {
-    let (old, new) = (
-        context.store.progress().languages.problems(),
-        choice.problems(),
-    );
-    let mut sentences = vec![if problem_languages(&context.course).contains(&new) {
-        format!("The coding problems are in {new}.")
-    } else {
-        format!("Exercises that don't exist in {new} are optional.")
-    }];
+    let (old, new) = (context.store.progress().languages.base(), choice.base());
+    let problems = about_problems(&context.course, &choice);
+    let mut sentences = vec![problems.unwrap_or_else(|advice| advice)];
     if new != old {
         sentences.push(format!(
             "Your passes still count, and your {old} code is kept."
@@ -165,6 +164,11 @@ fn pick(question: &str, rows: &[String]) -> std::io::Result<Option<usize>> {
     prompt::pick(question, rows)
 }
 
+/// Returns whether a learner who writes only `language` has coding problems.
+fn has_problems(course: &Course, language: Language) -> bool {
+    problem_language(course, &Languages::new(&[language], language)).is_some()
+}
+
 /// Says what a language is available for.
 fn describe(course: &Course, language: Language) -> String {
     let (own, total) = (coverage(course, &[language]), course.exercises().len());
@@ -173,7 +177,7 @@ fn describe(course: &Course, language: Language) -> String {
     } else {
         format!("{own} of {total} exercises")
     };
-    let next = if language.has_coding_problems() {
+    let next = if has_problems(course, language) {
         ""
     } else {
         "; you can add a second language"

@@ -63,7 +63,8 @@ fn scripts_that_choose_a_language_still_work() {
     assert_exist(&project, &["../export/Cargo.toml"]);
 
     // 0.12.0 chose Python, and also wrote every Rust file and a copy of the helper for each exercise.
-    let shown = project.json(&["show", "first_step_back"]).1;
+    // Python is still the second language, and is installed even where Go has come first since.
+    let shown = project.json(&["show", "binary_search"]).1;
     assert_eq!(shown["exercise"]["language"], "python");
     let helper = project
         .workspace()

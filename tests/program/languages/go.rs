@@ -74,7 +74,7 @@ fn workspace(args: &[&str]) -> TestProject {
     write(&own.join("count_test.go"), TESTS);
     write(
         &own.join("exercise.toml"),
-        "hints = ['A Go hint']\nlimits.seconds = 3",
+        "hints = ['A Go hint']\nlimits.seconds = 3\nsince_revision = 2",
     );
     write(&solution.join("count.go"), &answer("return n"));
     write(&solution.join("wrong/squares.diff"), SQUARES);
@@ -126,17 +126,24 @@ fn other_learners_are_not_asked_to_do_the_exercises_about_go() {
 
 #[test]
 fn an_earlier_go_learner_is_offered_the_switch_and_keeps_started_work() {
-    for (is_started, version) in [(false, "go"), (true, "rust")] {
+    for (has_exercises, is_started, version) in [
+        (false, false, "go"),
+        (false, true, "rust"),
+        (true, false, "go"),
+        (true, true, "rust"),
+    ] {
         let project = workspace(&[]);
         let path = project.workspace().join(".backlings/progress.toml");
-        let keys = "\n[languages]\nproblems = 'rust'\nproject = 'go'\n";
+        let keys = &format!(
+            "\n[languages]\nproblems = 'rust'\nproject = 'go'\ngo_exercises = {has_exercises}\n"
+        );
         write(&path, &(fs::read_to_string(&path).unwrap() + keys));
         if is_started {
             project.solve("count");
         }
         let listed = || project.json(&["list"]).1["exercises"].clone();
         assert_eq!(listed()[0]["version"], "rust");
-        assert_eq!(listed()[1]["optional"], true);
+        assert_eq!(listed()[1]["optional"] != true, has_exercises);
         assert_says(
             &project.unwrapped(&["update"]),
             "roadmap --language go,rust`",

@@ -15,6 +15,8 @@ struct Spec {
     #[serde(default)]
     varies: bool,
     #[serde(default)]
+    since_revision: u32,
+    #[serde(default)]
     given: Vec<String>,
     #[serde(default)]
     hints: Vec<String>,
@@ -58,6 +60,7 @@ pub(super) fn version(
         limits: spec.limits,
         isolate: false,
         varies: spec.varies,
+        since_revision: spec.since_revision,
         minutes: spec.minutes.unwrap_or(exercise.minutes),
         equivalent_mutants: Vec::new(),
         complexity: spec.complexity.or_else(|| exercise.complexity.clone()),

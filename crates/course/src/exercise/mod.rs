@@ -7,6 +7,7 @@ mod difficulty;
 pub(super) mod expected_failures;
 mod files_version;
 pub mod go;
+mod hint_conditions;
 pub mod hint_steps;
 pub mod incident;
 mod includes;
@@ -106,6 +107,9 @@ pub struct Exercise {
     pub isolate: bool,
     /// Whether the set of tests that a wrong answer fails depends on thread or network timing.
     pub varies: bool,
+    /// The revision of the roadmaps that added this version, or 0. Learners who chose its language
+    /// before that are offered it instead of being switched.
+    pub since_revision: u32,
     /// Whether the stub of a coding exercise is complete code to fix, so that it passes some tests.
     pub is_repair: bool,
     /// Former names of the exercise.

@@ -143,6 +143,7 @@ impl Spec {
             limits: self.limits,
             isolate: self.isolate,
             varies: self.varies,
+            since_revision: 0,
             is_repair: false,
             aliases: self.aliases,
             other_titles: self.also_known_as,

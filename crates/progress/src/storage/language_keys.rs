@@ -7,6 +7,10 @@ use backlings_course::Language::{self, Go, Python, Rust};
 use serde::{Deserialize, Deserializer, Serialize, Serializer};
 
 use crate::Languages;
+use crate::languages::HeldBack;
+
+/// The revision of the roadmaps that added the coding problems in Go.
+const GO_PROBLEMS: u32 = 2;
 
 #[derive(Default, Serialize, Deserialize)]
 #[serde(default)]
@@ -14,7 +18,7 @@ struct Keys {
     /// Releases up to 0.12 don't know this key, and drop it when they write the file.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     order: Vec<Language>,
-    /// The language of the coding problems.
+    /// The base language.
     problems: Option<Language>,
     project: Option<Language>,
     /// Whether Rust follows the other languages. Up to release 0.11, it always did.
@@ -22,6 +26,9 @@ struct Keys {
     /// Whether the learner has chosen Go since it got coding exercises in release 0.13.
     #[serde(skip_serializing_if = "std::ops::Not::not")]
     go_exercises: bool,
+    /// Whether they have chosen it since it got the coding problems in release 0.14.
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    go_problems: bool,
     #[serde(skip_serializing_if = "BTreeMap::is_empty")]
     exercises: BTreeMap<String, Language>,
 }
@@ -38,7 +45,10 @@ impl<'de> Deserialize<'de> for Languages {
             order.dedup();
         }
         let mut languages = Self {
-            held_back: Some(Go).filter(|it| order.contains(it) && !keys.go_exercises),
+            held_back: (order.contains(&Go) && !keys.go_problems).then_some(HeldBack {
+                language: Go,
+                since_revision: if keys.go_exercises { GO_PROBLEMS } else { 0 },
+            }),
             implied: None,
             order,
             project: keys.project,
@@ -58,10 +68,11 @@ impl Serialize for Languages {
         order.retain(|it| Some(*it) != self.implied);
         let keys = Keys {
             order,
-            problems: is_chosen.then(|| self.problems()),
+            problems: is_chosen.then(|| self.base()),
             project: self.project,
             rust_exercises: (is_chosen && self.implied.is_none()).then(|| self.accepts(Rust)),
-            go_exercises: self.accepts(Go) && self.held_back.is_none(),
+            go_exercises: self.accepts(Go) && self.held_back.is_none_or(|it| it.since_revision > 0),
+            go_problems: self.accepts(Go) && self.held_back.is_none(),
             exercises: self.exercises.clone(),
         };
         keys.serialize(serializer)
@@ -110,7 +121,7 @@ mod tests {
     fn the_keys_of_earlier_releases_are_still_written() {
         let keys = toml::Table::try_from(Languages::new(&[Go, Python], Go)).unwrap();
         let expected = "order = ['go', 'python']\nproblems = 'python'\nproject = 'go'\n\
-                        rust_exercises = false\ngo_exercises = true";
+                        rust_exercises = false\ngo_exercises = true\ngo_problems = true";
         assert_eq!(keys, expected.parse().unwrap());
     }
 

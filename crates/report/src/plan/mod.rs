@@ -7,6 +7,7 @@ use std::collections::BTreeMap;
 
 use backlings_course::{Countdown, Course, DaysOff, Guide, Hours, Language, Level};
 use backlings_progress::{Activity, Adjustment, InterviewPlan, Task, TaskKind};
+use backlings_study::interview::problem_language;
 use backlings_study::plan::{LeftOut, Reason, left_out};
 use backlings_study::reviews::{Reviews, reviewed_for};
 use backlings_study::{Completion, today};
@@ -15,7 +16,7 @@ use jiff::ToSpan;
 use jiff::civil::Date;
 use serde::Serialize;
 
-use crate::language::count_rust;
+use crate::language::{about_problems, count_rust};
 
 /// A plan and the learner's progress on it.
 #[derive(Serialize)]
@@ -34,6 +35,8 @@ pub struct Report<'a> {
     emphasis: &'a [String],
     /// The language of the coding problems.
     language: Language,
+    #[serde(skip)]
+    about_problems: String,
     /// The number of the plan's exercises in which the learner writes Rust.
     in_rust: usize,
     /// The next stage of the project to suggest to a learner who doesn't write Rust.
@@ -129,7 +132,8 @@ impl<'a> Report<'a> {
                 countdown: countdown(guide, plan, date),
             }
         });
-        let language = progress.languages.problems();
+        let languages = &progress.languages;
+        let language = problem_language(course, languages).unwrap_or(languages.base());
         let exercises = || plan.exercises().filter_map(|name| course.exercise(name));
         let stages = course
             .projects()
@@ -152,6 +156,7 @@ impl<'a> Report<'a> {
                 .and_then(|name| guide.company(name))
                 .map_or(&[], |company| &company.emphasis),
             language,
+            about_problems: about_problems(course, languages).unwrap_or_else(|advice| advice),
             in_rust: count_rust(exercises()),
             suggested_stage: stages.next().map(|stage| stage.name.as_str()),
             level: plan.level,

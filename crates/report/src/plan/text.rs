@@ -188,17 +188,10 @@ fn add_language(page: &mut Page, report: &Report<'_>) {
         }
         return;
     }
-    let language = report.language;
-    let mut message = if language.has_coding_problems() {
-        format!("The coding problems are in {language}, and you write no Rust in what is left.")
-    } else {
-        format!(
-            "There are no coding problems in {language}. To add them, run `backlings plan \
-             --language {},{}`.",
-            language.name(),
-            alternative.unwrap_or_default().name()
-        )
-    };
+    let mut message = report.about_problems.clone();
+    if report.in_rust == 0 {
+        message += " You write no Rust in what is left.";
+    }
     let stage = report
         .suggested_stage
         .and_then(|name| report.course.exercise(name));

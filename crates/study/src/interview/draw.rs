@@ -1,8 +1,8 @@
 //! Draws the problems for a coding interview.
 
 use backlings_course::Difficulty::{self, Easy, Hard, Medium};
-use backlings_course::{Course, Exercise, Level};
-use backlings_progress::{Activity, Progress};
+use backlings_course::{Course, Exercise, Language, Level};
+use backlings_progress::{Activity, Languages, Progress};
 
 use crate::{is_in_language, today};
 
@@ -12,6 +12,20 @@ const POOL: &str = "coding_practice";
 const MAX_PROBLEMS: usize = 3;
 /// A problem is drawn from at least this many where possible, so that none comes up too often.
 const ENOUGH_CHOICES: usize = 25;
+
+/// Returns the language in which the learner solves coding problems, unless the course has none for
+/// them.
+pub fn problem_language(course: &Course, languages: &Languages) -> Option<Language> {
+    let has_some = |language| {
+        let mut pool = course
+            .exercises()
+            .iter()
+            .filter(|it| course.topic(it).id == POOL);
+        pool.any(|it| languages.pick_version(it, &[language]) == Some(language))
+    };
+    let mut candidates = languages.for_interviews().iter().copied();
+    candidates.find(|&it| it.has_all_problems() || has_some(it))
+}
 
 /// The mixes of difficulties that suit a level, best first.
 fn mixes(level: Level) -> &'static [&'static [Difficulty]] {
@@ -52,7 +66,14 @@ pub fn draw<'c>(
     if exercises.is_empty() {
         exercises = all().collect();
     }
-    let exercises = by_preference(progress, activity, exercises);
+    let mut exercises = by_preference(progress, activity, exercises);
+    // An interview doesn't fall back on the base language while the preferred one has problems.
+    let preferred = progress.languages.first();
+    if preferred != progress.languages.base()
+        && exercises.iter().any(|it| it.language() == preferred)
+    {
+        exercises.retain(|it| it.language() == preferred);
+    }
     let is_solved = |exercise: &&Exercise| progress.is_done(&exercise.name);
     let pool = Pool {
         course,

@@ -12,6 +12,7 @@ use backlings_course::{
 use backlings_progress::{InterviewPlan, Languages, TaskKind};
 
 use crate::inclusion::{is_chapter_for, teaches_its_language};
+use crate::interview::problem_language;
 /// The factor for essential sections and exercises.
 const ESSENTIAL: f64 = 4.0;
 /// The factor for the last of the classics. It rises to twice that for the first one.
@@ -22,6 +23,8 @@ const SUPPLEMENTARY: f64 = 0.5;
 const EMPHASIZED: f64 = 1.3;
 /// The factor for system design material that is first taught at a higher level.
 const ADVANCED: f64 = 0.6;
+/// The factor for a coding problem that the learner would have to solve in their second language.
+const SECOND_LANGUAGE: f64 = 0.1;
 /// Exercises that take longer than this are worth less per minute.
 const TYPICAL_MINUTES: u32 = 30;
 
@@ -124,8 +127,10 @@ pub fn rank<'c>(
         });
         each.collect::<Vec<_>>()
     };
+    let has_second = problem_language(course, learner).is_some_and(|it| it != learner.base());
     let coding = candidates(&plan.coding, &|exercise| {
-        coding_fit(level, exercise.difficulty)
+        let is_second = has_second && learner.version_of(exercise) == Some(learner.base());
+        coding_fit(level, exercise.difficulty) * factor(is_second, SECOND_LANGUAGE)
     });
     let design_candidates = candidates(&design, &|exercise| {
         let is_advanced = first_taught(course, exercise).is_some_and(|taught| taught > level);

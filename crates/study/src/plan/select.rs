@@ -10,6 +10,7 @@ use backlings_progress::{InterviewPlan, Task, TaskKind};
 
 use super::order::teaching_order;
 use super::{Planner, Ranking};
+use crate::interview::problem_language;
 
 /// A 45-minute mock interview, plus time to go over it afterward.
 const MOCK_MINUTES: u32 = 55;
@@ -50,7 +51,7 @@ pub(super) fn select(
     minutes: u32,
 ) -> Vec<Task> {
     let Planner { course, guide, .. } = planner;
-    let language = planner.progress.languages.problems();
+    let language = planner.progress.languages.base();
     let ranking = Ranking::of_plan(course, guide, plan, &planner.progress.languages);
     let exercises = course.exercises().iter();
     let started = exercises.filter(|exercise| planner.progress.is_done(&exercise.name));
@@ -389,13 +390,18 @@ impl Selection<'_> {
         } else {
             2
         };
+        let Planner {
+            course, progress, ..
+        } = self.planner;
+        let has_problems = problem_language(course, &progress.languages).is_some();
         let mut done: Vec<&Task> = self.completed.iter().collect();
         let mut placed = Vec::new();
         for number in 0..count {
             let is_design = number % design_every == 1;
             let task = match is_design.then(|| designs.next()).flatten() {
                 Some(name) => self.task(TaskKind::MockDesign, Some(name)),
-                None => self.task(TaskKind::MockCoding, None),
+                None if has_problems => self.task(TaskKind::MockCoding, None),
+                None => continue,
             };
             let is_same = |done: &&Task| done.kind == task.kind && done.name == task.name;
             if let Some(at) = done.iter().position(is_same) {

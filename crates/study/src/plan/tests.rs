@@ -312,3 +312,30 @@ fn an_earlier_go_learners_plan_has_the_go_exercises_only_after_the_switch() {
         }
     }
 }
+
+#[test]
+fn a_plan_has_coding_mocks_only_if_the_learner_has_coding_problems() {
+    for (progress, has_problems) in [
+        (fixture::learner(&[Language::Go]), true),
+        (fixture::go_learner_without_problems(), false),
+    ] {
+        let course = fixture::course_in(Language::Go);
+        let plan = Learner { course, progress }.plan(28, 10, Level::Mid, "google");
+        assert_eq!(minutes(&plan, TaskKind::MockCoding) > 0, has_problems);
+        assert_eq!(plan.includes("island_count"), has_problems);
+        for exercise in plan.exercises().filter_map(|it| course.exercise(it)) {
+            assert!(exercise.pick_version(&[Language::Go]).is_some());
+        }
+    }
+}
+
+#[test]
+fn a_mock_interview_stays_in_go_despite_a_second_language() {
+    let progress = fixture::learner(&[Language::Go, Language::Python]);
+    let course = fixture::course_in(Language::Go);
+    for seed in 0..10 {
+        fastrand::seed(seed);
+        let drawn = crate::interview::draw(course, &progress, &Default::default(), None, 90);
+        assert!(!drawn.is_empty() && drawn.iter().all(|it| it.language() == Language::Go));
+    }
+}

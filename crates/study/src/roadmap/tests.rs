@@ -60,10 +60,18 @@ fn every_block_has_a_theme_and_at_most_ten_hours_a_week() {
             let minutes: u32 = entry.exercises.iter().map(|it| it.minutes).sum();
             let weeks = block.span().unwrap().count() as u32;
             assert!(minutes <= 600 * weeks, "{label}: {minutes} minutes");
-            // Most of the openers have no Go version.
-            if progress.languages.accepted() != [Language::Go] {
-                assert_eq!(entry.exercises[0].difficulty, Difficulty::Easy, "{label}");
-            }
+            assert_eq!(entry.exercises[0].difficulty, Difficulty::Easy, "{label}");
+        }
+    });
+}
+
+#[test]
+fn every_practice_goal_can_be_met() {
+    for_each_learner(|label, course, progress| {
+        let blocks = blocks(course, progress, &progress.roadmap);
+        for goal in blocks.iter().flat_map(|it| &it.block.unwrap().practice) {
+            let best = crate::practice::best_alternative(course, progress, goal);
+            assert!(best.is_open(progress), "{label}: {}", goal.line);
         }
     });
 }

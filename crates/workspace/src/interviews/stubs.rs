@@ -3,7 +3,7 @@
 use backlings_course::{Course, CourseError, Exercise, File, Runner};
 use backlings_judge::Sources;
 use backlings_progress::Store;
-use backlings_study::interview::{neutral_python, neutral_stub};
+use backlings_study::interview::{neutral_go, neutral_python, neutral_stub};
 
 use super::Mocks;
 use crate::formatting::is_equivalent;
@@ -90,8 +90,7 @@ fn neutral(exercise: &Exercise, name: &str, stub: &[u8], tests: &[u8]) -> Option
         Runner::Python => {
             (name == exercise.main_file()).then(|| neutral_python::neutral_stub(stub))
         }
-        // The coding problems, which interviews draw on, have no Go versions.
-        Runner::Go => None,
+        Runner::Go => (name == exercise.main_file()).then(|| neutral_go::neutral_stub(stub)),
         Runner::Rust => {
             let applies = name.ends_with(".rs") && exercise.files.iter().any(|own| own == name);
             (applies && stub.contains("todo!(")).then(|| neutral_stub(stub, tests))
@@ -104,7 +103,11 @@ impl Workspace {
     /// Returns whether `bytes` is the neutral version of a file as backlings last installed it.
     pub(crate) fn is_neutral_stub(&self, exercise: &Exercise, name: &str, bytes: &[u8]) -> bool {
         // Most files can be ruled out without parsing anything.
-        let steps = ["todo!()", neutral_python::NEUTRAL_STEP.trim_end()];
+        let steps = [
+            "todo!()",
+            neutral_python::NEUTRAL_STEP.trim_end(),
+            neutral_go::NEUTRAL_STEP,
+        ];
         if !str::from_utf8(bytes).is_ok_and(|text| steps.iter().any(|it| text.contains(it))) {
             return false;
         }

@@ -166,17 +166,15 @@ impl ProjectCode<'_> {
     }
 
     /// Replaces the project with the starter in `language`, unless the learner has edited it.
-    /// Returns whether it was replaced.
     pub(super) fn switch_starter(
         &self,
         language: Language,
         store: &mut Store,
-    ) -> Result<bool, ResetError> {
-        if !self.has_only_starter() {
-            return Ok(false);
+    ) -> Result<(), ResetError> {
+        if self.has_only_starter() {
+            self.start_in_language(language, store)?;
         }
-        self.start_in_language(language, store)?;
-        Ok(true)
+        Ok(())
     }
 
     /// Returns whether a project is missing, or is a starter that the learner hasn't edited.

@@ -1,5 +1,6 @@
 //! Derives the stub for a mock interview from an exercise's own stub, which outlines the approach.
 
+pub mod go;
 mod items;
 pub mod python;
 
