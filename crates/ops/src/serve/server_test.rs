@@ -56,7 +56,8 @@ pub fn run_server_test(
     };
     let _leases = judge.servers().connect(&servers, &mut job, cancel)?;
     job.env.extend(configuration);
-    let outcome = by_line(without_libtest(&path, print), |sink| {
+    let has_learner_code = !exercise.edits_project() && exercise.needs().writes.is_some();
+    let outcome = by_line(without_libtest(&path, has_learner_code, print), |sink| {
         prebuilt::run_tests(judge.supervisor(), &job, cancel, sink)
     });
     let _ = fs::remove_file(&job.program);
@@ -88,11 +89,18 @@ enum Phase {
 }
 
 /// Prints the server's own lines, without those that libtest adds around the output of `test`.
-fn without_libtest(test: &str, print: &mut dyn FnMut(&str)) -> impl FnMut(Stream, &str) {
+fn without_libtest(
+    test: &str,
+    has_learner_code: bool,
+    print: &mut dyn FnMut(&str),
+) -> impl FnMut(Stream, &str) {
     let (mut phase, failed) = (Phase::LibtestHeader, format!("{test} --- FAILED"));
+    let thread = format!("thread '{test}'");
     move |stream, text| match (stream, phase) {
         // The binary has no debug info, so a backtrace would not help.
         (Stream::Err, _) if text.starts_with(BACKTRACE_NOTE) => {}
+        // The kit reports a problem by panicking. Its message follows, and its location means nothing.
+        (Stream::Err, _) if !has_learner_code && text.starts_with(&thread) => {}
         (Stream::Err, _) => print(text),
         (_, Phase::LibtestHeader) if text.starts_with("running ") => phase = Phase::Server,
         (_, Phase::Server) if text.ends_with(&failed) || text.starts_with("test result: ") => {
@@ -100,5 +108,23 @@ fn without_libtest(test: &str, print: &mut dyn FnMut(&str)) -> impl FnMut(Stream
         }
         (_, Phase::Server) => print(text),
         (_, Phase::LibtestHeader | Phase::LibtestReport) => {}
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_panic_is_only_located_if_it_may_be_in_the_learners_code() {
+        let lines = ["thread 'serve' (7) panicked at a.rs:1:1:", "it exited"];
+        for (has_learner_code, expected) in [(true, &lines[..]), (false, &lines[1..])] {
+            let mut shown = Vec::new();
+            let mut print = |line: &str| shown.push(line.to_string());
+            for line in lines {
+                without_libtest("serve", has_learner_code, &mut print)(Stream::Err, line);
+            }
+            assert_eq!(shown, expected);
+        }
     }
 }
