@@ -38,13 +38,13 @@ func init() {
 // compilerError matches a message with its indented continuation lines.
 var compilerError = regexp.MustCompile(`(?m)^\t?(?:.*?[/\\])??([^/\\:\t\n]+\.go):(\d+)(:\d+)?: (.*(?:\n\t.*)*)`)
 
+var languageVersion = regexp.MustCompile(`requires go([\d.]+) or later \(-lang was set to go([\d.]+);.*\)`)
+
 // build writes the test binary, or reports what is wrong with the learner's code. It only returns
 // an error for a problem with the environment.
 func (e *exercise) build() error {
 	plain := map[string][]byte{"backlings_setup_test.go": fmt.Appendf(nil, setupSource, e.testPackage)}
-	withYields := maps.Clone(plain)
 	packageName := strings.TrimSuffix(e.testPackage, "_test")
-	withYields["kit/inserted/backlings_inserted.go"] = []byte(insertedSource)
 	for _, name := range slices.Sorted(maps.Keys(e.own)) {
 		file, err := parse(name, e.own[name])
 		problem := ""
@@ -57,25 +57,33 @@ func (e *exercise) build() error {
 			// The compiler reports the syntax error, which may be above the package clause.
 		case file.Name.Name != packageName:
 			problem = fmt.Sprintf("the code must start with `package %s`", packageName)
-		case err == nil:
-			withYields[name] = addYields(file, e.own[name])
 		}
 		if problem != "" {
 			reject(problem, name, "")
 			return nil
 		}
 	}
-	if e.concurrent {
-		if _, err := e.compile(withYields); err == nil {
-			send("ready", fields{})
-			return nil
+	compilesWithYields := func(d depth) bool {
+		files, err := instrument(e.own, d)
+		if err == nil {
+			maps.Copy(files, plain)
+			_, err = e.compile(files)
 		}
+		return err == nil
+	}
+	if e.concurrent && compilesWithYields(everything) {
+		send("ready", fields{})
+		return nil
 	}
 	// The errors have to come from the original code, because the yields move its columns.
 	output, err := e.compile(plain)
 	switch {
 	case err == nil && e.concurrent:
-		send("notes", fields{"notes": []string{"backlings couldn't add its yields to this code, " +
+		missing := "its"
+		if compilesWithYields(statementsOnly) {
+			missing = "all of its"
+		}
+		send("notes", fields{"notes": []string{"backlings couldn't add " + missing + " yields to this code, " +
 			"so the tests tried fewer goroutine interleavings than usual."}})
 		fallthrough
 	case err == nil:
@@ -130,10 +138,7 @@ func (e *exercise) reportErrors(output string) (found bool) {
 		if _, isOwn := e.own[file]; !isOwn {
 			code = "This provided file needs the names and signatures that the starter code had."
 		}
-		if strings.Contains(message, "provides package") || strings.Contains(message, "is not in std") {
-			message = "this package is not in the standard library, which is all that exercises can use"
-		}
-		reject(strings.ReplaceAll(message, "\t", "    "), file+":"+line+column, "    "+code)
+		reject(strings.ReplaceAll(reword(message), "\t", "    "), file+":"+line+column, "    "+code)
 		found = true
 	}
 	for _, problem := range []string{"import cycle not allowed", "build constraints exclude all Go files"} {
@@ -143,6 +148,15 @@ func (e *exercise) reportErrors(output string) (found bool) {
 		}
 	}
 	return found
+}
+
+// reword replaces the compiler's advice where a learner can't follow it.
+func reword(message string) string {
+	if strings.Contains(message, "provides package") || strings.Contains(message, "is not in std") {
+		return "this package is not in the standard library, which is all that exercises can use"
+	}
+	return languageVersion.ReplaceAllString(message,
+		"is new in Go $1, but exercises use the Go $2 language with every compiler, so write this the older way")
 }
 
 func reject(message, location, code string) {

@@ -101,6 +101,10 @@ func (e *exercise) describeCrash(cause, report string) failure {
 	if strings.HasSuffix(cause, "stack overflow") {
 		f.message += " (infinite recursion?)"
 	}
+	if strings.Contains(cause, "synctest") {
+		f.message = "a channel, timer or WaitGroup is shared with an earlier scenario, or with a goroutine that " +
+			"the package started\nEach scenario has its own fake clock, so create these in your functions instead."
+	}
 	for stack := range strings.SplitSeq(report, "\n\n") {
 		frames := e.frames(stack)
 		for _, frame := range frames[:min(len(frames), maxFrames)] {
@@ -133,12 +137,20 @@ func (e *exercise) describeRace(report string) failure {
 			starts = append(starts, fmt.Sprintf("goroutine started at %v", frames[0]))
 		}
 	}
-	if len(accesses) != 2 {
-		f.details = strings.Trim(report, "=\n")
-		return f
-	}
 	// The report starts with the later access.
-	f.details = strings.Join(append([]string{accesses[1], accesses[0]}, slices.Compact(starts)...), "\n")
+	slices.Reverse(accesses)
+	lines := append(accesses, slices.Compact(starts)...)
+	switch has := func(function string) bool { return strings.Contains(report, "runtime."+function+"()") }; {
+	case has("raceread") && has("racewrite"):
+		// A WaitGroup reports its misuse as a read in Add and a write in Wait, but without their callers.
+		f.message = "data race on a WaitGroup: Wait can start before the first Add or Go, and then returns too early"
+		lines = append(lines[len(accesses):], "Call Add or Go for every goroutine before anything can call Wait.")
+	case has("closechan") && has("chansend"):
+		lines = append(lines, "One goroutine closes a channel while another may still send on it.")
+	case len(accesses) < 2:
+		lines = append(lines, "An access that isn't listed happened inside the standard library.")
+	}
+	f.details = strings.Join(lines, "\n")
 	return f
 }
 

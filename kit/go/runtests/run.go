@@ -9,6 +9,8 @@ import (
 	"slices"
 	"strings"
 	"time"
+
+	"kit/turns"
 )
 
 // rerunBudget limits the time for finding out which failures depend on the yields.
@@ -68,7 +70,7 @@ func testCommand(ctx context.Context, name, setting string) *exec.Cmd {
 func compareWithGoTest(name string, f failure, budget time.Duration) string {
 	ctx, cancel := context.WithTimeout(context.Background(), budget)
 	defer cancel()
-	rerun := testCommand(ctx, name, yieldsOff+"=1")
+	rerun := testCommand(ctx, name, turns.YieldsOff+"=1")
 	var exit *exec.ExitError
 	// If an earlier schedule passed, a rerun could only fail by chance.
 	failsToo := !strings.Contains(f.details, "Schedule ") && errors.As(rerun.Run(), &exit) && ctx.Err() == nil
@@ -81,6 +83,6 @@ func compareWithGoTest(name string, f failure, budget time.Duration) string {
 			"go test -race -run %s", name)
 	}
 	return fmt.Sprintf("Plain `go test` can pass, because this bug depends on how goroutines interleave. "+
-		"backlings lets them switch before any of your statements, as a busy server can. "+
+		"backlings lets them switch anywhere in your code, as a busy server can. "+
 		"To reproduce it, run:\n%s %s", *reproduce, strings.TrimPrefix(name, "Test"))
 }

@@ -4,95 +4,96 @@ import (
 	"fmt"
 	"go/ast"
 	"go/token"
+	"regexp"
 	"slices"
+	"strconv"
 	"strings"
 )
 
-// scenarioPackage is the import that marks an exercise as concurrent.
+// scenarioPackage is the import that marks an exercise as concurrent. The inserted code calls it too.
 const scenarioPackage = "kit/turns"
 
-// yieldsOff is the environment variable that makes the inserted calls do nothing.
-const yieldsOff = "BACKLINGS_YIELDS_OFF"
-
-// insertedSource is the package that the inserted calls refer to. It only exists during the build.
-const insertedSource = `package inserted
-
-import (
-	"kit/turns"
-	"os"
+var (
+	// replacedNames are the names in package sync for which the kit has a version of its own.
+	replacedNames = []string{"Mutex", "RWMutex", "Once", "OnceFunc", "OnceValue", "OnceValues"}
+	// A predeclared function or conversion isn't atomic, and may be part of a constant.
+	predeclared = regexp.MustCompile(`^(append|cap|complex|copy|imag|len|make|max|min|new|real|recover|` +
+		`any|bool|byte|rune|string|(u?int|float)\d*)$`)
+	// The methods of an atomic value that take exactly one argument
+	atomicUpdate = regexp.MustCompile(`\.(Store|Add|Swap|And|Or)$`)
 )
 
-var enabled = os.Getenv("` + yieldsOff + `") == ""
+// A depth says how much of the code to rewrite.
+type depth int
 
-//go:norace
-func Yield() {
-	if enabled {
-		turns.Yield()
+const (
+	// everything involves guesses about types, so unusual code may no longer compile.
+	everything depth = iota
+	statementsOnly
+)
+
+// instrument returns the learner's files as the tests run them. Every line keeps its number.
+func instrument(own map[string][]byte, d depth) (map[string][]byte, error) {
+	sources := map[string][]byte{}
+	for name, source := range own {
+		file, err := parse(name, source)
+		if err != nil {
+			return nil, err
+		}
+		r := &rewriter{editor{file: file, source: source}, name}
+		r.insert(file.Name.End(), "; import _backlings "+strconv.Quote(scenarioPackage))
+		r.addLine("var _ = _backlings.Yield")
+		ast.PreorderStack(file, nil, func(node ast.Node, parents []ast.Node) bool {
+			r.statement(node)
+			if d == everything {
+				r.expression(node, parents)
+			}
+			return true
+		})
+		sources[name] = r.apply()
 	}
-}
-
-func After[T any](value T) T {
-	Yield()
-	return value
-}
-
-// Step reports a placeholder's panic even if the learner's code recovers from it.
-func Step(message string) string {
-	println("panic:", message)
-	return message
-}
-`
-
-// An edit replaces the source between two positions.
-type edit struct {
-	start, end token.Pos
-	text       string
+	if d == statementsOnly {
+		return sources, nil
+	}
+	return sources, addReset(sources)
 }
 
 type rewriter struct {
-	file   *ast.File
-	source []byte
-	edits  []edit
+	editor
+	name string
 }
 
-// addYields returns the source with a scheduling point before each statement, and between the read
-// and the write of an update. Every line keeps its number.
-func addYields(file *ast.File, source []byte) []byte {
-	r := &rewriter{file: file, source: source}
-	r.insert(file.Name.End(), `; import _backlings "kit/inserted"`)
-	for node := range ast.Preorder(file) {
-		switch node := node.(type) {
-		case *ast.BlockStmt:
-			r.statements(node.List)
-		case *ast.CaseClause:
-			r.statements(node.Body)
-		case *ast.CommClause:
-			r.statements(node.Body)
-		case *ast.IfStmt:
-			// Another goroutine can run in the middle of `if n.Add(-1); n.Load() == 0`. The result of a
-			// comparison is untyped, so it combines with any boolean type.
-			if node.Init != nil && !r.isSimple(node.Cond) {
-				r.insert(node.Cond.Pos(), "_backlings.After(0) != 0 || ")
-			}
-		case *ast.ForStmt:
-			if len(node.Body.List) == 0 {
-				r.insert(node.Body.Lbrace+1, "_backlings.Yield()")
-			}
-		case *ast.BinaryExpr:
-			// The race detector accepts n.Store(n.Load() + 1), but it loses updates.
-			for _, operand := range []ast.Expr{node.X, node.Y} {
-				if r.isCall(operand, ".Load") {
-					r.wrap("After", operand)
-				}
-			}
-		case *ast.CallExpr:
-			if strings.HasPrefix(r.text(node), `panic("step `) && r.text(node.Fun) == "panic" {
-				r.wrap("Step", node.Args[0])
-			}
+// statement adds a scheduling point before each statement and each deferred call.
+func (r *rewriter) statement(node ast.Node) {
+	switch node := node.(type) {
+	case *ast.BlockStmt:
+		r.statements(node.List)
+	case *ast.CaseClause:
+		r.statements(node.Body)
+	case *ast.CommClause:
+		r.statements(node.Body)
+	case *ast.DeferStmt:
+		r.insert(node.End(), "; defer "+r.yield("before the deferred", node.Call))
+	case *ast.IfStmt:
+		r.condition(node.Cond, node.Init)
+	case *ast.ForStmt:
+		r.condition(node.Cond, node.Init, node.Post)
+		if len(node.Body.List) == 0 {
+			r.insert(node.Body.Lbrace+1, r.yield("in", node))
+		}
+	case *ast.SwitchStmt:
+		if call, ok := node.Init.(*ast.ExprStmt); ok {
+			r.insert(call.Pos(), "func() { defer "+r.yield("after", call)+"; ")
+			r.insert(call.End(), " }()")
+		} else if s, ok := node.Init.(*ast.AssignStmt); ok && len(s.Lhs) == 1 && r.mayBeAtomic(s.Rhs[0]) {
+			r.yieldAfter(s.Rhs[0])
+		}
+	case *ast.CallExpr:
+		if strings.HasPrefix(r.text(node), `panic("step `) && r.text(node.Fun) == "panic" {
+			r.insert(node.Args[0].Pos(), "_backlings.ReportStep(")
+			r.insert(node.Args[0].End(), ")")
 		}
 	}
-	r.insert(file.FileEnd, "\nvar _ = _backlings.Yield\n")
-	return r.apply()
 }
 
 func (r *rewriter) statements(list []ast.Stmt) {
@@ -100,60 +101,117 @@ func (r *rewriter) statements(list []ast.Stmt) {
 		switch statement.(type) {
 		case *ast.CaseClause, *ast.CommClause, *ast.EmptyStmt:
 		default:
-			r.insert(statement.Pos(), "_backlings.Yield(); ")
+			r.insert(statement.Pos(), r.yield("before", statement)+"; ")
 			r.splitUpdate(statement)
 		}
+	}
+}
+
+// condition lets another goroutine run in the middle of `if n.Add(-1); n.Load() == 0`.
+func (r *rewriter) condition(condition ast.Expr, earlier ...ast.Stmt) {
+	hasCall := func(s ast.Stmt) bool { return s != nil && !r.isSimple(s) }
+	if condition != nil && !r.isSimple(condition) && slices.ContainsFunc(earlier, hasCall) {
+		// The result of a comparison is untyped, so it combines with any boolean type.
+		r.insert(condition.Pos(), "_backlings.YieldAfter("+r.point("before", condition)+", 0) != 0 || ")
 	}
 }
 
 // splitUpdate makes lost updates visible without the race detector.
 func (r *rewriter) splitUpdate(statement ast.Stmt) {
 	split := func(target ast.Expr, operator token.Token, operand string) {
-		text := fmt.Sprintf(" = _backlings.After(%s %.1s (%s))", r.text(target), operator, operand)
 		if r.isSimple(statement) {
-			r.edits = append(r.edits, edit{target.End(), statement.End(), text})
+			r.replace(target.End(), statement.End(), fmt.Sprintf(" = _backlings.YieldAfter(%s, %s %.1s (%s))",
+				r.point("in the middle of", statement), r.text(target), operator, operand))
 		}
 	}
 	switch s := statement.(type) {
 	case *ast.IncDecStmt:
 		split(s.X, s.Tok, "1")
 	case *ast.AssignStmt:
+		call, isCall := s.Rhs[0].(*ast.CallExpr)
 		if s.Tok == token.ADD_ASSIGN || s.Tok == token.SUB_ASSIGN {
 			split(s.Lhs[0], s.Tok, r.text(s.Rhs[0]))
-		} else if len(s.Lhs) == 1 && r.isSimple(s.Lhs[0]) && r.isCall(s.Rhs[0], "append") {
-			r.wrap("After", s.Rhs[0])
+		} else if len(s.Lhs) == 1 && r.isSimple(s.Lhs[0]) && isCall && r.text(call.Fun) == "append" {
+			r.yieldAfter(call)
 		}
 	}
+}
+
+// expression substitutes the kit's locks, and adds a scheduling point after a call in the middle of a
+// statement. The race detector accepts n.Store(n.Load() + 1), but it loses updates.
+func (r *rewriter) expression(node ast.Node, parents []ast.Node) {
+	switch node := node.(type) {
+	case *ast.SelectorExpr:
+		if slices.Contains(replacedNames, node.Sel.Name) && r.packageOf(node) == "sync" {
+			r.replace(node.X.Pos(), node.X.End(), "_backlings")
+			r.addLine("var _ " + r.text(node.X) + ".Locker")
+		}
+	case *ast.CallExpr:
+		if r.mayBeAtomic(node) && r.isOperand(node, parents) && !slices.ContainsFunc(parents, needsConstants) {
+			r.yieldAfter(node)
+		}
+	}
+}
+
+// mayBeAtomic accepts every method and every function of the learner's, so the spelling doesn't matter.
+func (r *rewriter) mayBeAtomic(expression ast.Expr) bool {
+	call, ok := expression.(*ast.CallExpr)
+	return ok && !predeclared.MatchString(r.text(call.Fun)) &&
+		slices.Contains([]string{"", "sync/atomic"}, r.packageOf(call.Fun))
+}
+
+// isOperand reports whether a call has a single result, with which its statement goes on to do more.
+func (r *rewriter) isOperand(call *ast.CallExpr, parents []ast.Node) bool {
+	switch parent := parents[len(parents)-1].(type) {
+	case *ast.ParenExpr:
+		return r.isOperand(call, parents[:len(parents)-1])
+	case *ast.ExprStmt, *ast.GoStmt, *ast.DeferStmt, *ast.ForStmt:
+		return false
+	case *ast.IfStmt:
+		return parent.Else != nil
+	case *ast.UnaryExpr:
+		return parent.Op != token.ARROW
+	case *ast.AssignStmt:
+		return len(parent.Rhs) > 1
+	case *ast.ValueSpec:
+		return len(parent.Values) > 1
+	case *ast.ReturnStmt:
+		return len(parent.Results) > 1
+	case *ast.CallExpr:
+		// In f(g()), g can have several results, unless one of the two names rules that out.
+		outer := r.text(parent.Fun)
+		return len(parent.Args) != 1 || parent.Fun == call || predeclared.MatchString(outer) ||
+			atomicUpdate.MatchString(outer) || outer == "time.Duration" ||
+			r.packageOf(call.Fun) == "sync/atomic" || strings.HasSuffix(r.text(call), ".Load()")
+	default:
+		return true
+	}
+}
+
+func needsConstants(node ast.Node) bool {
+	declaration, isDeclaration := node.(*ast.GenDecl)
+	_, isArray := node.(*ast.ArrayType)
+	return isArray || isDeclaration && declaration.Tok == token.CONST
 }
 
 // isSimple reports whether code can be repeated, because it is one line without calls or receives.
 func (r *rewriter) isSimple(node ast.Node) bool { return !strings.ContainsAny(r.text(node), "(<{\n") }
 
-func (r *rewriter) isCall(expression ast.Expr, suffix string) bool {
-	call, ok := expression.(*ast.CallExpr)
-	return ok && strings.HasSuffix(r.text(call.Fun), suffix)
-}
-
-func (r *rewriter) text(node ast.Node) string { return r.between(node.Pos(), node.End()) }
-
-func (r *rewriter) between(start, end token.Pos) string {
-	return string(r.source[start-r.file.FileStart : end-r.file.FileStart])
-}
-
-func (r *rewriter) insert(at token.Pos, text string) { r.edits = append(r.edits, edit{at, at, text}) }
-
-func (r *rewriter) wrap(function string, node ast.Node) {
-	r.insert(node.Pos(), "_backlings."+function+"(")
-	r.insert(node.End(), ")")
-}
-
-func (r *rewriter) apply() []byte {
-	slices.SortStableFunc(r.edits, func(a, b edit) int { return int(a.start - b.start) })
-	var result []byte
-	copied := r.file.FileStart
-	for _, edit := range r.edits {
-		result = append(result, r.between(copied, edit.start)+edit.text...)
-		copied = edit.end
+// point returns a string literal that names a scheduling point in reports.
+func (r *rewriter) point(relation string, node ast.Node) string {
+	code, _, _ := strings.Cut(r.text(node), "\n")
+	code = strings.TrimRight(code, " {\r")
+	if short := fmt.Sprintf("%.60s", code); short != code {
+		code = short + "…"
 	}
-	return result
+	return strconv.Quote(fmt.Sprintf("%s:%d: %s `%s`", r.name, r.lineOf(node.Pos()), relation, code))
+}
+
+func (r *rewriter) yield(relation string, node ast.Node) string {
+	return "_backlings.YieldAt(" + r.point(relation, node) + ")"
+}
+
+func (r *rewriter) yieldAfter(value ast.Expr) {
+	r.insert(value.Pos(), "_backlings.YieldAfter("+r.point("after", value)+", ")
+	r.insert(value.End(), ")")
 }

@@ -1,6 +1,7 @@
 package turns
 
 import (
+	"math/rand/v2"
 	"testing"
 
 	"kit/check"
@@ -47,8 +48,10 @@ func Go(f func()) *Call[struct{}] {
 // Together calls the functions concurrently, and waits for all of them.
 func Together(functions ...func()) {
 	var calls []*Call[struct{}]
-	for _, f := range functions {
-		calls = append(calls, Go(f))
+	// Without the race detector, the runtime would always start them in the same order.
+	order := rand.New(rand.NewPCG(currentPlan().seed, steps()))
+	for _, i := range order.Perm(len(functions)) {
+		calls = append(calls, Go(functions[i]))
 	}
 	for _, call := range calls {
 		call.Wait()
@@ -93,4 +96,19 @@ func (c *Call[T]) Returns(t *testing.T, what string) T {
 	return c.result
 }
 
-func whereBlocked() string { return describe(takeSnapshot().bubble) }
+// Finishes is a quicker [Call.Returns] for racing scenarios, after which other goroutines may still be running.
+func (c *Call[T]) Finishes(t *testing.T, what string) T {
+	t.Helper()
+	yieldUntilQuiet(quietTurns)
+	select {
+	case <-c.done:
+		return c.result
+	default:
+		return c.Returns(t, what)
+	}
+}
+
+func whereBlocked() string {
+	now := takeSnapshot()
+	return now.describe(now.bubble)
+}

@@ -30,10 +30,10 @@ func CancelDuring(t *testing.T, what string, f func(context.Context) error, expe
 	t.Helper()
 	ctx, cancel := WithCancel(context.Background())
 	call := Start(func() error { return f(ctx) })
-	for range 1 << (currentSeed() % 5) {
+	for range 1 << (currentPlan().random(0) % 5) {
 		runtime.Gosched()
 	}
 	cancel()
 	what += ", if the context is canceled just as the wait begins"
-	check.ErrorIs(t, what, call.Returns(t, what), expected)
+	check.ErrorIs(t, what, call.Finishes(t, what), expected)
 }

@@ -3,7 +3,8 @@
 // [Explore] runs a scenario under many schedules, each in a [testing/synctest] bubble. The bubble's
 // clock is fake: it jumps to the next timer once every goroutine is blocked. When backlings builds
 // tests that import this package, it turns on the race detector and inserts a call to [Yield] before
-// each statement of the answer. Plain `go test` does neither, so it finds fewer bugs.
+// each statement of the answer, and after each call in the middle of one. Plain `go test` does neither,
+// so it finds fewer bugs.
 //
 //	turns.Explore(t, 20, func(t *testing.T) {
 //		q := NewQueue()
@@ -23,6 +24,8 @@
 //     statement must say, "Don't sleep or block while holding a lock."
 //   - Put fakes in _test.go files. Reports treat the directory's other files as the answer.
 //   - Use about 5 schedules if the scenario dictates the order of events, and 200 or more if calls race.
+//   - Race the calls that fail or are canceled too. If none of them waits, [Atomic] checks the results.
+//   - Call [Stall] where the answer has to keep waiting.
 package turns
 
 import (
@@ -45,18 +48,30 @@ var answerDir string
 // first failure. It also fails if the scenario deadlocks, spins or leaves goroutines behind.
 func Explore(t *testing.T, schedules int, scenario func(t *testing.T)) {
 	t.Helper()
-	entry := reflect.ValueOf(scenario).Pointer()
+	explore(t, schedules, scenario, scenario)
+}
+
+// explore looks for the answer next to the file that defines testFunction.
+func explore(t *testing.T, schedules int, testFunction any, scenario func(t *testing.T)) {
+	t.Helper()
+	entry := reflect.ValueOf(testFunction).Pointer()
 	file, _ := runtime.FuncForPC(entry).FileLine(entry)
 	answerDir = path.Dir(file)
+	forgetPoints()
 	for seed := range schedules {
+		if ResetGlobals == nil && answerHasPool() {
+			// Two collections empty every sync.Pool, which may hold an earlier bubble's timers.
+			runtime.GC()
+			runtime.GC()
+		}
 		// A failed assertion usually strands goroutines too, which isn't worth a second report.
-		if report := run(t, seed, scenario); report != "" && !t.Failed() {
+		if report := run(t, planFor(seed, schedules, reachedPoints()), scenario); report != "" && !t.Failed() {
 			t.Error(report)
 		}
 		if t.Failed() {
 			if seed > 0 {
-				t.Logf("Schedule %d of %d failed, so the bug depends on the order in which goroutines run.",
-					seed+1, schedules)
+				t.Logf("Schedule %d of %d failed, so the bug depends on the order in which goroutines run.%s",
+					seed+1, schedules, describeSwitches())
 			}
 			t.FailNow()
 		}
@@ -65,15 +80,20 @@ func Explore(t *testing.T, schedules int, scenario func(t *testing.T)) {
 
 // run runs one schedule, and returns a report if its goroutines don't finish. Nothing can stop
 // those goroutines, so they stay blocked until the process exits.
-func run(t *testing.T, seed int, scenario func(t *testing.T)) string {
+func run(t *testing.T, p plan, scenario func(t *testing.T)) string {
 	defer runtime.GOMAXPROCS(runtime.GOMAXPROCS(1))
-	startSchedule(seed)
+	startSchedule(p)
 	defer stopSchedule()
 
 	ended := make(chan error, 1)
 	go func() {
 		defer func() { ended <- blockedError(recover()) }()
-		synctest.Test(t, scenario)
+		synctest.Test(t, func(t *testing.T) {
+			if ResetGlobals != nil {
+				ResetGlobals()
+			}
+			scenario(t)
+		})
 	}()
 
 	// synctest doesn't notice a deadlock that involves a mutex, so watch from outside the bubble.

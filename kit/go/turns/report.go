@@ -18,7 +18,7 @@ var timerWait = regexp.MustCompile(`time\.(After|Tick)\(|\.C\b`)
 // diagnose explains why a scenario's goroutines can't finish.
 func diagnose(now snapshot) string {
 	some := func(is func(goroutine) bool) bool { return slices.ContainsFunc(now.bubble, is) }
-	where := describe(now.bubble)
+	where := now.describe(now.bubble)
 	switch {
 	case steps() > maxSteps:
 		return "endless loop: a goroutine keeps spinning or polling, and the test never finishes" + where
@@ -27,6 +27,11 @@ func diagnose(now snapshot) string {
 			return "the test's goroutines are still waiting for your code to send, receive or close a channel"
 		}
 		return "goroutine leak: the test is over, but these goroutines haven't exited" + where
+	case now.locks().cause() != "":
+		return "deadlock: every goroutine is blocked" + where
+	case some(goroutine.waitsForOriginalOnce) && some(goroutine.waitsForClock):
+		return "the tests' clock can't advance while a goroutine waits for a sync.Once" + where +
+			"\nThis is a limit of plain `go test`, so test this code with backlings."
 	case some(goroutine.waitsForLock) && some(goroutine.waitsForClock) && some(goroutine.mayUnlockLater):
 		return "broken rule: " + lockRule + where +
 			"\nThe tests' clock can't advance while a goroutine waits for a lock, so unlock before you wait." +
@@ -48,6 +53,12 @@ func (g goroutine) runsScenario() bool {
 
 func (g goroutine) waitsForLock() bool { return strings.Contains(g.state, "Mutex.") }
 
+func (g goroutine) waitsForOriginalOnce() bool {
+	_, callers, _ := strings.Cut(g.stack, "\nsync.(*Mutex).Lock(")
+	lines := strings.SplitN(callers, "\n", 3)
+	return len(lines) == 3 && strings.HasPrefix(lines[2], "sync.(*Once).")
+}
+
 func (g goroutine) mayUnlockLater() bool { return len(g.calls()) > 0 && !g.waitsForLock() }
 
 func (g goroutine) waitsForChannel() bool {
@@ -60,11 +71,11 @@ func (g goroutine) waitsForClock() bool {
 }
 
 // describe lists where goroutines are in the answer. Each entry starts with a line break.
-func describe(goroutines []goroutine) string {
-	counts := map[string]int{}
+func (s snapshot) describe(goroutines []goroutine) string {
+	counts, locks := map[string]int{}, s.locks()
 	for _, g := range goroutines {
 		if entry := g.describe(); entry != "" {
-			counts[entry]++
+			counts[entry+locks.describeHolder(g)]++
 		}
 	}
 	var report strings.Builder
@@ -73,12 +84,14 @@ func describe(goroutines []goroutine) string {
 			fmt.Fprintf(&report, "\n  and %d more", len(counts)-i)
 			break
 		}
-		report.WriteString("\n  " + entry)
+		waiter, _, _ := strings.Cut(entry, "\n")
+		report.WriteString("\n  " + waiter)
 		if counts[entry] > 1 {
 			fmt.Fprintf(&report, " (%d goroutines)", counts[entry])
 		}
+		report.WriteString(entry[len(waiter):])
 	}
-	return report.String()
+	return report.String() + locks.cause()
 }
 
 // describe returns "" for a goroutine that has nothing to do with the answer.
@@ -111,6 +124,8 @@ func (g goroutine) activity(at place) string {
 		return "sleeping in a call into the test's code"
 	case strings.Contains(callees, "_test.go:"):
 		return "waiting for a call into the test's code"
+	case strings.Contains(callees, "(*Once).claimOrWait") || g.waitsForOriginalOnce():
+		return "waiting for the first call of a sync.Once to return"
 	default:
 		return blockedStates[g.state]
 	}

@@ -4,9 +4,12 @@ import (
 	"context"
 	"runtime"
 	"runtime/debug"
+	"slices"
 	"testing"
 	"time"
 )
+
+const quietTurns = 12
 
 // Settle waits until every other goroutine has exited or is blocked, even if it is on a mutex. The
 // clock doesn't advance. Only the scenario's own goroutine may call it.
@@ -14,8 +17,8 @@ func Settle() { settle() }
 
 func settle() snapshot {
 	for {
-		// A snapshot is expensive, so first outwait the longest pause in Yield.
-		yieldUntilQuiet(80)
+		// A snapshot is expensive, so first wait until it is likely to be the last one.
+		yieldUntilQuiet(quietTurns)
 		now := takeSnapshot()
 		if !now.understood {
 			settleWithoutSnapshots()
@@ -34,12 +37,12 @@ func settleWithoutSnapshots() {
 	yieldUntilQuiet(5000)
 }
 
-// yieldUntilQuiet returns once the answer has executed no statement for that many turns in a row.
+// yieldUntilQuiet returns once the answer has been inactive for that many turns in a row.
 func yieldUntilQuiet(turns int) {
 	for quiet := 0; quiet < turns; quiet++ {
-		before := steps()
+		before := activity()
 		runtime.Gosched()
-		if steps() != before {
+		if activity() != before {
 			quiet = 0
 		}
 	}
@@ -49,6 +52,14 @@ func yieldUntilQuiet(turns int) {
 func Advance(d time.Duration) {
 	time.Sleep(d)
 	Settle()
+}
+
+// Stall settles, and lets 90 seconds pass, which exposes a timeout that the statement doesn't allow. It
+// does without that if a goroutine is waiting for a lock, so the statement needs no rule about locks.
+func Stall() {
+	if now := settle(); now.understood && !slices.ContainsFunc(now.bubble, goroutine.waitsForLock) {
+		time.Sleep(90 * time.Second)
+	}
 }
 
 // Sleep waits for d, or returns ctx's error as soon as it is canceled. Use it for a fake's latency.
@@ -64,8 +75,9 @@ func Sleep(ctx context.Context, d time.Duration) error {
 // that at the end anyway, but when explains the situation, as in "after Close".
 func NoLeaks(t *testing.T, when string) {
 	t.Helper()
-	if leaked := filter(settle().bubble, goroutine.startedByAnswer); len(leaked) > 0 {
-		t.Fatalf("goroutine leak %s%s", when, describe(leaked))
+	now := settle()
+	if leaked := filter(now.bubble, goroutine.startedByAnswer); len(leaked) > 0 {
+		t.Fatalf("goroutine leak %s%s", when, now.describe(leaked))
 	}
 }
 

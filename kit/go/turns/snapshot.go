@@ -19,6 +19,7 @@ type snapshot struct {
 }
 
 type goroutine struct {
+	id     int
 	state  string // For example, "chan send".
 	bubble int    // Zero outside a bubble.
 	stack  string
@@ -96,7 +97,7 @@ func parseGoroutine(text string) (goroutine, bool) {
 	_, details, _ := strings.Cut(header, " [")
 	details, _, _ = strings.Cut(details, "]")
 	state, _, _ := strings.Cut(details, ",")
-	g := goroutine{state: strings.TrimSuffix(state, " (durable)"), stack: stack}
+	g := goroutine{id: goroutineID([]byte(header)), state: strings.TrimSuffix(state, " (durable)"), stack: stack}
 	if _, id, found := strings.Cut(details, ", synctest bubble "); found {
 		g.bubble = leadingNumber(id)
 	}

@@ -5,9 +5,10 @@ import (
 	"os"
 	"path"
 	"strings"
+	"sync"
 )
 
-// The functions in this file only improve a report's wording, so they can afford to match text
+// The functions in this file don't affect backlings' verdict, so they can afford to match text
 // instead of linking a parser into every test binary.
 
 func (p place) String() string { return fmt.Sprintf("%s:%d", path.Base(p.file), p.line) }
@@ -53,3 +54,16 @@ func (p place) enclosingFunction() place {
 }
 
 func openedBlocks(line string) int { return strings.Count(line, "{") - strings.Count(line, "}") }
+
+var answerHasPool = sync.OnceValue(func() bool {
+	entries, _ := os.ReadDir(answerDir)
+	for _, entry := range entries {
+		if path.Ext(entry.Name()) != ".go" {
+			continue
+		}
+		if text, _ := os.ReadFile(path.Join(answerDir, entry.Name())); strings.Contains(string(text), "sync.Pool") {
+			return true
+		}
+	}
+	return false
+})

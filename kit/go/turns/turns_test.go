@@ -20,7 +20,7 @@ import (
 func reportOf(t *testing.T, scenario func()) string {
 	_, file, _, _ := runtime.Caller(0)
 	answerDir = path.Dir(file) + "/testdata/answer"
-	report := run(t, 1, func(*testing.T) { scenario() })
+	report := run(t, planFor(1, 2, nil), func(*testing.T) { scenario() })
 	_, lines := place{answerDir + "/answer.go", 1}.source()
 	for n := len(lines); n > 0; n-- {
 		_, label, _ := strings.Cut(strings.TrimSpace(lines[n-1]), " // ")

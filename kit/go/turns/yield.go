@@ -15,24 +15,37 @@ const (
 // memory accesses and hide its data races. Only one goroutine runs at a time during a scenario.
 var schedule struct {
 	active bool
-	seed   uint64
+	plan   plan
 	steps  uint64
+	// skipped counts the turns that paused goroutines have given up.
+	skipped uint64
 }
 
 // never belongs to no bubble, so waiting for it also stops the fake clock.
 var never = make(chan struct{})
 
 //go:norace
-func startSchedule(seed int) { schedule.active, schedule.seed, schedule.steps = true, uint64(seed), 0 }
+func startSchedule(p plan) {
+	schedule.active, schedule.plan, schedule.steps = true, p, 0
+	for i := range points.count {
+		points.all[i].missed = 0
+	}
+	forgetClaims()
+}
 
 //go:norace
 func stopSchedule() { schedule.active = false }
 
 //go:norace
-func currentSeed() uint64 { return schedule.seed }
+func currentPlan() plan { return schedule.plan }
 
 //go:norace
 func steps() uint64 { return schedule.steps }
+
+// activity keeps changing as long as the answer is running or paused.
+//
+//go:norace
+func activity() uint64 { return schedule.steps + schedule.skipped }
 
 // haltIfEndless blocks forever once the schedule has used up its steps, so that the watchdog reports it.
 func haltIfEndless() {
@@ -43,35 +56,27 @@ func haltIfEndless() {
 
 // Yield sometimes lets other goroutines run, depending on the schedule's seed. A fake can call it to
 // be interrupted too. It does nothing outside a scenario.
-//
+func Yield() { yield("") }
+
 //go:norace
-func Yield() {
+func yield(point string) {
 	if !schedule.active {
 		return
 	}
 	schedule.steps++
+	step := schedule.steps
 	haltIfEndless()
-	for range pause(schedule.seed, schedule.steps) {
+	if step%timeSlice == 0 {
 		runtime.Gosched()
 	}
-}
-
-// pause returns the number of turns that a goroutine skips at a step. Some bugs need many switches
-// and others need one goroutine to run undisturbed, so the frequency varies with the seed.
-func pause(seed, step uint64) int {
-	if step%timeSlice == 0 {
-		return 1
+	if step > shuffledSteps {
+		return
 	}
-	if seed == 0 || step > shuffledSteps {
-		return 0
+	for range schedule.plan.pause(step, point) {
+		schedule.skipped++
+		runtime.Gosched()
 	}
-	// SplitMix64
-	x := (seed<<32 + step) * 0x9E3779B97F4A7C15
-	x = (x ^ x>>30) * 0xBF58476D1CE4E5B9
-	x = (x ^ x>>27) * 0x94D049BB133111EB
-	x ^= x >> 31
-	if oneIn := uint64(2) << (seed % 3); x%oneIn != 0 {
-		return 0
+	if point != "" {
+		recordPoint(point, schedule.steps-step)
 	}
-	return 1 << (x >> 32 % 7)
 }
