@@ -191,6 +191,7 @@ fn compare(effect: &Effect) -> (Mark, String) {
     let (mark, result) = match change {
         Ordering::Greater if with.met => (Mark::Passed, "Better"),
         Ordering::Greater => (Mark::Attention, "Better, but not enough"),
+        Ordering::Equal if with.met => (Mark::Passed, "Still met"),
         Ordering::Equal => (Mark::Attention, "No effect"),
         Ordering::Less => (Mark::Failed, "Worse"),
     };
@@ -210,4 +211,29 @@ fn compare(effect: &Effect) -> (Mark, String) {
         message += &format!(" The SLO's error budget allows {allowed}.");
     }
     (mark, message)
+}
+
+#[cfg(test)]
+mod tests {
+    use backlings_ops::evidence::response::Measurement;
+
+    use super::*;
+
+    #[test]
+    fn an_unchanged_objective_needs_attention_only_if_it_is_missed() {
+        for met in [true, false] {
+            let with = Measurement {
+                measured: "0".to_string().into(),
+                met,
+                bad_events: None,
+            };
+            let effect = Effect {
+                objective: "no order is lost".to_string().into(),
+                error_budget: None,
+                without: with.clone(),
+                with,
+            };
+            assert_eq!(matches!(compare(&effect).0, Mark::Passed), met);
+        }
+    }
 }
