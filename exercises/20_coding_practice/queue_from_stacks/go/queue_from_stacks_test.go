@@ -34,7 +34,7 @@ func play(script string) func(*problem.Steps) {
 }
 
 func TestReturnsTheOldestValue(t *testing.T) {
-	problem.Sequence(t, play("12-?e-e"))
+	problem.Sequence(t, play("e12?e-e-e"))
 }
 
 func TestKeepsTheOrderWhenCallsAreInterleaved(t *testing.T) {

@@ -1,0 +1,40 @@
+package kadane_test
+
+import (
+	"math"
+	"testing"
+
+	answer "exercises/01_data_structures/kadane/go"
+	"kit/check"
+	"kit/problem"
+)
+
+var maxSubArray = problem.Func("maxSubArray", answer.UnderTest)
+
+func TestSubarrayMayIncludeNegativeValues(t *testing.T) {
+	maxSubArray.Call(t, []int{2, -5, 3, 1, -1, 4, -2}).Returns(7)
+}
+
+func TestSubarrayIsNeverEmpty(t *testing.T) {
+	maxSubArray.Call(t, []int{-10_000}).Returns(-10_000)
+	maxSubArray.Call(t, []int{-3, -1, -2}).Returns(-1)
+	maxSubArray.Call(t, []int{-3, 0, -2}).Returns(0)
+}
+
+func TestMatchesBruteForceOnRandomSlices(t *testing.T) {
+	for rng, size := range check.Cases(300, 12) {
+		nums, best := problem.Ints(rng, size, -9, 9), math.MinInt
+		for end := range size + 1 {
+			for start := range end {
+				best = max(best, problem.Sum(nums[start:end]))
+			}
+		}
+		maxSubArray.Call(t, nums).Returns(best)
+	}
+}
+
+func TestLongSlicesAreFastEnough(t *testing.T) {
+	maxSubArray.Large(t, problem.Repeat(125_000, 10_000, -1)).Returns(1_249_875_001)
+	maxSubArray.Large(t, problem.Repeat(250_000, 10_000)).Returns(2_500_000_000)
+	maxSubArray.Large(t, problem.Repeat(250_000, -10_000)).Returns(-10_000)
+}

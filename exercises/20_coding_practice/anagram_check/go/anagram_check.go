@@ -1,0 +1,19 @@
+// # Valid Anagram
+//
+// Two services each send you a string of one-letter tags, in different orders. Return whether `t` is
+// an anagram of `s`.
+//
+// 1. Anagrams contain the same letters, each the same number of times, in any order.
+// 2. Each string has 1 to 520,000 lowercase English letters. The lengths may differ.
+// 3. Use O(n log n) time or better.
+//
+// Example: `"listen"` and `"silent"` are anagrams. `"aab"` and `"abb"` are not.
+//
+// How it's tested: examples and random strings are checked by sorting. Two strings of 520,000 letters
+// must take less than a second of CPU time.
+
+package anagram
+
+func isAnagram(s string, t string) bool {
+	panic("step 1: count the letters of both strings")
+}

@@ -1,0 +1,19 @@
+// # Best Time to Buy and Sell Stock
+//
+// `prices` holds a stock's price on each day. Return the maximum profit from one purchase followed by
+// one sale.
+//
+// 1. You have to buy on an earlier day than you sell.
+// 2. If no trade is profitable, return 0.
+// 3. There are 1 to 300,000 prices, each between 0 and 10,000. Use O(n) time.
+//
+// Example: for `[9, 2, 6, 4, 8, 1]`, buy at 2 and sell at 8, for a profit of 6.
+//
+// How it's tested: examples and random slices are checked by trying every pair. A slice of 300,000
+// prices must take less than a second of CPU time.
+
+package trade
+
+func maxProfit(prices []int) int {
+	panic("step 1: track the lowest price so far")
+}

@@ -1,0 +1,20 @@
+// # Valid Parentheses
+//
+// Before a parser reads a configuration file, it checks that the brackets are balanced. Return whether
+// the brackets in `s` are.
+//
+// 1. Every closing bracket must close the most recent bracket that is still open, and the two must be
+//    of the same type.
+// 2. Every opening bracket must be closed.
+// 3. `s` has 1 to 1,000,000 characters, all from `()[]{}`. Use O(n) time.
+//
+// Example: `"{[]}()"` is valid. `"([)]"` is not, because `)` appears where `]` was expected.
+//
+// How it's tested: examples and random strings are checked against a solution that deletes adjacent
+// pairs. A string of 1,000,000 characters must take less than a second of CPU time.
+
+package brackets
+
+func isValid(s string) bool {
+	panic("step 1: keep the open brackets on a stack")
+}

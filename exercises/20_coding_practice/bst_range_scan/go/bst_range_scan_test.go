@@ -1,0 +1,41 @@
+package rangesum_test
+
+import (
+	"slices"
+	"testing"
+
+	answer "exercises/20_coding_practice/bst_range_scan/go"
+	"kit/check"
+	"kit/problem"
+)
+
+var rangeSumBST = problem.Func("rangeSumBST", answer.UnderTest)
+
+func TestIncludesBothBounds(t *testing.T) {
+	rangeSumBST.Call(t, problem.Tree(4, 2, 6, 1, 3, nil, 7), 3, 6).Returns(13)
+}
+
+func TestRangeMayHaveNoValues(t *testing.T) {
+	rangeSumBST.Call(t, problem.Tree(4, 2, 6), 5, 5).Returns(0)
+}
+
+func TestMatchesBruteForceOnRandomTrees(t *testing.T) {
+	for rng, size := range check.Cases(300, 14) {
+		values, bounds := problem.Sorted(problem.Distinct(rng, size, 1, 19)), problem.Sorted(problem.Ints(rng, 2, 1, 20))
+		root, low, high := problem.RandomTree(rng, values), bounds[0], bounds[1]
+		inRange := slices.DeleteFunc(values, func(value int) bool { return value < low || value > high })
+		rangeSumBST.Call(t, root, low, high).Returns(problem.Sum(inRange))
+	}
+}
+
+func TestLargestSum(t *testing.T) {
+	values := problem.Range(1, 100_001)
+	rangeSumBST.Large(t, problem.BalancedTree(values), 1, 100_000).Returns(problem.Sum(values))
+}
+
+func TestSkipsSubtreesThatAreOutOfRange(t *testing.T) {
+	root := problem.BalancedTree(problem.Range(1, 100_001))
+	for _, low := range []int{1, 49_996, 99_991} {
+		rangeSumBST.Large(t, root, low, low+9).Times(20_000).Returns(10*low + 45)
+	}
+}

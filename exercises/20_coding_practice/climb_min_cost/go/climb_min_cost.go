@@ -1,0 +1,21 @@
+// # Min Cost Climbing Stairs
+//
+// A job passes through a series of stages, each of which has a cost. It can skip a stage, but never
+// two in a row. The classic version uses a staircase. Return the minimum cost of reaching the top.
+//
+// 1. Stepping on stair `i` costs `cost[i]`. You start on stair 0 or stair 1, and climb one or two
+//    stairs at a time.
+// 2. The top is just past the last stair, and it costs nothing.
+// 3. There are 2 to 400 stairs, with costs between 0 and 999.
+// 4. Trying every path is too slow. Aim for O(n) time and O(1) space.
+//
+// Example: for `[4, 6, 9]`, start on the stair that costs 6 and go straight to the top.
+//
+// How it's tested: examples and random staircases are checked by trying every path. 400 stairs must
+// take less than a second of CPU time.
+
+package stairs
+
+func minCostClimbingStairs(cost []int) int {
+	panic("step 1: find the cheapest way to each stair")
+}

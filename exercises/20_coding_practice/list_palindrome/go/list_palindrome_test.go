@@ -1,0 +1,40 @@
+package palindrome_test
+
+import (
+	"slices"
+	"testing"
+
+	answer "exercises/20_coding_practice/list_palindrome/go"
+	"kit/problem"
+)
+
+var isPalindrome = problem.Func("isPalindrome", answer.UnderTest)
+
+func TestPalindromes(t *testing.T) {
+	for _, values := range [][]int{{7}, {1, 2, 1}, {1, 2, 2, 1}} {
+		isPalindrome.Call(t, problem.List(values...)).Returns(true)
+	}
+}
+
+func TestOtherLists(t *testing.T) {
+	for _, values := range [][]int{{1, 2}, {1, 2, 3, 1}, {1, 2, 1, 2}} {
+		isPalindrome.Call(t, problem.List(values...)).Returns(false)
+	}
+}
+
+func TestAllShortLists(t *testing.T) {
+	for size := 1; size <= 8; size++ {
+		for bits := range 1 << size {
+			values := problem.Slice(size, func(i int) int { return 9 * (bits >> i & 1) })
+			isPalindrome.Call(t, problem.List(values...)).Returns(slices.Equal(values, problem.Reversed(values)))
+		}
+	}
+}
+
+func TestLongListsAreFastEnough(t *testing.T) {
+	half := problem.Repeat(10_000, problem.Range(0, 10)...)
+	values := slices.Concat(half, problem.Reversed(half))
+	isPalindrome.Large(t, problem.List(values...)).Returns(true)
+	values[100_000] = 0
+	isPalindrome.Large(t, problem.List(values...)).Returns(false)
+}

@@ -1,0 +1,20 @@
+// # Is Subsequence
+//
+// An editor's fuzzy finder matches `usercontroller` when you type `usctl`. Return whether `s` is a
+// subsequence of `t`, that is, whether you can obtain `s` by deleting letters from `t`.
+//
+// 1. The letters must appear in the same order, but they don't have to be adjacent.
+// 2. Each letter of `t` can match at most one letter of `s`.
+// 3. The empty string is a subsequence of every string.
+// 4. Each string has 0 to 300,000 lowercase letters. Use O(n) time.
+//
+// Example: `"ace"` is a subsequence of `"abcde"`, but `"aec"` and `"aa"` are not.
+//
+// How it's tested: examples and random strings are checked against a brute-force solution. Strings of
+// 200,000 and 300,000 letters must take less than a second of CPU time.
+
+package subsequence
+
+func isSubsequence(s string, t string) bool {
+	panic("step 1: match the letters of s in one pass over t")
+}

@@ -1,0 +1,27 @@
+// # Symmetric Tree
+//
+// A layout tool handles symmetric hierarchies as a special case. Return whether the binary tree is
+// symmetric.
+//
+// 1. The left subtree must be the mirror image of the right one, in both values and shape.
+// 2. The tree has 1 to 1,000 nodes, with values between -100 and 100. Aim for O(n) time.
+//
+// Example: `[1, 2, 2, nil, 3, 3]` (in level order, with `nil` for a missing child) is symmetric.
+// `[1, 2, 2, nil, 3, nil, 3]` is not, even though its two sides are equal.
+//
+// How it's tested: examples and random trees are compared with their mirror images. A tree that is 500
+// levels deep must take less than a second of CPU time.
+
+package symmetric
+
+// provided.go declares this type:
+//
+//	type TreeNode struct {
+//		Val   int
+//		Left  *TreeNode
+//		Right *TreeNode
+//	}
+
+func isSymmetric(root *TreeNode) bool {
+	panic("step 1: compare two subtrees in lockstep")
+}

@@ -1,0 +1,35 @@
+package sqrt_test
+
+import (
+	"math"
+	"testing"
+
+	answer "exercises/20_coding_practice/whole_square_root/go"
+	"kit/problem"
+)
+
+var mySqrt = problem.Func("mySqrt", answer.UnderTest)
+
+func TestRoundsDown(t *testing.T) {
+	mySqrt.Call(t, 15).Returns(3)
+	mySqrt.Call(t, 16).Returns(4)
+	mySqrt.Call(t, 17).Returns(4)
+}
+
+func TestSmallNumbers(t *testing.T) {
+	for x := range 300 {
+		mySqrt.Call(t, x).Returns(int(math.Sqrt(float64(x))))
+	}
+}
+
+func TestLargeSquaresAndTheirNeighbors(t *testing.T) {
+	for _, root := range []int{1_000, 4_097, 32_768, 46_339, 46_340} {
+		mySqrt.Call(t, root*root-1).Returns(root - 1)
+		mySqrt.Call(t, root*root).Returns(root)
+		mySqrt.Call(t, root*root+1).Returns(root)
+	}
+}
+
+func TestLargeNumberIsFastEnough(t *testing.T) {
+	mySqrt.Large(t, math.MaxInt32).Times(120_000).Returns(46_340)
+}
