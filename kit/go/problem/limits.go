@@ -14,24 +14,27 @@ import (
 	"time"
 )
 
+// A usage is an amount of CPU time, and of stack and heap bytes. The heap includes garbage.
+type usage struct {
+	cpu         time.Duration
+	stack, heap int64
+}
+
 type limits struct {
-	cpu   time.Duration
-	stack uint64
+	usage
 	muted bool
-	// exceeded is the same for every limit, because the one that a call reaches first varies.
+	// exceeded doesn't name a limit, because the one that a call reaches first varies.
 	exceeded string
 }
 
 var (
-	small = limits{time.Second / 4, deepStack, false, "didn't return in time (an infinite loop or recursion, or too slow)"}
-	large = limits{time.Second, maxStack, true, "didn't return in time (too slow, or an infinite loop or recursion)"}
+	small = limits{usage{time.Second / 4, 6 << 20, 128 << 20}, false, "didn't return in time (an infinite loop or recursion, or too slow)"}
+	large = limits{usage{time.Second, 200 << 20, 384 << 20}, true, "didn't return in time (too slow, or an infinite loop or recursion)"}
 )
 
 const (
+	// collectAt is the memory use at which the garbage collector starts.
 	collectAt = 256 << 20
-	maxHeap   = 512 << 20
-	maxStack  = 256 << 20
-	deepStack = 32 << 20
 
 	pollInterval = 10 * time.Millisecond
 	// A call that uses less than idleCPU in idlePolls polls may be deadlocked.
@@ -45,9 +48,8 @@ var configureRuntime = sync.OnceFunc(func() {
 	runtime.GOMAXPROCS(2)
 	debug.SetGCPercent(-1)
 	debug.SetMemoryLimit(collectAt)
-	measure(0) // The first call allocates, which must not count against MaxKiB.
-	// A stack overflow is fatal, so maxStack has to be reached first.
-	debug.SetMaxStack(4 * maxStack)
+	// A stack overflow is fatal, so the limits have to be reached first.
+	debug.SetMaxStack(1 << 30)
 })
 
 // A rejection is the panic with which Reject ends a call.
@@ -68,13 +70,13 @@ func supervise(t testing.TB, l limits, describe func(overLimit bool) string, wor
 	}
 	ticker := time.NewTicker(pollInterval)
 	defer ticker.Stop()
-	done, start := make(chan string, 1), cpuTime()
+	done, start := make(chan string, 1), usageSince(usage{})
 	go attempt(work, done)
 	var previous, lastIdleCheck usage
 	for polls := 1; ; polls++ {
 		select {
 		case failure := <-done:
-			if failure == "" && cpuTime()-start > l.cpu {
+			if failure == "" && cpuTime()-start.cpu > l.cpu {
 				t.Fatalf("%s\nactual:   %s", describe(true), l.exceeded)
 			}
 			if failure != "" {
@@ -83,14 +85,9 @@ func supervise(t testing.TB, l limits, describe func(overLimit bool) string, wor
 			return
 		case <-ticker.C:
 		}
-		used := measure(start)
-		if cause := l.check(used); cause != "" {
-			message := describe(true) + "\nactual:   " + l.exceeded
-			// Code that has a small input, recurses or allocates can be preempted for a stack trace.
-			if l == small || used.stack > deepStack || used.heap > previous.heap+1<<16 {
-				message += whereStopped(cause)
-			}
-			abort(t, stdout, message)
+		used := usageSince(start)
+		if used.cpu > l.cpu || used.stack > l.stack || used.heap > l.heap {
+			abort(t, stdout, describe(true)+"\nactual:   "+l.explain(used, previous))
 		}
 		if polls%idlePolls == 0 {
 			if used.cpu-lastIdleCheck.cpu < idleCPU && isDeadlocked() {
@@ -119,29 +116,27 @@ func attempt(work func(), done chan<- string) {
 	failure = ""
 }
 
-type usage struct {
-	cpu         time.Duration
-	stack, heap uint64
-}
-
 var samples = []metrics.Sample{{Name: "/memory/classes/heap/stacks:bytes"}, {Name: "/memory/classes/heap/objects:bytes"}}
 
-func measure(start time.Duration) usage {
+func usageSince(start usage) usage {
 	metrics.Read(samples)
-	return usage{cpuTime() - start, samples[0].Value.Uint64(), samples[1].Value.Uint64()}
+	stack, heap := int64(samples[0].Value.Uint64()), int64(samples[1].Value.Uint64())
+	return usage{cpuTime() - start.cpu, stack - start.stack, heap - start.heap}
 }
 
-// check describes the limit that the call has exceeded, if any.
-func (l limits) check(used usage) string {
+// explain describes a call that has exceeded a limit, given its usage at the last two polls.
+func (l limits) explain(used, previous usage) string {
+	isDeep, isAllocating := used.stack > small.stack, used.heap > previous.heap+1<<16
 	switch {
-	case used.stack > l.stack:
-		return fmt.Sprintf("in a recursion that used more than %d MiB of stack", l.stack>>20)
-	case used.heap > maxHeap:
-		return fmt.Sprintf("with more than %d MiB of memory in use", maxHeap>>20)
-	case used.cpu > l.cpu:
-		return fmt.Sprintf("after %g s of CPU time", l.cpu.Seconds())
+	case isDeep && l == small:
+		return "didn't return (an infinite recursion: check the base case, and that each call gets closer to it)"
+	case used.heap > l.heap && !isDeep:
+		return l.exceeded + whereStopped(fmt.Sprintf("after it had allocated more than %d MiB", l.heap>>20))
+	case isDeep || l == large && !isAllocating:
+		// Tracing a deep stack takes seconds, and a loop that doesn't allocate may never be preempted.
+		return l.exceeded
 	}
-	return ""
+	return l.exceeded + whereStopped(fmt.Sprintf("after %g s of CPU time", l.cpu.Seconds()))
 }
 
 // abort fails the test and ends the process, which is the only way to stop a goroutine.

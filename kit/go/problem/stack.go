@@ -35,14 +35,14 @@ func wherePanicked() string {
 	return answerLines(string(buffer[:runtime.Stack(buffer, false)]))
 }
 
-// whereStopped shows what the answer is doing. The lines of code come first, because backlings
+// whereStopped shows what the answer is doing. The cause follows the lines of code, because backlings
 // treats everything from there on as details that may vary between runs.
 func whereStopped(cause string) string {
 	for _, stack := range stacks() {
 		if lines := answerLines(stack); lines != "" && strings.Contains(stack, "kit/problem.attempt") {
 			lines += "\nThe call was stopped there " + cause + "."
 			if strings.Contains(stack, "\nfmt.Print") {
-				lines += "\nIt was printing. Printing a whole slice or map in a loop is slow, so try without that."
+				return "\nIt was printing at the time. Printing a whole slice or map in a loop is slow." + lines
 			}
 			return lines
 		}
