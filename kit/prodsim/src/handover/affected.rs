@@ -2,9 +2,20 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use super::{FILE, Findings, Recording, has_phrase, is_negative, words};
+use super::prose::{has_phrase, is_negative, split_exclusion, words};
+use super::{FILE, Findings, Recording};
 
-const METHODS: [&str; 4] = ["get", "post", "put", "delete"];
+const METHODS: [&str; 6] = ["get", "head", "post", "put", "patch", "delete"];
+/// How a clause says that something wasn't harmed.
+const UNHARMED: [&str; 7] = [
+    "fine",
+    "is ok",
+    "are ok",
+    "is healthy",
+    "are healthy",
+    "unaffected",
+    "not affected",
+];
 const EVERYTHING: [&str; 6] = ["everything", "everyone", "all", "every", "both", "whole"];
 
 /// The indices of some traces.
@@ -21,22 +32,26 @@ struct Index {
 }
 
 /// Returns whether everything that `text` names was harmed, and whether together it accounts for
-/// most of the harm. It is an error if `text` names nothing in the replay.
+/// most of the harm. What it rules out may have a tenth of the harm. It is an error if `text` names
+/// nothing in the replay.
 pub(super) fn is_true(text: &str, findings: &Findings, outage: &Recording) -> Result<bool, String> {
     let index = Index::new(findings, outage);
-    if is_negative(text) {
+    let (text, excluded) = split_exclusion(text);
+    if is_negative(&text) {
         return Ok(index.harmed.is_empty());
     }
-    let text = text.split(" not ").next().unwrap_or_default();
-    let mut named = index.paths_in(text);
-    let groups = index
-        .groups
-        .iter()
-        .filter(|(name, _)| has_phrase(text, name));
-    named.extend(groups.map(|(_, traces)| traces.clone()));
+    let is_unharmed = |clause: &String| UNHARMED.iter().any(|it| has_phrase(clause, it));
+    let (mut spared, clauses): (Vec<_>, Vec<_>) =
+        split_clauses(&text).into_iter().partition(is_unharmed);
+    spared.extend(split_clauses(&excluded));
+    let spared = Traces::from_iter(index.named_in(&spared).into_iter().flatten());
+    if 10 * spared.intersection(&index.harmed).count() > index.harmed.len() {
+        return Ok(false);
+    }
+    let (text, mut named) = (&clauses.join(" "), index.named_in(&clauses));
     let says_everything = EVERYTHING.iter().any(|it| has_phrase(text, it))
         || named.is_empty() && has_phrase(text, outage.service);
-    let is_everything = says_everything && index.is_widespread();
+    let is_everything = says_everything && (index.is_widespread() || index.spares_only(&spared));
     if named.is_empty() {
         // "Logins" or "the offers" name a route by one of its segments.
         named.extend(words(text).iter().map(|it| index.routes_like(None, it)));
@@ -52,6 +67,30 @@ pub(super) fn is_true(text: &str, findings: &Findings, outage: &Recording) -> Re
     let covered = index.harmed.iter().filter(is_named).count();
     let is_complete = is_everything || 2 * covered > index.harmed.len();
     Ok(is_complete && named.iter().all(|it| index.has_harm(it)))
+}
+
+/// Splits text at its punctuation and conjunctions. In "partitions 2 and 3", the second clause
+/// becomes "partitions 3".
+fn split_clauses(text: &str) -> Vec<String> {
+    let separators = [
+        " and ", " or ", " but ", " while ", " & ", " - ", " – ", " — ", ". ",
+    ];
+    let text = separators
+        .iter()
+        .fold(text.to_string(), |text, it| text.replace(it, ","));
+    let mut clauses = Vec::<String>::new();
+    for clause in text
+        .split([',', ';'])
+        .map(str::trim)
+        .filter(|it| !it.is_empty())
+    {
+        let previous = clauses.last().map(|it| words(it)).unwrap_or_default();
+        clauses.push(match (&previous[..], &words(clause)[..]) {
+            ([.., stem, _], [only]) if only.len() == 1 => format!("{stem} {only}"),
+            _ => clause.into(),
+        });
+    }
+    clauses
 }
 
 impl Index {
@@ -88,9 +127,56 @@ impl Index {
         !is_confined && self.routes.values().all(|it| self.has_harm(it))
     }
 
+    /// Returns whether these are whole routes or groups, and all the others were harmed.
+    fn spares_only(&self, spared: &Traces) -> bool {
+        [&self.routes, &self.groups].iter().any(|all| {
+            all.values().any(|it| it.is_subset(spared))
+                && all
+                    .values()
+                    .all(|it| it.is_subset(spared) || self.has_harm(it))
+        })
+    }
+
+    /// Returns the traces of each route, pod and group in the clauses. One that doesn't exist has none.
+    fn named_in(&self, clauses: &[String]) -> Vec<Traces> {
+        let mut named = Vec::new();
+        for clause in clauses {
+            let mut own = [self.paths_in(clause), self.groups_in(clause)].concat();
+            if let ([], [word]) = (&own[..], &words(clause)[..])
+                && clauses.len() > 1
+            {
+                own.extend(Some(self.routes_like(None, word)).filter(|it| !it.is_empty()));
+            }
+            named.extend(own);
+        }
+        named
+    }
+
+    fn groups_in(&self, clause: &str) -> Vec<Traces> {
+        let singular = |word: &String| word.trim_end_matches('s').to_string();
+        let normal = |text: &str| Vec::from_iter(words(text).iter().map(singular));
+        let written = normal(clause);
+        let mut named = Vec::new();
+        let mut is_like_a_group = false;
+        for (name, traces) in &self.groups {
+            let own = normal(name);
+            if has_phrase(clause, name)
+                || own.len() > 1 && written.windows(own.len()).any(|it| it == own)
+            {
+                named.push(traces.clone());
+            } else if let ([.., stem, _], [.., other, last]) = (&own[..], &written[..]) {
+                is_like_a_group |= stem == other && last.len() == 1 && !clause.contains('/');
+            }
+        }
+        if named.is_empty() && is_like_a_group {
+            named.push(Traces::new());
+        }
+        named
+    }
+
     /// Returns the traces of each path in `text`, which can follow a method.
     fn paths_in(&self, text: &str) -> Vec<Traces> {
-        let terms = text.split(|it: char| it.is_whitespace() || ",;\"'`[]".contains(it));
+        let terms = text.split(|it: char| it.is_whitespace() || ",;=\"'`[]“”‘’".contains(it));
         let (mut named, mut method) = (Vec::new(), None);
         for term in terms.filter(|it| !it.is_empty()) {
             if term.starts_with('/') && term.len() > 1 {

@@ -2,7 +2,8 @@
 
 use serde_json::Value;
 
-use super::{Findings, Recording, has_phrase, words};
+use super::prose::{has_phrase, words};
+use super::{Findings, Recording};
 
 /// The shortest prefix of a trace ID that is accepted. `backlings inspect` shows eight digits.
 const SHORTEST_ID: usize = 6;
@@ -17,6 +18,23 @@ pub(super) enum Citation {
     NotFound,
     Unrelated,
     ShowsFault,
+}
+
+/// Says so if [`check`] may not read all of `text`.
+pub(super) fn remark(text: &str) -> Option<String> {
+    (ids(text).count().max(times(text).count()) > MAX_CITATIONS)
+        .then(|| format!("Only the first {MAX_CITATIONS} citations in `evidence` count."))
+}
+
+fn ids(text: &str) -> impl Iterator<Item = &str> {
+    let words = text.split(|it: char| !it.is_alphanumeric());
+    words.filter(|it| it.len() >= SHORTEST_ID && it.chars().all(|it| it.is_ascii_hexdigit()))
+}
+
+fn times(text: &str) -> impl Iterator<Item = &str> {
+    let times = text.split(|it: char| !it.is_ascii_digit() && !":.".contains(it));
+    let times = times.map(|it| it.trim_matches([':', '.']));
+    times.filter(|it| it.len() == "14:00:00.000".len())
 }
 
 /// Rates the best citation in `text`. A short log line without a trace ID needs its message and its
@@ -34,15 +52,9 @@ pub(super) fn check(text: &str, findings: &Findings, replay: &Recording) -> Cita
             || trace.attribute(link).is_some_and(|it| linked.contains(&it));
         Some(is_abnormal && is_recent(trace.root().start.as_secs().cast_signed()))
     };
-    let ids = text.split(|it: char| !it.is_alphanumeric());
-    let ids =
-        ids.filter(|it| it.len() >= SHORTEST_ID && it.chars().all(|it| it.is_ascii_hexdigit()));
-    let mut cited = Vec::from_iter(ids.take(MAX_CITATIONS).filter_map(shows_fault));
+    let mut cited = Vec::from_iter(ids(text).filter_map(shows_fault).take(MAX_CITATIONS));
 
-    let times = text.split(|it: char| !it.is_ascii_digit() && !":.".contains(it));
-    let times = times.map(|it| it.trim_matches([':', '.']));
-    let times = times.filter(|it| it.len() == "14:00:00.000".len());
-    let stamps = Vec::from_iter(times.take(MAX_CITATIONS).map(|it| format!("T{it}Z")));
+    let stamps = Vec::from_iter(times(text).take(MAX_CITATIONS).map(|it| format!("T{it}Z")));
     let written = words(text);
     let may_be_message = stamps.is_empty() && written.len() >= SHORTEST_MESSAGE;
     let has_stamp = |line: &str| stamps.iter().any(|it| line.contains(it));
@@ -56,7 +68,9 @@ pub(super) fn check(text: &str, findings: &Findings, replay: &Recording) -> Cita
         if written == words(message) || has_stamp(line) && has_phrase(text, message) {
             let is_listed = findings.log_lines.iter().any(|it| line.contains(it))
                 || linked.contains(&record[link].to_string().replace('"', ""));
-            let second = record["timestamp"].as_str().and_then(super::time::second);
+            let second = record["timestamp"]
+                .as_str()
+                .and_then(|it| super::time::second(it).ok());
             cited.push(is_listed && second.is_some_and(is_recent));
             cited.extend(record["trace_id"].as_str().and_then(shows_fault));
         }

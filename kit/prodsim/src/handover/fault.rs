@@ -1,6 +1,6 @@
 //! The kinds of cause that all incidents share.
 
-use super::has_phrase;
+use super::prose::has_phrase;
 
 /// A kind of cause. The incidents' `HANDOVER.md` defines each one, and some occur in no incident.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -168,12 +168,40 @@ const NAMES: &[(Fault, &[&str])] = &[
     ),
 ];
 
+/// What can precede a kind to rule it out.
+const DENIALS: [&str; 7] = [
+    "no",
+    "not",
+    "not a",
+    "not an",
+    "not the",
+    "isn't a",
+    "rather than a",
+];
+/// The names of things whose absence is the fault, as in "no graceful shutdown".
+const SAFEGUARDS: [&str; 4] = [
+    "graceful shutdown",
+    "idempotency",
+    "health check",
+    "readiness probe",
+];
+
 impl Fault {
+    /// Returns the kind's name in `HANDOVER.md`.
+    pub(super) fn name(self) -> &'static str {
+        let entry = NAMES.iter().find(|(fault, _)| *fault == self);
+        entry.expect("every kind has a name").1[0]
+    }
+
     /// Returns the kind that `text` names, unless it names none or several.
     pub(super) fn named(text: &str) -> Option<Self> {
-        let is_named =
-            |name: &&str| has_phrase(text, name) || has_phrase(text, &format!("{name}s"));
-        let mut named = NAMES.iter().filter(|(_, names)| names.iter().any(is_named));
+        let has = |name: &str| has_phrase(text, name) || has_phrase(text, &format!("{name}s"));
+        let is_denied = |name: &&str| {
+            !SAFEGUARDS.contains(name) && DENIALS.iter().any(|it| has(&format!("{it} {name}")))
+        };
+        let mut named = NAMES
+            .iter()
+            .filter(|(_, names)| names.iter().any(|it| has(it)) && !names.iter().any(is_denied));
         let (fault, _) = named.next()?;
         named.next().is_none().then_some(*fault)
     }

@@ -1,5 +1,6 @@
 //! Parses `handover.txt`. None of these errors depends on the incident.
 
+use super::prose::{has_phrase, without_remarks};
 use super::{Fault, time};
 
 pub(crate) const FILE: &str = "handover.txt";
@@ -15,19 +16,22 @@ pub(crate) struct Handover {
     pub(super) began: i64,
     pub(super) trigger: String,
     pub(super) evidence: String,
+    /// A sentence about each line that looks like a finding, but wasn't read as one.
+    pub(super) ungraded: Vec<String>,
     /// Changes when a finding does, but not when a comment or the notes do.
     pub(super) hash: u64,
 }
 
 impl Handover {
     pub(crate) fn parse(text: &str) -> Result<Self, String> {
-        let values = fields(text)?;
+        let (values, ungraded) = fields(text)?;
         let empty = FIELDS.iter().zip(&values).filter(|(_, it)| it.is_empty());
         let empty = Vec::from_iter(empty.map(|(name, _)| format!("`{name}`")));
         if !empty.is_empty() {
             let empty = empty.join(", ");
             return Err(format!(
-                "{FILE} is incomplete: fill in {empty}, as HANDOVER.md describes"
+                "{FILE} is incomplete: fill in {empty}, as HANDOVER.md describes{}",
+                String::from_iter(ungraded.iter().map(|it| format!("\n{it}")))
             ));
         }
         let bytes = values.iter().flat_map(|it| it.bytes());
@@ -38,37 +42,57 @@ impl Handover {
                 "{FILE}: `cause` must be exactly one of the kinds in HANDOVER.md"
             ))?,
             affected: without_remarks(&affected),
-            began: time::second(&began).ok_or(format!(
-                "{FILE}: `began` must be a time with seconds, written as HH:MM:SS"
-            ))?,
+            began: time::second(&began).map_err(|rule| format!("{FILE}: `began` {rule}"))?,
             trigger: without_remarks(&trigger),
             evidence: evidence.to_lowercase(),
+            ungraded,
             hash,
         })
     }
 }
 
-/// Returns the value of each of the [`FIELDS`]. A value can continue on the next lines.
-fn fields(text: &str) -> Result<[String; 5], String> {
-    let mut values: [String; 5] = Default::default();
-    let (mut current, mut in_notes) = (None, false);
-    for (line, number) in text.lines().map(str::trim).zip(1..) {
-        let mut line = line.split(" # ").next().unwrap_or_default();
-        if line.is_empty() || line.starts_with('#') {
+/// Returns the value of each of the [`FIELDS`], and [`Handover::ungraded`]. A value can continue on
+/// the next lines.
+fn fields(text: &str) -> Result<([String; 5], Vec<String>), String> {
+    let (mut values, mut ungraded): ([String; 5], _) = (Default::default(), Vec::new());
+    let (mut current, mut in_prose) = (None::<usize>, false);
+    for (whole, number) in text.lines().zip(1..) {
+        let mut line = without_comment(whole);
+        if line.is_empty() {
             continue;
         }
-        let (name, value) = line.split_once([':', '=']).unwrap_or_default();
-        let name = name.trim().to_lowercase();
+        let (name, value) = line.split_once([':', '=', '：']).unwrap_or_default();
+        let name = name.trim_matches([' ', '\t', '-', '*', '`']).to_lowercase();
+        // A pasted log line can start with anything.
+        let may_continue =
+            current.is_some_and(|it| values[it].is_empty() || FIELDS[it] == "evidence");
+        let is_label = whole.starts_with(char::is_alphabetic)
+            && !name.is_empty()
+            && name
+                .chars()
+                .all(|it| it.is_alphabetic() || " _-".contains(it))
+            && !["also", "and"].iter().any(|it| has_phrase(&name, it));
         match FIELDS.iter().position(|it| *it == name) {
             Some(index) if values[index].is_empty() => (current, line) = (Some(index), value),
-            Some(_) if in_notes => current = None,
+            Some(_) if in_prose => {
+                ungraded.push(format!(
+                    "Line {number} repeats `{name}`, so it counts as a note."
+                ));
+                current = None;
+            }
             Some(_) => return Err(format!("{FILE}, line {number}: `{name}` appears twice")),
-            None if name == NOTES => (current, in_notes) = (None, true),
+            None if name == NOTES => (current, in_prose) = (None, true),
+            None if is_label && !may_continue && (current.is_some() || !in_prose) => {
+                ungraded.push(format!(
+                    "Line {number} counts as a note, because `{name}` isn't a field."
+                ));
+                (current, in_prose) = (None, true);
+            }
             None => {}
         }
         match current {
             Some(index) => values[index] = format!("{} {line}", values[index]).trim().into(),
-            None if in_notes => {}
+            None if in_prose => {}
             None => {
                 return Err(format!(
                     "{FILE}, line {number}: start the line with a field's name, such as `cause:`, \
@@ -77,19 +101,19 @@ fn fields(text: &str) -> Result<[String; 5], String> {
             }
         }
     }
-    Ok(values)
+    Ok((values, ungraded))
 }
 
-/// Removes the text in parentheses, unless there is nothing else.
-fn without_remarks(text: &str) -> String {
-    let mut depth = 0;
-    let outside = String::from_iter(text.chars().filter(|it| {
-        depth += i32::from(*it == '(') - i32::from(*it == ')');
-        depth <= 0 && *it != ')'
-    }));
-    if outside.trim().is_empty() {
-        text.into()
-    } else {
-        outside
-    }
+/// Trims a line and removes its comment. A `#` before a number, as in `revision #212`, starts none.
+fn without_comment(line: &str) -> &str {
+    let line = line.trim();
+    let start = line.match_indices('#').find(|&(at, _)| {
+        let is_number = line[at + 1..]
+            .trim_start()
+            .bytes()
+            .all(|it| it.is_ascii_digit())
+            || line[at + 1..].starts_with(char::is_numeric);
+        at == 0 || line[..at].ends_with(char::is_whitespace) && !is_number
+    });
+    start.map_or(line, |(at, _)| line[..at].trim_end())
 }

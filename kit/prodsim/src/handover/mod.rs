@@ -8,6 +8,7 @@ mod affected;
 mod citation;
 mod fault;
 mod file;
+mod prose;
 #[cfg(test)]
 mod tests;
 mod time;
@@ -127,9 +128,17 @@ impl Findings {
             return Ok(());
         }
         let (_, advice) = seeded::Rng::new(handover.hash).pick(&wrong);
-        Err(format!(
-            "the replay contradicts at least one of your findings. {advice}"
-        ))
+        let (cause, began) = (handover.cause.name(), handover.began);
+        let (began, triggers) = (time::show(began), triggers.join("; "));
+        let mut message = format!(
+            "the replay contradicts at least one of your findings. {advice}\n\
+             They were read as:\n  cause: {cause}\n  began: {began}\n  trigger: {triggers}"
+        );
+        let remarks = citation::remark(&handover.evidence).into_iter();
+        for remark in remarks.chain(handover.ungraded.iter().cloned()) {
+            message += &format!("\n{remark}");
+        }
+        Err(message)
     }
 
     fn began_at(&self, second: i64, outage: &Recording) -> bool {
@@ -142,27 +151,4 @@ impl Findings {
         let first = noticed.filter(|it| *it >= self.onset).min();
         (self.onset - TOLERANCE..=first.unwrap_or(self.onset) + TOLERANCE).contains(&second)
     }
-}
-
-/// Splits text into its runs of letters and its runs of digits, so that `api-3` equals `api3`.
-fn words(text: &str) -> Vec<String> {
-    let characters = Vec::from_iter(text.to_lowercase().chars());
-    let class = |it: &char| (it.is_alphabetic(), it.is_numeric());
-    let runs = characters.chunk_by(|a, b| class(a) == class(b));
-    let runs = runs.filter(|run| run[0].is_alphanumeric());
-    runs.map(String::from_iter).collect()
-}
-
-/// Returns whether `text` has the [`words`] of `phrase`, one after another.
-fn has_phrase(text: &str, phrase: &str) -> bool {
-    let phrase = words(phrase);
-    !phrase.is_empty() && words(text).windows(phrase.len()).any(|it| it == phrase)
-}
-
-/// Returns whether an answer starts with "none" or one of its synonyms.
-fn is_negative(text: &str) -> bool {
-    let negatives = ["none", "no", "nothing", "nobody", "n"];
-    words(text)
-        .first()
-        .is_none_or(|it| negatives.contains(&&**it))
 }

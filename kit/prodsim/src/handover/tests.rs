@@ -146,6 +146,70 @@ fn a_trigger_can_be_named_by_any_distinctive_part() {
 }
 
 #[test]
+fn a_zone_a_date_and_the_afternoon_are_part_of_the_time() {
+    check(
+        "began",
+        "2026-03-10T15:00:32+01:00|09:00:32 -0500|19:30:32,120+05:30|15:00:32 (UTC+1)|2:00:32 p.m.|\
+         2026-03-11T01:00:32+11:00|01:00:32 GMT+11|14:00:30-14:02:00|14:00:30-14:02|\
+         (deploy at 13:59:00) 14:00:30|alert at 14:01:00, first error at 14:00:31|\
+         10.03.26 14:00:30|14:00:30 GET /books|0m30s|30.5 s|1773151230.5|14:00:30 (+1s)",
+        "14:00:32+05:30|14:00:32 UTC-5|14:00:32 CET|14:00:32 (Europe/Berlin)|2026-03-09 14:00:30|\
+         2025-03-10T14:00:30Z|14:00:30 or 14:01:30|30m 1s|-30s|30s before the alert|2:00:32 a.m.",
+    );
+    let error = review(&findings(), &[("began", "15:00:32 CET")]).unwrap_err();
+    assert!(error.contains("must be in UTC"), "{error}");
+}
+
+#[test]
+fn what_an_answer_rules_out_is_not_taken_for_the_answer() {
+    check(
+        "cause",
+        "a bad pod, not a deadlock",
+        "not a degraded instance",
+    );
+    check(
+        "affected",
+        "everything except /books/:id|nothing but api-2|api-2; api-1 is fine|api-2 not api-1|\
+         /offer is not working on api-2|route=/offer|all pods but api-1",
+        "everything except api-2|everything but /offer|not api-2|api-2 is fine|api-2, not /offer",
+    );
+    check(
+        "trigger",
+        "the shipper, not api v5.2.0|nothing except the shipper",
+        "not the log-shipper",
+    );
+}
+
+#[test]
+fn every_item_of_a_list_counts() {
+    check(
+        "affected",
+        "api-2, offers|api-2, 1 in 4 requests|api-2 #only that one",
+        "api-2 and 1|api-2, api-9|api-2 (and api-1|PATCH /offer|api-2\nalso: api-1|\
+         /offer is not working, and api-1 too",
+    );
+    check(
+        "trigger",
+        "log-shipper from v3.0 to v3.1|log-shipper v3.1.0",
+        "log-shipper v3.1 and v5.2.0|log-shipper v3.1 or none|log-shipper v9.9",
+    );
+}
+
+#[test]
+fn an_unknown_field_is_a_note_and_a_rejection_says_how_everything_was_read() {
+    let extra = ("trigger", "shipper\nmitigation: rolled back api v5.2.0");
+    assert_eq!(review(&findings(), &[extra]), Ok(()));
+    let error = review(&findings(), &[extra, ("began", "14:00:32+01:00")]).unwrap_err();
+    for part in [
+        "began: 13:00:32 UTC",
+        "`mitigation` isn't a field",
+        "repeats `cause`",
+    ] {
+        assert!(error.contains(part), "{error}");
+    }
+}
+
+#[test]
 fn a_citation_has_to_show_the_fault() {
     check(
         "evidence",
@@ -190,7 +254,8 @@ fn a_rejection_can_name_any_of_the_wrong_findings() {
             ("began", &began),
             ("evidence", "abcdef30"),
         ];
-        review(&findings(), &edits).unwrap_err()
+        let message = review(&findings(), &edits).unwrap_err();
+        message.lines().next().unwrap().to_string()
     }));
     assert_eq!(rejections.len(), 3);
     assert!(!rejections.iter().any(|it| it.contains(char::is_numeric)));

@@ -2,22 +2,70 @@
 
 use std::collections::BTreeSet;
 
-use super::{FILE, NO_CHANGE, is_negative, time, words};
+use super::prose::{is_negative, split_exclusion, words};
+use super::{FILE, NO_CHANGE, time};
 use crate::Change;
 
 const FILLER: [&str; 13] = [
     "", "a", "an", "and", "at", "by", "for", "in", "of", "on", "the", "to", "with",
 ];
 
-/// Returns the summaries of the changes that match `text` best, or [`NO_CHANGE`].
+/// Returns the summary of each change that `text` names, and [`NO_CHANGE`] if it says `none`.
 pub(super) fn named(text: &str, changes: &[Change]) -> Result<Vec<&'static str>, String> {
+    let (text, _) = split_exclusion(text);
+    let mut alternatives = text.split(" or ");
+    let mut named = best(alternatives.next().unwrap_or_default(), changes)?;
+    // "No deploy or setting" is one answer, but "none or v1.2" is two.
+    let is_one = is_negative(&text) && versions(&text).is_empty();
+    for other in alternatives.filter(|_| !is_one) {
+        named.extend(best(other, changes).unwrap_or_default());
+    }
+    if !is_negative(&text) {
+        let (written, mut known) = (versions(&text), false);
+        for version in &written {
+            let has_it = |it: &&Change| {
+                terms(&format!("{} {}", it.summary, it.details.join(" ")))
+                    .iter()
+                    .any(|it| format!("{it}.").starts_with(&format!("{version}.")))
+            };
+            let owners = Vec::from_iter(changes.iter().filter(has_it).map(|it| it.summary));
+            known |= !owners.is_empty();
+            // In "from v1.1 to v1.2", the first version is only context.
+            if !owners.iter().any(|it| named.contains(it)) && !text.contains("from ") {
+                named.extend(owners);
+            }
+        }
+        if !written.is_empty() && !known {
+            return Err(format!(
+                "{FILE}: no change on the dashboard has the version in `trigger`"
+            ));
+        }
+    }
+    named.sort_unstable();
+    named.dedup();
+    Ok(named)
+}
+
+/// Returns the version numbers in `text` that are written with a `v`, without trailing zeros.
+fn versions(text: &str) -> Vec<String> {
+    let words = text.split(|it: char| !it.is_alphanumeric() && it != '.');
+    let numbers = words.filter_map(|it| it.strip_prefix(['v', 'V']));
+    let numbers = numbers.filter(|it| it.starts_with(char::is_numeric) && it.contains('.'));
+    numbers
+        .flat_map(terms)
+        .map(|it| it.trim_end_matches(".0").into())
+        .collect()
+}
+
+/// Returns the summaries of the changes that match `text` best, or [`NO_CHANGE`].
+fn best(text: &str, changes: &[Change]) -> Result<Vec<&'static str>, String> {
     if is_negative(text) {
         return Ok(vec![NO_CHANGE]);
     }
     if let Some(change) = marked(text, changes) {
         return Ok(vec![change.summary]);
     }
-    let (written, second) = (terms(text), time::second(text));
+    let (written, second) = (terms(text), time::second(text).ok());
     let shared = |text: &str| terms(text).intersection(&written).count();
     let score = |change: &Change| {
         let rest = format!("{:?} {}", change.kind, change.details.join(" "));
