@@ -1,0 +1,28 @@
+// # Composite indexes: the leftmost prefix rule
+//
+// A query plan may say that a query uses an index when it really uses only a prefix of that index.
+// SQLite's `EXPLAIN QUERY PLAN` shows the prefix in parentheses: `(shop=? AND day>?)`.
+//
+// Implement `Useful`, which returns the number of columns in the longest prefix that the search can
+// use.
+//
+// 1. The index's entries are sorted by its first column, then by its second, and so on.
+// 2. A search seeks to one entry and scans forward. It can use a prefix only if the entries that
+//    meet the conditions on that prefix are always adjacent, whatever the table contains.
+// 3. Every column in the prefix must have a condition.
+//
+// Example: with an index on (shop, day, cents), `cents = 5 AND day > 3 AND shop = 1` uses 2
+// columns.
+//
+// Before you start: in a phone book, where would you find everyone whose first name is Ann?
+//
+// How it's tested: the tests try examples, and indexes of up to four columns with random
+// conditions.
+
+package indexes
+
+// Useful counts the index columns that narrow a search. The query compares the columns in equal using
+// =, and those in ranges using < or >. Both are in arbitrary order, and no column appears in both.
+func Useful(index, equal, ranges []string) int {
+	panic("step 1: find the longest prefix that narrows the search")
+}
