@@ -78,7 +78,7 @@ fn variant(course: &Course, stage: &Exercise) -> Vec<File> {
 #[test]
 fn the_variants_apply_to_the_reference() {
     let course = Course::from_dir(root()).unwrap();
-    for name in ["conduit_limits", "conduit_game_day"] {
+    for name in ["conduit_limits", "conduit_game_day", "httpd_bodies"] {
         let stage = course.exercise(name).unwrap();
         let changed = variant(&course, stage) != course.solution(stage).unwrap();
         assert!(changed, "the variant of {name} changes nothing");
@@ -115,6 +115,12 @@ fn deep_flask_sample_passes_on_real_servers() {
         let own_tests = Some(TestFilter::Contains(String::new()));
         assert_passes(&course, stage, reference, own_tests);
     }
+}
+
+#[test]
+#[ignore = "deep tier"]
+fn deep_variant_of_httpd_passes() {
+    assert_variant_passes("httpd_bodies");
 }
 
 #[test]

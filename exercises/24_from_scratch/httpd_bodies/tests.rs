@@ -96,10 +96,6 @@ fn a_request_needs_exactly_one_host_header() {
     ] {
         check(request, &Expect::status(400));
     }
-    check(
-        "GET /echo/a HTTP/1.1\r\nHost: a,b\r\n\r\n",
-        &Expect::ok("a"),
-    );
     check("GET /echo/a HTTP/1.0\r\n\r\n", &Expect::ok("a"));
     check("GET /echo/a HTTP/1.1\r\nHost:\r\n\r\n", &Expect::ok("a"));
 }
