@@ -132,6 +132,17 @@ fn only_a_2xx_status_passes_a_probe() {
 }
 
 #[test]
+fn only_the_head_decides_a_probe() {
+    let gateway = start(1, 1);
+    let probe = gateway.probe("b");
+    probe.respond(200, &[("Content-Length", "100")], b"half");
+    probe.close();
+    gateway.reply_to_probes("b", &[]);
+    gateway.note("The body was cut off, but the head was complete, so that probe passed.");
+    gateway.expect_rotation(&get("/orders"), &ALL);
+}
+
+#[test]
 fn a_refused_probe_fails() {
     let gateway = Gateway::orders(json!({"backends": ["a"], "health_check": health_check(2, 1)}));
     let probe = gateway.probe("a");

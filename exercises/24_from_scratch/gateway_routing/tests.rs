@@ -96,6 +96,9 @@ fn the_method_target_and_headers_are_forwarded() {
         ("PATCH", "/orders/7?next=/a?b"),
         ("DELETE", "/orders/7;v=2"),
         ("OPTIONS", "/orders"),
+        ("GET", "/orders/%7E%41?q=%7e%41"),
+        ("GET", "/orders?x=1;y=2&k=v"),
+        ("GET", "/orders?z=100%&k=v"),
     ] {
         let headers = [
             ("Authorization", "Basic YTpi"),
@@ -172,18 +175,64 @@ fn bodies_are_forwarded_with_any_framing() {
             gateway.expect_body(&pending.expect(&[], 200).response, &body);
         }
     }
-    let (pending, call) = gateway.hold(&get("/orders").header("Accept-Encoding", "gzip"));
+    let form =
+        request("POST", "/orders").header("Content-Type", "application/x-www-form-urlencoded");
+    for request in [form, get("/orders")] {
+        let body = b"b=1+2&a=%7e";
+        gateway.expect_body(&gateway.forward(&request.body(body)), body);
+    }
+}
+
+#[test]
+fn compressed_bodies_stay_compressed() {
+    let gateway = start();
+    let (encoding, length) = (("Content-Encoding", "gzip"), GZIP.len().to_string());
+    for request in [
+        get("/orders").header("Accept-Encoding", "gzip"),
+        get("/orders"),
+    ] {
+        let (pending, call) = gateway.hold(&request);
+        call.respond(200, &[encoding, ("Content-Length", &length)], GZIP);
+        let response = pending.expect(&[], 200).response;
+        gateway.expect_body(&response, GZIP);
+        gateway.expect_header(&response, "Content-Encoding", Some("gzip"));
+    }
+    let call = gateway.forward(&request("POST", "/orders").headers(&[encoding]).body(GZIP));
+    gateway.expect_body(&call, GZIP);
+    gateway.expect_header(&call, "Content-Encoding", Some("gzip"));
+}
+
+#[test]
+fn headers_that_libraries_set_or_remove_are_kept() {
+    let gateway = start();
+    let both_ways = [
+        ("Content-Type", "application/json"),
+        ("Cache-Control", "no-cache"),
+        ("Cache-Control", "max-age=0"),
+        ("X-Name", "café"),
+    ];
+    let sent = [
+        ("User-Agent", "shop/1.0"),
+        ("Accept", "text/csv"),
+        ("Accept-Encoding", "br;q=0.5"),
+        ("Forwarded", "proto=https"),
+        ("X-Forwarded-Host", "shop.example"),
+        ("X-Forwarded-Proto", "https"),
+    ];
+    let returned = [
+        ("Server", "orders/1.0"),
+        ("Date", "Sat, 01 Jan 2000 00:00:00 GMT"),
+        ("ETag", "\"7\""),
+    ];
+    let [sent, returned] = [&sent[..], &returned].map(|it| [it, &both_ways].concat());
+    let (pending, call) = gateway.hold(&request("POST", "/orders").headers(&sent).body("{}"));
+    gateway.expect_kept_headers(&call.message(), &sent);
     call.respond(
         200,
-        &[
-            ("Content-Encoding", "gzip"),
-            ("Content-Length", &GZIP.len().to_string()),
-        ],
-        GZIP,
+        &[&returned[..], &[("Content-Length", "2")]].concat(),
+        b"{}",
     );
-    let response = pending.expect(&[], 200).response;
-    gateway.expect_body(&response, GZIP);
-    gateway.expect_header(&response, "Content-Encoding", Some("gzip"));
+    gateway.expect_kept_headers(&pending.expect(&[], 200).response, &returned);
 }
 
 #[test]
@@ -207,7 +256,10 @@ fn a_request_leaves_nothing_behind_on_its_connection() {
         gateway.check(
             status.is_none_or(|it| it == 200),
             "the gateway must serve a connection's next request, or close the connection",
-            "",
+            format!(
+                "The next request got status {}.",
+                status.unwrap_or_default()
+            ),
         );
     }
 }
@@ -295,12 +347,12 @@ fn a_late_response_is_504() {
         gateway.check(
             !pending.responds_within(ms * 3 / 4),
             "the gateway must wait for timeout_ms",
-            "",
+            "It responded before 75% of that time had passed.",
         );
         gateway.check(
             pending.responds_within(ms * 3 / 2),
             "the gateway must give up after timeout_ms",
-            "",
+            "It hadn't responded after 150% of that time.",
         );
         pending.expect(&[], 504);
         call.expect_closed();
@@ -321,7 +373,7 @@ fn a_slow_head_does_not_extend_the_timeout() {
             gateway.check(
                 call.trickle_head(trickle, ms),
                 "the gateway must give up after timeout_ms, even if the head is still arriving",
-                "",
+                "The backend's connection was still open after twice that time.",
             );
             pending.expect(&[], 504);
         }
@@ -438,6 +490,20 @@ fn waiting_requests_do_not_delay_others() {
             &pending.expect(&[], 200).response,
             format!("{index:02}").as_bytes(),
         );
+    }
+}
+
+#[test]
+fn a_pool_does_not_limit_the_waiting_requests() {
+    // Many clients allow 100 connections by default. On macOS, that many could use up the open files.
+    let crowds = if cfg!(target_os = "linux") { 6 } else { 1 };
+    let gateway = start();
+    let mut waiting = Vec::new();
+    for _ in 0..crowds {
+        for pending in gateway.send_together(&get("/orders"), CROWD) {
+            pending.expect_call("a request must reach the backend however many others are waiting");
+            waiting.push(pending);
+        }
     }
 }
 

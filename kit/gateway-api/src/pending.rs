@@ -128,6 +128,17 @@ impl<'a> Pending<'a> {
         }
     }
 
+    /// Like [`Pending::call`], but fails with `expected` if the gateway keeps the request waiting.
+    #[track_caller]
+    pub fn expect_call(&self, expected: &str) -> Call<'a> {
+        let cause = self.focus();
+        self.gateway.wait(expected, |state| {
+            let has_call = state.calls.get(&cause).is_some_and(|it| !it.is_empty());
+            (has_call || state.incoming[self.index].has_ended).then_some(())
+        });
+        self.call()
+    }
+
     /// Replies to each further call with the next of `replies`, repeating the last one, until the response
     /// ends. Without any `replies`, a call gets status 200.
     #[track_caller]

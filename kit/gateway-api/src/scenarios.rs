@@ -109,7 +109,7 @@ impl Gateway {
         self.check(
             pending.responds_within(timeout_ms * 14 / 10),
             "timeout_ms must count from the arrival of the request's head",
-            "",
+            "There was no response after 140% of that time.",
         );
         pending.expect(&[], 504);
     }
@@ -135,7 +135,7 @@ impl Gateway {
         self.check(
             call.flood(),
             "the gateway must stop a download once its client has left",
-            "",
+            "It accepted another 128 MiB.",
         );
         call.expect_closed();
     }
@@ -189,7 +189,11 @@ impl Gateway {
         for reply in replies {
             let probe = self.probe(backend);
             let overlaps = self.traffic.state().take_call(&cause).is_some();
-            self.check(!overlaps, "a backend must get only one probe at a time", "");
+            self.check(
+                !overlaps,
+                "a backend must get only one probe at a time",
+                "A second probe arrived before the first had its response.",
+            );
             probe.reply(*reply);
         }
         self.wait(&format!("backend {backend} must get a probe"), |it| {
@@ -210,6 +214,16 @@ impl Gateway {
             &format!("{} must get {expected}", role(message)),
             actual,
         );
+    }
+
+    /// Checks that each of these values has arrived. The gateway may have added others.
+    #[track_caller]
+    pub fn expect_kept_headers(&self, message: &Message, sent: &[(&str, &str)]) {
+        for (name, value) in sent {
+            if !message.header(name).is_some_and(|it| it.contains(value)) {
+                self.expect_header(message, name, Some(value));
+            }
+        }
     }
 
     /// Checks that a body has arrived unchanged.
