@@ -41,9 +41,10 @@ fn an_order_is_stored_and_accepted() {
             .with_fields(json!({"id": id, "state": "placed"}));
         shop.expect_state(id, "placed");
     }
+    let ids = Vec::from_iter(shop.orders().into_keys());
     assert!(
-        shop.orders().len() == 4,
-        "the table has items other than the four orders"
+        ids.len() == 4,
+        "after four orders, the table should have one item for each, but it has {ids:?}"
     );
 }
 
@@ -106,6 +107,7 @@ fn an_invalid_body_is_400() {
         "7",
         r#"{"card":"visa"}"#,
         r#"{"items":{"book":1}}"#,
+        r#"{"card":"visa","items":{"book":1}} x"#,
     ] {
         expect_rejected(
             &shop,
@@ -156,7 +158,7 @@ fn other_fields_are_ignored() {
     shop.expect_state("a", "placed");
     assert!(
         shop.order("a").total != Some(1),
-        "the client's `total` was stored"
+        "a request's other fields should be ignored, but its `total` of 1 was stored"
     );
 }
 
@@ -200,7 +202,8 @@ fn reused_key_is_422() {
             .expect(422, "a different order with the same key");
         assert!(
             shop.order("a") == original,
-            "a rejected request changed the order"
+            "a request that got 422 should change nothing, but it changed the order\nexpected: {original:?}\n     got: {:?}",
+            shop.order("a")
         );
     }
 }
@@ -215,11 +218,11 @@ fn racing_orders_with_one_key_have_one_winner() {
             let winner = match (first, second) {
                 (202, 422) => "visa",
                 (422, 202) => "amex",
-                _ => panic!("expected one 202 and one 422, got {first} and {second}"),
+                _ => panic!("two different orders raced with one key, so one should get 202 and the other 422, but they got {first} and {second}"),
             };
             assert!(
                 shop.order("a").card == winner,
-                "the rejected order was stored"
+                "the order with the card {winner:?} won a race for its key, but the table has the one that got 422"
             );
         },
     );

@@ -97,12 +97,24 @@ fn receipts_are_not_changed_by_late_duplicates() {
 
 #[test]
 fn dead_letters_are_kept_for_14_days() {
-    let shop = STAGE.shop();
-    let seconds = &shop.queue_attributes("dead")["MessageRetentionPeriod"];
-    assert!(
-        seconds == "1209600",
-        "the queue `dead` keeps messages for {seconds} seconds"
-    );
+    let expect_14_days = |shop: &Shop, scenario: &str| {
+        let seconds = &shop.queue_attributes("dead")["MessageRetentionPeriod"];
+        assert!(
+            seconds == "1209600",
+            "after setup succeeded {scenario}, the queue `dead` should keep messages for 14 days \
+             (1209600 seconds), but its MessageRetentionPeriod is {seconds}"
+        );
+    };
+    expect_14_days(&STAGE.shop(), "in a new account");
+
+    let shop = STAGE.shop_before_setup();
+    shop.narrate("! the queue `dead` exists with the default settings");
+    shop.aws
+        .sqs("CreateQueue", json!({"QueueName": "dead"}))
+        .unwrap();
+    if shop.try_setup() {
+        expect_14_days(&shop, "with an existing dead-letter queue");
+    }
 }
 
 #[test]

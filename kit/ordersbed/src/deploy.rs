@@ -81,7 +81,10 @@ impl Shop {
 
     /// Invokes `setup`, which must succeed.
     pub fn run_setup(&self) {
-        assert!(self.try_setup(), "setup failed");
+        assert!(
+            self.try_setup(),
+            "setup should succeed when none of its calls gets a fault, but it failed"
+        );
     }
 
     /// Checks that each of this stage's consumers has an event source.
