@@ -54,7 +54,10 @@ impl Aws {
     fn write_items(&self, input: &Value) -> Result {
         only(input, "RequestItems ReturnConsumedCapacity")?;
         let tables = || entries(&input["RequestItems"]);
-        let count = count_distinct(tables().map(|(_, requests)| list(requests)), 25)?;
+        let keys: Vec<_> = tables()
+            .map(|(table, requests)| self.written_keys(table, list(requests)))
+            .collect();
+        let count = count_distinct(keys.iter().map(Vec::as_slice), 25)?;
         let mut output = json!({"UnprocessedItems": {}});
         for (table, requests) in tables() {
             let mut unprocessed = Vec::new();
@@ -79,6 +82,16 @@ impl Aws {
             }
         }
         Ok(output)
+    }
+
+    /// Returns the key that each request writes. An invalid item stands in for its key, and fails later.
+    fn written_keys(&self, table: &str, requests: &[Value]) -> Vec<Value> {
+        let tables = self.tables.borrow();
+        let key = |request: &Value| match request.pointer("/PutRequest/Item") {
+            Some(item) => tables.key_of(table, item).unwrap_or_else(|_| item.clone()),
+            None => request["DeleteRequest"]["Key"].clone(),
+        };
+        requests.iter().map(key).collect()
     }
 
     /// Calls `operation` for each entry in `field`. `target` is the field with the queue or topic.

@@ -105,6 +105,10 @@ impl Tables {
         Some(&table.stream)
     }
 
+    pub(crate) fn key_of(&self, table: &str, item: &Value) -> Result {
+        self.get(&json!({"TableName": table}))?.key_of(item)
+    }
+
     fn get(&self, input: &Value) -> Result<&Table> {
         let name = table_name(input)?;
         self.by_name.get(name).ok_or_else(|| {

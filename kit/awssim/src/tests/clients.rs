@@ -9,14 +9,35 @@ fn signed(service: &str, method: &str, path: &str, body: &str) -> Request {
     Request::new(method, path, body).with("Authorization", &signature)
 }
 
-#[test]
-fn throttling_fails_only_part_of_a_batch() {
+fn account_with_table() -> Aws {
     let aws = Aws::new();
     let table = json!({
         "TableName": "t", "KeySchema": [{"AttributeName": "id"}],
         "AttributeDefinitions": [{"AttributeName": "id", "AttributeType": "S"}],
     });
     aws.dynamodb("CreateTable", table).unwrap();
+    aws
+}
+
+#[test]
+fn a_batch_cannot_write_one_item_twice() {
+    let aws = account_with_table();
+    let put = |id, note| json!({"PutRequest": {"Item": {"id": {"S": id}, "note": {"S": note}}}});
+    for last in [
+        put("a", "new"),
+        json!({"DeleteRequest": {"Key": {"id": {"S": "a"}}}}),
+    ] {
+        let input = json!({"RequestItems": {"t": [put("a", "old"), put("b", "old"), last]}});
+        let error = aws.dynamodb("BatchWriteItem", input).unwrap_err();
+        assert_eq!(error.code, "ValidationException");
+    }
+    let stored = aws.dynamodb("Scan", json!({"TableName": "t"})).unwrap();
+    assert_eq!(stored["Items"], json!([]));
+}
+
+#[test]
+fn throttling_fails_only_part_of_a_batch() {
+    let aws = account_with_table();
     aws.sqs("CreateQueue", json!({"QueueName": "q"})).unwrap();
     aws.function("write", |aws, it| {
         aws.dynamodb("BatchWriteItem", it.clone())
