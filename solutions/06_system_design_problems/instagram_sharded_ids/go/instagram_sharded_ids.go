@@ -1,0 +1,108 @@
+package shardedid
+
+import (
+	"errors"
+	"fmt"
+)
+
+const (
+	TimeBits     = 41
+	ShardBits    = 13
+	SequenceBits = 10
+)
+
+var ErrOutOfRange = errors.New("the value doesn't fit in its field")
+
+type ExhaustedError struct {
+	RetryAt int64 // The earliest time at which a retry will succeed.
+}
+
+func (e *ExhaustedError) Error() string {
+	return fmt.Sprintf("no IDs are left until millisecond %d", e.RetryAt)
+}
+
+type ID uint64
+
+// Compose returns ErrOutOfRange if a value is negative or too large for its field.
+func Compose(ms int64, shard, sequence int) (ID, error) {
+	// Shifting a negative number to the right never makes it 0.
+	if ms>>TimeBits != 0 || shard>>ShardBits != 0 || sequence>>SequenceBits != 0 {
+		return 0, ErrOutOfRange
+	}
+	return ID(ms)<<(ShardBits+SequenceBits) | ID(shard)<<SequenceBits | ID(sequence), nil
+}
+
+// Split is the inverse of Compose.
+func (id ID) Split() (ms int64, shard, sequence int) {
+	ms = int64(id >> (ShardBits + SequenceBits))
+	shard = int((id >> SequenceBits) & (1<<ShardBits - 1))
+	sequence = int(id & (1<<SequenceBits - 1))
+	return ms, shard, sequence
+}
+
+// A Clock returns the time in milliseconds, which is never negative.
+type Clock func() int64
+
+// A Generator generates the IDs for one logical shard.
+type Generator struct {
+	clock    Clock
+	shard    int
+	ms       int64 // The timestamp of the last ID.
+	sequence int   // The next unused sequence number for that timestamp.
+}
+
+// NewGenerator is for a valid shard that has no IDs yet.
+func NewGenerator(shard int, clock Clock) *Generator {
+	return &Generator{clock: clock, shard: shard}
+}
+
+// Resume is called after a restart, with the last ID that the shard generated.
+func Resume(last ID, clock Clock) *Generator {
+	ms, shard, sequence := last.Split()
+	return &Generator{clock: clock, shard: shard, ms: ms, sequence: sequence + 1}
+}
+
+// Next returns ErrOutOfRange if the clock's time doesn't fit in an ID. A call that fails changes nothing.
+func (g *Generator) Next() (ID, error) {
+	ms, sequence := g.ms, g.sequence
+	if now := g.clock(); now > ms {
+		ms, sequence = now, 0
+	}
+	if sequence == 1<<SequenceBits {
+		return 0, &ExhaustedError{RetryAt: ms + 1}
+	}
+	id, err := Compose(ms, g.shard, sequence)
+	if err != nil {
+		return 0, err
+	}
+	g.ms, g.sequence = ms, sequence+1
+	return id, nil
+}
+
+// A ShardMap maps logical shards to servers. There are 1 to 8,192 of each.
+type ShardMap struct {
+	serverByShard []int
+}
+
+func NewShardMap(shards, servers int) *ShardMap {
+	m := &ShardMap{serverByShard: make([]int, shards)}
+	for shard := range shards {
+		m.serverByShard[shard] = shard % servers
+	}
+	return m
+}
+
+func (m *ShardMap) ShardOf(user uint64) int {
+	return int(user % uint64(len(m.serverByShard)))
+}
+
+// ServerOf finds a photo's server from its ID alone.
+func (m *ShardMap) ServerOf(photo ID) int {
+	_, shard, _ := photo.Split()
+	return m.serverByShard[shard]
+}
+
+// Move moves one shard, possibly to a new server.
+func (m *ShardMap) Move(shard, server int) {
+	m.serverByShard[shard] = server
+}
