@@ -27,6 +27,8 @@
 //! - `SEEDED_CASE`, which `backlings run --seed` sets, selects one seed.
 //! - `RAFTBED_SEEDS=200` runs every test with the seeds 1 to 200 instead of its usual ones. That many
 //!   exceed a stage's time limit, so use `tools/checks/raft_soak.py` in backlings' repository.
+//! - With `BACKLINGS_SOAK`, each test with `random_` in its name runs a longer search instead, which chooses
+//!   its faults from the state of the cluster. backlings does that once a stage's own tests pass.
 //! - With `RAFTBED_REQUIRE_SETUP`, a scenario that ends early does fail. This checks the scenarios.
 //! - With `RAFTBED_TRACE_DIR`, each run that passes writes its timeline to that directory. Compare two
 //!   such directories with `diff -r`, or search one for `ends early` to find the avoided scenarios.

@@ -313,13 +313,17 @@ pub fn a_new_leader_does_not_read_before_it_knows_what_is_committed() {
 }
 
 pub fn retries_and_reads_survive_random_elections() {
-    STAGE.run(3, |sim| {
-        sim.run_random_elections(60);
-        Some(())
+    STAGE.test_or_soak(3, || {
+        STAGE.run(3, |sim| {
+            sim.run_random_elections(60);
+            Some(())
+        });
     });
 }
 
 pub fn the_history_is_linearizable_under_random_faults() {
-    STAGE.run_random_faults(3, 2);
-    STAGE.run_random_faults(5, 1);
+    STAGE.test_or_soak(5, || {
+        STAGE.run_random_faults(3, 2);
+        STAGE.run_random_faults(5, 1);
+    });
 }

@@ -20,18 +20,7 @@ pub fn a_healthy_cluster_elects_a_leader_and_keeps_it() {
     for nodes in [3, 5] {
         STAGE.run(nodes, |sim| {
             let leader = sim.expect_leader(&sim.nodes());
-            let term = sim.term(leader);
-            let has_changed = sim.run_until(5_000, |sim| {
-                sim.role(leader) != Role::Leader
-                    || sim.nodes().iter().any(|&node| sim.term(node) != term)
-            });
-            if has_changed.is_some() {
-                let detail = format!("n{} was the leader of term {term}", leader + 1);
-                sim.fail(
-                    "the leader or the term changed although nothing failed",
-                    &detail,
-                );
-            }
+            sim.expect_same_leader(leader, 5_000);
             Some(())
         });
     }
@@ -43,22 +32,7 @@ pub fn an_idle_cluster_sends_few_messages() {
         sim.run_for(500);
         let start = sim.mark();
         sim.run_for(2_000);
-        for from in sim.nodes() {
-            for to in sim.others(from) {
-                let count = sim.count_messages(from, to, start..sim.mark());
-                if count > 101 {
-                    let detail = format!(
-                        "n{} sent n{} {count} messages in 2 seconds",
-                        from + 1,
-                        to + 1
-                    );
-                    sim.fail(
-                        "an idle node sends more than 50 messages per second to another",
-                        &detail,
-                    );
-                }
-            }
-        }
+        sim.expect_few_messages(start);
         Some(())
     });
 }
@@ -229,13 +203,17 @@ pub fn old_messages_do_no_harm() {
 }
 
 pub fn random_elections_are_safe() {
-    STAGE.run(5, |sim| {
-        sim.run_random_elections(60);
-        Some(())
+    STAGE.test_or_soak(3, || {
+        STAGE.run(5, |sim| {
+            sim.run_random_elections(60);
+            Some(())
+        });
     });
 }
 
 pub fn elections_survive_random_faults() {
-    STAGE.run_random_faults(3, 2);
-    STAGE.run_random_faults(5, 2);
+    STAGE.test_or_soak(5, || {
+        STAGE.run_random_faults(3, 2);
+        STAGE.run_random_faults(5, 2);
+    });
 }

@@ -213,14 +213,18 @@ pub fn a_majority_makes_progress_while_nodes_restart_in_turn() {
 }
 
 pub fn logs_converge_after_random_elections_and_restarts() {
-    STAGE.run(3, |sim| {
-        sim.run_random_elections(40);
-        Some(())
+    STAGE.test_or_soak(3, || {
+        STAGE.run(3, |sim| {
+            sim.run_random_elections(40);
+            Some(())
+        });
     });
 }
 
 pub fn writes_are_linearizable_under_random_crashes() {
-    STAGE.run_random_faults(1, 1);
-    STAGE.run_random_faults(3, 2);
-    STAGE.run_random_faults(5, 1);
+    STAGE.test_or_soak(5, || {
+        STAGE.run_random_faults(1, 1);
+        STAGE.run_random_faults(3, 2);
+        STAGE.run_random_faults(5, 1);
+    });
 }

@@ -318,15 +318,19 @@ pub fn a_write_at_a_follower_takes_effect_at_most_once() {
 }
 
 pub fn logs_converge_after_random_elections() {
-    for nodes in [3, 5] {
-        STAGE.run(nodes, |sim| {
-            sim.run_random_elections(60);
-            Some(())
-        });
-    }
+    STAGE.test_or_soak(3, || {
+        for nodes in [3, 5] {
+            STAGE.run(nodes, |sim| {
+                sim.run_random_elections(60);
+                Some(())
+            });
+        }
+    });
 }
 
 pub fn writes_are_linearizable_under_random_faults() {
-    STAGE.run_random_faults(3, 2);
-    STAGE.run_random_faults(5, 1);
+    STAGE.test_or_soak(5, || {
+        STAGE.run_random_faults(3, 2);
+        STAGE.run_random_faults(5, 1);
+    });
 }

@@ -449,13 +449,17 @@ pub fn installing_snapshots_leaves_nothing_behind() {
 }
 
 pub fn logs_converge_after_random_elections() {
-    STAGE.run(3, |sim| {
-        sim.run_random_elections(40);
-        Some(())
+    STAGE.test_or_soak(3, || {
+        STAGE.run(3, |sim| {
+            sim.run_random_elections(40);
+            Some(())
+        });
     });
 }
 
 pub fn the_history_is_linearizable_under_random_faults() {
-    STAGE.run_random_faults(3, 2);
-    STAGE.run_random_faults(5, 1);
+    STAGE.test_or_soak(5, || {
+        STAGE.run_random_faults(3, 2);
+        STAGE.run_random_faults(5, 1);
+    });
 }

@@ -21,6 +21,8 @@ pub(super) struct Record {
     pub sent: (u64, usize),
     pub arrivals: Vec<Moment>,
     pub is_applied: bool,
+    /// The step that first applied it, unless the client had moved on. A node may then list it but skip it.
+    pub took_effect: Option<usize>,
     /// The reply to the latest attempt.
     pub reply: Option<Reply>,
     /// The first result, and the step that returned it.
@@ -56,6 +58,15 @@ impl Clients {
     pub fn arrived(&mut self, id: &RequestId, moment: Moment) {
         let call = self.calls[id];
         self[call].arrivals.push(moment);
+    }
+
+    /// Records that `step` lists a request in `applied`, and returns whether an earlier one did.
+    pub fn mark_applied(&mut self, call: Call, step: usize) -> bool {
+        let record = &mut self.records[call.0];
+        if self.latest[&record.client] == record.id.seq {
+            record.took_effect.get_or_insert(step);
+        }
+        std::mem::replace(&mut record.is_applied, true)
     }
 
     /// Describes a known request, for example as `c1#7 put "x" "a"`.
@@ -121,6 +132,7 @@ impl Simulation {
             sent: (self.network.now(), self.timeline.steps.len()),
             arrivals: Vec::new(),
             is_applied: false,
+            took_effect: None,
             reply: None,
             result: None,
         });

@@ -15,6 +15,14 @@ const MAX_TRICKLED: usize = 3_000;
 #[derive(Clone, Copy, Debug)]
 pub struct Mark(pub(super) usize);
 
+/// The probabilities that a message is lost, and that an earlier one on its link arrives right after it.
+/// Unlike a random delay, that puts duplicates in the middle of an exchange, however short it is.
+#[derive(Clone, Copy)]
+pub(super) struct Noise {
+    pub loss: f64,
+    pub repetition: f64,
+}
+
 impl Simulation {
     /// Connects the nodes of `group` and runs their clocks. Every other node is cut off, and its clock
     /// stalls.
@@ -177,6 +185,21 @@ impl Simulation {
         None
     }
 
+    pub(super) fn deliver_with_noise(&mut self, number: usize, noise: Noise) {
+        let message = self.messages[number].clone();
+        if self.rng.chance(noise.loss) {
+            return self.remark_lost(&message);
+        }
+        self.deliver(&message);
+        if self.rng.chance(noise.repetition) {
+            let earlier = self.messages[..=number].iter().rev();
+            let on_link = earlier.filter(|it| (it.from, it.to) == (message.from, message.to));
+            let recent = Vec::from_iter(on_link.take(*self.rng.pick(&[1, 3, 10, 50])).cloned());
+            let repeated = self.rng.pick(&recent);
+            self.deliver(repeated);
+        }
+    }
+
     pub(super) fn messages_on(&self, from: Node, to: Node, sent: Range<Mark>) -> Vec<Rc<Message>> {
         let messages = self.messages[sent.start.0..sent.end.0].iter();
         messages
@@ -187,7 +210,9 @@ impl Simulation {
 
     pub(super) fn deliver_late(&mut self, messages: &[Rc<Message>]) {
         if let Some(first) = messages.first() {
-            let (count, from, to) = (messages.len(), name(first.from), name(first.to));
+            let mut senders = Vec::from_iter(messages.iter().map(|it| it.from));
+            senders.dedup();
+            let (count, from, to) = (messages.len(), names(&senders), name(first.to));
             self.note(match count {
                 1 => format!("an earlier message from {from} reaches {to}"),
                 _ => format!("{count} earlier messages from {from} reach {to}"),

@@ -181,6 +181,7 @@ mod tests {
             sent: (0, step),
             arrivals: Vec::new(),
             is_applied: true,
+            took_effect: None,
             reply: None,
             result: result.map(|value| (Some(value.into()), step)),
         };

@@ -58,6 +58,7 @@ impl Simulation {
         let doubt = "in that term, it can only have the votes of";
         let guarantee = "a node became the leader without a majority of votes in its term";
         self.require_majority(&voters, guarantee, evidence, doubt);
+        self.members[node].activity.wins += 1;
         self.note(wins(node));
     }
 
@@ -131,7 +132,7 @@ impl Simulation {
             let detail = format!("no client sent {id}. Leave no-op entries out");
             self.fail_at_last_step("`applied` lists an unknown request", Some(detail));
         };
-        let was_applied = std::mem::replace(&mut self.clients[call].is_applied, true);
+        let was_applied = self.clients.mark_applied(call, step);
         let record = &self.clients[call];
         if was_applied || record.op.value().is_none() {
             return;

@@ -5,7 +5,10 @@ use std::collections::BTreeSet;
 use seeded::Rng;
 
 use crate::process::NodeProcess;
-use crate::protocol::{RequestId, Role, Storage};
+use crate::protocol::{Output, RequestId, Role, Storage};
+
+/// If storage shrinks by less than this, it has only lost something like a vote.
+const MIN_ENTRY_BYTES: usize = 10;
 
 /// A node's clock, which only advances while it isn't stalled.
 #[derive(Default)]
@@ -30,6 +33,16 @@ impl Clock {
     }
 }
 
+/// Counts what a node's current process has done.
+#[derive(Clone, Copy, Default)]
+pub(super) struct Activity {
+    /// The elections that it has won.
+    pub wins: u32,
+    /// The lines that wrote to its storage, and those that made it smaller.
+    pub stores: u32,
+    pub shrinks: u32,
+}
+
 pub(super) struct Member {
     /// `None` while the node is down.
     pub process: Option<NodeProcess>,
@@ -37,6 +50,7 @@ pub(super) struct Member {
     pub life: usize,
     pub lines: usize,
     pub storage: Storage,
+    pub activity: Activity,
     pub clock: Clock,
     pub rng: Rng,
     pub wake: Option<u64>,
@@ -61,6 +75,7 @@ impl Member {
             life: 0,
             lines: 0,
             storage: Storage::new(),
+            activity: Activity::default(),
             clock: Clock::default(),
             rng,
             wake: None,
@@ -74,9 +89,22 @@ impl Member {
         }
     }
 
+    /// Makes a line's changes to the storage.
+    pub fn store(&mut self, output: &Output) {
+        let size = |storage: &Storage| -> usize {
+            let values = output.store.keys().filter_map(|key| storage.get(key));
+            values.map(String::len).sum()
+        };
+        let before = size(&self.storage);
+        output.write_to(&mut self.storage);
+        self.activity.stores += 1;
+        self.activity.shrinks += u32::from(size(&self.storage) + MIN_ENTRY_BYTES <= before);
+    }
+
     /// Kills the process, and forgets what it had in memory.
     pub fn kill(&mut self) {
         self.process = None;
+        self.activity = Activity::default();
         self.wake = None;
         self.spins = 0;
         self.is_doomed = false;

@@ -14,6 +14,7 @@ mod progress;
 mod random;
 mod report;
 mod runner;
+mod search;
 mod steering;
 mod timeline;
 
@@ -35,6 +36,7 @@ use crate::process::{NodeProcess, StepError};
 use crate::protocol::{Event, Node, Output, RequestId, Role, name};
 use causality::{Knowledge, MAX_NODES};
 use clients::Clients;
+use faults::Noise;
 use member::Member;
 use network::{Due, Network};
 use report::Failure;
@@ -70,6 +72,7 @@ pub struct Simulation {
     label: String,
     rng: Rng,
     network: Network,
+    noise: Option<Noise>,
     members: Vec<Member>,
     knowledge: Vec<Knowledge>,
     messages: Vec<Rc<Message>>,
@@ -97,6 +100,7 @@ impl Simulation {
             network: Network::new(nodes, rng.next_u64(), faults),
             members: (0..nodes).map(|_| Member::new(rng.fork())).collect(),
             rng,
+            noise: None,
             knowledge: vec![Knowledge::default(); nodes],
             messages: Vec::new(),
             clients: Clients::default(),
@@ -157,6 +161,8 @@ impl Simulation {
                     let message = self.messages[number].clone();
                     if self.network.cut.contains(&(message.from, message.to)) {
                         self.remark_lost(&message);
+                    } else if let Some(noise) = self.noise {
+                        self.deliver_with_noise(number, noise);
                     } else {
                         self.deliver(&message);
                     }
@@ -268,7 +274,7 @@ impl Simulation {
         }
 
         if !output.store.is_empty() {
-            output.write_to(&mut self.members[node].storage);
+            self.members[node].store(&output);
             self.knowledge[node].store(node);
         }
         self.check_election(node, &output, step);

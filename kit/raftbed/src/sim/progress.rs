@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 
 use super::clients::quote;
 use super::timeline::names;
-use super::{Call, Simulation, Stage};
+use super::{Call, Mark, Simulation, Stage};
 use crate::protocol::{Node, Op, Reply, Role, name};
 
 const ELECTION_LIMIT: u64 = 10_000;
@@ -33,6 +33,37 @@ impl Simulation {
                 .is_none()
             {
                 return leader;
+            }
+        }
+    }
+
+    /// Checks that a healthy cluster keeps its leader and its term for `ms`.
+    pub(crate) fn expect_same_leader(&mut self, leader: Node, ms: u64) {
+        let term = self.term(leader);
+        let has_changed = |sim: &Self| {
+            sim.role(leader) != Role::Leader || sim.members.iter().any(|it| it.term != term)
+        };
+        if self.run_until(ms, has_changed).is_some() {
+            let detail = format!("{} was the leader of term {term}", name(leader));
+            self.fail(
+                "the leader or the term changed although nothing failed",
+                &detail,
+            );
+        }
+    }
+
+    /// Checks the traffic of a cluster that has been idle for the 2 seconds since `start`.
+    pub(crate) fn expect_few_messages(&mut self, start: Mark) {
+        for from in self.nodes() {
+            for to in self.others(from) {
+                let count = self.count_messages(from, to, start..self.mark());
+                if count > 101 {
+                    let (from, to) = (name(from), name(to));
+                    self.fail(
+                        "an idle node sends more than 50 messages per second to another",
+                        &format!("{from} sent {to} {count} messages in 2 seconds"),
+                    );
+                }
             }
         }
     }
@@ -250,11 +281,16 @@ impl Simulation {
         if self.stage >= Stage::Clients {
             self.with_each_leader(Self::retry_latest_requests);
         }
-        if let Some(failure) = self.check_history().or_else(|| self.unsafe_decision.take()) {
-            self.report(failure);
-        }
+        self.report_violations();
         if self.stage == Stage::SingleNode {
             self.check_exit();
+        }
+    }
+
+    /// Fails if the clients' history isn't linearizable, or a decision was made without a majority.
+    pub(super) fn report_violations(&mut self) {
+        if let Some(failure) = self.check_history().or_else(|| self.unsafe_decision.take()) {
+            self.report(failure);
         }
     }
 

@@ -5,7 +5,7 @@ use super::{Call, Simulation, Stage};
 use crate::protocol::{Node, Op, Role, name};
 
 /// Slightly more than the longest election timeout that the statements allow.
-const ELECTION_TIMEOUT: u64 = 1_100;
+pub(super) const ELECTION_TIMEOUT: u64 = 1_100;
 
 /// How long a leader gets to commit a write. It may first back up over 100 entries, one per heartbeat.
 const COMMIT_LIMIT: u64 = 12_000;
@@ -189,7 +189,7 @@ impl Simulation {
     }
 
     /// Isolates a node until it asks for votes. A leader only does that if it checks its quorum.
-    fn expire(&mut self, node: Node) {
+    pub(super) fn expire(&mut self, node: Node) {
         self.set_links(|_, _| false);
         self.set_clocks(&[node]);
         let sent = self.messages.len();

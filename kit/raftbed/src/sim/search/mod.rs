@@ -1,0 +1,200 @@
+//! The soak tests: long histories in which each fault is chosen from the state of the cluster.
+//!
+//! Faults at random times mostly hit a cluster that is idle or has no leader, and a healthy leader
+//! repairs the damage before anything depends on it. A scenario reaches one hard state, but from equal
+//! logs. Many bugs need several such states in a row, so this search builds a history term by term:
+//!
+//! - [`elections`] picks the next leader for its past: it is behind, or was deposed with requests pending.
+//! - [`terms`] lets it reach chosen followers, and cuts it off right after a store, a commit or a snapshot.
+//! - [`stragglers`] gives a turn to whatever is out of date: deposed leaders, candidates and old messages.
+//! - [`workload`] keeps clients waiting across terms, and writes so that any later result shows a loss.
+//! - [`checks`] requires progress from whichever state a history ends in.
+//!
+//! One kind of fault can hide another, as a restart hides stale state in memory. Each history
+//! therefore leaves out some kinds, which is known as swarm testing.
+
+mod checks;
+mod elections;
+mod stragglers;
+mod terms;
+mod workload;
+
+use std::env;
+
+use seeded::Rng;
+
+use super::runner::{RELIABLE, each_seed};
+use super::{Mark, Simulation, Stage};
+use crate::protocol::{Node, Role};
+use workload::Workload;
+
+/// The number of clusters in a test, of histories on each cluster, and of terms in each history.
+const RUNS: usize = 6;
+const HISTORIES: usize = 5;
+const TERMS: usize = 10;
+
+/// A run ends early once it exceeds one of these, so that a talkative design stays within its limits.
+const MAX_EVENTS: usize = 10_000;
+const MAX_OUTPUT_BYTES: usize = 16 << 20;
+
+impl Stage {
+    /// Runs `test`, or searches clusters of `nodes` nodes instead if this is the run of the soak tests.
+    pub(crate) fn test_or_soak(self, nodes: usize, test: impl FnOnce()) {
+        if env::var_os("BACKLINGS_SOAK").is_none() {
+            return test();
+        }
+        each_seed(RUNS, |rng| {
+            Search::new(self.start(nodes, rng, &RELIABLE)).run();
+        });
+    }
+}
+
+/// The probabilities of the optional faults in one history.
+#[derive(Default)]
+struct Mix {
+    /// The weights of a challenge, a comeback, a reelection and an ordinary election.
+    successions: [u32; 4],
+    /// A leader never reaches a majority.
+    stall: f64,
+    crash: f64,
+    /// A leader gets more writes than fit in a typical batch, or between two snapshots.
+    burst: f64,
+    noise: f64,
+    old_messages: f64,
+    rival: f64,
+}
+
+impl Mix {
+    fn choose(stage: Stage, rng: &mut Rng) -> Self {
+        Self {
+            successions: *rng.pick(match stage {
+                Stage::Clients => &[[3, 3, 1, 1], [1, 8, 1, 1]],
+                _ => &[[6, 1, 1, 1], [3, 5, 1, 1]],
+            }),
+            stall: *rng.pick(&[0.1, 0.1, 0.5]),
+            crash: *rng.pick(match stage {
+                Stage::Recovery => &[0.3, 0.6],
+                Stage::Clients | Stage::Snapshots => &[0.0, 0.4],
+                _ => &[0.0; 2],
+            }),
+            burst: *rng.pick(match stage {
+                Stage::Snapshots => &[0.1, 0.3],
+                _ => &[0.0, 0.1],
+            }),
+            noise: *rng.pick(&[0.0, 0.3, 0.8]),
+            old_messages: *rng.pick(&[0.1, 0.6]),
+            rival: *rng.pick(match stage {
+                Stage::Election => &[0.4, 0.8],
+                _ => &[0.0, 0.25],
+            }),
+        }
+    }
+}
+
+struct Search {
+    sim: Simulation,
+    rng: Rng,
+    mix: Mix,
+    workload: Workload,
+    /// All nodes, by when they last took part in a term. The first is probably the furthest behind.
+    by_recency: Vec<Node>,
+    /// The winners of this history's elections, and where the messages of their campaigns begin.
+    winners: Vec<(Node, Mark)>,
+    /// Whether the latest leader has had the writes that end its term.
+    has_left_entries: bool,
+    /// Where the messages of this history begin.
+    start: Mark,
+    /// The number of steps whose results have been checked.
+    checked_steps: usize,
+}
+
+impl Search {
+    fn new(mut sim: Simulation) -> Self {
+        let mut rng = sim.rng.fork();
+        Self {
+            mix: Mix::default(),
+            workload: Workload::new(sim.stage == Stage::Snapshots && rng.chance(0.3)),
+            by_recency: sim.nodes(),
+            winners: Vec::new(),
+            has_left_entries: false,
+            start: sim.mark(),
+            checked_steps: 0,
+            rng,
+            sim,
+        }
+    }
+
+    fn run(mut self) {
+        for number in 1..=HISTORIES {
+            self.begin_history(number);
+            for _ in 0..TERMS {
+                if self.room() > 0
+                    && self.is_within_limits()
+                    && let Some((leader, voters)) = self.change_leader()
+                {
+                    self.run_term(leader, voters);
+                }
+            }
+            self.check_recovery();
+            if !self.is_within_limits() {
+                break;
+            }
+        }
+        self.check_stability();
+        self.sim.report_violations();
+        self.sim.save_trace();
+    }
+
+    fn begin_history(&mut self, number: usize) {
+        let sim = &mut self.sim;
+        let title = format!("Soak test, history {number} of {HISTORIES}");
+        sim.timeline.begin_schedule(sim.network.now(), title);
+        self.mix = Mix::choose(sim.stage, &mut self.rng);
+        self.workload.begin_history(number, sim.highest_applied());
+        self.start = sim.mark();
+        let leader = sim.latest_leader(&sim.nodes());
+        self.winners = Vec::from_iter(leader.map(|it| (it, self.start)));
+    }
+
+    fn is_within_limits(&self) -> bool {
+        self.sim.timeline.steps.len() <= MAX_EVENTS && self.sim.output_bytes <= MAX_OUTPUT_BYTES
+    }
+
+    /// Returns the number of other nodes that one node needs for a majority.
+    fn needed(&self) -> usize {
+        self.sim.majority() - 1
+    }
+
+    /// Returns the nodes that aren't among `excluded`, beginning with the one that is furthest behind.
+    fn except(&self, excluded: &[Node]) -> Vec<Node> {
+        let nodes = self.by_recency.iter().copied();
+        nodes.filter(|it| !excluded.contains(it)).collect()
+    }
+
+    fn with_role(&self, role: Role) -> Vec<Node> {
+        let nodes = self.by_recency.iter().copied();
+        nodes.filter(|&it| self.sim.role(it) == role).collect()
+    }
+
+    /// Picks one of `nodes`, preferring those whose process has led or has discarded entries.
+    fn pick_eventful(&mut self, nodes: &[Node]) -> Node {
+        let weight = |&node: &Node| {
+            let activity = self.sim.members[node].activity;
+            1 + 2 * activity.wins.min(2) + 2 * activity.shrinks.min(2)
+        };
+        nodes[self.rng.weighted(&Vec::from_iter(nodes.iter().map(weight)))]
+    }
+
+    /// Connects the nodes of `group`, and runs only their clocks.
+    fn connect(&mut self, group: &[Node]) {
+        let is_up = |from, to| group.contains(&from) && group.contains(&to);
+        self.sim.set_links(is_up);
+        self.sim.set_clocks(group);
+    }
+
+    /// Stalls every clock, and loses the messages in flight. They may still arrive late.
+    fn pause(&mut self) {
+        self.connect(&[]);
+        self.sim.run_until(10, |sim| sim.network.in_flight == 0);
+    }
+}
