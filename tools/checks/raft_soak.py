@@ -3,6 +3,8 @@
     python3 tools/checks/raft_soak.py --seeds 200 PROJECT_DIR python3 main.py
     python3 tools/checks/raft_soak.py --traces /tmp/a PROJECT_DIR target/raftkv
 
+Each stage's tests are followed by its soak tests, which search longer histories.
+
 To check that runs are reproducible, write the traces of two runs, one of them under
 CPU load, and compare them with `diff -r`.
 """
@@ -16,6 +18,10 @@ from pathlib import Path
 
 ROOT = Path(__file__).resolve().parents[2]
 STAGES = ["single_node", "election", "replication", "recovery", "clients", "snapshots"]
+PHASES: list[tuple[str, list[str], dict[str, str]]] = [
+    ("own tests", [], {}),
+    ("soak tests", ["random_"], {"BACKLINGS_SOAK": "1"}),
+]
 
 
 def build(stage: str, target: Path) -> Path:
@@ -56,10 +62,11 @@ def main() -> int:
     for stage in args.stage or STAGES:
         executable = build(stage, target / "debug")
         env["BACKLINGS_STAGE"] = executable.name
-        began = time.monotonic()
-        status = subprocess.run([executable, "-q"], env=env, check=False).returncode
-        print(f"{executable.name}: {time.monotonic() - began:.1f} s", flush=True)
-        failed |= status != 0
+        for label, selection, variables in PHASES:
+            began = time.monotonic()
+            status = subprocess.call([executable, "-q", *selection], env={**env, **variables})
+            print(f"{executable.name}, {label}: {time.monotonic() - began:.1f} s", flush=True)
+            failed |= status != 0
     return int(failed)
 
 

@@ -40,7 +40,7 @@ SCRATCH_STAGE_COST = {
     "httpd": 25,
     "respd": 30,
     "gateway": 40,
-    "raftkv": 120,
+    "raftkv": 140,
     "orders": 60,
 }
 # Builds are shared, so each one counts once. GROUP_COST is for the dependency groups not listed.
@@ -197,7 +197,7 @@ OPTIONAL = (
     ),
     Check(
         "deep_raft",
-        240,
+        420,
         paths=("kit/raftbed/*", "finished-projects/raftkv/*", "tools/checks/raft_*"),
     ),
     Check(

@@ -5,6 +5,8 @@
 //! a rival runs for election with the victim's vote, the victim leads, every key is read, and every
 //! client retries its last request. At the end, the whole history must be linearizable.
 //!
+//! Once a stage passes, its random tests run again as soak tests, which `sim/search` generates.
+//!
 //! `?` ends a schedule whose setup your nodes have avoided, which is not a failure.
 
 #![allow(
