@@ -16,6 +16,9 @@ func checkBalance(t *testing.T, events []Event, version int, expected int64) {
 		names = append(names, strings.TrimPrefix(fmt.Sprintf("%T%v", event, event), "account."))
 	}
 	what := fmt.Sprintf("Balance([%s], %d)", strings.Join(names, ", "), version)
+	if version > len(events) && cap(events) > len(events) {
+		what += ", where the slice has spare capacity beyond its length"
+	}
 	defer check.ReportPanic(t, what)
 	check.Equal(t, what, Balance(events, version), expected)
 }
