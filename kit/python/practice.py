@@ -334,7 +334,7 @@ class Design(_Answer):
             start = max(0, end - (5 if end > 40 else 40))
             shown = [f"... {start:,} operations ..."] if start else []
             shown += [show_call(step[0], step[1:]) for step in steps[start:end]]
-            history = ", ".join([show_call(self.class_name, args), *shown])
+            history = "\n".join([show_call(self.class_name, args), *shown])
             return expecting(history, wanted[end - 1] if end else None)
 
         attempt(partial(limited, run, seconds, self.recursion_limit), describe)
@@ -351,7 +351,7 @@ def check_calls(
     history: list[Sequence[Any]] = []
 
     def describe(timed_out: bool) -> str:
-        return ", ".join([what, *(show_call(name, args) for name, *args in history)]) + "\n"
+        return "\n".join([what, *(show_call(name, args) for name, *args in history)]) + "\n"
 
     def run() -> None:
         for name, *args in calls:

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import os
 import sys
 import threading
 import time
@@ -9,12 +10,11 @@ from collections import deque
 from collections.abc import Callable
 from contextlib import suppress
 from functools import wraps
+from traceback import walk_tb
 from types import FrameType
 from typing import Any
 
-from practice_results import (
-    Rejected,
-)
+from practice_results import Rejected, show
 
 __unittest = __tracebackhide__ = True  # unittest and pytest omit this file from tracebacks.
 
@@ -123,6 +123,18 @@ def _watch(worker: threading.Thread) -> None:
         worker.join(0.05)
 
 
+def _print_failed_call(error: BaseException, test_file: str) -> None:
+    """Prints the call into the answer that raised `error`, because a traceback omits arguments."""
+    answer = os.path.basename(test_file).removeprefix("test_")
+    for frame, _ in walk_tb(error.__traceback__):
+        code, values = frame.f_code, frame.f_locals
+        if os.path.basename(code.co_filename) == answer:
+            names = code.co_varnames[: code.co_argcount + code.co_kwonlyargcount]
+            args = ", ".join(f"{name}={show(values[name])}" for name in names if name != "self")
+            print(f"the call, with its arguments at the time of the error: {code.co_name}({args})")
+            return
+
+
 def supervised(test: Callable[[Any], None]) -> Callable[[Any], None]:
     """Runs a test on a thread with a large stack, and interrupts calls that run out of time."""
 
@@ -139,6 +151,9 @@ def supervised(test: Callable[[Any], None]) -> Callable[[Any], None]:
                 errors.append(AssertionError(str(error) or TOO_SLOW))
             except BaseException as error:
                 errors.append(error)
+                if not isinstance(error, (AssertionError, NotImplementedError)):
+                    with suppress(Exception):  # The answer's `__repr__` may fail too.
+                        _print_failed_call(error, test.__code__.co_filename)
 
         if worker := _start_with_a_large_stack(work):
             _watch(worker)

@@ -101,3 +101,21 @@ macro_rules! expect_at_most {
         }
     }};
 }
+
+/// Returns the result of a call, for the test to check later. If the call panics, the failure shows
+/// the input, which the remaining arguments describe.
+///
+/// ```
+/// let mut stack = vec![1];
+/// counted::no_panic!(stack.remove(0), "remove(0) on [1]");
+/// ```
+#[macro_export]
+macro_rules! no_panic {
+    ($call:expr, $($input:tt)+) => {
+        $crate::Case {
+            input: format_args!($($input)+),
+            expected: format_args!("no panic"),
+        }
+        .run(|| $call)
+    };
+}

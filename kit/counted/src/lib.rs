@@ -13,7 +13,8 @@
 //! * [`Alloc`] is a global allocator that counts calls and bytes. Read it with [`allocations`].
 //! * [`at_most`] and [`Budget`] turn an infinite loop into a failure message.
 //! * [`ends`] does the same for a loop that performs no counted operations.
-//! * [`expect!`] and [`expect_at_most!`] show the input of a failure, even after a panic.
+//! * [`expect!`], [`expect_at_most!`] and [`no_panic!`] show a failure's input, even after a panic.
+//! * [`Scenario`] and [`lines`] show the steps that led to a failure, one per line.
 //! * [`small_stack`] runs code on a stack that deep recursion will overflow, and [`big_stack`]
 //!   provides enough room for it.
 //!
@@ -41,6 +42,7 @@ mod deadline;
 mod element;
 mod expect;
 mod lifo;
+mod scenario;
 mod slots;
 mod stack;
 mod vec;
@@ -55,6 +57,7 @@ pub use deadline::{Doing, ends};
 pub use element::{Counted, Probe};
 pub use expect::Case;
 pub use lifo::Stack;
+pub use scenario::{Scenario, lines, lines_with};
 pub use slots::Slots;
 pub use stack::{big_stack, small_stack};
 pub use vec::CountedVec;
