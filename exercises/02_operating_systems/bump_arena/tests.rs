@@ -1,4 +1,5 @@
 use super::Arena;
+use counted::{expect, lines_with};
 
 fn check(len: usize, requests: &[(usize, usize)]) {
     let (mut arena, mut end) = (Arena::new(len), 0u128);
@@ -8,12 +9,13 @@ fn check(len: usize, requests: &[(usize, usize)]) {
         if expected.is_some() {
             end = start + size as u128;
         }
-        let got = arena.alloc(size, align);
-        assert!(
-            got == expected,
-            "{len} bytes, last request in the (size, align) sequence {:?}: expected \
-             {expected:?}, got {got:?}",
-            &requests[..=i]
+        expect!(
+            arena.alloc(size, align),
+            expected,
+            "Arena::new({len})\n{}",
+            lines_with(&requests[..=i], |(size, align)| format!(
+                "alloc(size: {size}, align: {align})"
+            ))
         );
     }
 }

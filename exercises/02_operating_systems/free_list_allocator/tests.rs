@@ -1,5 +1,7 @@
 use super::Heap;
 use Call::*;
+use counted::no_panic;
+use std::fmt;
 
 #[global_allocator]
 static ALLOC: counted::Alloc = counted::Alloc;
@@ -66,24 +68,37 @@ impl Model {
     }
 }
 
+fn layout(blocks: &[(usize, usize, bool)]) -> impl fmt::Display {
+    fmt::from_fn(move |f| {
+        blocks.iter().try_for_each(|&(start, end, used)| {
+            write!(f, "[{start}..{end} {}]", if used { "used" } else { "free" })
+        })
+    })
+}
+
 fn step(heap: &mut Heap, model: &mut Model, call: Call) {
     let before = model.blocks();
-    let what = || format!("blocks (start, end, used) {before:?}\n{call:?}");
+    let call_text = match call {
+        Alloc(size, align) => format!("alloc(size: {size}, align: {align})"),
+        Free(at) => format!("free({at})"),
+        Realloc(at, size, align) => format!("realloc({at}, size: {size}, align: {align})"),
+    };
+    let what = format_args!("the blocks: {}\n{call_text}", layout(&before));
     let old = match call {
         Realloc(at, ..) => model.find(at).map(|i| model.used[i].1.clone()),
         _ => None,
     };
-    let (got, taken) = counted::allocations(|| match call {
+    let run = || match call {
         Alloc(size, align) => heap.alloc(size, align),
         Free(at) => heap.free(at).ok().map(|()| at),
         Realloc(at, size, align) => heap.realloc(at, size, align),
-    });
+    };
+    let (got, taken) = no_panic!(counted::allocations(run), "{what}");
     let result = model.call(call);
     let show = |r: Option<usize>| r.map_or("failure".into(), |at| format!("success at {at}"));
     assert!(
         got == result,
-        "{}: expected {}, got {}",
-        what(),
+        "{what}\nexpected: {}\nactual:   {}",
         show(result),
         show(got)
     );
@@ -91,20 +106,22 @@ fn step(heap: &mut Heap, model: &mut Model, call: Call) {
         taken.calls == 0,
         "{call:?}: expected no memory use outside the slice, got an allocation"
     );
-    let got: Vec<_> = heap.blocks().map(|b| (b.start, b.end, b.used)).collect();
+    let got: Vec<_> = no_panic!(
+        heap.blocks().map(|b| (b.start, b.end, b.used)).collect(),
+        "{what}\nreading the headers afterward, which the call must leave intact"
+    );
     assert!(
         got == model.blocks(),
-        "{}: expected {:?}, got {got:?}",
-        what(),
-        model.blocks()
+        "{what}\nthe blocks afterward\nexpected: {}\nactual:   {}",
+        layout(&model.blocks()),
+        layout(&got)
     );
     for (at, data) in &mut model.used {
         let payload = &mut heap.bytes[*at..*at + data.len()];
         if Some(*at) == result {
             assert!(
                 old.iter().flatten().zip(&*payload).all(|(a, b)| a == b),
-                "{}: expected the old contents at {at}, got other bytes",
-                what()
+                "{what}\nexpected the old contents at {at}, got other bytes"
             );
             *data = (0..data.len())
                 .map(|i| ((*at * 7 + i) % 251) as u8)
@@ -113,8 +130,7 @@ fn step(heap: &mut Heap, model: &mut Model, call: Call) {
         }
         assert!(
             payload == data,
-            "{}: expected the payload at {at} to be preserved, but it changed",
-            what()
+            "{what}\nexpected the payload at {at} to be preserved, but it changed"
         );
     }
 }

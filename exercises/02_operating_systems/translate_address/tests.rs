@@ -1,4 +1,6 @@
 use super::{Entry, Fault, translate};
+use counted::expect;
+use std::collections::HashMap;
 
 const LAST: u64 = u64::MAX >> 12;
 
@@ -10,18 +12,16 @@ fn check(page: u64, write: bool, frame: Result<u64, Fault>) {
         (5, 3, false),
         (LAST, 7, true),
     ];
-    let table = rows
+    let table: HashMap<_, _> = rows
         .map(|(page, frame, writable)| (page, Entry { frame, writable }))
         .into();
     for byte in [8, 0, 1, 2048, 4095] {
         let address = page << 12 | byte;
-        let (expected, got) = (
-            frame.map(|f| f << 12 | byte),
+        let expected = frame.map(|f| f << 12 | byte);
+        expect!(
             translate(&table, address, write),
-        );
-        assert!(
-            got == expected,
-            "address {address}, write: {write}, page {page} has {:?}: expected {expected:?}, got {got:?}",
+            expected,
+            "address {address}, write: {write}, page {page} has {:?}",
             table.get(&page)
         );
     }

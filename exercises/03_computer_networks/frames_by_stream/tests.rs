@@ -1,4 +1,5 @@
 use super::{Frame, collect};
+use counted::{expect, lines_with};
 
 fn check(sent: &[(u32, &[u8], bool)]) {
     let frames: Vec<_> = sent
@@ -20,10 +21,13 @@ fn check(sent: &[(u32, &[u8], bool)]) {
         .filter(|f| f.2)
         .map(|f| (f.0, body(f.0)))
         .collect();
-    let got = collect(&frames);
-    assert!(
-        got == expected,
-        "frames (stream, data, end) {sent:?}:\nexpected {expected:?}, got {got:?}"
+    expect!(
+        collect(&frames),
+        expected,
+        "the streams and their bodies after these frames:\n{}",
+        lines_with(sent, |(id, data, end)| format!(
+            "stream {id}, data {data:?}, end: {end}"
+        ))
     );
 }
 

@@ -1,5 +1,6 @@
 use super::{Ack, Packet, Receiver};
-use counted::allocations;
+use counted::{allocations, expect, no_panic};
+use std::fmt;
 
 #[global_allocator]
 static ALLOC: counted::Alloc = counted::Alloc;
@@ -27,7 +28,14 @@ impl Test {
         for &seq in numbers {
             self.came.push(seq);
             let payload = seq.to_string().into_bytes();
-            self.receiver.on_packet(Packet { seq, payload });
+            let receiver = &mut self.receiver;
+            no_panic!(
+                receiver.on_packet(Packet { seq, payload }),
+                "a receiver with window {}, starting at {}, received {:?}",
+                self.window,
+                self.first,
+                self.came
+            );
         }
     }
 
@@ -44,10 +52,10 @@ impl Test {
     fn assert_messages(&mut self, expected: &[u16]) {
         let expected: Vec<String> = expected.iter().map(u16::to_string).collect();
         let messages = self.messages();
-        assert_eq!(
+        expect!(
             messages,
             expected,
-            "{}: messages since the last check (left: yours, right: expected)",
+            "{}\nthe messages since the last check",
             self.what()
         );
     }
@@ -55,24 +63,27 @@ impl Test {
     #[track_caller]
     fn assert_ack(&mut self, expected: Option<u16>) {
         let ack = self.receiver.poll_ack();
-        assert_eq!(
+        expect!(
             ack,
             expected.map(|next| Ack { next }),
-            "{}: poll_ack (left: yours, right: expected)",
+            "{}\npoll_ack()",
             self.what()
         );
     }
 
-    fn what(&self) -> String {
+    fn what(&self) -> impl fmt::Display {
         let Test {
             window,
             first,
             came,
             ..
         } = self;
-        let came = came.iter().map(u16::to_string).collect::<Vec<_>>();
-        let came = came.join(", ");
-        format!("a receiver with window {window}, starting at {first}, received [{came}]")
+        fmt::from_fn(move |f| {
+            write!(
+                f,
+                "a receiver with window {window}, starting at {first}, received {came:?}"
+            )
+        })
     }
 }
 
@@ -89,8 +100,11 @@ fn delivers_in_order_messages_immediately() {
         seq: 10,
         payload: vec![0xff; 70_000],
     });
-    let len = test.receiver.next_message().map(|message| message.len());
-    assert_eq!(len, Some(70_000), "length of a message of 70,000 bytes");
+    expect!(
+        test.receiver.next_message().map(|message| message.len()),
+        Some(70_000),
+        "length of a message of 70,000 bytes"
+    );
 }
 
 #[test]
@@ -221,12 +235,10 @@ fn window_has_exact_bounds() {
         let payload = Vec::new();
         test.receiver.on_packet(Packet { seq: *seq, payload });
     }
-    let ack = test.receiver.poll_ack();
-    assert_eq!(
-        ack,
+    expect!(
+        test.receiver.poll_ack(),
         Some(Ack { next: 7_232 }),
-        "a receiver with window 32,768, starting at 40,000, received 7,231 and then 40,000 \
-         through 7,230: poll_ack (left: yours, right: expected)"
+        "a receiver with window 32,768, starting at 40,000, received 7,231 and then 40,000 through 7,230: poll_ack"
     );
 }
 
@@ -242,9 +254,12 @@ fn buffers_full_window_behind_one_missing_packet() {
         }
         let what =
             format!("window {window}, starting at 0, with empty packets from {window} down to 0");
-        assert_eq!(receiver.poll_ack(), Some(Ack { next: window }), "{what}");
-        let messages = (0..=window).map_while(|_| receiver.next_message()).count();
-        assert_eq!(messages, usize::from(window), "{what}: message count");
+        expect!(receiver.poll_ack(), Some(Ack { next: window }), "{what}");
+        expect!(
+            (0..=window).map_while(|_| receiver.next_message()).count(),
+            usize::from(window),
+            "{what}: message count"
+        );
     }
 }
 
@@ -275,11 +290,10 @@ fn never_delivers_packet_from_outside_window() {
     }
     for (seq, expected) in (15_u16..).zip(expected) {
         let message = test.receiver.next_message();
-        assert_eq!(
+        expect!(
             message.as_deref(),
             Some(expected.as_slice()),
-            "a stale duplicate of 30,000 arrived while 15 was missing, followed by empty \
-             packets 15 through 30,000: message {seq}"
+            "a stale duplicate of 30,000 arrived while 15 was missing, followed by empty packets 15 through 30,000: message {seq}"
         );
     }
 }
@@ -364,9 +378,9 @@ fn reused_sequence_numbers_are_treated_as_new() {
     }
     let what = "starting at 7, the receiver got 7, stale duplicates of 7 and 6, then 8 through 65,535 \
         and 0 through 5";
-    assert_eq!(test.receiver.poll_ack(), Some(Ack { next: 6 }), "{what}");
+    expect!(test.receiver.poll_ack(), Some(Ack { next: 6 }), "{what}");
     test.packets(&[6]);
-    assert_eq!(
+    expect!(
         test.receiver.poll_ack(),
         Some(Ack { next: 7 }),
         "{what}, then 6"

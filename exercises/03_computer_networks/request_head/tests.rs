@@ -1,4 +1,5 @@
 use super::{Head, parse_head};
+use counted::{expect, no_panic};
 use seeded::Rng;
 
 /// Method, path and headers.
@@ -65,29 +66,26 @@ fn write((method, path, fields): Parts) -> String {
 
 #[track_caller]
 fn read(text: &str) -> Head {
-    parse_head(text)
+    no_panic!(parse_head(text), "parse_head({text:?})")
         .unwrap_or_else(|| panic!("parse_head({text:?}) returned None, but this head is complete"))
 }
 
 #[track_caller]
 fn check(text: &str, (method, path, fields): Parts) {
     let head = read(text);
-    assert_eq!(
-        head.method, method,
-        "left: method of {text:?}, right: expected"
-    );
-    assert_eq!(head.path, path, "left: path of {text:?}, right: expected");
+    expect!(&head.method, method, "the method of {text:?}");
+    expect!(&head.path, path, "the path of {text:?}");
     for (name, value) in fields {
-        assert_eq!(
+        expect!(
             head.header(name),
             Some(*value),
-            "left: header({name:?}) of {text:?}, right: expected"
+            "header({name:?}) of {text:?}"
         );
     }
-    assert_eq!(
+    expect!(
         head.fields.len(),
         fields.len(),
-        "left: number of headers in {text:?}, right: expected"
+        "the number of headers in {text:?}"
     );
     let got: Vec<_> = head
         .fields
@@ -106,9 +104,10 @@ fn check(text: &str, (method, path, fields): Parts) {
 
 #[track_caller]
 fn refused(text: &str, why: &str) {
+    let head = no_panic!(parse_head(text), "parse_head({text:?})");
     assert!(
-        parse_head(text).is_none(),
-        "parse_head({text:?}) should be None: {why}"
+        head.is_none(),
+        "parse_head({text:?})\nexpected: None, because {why}\nactual:   Some(..)"
     );
 }
 
@@ -206,16 +205,16 @@ fn header_lookup_is_case_insensitive() {
     for sent in ["Host", "host", "HOST"] {
         let head = read(&format!("GET / HTTP/1.1\r\n{sent}: a\r\n\r\n"));
         for name in ["Host", "host", "HOST"] {
-            assert_eq!(
+            expect!(
                 head.header(name),
                 Some("a"),
-                "left: header({name:?}) when {sent:?} was sent, right: expected"
+                "header({name:?}) when {sent:?} was sent"
             );
         }
-        assert_eq!(
+        expect!(
             head.header("Hos"),
             None,
-            "left: header(\"Hos\") when {sent:?} was sent, right: expected"
+            "header(\"Hos\") when {sent:?} was sent"
         );
     }
     let head = read("GET / HTTP/1.1\r\nX-Id: a\r\n\r\n");

@@ -1,4 +1,5 @@
 use super::{Bloom, positions};
+use counted::{expect, no_panic};
 
 #[test]
 fn a_new_filter_contains_nothing() {
@@ -56,7 +57,7 @@ fn check(bits: usize, inserted: &[u64], asked: &[u64]) {
     let mut filter = Bloom::new(bits);
     let mut set = vec![false; bits];
     for &key in inserted {
-        filter.insert(key);
+        no_panic!(filter.insert(key), "insert({key}) with {bits} bits");
         for at in positions(key, bits) {
             set[at] = true;
         }
@@ -69,10 +70,11 @@ fn check(bits: usize, inserted: &[u64], asked: &[u64]) {
     let state = |at: usize| if set[at] { "set" } else { "not set" };
     for &key in asked {
         let [a, b] = positions(key, bits);
-        let (expected, got) = (set[a] && set[b], filter.may_contain(key));
-        assert!(
-            got == expected,
-            "may_contain({key}) with {bits} bits and {keys}: expected {expected}, got {got}\n  bit {a} should be {}, and bit {b} {}",
+        let expected = set[a] && set[b];
+        expect!(
+            filter.may_contain(key),
+            expected,
+            "may_contain({key}) with {bits} bits and {keys}\n  bit {a} should be {}, and bit {b} {}",
             state(a),
             state(b)
         );

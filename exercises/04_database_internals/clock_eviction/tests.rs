@@ -1,5 +1,5 @@
 use super::Clock;
-use counted::Budget;
+use counted::{Budget, Scenario, expect};
 use std::cell::Cell;
 use std::collections::VecDeque;
 
@@ -25,11 +25,12 @@ fn clock(frames: usize, touched: &[usize]) -> Clock {
 
 #[track_caller]
 fn assert_victims(clock: &mut Clock, pinned: &[usize], expected: &[usize], what: &str) {
-    let victims: Vec<Option<usize>> = expected.iter().map(|_| victim(clock, pinned).0).collect();
+    let searches = 0..expected.len();
     let expected: Vec<Option<usize>> = expected.iter().copied().map(Some).collect();
-    assert_eq!(
-        victims, expected,
-        "{what}: the victims in order (yours are on the left)"
+    expect!(
+        Vec::from_iter(searches.map(|_| victim(clock, pinned).0)),
+        expected,
+        "{what}\nthe victims in order"
     );
 }
 
@@ -71,7 +72,7 @@ fn touched_frame_gets_no_third_chance() {
         &mut clock,
         &[],
         &[1, 0],
-        "then 1 touched twice, 0 touched; the hand is at 1",
+        "two frames after three evictions\nthen 1 touched twice, 0 touched; the hand is at 1",
     );
 }
 
@@ -81,18 +82,22 @@ fn hand_resumes_after_the_victim() {
     assert_victims(&mut clock, &[], &[0, 1], "four frames, none touched");
     clock.touch(0);
     clock.touch(1);
-    assert_victims(&mut clock, &[], &[2, 3, 2], "then 0 and 1 touched");
+    assert_victims(
+        &mut clock,
+        &[],
+        &[2, 3, 2],
+        "four frames, 0 and 1 evicted\nthen 0 and 1 touched",
+    );
     let mut large = self::clock(1_100, &Vec::from_iter(0..1_050));
     for expected in [1_050, 1_051] {
         let calls = Budget::new(10_000, "calls to `pinned` in one search");
-        let got = large.victim(|_| {
-            calls.spend();
-            false
-        });
-        assert_eq!(
-            got,
+        expect!(
+            large.victim(|_| {
+                calls.spend();
+                false
+            }),
             Some(expected),
-            "1,100 frames, 0 to 1,049 touched: the victim (yours is on the left)"
+            "1,100 frames, 0 to 1,049 touched: the victim"
         );
     }
 }
@@ -126,7 +131,8 @@ fn pinned_frame_keeps_its_reference_bit() {
         &mut clock,
         &[],
         &[1, 2, 0],
-        "then nothing pinned: frame 0's reference bit is still set",
+        "three frames, 0 touched and pinned, 1 and 2 evicted\n\
+         then nothing pinned: frame 0's reference bit is still set",
     );
 }
 
@@ -135,7 +141,7 @@ fn returns_none_and_changes_nothing_when_all_are_pinned() {
     let mut clock = clock(3, &[1, 2]);
     assert_victims(&mut clock, &[], &[0], "three frames, 1 and 2 touched");
     for _ in 0..2 {
-        assert_eq!(
+        expect!(
             victim(&mut clock, &[0, 1, 2]).0,
             None,
             "three frames, all pinned"
@@ -145,9 +151,10 @@ fn returns_none_and_changes_nothing_when_all_are_pinned() {
         &mut clock,
         &[],
         &[0, 1, 2],
-        "then nothing pinned; the bits of 1 and 2 are still set, and the hand is at 1",
+        "three frames, 1 and 2 touched, 0 evicted, two searches with all pinned\n\
+         then nothing pinned; the bits of 1 and 2 are still set, and the hand is at 1",
     );
-    assert_eq!(
+    expect!(
         victim(&mut Clock::new(0), &[]).0,
         None,
         "a clock with no frames"
@@ -170,10 +177,7 @@ fn calls_pinned_at_most_twice_per_frame() {
             ),
         ] {
             let (answer, calls) = victim(&mut clock(frames, touched), pinned);
-            assert_eq!(
-                answer, expected,
-                "{frames} frames, {what}: the victim (yours is on the left)"
-            );
+            expect!(answer, expected, "{frames} frames, {what}: the victim");
             assert!(
                 calls <= 2 * frames as u64,
                 "{frames} frames, {what}: one search called `pinned` {calls} times, but the \
@@ -215,11 +219,11 @@ fn random_sequences_match_a_queue_model() {
         let frames = rng.range(1..=6);
         let mut clock = Clock::new(frames);
         let mut queue: VecDeque<(usize, bool)> = (0..frames).map(|frame| (frame, false)).collect();
-        let mut done = vec![format!("{frames} frames")];
+        let mut done = Scenario::new(format!("{frames} frames"));
         for _ in 0..rng.size() / 2 {
             if rng.chance(0.5) {
                 let touched = rng.below(frames);
-                done.push(format!("touch({touched})"));
+                done.step(format!("touch({touched})"));
                 clock.touch(touched);
                 queue
                     .iter_mut()
@@ -230,13 +234,9 @@ fn random_sequences_match_a_queue_model() {
                 let pinned: Vec<usize> = (0..frames)
                     .filter(|_| all_pinned || rng.chance(0.3))
                     .collect();
-                done.push(format!("victim, {pinned:?} pinned"));
+                done.step(format!("victim, {pinned:?} pinned"));
                 let expected = model_victim(&mut queue, &pinned);
-                assert_eq!(
-                    victim(&mut clock, &pinned).0,
-                    expected,
-                    "after {done:?}: your last result is on the left, the expected one on the right"
-                );
+                expect!(victim(&mut clock, &pinned).0, expected, "{done}");
             }
         }
     });

@@ -1,4 +1,5 @@
 use super::{HEADER, NAME, RecordLog, decode, encode};
+use counted::expect;
 use crashdisk::{Disk, Survival, refuse_each, sweep};
 
 type Records = Vec<Vec<u8>>;
@@ -35,11 +36,10 @@ fn text(records: &[Vec<u8>]) -> Vec<String> {
 
 #[track_caller]
 fn assert_found(disk: &Disk, expected: &[&str], what: &str) {
-    let (_, found) = open(disk);
-    assert_eq!(
-        text(&found),
+    expect!(
+        text(&open(disk).1),
         expected,
-        "{what}: the records returned by `open` are on the left"
+        "{what}\nthe records returned by `open`"
     );
 }
 
@@ -48,9 +48,9 @@ fn a_record_is_stored_as_length_checksum_payload() {
     // CRC-32 of 02 00 00 00 68 69 and of 00 00 00 00, computed with zlib.
     let hi = [2, 0, 0, 0, 0xfb, 0x38, 0x40, 0x65, b'h', b'i'];
     let empty = [0, 0, 0, 0, 0x1c, 0xdf, 0x44, 0x21];
-    assert_eq!(encode(b"hi"), hi, "encode(b\"hi\")");
-    assert_eq!(encode(b""), empty, "encode(b\"\")");
-    assert_eq!(
+    expect!(encode(b"hi"), hi, "encode(b\"hi\")");
+    expect!(encode(b""), empty, "encode(b\"\")");
+    expect!(
         decode(&hi),
         Some(&b"hi"[..]),
         "decoding the stored form of b\"hi\""
@@ -66,7 +66,11 @@ fn returns_appended_records_in_order() {
         &["one", "", "three"],
         "appended one, an empty record, three",
     );
-    assert_found(&disk, &["one", "", "three"], "the same, opened twice");
+    assert_found(
+        &disk,
+        &["one", "", "three"],
+        "appended three records, opened twice",
+    );
     let (mut log, _) = open(&disk);
     log.append(b"four").expect("append");
     assert_found(
@@ -149,17 +153,15 @@ fn log_ends_at_first_corrupt_record() {
             end <= bit / 8
         });
         let whole = whole.count();
-        let (_, found) = open(&disk_with(&wrong));
-        assert_eq!(
-            text(&found),
+        expect!(
+            text(&open(&disk_with(&wrong)).1),
             text(
                 &records[..whole]
                     .iter()
                     .map(|r| r.to_vec())
                     .collect::<Vec<_>>()
             ),
-            "the log `one`, an empty record, `three`, `four` with bit {} of byte {} flipped: \
-             the records returned by `open` are on the left",
+            "the log `one`, an empty record, `three`, `four` with bit {} of byte {} flipped\nthe records returned by `open`",
             bit % 8,
             bit / 8
         );
@@ -280,11 +282,10 @@ fn acknowledged_records_survive_a_crash_at_any_point() {
         log.append(b"new").expect("append after a crash");
         let after = disk.after_crash(Survival::Nothing);
         let (_, again) = open(&after);
-        assert_eq!(
+        expect!(
             text(&again),
             text(&[found, vec![b"new".to_vec()]].concat()),
-            "after the crash, `open`, appending `new`, and another crash: the records returned \
-             by `open` are on the left"
+            "after the crash, `open`, appending `new`, and another crash\nthe records returned by `open`"
         );
     };
     let recover = |disk: &Disk| _ = RecordLog::open(disk);

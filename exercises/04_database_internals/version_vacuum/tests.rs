@@ -1,4 +1,5 @@
 use super::{Commit, Key, Table};
+use counted::{expect, lines_with, no_panic};
 use seeded::Rng;
 use std::collections::BTreeMap;
 
@@ -22,10 +23,10 @@ fn versions(table: &Table, key: Key) -> Vec<(Option<i64>, Commit)> {
 
 #[track_caller]
 fn assert_left(table: &Table, key: Key, expected: &[(Option<i64>, Commit)], what: &str) {
-    assert_eq!(
+    expect!(
         versions(table, key),
         expected,
-        "{what}: the versions of row {key} after vacuum, with their commits (yours are on the left)"
+        "{what}\nthe versions of row {key} after vacuum, as (value, commit)"
     );
 }
 
@@ -38,10 +39,10 @@ const OTHER: &[(Key, Option<i64>)] = &[(2, Some(0))];
 #[test]
 fn a_snapshot_is_the_last_commit() {
     let mut table = table(&[]);
-    assert_eq!(table.open(), 0, "an empty table: open()");
+    expect!(table.open(), 0, "an empty table: open()");
     table.commit(TEN);
     table.commit(OTHER);
-    assert_eq!(table.open(), 2, "after two commits: open()");
+    expect!(table.open(), 2, "after two commits: open()");
 }
 
 #[test]
@@ -54,20 +55,20 @@ fn read_returns_newest_version_at_or_before_snapshot() {
         (3, Some(10)),
         (4, Some(20)),
     ] {
-        assert_eq!(
+        expect!(
             table.read(1, snapshot),
             expected,
             "row 1 is 10 since commit 2 and 20 since commit 4: read at {snapshot}"
         );
     }
-    assert_eq!(table.read(3, 4), None, "there is no row 3: read at 4");
+    expect!(table.read(3, 4), None, "there is no row 3: read at 4");
 }
 
 #[test]
 fn deleted_row_is_not_visible() {
     let table = table(&[TEN, GONE, THIRTY]);
     for (snapshot, expected) in [(1, Some(10)), (2, None), (3, Some(30))] {
-        assert_eq!(
+        expect!(
             table.read(1, snapshot),
             expected,
             "row 1: 10 at 1, deleted at 2, 30 at 3: read at {snapshot}"
@@ -93,14 +94,14 @@ fn keeps_version_visible_to_an_open_snapshot() {
     table.vacuum();
     let what = "row 1: 10 at 1, 20 at 2, 30 at 4; a snapshot is open at 2";
     assert_left(&table, 1, &[(Some(20), 2), (Some(30), 4)], what);
-    assert_eq!(table.read(1, snapshot), Some(20), "{what}: read at 2");
+    expect!(table.read(1, snapshot), Some(20), "{what}: read at 2");
     table.close(snapshot);
     table.vacuum();
     assert_left(
         &table,
         1,
         &[(Some(30), 4)],
-        "the same, after the snapshot was closed",
+        "row 1: 10 at 1, 20 at 2, 30 at 4; the only snapshot has been closed",
     );
 }
 
@@ -137,7 +138,7 @@ fn removes_versions_between_two_snapshots() {
 fn snapshot_stays_open_until_every_reader_closes_it() {
     let mut table = table(&[TEN]);
     let (first, second) = (table.open(), table.open());
-    assert_eq!(first, second, "two snapshots without a commit between them");
+    expect!(first, second, "two snapshots without a commit between them");
     table.commit(TWENTY);
     table.close(first);
     table.vacuum();
@@ -157,8 +158,8 @@ fn keeps_deletion_that_hides_an_older_version() {
     table.vacuum();
     let what = "row 1: 10 at 1, deleted at 2; a snapshot is open at 1";
     assert_left(&table, 1, &[(Some(10), 1), (None, 2)], what);
-    assert_eq!(table.read(1, 2), None, "{what}: read at 2");
-    assert_eq!(table.read(1, snapshot), Some(10), "{what}: read at 1");
+    expect!(table.read(1, 2), None, "{what}: read at 2");
+    expect!(table.read(1, snapshot), Some(10), "{what}: read at 1");
 }
 
 #[test]
@@ -205,7 +206,7 @@ fn a_row_without_versions_is_removed() {
     let mut table = table(&[TEN, GONE, OTHER]);
     table.vacuum();
     let keys: Vec<&Key> = table.rows.keys().collect();
-    assert_eq!(
+    expect!(
         keys,
         [&2],
         "row 1: 10 at 1, deleted at 2; row 2: 0 at 3; no snapshot is open: the rows left after vacuum"
@@ -234,13 +235,13 @@ fn handles_large_counts_and_commit_numbers() {
     let what = "2,000 deleted rows; near commit 2^63, another row is deleted and then set 300 times, \
         with a snapshot for each value; the last snapshot is opened and closed 65,536 more \
         times; the row is deleted; vacuum";
-    assert_eq!(
+    expect!(
         (table.rows.len(), versions(&table, Key::MAX).len()),
         (1, 301),
         "{what}: the number of rows and the number of versions"
     );
     for (value, snapshot) in (i64::MIN..).zip(snapshots) {
-        assert_eq!(
+        expect!(
             table.read(Key::MAX, snapshot),
             Some(value),
             "{what}: read at {snapshot}"
@@ -284,18 +285,18 @@ fn random_histories_match_the_model() {
                 }
                 _ => {
                     done.push("vacuum()".to_string());
-                    table.vacuum();
+                    no_panic!(table.vacuum(), "{}", lines_with(&done, String::clone));
                     check_left(&table, &history, &open, &done);
                 }
             }
             let last = states.len() as Commit - 1;
             for snapshot in open.iter().copied().chain([last]) {
                 for key in 0..4 {
-                    assert_eq!(
+                    expect!(
                         table.read(key, snapshot),
                         states[snapshot as usize].get(&key).copied(),
-                        "{}: read({key}, {snapshot}) (yours is on the left)",
-                        done.join(", ")
+                        "{}\nread({key}, {snapshot})",
+                        lines_with(&done, String::clone)
                     );
                 }
             }
@@ -320,15 +321,15 @@ fn check_left(
     done: &[String],
 ) {
     for (key, row) in &table.rows {
-        let done = done.join(", ");
+        let done = done.join("\n");
         assert!(
             !row.is_empty(),
-            "{done}: row {key} has no versions and must be removed"
+            "{done}\nrow {key} has no versions and must be removed"
         );
         let oldest = row[0];
         assert!(
             oldest.value.is_some(),
-            "{done}: the oldest version of row {key} is a deletion, which hides nothing: {:?}",
+            "{done}\nthe oldest version of row {key} is a deletion, which hides nothing: {:?}",
             versions(table, *key)
         );
         for (i, version) in row.iter().enumerate() {
@@ -337,7 +338,7 @@ fn check_left(
             let mut readers = open.iter().copied().chain([table.last_commit]);
             assert!(
                 readers.any(|reader| (version.at..until).contains(&reader)),
-                "{done}: snapshots are open at {open:?} and the latest commit is {}; no reader \
+                "{done}\nsnapshots are open at {open:?} and the latest commit is {}; no reader \
                  can see the version at {} of row {key}: {:?}",
                 table.last_commit,
                 version.at,
@@ -353,7 +354,7 @@ fn check_left(
         };
         let seen = (0..all.len()).filter(|i| seen(*i)).map(|i| all[i]);
         let expected: Vec<_> = seen.skip_while(|oldest| oldest.0.is_none()).collect();
-        let what = format!("{}: snapshots are open at {open:?}", done.join(", "));
+        let what = format!("{}\nsnapshots are open at {open:?}", done.join("\n"));
         assert_left(table, key, &expected, &what);
     }
 }

@@ -1,15 +1,17 @@
 use super::FixedWindow;
+use counted::{expect, lines_with};
 
 /// `expected` has a `y` for each allowed request and an `n` for each rejected one.
 #[track_caller]
 fn check(limit: u32, length: u64, times: &[u64], expected: &str) {
     let mut limiter = FixedWindow::new(limit, length);
     for (i, letter) in expected.chars().enumerate() {
-        let (expected, got) = (letter == 'y', limiter.allow(times[i]));
-        assert!(
-            got == expected,
-            "new({limit}, {length}), requests at {:?}: expected {expected} for the last one, got {got}",
-            &times[..=i]
+        let expected = letter == 'y';
+        expect!(
+            limiter.allow(times[i]),
+            expected,
+            "FixedWindow::new(limit: {limit}, length: {length})\n{}",
+            lines_with(&times[..=i], |now| format!("allow(now: {now})"))
         );
     }
 }

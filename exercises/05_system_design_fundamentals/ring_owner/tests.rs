@@ -1,5 +1,5 @@
 use super::owner;
-use counted::{Probe, at_most, counts};
+use counted::{Probe, at_most, counts, expect};
 
 const RING: [(u32, char); 3] = [(20, 'A'), (50, 'B'), (80, 'C')];
 
@@ -9,10 +9,10 @@ fn check(places: &[(u32, char)], hash: u32, expected: Option<char>) {
         .iter()
         .map(|&(place, name)| (Probe::new(place), name))
         .collect();
-    let got = at_most(1_000, || owner(&counting, Probe::new(hash)));
-    assert!(
-        got == expected,
-        "owner({places:?}, {hash}): expected {expected:?}, got {got:?}"
+    expect!(
+        at_most(1_000, || owner(&counting, Probe::new(hash))),
+        expected,
+        "owner({places:?}, {hash})"
     );
 }
 
@@ -70,10 +70,7 @@ fn a_large_ring_needs_few_comparisons() {
     for hash in [0, 1, 2_001, 4_096, 6_001, 8_190, 8_191] {
         let (got, did) = counts(|| at_most(100_000, || owner(&places, Probe::new(hash))));
         let expected = Some(name(hash.div_ceil(2)));
-        assert!(
-            got == expected,
-            "positions 0, 2, 4 .. 8190, hash {hash}: expected {expected:?}, got {got:?}"
-        );
+        expect!(got, expected, "positions 0, 2, 4 .. 8190, hash {hash}");
         assert!(
             did.comparisons <= 30,
             "4096 positions, hash {hash}: expected at most 30 comparisons, got {}",

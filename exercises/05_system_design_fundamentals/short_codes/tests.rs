@@ -1,4 +1,5 @@
 use super::Shortener;
+use counted::expect;
 
 fn url(number: usize) -> String {
     format!("https://shop.test/Item/{number}")
@@ -14,10 +15,10 @@ fn filled(links: usize) -> (Shortener, Vec<String>) {
 
 #[track_caller]
 fn has_code(number: usize, expected: &str) {
-    let got = &filled(number + 1).1[number];
-    assert!(
-        got == expected,
-        "the code of link {number}: expected {expected:?}, got {got:?}"
+    expect!(
+        filled(number + 1).1.remove(number),
+        expected,
+        "the code of link {number}"
     );
 }
 
@@ -25,14 +26,10 @@ fn has_code(number: usize, expected: &str) {
 fn unknown(links: usize, texts: &[&str]) {
     let (shortener, _) = filled(links);
     for text in texts {
-        let Ok(got) =
-            std::panic::catch_unwind(std::panic::AssertUnwindSafe(|| shortener.resolve(text)))
-        else {
-            panic!("resolve({text:?}): expected None, got a panic")
-        };
-        assert!(
-            got.is_none(),
-            "resolve({text:?}) with {links} links: expected None, got {got:?}"
+        expect!(
+            shortener.resolve(text),
+            None,
+            "resolve({text:?}) with {links} links"
         );
     }
 }

@@ -1,4 +1,5 @@
 use super::{Answer, Links};
+use counted::{expect, lines_with};
 
 #[test]
 fn each_new_key_creates_a_link() {
@@ -68,13 +69,10 @@ fn check(calls: &[(&str, &str)]) {
         } else {
             Answer::KeyReused
         };
-        let got = links.create(key, target);
-        assert!(
-            got == expected && links.targets == targets,
-            "the last call of {:?}: expected {expected:?} and targets {targets:?}, got {got:?} \
-             and {:?}",
-            &calls[..=i],
-            links.targets
-        );
+        let done = lines_with(&calls[..=i], |(key, target)| {
+            format!("create(key: {key:?}, target: {target:?})")
+        });
+        expect!(links.create(key, target), expected, "{done}");
+        expect!(&links.targets, &targets, "{done}\nthe stored targets");
     }
 }

@@ -1,4 +1,5 @@
 use super::{Store, take};
+use counted::{lines_with, no_panic};
 use std::cell::{Cell, RefCell};
 
 #[test]
@@ -93,20 +94,24 @@ fn check(count: u64, limit: u64, others: &[i64]) {
         others: others.into(),
         ..Seats::default()
     };
-    let got = take(&seats, "hall", limit);
+    let got = no_panic!(
+        take(&seats, "hall", limit),
+        "take with a count of {count} and a limit of {limit}"
+    );
     let (log, writes) = (seats.log.take(), seats.writes.take());
-    let log = &log[log.len().saturating_sub(6)..];
+    let calls = lines_with(&log[log.len().saturating_sub(6)..], String::clone);
+    let what = format_args!(
+        "take with a limit of {limit} returned {got}. Its last calls to the store:\n{calls}"
+    );
     if got {
         assert!(
             matches!(writes[..], [(old, new)] if old < limit && new == old + 1),
-            "limit {limit}, returned true after {log:?}: expected one write that adds 1 within \
-             the limit, got {writes:?}"
+            "{what}\nexpected: one write that adds 1 within the limit\nactual:   the writes {writes:?}, as (old, new)"
         );
     } else {
         assert!(
             writes.is_empty() && seats.highest.get().unwrap_or(0) >= limit,
-            "limit {limit}: expected false only after reading a full count and writing nothing, \
-             got it after {log:?}"
+            "{what}\nIt may only return false if it has read a count of at least {limit} and written nothing."
         );
     }
 }

@@ -1,4 +1,5 @@
 use super::{Post, page};
+use counted::{expect, no_panic};
 
 #[test]
 fn first_page_contains_newest_posts() {
@@ -51,13 +52,11 @@ fn check(ids: &[u64], before: Option<u64>, limit: usize) {
         .collect();
     let next = (expected.len() > limit).then(|| expected[limit - 1]);
     expected.truncate(limit);
-    let got = page(&posts, before, limit);
+    let call = format_args!("page(before: {before:?}, limit: {limit}) of the posts {ids:?}");
+    let got = no_panic!(page(&posts, before, limit), "{call}");
     let shown: Vec<u64> = got.posts.iter().map(|post| post.id).collect();
-    assert!(
-        shown == expected && got.next == next,
-        "ids {ids:?}, before {before:?}, limit {limit}: expected {expected:?} and next {next:?}, got {shown:?} and {:?}",
-        got.next
-    );
+    expect!(shown, expected, "{call}\nthe IDs on the page");
+    expect!(got.next, next, "{call}\nthe next cursor");
     assert!(
         got.posts.iter().all(|post| posts.contains(post)),
         "expected the posts to keep their original text, got {got:?}"

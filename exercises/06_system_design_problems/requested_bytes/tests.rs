@@ -1,5 +1,6 @@
 use super::Part::{self, Bytes, Unsatisfiable, Whole};
 use super::requested;
+use counted::expect;
 
 #[test]
 fn handles_examples_from_rfc() {
@@ -104,9 +105,9 @@ fn all_small_ranges_select_correct_bytes() {
 
 #[track_caller]
 fn check(range: &str, len: u64, expected: Part) {
-    let got = requested(range, len);
-    assert!(
-        got == expected,
-        "{range:?} on a file of {len} bytes: expected {expected:?}, got {got:?}"
+    expect!(
+        requested(range, len),
+        expected,
+        "{range:?} on a file of {len} bytes"
     );
 }

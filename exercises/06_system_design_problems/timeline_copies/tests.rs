@@ -1,5 +1,6 @@
 use super::Feed;
 use Call::{Follow, Post};
+use counted::{expect, lines_with, no_panic};
 
 #[derive(Debug, PartialEq)]
 enum Call {
@@ -54,9 +55,13 @@ fn check(calls: &[Call]) {
     let (mut feed, mut all) = (Feed::default(), vec![vec![]; 4]);
     for (i, call) in calls.iter().enumerate() {
         let done = &calls[..=i];
+        let steps = lines_with(done, |call| match call {
+            Follow(reader, author) => format!("follow(reader: {reader}, author: {author})"),
+            Post(author, id) => format!("post(author: {author}, id: {id})"),
+        });
         match *call {
-            Follow(reader, author) => feed.follow(reader, author),
-            Post(author, id) => feed.post(author, id),
+            Follow(reader, author) => no_panic!(feed.follow(reader, author), "{steps}"),
+            Post(author, id) => no_panic!(feed.post(author, id), "{steps}"),
         }
         for (reader, ids) in (0..).zip(&mut all) {
             if let Post(author, id) = *call
@@ -64,16 +69,17 @@ fn check(calls: &[Call]) {
             {
                 ids.insert(0, id);
             }
-            let (expected, got) = (&ids[..ids.len().min(5)], feed.home(reader));
-            assert!(
-                got == expected,
-                "home({reader}) after {done:?}: expected {expected:?}, got {got:?}"
+            let expected = &ids[..ids.len().min(5)];
+            expect!(
+                feed.home(reader),
+                expected,
+                "{steps}\nhome(reader: {reader})"
             );
             let kept = feed.lists.get(&reader).map_or(0, |list| list.len());
-            assert!(
-                kept == got.len(),
-                "lists[{reader}] after {done:?}: expected {} IDs, got {kept}",
-                got.len()
+            expect!(
+                kept,
+                expected.len(),
+                "{steps}\nthe number of IDs stored in lists[{reader}]"
             );
         }
     }

@@ -1,6 +1,7 @@
 use super::store::Store;
 use super::{Page, follow, home, post};
 use Call::{Delete, Follow, Post, Unfollow};
+use counted::{expect, expect_at_most, lines_with, no_panic};
 
 #[derive(Clone, Copy, Debug)]
 enum Call {
@@ -8,6 +9,15 @@ enum Call {
     Delete(u64),
     Follow(u32, u32),
     Unfollow(u32, u32),
+}
+
+fn describe(call: &Call) -> String {
+    match call {
+        Post(author, id) => format!("user {author} posts tweet {id}"),
+        Delete(id) => format!("tweet {id} is deleted"),
+        Follow(reader, author) => format!("user {reader} follows user {author}"),
+        Unfollow(reader, author) => format!("user {reader} unfollows user {author}"),
+    }
 }
 
 #[test]
@@ -222,11 +232,13 @@ fn random_histories_match_sorting_all_tweets() {
 #[track_caller]
 fn play(cap: usize, calls: &[Call]) {
     let (mut store, mut truth) = (Store::new(cap, 3), Store::new(cap, 3));
+    let setup = format!("the timeline cap is {cap}, and the celebrity threshold is 3");
     for (i, &call) in calls.iter().enumerate() {
+        let done = format_args!("{setup}\n{}", lines_with(&calls[..=i], describe));
         store.writes = 0;
         let allowed = match call {
             Post(author, id) => {
-                post(&mut store, author, id);
+                no_panic!(post(&mut store, author, id), "{done}");
                 truth.add_tweet(author, id);
                 if truth.is_celebrity(author) {
                     0
@@ -235,7 +247,7 @@ fn play(cap: usize, calls: &[Call]) {
                 }
             }
             Follow(reader, author) => {
-                follow(&mut store, reader, author);
+                no_panic!(follow(&mut store, reader, author), "{done}");
                 truth.add_follow(reader, author);
                 1
             }
@@ -250,15 +262,17 @@ fn play(cap: usize, calls: &[Call]) {
                 0
             }
         };
-        let (done, held) = (&calls[..=i], store.timeline(0).ids.len());
-        assert!(
-            store.writes <= allowed,
-            "threshold 3, the last of {done:?}: expected at most {allowed} timeline writes, got {}",
-            store.writes
+        expect_at_most!(
+            store.writes,
+            allowed,
+            "timeline writes in the last step",
+            "{done}"
         );
-        assert!(
-            held <= cap,
-            "after {done:?}: expected at most {cap} IDs in user 0's timeline, got {held}"
+        expect_at_most!(
+            store.timeline(0).ids.len(),
+            cap,
+            "IDs in user 0's timeline",
+            "{done}"
         );
     }
     let posts = calls.iter().filter(|call| matches!(call, Post(..))).count();
@@ -286,18 +300,19 @@ fn play(cap: usize, calls: &[Call]) {
                 };
                 store.longest.set(0);
                 store.reads.set(0);
-                let got = home(&store, reader, before, limit);
-                assert!(
-                    got == expected,
-                    "cap {cap}, threshold 3, after {calls:?}\nhome({reader}, {before:?}, {limit}): expected {expected:?}, got {got:?}"
+                let done = format_args!(
+                    "{setup}\n{}\nhome(reader: {reader}, before: {before:?}, limit: {limit})",
+                    lines_with(calls, describe)
                 );
-                let (most, read) = (1 + stars.len(), store.reads.get());
-                assert!(
-                    posts > cap || read <= most,
-                    "cap {cap}, threshold 3, nothing has been trimmed after \
-                     {calls:?}\nhome({reader}, {before:?}, {limit}): expected at most {most} \
-                     lists read, got {read}"
-                );
+                expect!(home(&store, reader, before, limit), expected, "{done}");
+                if posts <= cap {
+                    expect_at_most!(
+                        store.reads.get(),
+                        1 + stars.len(),
+                        "lists read, because nothing has been trimmed",
+                        "{done}"
+                    );
+                }
                 let taken = store.longest.get();
                 assert!(
                     taken <= limit + 1,

@@ -1,6 +1,7 @@
 use super::map::{Place, WORK, cell_of, meters, nearest_possible};
 use super::{Dispatch, geohash};
 use Call::{Accept, Decline, Finish, Offer, Update, Wait};
+use counted::{expect, lines_with, no_panic};
 
 #[test]
 fn geohash_matches_known_values() {
@@ -13,10 +14,11 @@ fn geohash_matches_known_values() {
         (45.0 - 1e-9, 90.0 - 1e-9, "tzzzzzzzzzzz"),
     ] {
         for len in 0..=expected.len() {
-            let (expected, got) = (&expected[..len], geohash(at(lat, lon), len));
-            assert!(
-                got == expected,
-                "latitude {lat}, longitude {lon}: expected {expected:?}, got {got:?}"
+            let expected = &expected[..len];
+            expect!(
+                geohash(at(lat, lon), len),
+                expected,
+                "latitude {lat}, longitude {lon}"
             );
         }
     }
@@ -199,6 +201,12 @@ fn search(drivers: &[Place], places: &[Place]) {
     for (driver, &place) in (0..).zip(drivers) {
         dispatch.update(driver, place, 0);
     }
+    let mut positions = String::new();
+    if drivers.len() <= 5 {
+        for (driver, place) in drivers.iter().enumerate() {
+            positions += &format!("\ndriver {driver} is at {place:?}");
+        }
+    }
     for (trip, &place) in (0..).zip(places) {
         let mut all: Vec<(u32, u32)> = (0..)
             .zip(drivers.iter().map(|&other| meters(place, other)))
@@ -210,11 +218,12 @@ fn search(drivers: &[Place], places: &[Place]) {
                 continue;
             }
             WORK.take();
-            let (expected, got) = (&all[..k.min(all.len())], dispatch.nearest(place, k, 0));
+            let expected = &all[..k.min(all.len())];
             let what = format!("the nearest {k} of {} drivers at {place:?}", drivers.len());
-            assert!(
-                got == expected,
-                "{what}\nexpected {expected:?}\n     got {got:?}"
+            expect!(
+                dispatch.nearest(place, k, 0),
+                expected,
+                "{what}, as (driver, meters){positions}"
             );
             // The search may visit one more ring than necessary.
             let furthest = all.get(k - 1).map_or(3000, |found| found.1);
@@ -232,9 +241,10 @@ fn search(drivers: &[Place], places: &[Place]) {
             all.first().map(|found| found.0),
             dispatch.offer(trip, place, 0),
         );
-        assert!(
-            got == expected,
-            "an offer among {} drivers at {place:?}: expected {expected:?}, got {got:?}",
+        expect!(
+            got,
+            expected,
+            "an offer among {} drivers at {place:?}",
             drivers.len()
         );
         if let Some(driver) = got {
@@ -254,6 +264,17 @@ enum Call {
     Finish(u32),
 }
 
+fn describe(call: &Call) -> String {
+    match call {
+        Update(driver) => format!("update(driver: {driver})"),
+        Wait(secs) => format!("the clock advances by {secs} s"),
+        Offer(trip) => format!("offer(trip: {trip})"),
+        Accept(trip, driver) => format!("accept(trip: {trip}, driver: {driver})"),
+        Decline(trip, driver) => format!("decline(trip: {trip}, driver: {driver})"),
+        Finish(driver) => format!("finish(driver: {driver})"),
+    }
+}
+
 #[track_caller]
 fn play(calls: &[Call]) {
     let (mut dispatch, here, mut now) = (Dispatch::default(), at(0.0, 0.0), 1u64 << 32);
@@ -261,7 +282,10 @@ fn play(calls: &[Call]) {
         ([0; 13], [false; 13], vec![], vec![], vec![]);
     let mut open: Vec<((u32, u32), u64)> = vec![];
     for (i, &call) in calls.iter().enumerate() {
-        let done = &calls[..=i];
+        let done = format_args!(
+            "drivers with lower IDs are nearer\n{}",
+            lines_with(&calls[..=i], describe)
+        );
         WORK.take();
         match call {
             Update(driver) => {
@@ -278,11 +302,8 @@ fn play(calls: &[Call]) {
                     .iter()
                     .copied()
                     .find(|&driver| waits && !asked.contains(&(trip, driver)));
-                let got = dispatch.offer(trip, here, now);
-                assert!(
-                    got == expected,
-                    "the last of {done:?}: expected {expected:?}, got {got:?}"
-                );
+                let got = no_panic!(dispatch.offer(trip, here, now), "{done}");
+                expect!(got, expected, "{done}");
                 if let Some(driver) = got {
                     asked.push((trip, driver));
                     open.push(((trip, driver), now + 15));
@@ -291,12 +312,9 @@ fn play(calls: &[Call]) {
             Accept(trip, driver) => {
                 let (expected, got) = (
                     open.iter().any(|offer| offer.0 == (trip, driver)),
-                    dispatch.accept(trip, driver, now),
+                    no_panic!(dispatch.accept(trip, driver, now), "{done}"),
                 );
-                assert!(
-                    got == expected,
-                    "the last of {done:?}: expected {expected}, got {got}"
-                );
+                expect!(got, expected, "{done}");
                 if got {
                     open.retain(|offer| offer.0 != (trip, driver));
                     accepted.push(trip);
@@ -304,11 +322,11 @@ fn play(calls: &[Call]) {
                 }
             }
             Decline(trip, driver) => {
-                dispatch.decline(trip, driver, now);
+                no_panic!(dispatch.decline(trip, driver, now), "{done}");
                 open.retain(|offer| offer.0 != (trip, driver));
             }
             Finish(driver) => {
-                dispatch.finish(driver);
+                no_panic!(dispatch.finish(driver), "{done}");
                 driving[driver as usize] = false;
             }
         }
@@ -324,17 +342,12 @@ fn play(calls: &[Call]) {
             .iter()
             .map(|found| found.0)
             .collect();
-        assert!(
-            got == free,
-            "available drivers after {done:?}: expected {free:?}, got {got:?}"
-        );
-        let (expected, got) = (
-            free.first().copied(),
+        expect!(got, free, "{done}\nthe available drivers");
+        let expected = free.first().copied();
+        expect!(
             dispatch.nearest(here, 1, now).pop().map(|found| found.0),
-        );
-        assert!(
-            got == expected,
-            "nearest available driver after {done:?}: expected {expected:?}, got {got:?}"
+            expected,
+            "{done}\nthe nearest available driver"
         );
     }
 }

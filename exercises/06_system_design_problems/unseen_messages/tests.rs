@@ -1,5 +1,6 @@
 use super::Outbox;
 use Call::{Ack, Push};
+use counted::{expect, lines, lines_with, no_panic};
 
 #[derive(Clone, Copy, Debug)]
 enum Call {
@@ -49,20 +50,16 @@ fn all_short_sequences_follow_the_rules() {
 fn check(calls: &[Call]) {
     let (mut outbox, mut kept, mut last) = (Outbox::default(), vec![], 0);
     for (i, &call) in calls.iter().enumerate() {
-        let done = &calls[..=i];
+        let done = lines(&calls[..=i]);
         match call {
             Push(text) => {
                 last += 1;
                 kept.push((last, text.to_string()));
-                let got = outbox.push(text);
-                assert!(
-                    got == last,
-                    "the last of {done:?}: expected sequence number {last}, got {got}"
-                );
+                expect!(outbox.push(text), last, "{done}\nthe new sequence number");
             }
             Ack(seen) => {
                 kept.retain(|message| message.0 > seen);
-                outbox.ack(seen);
+                no_panic!(outbox.ack(seen), "{done}");
             }
         }
         let asked = [0, 1, 2, u64::MAX, 0];
@@ -72,13 +69,8 @@ fn check(calls: &[Call]) {
                 .filter(|message| message.0 > seen)
                 .cloned()
                 .collect();
-            let got = outbox.after(seen);
-            assert!(
-                got == expected,
-                "{done:?}, then `after` with each of {:?}: expected {expected:?} from the last \
-                 call, got {got:?}",
-                &asked[..=k]
-            );
+            let reads = lines_with(&asked[..=k], |seen| format!("after({seen})"));
+            expect!(outbox.after(seen), expected, "{done}\n{reads}");
         }
     }
 }

@@ -1,5 +1,5 @@
 use super::{Disk, Down, Marks, Message, Phone, Server, Tick, Up};
-use std::fmt::Debug;
+use counted::{expect, lines, lines_with, no_panic};
 
 #[test]
 fn new_message_is_numbered_and_sent_to_all_members() {
@@ -88,10 +88,10 @@ fn long_offline_period_loses_nothing() {
     }
     let mut got = server.on_frame(&mut disk, 1, Up::Resume(marks(0, 0)));
     got.retain(|frame| matches!(frame.1, Down::Message(_)));
-    same(
-        "1,100 messages, then the first one again: number of messages returned for a Resume",
+    expect!(
         got.len(),
         1_100,
+        "1,100 messages, then the first one again: number of messages returned for a Resume"
     );
 }
 
@@ -99,31 +99,31 @@ fn long_offline_period_loses_nothing() {
 fn phone_resends_only_unstored_messages() {
     for text in [" Né\n", ""] {
         let mut phone = Phone::default();
-        same("send", phone.send(text), send(0, text));
+        expect!(phone.send(text), send(0, text), "send");
         let mut got = phone.on_connect();
         got.retain(|frame| matches!(frame, Up::Send { .. }));
-        same(
-            "the frames that on_connect resends",
+        expect!(
             got,
             vec![send(0, text)],
+            "the frames that on_connect resends"
         );
     }
     let mut phone = Phone::default();
     for local in 0..3 {
-        same("send", phone.send("ok"), send(local, "ok"));
+        expect!(phone.send("ok"), send(local, "ok"), "send");
     }
-    same(
-        "the reply to Stored",
+    expect!(
         phone.on_frame(Down::Stored { local: 1, seq: 1 }),
         None,
+        "the reply to Stored"
     );
     for _ in 0..2 {
         let mut got = phone.on_connect();
         got.sort_by_key(|frame| matches!(frame, Up::Send { .. }));
-        same(
-            "on_connect after three sends, of which the second was stored",
+        expect!(
             got,
             vec![Up::Resume(marks(0, 0)), send(0, "ok"), send(2, "ok")],
+            "on_connect after three sends, of which the second was stored"
         );
     }
 }
@@ -139,36 +139,40 @@ fn a_phone_shows_messages_once_and_without_gaps() {
     let order = [1, 1, 4, 2, 1];
     for (i, has) in [1, 1, 1, 2, 2].into_iter().enumerate() {
         let what = format!("after messages {:?}", &order[..=i]);
-        same(
-            &what,
+        expect!(
             phone.on_frame(Down::Message(message(order[i]))),
             Some(ack(has, 0)),
+            "the reply {what}"
         );
-        same(&what, phone.shown.clone(), (1..=has).map(message).collect());
+        expect!(
+            phone.shown.clone(),
+            Vec::from_iter((1..=has).map(message)),
+            "the screen {what}"
+        );
     }
-    same("read, with two messages shown", phone.read(), ack(2, 2));
-    same(
-        "on_connect after that",
+    expect!(phone.read(), ack(2, 2), "read, with two messages shown");
+    expect!(
         phone.on_connect(),
         vec![Up::Resume(marks(2, 2))],
+        "on_connect, with two messages shown and read"
     );
-    same(
-        "message 1 again, after reading",
+    expect!(
         phone.on_frame(Down::Message(message(1))),
         Some(ack(2, 2)),
+        "message 1 again, after reading"
     );
     let mut phone = Phone::default();
     phone.on_frame(Down::Message(message(1)));
     phone.read();
-    same(
-        "message 2, after reading message 1",
+    expect!(
         phone.on_frame(Down::Message(message(2))),
         Some(ack(2, 1)),
+        "message 2, after reading message 1"
     );
-    same(
-        "on_connect after that",
+    expect!(
         phone.on_connect(),
         vec![Up::Resume(marks(2, 1))],
+        "on_connect, with two messages shown and one read"
     );
 }
 
@@ -201,8 +205,13 @@ fn tick_shows_furthest_status_reported_by_server() {
         phone.send("a");
         for (frame, expected) in script {
             came.push(frame.clone());
-            same("the reply to Stored or Ticks", phone.on_frame(frame), None);
-            same(&format!("tick(0) after {came:?}"), phone.tick(0), expected);
+            expect!(phone.on_frame(frame), None, "the reply to Stored or Ticks");
+            expect!(
+                phone.tick(0),
+                expected,
+                "the phone sends a message and receives:\n{}\ntick(0)",
+                lines(&came)
+            );
         }
     }
 }
@@ -269,16 +278,16 @@ fn all_phones_converge_after_network_recovers() {
             }
         }
         for (phone, ticks) in phones.iter().zip(ticks) {
-            same(
-                "a phone's screen after the network has recovered",
+            expect!(
                 &phone.shown,
                 &server.log,
+                "a phone's screen after the network has recovered"
             );
             for local in 0..ticks.len() {
-                same(
-                    "a message's status after all members have read it",
+                expect!(
                     phone.tick(local),
                     Tick::Read,
+                    "a message's status after all members have read it"
                 );
             }
         }
@@ -308,14 +317,6 @@ fn send(local: usize, text: &str) -> Up {
         local,
         text: text.into(),
     }
-}
-
-#[track_caller]
-fn same<T: Debug + PartialEq>(what: &str, got: T, expected: T) {
-    assert!(
-        got == expected,
-        "{what}\nexpected {expected:?}\n     got {got:?}"
-    );
 }
 
 fn serve(members: usize, restarts: bool, frames: &[(usize, Up)]) {
@@ -400,21 +401,28 @@ impl Checked {
             );
         }
         self.came.push((from, frame.clone()));
-        let came = &self.came[self.came.len().saturating_sub(7)..];
-        let mut got = self.server.on_frame(&mut self.disk, from, frame);
+        let frames = lines_with(&self.came, |(from, frame)| {
+            format!("member {from} sends {frame:?}")
+        });
+        let came = format_args!("a group of {}\n{frames}", self.marks.len());
+        let mut got = no_panic!(self.server.on_frame(&mut self.disk, from, frame), "{came}");
         for frames in [&mut got, &mut expected] {
             frames.sort_by_key(|(to, frame)| (*to, matches!(frame, Down::Message(_))));
         }
+        let show = |(to, frame): &(usize, Down)| format!("  to member {to}: {frame:?}");
         assert!(
             got == expected,
-            "the server's reply to the last of {came:?}\nexpected {expected:?}\n     got {got:?}"
+            "{came}\nthe server's reply to the last frame\nexpected:\n{}\nactual:\n{}",
+            lines_with(&expected, show),
+            lines_with(&got, show)
         );
         let kept: Vec<u64> = self.disk.queue.iter().map(|m| m.seq).collect();
         let owed: Vec<u64> =
             (has.min(self.others(from).delivered) + 1..=self.log.len() as u64).collect();
-        assert!(
-            kept == owed,
-            "the queue after {came:?}\nexpected {owed:?}, got {kept:?}"
+        expect!(
+            kept,
+            owed,
+            "{came}\nthe sequence numbers of the messages that are still queued on disk"
         );
         got
     }

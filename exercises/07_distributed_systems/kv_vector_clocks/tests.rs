@@ -1,14 +1,7 @@
 use super::{Context, Entry, Replica};
+use counted::expect;
 use netsim::{Faults, Node, Sim};
 use std::{collections::BTreeMap, time::Duration};
-
-#[track_caller]
-fn same<T: PartialEq + std::fmt::Debug>(what: &str, got: T, expected: T) {
-    assert!(
-        got == expected,
-        "{what}: expected {expected:?}, got {got:?}"
-    );
-}
 
 const NOTHING: &Context = &Context::new();
 
@@ -25,21 +18,25 @@ fn entry(replica: &Replica, key: &str) -> Entry {
 
 #[track_caller]
 fn holds(what: &str, replica: &Replica, expected: &str) {
-    same(what, replica.get("k").0.join(" ").as_str(), expected);
+    expect!(
+        replica.get("k").0.join(" "),
+        expected,
+        "{what}\nthe siblings that `get` returns"
+    );
 }
 
 #[test]
 fn keeps_all_writes_with_empty_context() {
     let mut a = replica(4);
-    same("an unknown key", a.get("k"), (vec![], Context::new()));
+    expect!(a.get("k"), (vec![], Context::new()), "an unknown key");
     for value in ["tea", "milk", "milk"] {
         a.put("k", value, NOTHING);
     }
     holds("three writes with empty contexts", &a, "tea milk milk");
-    same(
-        "the context after three writes at replica 4",
+    expect!(
         a.get("k").1,
-        [(4, 3)].into(),
+        Context::from([(4, 3)]),
+        "the context after three writes at replica 4"
     );
 }
 
@@ -48,9 +45,11 @@ fn concurrent_writes_become_siblings() {
     let [mut a, mut b] = [0, 1].map(replica);
     a.put("k", "tea", NOTHING);
     b.put("k", "milk", NOTHING);
-    for what in ["tea at 0, milk at 1, merged", "merged again"] {
+    let mut what = String::from("replica 0 puts tea, and replica 1 concurrently puts milk");
+    for _ in 0..2 {
+        what += "\nreplica 1 merges from replica 0";
         b.merge("k", &entry(&a, "k"));
-        holds(what, &b, "tea milk");
+        holds(&what, &b, "tea milk");
     }
 }
 
@@ -62,10 +61,10 @@ fn preserves_keys_values_and_counters_exactly() {
         a.put(key, value, &[(0, BIG)].into());
         b.put(key, value, &[(0, BIG)].into());
         b.merge(key, &entry(&a, key));
-        same(
-            &format!("0 and 1 put {key:?} = {value:?} with seen {{0: {BIG}}}, merged"),
+        expect!(
             b.get(key),
             (vec![value.to_string(); 2], [(0, BIG + 1), (1, 1)].into()),
+            "0 and 1 put {key:?} = {value:?} with seen {{0: {BIG}}}, merged"
         );
     }
 }
@@ -78,10 +77,10 @@ fn keeps_any_number_of_siblings() {
     }
     b.merge("k", &entry(&a, "k"));
     let (values, context) = b.get("k");
-    same(
-        "replica 70000 puts 1 to 130 with empty contexts, merged; (count, last value, context)",
+    expect!(
         (values.len(), values.last().map(String::as_str), context),
         (130, Some("130"), [(70_000, 130)].into()),
+        "replica 70000 puts 1 to 130 with empty contexts, merged; (count, last value, context)"
     );
 }
 
@@ -183,10 +182,10 @@ fn keeps_exactly_the_writes_that_were_not_superseded() {
                 }
             }
             reads.push((context.clone(), known));
-            same(
-                &format!("{done}at {at}, with writes to another key in between: get"),
+            expect!(
                 replicas[at].get("k"),
                 (values, context),
+                "{done}at {at}, with writes to another key in between: get"
             );
         }
     });
@@ -223,10 +222,10 @@ fn replicas_converge_after_faults() {
             sim.run_for(Duration::from_millis(100));
         }
         for Host(r) in sim.nodes() {
-            same(
-                "a replica, compared with replica 0",
+            expect!(
                 r.get("k"),
                 sim.node(0).0.get("k"),
+                "a replica, compared with replica 0"
             );
         }
     });

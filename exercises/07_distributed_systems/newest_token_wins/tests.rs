@@ -1,4 +1,5 @@
 use super::Store;
+use counted::{expect, lines_with};
 
 #[track_caller]
 fn check(writes: &[(&str, &str, u64)]) {
@@ -6,21 +7,15 @@ fn check(writes: &[(&str, &str, u64)]) {
     for (i, &(key, value, token)) in writes.iter().enumerate() {
         let done = &writes[..=i];
         // When tokens are equal, `max_by_key` returns the last one.
+        let steps = lines_with(done, |(key, value, token)| {
+            format!("write({key:?}, {value:?}, token: {token})")
+        });
         let newest = |key: &str| done.iter().filter(|w| w.0 == key).max_by_key(|w| w.2);
-        let (expected, got) = (
-            newest(key).unwrap().2 == token,
-            store.write(key, value, token),
-        );
-        assert!(
-            got == expected,
-            "the last of the writes {done:?}: expected {expected}, got {got}"
-        );
+        let expected = newest(key).unwrap().2 == token;
+        expect!(store.write(key, value, token), expected, "{steps}");
         for key in ["x", "y", key] {
-            let (expected, got) = (newest(key).map(|w| w.1), store.get(key));
-            assert!(
-                got == expected,
-                "get({key:?}) after the writes {done:?}: expected {expected:?}, got {got:?}"
-            );
+            let expected = newest(key).map(|w| w.1);
+            expect!(store.get(key), expected, "{steps}\nget({key:?})");
         }
     }
 }

@@ -1,16 +1,14 @@
 use super::Voter;
+use counted::{expect, lines_with};
 
 #[track_caller]
 fn check(questions: &[(u64, usize)], expected: &[bool]) {
     let mut voter = Voter::default();
     for (i, &(term, candidate)) in questions.iter().enumerate() {
-        let got = voter.asked(term, candidate);
-        assert!(
-            got == expected[i],
-            "the last of the requests {:?}, as (term, candidate): expected {}, got {got}",
-            &questions[..=i],
-            expected[i]
-        );
+        let done = lines_with(&questions[..=i], |(term, candidate)| {
+            format!("asked(term: {term}, candidate: {candidate})")
+        });
+        expect!(voter.asked(term, candidate), expected[i], "{done}");
     }
 }
 

@@ -1,11 +1,12 @@
 use super::committed;
+use counted::expect;
 
 #[track_caller]
 fn check(has: &[usize], terms: &[u64], term: u64, expected: usize) {
-    let got = committed(has, terms, term);
-    assert!(
-        got == expected,
-        "committed({has:?}, {terms:?}, {term}): expected {expected}, got {got}"
+    expect!(
+        committed(has, terms, term),
+        expected,
+        "committed(has: {has:?}, terms: {terms:?}, term: {term})"
     );
 }
 

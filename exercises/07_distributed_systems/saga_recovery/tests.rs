@@ -1,15 +1,9 @@
-use super::Outcome::{Booked, Cancelled};
+use super::Outcome::{self, Booked, Cancelled};
 use super::Reply::{self, Done, Failed, Unknown};
 use super::{Crash, Record, World, recover, run};
+use counted::{Scenario, expect, expect_at_most, no_panic};
 use std::collections::{BTreeMap, BTreeSet};
-
-#[track_caller]
-fn same<T: PartialEq + std::fmt::Debug>(what: &str, got: T, expected: T) {
-    assert!(
-        got == expected,
-        "{what}: expected {expected:?}, got {got:?}"
-    );
-}
+use std::panic::{AssertUnwindSafe, catch_unwind, resume_unwind};
 
 const SAGA: u64 = (1 << 40) + 7;
 
@@ -24,7 +18,7 @@ struct Trip {
     standing: BTreeSet<usize>,
     acted: Vec<usize>,
     needless: usize,
-    story: String,
+    story: Scenario,
     moment: usize,
     crashes: [usize; 2],
     is_down: bool,
@@ -34,17 +28,18 @@ impl Trip {
     fn tick(&mut self) -> Result<(), Crash> {
         assert!(
             !self.is_down,
-            "{}expected the function to return, got another call",
+            "{}\nexpected: an immediate return of the error\nactual:   another call",
             self.story
         );
         self.moment += 1;
         assert!(
             self.moment < 10_000,
-            "expected the saga to finish, got 5,000 calls"
+            "{}\nexpected: an outcome\nactual:   still running after 5,000 calls",
+            self.story
         );
         self.is_down = self.crashes.contains(&self.moment);
         if self.is_down {
-            self.story += "CRASH, ";
+            self.story.step("  the process crashes");
             return Err(Crash);
         }
         Ok(())
@@ -52,22 +47,44 @@ impl Trip {
 
     fn key(&mut self, step: usize, key: &str) {
         let first = self.keys.entry(step).or_insert(key.into());
-        assert!(
-            first == key,
-            "{}expected the same key as before for step {step}, got a different one",
+        expect!(
+            key,
+            first,
+            "{}\nthe key of step {step}, which must never change (rule 4)",
             self.story
         );
     }
 
+    /// Calls the orchestrator, and shows what it had done if it panics.
+    fn call<T>(&mut self, name: &str, call: impl FnOnce(&mut Self) -> T) -> T {
+        self.story.step(name);
+        let result = catch_unwind(AssertUnwindSafe(|| call(self)));
+        no_panic!(
+            result.unwrap_or_else(|panic| resume_unwind(panic)),
+            "{}",
+            self.story
+        )
+    }
+
+    fn run(&mut self, saga: u64, steps: usize) -> Result<Outcome, Crash> {
+        self.call(&format!("run(steps: {steps})"), |trip| {
+            run(saga, steps, trip)
+        })
+    }
+
+    fn recover(&mut self) -> Result<Outcome, Crash> {
+        self.call("recover()", |trip| recover(SAGA, &trip.log.clone(), trip))
+    }
+
     fn finish(mut self, steps: usize) {
-        let (mut result, mut crashes) = (run(SAGA, steps, &mut self), 0);
+        let (mut result, mut crashes) = (self.run(SAGA, steps), 0);
         let acted = self.acted.clone();
         while std::mem::take(&mut self.is_down) {
-            same("the result after a crash", result, Err(Crash));
+            expect!(result, Err(Crash), "{}\nthe result", self.story);
             crashes += 1;
-            result = recover(SAGA, &self.log.clone(), &mut self);
+            result = self.recover();
         }
-        let story = self.story.clone();
+        let story = &self.story;
         let is_booked =
             self.bad.is_none() && (crashes == 0 || self.log.contains(&Record::Completed));
         let (outcome, left) = if is_booked {
@@ -75,32 +92,42 @@ impl Trip {
         } else {
             (Cancelled, 0)
         };
-        same(
-            &format!("{story}(outcome, steps still in effect)"),
-            (result, &self.standing),
-            (Ok(outcome), &(0..left).collect()),
+        expect!(result, Ok(outcome), "{story}\nthe outcome");
+        expect!(
+            &self.standing,
+            &BTreeSet::from_iter(0..left),
+            "{story}\nthe steps that may still be in effect after {outcome:?} (rules 1 and 3)"
         );
         let count = if crashes > 0 {
             acted.len()
         } else {
             self.bad.map_or(steps, |bad| bad.0 + 1)
         };
-        same(
-            &format!("{story}the actions"),
+        expect!(
             &self.acted,
-            &(0..count).collect(),
+            &Vec::from_iter(0..count),
+            "{story}\nthe steps that `act` was called for (rules 1, 2 and 5)"
         );
-        assert!(
-            self.needless <= crashes,
-            "{story}expected at most {crashes} unnecessary compensations, got {}",
-            self.needless
+        expect_at_most!(
+            self.needless,
+            crashes,
+            "unnecessary compensations",
+            "{story}\nOnly a crash justifies compensating a step with no effect (rules 2 and 5)."
         );
         (self.moment, self.crashes) = (0, [0; 2]);
-        let again = recover(SAGA, &self.log.clone(), &mut self);
-        same(
-            &format!("{story}one more recover; (outcome, calls)"),
-            (again, self.moment / 2),
-            (Ok(outcome), 0),
+        self.story.step(format!("  returns {outcome:?}"));
+        let again = self.recover();
+        let story = &self.story;
+        expect!(
+            again,
+            Ok(outcome),
+            "{story}\nthe outcome, which is final (rule 6)"
+        );
+        expect_at_most!(
+            self.moment / 2,
+            0,
+            "calls from the last `recover`",
+            "{story}\nAfter an outcome, the log must show that nothing is left to do (rule 6)."
         );
     }
 }
@@ -108,7 +135,7 @@ impl Trip {
 impl World for Trip {
     fn log(&mut self, record: Record) -> Result<(), Crash> {
         self.tick()?;
-        self.story += &format!("log {record:?}, ");
+        self.story.step(format!("  log({record:?})"));
         self.log.push(record);
         self.tick()
     }
@@ -119,7 +146,7 @@ impl World for Trip {
             .bad
             .filter(|bad| bad.0 == step)
             .map_or(Done, |bad| bad.1);
-        self.story += &format!("act {step} {reply:?}, ");
+        self.story.step(format!("  act({step}) -> {reply:?}"));
         self.key(step, key);
         self.acted.push(step);
         if reply != Failed {
@@ -133,18 +160,18 @@ impl World for Trip {
         self.key(step, key);
         if self.refusals > 0 {
             self.refusals -= 1;
-            if !self.story.ends_with("fails, ") {
-                self.story += "compensating fails, ";
-            }
             // Long runs of each reply, which get shorter toward the end.
             let reply = [Failed, Unknown][(self.refusals + 1).ilog2() as usize % 2];
+            self.story
+                .step(format!("  compensate({step}) -> {reply:?}"));
             return self.tick().map(|()| reply);
         }
-        self.story += &format!("compensate {step}, ");
+        self.story.step(format!("  compensate({step}) -> Done"));
         if let Some(&last) = self.standing.last() {
             assert!(
                 last <= step,
-                "{}expected step {last} to be undone first",
+                "{}\nEach compensation must return Done, in reverse order (rule 3).\n\
+                 expected: compensate({last})\nactual:   compensate({step})",
                 self.story
             );
         }
@@ -200,13 +227,18 @@ fn no_two_steps_share_a_key() {
     let mut owners = BTreeMap::new();
     for saga in [1, 2, 11, (1 << 32) + 1, (1 << 63) + 1, u64::MAX] {
         let mut trip = Trip::default();
-        run(saga, 300, &mut trip).unwrap();
+        expect!(
+            trip.run(saga, 300).err(),
+            None,
+            "the error of a run without crashes"
+        );
         for (step, key) in trip.keys {
-            same(
-                &format!("another (saga, step) with the key of ({saga}, {step})"),
-                owners.insert(key, (saga, step)),
-                None,
-            );
+            if let Some((other, other_step)) = owners.insert(key.clone(), (saga, step)) {
+                panic!(
+                    "step {other_step} of saga {other}, and step {step} of saga {saga}\n\
+                     expected: different keys (rule 4)\nactual:   both use {key:?}"
+                );
+            }
         }
     }
 }
@@ -219,13 +251,14 @@ fn very_short_and_very_long_trips_are_recovered_too() {
         }
     }
     let mut long = trip(None, 0, [1_100, 0]);
-    _ = run(SAGA, 300, &mut long);
-    (long.is_down, long.story) = (false, String::new());
-    let got = recover(SAGA, &long.log.clone(), &mut long);
-    same(
-        "a crash late in a trip of 300 steps, then recover; (outcome, steps still in effect)",
-        (got, long.standing.len()),
-        (Ok(Cancelled), 0),
+    _ = long.run(SAGA, 300);
+    let what = "a trip of 300 steps crashes near its end";
+    (long.is_down, long.story) = (false, Scenario::new(what));
+    expect!(long.recover(), Ok(Cancelled), "{what}\nrecover()");
+    expect!(
+        long.standing.len(),
+        0,
+        "{what}\nrecover()\nthe number of steps still in effect (rules 3 and 5)"
     );
 }
 

@@ -2,16 +2,9 @@ use super::Effect::{self, Send, Sync, Write};
 use super::Message::{self, Abort, Ack, Commit, No, Prepare, Yes};
 use super::Record::{self, Aborted, Committed, Ended, Prepared};
 use super::{Coordinator, Participant};
+use counted::{expect, lines_with, no_panic};
 use netsim::{Context, Faults, Node, Schedule, Sim};
 use std::time::Duration;
-
-#[track_caller]
-fn same<T: PartialEq + std::fmt::Debug>(what: &str, got: T, expected: T) {
-    assert!(
-        got == expected,
-        "{what}: expected {expected:?}, got {got:?}"
-    );
-}
 
 /// Consecutive messages may be in any order.
 fn sorted(mut effects: Vec<Effect>) -> Vec<Effect> {
@@ -32,25 +25,29 @@ fn coordinate(log: &[(u64, Record)], steps: &[Step]) {
     let mut node = Coordinator::recover(2, log);
     let mut story = format!("a coordinator with two participants and the log {log:?}");
     if log.is_empty() {
-        story += ", begin(7, 3)";
-        same(
-            &story,
+        story += "\nbegin(tx: 7, key: 3)";
+        expect!(
             sorted(node.begin(7, 3)),
             [1, 2].map(|to| Send(to, 7, Prepare { key: 3 })).to_vec(),
+            "{story}"
         );
     }
     for &(event, expected) in steps {
         let got = match event {
             Some((from, m)) => {
-                story += &format!(", {m:?} from {from}");
-                node.on_message(from, 7, m)
+                story += &format!("\n{m:?} arrives from participant {from}");
+                no_panic!(node.on_message(from, 7, m), "{story}")
             }
             None => {
-                story += ", timer";
-                node.on_timer()
+                story += "\nthe timer fires";
+                no_panic!(node.on_timer(), "{story}")
             }
         };
-        same(&story, &sorted(got)[..], expected);
+        expect!(
+            sorted(got),
+            expected,
+            "{story}\nthe effects of the last step"
+        );
     }
 }
 
@@ -121,12 +118,10 @@ fn each_transaction_waits_for_each_of_many_participants() {
     for (message, record) in [(Yes, Committed), (Ack, Ended)] {
         for from in 1..=260 {
             for tx in [8, 7] {
-                same(
-                    &format!(
-                        "7 and 8 run with 260 participants; the first effect of {message:?} number {from} for {tx}"
-                    ),
+                expect!(
                     node.on_message(from, tx, message).first().copied(),
                     (from == 260).then_some(Write(tx, record)),
+                    "7 and 8 run with 260 participants; the first effect of {message:?} number {from} for {tx}"
                 );
             }
         }
@@ -138,15 +133,11 @@ fn keeps_retrying_after_many_timeouts() {
     let mut c = Coordinator::recover(2, &[(7, Committed)]);
     let mut p = Participant::recover(&[(7, Prepared { key: 3 })]);
     for n in 1..=300 {
-        same(
-            &format!("timeout {n} without an Ack"),
-            &sorted(c.on_timer())[..],
-            &COMMITS,
-        );
-        same(
-            &format!("timeout {n} while in doubt"),
+        expect!(sorted(c.on_timer()), COMMITS, "timeout {n} without an Ack");
+        expect!(
             p.on_timer(),
             vec![Send(0, 7, Yes)],
+            "timeout {n} while in doubt"
         );
     }
 }
@@ -231,9 +222,12 @@ fn participant_honors_its_vote_with_and_without_restarts() {
             (1, Commit, vec![Send(0, 1, Ack)], None),
         ] {
             let what = format!(
-                "a participant with the log {log:?}\nreceives {message:?} for transaction {tx}"
+                "a participant with the log\n{}\nreceives {message:?} for transaction {tx}",
+                lines_with(&log, |(tx, record)| format!(
+                    "  transaction {tx}: {record:?}"
+                ))
             );
-            same(&what, &node.on_message(tx, message), &expected);
+            expect!(node.on_message(tx, message), expected, "{what}");
             if let Some(&Write(tx, record)) = expected.first() {
                 log.push((tx, record));
             }
@@ -241,16 +235,16 @@ fn participant_honors_its_vote_with_and_without_restarts() {
                 node = Participant::recover(&log);
             }
             for _ in 0..12 {
-                same(
-                    &format!("{what}, then timeouts (restarted: {restarts})"),
+                expect!(
                     node.on_timer(),
                     Vec::from_iter(holder.map(|tx| Send(0, tx, Yes))),
+                    "{what}, then timeouts (restarted: {restarts})"
                 );
             }
-            same(
-                &format!("{what}; locks on keys 3 and 131"),
+            expect!(
                 [node.is_locked(3), node.is_locked(131)],
                 [holder.is_some(), false],
+                "{what}; locks on keys 3 and 131"
             );
         }
     }
@@ -263,15 +257,15 @@ fn transactions_on_different_keys_run_concurrently() {
         c.begin(tx, tx as u8);
         p.on_message(tx, Prepare { key: tx as u8 });
     }
-    same(
-        "a timeout with two in-doubt transactions",
+    expect!(
         sorted(p.on_timer()),
         vec![Send(0, 1, Yes), Send(0, 2, Yes)],
+        "a timeout with two in-doubt transactions"
     );
-    same(
-        "a timeout with two undecided transactions",
+    expect!(
         sorted(c.on_timer()),
         vec![Send(1, 1, Abort), Send(1, 2, Abort)],
+        "a timeout with two undecided transactions"
     );
 }
 
@@ -281,20 +275,20 @@ fn a_decision_leaves_the_other_transactions_alone() {
     for end in [Commit, Abort] {
         let mut p = Participant::recover(&[(1, Prepared { key: 0 }), (BIG, Prepared { key: 255 })]);
         p.on_message(1, end);
-        same(
-            &format!("two in-doubt transactions, {end:?} for the first; their locks"),
+        expect!(
             [p.is_locked(0), p.is_locked(255)],
             [false, true],
+            "two in-doubt transactions, {end:?} for the first; their locks"
         );
     }
     let mut c = Coordinator::recover(1, &[(1, Committed), (2, Committed)]);
     c.begin(3, 0);
     c.begin(BIG, 0);
     c.on_message(1, 3, No);
-    same(
-        &format!("1 and 2 are committed, 3 and {BIG} begin, No for 3, timer"),
+    expect!(
         sorted(c.on_timer()),
         vec![Send(1, 1, Commit), Send(1, 2, Commit), Send(1, BIG, Abort)],
+        "1 and 2 are committed, 3 and {BIG} begin, No for 3, timer"
     );
 }
 
@@ -379,18 +373,18 @@ fn play(schedule: &Schedule, rounds: u64, victim: usize, effects: usize) {
             .nodes()
             .map(|host| host.log.contains(&(tx, Committed)))
             .collect();
-        same(
-            &format!("which nodes committed {tx}"),
+        expect!(
             &got[..],
             &[got[0]; 4],
+            "whether each node committed transaction {tx}; all must agree with the coordinator"
         );
     }
-    same(
-        "locks remaining at the end",
+    expect!(
         sim.nodes()
             .filter(|host| host.participant.is_locked(3))
             .count(),
         0,
+        "locks remaining at the end"
     );
 }
 

@@ -1,28 +1,25 @@
 use super::Cart;
-
-#[track_caller]
-fn same<T: PartialEq + std::fmt::Debug>(what: &str, got: T, expected: T) {
-    assert!(
-        got == expected,
-        "{what}: expected {expected:?}, got {got:?}"
-    );
-}
+use counted::expect;
 
 #[test]
 fn concurrent_writes_remain_until_a_writer_has_seen_both() {
     let mut cart = Cart::default();
-    same("put(milk, 0)", cart.put("milk", 0), 1);
-    same("then put(eggs, 0)", cart.put("eggs", 0), 2);
-    same(
-        "then get",
+    expect!(cart.put("milk", 0), 1, "put(milk, 0)");
+    expect!(
+        cart.put("eggs", 0),
+        2,
+        "put(milk, 0)\nput(eggs, 0)\nthe new version"
+    );
+    expect!(
         cart.get(),
         (vec!["milk".into(), "eggs".into()], 2),
+        "put(milk, 0)\nput(eggs, 0)\nget()"
     );
     cart.put("both", 2);
-    same(
-        "get after put(both, 2)",
+    expect!(
         cart.get(),
         (vec!["both".into()], 3),
+        "put(milk, 0)\nput(eggs, 0)\nput(both, 2)\nget()"
     );
 }
 
@@ -33,10 +30,10 @@ fn keeps_any_number_of_values_unchanged() {
         let value = ["", " Café "][number % 2];
         cart.put(value, 0);
         let (values, highest) = cart.get();
-        same(
-            &format!("{number} puts with seen = 0; (count, last value, version)"),
+        expect!(
             (values.len(), values.last().map(String::as_str), highest),
             (number, Some(value), number as u64),
+            "{number} puts with seen = 0; (count, last value, version)"
         );
     }
 }
@@ -46,8 +43,12 @@ fn version_is_never_reused() {
     let mut cart = Cart::default();
     cart.put("milk", 0);
     cart.delete(1);
-    same("get after put(milk, 0), delete(1)", cart.get(), (vec![], 1));
-    same("then put(tea, 0)", cart.put("tea", 0), 2);
+    expect!(cart.get(), (vec![], 1), "put(milk, 0)\ndelete(1)\nget()");
+    expect!(
+        cart.put("tea", 0),
+        2,
+        "put(milk, 0)\ndelete(1)\nput(tea, 0)\nthe new version"
+    );
 }
 
 #[test]
@@ -56,14 +57,14 @@ fn unassigned_version_removes_only_existing_values() {
         let mut cart = Cart::default();
         cart.put("milk", 0);
         cart.delete(seen);
-        let done = format!("get after put(milk, 0), delete({seen})");
-        same(&done, cart.get(), (vec![], 1));
+        let done = format!("put(milk, 0)\ndelete({seen})");
+        expect!(cart.get(), (vec![], 1), "{done}\nget()");
         cart.put("eggs", 0);
         cart.put("tea", seen);
-        same(
-            &format!("{done}, put(eggs, 0), put(tea, {seen})"),
+        expect!(
             cart.get(),
             (vec!["tea".into()], 3),
+            "{done}\nput(eggs, 0)\nput(tea, {seen})\nget()"
         );
     }
 }
@@ -79,21 +80,25 @@ fn only_what_a_client_has_read_is_replaced() {
             match choice / 2 {
                 0 => read[choice % 2] = written.len(),
                 1 => {
-                    done += &format!("put({value}, {seen}) ");
+                    done += &format!("put({value}, seen: {seen})\n");
                     written.push(value.to_string());
-                    same(&done, cart.put(value, seen as u64), written.len() as u64);
+                    expect!(
+                        cart.put(value, seen as u64),
+                        written.len() as u64,
+                        "{done}the new version"
+                    );
                     gone = gone.max(seen);
                 }
                 _ => {
-                    done += &format!("delete({seen}) ");
+                    done += &format!("delete(seen: {seen})\n");
                     cart.delete(seen as u64);
                     gone = gone.max(seen);
                 }
             }
-            same(
-                &format!("{done}get()"),
+            expect!(
                 cart.get(),
                 (written[gone..].to_vec(), written.len() as u64),
+                "{done}get()"
             );
         }
     }

@@ -1,15 +1,13 @@
 use super::compare;
+use counted::{expect, no_panic};
 
 #[track_caller]
 fn check(mine: &[u64], yours: &[u64], send: &[u64], ask: &[u64]) {
-    let got = compare(
-        &mine.iter().copied().collect(),
-        &yours.iter().copied().collect(),
-    );
-    assert!(
-        got.0 == send && got.1 == ask,
-        "mine = {mine:?}, yours = {yours:?}: expected ({send:?}, {ask:?}), got {got:?}"
-    );
+    let call = format_args!("compare(mine: {mine:?}, yours: {yours:?})");
+    let set = |ids: &[u64]| ids.iter().copied().collect();
+    let got = no_panic!(compare(&set(mine), &set(yours)), "{call}");
+    expect!(got.0, send, "{call}\nthe IDs to send");
+    expect!(got.1, ask, "{call}\nthe IDs to request");
 }
 
 #[test]

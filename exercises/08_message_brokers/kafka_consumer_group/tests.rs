@@ -6,25 +6,19 @@ use super::{
     Topics, range_assign,
 };
 use Step::*;
+use counted::{expect, lines_with, no_panic};
 use std::collections::BTreeMap;
 
-#[track_caller]
-fn same<T: PartialEq + std::fmt::Debug>(what: &str, got: T, expected: T) {
-    assert!(
-        got == expected,
-        "{what}: expected {expected:?}, got {got:?}"
-    );
-}
-
-/// Formats the most recent steps for a failure message.
-fn story(steps: &[Step]) -> String {
-    let from = steps.len().saturating_sub(12);
-    format!(
-        "after steps {} to {}, {:?}",
-        from + 1,
-        steps.len(),
-        &steps[from..]
-    )
+fn describe(step: &Step) -> String {
+    match step {
+        Join(who, wants) => format!("join({who}, topics: {:?})", topics(wants)),
+        Heartbeat(who, generation) => format!("heartbeat({who}, generation: {generation})"),
+        Syncs(who, generation) => format!("sync({who}, generation: {generation})"),
+        Commit(who, generation) => format!("commit({who}, generation: {generation})"),
+        Leave(who) => format!("leave({who})"),
+        Wait(ms) => format!("the clock advances by {ms}"),
+        Tick => "tick()".into(),
+    }
 }
 
 /// The first field is the member's name. The second is its topics (one letter each) or the
@@ -61,7 +55,10 @@ struct Model {
 impl Model {
     fn step(&mut self, group: &mut Coordinator, step: Step) {
         self.steps.push(step);
-        let what = format!("session 10, rebalance 15, {}", story(&self.steps));
+        let what = format_args!(
+            "Coordinator::new(session: 10, rebalance: 15)\n{}",
+            lines_with(&self.steps, describe)
+        );
         let (now, number) = (self.now, self.steps.len() as u32);
         let (leader, before, mut changed) = (
             self.members.keys().next().copied(),
@@ -71,17 +68,17 @@ impl Model {
         match step {
             Wait(ms) => self.now += ms,
             Join(who, wants) => {
-                group.join(&who.to_string(), topics(wants), now);
+                no_panic!(group.join(&who.to_string(), topics(wants), now), "{what}");
                 changed = self.members.insert(who, (wants, now + 10)).map(|m| m.0) != Some(wants)
                     || leader == Some(who);
             }
-            Leave(who) => same(
-                &what,
+            Leave(who) => expect!(
                 group.leave(&who.to_string(), now),
                 self.members.remove(&who).map(drop).ok_or(UnknownMember),
+                "{what}"
             ),
             Tick => {
-                group.tick(now);
+                no_panic!(group.tick(now), "{what}");
                 self.members.retain(|who, m| {
                     let awaited = self.awaited.contains(who)
                         || (self.state == Completing && leader == Some(*who));
@@ -123,10 +120,10 @@ impl Model {
                         }
                         let share = (self.state == Stable)
                             .then(|| self.plan.get(&name).cloned().unwrap_or_default());
-                        same(
-                            &what,
+                        expect!(
                             group.sync(&name, claim, plan, now),
                             verdict.map(|()| share),
+                            "{what}"
                         );
                     }
                     Commit(..) => {
@@ -137,16 +134,16 @@ impl Model {
                             ),
                             [0, 1, 2, 3, 4, 5, u64::MAX - 1][number as usize % 7],
                         );
-                        same(
-                            &what,
+                        expect!(
                             group.commit(&name, claim, partition.clone(), offset, now),
                             verdict,
+                            "{what}"
                         );
                         if verdict.is_ok() {
                             self.offsets.insert(partition, offset);
                         }
                     }
-                    _ => same(&what, group.heartbeat(&name, claim, now), verdict),
+                    _ => expect!(group.heartbeat(&name, claim, now), verdict, "{what}"),
                 }
             }
         }
@@ -165,20 +162,21 @@ impl Model {
             self.generation += 1;
             self.members.values_mut().for_each(|m| m.1 = now + 10);
         }
-        same(
-            &what,
+        expect!(
             group.members(),
             self.members
                 .iter()
                 .map(|(who, m)| (who.to_string(), topics(m.0)))
-                .collect(),
+                .collect::<BTreeMap<_, _>>(),
+            "{what}\nthe members and their topics"
         );
-        same(
-            &what,
-            (group.state, group.generation),
-            (self.state, self.generation),
+        expect!(group.state, self.state, "{what}\nthe state");
+        expect!(group.generation, self.generation, "{what}\nthe generation");
+        expect!(
+            &group.offsets,
+            &self.offsets,
+            "{what}\nthe committed offsets"
         );
-        same(&format!("{what}, offsets"), &group.offsets, &self.offsets);
     }
 }
 
@@ -222,10 +220,10 @@ fn assignments_come_from_the_leaders_first_plan() {
         (2, Plan::new(), Share::new()),
     ] {
         group.join("a", topics("t"), 0);
-        same(
-            &format!("a is the only member and syncs generation {generation} with {plan:?}"),
-            group.sync("a", generation, plan, 0),
+        expect!(
+            group.sync("a", generation, plan.clone(), 0),
             Ok(Some(expected)),
+            "a is the only member and syncs generation {generation} with {plan:?}"
         );
     }
 }
@@ -285,12 +283,10 @@ fn removes_members_that_leave_or_time_out() {
         let mut group = Coordinator::new(session, rebalance);
         group.join("a", topics("t"), 5);
         group.tick(now);
-        same(
-            &format!(
-                "session {session}, rebalance {rebalance}, a joins at 5: members after tick({now})"
-            ),
+        expect!(
             group.members().len(),
             left,
+            "session {session}, rebalance {rebalance}, a joins at 5: members after tick({now})"
         );
     }
 }
@@ -386,19 +382,19 @@ fn each_topic_is_divided_among_its_subscribers() {
             share.into_iter().map(|(t, p)| (t.to_string(), p)).collect(),
         )
     });
-    same(
-        &format!("range_assign({members:?}, {partitions:?})"),
+    expect!(
         range_assign(&members, &partitions),
         Plan::from(expected),
+        "range_assign({members:?}, {partitions:?})"
     );
-    same(
-        "members in a plan without topics",
+    expect!(
         range_assign(&members, &BTreeMap::new()).len(),
         4,
+        "members in a plan without topics"
     );
-    same(
-        "a plan without members",
+    expect!(
         range_assign(&BTreeMap::new(), &partitions),
         Plan::new(),
+        "a plan without members"
     );
 }

@@ -1,12 +1,5 @@
 use super::{murmur2, partition};
-
-#[track_caller]
-fn same<T: PartialEq + std::fmt::Debug>(what: &str, got: T, expected: T) {
-    assert!(
-        got == expected,
-        "{what}: expected {expected:?}, got {got:?}"
-    );
-}
+use counted::expect;
 
 /// The algorithm from the problem statement, in plain arithmetic.
 fn reference(key: &[u8]) -> u32 {
@@ -34,45 +27,41 @@ fn hashes_match_kafka() {
         ("a-little-bit-long-string", -985981536),
         ("a-little-bit-longer-string", -1486304829),
     ] {
-        same(
-            &format!("murmur2 of {key:?}"),
-            murmur2(key.as_bytes()),
-            hash,
-        );
+        expect!(murmur2(key.as_bytes()), hash, "murmur2 of {key:?}");
     }
 }
 
 #[test]
 fn clears_the_sign_bit() {
-    same(
-        "the key \"21\", 10 partitions",
+    expect!(
         partition(Some(b"21"), 10, 3),
         0,
+        "the key \"21\", 10 partitions"
     );
 }
 
 #[test]
 fn an_empty_key_is_hashed() {
-    same(
-        "an empty key, 10 partitions",
+    expect!(
         partition(Some(b""), 10, 3),
         1,
+        "an empty key, 10 partitions"
     );
 }
 
 #[test]
 fn keyless_record_goes_to_the_sticky_partition() {
     for sticky in [0, 1, 7, 69_999] {
-        same(
-            &format!("no key, sticky {sticky}"),
+        expect!(
             partition(None, 70_000, sticky),
             sticky,
+            "no key, sticky {sticky}"
         );
     }
-    same(
-        "no key, largest possible sticky partition",
+    expect!(
         partition(None, u32::MAX, u32::MAX - 1),
         u32::MAX - 1,
+        "no key, largest possible sticky partition"
     );
 }
 
@@ -83,12 +72,12 @@ fn any_bytes_can_be_a_key() {
         let key = rng.bytes(len);
         let hash = reference(&key);
         let what = format!("{len} bytes starting with {:?}", &key[..len.min(8)]);
-        same(&format!("murmur2 of {what}"), murmur2(&key), hash as i32);
+        expect!(murmur2(&key), hash as i32, "murmur2 of {what}");
         for n in (1..=12).chain([70_000, 1 << 31, u32::MAX]) {
-            same(
-                &format!("{what}, {n} partitions"),
+            expect!(
                 partition(Some(&key), n, 0),
                 hash % (1 << 31) % n,
+                "{what}, {n} partitions"
             );
         }
     }
@@ -101,15 +90,11 @@ fn any_bytes_can_be_a_key() {
         b"null",
         &[255; 7],
     ] {
-        same(
-            &format!("murmur2 of {key:?}"),
-            murmur2(key),
-            reference(key) as i32,
-        );
-        same(
-            &format!("{key:?}, 1000 partitions"),
+        expect!(murmur2(key), reference(key) as i32, "murmur2 of {key:?}");
+        expect!(
             partition(Some(key), 1000, 3),
             reference(key) % (1 << 31) % 1000,
+            "{key:?}, 1000 partitions"
         );
     }
 }

@@ -1,23 +1,16 @@
 use super::{Next, after_failure};
-
-#[track_caller]
-fn same<T: PartialEq + std::fmt::Debug>(what: &str, got: T, expected: T) {
-    assert!(
-        got == expected,
-        "{what}: expected {expected:?}, got {got:?}"
-    );
-}
+use counted::expect;
 
 fn check(attempt: u32, most: u32) {
     let pause = *[0, 1, 2, 4, 8, 16, 32].get(attempt as usize).unwrap_or(&60);
-    same(
-        &format!("after_failure({attempt}, {most})"),
+    expect!(
         after_failure(attempt, most),
         if attempt < most {
             Next::Retry(pause)
         } else {
             Next::Park
         },
+        "after_failure(attempt: {attempt}, most: {most})"
     );
 }
 

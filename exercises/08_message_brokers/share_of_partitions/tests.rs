@@ -1,12 +1,5 @@
 use super::shares;
-
-#[track_caller]
-fn same<T: PartialEq + std::fmt::Debug>(what: &str, got: T, expected: T) {
-    assert!(
-        got == expected,
-        "{what}: expected {expected:?}, got {got:?}"
-    );
-}
+use counted::expect;
 
 fn check(members: &[&str], partitions: u32) {
     let mut expected: Vec<_> = members
@@ -22,10 +15,10 @@ fn check(members: &[&str], partitions: u32) {
     for (owner, partition) in owners.into_iter().zip(0..) {
         expected[owner].1.push(partition);
     }
-    same(
-        &format!("shares({members:?}, {partitions})"),
+    expect!(
         shares(members, partitions),
         expected,
+        "shares({members:?}, {partitions})"
     );
 }
 
@@ -67,10 +60,10 @@ fn a_large_group_follows_the_rules() {
         90_299,
     );
     for i in 0..300 {
-        same(
-            &format!("90,299 partitions for 300 members: (first, count) for member {i}"),
+        expect!(
             got.get(i).map(|(_, run)| (run.first().copied(), run.len())),
             Some((Some(301 * i as u32), if i < 299 { 301 } else { 300 })),
+            "90,299 partitions for 300 members: (first, count) for member {i}"
         );
     }
 }

@@ -1,12 +1,16 @@
 use super::View;
+use counted::{expect, lines_with, no_panic};
 use std::collections::BTreeSet;
 
 fn check(events: &[(u64, &str, i64)]) {
     let mut view = View::default();
     for count in 0..=events.len() {
         let fed = &events[..count];
+        let done = lines_with(fed, |(position, account, cents)| {
+            format!("feed(position: {position}, {account:?}, cents: {cents})")
+        });
         if let Some(&(position, account, cents)) = fed.last() {
-            view.feed(position, account, cents);
+            no_panic!(view.feed(position, account, cents), "{done}");
         }
         let distinct = BTreeSet::from_iter(fed);
         let top = distinct.last().map_or(0, |e| e.0);
@@ -19,10 +23,10 @@ fn check(events: &[(u64, &str, i64)]) {
                         .map(|e| e.2)
                         .sum()
                 });
-                let got = view.balance(account, at_least);
-                assert!(
-                    got == expected,
-                    "balance({account:?}, {at_least}) after {fed:?}: expected {expected:?}, got {got:?}"
+                expect!(
+                    view.balance(account, at_least),
+                    expected,
+                    "balance({account:?}, at_least: {at_least}) after these calls:\n{done}"
                 );
             }
         }
@@ -41,10 +45,10 @@ fn duplicate_event_is_applied_once() {
     for position in (1..=5000).chain(1..=5000) {
         view.feed(position, "ann", 1);
     }
-    let got = view.balance("ann", 5000);
-    assert!(
-        got == Some(5000),
-        "5,000 deposits of 1, each delivered twice: expected Some(5000), got {got:?}"
+    expect!(
+        view.balance("ann", 5000),
+        Some(5000),
+        "5,000 deposits of 1, each delivered twice"
     );
 }
 

@@ -1,28 +1,21 @@
 use super::leave;
-
-#[track_caller]
-fn same<T: PartialEq + std::fmt::Debug>(what: &str, got: T, expected: T) {
-    assert!(
-        got == expected,
-        "{what}: expected {expected:?}, got {got:?}"
-    );
-}
+use counted::expect;
 
 fn check(arrivals: &[u64], size: usize, linger: u64, expected: &[(u64, usize)]) {
-    same(
-        &format!("leave({arrivals:?}, {size}, {linger})"),
-        &leave(arrivals, size, linger)[..],
+    expect!(
+        leave(arrivals, size, linger),
         expected,
+        "leave(arrivals: {arrivals:?}, size: {size}, linger: {linger})\nthe batches, as (time sent, records)"
     );
 }
 
 #[test]
 fn full_batch_is_sent_immediately() {
     check(&[0, 1, 2], 3, 5, &[(2, 3)]);
-    same(
-        "70,001 records at 0, size 70,000, linger 5: the first batch",
-        leave(&vec![0; 70_001], 70_000, 5).first(),
-        Some(&(0, 70_000)),
+    expect!(
+        leave(&vec![0; 70_001], 70_000, 5).first().copied(),
+        Some((0, 70_000)),
+        "70,001 records at 0, size 70,000, linger 5: the first batch"
     );
 }
 

@@ -1,4 +1,5 @@
 use super::{decode, encode};
+use counted::expect;
 
 const LETTERS: &str = "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789-_";
 const RFC_4648: [&str; 7] = ["", "Zg", "Zm8", "Zm9v", "Zm9vYg", "Zm9vYmE", "Zm9vYmFy"];
@@ -18,19 +19,15 @@ fn model(bytes: &[u8]) -> String {
 
 #[track_caller]
 fn encodes(bytes: &[u8], expected: &str) {
-    let got = encode(bytes);
-    assert!(
-        got == expected,
-        "encode({bytes:?}): expected {expected:?}, got {got:?}"
-    );
+    expect!(encode(bytes), expected, "encode({bytes:?})");
 }
 
 #[track_caller]
 fn decodes(text: &str, expected: Option<&[u8]>) {
-    let got = decode(text);
-    assert!(
-        got.as_deref() == expected,
-        "decode({text:?}): expected {expected:?}, got {got:?}"
+    expect!(
+        decode(text),
+        expected.map(<[u8]>::to_vec),
+        "decode({text:?})"
     );
 }
 

@@ -1,4 +1,5 @@
 use super::{get, put};
+use counted::{expect, no_panic};
 
 fn vectors() -> Vec<(u64, Vec<u8>)> {
     let mut all = vec![
@@ -22,10 +23,10 @@ fn vectors() -> Vec<(u64, Vec<u8>)> {
 }
 
 fn reads(bytes: &[u8], expected: Option<(u64, usize)>) {
-    let got = get(bytes);
-    assert!(
-        got == expected,
-        "get({bytes:02x?}): expected {expected:?}, got {got:?}"
+    expect!(
+        get(bytes),
+        expected,
+        "get({bytes:02x?}), with the bytes in hexadecimal\nthe value and the number of bytes read"
     );
 }
 
@@ -34,7 +35,7 @@ fn put_appends_the_shortest_form() {
     for before in [vec![], vec![0x05, 0xee]] {
         for (n, bytes) in vectors() {
             let (mut got, expected) = (before.clone(), [before.clone(), bytes].concat());
-            put(&mut got, n);
+            no_panic!(put(&mut got, n), "put({before:02x?}, {n})");
             assert!(
                 got == expected,
                 "put({before:02x?}, {n}): expected {expected:02x?}, got {got:02x?}"

@@ -3,15 +3,8 @@ use super::Event::{
     Released, Reserved, Shipped, Tipped,
 };
 use super::{Crash, Database, Inventory, Message, Orders, Payments, Service, Shipping, consume};
+use counted::{expect, lines, lines_with};
 use std::collections::BTreeSet;
-
-#[track_caller]
-fn same<T: PartialEq + std::fmt::Debug>(what: &str, got: T, expected: T) {
-    assert!(
-        got == expected,
-        "{what}: expected {expected:?}, got {got:?}"
-    );
-}
 
 #[derive(Default)]
 struct Db<S> {
@@ -72,14 +65,11 @@ const PAID: Event = Paid { pieces: 2 };
 
 #[track_caller]
 fn says(service: &mut dyn Service, events: &[Event], expected: &[Event]) {
-    let got: Vec<_> = events
-        .iter()
-        .filter_map(|&event| service.hear(7, event))
-        .collect();
-    same(
-        &format!("the events published for {events:?}"),
-        &got[..],
+    expect!(
+        Vec::from_iter(events.iter().filter_map(|&event| service.hear(7, event))),
         expected,
+        "the service receives these events for one order:\n{}\nthe events that it publishes",
+        lines(events)
     );
 }
 
@@ -128,7 +118,7 @@ fn payments_charges_up_to_the_limit_and_refunds() {
     ] {
         let mut payments = Payments::default();
         says(&mut payments, &events, &expected);
-        same(&format!("`till` after {events:?}"), payments.till, till);
+        expect!(payments.till, till, "`till` after {events:?}");
     }
 }
 
@@ -165,11 +155,7 @@ fn inventory_reserves_available_stock_and_releases_it() {
         let mut inventory = Inventory::default();
         inventory.stock += 2;
         says(&mut inventory, &events, &expected);
-        same(
-            &format!("a stock of 2 after {events:?}"),
-            inventory.stock,
-            stock,
-        );
+        expect!(inventory.stock, stock, "a stock of 2 after {events:?}");
     }
 }
 
@@ -226,10 +212,10 @@ fn orders_are_distinguished_by_their_full_id() {
         for order in 0..2000 {
             service.hear(order, first);
         }
-        same(
-            &format!("{first:?} for orders 0 to 1999, then {second:?} for orders 2^32 and 0"),
+        expect!(
             [1 << 32, 0].map(|order| service.hear(order, second)),
             [Some(answer), None],
+            "{first:?} for orders 0 to 1999, then {second:?} for orders 2^32 and 0"
         );
     }
 }
@@ -243,16 +229,16 @@ fn duplicates_are_detected_by_message_id() {
     for id in [1, 0, 1, 0] {
         db.deliver(id, 0, &mut bus);
     }
-    same(
-        "two tips of 5, each delivered twice; `till`",
+    expect!(
         db.state.till,
         10,
+        "two tips of 5, each delivered twice; `till`"
     );
     db.crash_in = 1;
-    same(
-        "a tip with the new id 2^32, and the commit crashes",
+    expect!(
         consume(1 << 32, bus[0], &mut db),
         Err(Crash),
+        "a tip with the new id 2^32, and the commit crashes"
     );
 }
 
@@ -263,12 +249,16 @@ fn every_id_is_stored_and_kept() {
         ..Db::default()
     };
     for (id, event) in (2000..).zip([placed(30), Shipped, Cancelled]) {
-        consume(id, message(7, event), &mut db).unwrap();
+        expect!(
+            consume(id, message(7, event), &mut db),
+            Ok(()),
+            "consuming {event:?} without a crash"
+        );
     }
-    same(
-        "2000 IDs are stored, and three new messages arrive; stored IDs",
+    expect!(
         db.handled.len(),
         2003,
+        "2000 IDs are stored, and three new messages arrive; stored IDs"
     );
 }
 
@@ -286,13 +276,18 @@ fn crash_neither_loses_nor_duplicates_the_outgoing_message() {
             causation: Some(0),
             ..message(7, PAID)
         };
-        same(
-            &format!(
-                "Placed with ID 0 arrives twice, crash_in = {moment}; (till, outgoing messages)"
+        let crash = match moment {
+            0 => "doesn't crash".into(),
+            _ => format!(
+                "crashes {} commit {}, if there is one",
+                if moment % 2 == 1 { "before" } else { "after" },
+                (moment + 1) / 2
             ),
-            (db.state.till, &bus[1..]),
-            (30, &[paid]),
-        );
+        };
+        let what =
+            format!("Placed arrives, for 30 cents\n`consume` {crash}\nPlaced is redelivered");
+        expect!(db.state.till, 30, "{what}\n`till`");
+        expect!(&bus[1..], [paid], "{what}\nthe outgoing messages");
     }
 }
 
@@ -328,10 +323,10 @@ fn state_is_consistent_once_the_bus_is_idle() {
                 _ => dbs.3.deliver(id, crash, &mut bus),
             };
             for new in &bus[queued..] {
-                same(
-                    "an outgoing message's (correlation, causation)",
+                expect!(
                     (new.correlation, new.causation),
                     (bus[id].correlation, Some(id as u64)),
+                    "an outgoing message's (correlation, causation)"
                 );
             }
             if is_ok && rng.chance(0.8) {
@@ -343,15 +338,22 @@ fn state_is_consistent_once_the_bus_is_idle() {
             .filter(|&order| !story.contains(&(order, Cancelled)))
             .collect();
         dbs.3.state.parcels.sort();
-        let till = shipped.iter().map(|&order| prices[order as usize]).sum();
-        same(
-            &format!("{story:?}\n(till, stock plus shipped units, parcels)"),
-            (
-                dbs.0.state.till,
-                dbs.1.state.stock + 2 * shipped.len() as u64,
-                &dbs.3.state.parcels,
-            ),
-            (till, 4, &shipped),
+        let till: u64 = shipped.iter().map(|&order| prices[order as usize]).sum();
+        let story = lines_with(&story, |(order, event)| format!("order {order}: {event:?}"));
+        expect!(
+            dbs.0.state.till,
+            till,
+            "{story}\n`till`, which must hold the price of each shipped order"
+        );
+        expect!(
+            dbs.1.state.stock + 2 * shipped.len() as u64,
+            4,
+            "{story}\nthe stock plus the shipped units"
+        );
+        expect!(
+            &dbs.3.state.parcels,
+            &shipped,
+            "{story}\nthe shipped orders"
         );
     });
 }

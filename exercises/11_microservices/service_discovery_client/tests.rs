@@ -1,14 +1,7 @@
 use super::{Guard, Resolver};
+use counted::{expect, no_panic};
 use seeded::Rng;
 use std::collections::BTreeMap;
-
-#[track_caller]
-fn same<T: PartialEq + std::fmt::Debug>(done: &str, expected: T, got: T) {
-    assert!(
-        expected == got,
-        "{done}: expected {expected:?}, got {got:?}"
-    );
-}
 
 struct Client {
     resolver: Resolver,
@@ -23,51 +16,58 @@ impl Client {
             resolver: Resolver::default(),
             rng: Rng::new(1),
             now: 0,
-            done: "seed 1".into(),
+            done: "a new resolver".into(),
         };
         client.update(0, list);
         client
     }
 
     fn update(&mut self, index: u64, list: &str) -> &mut Self {
-        self.done += &format!(", list {index} is [{list}]");
+        self.done += &format!("\non_update(index: {index}, [{list}])");
         self.resolver
             .on_update(index, &list.split_whitespace().collect::<Vec<_>>());
         self
     }
 
     fn at(&mut self, now: u64) -> &mut Self {
-        self.done += &format!(", second {now}");
+        self.done += &format!("\nthe clock advances to second {now}");
         self.now = now;
         self
     }
 
     fn pick(&mut self) -> Guard {
-        self.resolver
-            .pick(self.now, &mut self.rng)
-            .unwrap_or_else(|| panic!("{}: expected a pick, got None", self.done))
+        no_panic!(
+            self.resolver.pick(self.now, &mut self.rng),
+            "{}\npick()",
+            self.done
+        )
+        .unwrap_or_else(|| panic!("{}\nexpected a pick, got None", self.done))
     }
 
     fn call(&mut self, address: &str) -> Guard {
         (0..600)
             .map(|_| self.pick())
             .find(|guard| guard.address() == address)
-            .unwrap_or_else(|| panic!("{}: {address} is never picked", self.done))
+            .unwrap_or_else(|| panic!("{}\n{address} is never picked", self.done))
     }
 
     fn hold(&mut self, address: &str) -> Guard {
         let guard = self.call(address);
-        self.done += &format!(", a call to {address} begins");
+        self.done += &format!("\na call to {address} begins");
         guard
     }
 
     fn report(&mut self, address: &str, success: bool, times: u32) -> &mut Self {
         for _ in 0..times {
             let guard = self.call(address);
-            self.resolver.report(guard, success, self.now);
+            no_panic!(
+                self.resolver.report(guard, success, self.now),
+                "{}\nreport({address}, success: {success})",
+                self.done
+            );
         }
         let verb = if success { "succeeds" } else { "fails" };
-        self.done += &format!(", {address} {verb} x{times}");
+        self.done += &format!("\na call to {address} {verb} ({times}x)");
         self
     }
 
@@ -82,13 +82,11 @@ impl Client {
             *counts.entry(self.pick().address().to_string()).or_insert(0) += 1;
         }
         let got = counts.keys().cloned().collect::<Vec<_>>().join(" ");
-        same(
-            &format!(
-                "{}; instances chosen by 600 picks with dropped guards",
-                self.done
-            ),
-            expected,
+        expect!(
             &got,
+            expected,
+            "{}\nthe instances chosen by 600 picks, each of whose guards is dropped at once",
+            self.done
         );
         counts.into_values().collect()
     }

@@ -1,13 +1,6 @@
 use super::{Change, Registry, Watch};
 use Step::{Deregister, Heartbeat, Lookup, Register, Since, Wait};
-
-#[track_caller]
-fn same<T: PartialEq + std::fmt::Debug>(done: &str, expected: T, got: T) {
-    assert!(
-        expected == got,
-        "{done}: expected {expected:?}, got {got:?}"
-    );
-}
+use counted::{Scenario, expect, no_panic};
 
 /// A script refers to its leases as 0, 1, 2, in the order in which they were issued.
 #[derive(Clone, Copy, Debug)]
@@ -28,12 +21,32 @@ struct Held {
     left: u64,
 }
 
+fn describe(step: Step, issued: usize) -> String {
+    let lease = |n| {
+        if n < issued {
+            format!("lease {n}")
+        } else {
+            "an unknown lease".into()
+        }
+    };
+    match step {
+        Register(service, address, ttl) => {
+            format!("register({service:?}, {address:?}, ttl: {ttl}) -> lease {issued}")
+        }
+        Heartbeat(n) => format!("heartbeat({})", lease(n)),
+        Deregister(n) => format!("deregister({})", lease(n)),
+        Lookup(service) => format!("lookup({service:?})"),
+        Since(service, index) => format!("changes_since({service:?}, index: {index})"),
+        Wait(seconds) => format!("the clock advances by {seconds} s"),
+    }
+}
+
 fn check(history: usize, steps: &[Step]) {
     let mut registry = Registry::new(history);
     let (mut held, mut log, mut now) = (Vec::<Held>::new(), Vec::new(), 1 << 32);
-    let mut done = format!("history {history}");
+    let mut done = Scenario::new(format!("Registry::new(history: {history})"));
     for &step in steps {
-        done += &format!(", {step:?}");
+        done.step(describe(step, held.len()));
         match step {
             Wait(seconds) => {
                 for _ in 0..seconds {
@@ -47,10 +60,10 @@ fn check(history: usize, steps: &[Step]) {
                 }
             }
             Register(service, address, ttl) => {
-                let id = registry.register(service, address, ttl, now);
+                let id = no_panic!(registry.register(service, address, ttl, now), "{done}");
                 assert!(
                     held.iter().all(|h| h.id != id),
-                    "{done}: expected a new lease, got {id} again"
+                    "{done}\nexpected: a new lease ID\nactual:   {id} again"
                 );
                 match held
                     .iter_mut()
@@ -67,20 +80,30 @@ fn check(history: usize, steps: &[Step]) {
                     left: ttl,
                 });
             }
-            Heartbeat(n) if n >= held.len() => same(&done, false, registry.heartbeat(987_654, now)),
+            Heartbeat(n) if n >= held.len() => {
+                expect!(registry.heartbeat(987_654, now), false, "{done}")
+            }
             Deregister(n) if n >= held.len() => {
-                same(&done, false, registry.deregister(987_654, now))
+                expect!(registry.deregister(987_654, now), false, "{done}")
             }
             Heartbeat(n) => {
                 let h = &mut held[n];
-                same(&done, h.left > 0, registry.heartbeat(h.id, now));
+                expect!(
+                    registry.heartbeat(h.id, now),
+                    h.left > 0,
+                    "{done}\nthe result, which is true only for an active lease (rules 1 to 3)"
+                );
                 if h.left > 0 {
                     h.left = h.ttl;
                 }
             }
             Deregister(n) => {
                 let h = &mut held[n];
-                same(&done, h.left > 0, registry.deregister(h.id, now));
+                expect!(
+                    registry.deregister(h.id, now),
+                    h.left > 0,
+                    "{done}\nthe result, which is true only for an active lease (rules 1 to 3)"
+                );
                 if std::mem::take(&mut h.left) > 0 {
                     log.push((h.service, Change::Down(h.address.into())));
                 }
@@ -92,10 +115,16 @@ fn check(history: usize, steps: &[Step]) {
                     .map(|h| h.address.to_string())
                     .collect();
                 list.sort();
-                same(
-                    &done,
-                    (list, log.len() as u64),
-                    registry.lookup(service, now),
+                let (addresses, index) = no_panic!(registry.lookup(service, now), "{done}");
+                expect!(
+                    addresses,
+                    list,
+                    "{done}\nthe sorted addresses with an active lease (rules 1 and 5)"
+                );
+                expect!(
+                    index,
+                    log.len() as u64,
+                    "{done}\nthe index, which counts every Up and Down so far (rule 4)"
                 );
             }
             Since(service, index) => {
@@ -109,7 +138,12 @@ fn check(history: usize, steps: &[Step]) {
                     ),
                     _ => Watch::Reset,
                 };
-                same(&done, expected, registry.changes_since(service, index, now));
+                expect!(
+                    registry.changes_since(service, index, now),
+                    expected,
+                    "{done}\nthe result, when the current index is {} (rules 4 to 6)",
+                    log.len()
+                );
             }
         }
     }
@@ -221,16 +255,17 @@ fn many_leases_expire_at_once_and_in_order() {
     let Watch::Changes(changes, index) = registry.changes_since("pay", 300, 2) else {
         panic!("{done}, history 300: expected the changes since 300, got Reset");
     };
-    same(
-        &format!("{done}; changes since 300, and index"),
-        (300, 600),
-        (changes.len(), index),
+    expect!(
+        changes.len(),
+        300,
+        "{done}\nthe number of changes since index 300"
     );
+    expect!(index, 600, "{done}\nthe current index");
     for (n, got) in (0..300).step_by(2).chain((1..300).step_by(2)).zip(changes) {
-        same(
-            &format!("{done}; the next change"),
-            Change::Down(n.to_string()),
+        expect!(
             got,
+            Change::Down(n.to_string()),
+            "{done}\nthe next change, by expiration time and then in the order of issue"
         );
     }
 }

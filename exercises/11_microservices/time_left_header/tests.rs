@@ -1,13 +1,6 @@
 use super::{decode, encode};
+use counted::expect;
 use std::time::Duration;
-
-#[track_caller]
-fn same<T: PartialEq + std::fmt::Debug>(done: &str, expected: T, got: T) {
-    assert!(
-        expected == got,
-        "{done}: expected {expected:?}, got {got:?}"
-    );
-}
 
 const NANO: Duration = Duration::from_nanos(1);
 const UNITS: [(char, Duration); 6] = [
@@ -20,7 +13,7 @@ const UNITS: [(char, Duration); 6] = [
 ];
 
 fn encodes(time: Duration, expected: &str) {
-    same(&format!("encode({time:?})"), expected, &encode(time));
+    expect!(encode(time), expected, "encode({time:?})");
 }
 
 #[test]
@@ -28,7 +21,7 @@ fn decodes_every_unit() {
     for (unit, one) in UNITS {
         for n in [1, 0, 750, 99_999_999] {
             for text in [format!("{n}{unit}"), format!("{n:08}{unit}")] {
-                same(&format!("decode({text:?})"), Some(one * n), decode(&text));
+                expect!(decode(&text), Some(one * n), "decode({text:?})");
             }
         }
     }
@@ -37,10 +30,10 @@ fn decodes_every_unit() {
 #[test]
 fn rejects_malformed_values() {
     for text in "|S|5|5s|5h|5ms|5SS|+5S|-5S| 5S|5S |1.5S|5µ|100000000n|000000001S".split('|') {
-        same(&format!("decode({text:?})"), None, decode(text));
+        expect!(decode(text), None, "decode({text:?})");
     }
     for text in "5N|5U|5D|5mS|5 S|5S\n|-0S|1e3S|1_0S|5:S|٥S|0|0x|4294967297S".split('|') {
-        same(&format!("decode({text:?})"), None, decode(text));
+        expect!(decode(text), None, "decode({text:?})");
     }
 }
 

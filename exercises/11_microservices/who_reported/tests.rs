@@ -1,12 +1,5 @@
 use super::Instances;
-
-#[track_caller]
-fn same<T: PartialEq + std::fmt::Debug>(done: &str, expected: T, got: T) {
-    assert!(
-        expected == got,
-        "{done}: expected {expected:?}, got {got:?}"
-    );
-}
+use counted::{expect, lines_with};
 
 fn check(start: u64, reports: &[(&str, u64)]) {
     let mut instances = Instances::default();
@@ -21,10 +14,11 @@ fn check(start: u64, reports: &[(&str, u64)]) {
             .collect();
         expected.sort();
         expected.dedup();
-        same(
-            &format!("reports {reports:?}, present({now})"),
-            expected,
+        expect!(
             instances.present(now),
+            expected,
+            "present(now: {now}), with this schedule of reports:\n{}",
+            lines_with(reports, |(name, at)| format!("report({name:?}, now: {at})"))
         );
     }
 }

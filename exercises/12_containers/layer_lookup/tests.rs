@@ -1,3 +1,4 @@
+use counted::{expect, lines};
 use std::collections::HashMap;
 
 use super::{Change, read};
@@ -96,9 +97,10 @@ fn check(layers: &[Vec<(String, Change)>], path: &str, expected: Option<&str>) {
         .iter()
         .map(|layer| layer.iter().cloned().collect())
         .collect();
-    let got = read(&maps, path);
-    assert!(
-        got == expected,
-        "reading {path}: expected {expected:?}, got {got:?}\n  layers, bottom first: {layers:?}"
+    expect!(
+        read(&maps, path),
+        expected,
+        "reading {path} from these layers, bottom first:\n{}",
+        lines(layers)
     );
 }

@@ -1,4 +1,5 @@
 use super::{Alert, State};
+use counted::{expect, lines_with};
 
 #[track_caller]
 fn check(hold: u64, steps: &[(u64, bool)]) {
@@ -20,10 +21,13 @@ fn check(hold: u64, steps: &[(u64, bool)]) {
         } else {
             State::Inactive
         };
-        let got = alert.step(now, is_true);
-        assert!(
-            got == expected,
-            "hold {hold}, at the last step of {done:?}: expected {expected:?}, got {got:?}"
+        expect!(
+            alert.step(now, is_true),
+            expected,
+            "Alert::new(hold: {hold})\n{}",
+            lines_with(done, |(now, is_true)| format!(
+                "step(now: {now}, is_true: {is_true})"
+            ))
         );
     }
 }

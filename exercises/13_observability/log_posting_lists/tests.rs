@@ -1,21 +1,14 @@
-use counted::{Probe, at_most};
+use counted::{Probe, at_most, expect};
 
 use super::{both, index};
-
-#[track_caller]
-fn same<T: PartialEq + std::fmt::Debug>(what: &str, expected: T, got: T) {
-    assert!(
-        expected == got,
-        "{what}\nexpected {expected:?}\n     got {got:?}"
-    );
-}
+use std::collections::BTreeMap;
 
 fn check(lines: &[&str], expected: &[(&str, &[usize])]) {
-    let expected = expected
+    let expected: BTreeMap<_, _> = expected
         .iter()
         .map(|(word, list)| (word.to_string(), list.to_vec()))
         .collect();
-    same(&format!("index({lines:?})"), expected, index(lines));
+    expect!(index(lines), expected, "index({lines:?})");
 }
 
 #[test]
@@ -28,10 +21,10 @@ fn maps_each_word_to_its_lines() {
     check(&["a", "a"], &[("a", &[1, 2])]);
     let mut lines = vec![""; 70_000];
     lines.push("a");
-    same(
-        "the posting list for a, after 70,000 empty lines",
-        Some(&vec![70_001]),
-        index(&lines).get("a"),
+    expect!(
+        index(&lines).remove("a"),
+        Some(vec![70_001]),
+        "the posting list for a, after 70,000 empty lines"
     );
 }
 
@@ -63,10 +56,10 @@ fn both_finds_all_common_numbers() {
     for x in 0..32 {
         for y in 0..32 {
             let (a, b) = (list(x), list(y));
-            same(
-                &format!("both({a:?}, {b:?})"),
-                list(x & y),
+            expect!(
                 at_most(1000, || both(&a, &b)),
+                list(x & y),
+                "both({a:?}, {b:?})"
             );
         }
     }
@@ -80,16 +73,16 @@ fn intersects_long_lists_in_one_pass() {
             .collect::<Vec<_>>()
     });
     for (a, b) in [(&a, &b), (&b, &a)] {
-        same(
-            "common values of 10,000 multiples of 2 and of 3",
-            3334,
+        expect!(
             at_most(60_000, || both(a, b)).len(),
+            3334,
+            "common values of 10,000 multiples of 2 and of 3"
         );
     }
     let odd: Vec<_> = (0..10_000).map(|i| Probe::new(2 * i + 1)).collect();
-    same(
-        "common values of 10,000 even and 10,000 odd numbers",
-        0,
+    expect!(
         at_most(60_000, || both(&a, &odd)).len(),
+        0,
+        "common values of 10,000 even and 10,000 odd numbers"
     );
 }

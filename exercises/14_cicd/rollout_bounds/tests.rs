@@ -1,5 +1,6 @@
 use super::Amount::{self, Percent, Pods};
 use super::bounds;
+use counted::expect;
 
 #[test]
 fn absolute_counts_are_used_as_is() {
@@ -57,9 +58,9 @@ fn all_percentages_are_exact() {
 
 #[track_caller]
 fn check(pods: u32, surge: Amount, unavailable: Amount, expected: (u32, u32)) {
-    let got = bounds(pods, surge, unavailable);
-    assert!(
-        got == expected,
-        "bounds({pods}, {surge:?}, {unavailable:?}): expected {expected:?}, got {got:?}"
+    expect!(
+        bounds(pods, surge, unavailable),
+        expected,
+        "bounds(pods: {pods}, surge: {surge:?}, unavailable: {unavailable:?})"
     );
 }

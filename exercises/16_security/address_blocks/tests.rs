@@ -1,4 +1,5 @@
 use super::{in_block, is_public};
+use counted::expect;
 use std::net::Ipv4Addr;
 
 const SPECIAL: [(Ipv4Addr, u32); 6] = [
@@ -60,11 +61,8 @@ fn address_outside_all_blocks_is_public() {
         let list = &SPECIAL[..length];
         for block in SPECIAL {
             for (ip, inside) in edges(block) {
-                let (expected, got) = (!(inside && list.contains(&block)), is_public(ip, list));
-                assert!(
-                    got == expected,
-                    "is_public({ip}, {list:?}): expected {expected}, got {got}"
-                );
+                let expected = !(inside && list.contains(&block));
+                expect!(is_public(ip, list), expected, "is_public({ip}, {list:?})");
             }
         }
     }
@@ -102,9 +100,9 @@ fn edges((block, bits): (Ipv4Addr, u32)) -> [(Ipv4Addr, bool); 4] {
 
 #[track_caller]
 fn check(ip: Ipv4Addr, (block, bits): (Ipv4Addr, u32), expected: bool) {
-    let got = in_block(ip, block, bits);
-    assert!(
-        got == expected,
-        "{ip} in {block}/{bits}: expected {expected}, got {got}"
+    expect!(
+        in_block(ip, block, bits),
+        expected,
+        "{ip} in {block}/{bits}"
     );
 }

@@ -1,17 +1,9 @@
 use super::{BadLine, Entry, Report, Totals, parse_line};
-use counted::allocations;
+use counted::{allocations, expect, no_panic};
 use std::collections::BTreeMap;
 
 #[global_allocator]
 static ALLOCATOR: counted::Alloc = counted::Alloc;
-
-#[track_caller]
-fn same<T: PartialEq + std::fmt::Debug>(what: &str, expected: T, got: T) {
-    assert!(
-        expected == got,
-        "{what}: expected {expected:?}, got {got:?}"
-    );
-}
 
 #[track_caller]
 fn within(what: &str, most: u64, got: u64) {
@@ -27,18 +19,24 @@ const ENTRY: Entry = Entry {
 };
 
 fn check(line: &[u8], expected: Result<Entry, BadLine>) {
-    let (got, used) = allocations(|| parse_line(line));
     let what = format!("`{}`", String::from_utf8_lossy(line));
+    let (got, used) = no_panic!(allocations(|| parse_line(line)), "parsing {what}");
     let bad = expected.is_err();
-    same(&what, expected, got);
+    expect!(got, expected, "parsing {what}");
     within(&format!("allocations for {what}"), 0, used.calls);
     if bad {
         let mut report = Report::default();
         let ((), used) = allocations(|| report.add(line));
-        same(
-            &format!("(bad, paths, allocations) after adding {what}"),
-            (1, 0, 0),
-            (report.bad, report.paths.len(), used.calls),
+        expect!(report.bad, 1, "the count of bad lines after adding {what}");
+        expect!(
+            report.paths.len(),
+            0,
+            "the number of paths after adding {what}"
+        );
+        within(
+            &format!("allocations to add the bad line {what}"),
+            0,
+            used.calls,
         );
     }
 }
@@ -171,15 +169,13 @@ fn a_report_allocates_only_for_new_paths() {
         totals.requests += 1;
         totals.bytes = totals.bytes.saturating_add(bytes);
         totals.classes[status / 100 - 1] += 1;
-        same(
-            &format!("totals after `{line}`"),
-            Some(&*totals),
+        expect!(
             report.paths.get(path.as_str()),
+            Some(&*totals),
+            "totals after `{line}`"
         );
     }
-    same(
-        "(paths, bad lines)",
-        (60, 2000),
-        (report.paths.len(), report.bad),
-    );
+    let what = "after 2,000 lines with 60 distinct paths, and 2,000 empty lines";
+    expect!(report.paths.len(), 60, "the number of paths {what}");
+    expect!(report.bad, 2000, "the count of bad lines {what}");
 }

@@ -1,18 +1,11 @@
 use super::lines;
-
-#[track_caller]
-fn same<T: PartialEq + std::fmt::Debug>(what: &str, expected: T, got: T) {
-    assert!(
-        expected == got,
-        "{what}: expected {expected:?}, got {got:?}"
-    );
-}
+use counted::expect;
 
 fn check(start: usize, step: usize, size: usize, count: usize, expected: usize) {
-    same(
-        &format!("lines({start}, {step}, {size}, {count})"),
-        expected,
+    expect!(
         lines(start, step, size, count),
+        expected,
+        "lines(start: {start}, step: {step}, size: {size}, count: {count})"
     );
 }
 

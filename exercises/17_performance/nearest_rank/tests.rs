@@ -1,12 +1,5 @@
 use super::percentile;
-
-#[track_caller]
-fn same<T: PartialEq + std::fmt::Debug>(what: &str, expected: T, got: T) {
-    assert!(
-        expected == got,
-        "{what}: expected {expected:?}, got {got:?}"
-    );
-}
+use counted::expect;
 
 fn check(values: &[u64]) {
     let covered: Vec<_> = values
@@ -19,10 +12,10 @@ fn check(values: &[u64]) {
             .filter(|c| c.1 * 100 >= percent * values.len())
             .map(|c| c.0)
             .min();
-        same(
-            &format!("p{percent} of {values:?}"),
-            expected,
+        expect!(
             percentile(values, percent as u32),
+            expected,
+            "p{percent} of {values:?}"
         );
     }
 }
@@ -36,10 +29,10 @@ fn handles_single_value_and_empty_list() {
 #[test]
 fn rounds_rank_up() {
     check(&[10, 20, 30]);
-    same(
-        "p99 of 1 to 1,099",
-        Some(1089),
+    expect!(
         percentile(&Vec::from_iter(1..=1099), 99),
+        Some(1089),
+        "p99 of 1 to 1,099"
     );
 }
 

@@ -1,4 +1,5 @@
 use super::{Item, Table, query};
+use counted::{expect, lines_with, no_panic};
 use std::cell::RefCell;
 
 type Row = (&'static str, &'static str, bool);
@@ -32,34 +33,32 @@ fn check(rows: &[Row], partition: &str, after: Option<&str>, limit: usize) {
         .take(limit)
         .collect();
     let asked = RefCell::new(Vec::new());
-    let (page, key) = query(&table, partition, after, limit, |item: &Item| {
+    let keep = |item: &Item| {
         asked.borrow_mut().push(item.name.clone());
         item.open == (partition != "é")
+    };
+    let items = lines_with(rows, |(p, s, open)| {
+        format!("  partition {p:?}, sort key {s:?}, open: {open}")
     });
-    let what = format!("{rows:?}\npartition {partition:?}, after {after:?}, limit {limit}");
+    let what = format_args!(
+        "query({partition:?}, after: {after:?}, limit: {limit}) on these items:\n{items}"
+    );
+    let (page, key) = no_panic!(query(&table, partition, after, limit, keep), "{what}");
     let (expected, got) = (
         Vec::from_iter(read.iter().map(|row| row.1.name.clone())),
         asked.take(),
     );
-    assert!(
-        got == expected,
-        "{what}: expected keep to see {expected:?}, got {got:?}"
-    );
+    expect!(got, expected, "{what}\nthe items passed to `keep`");
     let kept = read
         .iter()
         .map(|row| row.1.clone())
         .filter(|item| item.open == (partition != "é"));
-    let (expected, got) = (
-        (
-            Vec::from_iter(kept),
-            read.get(limit - 1).map(|row| row.0.1.clone()),
-        ),
-        (page, key),
+    let expected = (
+        Vec::from_iter(kept),
+        read.get(limit - 1).map(|row| row.0.1.clone()),
     );
-    assert!(
-        got == expected,
-        "{what}\nexpected {expected:?}\ngot      {got:?}"
-    );
+    expect!(page, expected.0, "{what}\nthe page");
+    expect!(key, expected.1, "{what}\nthe key to continue from");
 }
 
 #[test]

@@ -1,4 +1,5 @@
 use super::Health;
+use counted::expect;
 
 fn check(threshold: usize, checks: &str) {
     let (mut health, mut expected) = (Health::new(threshold as u32), true);
@@ -8,15 +9,15 @@ fn check(threshold: usize, checks: &str) {
         if done.ends_with(&rows[usize::from(ok)]) {
             expected = ok;
         }
-        let got = health.check(ok);
-        assert!(
-            got == expected,
-            "threshold {threshold}, after the checks {done}: expected {expected}, got {got}"
+        expect!(
+            health.check(ok),
+            expected,
+            "threshold {threshold}, health checks {done} (+ passed, - failed)\nwhether `check` reports the region as healthy"
         );
-        let got = health.is_healthy();
-        assert!(
-            got == expected,
-            "threshold {threshold}, is_healthy after the checks {done}: expected {expected}, got {got}"
+        expect!(
+            health.is_healthy(),
+            expected,
+            "threshold {threshold}, health checks {done} (+ passed, - failed)\nis_healthy()"
         );
     }
 }

@@ -1,5 +1,6 @@
 use super::{Queue, Receipt};
 use Step::{DeleteDelivery, ReceiveAt};
+use counted::{expect, lines_with, no_panic};
 
 /// Deliveries are numbered from 0.
 #[derive(Clone, Copy, Debug)]
@@ -19,23 +20,21 @@ fn check(bodies: &[&str], steps: &[Step]) {
     );
     let (mut deliveries, mut gone) = (Vec::<(usize, u64, Receipt)>::new(), Vec::new());
     for (i, step) in steps.iter().enumerate() {
-        let what = || format!("sent {bodies:?}, then {:?}", &steps[..=i]);
+        let done = lines_with(&steps[..=i], |step| match step {
+            ReceiveAt(now) => format!("receive(now: {now})"),
+            DeleteDelivery(n) => format!("delete(the receipt of delivery {})", n + 1),
+        });
+        let what = format_args!("a queue with the messages {bodies:?}\n{done}");
         match *step {
             ReceiveAt(now) => {
                 let next = (0..bodies.len()).find(|m| {
                     !gone.contains(m) && deliveries.iter().all(|d| d.0 != *m || now - d.1 >= 30)
                 });
-                let (expected, (receipt, got)) =
-                    (next.map(|m| bodies[m]), queue.receive(now).unzip());
-                assert!(
-                    got.as_deref() == expected,
-                    "{}: expected {expected:?}, got {got:?}",
-                    what()
-                );
+                let (receipt, got) = no_panic!(queue.receive(now), "{what}").unzip();
+                expect!(got.as_deref(), next.map(|m| bodies[m]), "{what}");
                 assert!(
                     deliveries.iter().all(|d| Some(d.2) != receipt),
-                    "{}: expected a new receipt handle, got one that was already used",
-                    what()
+                    "{what}\nexpected a new receipt handle, got one that was already used"
                 );
                 deliveries.extend(next.zip(receipt).map(|(m, receipt)| (m, now, receipt)));
             }
@@ -44,12 +43,7 @@ fn check(bodies: &[&str], steps: &[Step]) {
                     return;
                 };
                 let expected = !gone.contains(&m) && deliveries[n + 1..].iter().all(|d| d.0 != m);
-                let got = queue.delete(receipt);
-                assert!(
-                    got == expected,
-                    "{}: expected {expected}, got {got}",
-                    what()
-                );
+                expect!(queue.delete(receipt), expected, "{what}");
                 gone.extend(expected.then_some(m));
             }
         }
@@ -99,10 +93,11 @@ fn only_the_latest_receipt_deletes() {
             Receipt(latest.0 ^ (1 << 32)),
             latest,
         ] {
-            let (expected, got) = (receipt == latest, queue.delete(receipt));
-            assert!(
-                got == expected,
-                "the latest is {latest:?}; delete({receipt:?}): expected {expected}, got {got}"
+            let expected = receipt == latest;
+            expect!(
+                queue.delete(receipt),
+                expected,
+                "the latest is {latest:?}; delete({receipt:?})"
             );
         }
     }

@@ -1,10 +1,12 @@
 use super::hours_down;
+use counted::no_panic;
 
 fn check(parts: &[(f64, u32)], expected: f64) {
-    let got = hours_down(parts);
+    let call = format_args!("hours_down({parts:?}), where each pair is (availability, replicas)");
+    let got = no_panic!(hours_down(parts), "{call}");
     assert!(
         (got - expected).abs() < 1e-6,
-        "{parts:?}: expected {expected:.6} hours, got {got:.6}"
+        "{call}\nexpected: {expected:.6}\nactual:   {got:.6}"
     );
 }
 

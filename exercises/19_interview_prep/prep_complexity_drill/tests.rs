@@ -1,4 +1,4 @@
-use counted::{Probe, allocations, at_most, counts};
+use counted::{Probe, allocations, at_most, counts, expect, expect_at_most, no_panic};
 
 use super::{
     Class, a, b, c, claims, count_of, d, e, f, first_of_each, g, h, longest_unique, top_k,
@@ -7,14 +7,6 @@ use super::{
 #[global_allocator]
 static ALLOC: counted::Alloc = counted::Alloc;
 const N: usize = 4096;
-
-#[track_caller]
-fn same<T: PartialEq + std::fmt::Debug>(what: &str, expected: T, got: T) {
-    assert!(
-        expected == got,
-        "{what}\nexpected {expected:?}\n     got {got:?}"
-    );
-}
 
 #[test]
 fn claims_match_measurements() {
@@ -83,27 +75,27 @@ fn long() -> [(&'static str, Vec<Probe<usize>>, usize); 5] {
 fn count_of_is_logarithmic() {
     for xs in short().iter().filter(|xs| xs.is_sorted()) {
         for value in 0..4 {
-            same(
-                &format!("count_of({xs:?}, {value})"),
-                xs.iter().filter(|x| **x == value).count(),
+            expect!(
                 count_of(xs, &value),
+                xs.iter().filter(|x| **x == value).count(),
+                "count_of({xs:?}, {value})"
             );
         }
     }
     for (name, xs, different) in long().iter().filter(|each| each.1.is_sorted()) {
-        let (got, memory) = allocations(|| at_most(82, || count_of(xs, &xs[N / 3])));
-        same(
-            &format!("{name}: (count, bytes allocated)"),
-            (N / different, 0),
-            (got, memory.bytes),
+        let (got, memory) = no_panic!(
+            allocations(|| at_most(82, || count_of(xs, &xs[N / 3]))),
+            "count_of in {name}"
         );
+        expect!(got, N / different, "count_of in {name}");
+        expect_at_most!(memory.bytes, 0, "bytes allocated", "count_of in {name}");
     }
     let xs: Vec<_> = (0..N).map(|i| Probe::new(1 + i / 1024 * 2)).collect();
     for value in 0..9 {
-        same(
-            &format!("1,024 each of 1, 3, 5 and 7: count of {value}"),
-            value % 2 * 1024,
+        expect!(
             at_most(82, || count_of(&xs, &Probe::new(value))),
+            value % 2 * 1024,
+            "1,024 each of 1, 3, 5 and 7: count of {value}"
         );
     }
 }
@@ -111,29 +103,21 @@ fn count_of_is_logarithmic() {
 #[test]
 fn first_of_each_is_linear() {
     for xs in short() {
-        let expected = (0..xs.len())
+        let expected: Vec<_> = (0..xs.len())
             .filter(|&i| !xs[..i].contains(&xs[i]))
             .map(|i| xs[i])
             .collect();
-        same(
-            &format!("first_of_each({xs:?})"),
-            expected,
-            first_of_each(&xs),
-        );
+        expect!(first_of_each(&xs), expected, "first_of_each({xs:?})");
     }
     for (name, xs, different) in long() {
-        same(
-            name,
-            different,
+        expect!(
             at_most(12 * N as u64, || first_of_each(&xs)).len(),
+            different,
+            "the length of first_of_each of {name}"
         );
     }
     let xs = [1, 2, 1].map(SameHash);
-    same(
-        &format!("first_of_each({xs:?})"),
-        &xs[..2],
-        &first_of_each(&xs),
-    );
+    expect!(first_of_each(&xs), &xs[..2], "first_of_each({xs:?})");
 }
 
 #[test]
@@ -143,16 +127,19 @@ fn top_k_keeps_only_k() {
         sorted.sort();
         sorted.reverse();
         for k in (0..7).chain([usize::MAX]) {
-            same(
-                &format!("top_k({xs:?}, {k})"),
+            expect!(
+                top_k(&xs, k),
                 &sorted[..k.min(xs.len())],
-                &top_k(&xs, k),
+                "top_k({xs:?}, {k})"
             );
         }
     }
     for (name, xs, _) in long() {
-        let (got, memory) = allocations(|| at_most(48 * N as u64, || top_k(&xs, 128)));
-        same(&format!("length of the top 128 of {name}"), 128, got.len());
+        let (got, memory) = no_panic!(
+            allocations(|| at_most(48 * N as u64, || top_k(&xs, 128))),
+            "the top 128 of {name}"
+        );
+        expect!(got.len(), 128, "length of the top 128 of {name}");
         assert!(
             memory.peak <= 12_000,
             "top 128 of {name}: expected at most 12,000 bytes, got {}",
@@ -162,10 +149,10 @@ fn top_k_keeps_only_k() {
     let xs: Vec<u32> = (0..1000).map(|i| i * 571 % 1000).collect();
     let got = top_k(&xs, 300);
     for i in 0..=300 {
-        same(
-            &format!("index {i} of the top 300 of 0 to 999, shuffled"),
-            (i < 300).then_some(999 - i as u32),
+        expect!(
             got.get(i).copied(),
+            (i < 300).then_some(999 - i as u32),
+            "index {i} of the top 300 of 0 to 999, shuffled"
         );
     }
 }
@@ -177,25 +164,25 @@ fn longest_unique_is_linear() {
             xs.windows(len)
                 .any(|w| (0..len).all(|i| !w[..i].contains(&w[i])))
         };
-        same(
-            &format!("longest_unique({xs:?})"),
-            (1..=3).rfind(fits).unwrap_or(0),
+        expect!(
             longest_unique(&xs),
+            (1..=3).rfind(fits).unwrap_or(0),
+            "longest_unique({xs:?})"
         );
     }
     for (name, xs, different) in long() {
-        same(
-            name,
-            different,
+        expect!(
             at_most(12 * N as u64, || longest_unique(&xs)),
+            different,
+            "longest_unique of {name}"
         );
     }
     let xs = [1, 2, 1].map(SameHash);
-    same(&format!("longest_unique({xs:?})"), 2, longest_unique(&xs));
+    expect!(longest_unique(&xs), 2, "longest_unique({xs:?})");
     let xs: Vec<u32> = (0..66_000).map(|i| i % 9).collect();
-    same(
-        "longest_unique of 66,000 values that repeat 0 to 8",
-        9,
+    expect!(
         longest_unique(&xs),
+        9,
+        "longest_unique of 66,000 values that repeat 0 to 8"
     );
 }

@@ -1,10 +1,11 @@
 use super::latest;
+use counted::expect;
 
 fn check(last: u32, gaps: &[u32], taken: &[u32], expected: Option<Vec<u32>>) {
-    let got = latest(last, gaps, taken);
-    assert!(
-        got == expected,
-        "latest({last}, {gaps:?}, {taken:?}): expected {expected:?}, got {got:?}"
+    expect!(
+        latest(last, gaps, taken),
+        expected,
+        "latest(last: {last}, gaps: {gaps:?}, taken: {taken:?})"
     );
 }
 

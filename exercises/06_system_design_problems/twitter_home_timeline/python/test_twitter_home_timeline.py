@@ -37,7 +37,7 @@ class World:
 
     def fail(self, message):
         setup = f"the cap is {self.store.cap}, the threshold is 3, and star is a celebrity"
-        raise AssertionError(f"{setup}\n{', '.join(self.log)}\n{message}")
+        raise AssertionError("\n".join([setup, *self.log, message]))
 
     def at_most(self, what, actual, limit):
         if actual > limit:
@@ -50,7 +50,7 @@ class World:
         expected = Page(feed[:limit], feed[limit - 1] if len(feed) > limit else None)
         self.store.reads = self.store.largest_count = 0
         actual = home(self.store, fresh(reader), fresh(before), limit)
-        call = f"home({reader}, {before}, {limit})"
+        call = f"home({reader}, before={before}, limit={limit})"
         if actual != expected:
             self.fail(f"{call}\nexpected: {expected}\nactual:   {actual}")
         self.at_most(f"{call}, IDs requested at a time", self.store.largest_count, limit + 1)

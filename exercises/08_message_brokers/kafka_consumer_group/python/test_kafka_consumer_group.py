@@ -95,9 +95,12 @@ def check(*steps, model=None):
         ]
         for what, actual, expected in pairs:
             if actual != expected:
-                calls = ", ".join(f"{m}({', '.join(map(show, a))})" for m, a in history[-40:])
-                calls = f"..., {calls}" if len(history) > 40 else calls
-                what = f"Coordinator{model.timeouts}, {calls}\n{what}"
+                calls = "\n".join(
+                    f"at {now}: {m}({', '.join(map(show, a))})" for m, (*a, now) in history[-40:]
+                )
+                calls = f"...\n{calls}" if len(history) > 40 else calls
+                session, rebalance = model.timeouts
+                what = f"session timeout {session}, rebalance timeout {rebalance}\n{calls}\n{what}"
                 raise Rejected(f"{what}\nexpected: {show(expected)}\nactual:   {show(actual)}")
 
 

@@ -24,7 +24,9 @@ class Scenario:
         return self
 
     def reject(self, expected, actual):
-        raise AssertionError(f"{'; '.join(self.steps)}\nexpected: {expected}\nactual:   {actual}")
+        raise AssertionError(
+            "\n".join([*self.steps, f"expected: {expected}", f"actual:   {actual}"])
+        )
 
     def at(self, now):
         self.now = now
@@ -43,7 +45,7 @@ class Scenario:
             block = self.resolver.pick()
             return block, block.__enter__()
         except (NoInstances, LookupError, ValueError) as error:
-            raise AssertionError(f"{'; '.join(self.steps)}\npick() raised an exception") from error
+            raise AssertionError("\n".join([*self.steps, "pick() raised an exception"])) from error
 
     def enter(self, address):
         for _ in range(300):
@@ -77,6 +79,7 @@ class Scenario:
             counts[picked] += 1
             self.exit(block, Canceled)
         if sorted(counts) != list(expected):
+            self.note(f"{picks} picks, each of whose calls is canceled at once")
             self.reject(f"picks of {list(expected)}", f"picks of {sorted(counts)}")
         self.counts = counts
         return self

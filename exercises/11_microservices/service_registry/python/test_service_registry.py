@@ -15,7 +15,7 @@ class Script:
 
     def at(self, now):
         self.now = now
-        self.calls.append(f"[second {now}]")
+        self.calls.append(f"the clock advances to second {now}")
         for end, lease in sorted((entry[3], lease) for lease, entry in self.live.items()):
             if end <= now:
                 self.remove(lease)
@@ -34,12 +34,12 @@ class Script:
         except NotImplementedError:
             raise
         except Exception as error:
-            raise AssertionError(f"{' '.join(self.calls)}\nraised an exception") from error
+            raise AssertionError("\n".join([*self.calls, "raised an exception"])) from error
 
-    def expect(self, expected, actual):
+    def expect(self, expected, actual, what="the result"):
         if expected != actual:
             raise AssertionError(
-                f"{' '.join(self.calls)}\nexpected: {expected}\nactual:   {actual}"
+                "\n".join([*self.calls, what, f"expected: {expected}", f"actual:   {actual}"])
             )
         return self
 
@@ -50,7 +50,9 @@ class Script:
         else:
             self.log.append((service, Change("up", address)))
         self.live[len(self.ids)] = [service, address, ttl, self.now + ttl]
-        lease_id = self.call("register", service, address, ttl)
+        lease_id = self.call(
+            "register", service, address, ttl, shown=f"{service!r}, {address!r}, ttl={ttl}"
+        )
         self.calls[-1] += f" -> lease{len(self.ids)}"
         if lease_id is None or lease_id in self.ids:
             self.expect("a new lease ID", lease_id)
@@ -62,7 +64,9 @@ class Script:
             unknown = next(number for number in count(-7, -1) if number not in self.ids)
             return self.expect(False, self.call(method, unknown, shown="an unknown ID"))
         return self.expect(
-            lease in self.live, self.call(method, self.ids[lease], shown=f"lease{lease}")
+            lease in self.live,
+            self.call(method, self.ids[lease], shown=f"lease{lease}"),
+            "whether the lease was active",
         )
 
     def heartbeat(self, lease):
@@ -78,13 +82,17 @@ class Script:
 
     def lookup(self, service="pay"):
         addresses = sorted(entry[1] for entry in self.live.values() if entry[0] == service)
-        return self.expect((addresses, len(self.log)), self.call("lookup", service))
+        return self.expect(
+            (addresses, len(self.log)), self.call("lookup", service), "the addresses and the index"
+        )
 
     def changes(self, index, service="pay"):
         expected = [change for owner, change in self.log[index:] if owner == service], len(self.log)
         if not 0 <= len(self.log) - index <= self.history:
             expected = "raises ResyncRequired"
-        return self.expect(expected, self.call("changes_since", service, index))
+        return self.expect(
+            expected, self.call("changes_since", service, index), "the changes and the index"
+        )
 
 
 class Tests(TestCase):
