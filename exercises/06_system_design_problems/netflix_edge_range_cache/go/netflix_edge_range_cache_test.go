@@ -396,6 +396,7 @@ func TestWaitersRetryAFailedFetchOneAtATime(t *testing.T) {
 		check.Equal(t, w.now("the number of unfinished requests"), len(waiters), 2)
 		w.history.Add("the third fetch succeeds")
 		results <- nil
+		w.checkFetches("/c 0-0", "/c 0-0", "/c 0-0")
 		w.succeeds(waiters...)
 	})
 }
