@@ -116,7 +116,8 @@ def main() -> None:
         print(language, flush=True)
         start = build(language)
         check_traffic(start)
-        subprocess.check_call([sys.executable, soak, TARGET / language, *start], env=env)
+        arguments = ["--soak-seeds=1", str(TARGET / language), *start]
+        subprocess.check_call([sys.executable, soak, *arguments], env=env)
 
 
 if __name__ == "__main__":

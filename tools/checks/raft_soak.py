@@ -18,10 +18,6 @@ from pathlib import Path
 
 ROOT = Path(__file__).resolve().parents[2]
 STAGES = ["single_node", "election", "replication", "recovery", "clients", "snapshots"]
-PHASES: list[tuple[str, list[str], dict[str, str]]] = [
-    ("own tests", [], {}),
-    ("soak tests", ["random_"], {"BACKLINGS_SOAK": "1"}),
-]
 
 
 def build(stage: str, target: Path) -> Path:
@@ -39,6 +35,7 @@ def main() -> int:
         description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter
     )
     parser.add_argument("--seeds", help="run each test with the seeds from 1 to this")
+    parser.add_argument("--soak-seeds", help="the same for the soak tests alone")
     parser.add_argument("--traces", type=Path, help="write every timeline here")
     parser.add_argument("--stage", choices=STAGES, action="append", help="default: all")
     parser.add_argument("project", type=Path, help="the program's working directory")
@@ -58,13 +55,17 @@ def main() -> int:
         env["RAFTBED_SEEDS"] = args.seeds
     if args.traces:
         env["RAFTBED_TRACE_DIR"] = str(args.traces.resolve())
+    soak = {"BACKLINGS_SOAK": "1"}
+    if args.soak_seeds:
+        soak["RAFTBED_SEEDS"] = args.soak_seeds
+    phases = [("own tests", "", {}), ("soak tests", "random_", soak)]
     failed = False
     for stage in args.stage or STAGES:
         executable = build(stage, target / "debug")
         env["BACKLINGS_STAGE"] = executable.name
-        for label, selection, variables in PHASES:
+        for label, selection, variables in phases:
             began = time.monotonic()
-            status = subprocess.call([executable, "-q", *selection], env={**env, **variables})
+            status = subprocess.call([executable, "-q", selection], env={**env, **variables})
             print(f"{executable.name}, {label}: {time.monotonic() - began:.1f} s", flush=True)
             failed |= status != 0
     return int(failed)

@@ -197,7 +197,7 @@ OPTIONAL = (
     ),
     Check(
         "deep_raft",
-        420,
+        300,
         paths=("kit/raftbed/*", "finished-projects/raftkv/*", "tools/checks/raft_*"),
     ),
     Check(

@@ -28,14 +28,13 @@ use super::{Mark, Simulation, Stage};
 use crate::protocol::{Node, Role};
 use workload::Workload;
 
-/// The number of clusters in a test, of histories on each cluster, and of terms in each history.
-const RUNS: usize = 6;
+/// The number of histories on each cluster, and of terms in each history.
 const HISTORIES: usize = 5;
 const TERMS: usize = 10;
 
 /// A run ends early once it exceeds one of these, so that a talkative design stays within its limits.
 const MAX_EVENTS: usize = 10_000;
-const MAX_OUTPUT_BYTES: usize = 16 << 20;
+const MAX_OUTPUT_BYTES: usize = 12 << 20;
 
 impl Stage {
     /// Runs `test`, or searches clusters of `nodes` nodes instead if this is the run of the soak tests.
@@ -43,7 +42,9 @@ impl Stage {
         if env::var_os("BACKLINGS_SOAK").is_none() {
             return test();
         }
-        each_seed(RUNS, |rng| {
+        // Snapshots make each run about twice as expensive.
+        let runs = if self == Self::Snapshots { 4 } else { 6 };
+        each_seed(runs, |rng| {
             Search::new(self.start(nodes, rng, &RELIABLE)).run();
         });
     }
@@ -56,6 +57,8 @@ struct Mix {
     successions: [u32; 4],
     /// A leader never reaches a majority.
     stall: f64,
+    /// A leader gets other followers than its voters. Without that, a partition outlasts a term.
+    regrouping: f64,
     crash: f64,
     /// A leader gets more writes than fit in a typical batch, or between two snapshots.
     burst: f64,
@@ -72,6 +75,7 @@ impl Mix {
                 _ => &[[6, 1, 1, 1], [3, 5, 1, 1]],
             }),
             stall: *rng.pick(&[0.1, 0.1, 0.5]),
+            regrouping: *rng.pick(&[0.1, 0.6]),
             crash: *rng.pick(match stage {
                 Stage::Recovery => &[0.3, 0.6],
                 Stage::Clients | Stage::Snapshots => &[0.0, 0.4],

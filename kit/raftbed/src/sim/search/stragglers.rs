@@ -19,11 +19,13 @@ impl Search {
             let reader = *self.rng.pick(&self.by_recency);
             self.send_probe(reader);
         }
-        // A node whose client is waiting hears from the leader, but gets no chance to catch up.
+        // A node whose client is waiting hears from the leader that it knows, but gets no chance to catch up.
         let start = self.winners.last().map_or(self.start, |it| it.1);
         for node in outsiders {
-            let is_tempted = self.has_waiting_client(node) && self.sim.role(node) != Role::Leader;
-            if self.rng.chance(if is_tempted { 0.7 } else { 0.05 }) {
+            let known = self.sim.leaders.get(&self.sim.term(node));
+            let is_tempted =
+                self.has_waiting_client(node) && known.is_some_and(|it| it.0 == leader);
+            if self.rng.chance(if is_tempted { 0.8 } else { 0.08 }) {
                 let mut messages = self.undelivered(leader, node, start);
                 messages.drain(..messages.len().saturating_sub(2 * BATCH));
                 if self.rng.chance(0.5) {
@@ -54,7 +56,7 @@ impl Search {
             if !followers.is_empty() {
                 let (id, ids) = (name(leader), names(&followers));
                 self.sim.note(format!("{id} still leads {ids}"));
-                self.exchange(&group, Until::Events(2));
+                self.exchange(&group, Until::Quiet);
             }
             self.connect(&group);
             group.iter().for_each(|&node| self.send_probe(node));

@@ -49,11 +49,11 @@ impl Search {
             self.pause();
             self.run_candidates(leader, &followers);
         }
-        for turn in 0..*self.rng.pick(&[1, 1, 1, 2, 3]) {
+        for _ in 0..*self.rng.pick(&[1, 1, 1, 2, 3]) {
             if self.sim.role(leader) != Role::Leader {
                 break;
             }
-            if turn > 0 || self.rng.chance(0.4) {
+            if self.rng.chance(self.mix.regrouping) {
                 followers = self.choose_followers(leader);
             }
             if is_stalled {

@@ -69,7 +69,7 @@ impl Search {
 
     /// Often reorders `nodes` so that the one that is furthest behind stays cut off while a client waits for it.
     pub(super) fn put_waiting_last(&mut self, nodes: &mut [Node]) {
-        if self.rng.chance(0.5) {
+        if !self.rng.chance(self.mix.regrouping) {
             let is_left = |node| self.has_waiting_client(node) && node == self.by_recency[0];
             nodes.sort_by_key(|&it| is_left(it));
         }
