@@ -3,6 +3,7 @@
 use blackbox::{Request, Service, json};
 use conduit_api::{Authenticate, ExpectError, User, create_article, create_comment, register};
 
+use super::independence::{self, Action};
 use super::{Races, expect_one_winner};
 use crate::{article_path, edit, new_comment};
 
@@ -36,6 +37,10 @@ pub fn run_all(races: &Races) {
         let id = create_comment(service, reader, &slug, "Oops");
         format!("/api/articles/{slug}/comments/{id}")
     });
+    independence::check(
+        races,
+        &[Action::Comment, Action::DeleteComment, Action::Delete],
+    );
 }
 
 fn write_and_deletion(

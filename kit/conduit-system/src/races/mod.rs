@@ -1,6 +1,7 @@
 //! Race conditions that happen in every run, because a proxy pauses one of the two requests.
 
 pub mod deletions;
+mod independence;
 pub mod uniqueness;
 pub mod updates;
 
@@ -11,7 +12,7 @@ use std::thread;
 use std::time::Duration;
 
 use blackbox::{Database, Launch, Request, Response, Service, Session, poll};
-use conduit_api::ExpectError;
+use conduit_api::{EnvDefault, ExpectError};
 use testbed::postgres::{Proxy, is_housekeeping};
 use testbed::{hold, locks};
 
@@ -46,6 +47,7 @@ impl Races {
         let database = Database::create();
         let proxy = Proxy::start(&database.url());
         let launch = launch.database(&database).env("DATABASE_URL", proxy.url());
+        let launch = launch.env_default("DATABASE_POOL_SIZE", "10");
         let races = Self {
             services: names
                 .iter()

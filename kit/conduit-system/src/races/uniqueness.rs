@@ -6,6 +6,7 @@ use conduit_api::{
     user_update, with,
 };
 
+use super::independence::{self, Action};
 use super::{Races, expect_one_winner};
 use crate::edit;
 
@@ -18,6 +19,7 @@ pub fn run_all(races: &Races) {
     same_new_title(races);
     same_idempotency_key(races);
     one_key_for_two_articles(races);
+    independence::check(races, &[Action::Publish, Action::Register, Action::Rename]);
 }
 
 fn two_registrations(races: &Races, field: &str, suffix: &str) {

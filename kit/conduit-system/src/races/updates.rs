@@ -4,6 +4,7 @@ use blackbox::{Service, json};
 use conduit_api::{Authenticate, User, create_article, current_user, login, register, user_update};
 
 use super::Races;
+use super::independence::{self, Action};
 use crate::{article_path, edit};
 
 pub fn run_all(races: &Races) {
@@ -14,6 +15,15 @@ pub fn run_all(races: &Races) {
     two_favorites(races);
     same_favorite(races);
     same_follow(races);
+    independence::check(
+        races,
+        &[
+            Action::Edit,
+            Action::Follow,
+            Action::Favorite,
+            Action::FailLogin,
+        ],
+    );
 }
 
 /// Registers a user who publishes an article, and returns the user and the article's slug.
