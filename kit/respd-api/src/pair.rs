@@ -1,5 +1,6 @@
 //! A primary and a replica, and the faults between them.
 
+use std::sync::mpsc;
 use std::time::{Duration, Instant};
 
 use socketbed::load::{crowd, rounds, send_together};
@@ -9,7 +10,7 @@ use testbed::tcp::Proxy;
 
 use crate::client::{encode, receive_many};
 use crate::contention::Contents;
-use crate::{Redis, Reply, command};
+use crate::{Redis, Reply, command, ok};
 
 /// A primary and a replica, with a proxy between them and a client for each.
 pub struct Pair {
@@ -81,7 +82,8 @@ impl Pair {
         Contents::read(&mut self.writer, keys).check(&mut self.reader, message);
     }
 
-    /// Makes the replica resync while several clients are writing and another is reading from it.
+    /// Makes the replica resync while several clients are writing and another is reading from it. Then
+    /// checks that it goes back to receiving only the changes.
     #[track_caller]
     pub fn check_resyncs_under_contention(&mut self) {
         const WRITES: usize = 400;
@@ -129,6 +131,34 @@ impl Pair {
             }
             self.check_same(&keys);
         }
+        self.check_changes_are_streamed();
+    }
+
+    /// Checks that a connected replica gets the changes, instead of one snapshot after another.
+    #[track_caller]
+    fn check_changes_are_streamed(&mut self) {
+        const VALUE_BYTES: usize = 200_000;
+        const WRITES: usize = 5;
+        let value = seeded::Rng::new(1).bytes(VALUE_BYTES);
+        self.writer.check(command("SET unchanged").arg(value), ok());
+        self.catch_up();
+        let (sender, lengths) = mpsc::channel();
+        let _meter = self.proxy.hold_response(move |chunk| {
+            sender.send(chunk.chars().count()).ok();
+            false
+        });
+        for _ in 0..WRITES {
+            self.catch_up();
+        }
+        let sent: usize = lengths.try_iter().sum();
+        // This leaves room for a resync.
+        if sent > (WRITES - 1) * VALUE_BYTES {
+            self.reader.fail_with(
+                "after its snapshot, a replica should only get the changes, but the primary kept sending all of its data",
+                &[("Sent:", format!("about {} KB for {WRITES} INCR commands", sent / 1000))],
+            );
+        }
+        self.writer.check("DEL unchanged", 1);
     }
 
     /// Closes the replica's connection, and stalls the next one before the primary hears from it.
