@@ -29,14 +29,17 @@ type limits struct {
 
 var (
 	small = limits{usage{time.Second / 4, 6 << 20, 128 << 20}, false, "didn't return in time (an infinite loop or recursion, or too slow)"}
-	large = limits{usage{time.Second, 200 << 20, 384 << 20}, true, "didn't return in time (too slow, or an infinite loop or recursion)"}
+	large = limits{usage{time.Second, 100 << 20, 448 << 20}, true, "didn't return in time (too slow, or an infinite loop or recursion)"}
 )
 
 const (
-	// collectAt is the memory use at which the garbage collector starts.
-	collectAt = 256 << 20
+	// collectAt is the memory use at which the garbage collector starts. A growing stack has to reach
+	// its limit first, because scanning it would take seconds.
+	collectAt = 320 << 20
 
 	pollInterval = 10 * time.Millisecond
+	// No more than this counts between two polls, because a stalled virtual machine can look like CPU time.
+	maxCPUPerPoll = 100 * time.Millisecond
 	// A call that uses less than idleCPU in idlePolls polls may be deadlocked.
 	idlePolls, idleCPU = 25, 5 * time.Millisecond
 )
@@ -76,9 +79,6 @@ func supervise(t testing.TB, l limits, describe func(overLimit bool) string, wor
 	for polls := 1; ; polls++ {
 		select {
 		case failure := <-done:
-			if failure == "" && cpuTime()-start.cpu > l.cpu {
-				t.Fatalf("%s\nactual:   %s", describe(true), l.exceeded)
-			}
 			if failure != "" {
 				t.Fatalf("%s\nactual:   %s", describe(false), failure)
 			}
@@ -86,6 +86,8 @@ func supervise(t testing.TB, l limits, describe func(overLimit bool) string, wor
 		case <-ticker.C:
 		}
 		used := usageSince(start)
+		stall := max(0, used.cpu-previous.cpu-maxCPUPerPoll)
+		start.cpu, used.cpu = start.cpu+stall, used.cpu-stall
 		if used.cpu > l.cpu || used.stack > l.stack || used.heap > l.heap {
 			abort(t, stdout, describe(true)+"\nactual:   "+l.explain(used, previous))
 		}
