@@ -85,7 +85,9 @@ fn indexes_do_not_reject_valid_orders() {
 /// Runs a query that should return the given number of rows, and counts its steps.
 #[track_caller]
 fn fast(database: &Connection, query: &str, values: &[i64], rows: usize) {
-    let mut statement = database.prepare(query).expect("the query is valid");
+    let mut statement = database
+        .prepare(query)
+        .unwrap_or_else(|e| panic!("indexes.sql breaks this query:\n  {query}\nSQLite says: {e}"));
     let found = statement
         .query_map(rusqlite::params_from_iter(values), |_| Ok(()))
         .expect("the query runs")
@@ -125,7 +127,7 @@ fn in_words(plan: &[String]) -> &'static str {
 fn plan(database: &Connection, query: &str) -> Vec<String> {
     let mut explain = database
         .prepare(&format!("EXPLAIN QUERY PLAN {query}"))
-        .expect("the query is valid");
+        .unwrap_or_else(|e| panic!("indexes.sql breaks this query:\n  {query}\nSQLite says: {e}"));
     let values = vec![0; explain.parameter_count()];
     let steps = explain.query_map(rusqlite::params_from_iter(values), |row| row.get("detail"));
     steps

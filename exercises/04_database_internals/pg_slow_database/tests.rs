@@ -52,10 +52,14 @@ fn check_top_queries() {
     let query = Script::single(&queries(), "top_queries");
     let check = |expected: [(&str, u32); 3]| {
         let rows = db.call(&query).0;
-        same("number of rows from top_queries", rows.len(), 3);
+        same(
+            "top_queries returns the wrong number of rows",
+            rows.len(),
+            3,
+        );
         for (number, (row, (sql, calls))) in (1..).zip(rows.iter().zip(expected)) {
             same(
-                &format!("row {number} of top_queries"),
+                &format!("row {number} of top_queries has the wrong query or calls"),
                 row.join(" | "),
                 format!("{sql} | {calls}"),
             );
@@ -98,7 +102,7 @@ fn only_the_head_of_a_lock_queue_is_a_root_blocker() {
     let db = Database::new(SCHEMA);
     let a = db.session("BEGIN; SELECT FROM products");
     same(
-        "A is in a transaction, and nobody waits",
+        "root_blockers is wrong when A is in a transaction, and nobody waits",
         root_blockers(&db, &[&a.pid]),
         "no rows",
     );
@@ -106,7 +110,7 @@ fn only_the_head_of_a_lock_queue_is_a_root_blocker() {
     let c = db.start(&client("SELECT FROM products"));
     let d = db.session("BEGIN; SELECT FROM orders");
     same(
-        "C waits for B, B waits for A, and nobody waits for D",
+        "root_blockers is wrong when C waits for B, B waits for A, and nobody waits for D",
         root_blockers(&db, &[&a.pid, &b.pid, &c.pid, &d.pid]),
         "(A, idle in transaction)",
     );
@@ -129,7 +133,7 @@ fn every_root_blocker_is_listed_once() {
         db.start(&client(sql));
     }
     same(
-        "two sessions wait for A's rows, one for B's advisory lock, and one for both C and D",
+        "root_blockers is wrong when two sessions wait for A's rows, one for B's advisory lock, and one for both C and D",
         root_blockers(&db, &[&a.pid, &b.pid, &c.pid, &d.pid]),
         "(A, idle in transaction), (B, idle), (C, idle in transaction), (D, idle in transaction)",
     );
@@ -144,7 +148,7 @@ fn a_running_query_can_be_a_root_blocker() {
     gate.run("COMMIT");
     let b = db.start(&client("ALTER TABLE products ADD note text"));
     same(
-        "B waits for A's long query",
+        "root_blockers is wrong when B waits for A's long query",
         root_blockers(&db, &[&a.pid, &b.pid]),
         "(A, active)",
     );

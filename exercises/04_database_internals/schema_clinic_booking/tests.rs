@@ -559,7 +559,7 @@ fn by_index(sql: &str, rows: usize) {
     let clinic = filled();
     let mut explain = clinic
         .prepare(&format!("EXPLAIN QUERY PLAN {sql}"))
-        .expect("the query is valid");
+        .unwrap_or_else(|e| panic!("this query fails on your schema:\n{sql}\nSQLite says: {e}"));
     let plan = explain.query_map([], |row| row.get::<_, String>("detail"));
     let plan: Vec<String> = plan
         .and_then(Iterator::collect)

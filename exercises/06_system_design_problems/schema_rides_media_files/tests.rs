@@ -402,13 +402,20 @@ fn ask(db: &Connection, name: &str, arguments: &[i64], expected: &[i64]) {
         SCRATCH,
     ];
     let answer = Queries::read("queries.sql", &names).answer(name);
+    if ["keep_watching", "garbage", "claim"].contains(&name) {
+        let bind = |it: &mut rusqlite::Statement| {
+            it.query(rusqlite::params_from_iter(arguments)).map(drop)
+        };
+        sqlcheck::require_order(db, name, answer, bind);
+    }
     let got = sqlcheck::query(db, answer, arguments);
     assert!(
         got.values
             .concat()
             .into_iter()
             .eq(expected.iter().copied().map(Value::Integer)),
-        "{name} with {arguments:?}: expected these values, row by row: {expected:?}\n{}",
+        "{name} returns the wrong result for the parameters {arguments:?}.\n\
+         expected:   {expected:?}, row by row\n{}",
         got.labeled("got:")
     );
     let (sql, steps) = (answer.text, got.steps);

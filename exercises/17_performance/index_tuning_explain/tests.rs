@@ -84,14 +84,19 @@ fn run(sql: &str, parameters: Parameters) -> Rows {
 fn try_run(sql: &str, parameters: Parameters) -> rusqlite::Result<Rows> {
     let db = tuned().db.lock().unwrap_or_else(PoisonError::into_inner);
     let mut query = db.prepare(sql)?;
+    bind(&mut query, parameters)?;
+    Rows::fetch(&mut query)
+}
+
+fn bind(query: &mut rusqlite::Statement, parameters: Parameters) -> rusqlite::Result<()> {
     for i in 1..=query.parameter_count() {
         let name = query.parameter_name(i).unwrap_or("?");
         let Some((_, value)) = parameters.iter().find(|p| p.0 == name) else {
             panic!("the application doesn't bind {name} for this query")
         };
-        query.raw_bind_parameter(i, value).unwrap();
+        query.raw_bind_parameter(i, value)?;
     }
-    Rows::fetch(&mut query)
+    Ok(())
 }
 
 fn texts(sql: &str, parameters: Parameters) -> Vec<String> {
@@ -125,6 +130,10 @@ fn check(number: usize, case: &str, parameters: Parameters) -> String {
         "{what} returns the wrong result:\n{}",
         expected.versus(rows)
     );
+    if ORIGINAL[number - 1].contains("ORDER BY") {
+        let db = tuned().db.lock().unwrap_or_else(PoisonError::into_inner);
+        sqlcheck::require_order(&db, &what, query, |it| bind(it, parameters));
+    }
     let plan = texts(&format!("EXPLAIN QUERY PLAN {sql}"), parameters).join(" / ");
     within(
         &format!("steps of {what}, with the plan `{plan}`"),

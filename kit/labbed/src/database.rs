@@ -8,11 +8,12 @@ use std::thread::{self, JoinHandle};
 use blackbox::{PATIENCE, lock, poll};
 
 use crate::connection::{Connection, Outcome, SqlError, URL_VARIABLE};
-use crate::script::SYNTAX_ERROR;
 use crate::{Script, TIME_LIMIT};
 
 /// The key of the advisory lock that paused sessions wait for, which no answer is likely to use.
 const PAUSE_KEY: &str = "-7340033, -7340033";
+/// The class of SQLSTATEs for syntax errors, unknown names and mismatched types.
+const INVALID_STATEMENT: &str = "42";
 
 /// The number of schemas so far. A test holds this lock during its turn.
 static SCHEMAS: Mutex<u32> = Mutex::new(0);
@@ -20,8 +21,8 @@ static SCHEMAS: Mutex<u32> = Mutex::new(0);
 static TIMED_OUT: Mutex<Vec<&str>> = Mutex::new(Vec::new());
 
 thread_local! {
-    /// Whether this test has met a syntax error, which its data can't explain.
-    static HAS_SYNTAX_ERROR: Cell<bool> = const { Cell::new(false) };
+    /// Whether this test has met an invalid statement, which its data can't explain.
+    static HAS_INVALID_STATEMENT: Cell<bool> = const { Cell::new(false) };
 }
 
 /// A schema whose sessions end with the test. Their `application_name` is `lab`.
@@ -167,7 +168,7 @@ impl Drop for Database {
                 _ => Some(()),
             }
         });
-        if !HAS_SYNTAX_ERROR.take() && thread::panicking() {
+        if !HAS_INVALID_STATEMENT.take() && thread::panicking() {
             eprintln!(
                 "this was in a test schema; in psql, run: SET search_path = {};",
                 self.schema
@@ -197,7 +198,9 @@ impl Call {
         self.thread
             .join()
             .unwrap_or_else(|panic| resume_unwind(panic))
-            .inspect_err(|error| HAS_SYNTAX_ERROR.set(error.code == SYNTAX_ERROR))
+            .inspect_err(|error| {
+                HAS_INVALID_STATEMENT.set(error.code.starts_with(INVALID_STATEMENT))
+            })
     }
 
     /// Like [`Self::result`], but fails the test on an error.

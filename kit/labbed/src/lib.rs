@@ -11,7 +11,7 @@
 //! db.resume();
 //! first.finish();
 //! second.finish();
-//! same("the balance", db.text("SELECT balance FROM accounts"), "12");
+//! same("the balance is wrong", db.text("SELECT balance FROM accounts"), "12");
 //! ```
 //!
 //! Tests take turns, because advisory locks, event triggers and `pg_stat_activity` span schemas.
@@ -20,6 +20,7 @@
 
 mod connection;
 mod database;
+mod errors;
 mod lua;
 mod plan;
 mod redis;
@@ -38,11 +39,15 @@ pub use script::Script;
 /// How long the learner's code may run when no test is holding it up.
 const TIME_LIMIT: Duration = Duration::from_secs(4);
 
-/// Fails the test unless both values are displayed the same way.
+/// Fails the test unless both values are displayed the same way. `what` is the message's first
+/// line, which says what is wrong.
 #[track_caller]
 pub fn same(what: &str, got: impl Display, expected: impl Display) {
     let (got, expected) = (got.to_string(), expected.to_string());
-    assert!(got == expected, "{what}: expected {expected}, got {got}");
+    assert!(
+        got == expected,
+        "{what}\nexpected: {expected}\ngot:      {got}"
+    );
 }
 
 fn url(variable: &str) -> String {

@@ -75,6 +75,8 @@ impl fmt::Display for Reply {
 pub struct Redis {
     server: BufReader<TcpStream>,
     turn: MutexGuard<'static, u32>,
+    /// A script that doesn't compile leaves no keys to inspect.
+    has_syntax_error: bool,
 }
 
 impl Redis {
@@ -85,7 +87,11 @@ impl Redis {
         let server = wire::redis::connect(&crate::url(URL_VARIABLE))
             .and_then(|it| it.get_ref().set_read_timeout(Some(TIME_LIMIT)).map(|()| it))
             .unwrap_or_else(|error| panic!("the tests can't connect to Redis: {error}"));
-        Self { server, turn }
+        Self {
+            server,
+            turn,
+            has_syntax_error: false,
+        }
     }
 
     /// Prints the redis-cli command and `advice`, for `serve_until_stopped`.
@@ -135,7 +141,15 @@ impl Redis {
         words.extend(arguments.iter().map(String::as_str));
         match self.command(&words) {
             Reply::Error(message) => {
-                Reply::Error(without_hash(&message).replace("user_script", file))
+                self.has_syntax_error = message.contains("Error compiling");
+                if let Some(advice) = lua::advice(learner_files::read(file), &message) {
+                    learner_files::note(&format!("{file}: {advice}"));
+                }
+                Reply::Error(
+                    without_hash(&message)
+                        .replace("user_script", file)
+                        .replace("'__step'", "'return'"),
+                )
             }
             reply => reply,
         }
@@ -144,7 +158,7 @@ impl Redis {
 
 impl Drop for Redis {
     fn drop(&mut self) {
-        if thread::panicking() {
+        if thread::panicking() && !self.has_syntax_error {
             let pattern = self.key("*");
             let persist = "for _, key in ipairs(redis.call('KEYS', ARGV[1])) do redis.call('PERSIST', key) end";
             // An error must not hide the test's own failure.

@@ -3,9 +3,9 @@
 use learner_files::{Queries, Sql};
 
 use crate::connection::{Connection, Outcome, Parameter, SqlError};
+use crate::errors;
 
 const SERIALIZATION_FAILURE: &str = "40001";
-pub(crate) const SYNTAX_ERROR: &str = "42601";
 const TEXT_OID: u32 = 25;
 
 /// Finds what would affect the next user of a pooled connection. $1 is the earlier `lock_timeout`.
@@ -55,6 +55,7 @@ impl Script {
     }
 
     fn from_sql(name: &'static str, sql: Sql) -> Self {
+        errors::note_quoted_parameter(sql);
         Self {
             name,
             statements: sql.statements(),
@@ -122,14 +123,7 @@ impl Script {
                     next = transaction_start;
                 }
                 Err(error) => {
-                    let before = sql.text.chars().take(error.position);
-                    let offset = before.map(char::len_utf8).sum();
-                    let place = sql.location(offset);
-                    let mut message = format!("{place}: {} failed: {}", self.name, error.message);
-                    if error.code == SYNTAX_ERROR && limits_a_write(sql.text, offset) {
-                        message += ". PostgreSQL's UPDATE and DELETE have no ORDER BY or LIMIT, so \
-                                    choose the rows in a subquery or a CTE.";
-                    }
+                    let message = errors::describe(self.name, *sql, &error);
                     return Err(SqlError { message, ..error });
                 }
             }
@@ -158,30 +152,5 @@ impl Script {
             connection.execute(check, &[])?;
         }
         Ok(outcome)
-    }
-}
-
-/// Returns whether `offset` is at the `ORDER BY` or `LIMIT` of an `UPDATE` or a `DELETE`.
-fn limits_a_write(sql: &str, offset: usize) -> bool {
-    let sql = sql.to_ascii_uppercase();
-    let (before, after) = sql.split_at(offset);
-    let mut words = before.rsplit(|it: char| !it.is_alphanumeric() && it != '_');
-    // The word UPDATE may also be part of a SELECT's FOR UPDATE.
-    let clause = words.find(|it| ["SELECT", "SET", "DELETE"].contains(it));
-    clause.is_some_and(|it| it != "SELECT")
-        && (after.starts_with("ORDER") || after.starts_with("LIMIT"))
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn only_a_write_is_told_to_use_a_subquery() {
-        let at_limit = |sql: &str| limits_a_write(sql, sql.find("limit").unwrap());
-        assert!(at_limit("update jobs set attempts = 1 limit 1"));
-        assert!(!at_limit(
-            "delete from jobs where id in (select id, limit 1)"
-        ));
     }
 }

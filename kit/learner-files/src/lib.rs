@@ -20,6 +20,7 @@ mod notes;
 mod openapi;
 mod queries;
 mod sql;
+mod sql_errors;
 mod table;
 
 use std::collections::BTreeMap;
@@ -55,7 +56,7 @@ pub fn read(name: &str) -> &'static str {
 #[track_caller]
 pub fn read_bytes(name: &str) -> &'static [u8] {
     static FILES: Mutex<BTreeMap<PathBuf, &[u8]>> = Mutex::new(BTreeMap::new());
-    let path = exercise_dir(Path::new(Location::caller().file())).join(name);
+    let path = directory().join(name);
     let mut files = FILES.lock().unwrap_or_else(PoisonError::into_inner);
     if let Some(bytes) = files.get(&path) {
         return bytes;
@@ -66,10 +67,13 @@ pub fn read_bytes(name: &str) -> &'static [u8] {
     }
 }
 
-fn exercise_dir(caller: &Path) -> PathBuf {
+/// Returns the directory that has the learner's files.
+#[track_caller]
+pub fn directory() -> PathBuf {
     if let Some(dir) = env::var_os("BACKLINGS_ANSWER_DIR") {
         return dir.into();
     }
+    let caller = Path::new(Location::caller().file());
     // A source path is relative to the root of the cargo workspace, which contains the package.
     let package = env::var_os("CARGO_MANIFEST_DIR").map(PathBuf::from);
     let package = package.unwrap_or_else(|| env::current_dir().unwrap_or_default());

@@ -49,7 +49,7 @@ impl Sql {
         format!("{}:{}", self.file, self.line_at(offset))
     }
 
-    fn line_at(&self, offset: usize) -> usize {
+    pub(crate) fn line_at(&self, offset: usize) -> usize {
         self.line
             + self
                 .text

@@ -5,10 +5,10 @@ use std::collections::BTreeSet;
 use learner_files::{Sql, Token};
 use rusqlite::{Connection, Statement};
 
-use crate::Rows;
 use crate::data::{Data, Tables};
 use crate::statements::{explain, is_runaway, prepare};
 use crate::syntax::has_clause;
+use crate::{Rows, order};
 
 const VALID: &str = "the test's own SQL should be valid";
 
@@ -96,8 +96,59 @@ impl<'db> Comparison<'db> {
         ))
     }
 
+    /// Checks the answer's results, and then that they don't depend on an order that it leaves open.
+    pub fn check_all(mut self, cases: &[&Data]) -> Result<(), String> {
+        if let Err(message) = cases.iter().try_for_each(|data| self.check(data)) {
+            return Err(self.swapped_columns(cases).unwrap_or(message));
+        }
+        if self.is_ordered {
+            order::require_clause(self.name, self.sql)?;
+        }
+        let reversed = order::with_ties_reversed(self.sql);
+        let Some(reversed) = reversed.and_then(|it| self.db.prepare(&it).ok()) else {
+            return Ok(());
+        };
+        self.answer = reversed;
+        let result = cases.iter().try_for_each(|data| self.check(data));
+        result.map_err(|message| {
+            format!(
+                "With its ties reversed, {message}\n{}",
+                order::explain_ties(self.sql)
+            )
+        })
+    }
+
+    /// Recognizes columns in the wrong order by their names or, without those, by their values.
+    fn swapped_columns(&mut self, cases: &[&Data]) -> Option<String> {
+        let [expected, actual] = [&self.reference, &self.answer]
+            .map(|it| Vec::from_iter(it.column_names().map(str::to_lowercase)));
+        let is_moved = |(own, name): (&String, &String)| own != name && expected.contains(name);
+        let mut pairs = (0..expected.len()).flat_map(|a| (0..a).map(move |b| (a, b)));
+        let is_swapped = BTreeSet::from_iter(&actual).len() == actual.len()
+            && expected.iter().zip(&actual).any(is_moved)
+            || expected != actual
+                && pairs.any(|pair| cases.iter().all(|data| self.matches_after_swap(data, pair)));
+        is_swapped.then(|| {
+            format!(
+                "{} returns its columns in another order. They are matched by position.\nexpected: ({})\ngot:      ({})",
+                self.name,
+                expected.join(", "),
+                actual.join(", ")
+            )
+        })
+    }
+
+    fn matches_after_swap(&mut self, data: &Data, (a, b): (usize, usize)) -> bool {
+        self.tables.load(self.db, data).expect(VALID);
+        let expected = Rows::fetch(&mut self.reference).expect(VALID);
+        Rows::fetch(&mut self.answer).is_ok_and(|mut actual| {
+            actual.values.iter_mut().for_each(|row| row.swap(a, b));
+            expected.sorted().matches(&actual.sorted())
+        })
+    }
+
     /// Describes how the answer is wrong for the smallest part of `data` that shows it.
-    pub fn check(&mut self, data: &Data) -> Result<(), String> {
+    fn check(&mut self, data: &Data) -> Result<(), String> {
         let difference = match self.difference(data) {
             None => return Ok(()),
             // Each attempt to shrink the data would run into the limit again.

@@ -44,6 +44,7 @@ fn try_open(setup: &str) -> rusqlite::Result<Connection> {
     db.progress_handler(STEPS_PER_CHECK, Some(is_exhausted))?;
     db.authorizer(Some(deny_files))?;
     add_math_functions(&db)?;
+    crate::order::add_counter(&db)?;
     allow_setup();
     db.execute_batch(setup)?;
     Ok(db)

@@ -16,13 +16,14 @@
 //! [`Questions::check`] in a test. The reference determines everything else:
 //!
 //! - Its column names are shown to the learner, whose columns are matched by position.
-//! - The order of the rows matters if it has a top-level `ORDER BY`, which must break every tie.
+//! - The order of the rows matters if it has a top-level `ORDER BY`, which must break every tie. The
+//!   answer then needs such a clause too.
 //! - If it writes, the tables are compared afterward, and so are the rows of a `RETURNING` clause.
 //!
 //! Numbers are compared by value, to six decimal places, so don't ask for rounded results.
 //!
 //! Exercises in which the learner writes a schema or indexes use [`script`], [`execute`] and
-//! [`query`], which have the same messages and notes, and [`show_scratch`].
+//! [`query`], which have the same messages and notes, [`require_order`] and [`show_scratch`].
 
 mod comparison;
 mod connection;
@@ -30,6 +31,8 @@ mod data;
 mod dialect;
 mod generate;
 mod grouping;
+mod names;
+mod order;
 #[cfg(test)]
 mod postgres_tests;
 mod questions;
@@ -38,9 +41,12 @@ mod rows;
 mod scratch;
 mod statements;
 mod syntax;
+#[cfg(test)]
+mod tests;
 
 pub use connection::open;
 pub use data::Data;
+pub use order::require_order;
 pub use questions::{Questions, References};
 pub use rows::Rows;
 pub use scratch::show_scratch;

@@ -7,8 +7,9 @@ use rusqlite::Connection;
 use seeded::Rng;
 
 use crate::comparison::Comparison;
+use crate::connection::MAX_STEPS;
 use crate::data::{Data, Tables};
-use crate::statements::{or_fail, prepare, run};
+use crate::statements::{explain, is_runaway, or_fail, prepare, run};
 use crate::syntax::{has_clause, starts_with};
 use crate::{Rows, open, scratch};
 
@@ -97,10 +98,16 @@ impl Questions {
         }
         or_fail(self.compare_in(&small, name, answer, &[""], self.generated()));
         let fetch = |sql: &str| Rows::fetch(&mut db.prepare(sql)?);
-        let Some(actual) = fetch(answer.text).ok().filter(|it| it.steps <= max_steps) else {
+        let actual = fetch(answer.text);
+        let steps = match &actual {
+            Ok(rows) => rows.steps.to_string(),
+            Err(error) if is_runaway(error) => format!("more than {MAX_STEPS}"),
+            Err(error) => panic!("{}", explain(answer, error)),
+        };
+        let Some(actual) = actual.ok().filter(|it| it.steps <= max_steps) else {
             let plan = fetch(&format!("EXPLAIN QUERY PLAN {}", answer.text)).unwrap_or_default();
             panic!(
-                "{name} returns the right rows, but takes more than {max_steps} steps on the large database.\n{}",
+                "{name} returns the right rows, but takes {steps} steps on the large database. The limit is {max_steps}.\n{}",
                 plan.project(|it| it == "detail").labeled("query plan:")
             );
         };
@@ -120,7 +127,7 @@ impl Questions {
         );
     }
 
-    fn compare(
+    pub(crate) fn compare(
         &self,
         name: &str,
         statements: &[Sql],
@@ -146,14 +153,10 @@ impl Questions {
         generated: &[Data],
     ) -> Result<(), String> {
         let cases = rows_after(db, scripts).expect("the trap rows should match the schema");
-        let mut comparison = Comparison::new(db, name, answer, self.reference(name))?;
+        let comparison = Comparison::new(db, name, answer, self.reference(name))?;
         // Traps are often extreme, so any other database explains a mistake better.
         let (sample, traps) = cases.split_at(1);
-        sample
-            .iter()
-            .chain(generated)
-            .chain(traps)
-            .try_for_each(|data| comparison.check(data))
+        comparison.check_all(&Vec::from_iter(sample.iter().chain(generated).chain(traps)))
     }
 
     /// Returns the statements below a name.

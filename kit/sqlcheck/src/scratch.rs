@@ -39,7 +39,10 @@ pub fn show_scratch(setup: &str, files: &[&'static str], rows: &str) {
             .into_iter()
             .filter(|it| !starts_with(*it, "SELECT"));
         if let Some(error) = changes.find_map(|sql| run(&db, sql).err()) {
-            return note(&format!("The scratch query didn't run because of {error}"));
+            return note(&format!(
+                "The scratch query didn't run because of {}",
+                one_line(&error)
+            ));
         }
         if let Err(error) = db.execute_batch(rows) {
             note(&format!(
@@ -69,7 +72,7 @@ pub(crate) fn show(db: &Connection, statements: &[Sql]) {
         }
         let before = db.total_changes();
         match preview(db, sql) {
-            Err(error) => note(&format!("Scratch query at {error}")),
+            Err(error) => note(&format!("Scratch query at {}", one_line(&error))),
             Ok(rows) if rows.columns.is_empty() && Some(&sql) != statements.last() => continue,
             Ok(rows) if rows.columns.is_empty() => {
                 let changed = count((db.total_changes() - before) as usize);
@@ -110,6 +113,15 @@ fn preview(db: &Connection, sql: Sql) -> Result<Rows, String> {
         rows.project(|it| it == "detail")
     } else {
         rows
+    })
+}
+
+/// A note is a single paragraph, so it leaves out the indented line of SQL.
+fn one_line(error: &str) -> String {
+    let mut lines = error.lines().filter(|it| !it.starts_with(' '));
+    let first = lines.next().unwrap_or_default();
+    lines.fold(first.into(), |text, line| {
+        format!("{}. {line}", text.trim_end_matches('.'))
     })
 }
 

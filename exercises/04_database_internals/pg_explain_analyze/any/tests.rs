@@ -50,7 +50,7 @@ fn shop() -> Database {
     let db = Database::new(SCHEMA);
     db.call(&Script::optional(&queries(), "indexes"));
     same(
-        "orders after `indexes` has run",
+        "`indexes` changes the number of orders",
         db.text("SELECT count(*) FROM orders"),
         10_000,
     );
@@ -72,13 +72,13 @@ fn compare(db: &Database, (name, original): Query, bind: impl Fn(Script) -> Scri
         .0;
     let what = query.label();
     same(
-        &format!("number of rows for {what}"),
+        &format!("{what} returns a different number of rows than the original query"),
         got.len(),
         expected.len(),
     );
     for (number, (got, expected)) in (1..).zip(got.iter().zip(expected)) {
         same(
-            &format!("row {number} of {what}"),
+            &format!("row {number} of {what} has a different ID than in the original query"),
             got.join(", "),
             &expected[0],
         );

@@ -35,7 +35,10 @@ fn sequence(steps: &[(Script, &str)]) -> Database {
     for (call, expected) in steps {
         let before = db.text("SELECT * FROM accounts ORDER BY id");
         db.call(call);
-        let what = format!("balances after {} on the accounts {before}", call.label());
+        let what = format!(
+            "the accounts (id, customer, balance) are {before}\n{} leaves the wrong balances",
+            call.label()
+        );
         same(&what, db.text(BALANCES), expected);
     }
     db
@@ -54,7 +57,11 @@ fn race(first: Script, others: &[Script], allowed: &[&str]) {
         let got = db.text(BALANCES);
         assert!(
             allowed.contains(&got.as_str()),
-            "the balances are 60, 40, 500, and {} pauses {when} its write during {}: expected {}, got {got}",
+            "concurrent calls leave the wrong balances\n\
+             customer 7 has 60 and 40 in accounts 1 and 2, and customer 8 has 500\n\
+             {} pauses {when} its write\n\
+             meanwhile, the test calls {}\n\
+             expected: {}\ngot:      {got}",
             first.label(),
             Vec::from_iter(others.iter().map(Script::label)).join(" and "),
             allowed.join(" or ")
@@ -117,8 +124,9 @@ fn withdrawals_that_wait_for_a_row_lock_do_not_deadlock() {
         for call in calls {
             call.finish();
         }
-        let what =
-            format!("total after two withdrawals of 70 from 100 while account {locked} is locked");
+        let what = format!(
+            "the total is wrong after two withdrawals of 70 from 100 while account {locked} is locked"
+        );
         same(
             &what,
             db.text("SELECT sum(balance) FROM accounts WHERE customer = 7"),
@@ -136,7 +144,7 @@ fn open_account_stops_at_three_accounts() {
     ]);
     let opened = db.text("SELECT id, customer FROM accounts WHERE id > 3 ORDER BY id");
     same(
-        "IDs and customers of the new accounts",
+        "the new accounts have the wrong IDs or customers",
         opened,
         "(4, 7), (5000000001, 5000000000)",
     );
@@ -165,7 +173,7 @@ fn net_worth_is_accounts_minus_loans() {
         (10, "no accounts or loans", 0),
     ] {
         same(
-            &format!("net worth with {what}"),
+            &format!("net_worth is wrong for a customer with {what}"),
             db.call(&net_worth(customer)).text(),
             expected,
         );
@@ -181,7 +189,7 @@ fn net_worth_reads_one_snapshot() {
         let report = db.start(&net_worth(7));
         lender.run(&format!("{payout}; COMMIT"));
         same(
-            "net worth while a loan is paid into an account",
+            "net_worth is wrong while a loan is paid into an account",
             report.finish().text(),
             100,
         );

@@ -30,7 +30,11 @@ fn ids(mut jobs: Outcome) -> String {
 fn expect_delay(db: &Database, call: &Script, expected: &str, seconds: i32) {
     let (what, others) = (call.label(), db.text(OTHER_JOBS));
     let before = db.text("SELECT now()");
-    same(&what, db.call(call).text(), expected);
+    same(
+        &format!("{what} returns the wrong rows"),
+        db.call(call).text(),
+        expected,
+    );
     let is_exact = db.text(&format!(
         "SELECT run_at - interval '{seconds} s' BETWEEN '{before}' AND now() FROM jobs WHERE id = 1"
     ));
@@ -53,10 +57,14 @@ fn claims_the_earliest_available_jobs() {
     );
     let mut what = String::from("jobs 1 to 5 are due in 5, 0, -2, -2 and -9 minutes");
     for (limit, expected) in [(0, "no rows"), (2, "3, 5"), (9, "2, 4"), (9, "no rows")] {
-        what += &format!("; claim({limit})");
+        what += &format!("\nthen claim({limit})");
         // An index scan would break ties by ID even if the query didn't ask for that.
         let worker = db.start_after("SET enable_indexscan = off", &claim(limit));
-        same(&what, ids(worker.finish()), expected);
+        same(
+            &format!("{what} takes the wrong jobs"),
+            ids(worker.finish()),
+            expected,
+        );
     }
 }
 
@@ -68,11 +76,15 @@ fn expired_lease_is_claimed_again_until_attempts_run_out() {
         db.run(EXPIRE_LEASES);
     }
     same(
-        "claim(1) after job 1 has had 3 attempts",
+        "claim(1) takes the wrong job after job 1 has had 3 attempts",
         ids(db.call(&claim(1))),
         2,
     );
-    same("number of jobs", db.text("SELECT count(*) FROM jobs"), 5);
+    same(
+        "claim changes the number of jobs",
+        db.text("SELECT count(*) FROM jobs"),
+        5,
+    );
 }
 
 #[test]
@@ -85,7 +97,7 @@ fn locked_jobs_are_skipped() {
         "claim waits for a job that another session has locked"
     );
     same(
-        "claim(2) while jobs 1 and 3 are locked",
+        "claim(2) takes the wrong jobs while jobs 1 and 3 are locked",
         ids(worker.finish()),
         "2, 4",
     );
@@ -102,7 +114,7 @@ fn large_claim_skips_a_long_run_of_locked_jobs() {
         "claim waits for a job that another session has locked"
     );
     same(
-        "number of jobs from claim(150) while the first 2000 of 2200 are locked",
+        "claim(150) takes the wrong number of jobs while the first 2000 of 2200 are locked",
         worker.finish().0.len(),
         150,
     );
@@ -121,7 +133,7 @@ fn concurrent_workers_get_different_jobs() {
         db.resume();
         let jobs = Outcome([first.finish().0, second.finish().0].concat());
         same(
-            "two workers each claim 2 of jobs 1 to 5 at the same time",
+            "two workers each claim 2 of jobs 1 to 5 at the same time, and get the wrong jobs",
             ids(jobs),
             "1, 2, 3, 4",
         );
@@ -138,9 +150,17 @@ fn claim_locks_only_the_jobs_that_it_claims() {
     let worker = db.start_paused("AFTER UPDATE ON jobs", &claim(2));
     let unlocked = db.text("SELECT id FROM jobs ORDER BY id FOR UPDATE SKIP LOCKED");
     db.resume();
-    let what = "claim(2) when job 1 has had 3 attempts and job 3 isn't due";
-    same(what, ids(worker.finish()), "2, 4");
-    same(&format!("unlocked jobs during {what}"), unlocked, "1, 3, 5");
+    let what = "when job 1 has had 3 attempts and job 3 isn't due, claim(2)";
+    same(
+        &format!("{what} takes the wrong jobs"),
+        ids(worker.finish()),
+        "2, 4",
+    );
+    same(
+        &format!("{what} leaves the wrong jobs unlocked"),
+        unlocked,
+        "1, 3, 5",
+    );
 }
 
 #[test]
@@ -157,13 +177,13 @@ fn complete_deletes_only_its_job() {
     ] {
         let call = report("complete", id, attempt);
         same(
-            &format!("{} {when}", call.label()),
+            &format!("{} returns the wrong rows {when}", call.label()),
             db.call(&call).text(),
             expected,
         );
     }
     same(
-        "remaining jobs",
+        "the wrong jobs remain after jobs 2 and 5000000000 are completed",
         db.text("SELECT id FROM jobs ORDER BY id"),
         "1, 3, 4, 5",
     );
@@ -179,13 +199,13 @@ fn fail_schedules_a_retry() {
         expect_delay(&db, &report("fail", 1, attempt), "1", 300 * attempt);
         let job = db.text("SELECT payload, attempts FROM jobs WHERE id = 1");
         same(
-            "payload and attempts after fail",
+            "fail changes the job's payload or attempts",
             job,
             format!("(email 1, {attempt})"),
         );
     }
     same(
-        "fail for a deleted job",
+        "fail returns a row for a deleted job",
         db.call(&report("fail", 5_000_000_000, 3)).text(),
         "no rows",
     );
@@ -200,11 +220,21 @@ fn job_belongs_to_the_worker_that_claimed_it_last() {
                 db.session("BEGIN; UPDATE jobs SET attempts = 2, run_at = '2100-01-01'");
             let stalled = db.start(&report(name, 1, 1));
             rival.run(ending);
-            let what =
-                format!("{name}(1, 1) while another worker claims every job and runs {ending}");
-            same(&what, stalled.finish().text(), expected);
+            let what = format!(
+                "another worker claims every job (attempt 2) in a transaction\n\
+                 {name}(1, 1) starts\nthe other worker runs {ending}"
+            );
+            same(
+                &format!("{what}\n{name} returns the wrong rows"),
+                stalled.finish().text(),
+                expected,
+            );
             let leased = db.text("SELECT count(*) FROM jobs WHERE run_at = '2100-01-01'");
-            same(&format!("{what}; that worker's leases"), leased, reclaimed);
+            same(
+                &format!("{what}\nthe other worker has the wrong number of leases"),
+                leased,
+                reclaimed,
+            );
         }
     }
 }

@@ -83,14 +83,20 @@ fn check_ddl(name: &'static str, state: &str, expected: &str) {
                 .result()
                 .map_or_else(|it| it.code, |_| "success".into());
             same(
-                &format!("SQLSTATE of {name} behind a long report"),
+                &format!(
+                    "behind a long report, {name} should fail with the SQLSTATE of a lock timeout"
+                ),
                 code,
                 LOCK_NOT_AVAILABLE,
             );
             reader.run("COMMIT");
         }
         db.start_after(setup, &step).finish();
-        same(&format!("cents after {name}"), db.text(COLUMN), expected);
+        same(
+            &format!("the column cents has the wrong definition after {name}"),
+            db.text(COLUMN),
+            expected,
+        );
     }
 }
 
@@ -137,12 +143,12 @@ fn backfill_fills_every_row_in_small_batches() {
         let db = shop(&format!("{ADDED} {change} ANALYZE orders;"));
         start_backfill(&db).finish();
         same(
-            &format!("{what}; rows filled in correctly"),
+            &format!("with {what}, backfill gives the wrong number of rows the value total * 100"),
             count(&db, "cents = total * 100"),
             filled,
         );
         same(
-            &format!("{what}; rows with another value"),
+            &format!("with {what}, backfill leaves the wrong number of rows with another value"),
             count(&db, "cents <> total * 100"),
             kept,
         );
@@ -163,7 +169,7 @@ fn backfill_starts_above_the_given_id() {
     let db = shop(ADDED);
     db.call(&Script::single(&queries(), "backfill").bigint(120));
     same(
-        "rows with IDs up to 120 that backfill(120) fills in",
+        "backfill(120) fills in rows with IDs up to 120",
         count(&db, "id <= 120 AND cents IS NOT NULL"),
         0,
     );
@@ -183,12 +189,12 @@ fn backfill_tolerates_concurrent_writes() {
             "a writer sets cents in the first {rows} orders, and runs {ending} during backfill"
         );
         same(
-            &format!("{what}; rows with its value"),
+            &format!("{what}\nthe number of rows that keep its value is wrong"),
             count(&db, "cents = 7"),
             kept,
         );
         same(
-            &format!("{what}; rows left NULL"),
+            &format!("{what}\nsome rows are still NULL"),
             count(&db, "cents IS NULL"),
             0,
         );

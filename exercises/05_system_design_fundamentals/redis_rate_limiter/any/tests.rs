@@ -23,8 +23,10 @@ fn timeline(limit: i64, window: i64, times: &[i64]) {
     let (key, mut counting) = (redis.key("ada"), Vec::new());
     for &now in times {
         counting.retain(|time| now < time + window);
-        let what =
-            format!("{limit} per {window} ms at {now}, when the requests at {counting:?} count");
+        let what = format!(
+            "the limit is {limit} per {window} ms, and the requests at {counting:?} still count\n\
+             a request at {now}"
+        );
         let expected = match limit - counting.len() as i64 {
             0 => format!("{{0, {}}}", counting[0] + window - now),
             free => {
@@ -33,13 +35,13 @@ fn timeline(limit: i64, window: i64, times: &[i64]) {
             }
         };
         same(
-            &what,
+            &format!("{what} gets the wrong reply"),
             request(&mut redis, &key, now, limit, window),
             expected,
         );
         assert!(
             redis.integer(&["PTTL", &key]) > 0,
-            "{what}: the key is gone or has no TTL afterward"
+            "{what} leaves the key deleted or without a TTL"
         );
     }
 }
@@ -79,7 +81,7 @@ fn everything_is_stored_under_the_key() {
     for name in ["ada", "Zoë's key"] {
         let key = redis.key(name);
         same(
-            &format!("the first request for {name:?}"),
+            &format!("the first request for {name:?} gets the wrong reply"),
             request(&mut redis, &key, START, 1, WINDOW),
             "{1, 0}",
         );

@@ -12,11 +12,30 @@ use features::{FUNCTIONS, Feature, MISREAD, SYNTAX};
 
 /// SQLite often takes an unknown keyword for an alias, and fails up to this many tokens later.
 const ERROR_DELAY: usize = 2;
+/// Some builds of SQLite have these functions.
+const PERCENTILES: &str = "median percentile percentile_cont percentile_disc";
 
 /// Returns advice if SQLite's error was caused by a difference between dialects.
 pub(crate) fn rejected(tokens: &[Token], offset: Option<usize>, message: &str) -> Option<String> {
+    if let [dot, command, ..] = tokens
+        && dot.is(".")
+    {
+        return Some(format!(
+            "`.{}` is a command of the sqlite3 shell, not SQL. To list the tables or their columns, run \
+             `SELECT name FROM sqlite_schema` or `PRAGMA table_info(t)`.",
+            command.text
+        ));
+    }
     if message.starts_with("no such ") {
         let name = message.rsplit(' ').next()?;
+        if tokens
+            .windows(2)
+            .any(|it| it[0].is(name) && it[0].is(PERCENTILES) && it[1].is("("))
+        {
+            return Some(format!(
+                "This build of SQLite has no `{name}`. Number the rows with `ROW_NUMBER`, and pick them by position."
+            ));
+        }
         let mut uses = (0..tokens.len()).filter(|at| tokens[*at].is(name));
         return uses.find_map(|at| {
             function(tokens, at)
