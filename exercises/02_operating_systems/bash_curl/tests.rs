@@ -94,14 +94,12 @@ fn fetch_fails_after_an_error() {
 
 #[test]
 fn fetch_gives_up_on_a_slow_service() {
-    call(
-        "fetch.sh",
-        &["0.1"],
-        &[Slow(Duration::from_millis(900), BODY)],
-        |run, _| {
+    let slow = Slow(Duration::from_millis(900), BODY);
+    for replies in [&[slow][..], &[Redirect("/a"), slow]] {
+        call("fetch.sh", &["0.1"], replies, |run, _| {
             run.fails().prints_nothing();
-        },
-    );
+        });
+    }
 }
 
 #[test]
@@ -164,6 +162,7 @@ fn call(script: &str, args: &[&str], replies: &[Reply], check: impl Fn(&Run, &[R
     let mut shell = Shell::new(script);
     if script == "post_json.sh" {
         shell.set("API_TOKEN", "t0k.3n");
+        shell.write("order.json", "This is not the file in the arguments.");
         shell.write("my order.json", include_str!("order.json"));
     }
     let plan = Vec::from_iter(replies.iter().map(|reply| match reply {

@@ -32,7 +32,12 @@ fn with_defaults_fills_in_a_missing_port() {
 
 #[test]
 fn with_defaults_requires_a_database_url() {
-    for variables in [&[][..], &[("DATABASE_URL", "")], &[("PORT", "3000")]] {
+    for variables in [
+        &[][..],
+        &[("DATABASE_URL", "")],
+        &[("PORT", "3000")],
+        &[("DATABASE_URL", ""), ("PORT", "3000")],
+    ] {
         let shell = prepare("with_defaults.sh", variables);
         let run = shell.run(&["echo", "running"]);
         run.require(
@@ -110,14 +115,21 @@ fn prepare(script: &str, variables: &[(&str, &str)]) -> Shell {
 
 fn check_handover(mut shell: Shell) {
     shell.check_wrapper(&[], |_, run| run.stdout.clone());
-    shell.run(&["sh", "-c", "exit 7"]).exits_with(7);
+    shell.check_failing_command(&[], &[]);
     shell.run(&["false"]).exits_with(1);
     check_sigterm(shell, &SERVER, &[]);
 }
 
 fn check_sigterm(mut shell: Shell, args: &[&str], first_lines: &[&str]) {
-    shell.describe("The test sends SIGTERM to the script once the server is listening.");
-    let run = shell.run_and_terminate(args, "listening");
-    run.prints([first_lines, &["listening", "drained"]].concat())
-        .exits_with(0);
+    for status in [0, 7] {
+        let server = include_str!("server.sh").replace("exit 0", &format!("exit {status}"));
+        shell.write("server.sh", server);
+        shell.describe(format!(
+            "The test sends SIGTERM to the script once the server is listening.\n\
+             On SIGTERM, the server prints `drained` and exits with status {status}."
+        ));
+        let run = shell.run_and_terminate(args, "listening");
+        run.prints([first_lines, &["listening", "drained"]].concat())
+            .exits_with(status);
+    }
 }

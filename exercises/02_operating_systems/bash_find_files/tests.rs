@@ -52,8 +52,10 @@ fn oldest_compares_modification_times() {
                     "The test has deleted the oldest {deleted} of the files."
                 ));
             }
-            shell.run(&[dir]).prints_exactly([path]);
-            fs::remove_file(shell.path(path)).unwrap();
+            shell.run(&[dir]).prints_exactly([path]).require(
+                fs::remove_file(shell.path(path)).is_ok(),
+                "removed the file, but should only print its name",
+            );
         }
     });
 }

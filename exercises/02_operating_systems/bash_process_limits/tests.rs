@@ -40,7 +40,7 @@ fn with_fd_limit_can_raise_the_soft_limit() {
 fn with_fd_limit_passes_on_the_arguments_and_the_status() {
     let mut shell = Shell::new("with_fd_limit.sh");
     shell.check_wrapper(&["64"], |_, run| run.stdout.clone());
-    shell.run(&["64", "sh", "-c", "exit 7"]).exits_with(7);
+    shell.check_failing_command(&["64"], &[]);
 }
 
 #[test]
@@ -105,6 +105,7 @@ fn explain_exit_runs_real_commands() {
     shell.check_wrapper(&[], |_, run| {
         run.stdout.trim_end().trim_end_matches("ok").into()
     });
+    shell.check_failing_command(&[], &["failed with 7"]);
     shell
         .run(&["./no-such-program"])
         .prints(["not found"])

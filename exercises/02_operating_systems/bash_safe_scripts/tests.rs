@@ -98,6 +98,7 @@ fn compress_notices_a_failure_at_either_end() {
             "printed `saved` after a failure",
         );
     }
+    check_single_attempt(&shell, "out.gz");
 }
 
 #[test]
@@ -110,16 +111,19 @@ fn with_lock_holds_the_lock_during_the_command() {
         shell.read("calls"),
     );
     shell.check_wrapper(&[], |_, run| run.stdout.clone());
+    shell.check_failing_command(&[], &[]);
 }
 
 #[test]
 fn with_lock_releases_the_lock_after_a_failure_or_sigterm() {
     for (command, status) in [
         ("fail_halfway", 3),
+        ("exit_75", 75),
         ("no_such_program", 127),
         ("get_terminated", 143),
     ] {
         let shell = with_lock(0);
+        shell.program("exit_75", "exit 75");
         // Process 0 is the script's own process group.
         shell.program("get_terminated", "kill -s TERM 0");
         let run = shell.run(&[command]);
@@ -167,6 +171,7 @@ fn publish_keeps_the_old_file_after_a_failure() {
     let run = shell.run(&[FILE, "fail_halfway"]);
     run.expect("changed the file", "old\n", shell.read(FILE))
         .fails();
+    check_single_attempt(&shell, FILE);
     let run = shell.run(&[FILE, "echo", "new"]);
     run.expect(
         "wrote the wrong contents after a failed run",
@@ -215,6 +220,20 @@ fn publish_renames_a_file_from_the_same_directory() {
     run.require(
         was_listed("prices.txt"),
         "removed the old file before the new one was in place",
+    );
+}
+
+/// A command that fails still runs only once, and its error message is visible.
+fn check_single_attempt(shell: &Shell, file: &str) {
+    let run = shell.run(&[file, "sh", "-c", "report; echo oops >&2; exit 3"]);
+    run.expect(
+        "didn't run the command once",
+        "report\n",
+        shell.read("calls"),
+    )
+    .require(
+        run.stderr.contains("oops"),
+        "hid the command's standard error",
     );
 }
 

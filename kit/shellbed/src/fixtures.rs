@@ -44,8 +44,11 @@ impl Shell {
         (pid, *ports.first().expect("a loopback port is free"))
     }
 
-    /// Like [`Self::listener`], but with a descriptor for each address that this machine can bind.
+    /// Like [`Self::listener`], but with a descriptor for each address that this machine can bind,
+    /// and that its `lsof` can see.
     pub fn listener_on(&mut self, name: &str, addresses: &[&str], setup: &str) -> (u32, Vec<u16>) {
+        let is_visible = |address: &&&str| !address.starts_with('[') || self.lsof_supports_ipv6();
+        let addresses = Vec::from_iter(addresses.iter().filter(is_visible));
         let mut ports = Vec::new();
         let (pid, _) = self.start(name, setup, |command| {
             for socket in addresses.iter().flat_map(TcpListener::bind) {
@@ -84,6 +87,14 @@ impl Shell {
             self.wait_for_state(child, 'Z');
         }
         (pid, zombies)
+    }
+
+    /// Some builds, such as conda-forge's, leave it out.
+    fn lsof_supports_ipv6(&self) -> bool {
+        !self
+            .eval("lsof -i6 -v")
+            .stderr
+            .contains("IPv6 not supported")
     }
 
     fn wait_for_state(&self, pid: u32, state: char) {

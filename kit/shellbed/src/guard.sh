@@ -9,6 +9,20 @@ refuse() {
     exit 1
 }
 
+# Succeeds if the script's mktemp created the file $1, or a directory that contains the physical path $2.
+is_temporary() {
+    local created
+    [ -f "$SHELLBED_ROOT/temporary" ] || return
+    while IFS= read -r -d '' created; do
+        if [[ ! -d $created ]]; then
+            [[ $1 == "$created" ]] && return
+        elif [[ ! -L $created ]] && created=$(cd -P "$created" && pwd -P); then
+            [[ $2 == "$created"/* ]] && return
+        fi
+    done <"$SHELLBED_ROOT/temporary"
+    return 1
+}
+
 check_path() {
     local directory=$1
     [[ $directory == /* ]] || directory=./$directory
@@ -19,10 +33,9 @@ check_path() {
     while [[ $directory == */* && ! -d $directory ]]; do
         directory=${directory%/*}
     done
-    case $(cd -P "$directory/" && pwd -P)/ in
-    "$SHELLBED_ROOT"/files/*) ;;
-    *) refuse "$1 is outside the test's directories" ;;
-    esac
+    directory=$(cd -P "$directory/" && pwd -P)/
+    [[ $directory == "$SHELLBED_ROOT"/files/* ]] || is_temporary "$1" "$directory" ||
+        refuse "$1 is outside the test's directories"$'\n'"If you need a temporary file, create it with file=\$(mktemp)."
 }
 
 guard_files() {

@@ -57,7 +57,8 @@ impl Shell {
         port: u16,
         mut reply: impl FnMut(&Request) -> Reply + Send + 'static,
     ) -> Service {
-        let listener = TcpListener::bind((Ipv4Addr::LOCALHOST, port)).expect("the port is free");
+        let listener = TcpListener::bind((Ipv4Addr::LOCALHOST, port))
+            .unwrap_or_else(|error| panic!("the service can't listen on port {port}: {error}"));
         let address = listener.local_addr().expect("the socket is bound");
         self.label(address.port(), "port");
         write(

@@ -13,7 +13,8 @@
 //! Scripts run on every save, so they are often half written. A script with a syntax error doesn't
 //! run at all. Any other runs with `bash -u`, in its own process group, which is killed when the
 //! script ends. It has a temporary working directory, `HOME` and `TMPDIR`, the C locale and no
-//! standard input. It inherits only `PATH`, and so no proxy settings.
+//! standard input. It inherits the search paths and the user's name, but no proxy settings. The files
+//! next to it that it uses are copied too, and a failure gets a note if one of these differences explains it.
 //!
 //! `rm`, `mv` and `kill` refuse files and processes that don't belong to the test, even through
 //! `xargs` or `find -exec`. `pkill` and `killall` always refuse. A refusal fails the test.
@@ -25,13 +26,17 @@
 //!
 //! The crate compiles on Windows, but can't run scripts there.
 
+mod advice;
 mod fixtures;
 mod group;
 mod http;
 mod lines;
+mod neighbors;
 mod run;
 mod shell;
+mod shims;
 mod source;
+mod syntax;
 mod system;
 #[cfg(all(test, unix))]
 mod tests;

@@ -26,7 +26,7 @@ impl Shell {
         self.describe(format!("'{file}' contains:\n{}", excerpt(&lines, 0, "  ")));
         self.run(args)
             .prints(model(&lines))
-            .require(false, "prints different results for the same input");
+            .require(false, "printed different results for the same input");
     }
 
     fn write_lines(&self, file: &str, lines: &[&str]) {

@@ -20,10 +20,22 @@ kill() {
     "$SHELLBED_ROOT/guards/kill" "$@"
 }
 
-# macOS's mktemp can ignore TMPDIR, and rm and mv would then refuse the file.
+# Records what it creates, so that rm and mv accept it even in a fixed directory such as /tmp.
 mktemp() {
+    local created
+    # macOS's mktemp can ignore TMPDIR, and the file would then outlive the test.
     case ${*:-} in
-    '' | -d) command mktemp ${1+"$1"} "${TMPDIR:-.}/tmp.XXXXXXXX" ;;
-    *) command mktemp "$@" ;;
+    '' | -d) set -- ${1+"$1"} "${TMPDIR:-.}/tmp.XXXXXXXX" ;;
     esac
+    created=$(command mktemp "$@") || return
+    if [[ $created == /* && -e $created ]]; then
+        printf '%s\0' "$created" >>"$SHELLBED_ROOT/temporary"
+    fi
+    printf '%s\n' "$created"
 }
+
+# Records the line at which `set -e` ends the learner's script.
+if [ -n "${SHELLBED_IS_SCRIPT-}" ]; then
+    unset SHELLBED_IS_SCRIPT
+    trap '[[ $- != *e* || ${BASH_SOURCE-} != "$0" ]] || echo "$LINENO" >|"$SHELLBED_ROOT/errexit"' ERR
+fi

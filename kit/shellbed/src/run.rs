@@ -2,12 +2,13 @@
 
 use std::fmt::Display;
 use std::fs;
+use std::process::Command;
 use std::time::Duration;
 
 use subprocess::{PATIENCE, poll};
 
 use crate::group::{Capture, Group};
-use crate::shell::quote;
+use crate::shell::{quote, write};
 use crate::{Shell, system};
 
 /// How long a background process, such as `tee` in `> >(tee log)`, can still write after the script.
@@ -18,7 +19,8 @@ const SEARCH_LIMIT: Duration = Duration::from_secs(60);
 const SHOWN_LINES: usize = 6;
 const SHOWN_COLUMNS: usize = 200;
 
-/// A script that has finished. A failed assertion shows the command, both results and stderr.
+/// A script that has finished. A failed assertion shows the command, a nonzero exit status, both
+/// results and stderr.
 pub struct Run<'s> {
     /// The standard output.
     pub stdout: String,
@@ -27,7 +29,9 @@ pub struct Run<'s> {
     /// The exit status, as in `$?`.
     pub status: i32,
     command: String,
-    shell: &'s Shell,
+    /// The script's arguments.
+    pub(crate) args: Vec<String>,
+    pub(crate) shell: &'s Shell,
 }
 
 impl Shell {
@@ -54,7 +58,9 @@ impl Shell {
 
     #[track_caller]
     pub(crate) fn execute(&self, args: &[&str], mut cue: Option<&str>) -> Run<'_> {
-        let mut group = Group::spawn(self.bash(args), |_| {});
+        let script_args = args.strip_prefix(&["-u", self.script.as_str()]);
+        let bash = script_args.map_or_else(|| self.bash(args), |it| self.script_command(it));
+        let mut group = Group::spawn(bash, |_| {});
         let stdout = Capture::start(group.0.stdout.take().expect("stdout is piped"));
         let stderr = Capture::start(group.0.stderr.take().expect("stderr is piped"));
         let is_flooded = || stdout.is_full() || stderr.is_full();
@@ -78,7 +84,7 @@ impl Shell {
         let command = self.command_line(args);
         if let Ok(refusals) = fs::read_to_string(self.root.join("refusals")) {
             panic!(
-                "{command}\n{}",
+                "`{command}` ran a command that the tests don't allow\n{}",
                 excerpt(&Vec::from_iter(refusals.lines()), 0, "")
             );
         }
@@ -98,8 +104,21 @@ impl Shell {
                 .or(killed)
                 .expect("bash has exited or was killed"),
             command,
+            args: script_args
+                .into_iter()
+                .flatten()
+                .map(|it| it.to_string())
+                .collect(),
             shell: self,
         }
+    }
+
+    fn script_command(&self, args: &[&str]) -> Command {
+        // With a directory in `$0`, the script can find its neighbors with `${0%/*}`, or run itself.
+        let mut command = self.bash(&["-u", &format!("./{}", self.script)]);
+        write(&self.root.join("errexit"), "");
+        command.args(args).env("SHELLBED_IS_SCRIPT", "1");
+        command
     }
 
     fn command_line(&self, args: &[&str]) -> String {
@@ -171,7 +190,13 @@ impl Run<'_> {
     /// Expects this exit status.
     #[track_caller]
     pub fn exits_with(&self, status: i32) -> &Self {
-        self.expect("has the wrong exit status", status, self.status)
+        if self.status != status {
+            self.report(&format!(
+                "has the wrong exit status\nexpected: {status}\nactual:   {}",
+                self.status
+            ));
+        }
+        self
     }
 
     /// Expects any exit status other than 0.
@@ -197,9 +222,15 @@ impl Run<'_> {
     /// Expects a condition to hold. `problem` continues a sentence about the command.
     #[track_caller]
     pub fn require(&self, condition: bool, problem: &str) -> &Self {
-        if condition {
-            return self;
+        match self.status {
+            _ if condition => self,
+            0 => self.report(problem),
+            status => self.report(&format!("exited with status {status} and {problem}")),
         }
+    }
+
+    #[track_caller]
+    fn report(&self, problem: &str) -> ! {
         // Errors are worded differently on each system, so they stay out of the message that
         // identifies a known mistake.
         if !self.stderr.trim().is_empty() {
@@ -213,10 +244,15 @@ impl Run<'_> {
             );
         }
         let message = format!("`{}` {problem}\n", self.command);
-        panic!(
-            "{}",
-            (self.shell.with_labels(&message) + &self.shell.situation).trim_end()
-        );
+        self.fail((self.shell.with_labels(&message) + &self.shell.situation).trim_end())
+    }
+
+    #[track_caller]
+    pub(crate) fn fail(&self, message: &str) -> ! {
+        if let Some(advice) = self.advice() {
+            learner_files::note(&advice);
+        }
+        panic!("{message}");
     }
 
     pub(crate) fn columns(&self) -> Vec<String> {

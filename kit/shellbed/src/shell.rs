@@ -12,10 +12,12 @@ use crate::group::{Group, SPAWNING};
 use crate::{source, system};
 
 const GUARDED: [&str; 5] = ["rm", "mv", "kill", "pkill", "killall"];
+const INHERITED: [&str; 3] = ["USER", "LOGNAME", "LD_LIBRARY_PATH"];
 
 /// A script and its temporary directories. Dropping it kills its processes and deletes its files.
 pub struct Shell {
     pub(crate) script: String,
+    pub(crate) text: String,
     pub(crate) root: PathBuf,
     pub(crate) variables: BTreeMap<String, String>,
     pub(crate) situation: String,
@@ -31,22 +33,27 @@ impl Shell {
     /// Panics if the script has no commands yet, or has a syntax error.
     #[track_caller]
     pub fn new(script: &str) -> Self {
-        Self::with_source(script, learner_files::read_bytes(script))
+        let shell = Self::with_source(script, learner_files::read_bytes(script));
+        shell.copy_neighbors(&learner_files::directory());
+        shell
     }
 
     #[track_caller]
     pub(crate) fn with_source(script: &str, bytes: &[u8]) -> Self {
         let text = source::decode(script, bytes);
+        source::require_commands(script, &text);
         let mut shell = Self::without_script();
         shell.script = script.into();
-        shell.write(script, text);
+        write_program(&shell.path(script), &text);
+        shell.text = text;
         // A script can enable extglob, but `-n` doesn't run the command that does so.
         let parsed = shell.execute(&["-n", "-O", "extglob", script], None);
-        assert!(
-            parsed.status == 0,
-            "{script} has a syntax error, so none of it was run\n{}",
-            parsed.stderr.trim_end()
-        );
+        if parsed.status != 0 {
+            let errors = parsed.stderr.trim_end();
+            parsed.fail(&format!(
+                "{script} has a syntax error, so none of it was run\n{errors}"
+            ));
+        }
         shell
     }
 
@@ -69,6 +76,7 @@ impl Shell {
         }
         Self {
             script: String::new(),
+            text: String::new(),
             root,
             variables: BTreeMap::new(),
             situation: String::new(),
@@ -100,7 +108,7 @@ impl Shell {
     pub fn program(&self, name: &str, code: &str) {
         write_program(
             &self.root.join("bin").join(name),
-            &format!("#!/bin/sh\n{code}\n"),
+            format!("#!/bin/sh\n{code}\n"),
         );
     }
 
@@ -144,11 +152,14 @@ impl Shell {
             .args(args)
             .current_dir(self.path(""))
             .env_clear()
+            .envs(env::vars_os().filter(|(name, _)| INHERITED.iter().any(|it| name == it)))
             .env(
                 "PATH",
                 path.expect("the tests need a directory without a colon in its path"),
             )
             .env("HOME", self.root.join("files/home"))
+            // This applies even if curl is a shim, which gets the user's home.
+            .env("CURL_HOME", self.root.join("files/home"))
             .env("TMPDIR", self.root.join("files/tmp"))
             .env("SHELLBED_ROOT", &self.root)
             // bash expands this value, so it can't contain an arbitrary path.
@@ -169,7 +180,7 @@ pub(crate) fn write(path: &Path, contents: impl AsRef<[u8]>) {
     }
 }
 
-fn write_program(path: &Path, text: &str) {
+pub(crate) fn write_program(path: &Path, text: impl AsRef<[u8]>) {
     let _spawning = lock(&SPAWNING);
     write(path, text);
     system::make_executable(path).expect("the tests can make their own file executable");

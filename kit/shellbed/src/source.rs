@@ -2,7 +2,6 @@
 
 use learner_files::note;
 
-/// Panics like `todo!` if the script is still a stub.
 #[track_caller]
 pub(crate) fn decode(name: &str, bytes: &[u8]) -> String {
     assert!(
@@ -24,15 +23,19 @@ pub(crate) fn decode(name: &str, bytes: &[u8]) -> String {
             ));
         }
     }
-    let text = saved
+    saved
         .trim_start_matches('\u{feff}')
         .replace("\r\n", "\n")
-        .replace('\r', "\n");
+        .replace('\r', "\n")
+}
+
+/// Panics like `todo!` if the script is still a stub.
+#[track_caller]
+pub(crate) fn require_commands(name: &str, text: &str) {
     let mut lines = text.lines().map(str::trim);
     if lines.clone().all(|it| it.is_empty() || it.starts_with('#')) {
         let step = lines.find_map(|it| it.strip_prefix("# TODO "));
         let step = step.unwrap_or("write the script");
         panic!("not yet implemented: {step}\n{name} has no commands yet");
     }
-    text
 }

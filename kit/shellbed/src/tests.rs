@@ -154,3 +154,122 @@ fn a_failing_log_is_shrunk() {
     let message = failure(|| script("grep 27 $1").check_log(&["log"], &log, |_| Vec::new()));
     assert!(message.ends_with("contains:\n  27"), "{message}");
 }
+
+#[test]
+fn a_script_can_remove_what_mktemp_created_elsewhere_and_nothing_else() {
+    let decoy = Shell::without_script();
+    decoy.write("decoy/file", "intact");
+    let dir = decoy.path("decoy");
+    let create = r#"set -e; f=$(mktemp "$1/XXXXXX"); d=$(mktemp -d "$1/XXXXXX")"#;
+    let run = |code: &str| {
+        script(&format!("{create}; {code}"))
+            .run(&[dir.to_str().unwrap()])
+            .stdout
+    };
+    assert_eq!(
+        run(r#"mv "$f" "$d/a"; rm -rf "$f" "$d"; ls "$1""#),
+        "file\n"
+    );
+    for code in [
+        r#"rm "$1/file""#,
+        r#"rm "$d/../file""#,
+        r#"rmdir "$d"; ln -s "$1" "$d"; rm "$d/file""#,
+    ] {
+        assert!(failure(|| run(code)).contains("$(mktemp)"), "{code}");
+        assert_eq!(decoy.read("decoy/file"), "intact", "{code}");
+    }
+}
+
+#[test]
+fn only_the_neighbors_that_a_script_uses_are_copied() {
+    let exercise = Shell::without_script();
+    exercise.write("lib/common.sh", "./helper\r\n");
+    exercise.write("helper", "#!/bin/sh\ncat 'my words'");
+    exercise.write("my words", "hello\n");
+    exercise.write("test.awk", "BEGIN { print 7 }");
+    exercise.write("out.gz", "");
+    let shell = script("# Try out.gz\n. \"${0%/*}/lib/common.sh\"; awk -f \"${0%.sh}.awk\"");
+    shell.copy_neighbors(&exercise.path(""));
+    shell.run(&[]).prints(["hello", "7"]);
+    assert!(!shell.path("out.gz").exists());
+}
+
+#[test]
+fn a_failure_shows_a_nonzero_status() {
+    let message = failure(|| script("exit 3").run(&[]).prints([1]).status);
+    assert!(
+        message.contains("exited with status 3 and printed"),
+        "{message}"
+    );
+}
+
+#[test]
+fn a_listener_that_lsof_cannot_see_is_left_out() {
+    let mut shell = Shell::without_script();
+    shell.program("lsof", "echo 'lsof: IPv6 not supported: -i 6' >&2");
+    let (_, ports) = shell.listener_on("proxy", &["127.0.0.1:0", "[::1]:0"], "");
+    assert_eq!(ports.len(), 1);
+}
+
+fn advice(code: &str) -> Option<String> {
+    let shell = script(code);
+    shell.write("my log", "a\n");
+    shell.run(&["my log"]).advice()
+}
+
+#[test]
+fn common_mistakes_and_differences_from_a_terminal_are_explained() {
+    let cases = [
+        ("# It's easy.\ncat $1", ":2: Without quotes"),
+        ("cat '$1'", "single quotes"),
+        (r#"awk "{ print $9 }" "$1""#, "before awk sees it"),
+        (r#"jq -n '"$1"'"#, "--arg"),
+        ("count = 1", "assignment"),
+        ("count= 1", "assignment"),
+        ("$count=1", "assignment"),
+        (r#"if [-f "$1" ]; then :; fi"#, "space after"),
+        (r#"[ -f "$1"]"#, "spaces around"),
+        ("echo $((0.99 * 3))", "integers"),
+        ("$ ls", "prompt"),
+        ("echo $EDITOR", "bash -u"),
+        ("my_alias", "aliases"),
+        ("PATH=/cart; ls", "replaces PATH"),
+        ("sort --no-such-option", "BusyBox"),
+        ("source ~/common.sh", "HOME"),
+        ("source ../common.sh", "outside the exercise"),
+        ("source ./.env", "hidden"),
+        ("awk '{ print $1 }'", "standard input"),
+        ("#!/bin/zsh\nprint a", "ignores the line"),
+        ("#!/bin/bash -e\nfalse", "with `set`"),
+        (
+            "set -e\nn=$(grep -c b \"$1\")\necho $n",
+            ":2: `set -e` ended",
+        ),
+        ("set -e; n=0\n((n++))\necho $n", "arithmetic"),
+        ("set -e; f() { false; echo $#; }; f", "`set -e`"),
+    ];
+    let found = cases.map(|(code, part)| (code, part, advice(code).unwrap_or_default()));
+    let missed = Vec::from_iter(found.iter().filter(|it| !it.2.contains(it.1)));
+    assert!(missed.is_empty(), "{missed:#?}");
+}
+
+#[test]
+fn correct_code_gets_no_advice() {
+    for code in [
+        "#!/usr/bin/env bash\nlog=$1; [[ -f $1 && -r $1 ]] && cat \"$log\" # not $1",
+        "case $1 in *) awk '$1 ~/a/ { print $1 }' \"${1}\" ;; esac",
+        "while IFS= read -r line; do echo \"$line\"; done <\"$1\"",
+        "set -e; grep b \"$1\" || exit 3",
+    ] {
+        assert_eq!(advice(code), None, "{code}");
+    }
+}
+
+#[test]
+fn an_interval_gets_a_note_only_if_awk_lacks_it() {
+    for (awk, has_note) in [(":", true), ("cat", false)] {
+        let shell = script("awk '/^5[0-9]{2}$/'");
+        shell.program("awk", awk);
+        assert_eq!(shell.run(&[]).advice().is_some(), has_note);
+    }
+}

@@ -60,4 +60,18 @@ impl Shell {
         .exits_with(0);
         self.variables.remove("REGION");
     }
+
+    /// Adds a command that fails with status 7 to `args`. Expects the script to run it once, to pass
+    /// on its output and then print `last_lines`, and to exit with the same status.
+    #[track_caller]
+    pub fn check_failing_command(&self, args: &[&str], last_lines: &[&str]) {
+        let command = ["sh", "-c", "echo partial; echo oops >&2; exit 7"];
+        let run = self.run(&[args, &command].concat());
+        run.exits_with(7)
+            .prints([&["partial"], last_lines].concat())
+            .require(
+                run.stderr.contains("oops"),
+                "hid the command's standard error",
+            );
+    }
 }
