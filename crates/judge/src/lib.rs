@@ -188,7 +188,13 @@ impl Request<'_> {
     /// doesn't build, there may be only one verdict.
     pub fn judge_repeatedly(&self, times: u32) -> Result<Vec<Verdict>, Cancelled> {
         let mut verdicts = match Pipeline::of(self.exercise) {
-            Pipeline::Standalone => self.with_triage(|it| standalone::attempt(self, times, it)),
+            Pipeline::Standalone => {
+                let mut verdicts = self.with_triage(|it| standalone::attempt(self, times, it))?;
+                for verdict in &mut verdicts {
+                    verdict.catch(self_test::solution::check(self, verdict))?;
+                }
+                Ok(verdicts)
+            }
             Pipeline::Project(stage) => {
                 self.with_triage(|it| project::attempt(&self.for_stage(stage), times, it))
             }

@@ -1,7 +1,7 @@
 //! Finds the line of the learner's code to show with a failure, or to open in the editor.
 
 use backlings_base::text::is_word_break;
-use backlings_course::{Course, Exercise, problem_text, steps};
+use backlings_course::{Course, Exercise, steps};
 use backlings_judge::{Failure, Sources};
 
 use crate::WorkingCopy;
@@ -48,7 +48,7 @@ impl WorkingCopy<'_> {
         if let Some(function) = input.and_then(|it| called_function(course, exercise, sources, it))
         {
             failure.location = Some(function);
-        } else if let Some(script) = failed_script(exercise, sources, &failure.message) {
+        } else if let Some(script) = failed_script(exercise, sources, failure) {
             failure.location = Some(script);
         } else if !self.is_useful(location, sources) {
             failure.location = None;
@@ -69,14 +69,20 @@ impl WorkingCopy<'_> {
     }
 }
 
-/// Returns where the code starts in the shell script that a failure names.
-fn failed_script(exercise: &Exercise, sources: &Sources, message: &str) -> Option<String> {
-    let words = message.split([' ', '`', '\n']);
+/// Returns the line of bash's error in the script that a failure names, or else its first command.
+fn failed_script(exercise: &Exercise, sources: &Sources, failure: &Failure) -> Option<String> {
+    let words = failure.message.split([' ', '`', '\n']);
     let mut names = words.filter(|it| it.ends_with(".sh") && !exercise.edits_project());
     let script = names.find_map(|name| sources.files.iter().find(|it| it.name == name))?;
-    let text = script.text();
-    let header = problem_text::header(&script.name, &text);
-    let line = header.lines().count() + if header.is_empty() { 1 } else { 2 };
+    let (text, prefix) = (script.text(), format!("{}: line ", script.name));
+    let reported = [&failure.message, &failure.output].iter().find_map(|it| {
+        let line: usize = it.split_once(&prefix)?.1.split_once(':')?.0.parse().ok()?;
+        // bash reports an unexpected end of file after the last line.
+        Some(line.min(text.lines().count()))
+    });
+    let is_command = |line: &str| line.trim_start().starts_with(|it| it != '#');
+    let line = reported.or_else(|| find_line(&text, is_command));
+    let line = line.unwrap_or_else(|| text.lines().count().max(1));
     Some(format!("{}/{}:{line}", exercise.dir(), script.name))
 }
 

@@ -1,8 +1,10 @@
 //! Tests the official course's shell exercises, which need bash, curl, jq, lsof and ps.
 
-use std::fs;
 use std::path::Path;
+use std::process::Output;
+use std::{env, fs};
 
+use crate::support::scripts::{path_with, write_script};
 use crate::support::{TestProject, stderr, stdout, write};
 
 const EXERCISES: &str = "exercises/02_operating_systems";
@@ -24,6 +26,54 @@ fn deep_shell_failure_shows_the_script_and_its_errors() {
     for part in ["count_errors.sh:3", "log: unbound variable", "CRLF"] {
         assert!(text.contains(part), "{text}");
     }
+}
+
+/// Runs the first test of `bash_json_logs` on a script. The project's `bin` is first on the `PATH`.
+fn run_error_messages(project: &TestProject, code: &str) -> Output {
+    let script = format!("{EXERCISES}/bash_json_logs/error_messages.sh");
+    write(&project.workspace().join(script), code);
+    let path = path_with(&project.path().join("bin"));
+    let mut run = project.command(&["run", "bash_json_logs", "--test", "error_messages"]);
+    run.env("PATH", path).output().unwrap()
+}
+
+fn install_jq(project: &TestProject, code: &str) {
+    let path = project.path().join("bin/jq");
+    fs::remove_file(&path).ok();
+    write_script(&path, code);
+}
+
+#[test]
+#[ignore = "deep tier"]
+fn deep_shell_scripts_are_not_blamed_for_the_machines_programs() {
+    let project = TestProject::official(&["--language", "python"]);
+    let calls = project.path().join("calls");
+    install_jq(
+        &project,
+        &format!("echo >>'{}'; echo broken >&2; exit 2", calls.display()),
+    );
+    for is_first in [true, false] {
+        let output = run_error_messages(&project, "true");
+        assert_eq!(output.status.code(), Some(3), "{}", stdout(&output));
+        assert!(stdout(&output).contains("broken"), "{}", stdout(&output));
+        assert_eq!(fs::remove_file(&calls).is_ok(), is_first);
+    }
+
+    // Like a version manager's shim, this fails in the tests' temporary home.
+    let path = env::var("PATH").unwrap();
+    let shim = format!(r#"[ "$HOME" = "${{HOME%/files/home}}" ] && PATH='{path}' exec jq "$@""#);
+    install_jq(&project, &shim);
+    let text = stdout(&run_error_messages(&project, "# TODO\ntrue\nfi\n"));
+    assert!(text.contains("error_messages.sh:3"), "{text}");
+
+    let filter = format!("{EXERCISES}/bash_json_logs/errors.jq");
+    write(
+        &project.workspace().join(filter),
+        r#"select(.level == "error").msg"#,
+    );
+    let code = r#"[[ ~ == */files/home ]] && jq -rf errors.jq "$1""#;
+    let output = run_error_messages(&project, code);
+    assert!(output.status.success(), "{}", stdout(&output));
 }
 
 #[test]
