@@ -132,7 +132,11 @@ OPTIONAL = (
     ),
     Check("deep_interpreters", 90, paths=("kit/python/*", "crates/judge/src/python/*")),
     Check("deep_kernel", 10, paths=("crates/base/*", "crates/grade/*", "tests/program/grade*")),
-    Check("deep_shell", 45, paths=("kit/shellbed/*", "*/untrusted/*", "tests/*/shell.rs")),
+    Check(
+        "deep_shell",
+        65,
+        paths=("kit/shellbed/*", "*/self_test/solution.rs", "*/untrusted/*", "tests/*/shell.rs"),
+    ),
     Check("deep_no_proc", 50, paths=("kit/subprocess/*", "*/conduit_health/*", "*/no_proc.*")),
     Check(
         "deep_samples",
