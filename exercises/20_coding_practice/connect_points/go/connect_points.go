@@ -1,0 +1,21 @@
+// # Min Cost to Connect All Points
+//
+// You can run a cable between any two sites. Return the minimum total cost of cables that connect all
+// the sites, directly or indirectly.
+//
+// 1. A cable between `[x1, y1]` and `[x2, y2]` costs their Manhattan distance,
+//    `|x1 - x2| + |y1 - y2|`.
+// 2. There are 1 to 1,000 distinct points, with coordinates between -10^6 and 10^6.
+// 3. Aim for O(n^2) time, and for O(n) space by not storing the edges. Sorting all the edges is
+//    accepted too. At this size, the tests can't tell that from O(n^3) time, but an interviewer can.
+//
+// Example: `[[0, 0], [1, 1], [5, 0]]` returns 7, for cables that cost 2 and 5.
+//
+// How it's tested: examples and random inputs are checked against a brute-force solution. An input
+// with 400 points must take less than a second of CPU time.
+
+package cables
+
+func minCostConnectPoints(points [][]int) int {
+	panic("step 1: grow one network, always adding the nearest site")
+}

@@ -1,0 +1,4 @@
+package schedule
+
+// UnderTest exports your function to the tests, which are in a package of their own.
+var UnderTest func(numCourses int, prerequisites [][]int) bool = canFinish

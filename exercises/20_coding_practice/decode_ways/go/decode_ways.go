@@ -1,0 +1,20 @@
+// # Decode Ways
+//
+// A legacy format encodes the letters A to Z as the numbers 1 to 26, with no separators. Return the
+// number of ways to decode the message `s`.
+//
+// 1. A decoding splits the entire message into numbers from 1 to 26. Leading zeros are not allowed. If
+//    there is no decoding, return 0.
+// 2. `s` has 1 to 100 digits, and the result fits in a signed 32-bit integer.
+// 3. Aim for O(n) time. Trying every decoding is too slow.
+//
+// Example: "226" has three decodings: 2 2 6, 22 6 and 2 26. "10" has one, and "06" has none.
+//
+// How it's tested: examples and random messages are checked against a brute-force solution. A message
+// of 100 digits must take less than a second of CPU time.
+
+package decode
+
+func numDecodings(s string) int {
+	panic("step 1: count the decodings of each prefix")
+}

@@ -1,0 +1,19 @@
+// # Edit Distance
+//
+// When a user mistypes a name, your service suggests the closest existing one. Return the minimum
+// number of edits that turn `word1` into `word2`.
+//
+// 1. An edit inserts, deletes or replaces one letter. Swapping two letters is not a single edit.
+// 2. Each word has 0 to 500 lowercase letters.
+// 3. Aim for O(n m) time, keeping only one or two rows. Trying every sequence of edits is too slow.
+//
+// Example: "cache" becomes "catch" in two edits: insert the t and delete the e.
+//
+// How it's tested: examples and random words are checked against a brute-force solution. Two words of
+// 200 letters must take less than a second of CPU time.
+
+package edits
+
+func minDistance(word1 string, word2 string) int {
+	panic("step 1: find the distance between each pair of prefixes")
+}

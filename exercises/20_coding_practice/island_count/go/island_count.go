@@ -1,0 +1,20 @@
+// # Number of Islands
+//
+// A map of a data center marks every rack that is overheating. Adjacent hot racks count as one
+// incident, or an island, as interviewers call it. Return the number of islands.
+//
+// 1. Each cell is the byte `'1'` (land) or `'0'` (water). Land cells that share a side belong to the
+//    same island. Diagonal cells are not connected, and the map doesn't wrap around.
+// 2. The grid is rectangular, with 1 to 300 rows and 1 to 300 columns. You may modify it.
+// 3. Use O(n) time for n cells.
+//
+// Example: the grid with the rows "110", "010" and "101" has three islands.
+//
+// How it's tested: examples and random inputs are checked against a brute-force solution. A grid of
+// 90,000 cells must take less than a second of CPU time. Recursion is fine.
+
+package islands
+
+func numIslands(grid [][]byte) int {
+	panic("step 1: start a flood fill at each land cell that you haven't visited")
+}

@@ -1,0 +1,4 @@
+package center
+
+// UnderTest exports your function to the tests, which are in a package of their own.
+var UnderTest func(n int, edges [][]int) []int = findMinHeightTrees

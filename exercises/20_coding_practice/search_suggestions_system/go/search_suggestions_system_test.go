@@ -1,0 +1,54 @@
+package suggestions_test
+
+import (
+	"slices"
+	"strings"
+	"testing"
+
+	answer "exercises/20_coding_practice/search_suggestions_system/go"
+	"kit/check"
+	"kit/problem"
+)
+
+var suggestedProducts = problem.Func("suggestedProducts", answer.UnderTest)
+
+func TestSuggestsTheFirstThreeMatches(t *testing.T) {
+	suggestedProducts.Call(t, []string{"pen", "pan", "pencil", "peg"}, "pet").Returns([][]string{{"pan", "peg", "pen"}, {"peg", "pen", "pencil"}, {}})
+}
+
+func TestProductMayEqualThePrefix(t *testing.T) {
+	suggestedProducts.Call(t, []string{"go", "g"}, "go").Returns([][]string{{"g", "go"}, {"go"}})
+}
+
+func TestNothingMatchesAfterATypo(t *testing.T) {
+	suggestedProducts.Call(t, []string{"pen", "zip"}, "pxen").Returns([][]string{{"pen"}, {}, {}, {}})
+}
+
+func TestMatchesALinearScanOnRandomCatalogs(t *testing.T) {
+	for rng, size := range check.Cases(300, 18) {
+		products := problem.Slice(size, func(int) string { return problem.String(rng, 1+rng.IntN(4), "aabz") })
+		products = slices.Compact(problem.Sorted(products))
+		word := problem.String(rng, 1+rng.IntN(5), "aabz")
+		expected := make([][]string, len(word))
+		for i := range word {
+			for _, product := range products {
+				if strings.HasPrefix(product, word[:i+1]) && len(expected[i]) < 3 {
+					expected[i] = append(expected[i], product)
+				}
+			}
+		}
+		suggestedProducts.Call(t, problem.Shuffled(rng, products), word).Returns(expected)
+	}
+}
+
+func TestLargeCatalogIsFastEnough(t *testing.T) {
+	// Only one product starts with the same letter as the search word.
+	const letters = "abcdefghijknopqrstuvwx"
+	const n = len(letters)
+	products := problem.Slice(199_999, func(i int) string {
+		return string([]byte{letters[i%n], letters[i/n%n], letters[i/n/n%n], letters[i/n/n/n]})
+	})
+	word := strings.Repeat("m", 20_000)
+	match := word[:1_000]
+	suggestedProducts.Large(t, append(products, match), word).Returns(append(problem.Repeat(1_000, []string{match}), make([][]string, 19_000)...))
+}

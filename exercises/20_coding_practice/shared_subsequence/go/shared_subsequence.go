@@ -1,0 +1,19 @@
+// # Longest Common Subsequence
+//
+// A diff tool compares two versions of a text. The more it can treat as unchanged, the shorter the
+// diff. Return the length of the longest common subsequence (LCS) of `text1` and `text2`.
+//
+// 1. A subsequence omits any number of letters and keeps the rest in order.
+// 2. Each text has 1 to 1,000 lowercase letters. If they have none in common, return 0.
+// 3. Aim for O(n m) time, keeping only one or two rows. Trying every subsequence is too slow.
+//
+// Example: the LCS of "stone" and "longest" is "one", so the result is 3.
+//
+// How it's tested: examples and random texts are checked against a brute-force solution. Two texts of
+// 300 letters must take less than a second of CPU time.
+
+package common
+
+func longestCommonSubsequence(text1 string, text2 string) int {
+	panic("step 1: solve the problem for each pair of prefixes")
+}

@@ -1,0 +1,4 @@
+package bipartition
+
+// UnderTest exports your function to the tests, which are in a package of their own.
+var UnderTest func(n int, dislikes [][]int) bool = possibleBipartition
