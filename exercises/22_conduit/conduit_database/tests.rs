@@ -7,6 +7,16 @@ use conduit_api::{
     user_update, with,
 };
 
+/// Returns whether `path` or any file below it starts with SQLite's header.
+fn has_sqlite_file(path: &Path) -> bool {
+    match fs::read_dir(path) {
+        Ok(entries) => entries.flatten().any(|it| has_sqlite_file(&it.path())),
+        Err(_) => {
+            path.is_file() && fs::read(path).is_ok_and(|it| it.starts_with(b"SQLite format 3\0"))
+        }
+    }
+}
+
 #[track_caller]
 fn expect_user(request: Request<'_>, username: &str) {
     request
@@ -201,6 +211,9 @@ fn the_first_start_sets_up_the_database() {
     let ada = register(&service, "ada");
     if fs::read_dir(&directory).map_or(0, Iterator::count) == 0 {
         service.fail("expected the service to create DATA_DIR and a database in it, but it didn't");
+    }
+    if !has_sqlite_file(&directory) {
+        service.fail("after a registration: expected a SQLite database in DATA_DIR, but it only has other files");
     }
     service.restart();
     expect_login(

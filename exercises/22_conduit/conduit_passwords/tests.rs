@@ -1,12 +1,13 @@
 use std::fs;
 use std::path::{Path, PathBuf};
+use std::time::Duration;
 
 use base64::Engine;
 use base64::engine::general_purpose::{STANDARD_NO_PAD, URL_SAFE_NO_PAD};
-use blackbox::{Database, Launch, Service, Signal, json};
+use blackbox::{Database, Launch, Request, Service, Signal, json};
 use conduit_api::{
-    EnvDefault, ExpectError, User, login, register, register_with, registration, unique_user,
-    user_fields, user_update, with,
+    EnvDefault, ExpectError, User, current_user, login, register, register_with, registration,
+    unique_user, user_fields, user_update, with,
 };
 use md5::Md5;
 use sha1::Sha1;
@@ -131,6 +132,38 @@ fn expect_no_login(service: &Service, user: &User, password: &str, about: &str) 
         .expect_error(401, "credentials");
 }
 
+/// Checks that guessing a password costs CPU time, beyond what the framework needs for any request.
+#[track_caller]
+fn expect_slow_hash(service: &Service, user: &User) {
+    // From a later stage on, PostgreSQL could be doing the hashing.
+    if service.database().is_some() {
+        return;
+    }
+    let cost = |request: Request<'_>, count| {
+        let start = service.cpu_time();
+        for _ in 0..count {
+            request.clone().send().expect_status(200);
+        }
+        service.cpu_time().saturating_sub(start)
+    };
+    let (mut logins, mut reads) = (Duration::ZERO, Duration::ZERO);
+    // A slow hash gets there long before all 20 logins.
+    for count in [1, 2, 2, 5, 10] {
+        logins += cost(login(service, &user.email, &user.password), count);
+        reads += cost(current_user(service, user), count);
+        if logins >= reads + Duration::from_millis(80) {
+            return;
+        }
+    }
+    println!(
+        "CPU time: {logins:?} for 20 logins, and {reads:?} for 20 requests without a password"
+    );
+    service.fail(
+        "without PASSWORD_HASHING=fast: expected a slow hash, \
+         but checking a password takes less than 4 ms of CPU time",
+    );
+}
+
 /// Sends passwords in every kind of request, and checks that none of them is stored or logged.
 fn expect_no_password_is_stored(service: &Service) {
     let ada = register_with(
@@ -216,6 +249,7 @@ fn passwords_work_after_updates_and_restarts_with_other_parameters() {
     );
 
     let eve = register(&service, "eve");
+    expect_slow_hash(&service, &eve);
     user_update(&service, &bob, json!({"password": "another secret"}))
         .send()
         .expect_status(200);
