@@ -32,6 +32,10 @@ func bruteForce(cells []byte, width int) int {
 	return islands
 }
 
+func TestWaterHasNoIslands(t *testing.T) {
+	numIslands.Call(t, problem.Grid("00", "00")).Returns(0)
+}
+
 func TestDiagonalCellsAreNotConnected(t *testing.T) {
 	numIslands.Call(t, problem.Grid("110", "010", "101")).Returns(3)
 }
