@@ -10,12 +10,18 @@ import (
 	"kit/check"
 )
 
+type lookup struct {
+	Value any
+	Found bool
+}
+
 // play compares a cache with a model. In a script, "+a" puts a key, "?a" gets it and "-a" removes it.
 func play(t *testing.T, capacity int, script string, nextValue func() any) {
 	cache, values := New[string, any](capacity), map[string]any{}
 	var order []string
 	var history check.History
 	history.Add("New(%d)", capacity)
+	defer history.ReportPanic(t)
 	for word := range strings.FieldsSeq(script) {
 		key, what := word[1:], ""
 		value, present := values[key]
@@ -27,7 +33,7 @@ func play(t *testing.T, capacity int, script string, nextValue func() any) {
 		case '?':
 			what = history.Add("Get(%q)", key)
 			actual, ok := cache.Get(key)
-			check.Equal(t, what, []any{actual, ok}, []any{value, present})
+			check.Equal(t, what, lookup{actual, ok}, lookup{value, present})
 		case '-':
 			what = history.Add("Remove(%q)", key)
 			check.Equal(t, what, cache.Remove(key), present)

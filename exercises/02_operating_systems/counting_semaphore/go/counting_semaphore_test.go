@@ -61,6 +61,7 @@ func TestPermitsGoToWaitersInOrder(t *testing.T) {
 		s := exhausted(t, 3)
 		s.Release(1)
 		large := acquire(background, s, 3)
+		turns.Stall()
 		large.Blocks(t, "Acquire(3) with 1 available")
 		check.Equal(t, "TryAcquire(1) while Acquire(3) waits", s.TryAcquire(1), false)
 		small := []*turns.Call[error]{acquire(background, s, 1), acquire(background, s, 1),
@@ -114,6 +115,39 @@ func TestPermitsAreCountedInARace(t *testing.T) {
 	})
 }
 
+func trying(s *Semaphore, n int) turns.Op {
+	return turns.Do(fmt.Sprintf("TryAcquire(%d)", n), func() bool { return s.TryAcquire(n) })
+}
+
+func releasing(s *Semaphore, n int) turns.Op {
+	return turns.Do(fmt.Sprintf("Release(%d) succeeds", n), func() bool { return s.Release(n) == nil })
+}
+
+func TestPermitsAreUntouchedByFailingCalls(t *testing.T) {
+	turns.Atomic(t, 150, "With 2 of 3 permits in use", func() ([]turns.Op, turns.Op) {
+		s := New(3)
+		s.TryAcquire(2)
+		tooMany := turns.Do("Acquire(4) succeeds", func() bool { return s.Acquire(background, 4) == nil })
+		return []turns.Op{trying(s, 1), trying(s, 3), releasing(s, 1), releasing(s, 4), tooMany}, trying(s, 2)
+	})
+}
+
+func TestPermitsAreNotStolenFromAWaiter(t *testing.T) {
+	turns.Explore(t, 100, func(t *testing.T) {
+		s := exhausted(t, 2)
+		waiter := acquire(background, s, 2)
+		turns.Settle()
+		var newcomer *turns.Call[error]
+		var stolen bool
+		release := func() { s.Release(1) }
+		turns.Together(release, release, func() { stolen = s.TryAcquire(1) }, func() { newcomer = acquire(background, s, 1) })
+		check.Equal(t, "TryAcquire(1), while 2 permits are released for a waiting Acquire(2)", stolen, false)
+		waiter.Finishes(t, "a waiting Acquire(2), after two Release(1) calls raced with a new Acquire(1)")
+		s.Release(2)
+		newcomer.Finishes(t, "the new Acquire(1), after the first waiter released its permits")
+	})
+}
+
 func TestAcquireGivesUpWithItsContext(t *testing.T) {
 	turns.Explore(t, 20, func(t *testing.T) {
 		s := exhausted(t, 3)
@@ -155,6 +189,25 @@ func TestCancellationLosesNoPermitsInARace(t *testing.T) {
 		}
 		expect(t, "the next Acquire(1) after Release(2) raced with a cancellation", second, nil)
 		expectFree(t, "with 1 of 2 in use, after Release raced with a cancellation", s, 1)
+	})
+}
+
+func TestCancellationsRaceWithEachOtherAndWithNewCalls(t *testing.T) {
+	turns.Explore(t, 150, func(t *testing.T) {
+		s := exhausted(t, 3)
+		s.Release(2)
+		ctx, cancel := turns.WithCancel(background)
+		large := []*turns.Call[error]{acquire(ctx, s, 3), acquire(ctx, s, 3)}
+		turns.Settle()
+		var a, b *turns.Call[error]
+		turns.Together(cancel, func() { a = acquire(background, s, 1) }, func() { b = acquire(background, s, 1) })
+		for i, small := range []*turns.Call[error]{a, b} {
+			const what = "Acquire(1) with 2 available, just as two waiting Acquire(3) calls are canceled"
+			check.NoError(t, what, small.Finishes(t, what))
+			check.ErrorIs(t, "a canceled Acquire(3)", large[i].Wait(), context.Canceled)
+		}
+		s.Release(3)
+		expectFree(t, "after two cancellations and Release(3)", s, 3)
 	})
 }
 

@@ -71,9 +71,14 @@ func draw(n *node, depth int) string {
 	return "(" + strings.Join(parts, " ") + ")"
 }
 
-func get(tr *tree, key int) []any {
+type lookup struct {
+	Value int
+	Found bool
+}
+
+func get(tr *tree, key int) lookup {
 	value, ok := tr.Get(key)
-	return []any{value, ok}
+	return lookup{value, ok}
 }
 
 // collect returns up to limit entries, and then stops the iterator as a break statement does.
@@ -151,6 +156,7 @@ func insertAll(t *testing.T, maxKeys int, keys ...int) {
 	tr, model, nodes := &tree{Root: &node{}, MaxKeys: maxKeys, Compare: compare}, map[int]int{}, 1
 	var history check.History
 	history.Add("an empty tree with MaxKeys %d", maxKeys)
+	defer history.ReportPanic(t)
 	for i, key := range keys {
 		if _, ok := model[key]; !ok {
 			nodes += growth(tr, key)
@@ -159,7 +165,7 @@ func insertAll(t *testing.T, maxKeys int, keys ...int) {
 		what := history.Add("Insert(%d, %d)", key, model[key])
 		tr.Insert(key, model[key])
 		check.Equal(t, "the number of nodes after "+what, inspect(t, what, tr, model), nodes)
-		check.Equal(t, "Get of the same key after "+what, get(tr, key), []any{model[key], true})
+		check.Equal(t, "Get of the same key after "+what, get(tr, key), lookup{model[key], true})
 	}
 	var entries [][2]int
 	for _, key := range slices.Sorted(maps.Keys(model)) {
@@ -170,13 +176,13 @@ func insertAll(t *testing.T, maxKeys int, keys ...int) {
 
 func TestGetFindsOnlyTheKeysThatExist(t *testing.T) {
 	check.Equal(t, "Get(0) in an empty tree", get(&tree{Root: &node{}, MaxKeys: 3, Compare: compare}, 0),
-		[]any{0, false})
+		lookup{0, false})
 	for levels := 1; levels <= 3; levels++ {
 		tr, end := build(3, levels)
 		for key := -1; key <= end; key++ {
-			expected := []any{0, false}
+			expected := lookup{0, false}
 			if key%2 == 0 && key < end {
-				expected = []any{10 * key, true}
+				expected = lookup{10 * key, true}
 			}
 			check.Equal(t, fmt.Sprintf("Get(%d) in %s", key, draw(tr.Root, 0)), get(tr, key), expected)
 		}

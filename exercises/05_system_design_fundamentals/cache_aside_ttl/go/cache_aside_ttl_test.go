@@ -7,6 +7,7 @@ import (
 	"maps"
 	"slices"
 	"testing"
+	"testing/synctest"
 	"time"
 
 	. "exercises/05_system_design_fundamentals/cache_aside_ttl/go"
@@ -17,16 +18,17 @@ var errDown = errors.New("connection reset")
 
 // backends is both the cache and the source.
 type backends struct {
-	store    *Store
-	entries  map[string]Entry
-	rows     map[string]string
-	failures map[string]error
-	cancelIn string // The call during which the caller's context is canceled, or "advance".
-	cancel   func()
-	calls    []string
-	detached bool // Whether a call failed to notice the cancellation.
-	ttl      time.Duration
-	history  check.History
+	store     *Store
+	entries   map[string]Entry
+	rows      map[string]string
+	failures  map[string]error
+	cancelIn  string // The call during which the caller's context is canceled, or "advance".
+	cancel    func()
+	calls     []string
+	detached  bool // Whether a call failed to notice the cancellation.
+	ttl       time.Duration
+	writeTime time.Duration
+	history   check.History
 }
 
 func newBackends() *backends {
@@ -91,12 +93,16 @@ func (b *backends) Read(ctx context.Context, key string) (string, error) {
 // Write always stores the value, because only its response is ever lost.
 func (b *backends) Write(ctx context.Context, key, value string) error {
 	b.rows[key] = value
+	defer time.Sleep(b.writeTime)
 	return b.call(ctx, "Source.Write")
 }
 
 func (b *backends) begin(call string) (ctx context.Context, what string) {
 	if len(b.failures) > 0 {
 		call += fmt.Sprint(" with failures in ", slices.Sorted(maps.Keys(b.failures)))
+	}
+	if b.writeTime > 0 {
+		call += fmt.Sprint(", with a write that takes ", b.writeTime)
 	}
 	if b.cancelIn != "" {
 		call += ", canceled in " + b.cancelIn
@@ -109,6 +115,7 @@ func (b *backends) begin(call string) (ctx context.Context, what string) {
 }
 
 func (b *backends) checkGet(t *testing.T, key string) {
+	defer b.history.ReportPanic(t)
 	ctx, what := b.begin(fmt.Sprintf("Get(%q)", key))
 	entries, calls := maps.Clone(b.entries), []string{"Cache.Get"}
 	entry, hit := entries[key]
@@ -140,6 +147,7 @@ func (b *backends) checkGet(t *testing.T, key string) {
 }
 
 func (b *backends) checkPut(t *testing.T, key, value string) {
+	defer b.history.ReportPanic(t)
 	ctx, what := b.begin(fmt.Sprintf("Put(%q, %q)", key, value))
 	entries, rows := maps.Clone(b.entries), maps.Clone(b.rows)
 	if rows[key] = value; b.failures["Cache.Delete"] == nil {
@@ -202,6 +210,18 @@ func TestPutDeletesDespiteErrorsAndCancellation(t *testing.T) {
 	b.store.Put(expired, "8", "pie")
 	check.Equal(t, "the calls that reached a server in a Put past its deadline", b.calls,
 		[]string{"Cache.Delete"})
+}
+
+func TestPutDeletesAfterASlowWrite(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		b := newBackends()
+		b.writeTime = 2 * time.Hour
+		for _, b.cancelIn = range []string{"", "Source.Write"} {
+			for _, b.failures = range []map[string]error{nil, {"Source.Write": errDown}} {
+				b.checkPut(t, "8", "cake")
+			}
+		}
+	})
 }
 
 func TestGetPassesItsContextOn(t *testing.T) {

@@ -32,6 +32,11 @@ func clustered(s string) uint64 {
 	return spread(node)
 }
 
+type lookup struct {
+	Node  string
+	Found bool
+}
+
 // A model drives a ring, and predicts its lookups with a linear scan.
 type model struct {
 	t         *testing.T
@@ -56,6 +61,7 @@ func newModel(t *testing.T, hash func(string) uint64, nodes ...string) *model {
 
 func (m *model) add(node string, weight int) {
 	m.history.Add("Add(%q, %d)", node, weight)
+	defer m.history.ReportPanic(m.t)
 	m.ring.Add(node, weight)
 	delete(m.positions, node)
 	for i := range 100 * weight {
@@ -65,6 +71,7 @@ func (m *model) add(node string, weight int) {
 
 func (m *model) remove(node string) {
 	m.history.Add("Remove(%q)", node)
+	defer m.history.ReportPanic(m.t)
 	m.ring.Remove(node)
 	delete(m.positions, node)
 }
@@ -75,6 +82,8 @@ func (m *model) lookUp(keys int, counts ...int) {
 	for i := range keys {
 		all = append(all, fmt.Sprint("key", i))
 	}
+	var history check.History
+	defer history.ReportPanic(m.t)
 	for _, key := range all {
 		hash, distance := m.hash(key), map[string]uint64{}
 		for node, positions := range m.positions {
@@ -86,17 +95,19 @@ func (m *model) lookUp(keys int, counts ...int) {
 		}
 		nodes := slices.Sorted(maps.Keys(distance))
 		slices.SortStableFunc(nodes, func(a, b string) int { return cmp.Compare(distance[a], distance[b]) })
-		expected := []any{"", false}
+		expected := lookup{"", false}
 		if len(nodes) > 0 {
-			expected = []any{nodes[0], true}
+			expected = lookup{nodes[0], true}
 		}
 		m.hashed = nil
-		history := m.history
+		history = m.history
+		what := history.Add("Owner(%q) with hash %d", key, hash)
 		owner, ok := m.ring.Owner(key)
-		check.Equal(m.t, history.Add("Owner(%q) with hash %d", key, hash), []any{owner, ok}, expected)
+		check.Equal(m.t, what, lookup{owner, ok}, expected)
 		for _, n := range counts {
+			what := history.Add("Replicas(%q, %d)", key, n)
 			replicas := m.ring.Replicas(key, n)
-			check.Equal(m.t, history.Add("Replicas(%q, %d)", key, n), replicas, nodes[:min(n, len(nodes))])
+			check.Equal(m.t, what, replicas, nodes[:min(n, len(nodes))])
 			clear(replicas)
 		}
 		others := slices.DeleteFunc(m.hashed, func(s string) bool { return s == key })

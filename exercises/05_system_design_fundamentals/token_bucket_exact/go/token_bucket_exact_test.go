@@ -3,6 +3,7 @@ package bucket_test
 import (
 	"fmt"
 	"math/big"
+	"sync/atomic"
 	"testing"
 	"time"
 
@@ -39,6 +40,7 @@ func describe(retryAfter time.Duration, ok bool) string {
 }
 
 func (m *model) take(n int64, at time.Duration) (wait time.Duration) {
+	defer m.history.ReportPanic(m.t)
 	level := big.NewInt(int64(max(0, at-m.latest)))
 	level.Mul(level, big.NewInt(m.perSec)).Add(level, big.NewInt(m.level))
 	m.now, m.latest, m.level = at, max(m.latest, at), m.capacity*1e9
@@ -161,5 +163,33 @@ func TestRacingCallersShareTheTokens(t *testing.T) {
 			results.Events()[4:], []string{"0s, true", "0s, true"})
 		check.Equal(t, "Take(1) after the last tokens were taken in a race with rejected calls",
 			describe(b.Take(1)), "1s, false")
+	})
+}
+
+func TestRacingCallersGetExactWaits(t *testing.T) {
+	turns.Atomic(t, 100, "With 2 of 5 tokens left, and 1 more per second", func() ([]turns.Op, turns.Op) {
+		now := epoch
+		b := New(5, 1, func() time.Time { return now })
+		b.Take(4)
+		now = now.Add(time.Second)
+		take := func(n int64) turns.Op {
+			return turns.Do(fmt.Sprintf("Take(%d)", n), func() string { return describe(b.Take(n)) })
+		}
+		return []turns.Op{take(1), take(2), take(3), take(6)}, take(5)
+	})
+}
+
+func TestRacingCallersCountTimeOnce(t *testing.T) {
+	turns.Explore(t, 100, func(t *testing.T) {
+		var seconds, tick atomic.Int64
+		b := New(1000, 1, func() time.Time { return epoch.Add(time.Duration(seconds.Add(tick.Load())) * time.Second) })
+		b.Take(900)
+		tick.Store(1)
+		take := func() { b.Take(50) }
+		turns.Together(take, take, func() { b.Take(1000) })
+		tick.Store(0)
+		seconds.Store(500)
+		check.Equal(t, "Take(501) with 500 tokens and 1 more per second, after three calls raced while the clock ticked",
+			describe(b.Take(501)), "1s, false")
 	})
 }

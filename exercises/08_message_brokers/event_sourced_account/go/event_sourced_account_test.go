@@ -118,7 +118,7 @@ type stream struct {
 }
 
 func (s *stream) call(ctx context.Context, name string) {
-	check.Equal(s.t, "whether Handle passes its context to "+name, ctx.Value(s) != nil, true)
+	check.Equal(s.t, "whether Handle passes its context to "+name, ctx.Value(s) != nil && ctx.Done() != nil, true)
 	s.calls = append(s.calls, name)
 	check.AtMost(s.t, "the calls to the stream for one command", len(s.calls), 20)
 }
@@ -173,8 +173,9 @@ func funded(t *testing.T, attempts ...attempt) *stream {
 func (s *stream) handle(when, id string, action Action, amount int64, calls string, expected error) Account {
 	command := Command{Action: action, Amount: amount}
 	what := fmt.Sprintf("Handle(%q, %v) %s", id, command, when)
+	defer check.ReportPanic(s.t, what)
 	s.calls = nil
-	actual, err := Handle(context.WithValue(context.Background(), s, true), s, id, command)
+	actual, err := Handle(context.WithValue(s.t.Context(), s, true), s, id, command)
 	check.ErrorIs(s.t, what, err, expected)
 	check.Equal(s.t, "the calls made by "+what, s.calls, strings.Fields(calls))
 	var account Account

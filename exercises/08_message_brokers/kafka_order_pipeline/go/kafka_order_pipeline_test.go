@@ -64,7 +64,7 @@ func partitionCount(t *testing.T, topic Topic) int {
 
 func newCluster(t *testing.T, rng *rand.Rand) *cluster {
 	c := &cluster{t: t, rng: rng, topics: map[Topic][]*partition{}, attempts: map[int64]int{}}
-	c.ctx = context.WithValue(context.Background(), c, true)
+	c.ctx = context.WithValue(t.Context(), c, true)
 	for _, topic := range []Topic{Orders, Sales, Charges, Dead} {
 		for range partitionCount(t, topic) {
 			c.topics[topic] = append(c.topics[topic], &partition{cluster: c})
@@ -89,7 +89,8 @@ func (p *partition) unread() []Record {
 
 // fault starts a call to the client, and sometimes returns an error to inject.
 func (p *partition) fault(ctx context.Context) error {
-	check.Equal(p.t, "whether Poll passes its context to the client", ctx.Value(p.cluster) != nil, true)
+	check.Equal(p.t, "whether Poll passes its context to the client",
+		ctx.Value(p.cluster) != nil && ctx.Done() != nil, true)
 	if p.err != nil {
 		check.Fail(p.t, "Poll after "+check.Show(p.err), "it returns the error", "it calls the client again")
 	}
@@ -152,6 +153,7 @@ func (p *partition) poll(stage Stage) {
 	if len(p.unread()) == 0 {
 		what += " with nothing to fetch"
 	}
+	defer check.ReportPanic(p.t, what)
 	err := p.worker.Poll(p.ctx, p)
 	check.ErrorIs(p.t, what, err, p.err)
 	check.Equal(p.t, "the Fetch calls in one Poll", p.fetches, 1)
@@ -205,6 +207,12 @@ func (c *cluster) run(events ...Event) {
 		sums[Totals][event.Customer] += sign * event.Cents
 	}
 	when := history.Add("once the pipeline is idle")
+	if len(c.faults) > 0 {
+		when += "\nfaults:   some calls failed with " + check.Show(c.faults)
+	}
+	if c.compact {
+		when += ", and the changelogs were compacted"
+	}
 	byOrder := func(a, b Event) int { return cmp.Compare(a.Order, b.Order) }
 	for _, topic := range []Topic{Sales, Charges, Dead} {
 		var actual []Event

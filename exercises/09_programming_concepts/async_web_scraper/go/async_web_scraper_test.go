@@ -173,6 +173,29 @@ func TestLimitsAreRespectedAndFullyUsed(t *testing.T) {
 	}
 }
 
+func TestLimitsOfOneHostDoNotDelayAnother(t *testing.T) {
+	s := site{}
+	var links []string
+	for n := range 5 {
+		slow, fast := fmt.Sprint("http://b/", n), fmt.Sprint("http://c/", n)
+		s[slow], s[fast] = []reply{{status: 200, bodyTime: time.Minute}}, []reply{{status: 200, bodyTime: 9 * time.Second}}
+		links = append(links, slow, fast)
+	}
+	s[home] = []reply{linksTo(links...)}
+	turns.Explore(t, 10, func(t *testing.T) {
+		config := defaults()
+		config.PerHost = 1
+		var starts []float64
+		for address, times := range crawl(t, s, home, config).requests {
+			if strings.HasPrefix(address, "http://c/") {
+				starts = append(starts, times...)
+			}
+		}
+		check.AnyOrder(t, "PerHost is 1, and the seed links to 5 slow pages on b, and to 5 on c that take 10 s each"+
+			"\nthe seconds at which the requests to c start (rule 6)", starts, []float64{1, 11, 21, 31, 41})
+	})
+}
+
 func TestLimitsLetFastPagesOvertakeASlowOne(t *testing.T) {
 	s := site{home: {linksTo("slow", "1")}, home + "slow": {{status: 200, bodyTime: time.Minute}},
 		home + "1": {linksTo("2")}, home + "2": {linksTo("3")}}
@@ -266,4 +289,28 @@ func TestCancellationStopsEverything(t *testing.T) {
 			check.Equal(t, "the bodies that are still open "+when, web.inFlight[""], 0)
 		})
 	}
+}
+
+func TestCancellationRacesWithResponses(t *testing.T) {
+	s := site{home: {linksTo("1", "2", "//b/", "//c/")}, home + "1": {linksTo("3")}, home + "2": {linksTo("3")},
+		"http://b/": {busy}, "http://c/": {{}}}
+	turns.Explore(t, 60, func(t *testing.T) {
+		ctx, cancel := turns.WithCancel(context.Background())
+		defer cancel()
+		web, config := newWeb(s), defaults()
+		config.Total, config.PerHost = 3, 1
+		web.beforeResponse = func(address string) {
+			if address != home {
+				cancel()
+			}
+		}
+		_, err := Crawl(ctx, web, home, config)
+		const when = "if ctx is canceled at second 2, just as a Get succeeds"
+		check.ErrorIs(t, "Crawl, "+when, err, context.Canceled)
+		check.Equal(t, "the seconds until Crawl returns, "+when, time.Since(web.start).Seconds(), 2)
+		turns.NoLeaks(t, when)
+		web.mu.Lock()
+		defer web.mu.Unlock()
+		check.Equal(t, "the bodies that are still open, "+when, web.inFlight[""], 0)
+	})
 }

@@ -38,8 +38,9 @@ func linksTo(links ...string) reply {
 type site map[string][]reply
 
 type fakeWeb struct {
-	site  site
-	start time.Time
+	site           site
+	start          time.Time
+	beforeResponse func(address string)
 
 	mu        sync.Mutex
 	requests  map[string][]float64 // The seconds at which each URL was requested.
@@ -49,7 +50,7 @@ type fakeWeb struct {
 }
 
 func newWeb(s site) *fakeWeb {
-	return &fakeWeb{site: s, start: time.Now(),
+	return &fakeWeb{site: s, start: time.Now(), beforeResponse: func(string) {},
 		requests: map[string][]float64{}, inFlight: map[string]int{}, peak: map[string]int{}}
 }
 
@@ -60,6 +61,7 @@ func (w *fakeWeb) Get(ctx context.Context, address string) (*Response, error) {
 		w.count(address, -1)
 		return nil, cmp.Or(err, errReset)
 	}
+	w.beforeResponse(address)
 	b := &body{web: w, ctx: ctx, address: address, reply: r}
 	return &Response{Status: r.status, Location: r.location, RetryAfter: r.retryAfter, Body: b}, nil
 }

@@ -253,3 +253,44 @@ func TestRacingCallsAreAtomic(t *testing.T) {
 		check.Equal(t, "Do after a successful trial and 2 racing failures", start(b).verdict, "open for another 10s")
 	})
 }
+
+// probe returns what the breaker does with a new call, and cancels the call so that it doesn't count.
+func probe(b *Breaker) string {
+	c := start(b)
+	c.end(context.Canceled)
+	return c.verdict
+}
+
+func TestOnlyTheFirstOfRacingTrialsCounts(t *testing.T) {
+	turns.Atomic(t, 200, "With 3 of 5 trial calls running", func() ([]turns.Op, turns.Op) {
+		b := New(settings(1, 100, 5))
+		start(b).end(io.EOF)
+		time.Sleep(10 * time.Second)
+		trial := func(how string, err error) turns.Op {
+			c := start(b)
+			return turns.Do("a trial "+how+", and its caller tries again", func() string {
+				c.end(err)
+				return probe(b)
+			})
+		}
+		return []turns.Op{trial("succeeds", nil), trial("fails", io.EOF), trial("panics", errPanic)},
+			turns.Do("a new call", func() string { return probe(b) })
+	})
+}
+
+func TestRacingStaleCallsLeaveTheTrialCountAlone(t *testing.T) {
+	turns.Explore(t, 100, func(t *testing.T) {
+		b := New(settings(1, 50, 2))
+		x, y := start(b), start(b)
+		// The first round opens the breaker, and the second reopens it.
+		for range 2 {
+			turns.Together(func() { x.end(io.EOF) }, func() { y.end(context.Canceled) }, func() { probe(b) })
+			time.Sleep(time.Minute)
+			x, y = start(b), start(b)
+			check.Equal(t, "3 calls for 2 trials, once the pause is over after a failure raced with canceled calls",
+				[]string{x.verdict, y.verdict, probe(b)}, []string{"the call runs", "the call runs", "ErrBusy"})
+		}
+		x.end(nil)
+		y.end(nil)
+	})
+}

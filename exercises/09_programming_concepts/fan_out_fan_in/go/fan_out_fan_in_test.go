@@ -24,9 +24,9 @@ func gated(gates *turns.Gates[int]) func(int) int {
 	}
 }
 
-// taken returns how many values are missing from a channel that was full.
+// taken returns how many values are missing from a channel that was full, after a long wait.
 func taken(in chan int) int {
-	turns.Settle()
+	turns.Stall()
 	return cap(in) - len(in)
 }
 
@@ -52,6 +52,34 @@ func expectCleanExit(t *testing.T, name string, start func(context.Context, <-ch
 		for _, out := range start(background, turns.Filled[int]()) {
 			turns.Closed(t, name+"'s output for an empty, closed input", out)
 		}
+	})
+	turns.Explore(t, 100, func(t *testing.T) {
+		in := make(chan int, 4)
+		for n := range cap(in) {
+			in <- n
+		}
+		turns.CancelDuring(t, "reading "+name+"'s output to its end", func(ctx context.Context) error {
+			for _, out := range start(ctx, in) {
+				for range out {
+					turns.Yield()
+				}
+			}
+			return ctx.Err()
+		}, context.Canceled)
+	})
+}
+
+// expectExitAfterSlowCalls checks rule 6 for a stage that is canceled while f is running.
+func expectExitAfterSlowCalls(t *testing.T, name string, start func(context.Context, <-chan int, func(int) int)) {
+	turns.Explore(t, 20, func(t *testing.T) {
+		ctx, cancel := context.WithCancel(background)
+		var gates turns.Gates[int]
+		start(ctx, turns.Filled(0, 0, 0, 0), gated(&gates))
+		turns.Settle()
+		cancel()
+		turns.Settle()
+		gates.Open(0)
+		turns.NoLeaks(t, "after "+name+" was canceled during slow calls of f, which have now returned")
 	})
 }
 
@@ -79,6 +107,9 @@ func TestFanOutGivesEachValueToAnIdleWorker(t *testing.T) {
 func TestFanOutExitsCleanly(t *testing.T) {
 	expectCleanExit(t, "FanOut", func(ctx context.Context, in <-chan int) []<-chan int {
 		return FanOut(ctx, in, 2, timesTen)
+	})
+	expectExitAfterSlowCalls(t, "FanOut", func(ctx context.Context, in <-chan int, f func(int) int) {
+		FanOut(ctx, in, 2, f)
 	})
 }
 
@@ -126,6 +157,7 @@ func TestOrderedMapStaysWithinItsWindow(t *testing.T) {
 		check.Equal(t, "the calls of f that run at once with 2 workers", len(gates.Arrivals()), 2)
 		gates.Open(1, 2, 3, 4, 5)
 		check.AnyOrder(t, "the values started while 0 is slow, with a window of 3", gates.Arrivals(), []int{0, 1, 2})
+		turns.Stall()
 		turns.Empty(t, "the output while value 0 is slow", out)
 		gates.Open(0)
 		for n := range 6 {
@@ -164,6 +196,9 @@ func TestOrderedMapDeliversWhileItsInputIsIdle(t *testing.T) {
 func TestOrderedMapExitsCleanly(t *testing.T) {
 	expectCleanExit(t, "OrderedMap", func(ctx context.Context, in <-chan int) []<-chan int {
 		return []<-chan int{OrderedMap(ctx, in, 2, 3, timesTen)}
+	})
+	expectExitAfterSlowCalls(t, "OrderedMap", func(ctx context.Context, in <-chan int, f func(int) int) {
+		OrderedMap(ctx, in, 2, 3, f)
 	})
 }
 
@@ -204,6 +239,7 @@ func TestRunAllRunsJobsConcurrently(t *testing.T) {
 		call := turns.Start(func() error { return RunAll(background, jobs...) })
 		check.Equal(t, "how many of 70 jobs run at once", len(gates.Arrivals()), 70)
 		gates.Open(0)
+		turns.Stall()
 		call.Blocks(t, "RunAll while half of its jobs are running")
 		gates.Open(1)
 		check.NoError(t, "RunAll of jobs that only fail if they are canceled", call.Wait())
@@ -217,6 +253,7 @@ func TestRunAllWaitsAfterAnError(t *testing.T) {
 		call := turns.Start(func() error {
 			return RunAll(background, fail, fail, func(context.Context) error { return <-cleanup })
 		})
+		turns.Stall()
 		call.Blocks(t, "RunAll after two jobs failed, while the third hasn't returned")
 		close(cleanup)
 		check.ErrorIs(t, "RunAll after the third job succeeded", call.Wait(), errInvalid)

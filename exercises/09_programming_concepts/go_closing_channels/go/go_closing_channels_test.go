@@ -17,7 +17,8 @@ func TestGenerateDeliversItsValuesAndCloses(t *testing.T) {
 			what, out := "Generate with "+check.Show(values), Generate(values...)
 			check.Equal(t, "the capacity of Generate's channel", cap(out), 0)
 			for _, value := range values {
-				turns.Receives(t, what, out, value)
+				turns.Stall()
+				turns.Receives(t, what+", read slowly", out, value)
 			}
 			turns.Closed(t, what+", after the last value", out)
 		}
@@ -32,6 +33,7 @@ func TestCopyLeavesItsOutputOpen(t *testing.T) {
 			turns.Send(t, "Copy's input", in, n)
 			turns.Receives(t, "Copy's output", out, n)
 		}
+		turns.Stall()
 		call.Blocks(t, "Copy while its input is open")
 		close(in)
 		check.Equal(t, "Copy of 7, 0 and 7", call.Returns(t, "Copy after its input is closed"), 3)
@@ -51,6 +53,7 @@ func TestSplitRoutesValuesAndClosesBothOutputs(t *testing.T) {
 			})
 			check.Equal(t, "the capacities of Split's channels", []int{cap(odd), cap(even)}, []int{0, 0})
 			for _, n := range values {
+				turns.Stall()
 				turns.Send(t, "Split's input", in, n)
 				if isOdd(n) {
 					turns.Receives(t, "matched, after an odd number", odd, n)
@@ -86,6 +89,7 @@ func TestMergeClosesAfterItsLastInput(t *testing.T) {
 			inputs := []chan int{make(chan int), make(chan int), make(chan int)}
 			out := Merge(inputs[0], inputs[1], inputs[2])
 			for _, i := range order {
+				turns.Stall()
 				turns.Empty(t, "Merge's output while an input is open", out)
 				turns.Send(t, "an open input of Merge", inputs[i], i)
 				close(inputs[i])
@@ -100,7 +104,7 @@ func TestMergeClosesAfterItsLastInput(t *testing.T) {
 func TestStagesWaitForASlowConsumer(t *testing.T) {
 	turns.Explore(t, 5, func(t *testing.T) {
 		expectOneTaken := func(name string, in chan int, out <-chan int) {
-			turns.Settle()
+			turns.Stall()
 			check.AtMost(t, "the values that "+name+" receives while nobody reads its output", 3-len(in), 1)
 			check.Equal(t, name+"'s output", turns.Drain(t, name, out), []int{1, 3, 5})
 		}
@@ -116,7 +120,7 @@ func TestStagesWaitForASlowConsumer(t *testing.T) {
 		in, out := turns.Filled(1, 3, 5), make(chan int)
 		go Copy(out, in)
 		turns.Receives(t, "Copy's output", out, 1)
-		turns.Settle()
+		turns.Stall()
 		check.AtMost(t, "the values that Copy has received after delivering one", 3-len(in), 2)
 		turns.Receives(t, "Copy's output", out, 3)
 		turns.Receives(t, "Copy's output", out, 5)

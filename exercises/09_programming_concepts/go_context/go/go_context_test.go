@@ -159,6 +159,8 @@ func TestRetryStopsWithItsContext(t *testing.T) {
 				outcome{"", r.err, end, at(0, 3*s, 6*s)[:calls]}, hangs)
 		}
 	}
+	expect(t, retrying+"the backend hangs", retry(policy), expiresAt(2*s),
+		outcome{"", context.DeadlineExceeded, 2 * s, at(0)}, hangs)
 	expect(t, "Retry without a delay, if the backend hangs", retry(Policy{Attempts: 3, Timeout: 2 * s}),
 		canceledAt(s), outcome{"", context.Canceled, s, at(0)}, hangs)
 }
@@ -187,6 +189,27 @@ func TestFirstReturnsTheFastestSuccess(t *testing.T) {
 		outcome{"ok", nil, 2 * s, at(0, 0, 0, 0)}, responds(s, "partial", errRefused), ok, ok, ok)
 	expect(t, "First, if an empty response takes 2s and the loser is slow to stop", First, patient,
 		outcome{"", nil, 2 * s, at(0, 0)}, ignoresCancellation, responds(2*s, "", nil))
+	expect(t, "First, if its only replica takes 10m", First, patient,
+		outcome{"ok", nil, 600 * s, at(0)}, responds(600*s, "ok", nil))
+}
+
+func TestFirstLosesNoResultInARace(t *testing.T) {
+	instantly := func(response string, err error) Call {
+		return func(context.Context) (string, error) { return response, err }
+	}
+	ok, refused := instantly("ok", nil), instantly("", errRefused)
+	turns.Explore(t, 100, func(t *testing.T) {
+		for _, replicas := range [][]Call{{refused, ok}, {ok, hangs, ok}} {
+			const what = "First, if a replica succeeds at once, while others fail, succeed or hang"
+			response, err := First(context.Background(), replicas...)
+			check.NoError(t, what, err)
+			check.Equal(t, what, response, "ok")
+		}
+		_, err := First(context.Background(), refused, instantly("", errOverloaded))
+		for _, expected := range []error{errRefused, errOverloaded} {
+			check.ErrorIs(t, "First, if both replicas fail at once", err, expected)
+		}
+	})
 }
 
 func TestFirstReportsEveryFailure(t *testing.T) {
@@ -211,6 +234,20 @@ func TestFirstStopsWithItsContext(t *testing.T) {
 			return "", errAborted
 		})
 		check.ErrorIs(t, "First, if its only replica fails because ctx was canceled", err, context.Canceled)
+	})
+}
+
+func TestCancellationIsNeverMissed(t *testing.T) {
+	turns.Explore(t, 100, func(t *testing.T) {
+		cancelDuring := func(what string, run helper, calls ...Call) {
+			turns.CancelDuring(t, what, func(ctx context.Context) error {
+				_, err := run(ctx, calls...)
+				return err
+			}, context.Canceled)
+		}
+		cancelDuring("Sleep", sleep(s))
+		cancelDuring("Retry with one attempt", retry(Policy{Attempts: 1, Timeout: s}), hangs)
+		cancelDuring("First", First, hangs, hangs)
 	})
 }
 

@@ -1,6 +1,7 @@
 package meter_test
 
 import (
+	"fmt"
 	"math"
 	"testing"
 
@@ -71,7 +72,7 @@ func TestUsageIsConsistentDuringCharges(t *testing.T) {
 			turns.Yield()
 			total, sum = usage.Total, usage.ByEndpoint["/search"]
 		})
-		check.Equal(t, "Total minus the sum of ByEndpoint, in a snapshot taken during charges", total-sum, 0)
+		check.Equal(t, "Total minus the sum of ByEndpoint, in a snapshot taken during charges (rule 5)", total-sum, 0)
 	})
 }
 
@@ -122,6 +123,28 @@ func TestAKeysFirstChargesAreAllRecorded(t *testing.T) {
 	})
 }
 
+func TestEveryMethodCanRaceWithTheOthers(t *testing.T) {
+	turns.Atomic(t, 300, `With quotas of 10, after Charge("ada", "/search", 6)`, func() ([]turns.Op, turns.Op) {
+		m := New(quotaOfTen)
+		m.Charge("ada", "/search", 6)
+		return []turns.Op{
+			charging(m, "ada", 4), charging(m, "ada", 5), charging(m, "bob", 1),
+			turns.Do(`Usage("ada")`, func() Usage { return m.Usage("ada") }),
+			turns.Do("Rejected()", m.Rejected),
+		}, turns.Do("Rejected()", m.Rejected)
+	})
+	turns.Atomic(t, 150, "On a new meter with quotas of 10", func() ([]turns.Op, turns.Op) {
+		m := New(quotaOfTen)
+		usage := turns.Do(`Usage("ada")`, func() Usage { return m.Usage("ada") })
+		return []turns.Op{charging(m, "ada", 6), charging(m, "ada", 7), charging(m, "ada", 11), usage}, usage
+	})
+}
+
+func charging(m *Meter, key string, cost int) turns.Op {
+	name := fmt.Sprintf(`Charge(%q, "/export", %d)`, key, cost)
+	return turns.Do(name, func() bool { return m.Charge(key, "/export", cost) })
+}
+
 func TestASlowQueryDoesNotDelayOtherKeys(t *testing.T) {
 	turns.Explore(t, 5, func(t *testing.T) {
 		var database turns.Gates[string]
@@ -135,14 +158,17 @@ func TestASlowQueryDoesNotDelayOtherKeys(t *testing.T) {
 		go m.Charge("slow", "/search", 1)
 		turns.Settle()
 		go m.Usage("slow")
+		go m.Rejected()
 		turns.Settle()
 		for _, key := range []string{"known", "new"} {
 			turns.Go(func() {
 				m.Charge(key, "/search", 1)
 				m.Charge(key, "/search", 11)
 				m.Usage(key)
+				m.Rejected()
 			}).Returns(t, "charging a "+key+" key while another key's quota is being queried")
 		}
+		turns.Stall()
 		database.Open("slow")
 		turns.Settle()
 		check.Equal(t, "Usage after two charges of 1 that waited for the query", m.Usage("slow"), searches(2))

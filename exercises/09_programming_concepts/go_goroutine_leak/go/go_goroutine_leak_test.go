@@ -26,6 +26,8 @@ func respond(ctx context.Context, name string) error {
 	case "ignores ctx":
 		time.Sleep(time.Minute)
 		return nil
+	case "slow":
+		return turns.Sleep(ctx, 10*time.Minute)
 	case "fails":
 		return cmp.Or(turns.Sleep(ctx, time.Second), errUnavailable)
 	default:
@@ -87,6 +89,7 @@ func expectFind(t *testing.T, expected outcome, pages ...string) {
 
 func TestTotalLooksUpPricesConcurrently(t *testing.T) {
 	expectTotal(t, outcome{1000, nil, 1}, "tea", "milk", "tea")
+	expectTotal(t, outcome{700, nil, 600}, "tea", "slow")
 	expectTotal(t, outcome{0, nil, 0})
 }
 
@@ -118,6 +121,7 @@ func TestFindStaysOnePageAhead(t *testing.T) {
 			return false
 		})
 		for page := range 5 {
+			turns.Stall()
 			turns.Settle()
 			what := fmt.Sprintf("the pages fetched while page %d is being searched", page)
 			check.AnyOrder(t, what, fetched.Events(), []int{0, 1, 2, 3, 4, 5}[:page+2])
@@ -128,6 +132,7 @@ func TestFindStaysOnePageAhead(t *testing.T) {
 
 func TestFindLeavesNothingAfterAMatch(t *testing.T) {
 	expectFind(t, outcome{"green tea", nil, 2}, "milk", "jam, green tea, black tea")
+	expectFind(t, outcome{"tea", nil, 601}, "slow", "tea")
 	expectFind(t, outcome{"tea", nil, 1}, "tea", "hangs")
 	expectFind(t, outcome{"tea", nil, 1}, "tea", "ignores ctx", "ignores ctx")
 }
@@ -137,6 +142,47 @@ func TestFindLeavesNothingWithoutAMatch(t *testing.T) {
 	expectFind(t, outcome{"", errUnavailable, 2}, "milk", "fails", "tea")
 	expectFind(t, outcome{"", context.Canceled, 5}, "milk", "ignores ctx")
 	expectFind(t, outcome{"", context.Canceled, 5}, "hangs")
+}
+
+func TestResultsAreRightWhenCallsEndTogether(t *testing.T) {
+	price := func(_ context.Context, product string) (int, error) {
+		if product == "fails" {
+			return 0, errUnavailable
+		}
+		return 100, nil
+	}
+	fetch := func(_ context.Context, number int) ([]string, error) {
+		if number > 0 {
+			return nil, errUnavailable
+		}
+		return []string{"tea"}, nil
+	}
+	turns.Explore(t, 100, func(t *testing.T) {
+		ctx := context.Background()
+		total, err := Total(ctx, []string{"tea", "jam"}, price)
+		check.Equal(t, "Total, if both lookups return 100 at once", outcome{total, err, 0}, outcome{200, nil, 0})
+		_, err = Total(ctx, []string{"tea", "fails"}, price)
+		check.ErrorIs(t, "Total, if one lookup succeeds just as the other fails", err, errUnavailable)
+		_, err = Find(ctx, fetch, isTea)
+		check.NoError(t, "Find, if page 0 has a match and page 1 fails at once", err)
+		_, err = Find(ctx, fetch, func(string) bool { return false })
+		check.ErrorIs(t, "Find, if page 0 has no match and page 1 fails at once", err, errUnavailable)
+	})
+}
+
+func TestCancellationIsNeverMissed(t *testing.T) {
+	price := func(ctx context.Context, product string) (int, error) { return 0, respond(ctx, product) }
+	fetch := func(ctx context.Context, _ int) ([]string, error) { return nil, respond(ctx, "hangs") }
+	turns.Explore(t, 150, func(t *testing.T) {
+		turns.CancelDuring(t, "Total", func(ctx context.Context) error {
+			_, err := Total(ctx, []string{"hangs", "hangs"}, price)
+			return err
+		}, context.Canceled)
+		turns.CancelDuring(t, "Find", func(ctx context.Context) error {
+			_, err := Find(ctx, fetch, isTea)
+			return err
+		}, context.Canceled)
+	})
 }
 
 func TestStopEndsTheRefreshLoop(t *testing.T) {
@@ -162,6 +208,7 @@ func TestStopWaitsForARefreshInProgress(t *testing.T) {
 		stop := KeepFresh(time.Minute, func() { <-finish })
 		time.Sleep(90 * time.Second)
 		first := turns.Go(stop)
+		turns.Stall()
 		first.Blocks(t, "stop during a refresh")
 		second := turns.Go(stop)
 		second.Blocks(t, "a second stop during the same refresh")
@@ -174,7 +221,10 @@ func TestStopWaitsForARefreshInProgress(t *testing.T) {
 func TestStopCanRaceWithItselfAndWithATick(t *testing.T) {
 	turns.Explore(t, 300, func(t *testing.T) {
 		var stopped, late atomic.Bool
-		stop := KeepFresh(time.Minute, func() { late.Store(stopped.Load()) })
+		stop := KeepFresh(time.Minute, func() {
+			turns.Yield()
+			late.Store(stopped.Load())
+		})
 		stopAndRecord := func() {
 			stop()
 			stopped.Store(true)

@@ -73,6 +73,22 @@ func TestReceiveWithinCompetesForTheLastValue(t *testing.T) {
 	})
 }
 
+func TestReceiveWithinLosesNothingAtItsDeadline(t *testing.T) {
+	turns.Explore(t, 100, func(t *testing.T) {
+		ch := make(chan int, 1)
+		time.AfterFunc(time.Second, func() { ch <- 7 })
+		value, err := ReceiveWithin(ch, time.Second)
+		const what = "ReceiveWithin(ch, 1s), if 7 arrives after exactly 1s"
+		if err == nil {
+			check.Equal(t, what, value, 7)
+			return
+		}
+		check.ErrorIs(t, what, err, ErrTimeout)
+		time.Sleep(time.Second)
+		turns.Receives(t, "ch after a timeout in "+what, ch, 7)
+	})
+}
+
 type received struct {
 	Value int
 	OK    bool
@@ -109,7 +125,27 @@ func TestNextCompetesForTheLastValue(t *testing.T) {
 		low <- 2
 		a, b := startNext(high, low), startNext(high, low)
 		const what = "two concurrent calls of Next, if high has 1 and low has 2"
-		check.AnyOrder(t, what, []int{a.Returns(t, what).Value, b.Returns(t, what).Value}, []int{1, 2})
+		check.AnyOrder(t, what, []int{a.Finishes(t, what).Value, b.Finishes(t, what).Value}, []int{1, 2})
+	})
+}
+
+func TestNextLosesNothingWhileValuesArrive(t *testing.T) {
+	turns.Explore(t, 150, func(t *testing.T) {
+		high, low := make(chan int, 1), make(chan int, 1)
+		deliver := func(ch chan int, value int) {
+			turns.Yield()
+			ch <- value
+			turns.Yield()
+			close(ch)
+		}
+		var values []int
+		turns.Together(func() { deliver(high, 1) }, func() { deliver(low, 2) }, func() {
+			for value, ok := Next(high, low); ok && len(values) < 3; value, ok = Next(high, low) {
+				values = append(values, value)
+			}
+		})
+		check.AnyOrder(t, "the values from Next until it returns false, while high gets 1, low gets 2, and both close",
+			values, []int{1, 2})
 	})
 }
 
@@ -125,6 +161,7 @@ func TestNextWaitsForEitherChannel(t *testing.T) {
 					turns.Settle()
 					close(channels[other])
 				}
+				turns.Stall()
 				call.Blocks(t, what+" and "+active+" is idle")
 				what += " and 7 arrives on " + active
 				turns.Send(t, what, channels[active], 7)
@@ -195,6 +232,45 @@ func TestBatchCompetesForTheLastValue(t *testing.T) {
 	})
 }
 
+func TestBatchLosesNothingWhenEventsCoincide(t *testing.T) {
+	turns.Explore(t, 100, func(t *testing.T) {
+		in := make(chan int)
+		go func() {
+			for n := range 3 {
+				in <- n
+				time.Sleep(time.Second)
+			}
+			close(in)
+		}()
+		var flushed turns.Log[[]int]
+		Batch(in, 2, time.Second, flushed.Add)
+		const what = "Batch with size 2 and linger 1s: values arrive at [0 1 2] s, and in closes at 3 s"
+		check.Equal(t, "the values flushed by "+what, slices.Concat(flushed.Events()...), []int{0, 1, 2})
+		for _, batch := range flushed.Events() {
+			if len(batch) == 0 || len(batch) > 2 {
+				check.Fail(t, what, "batches of 1 or 2 values", check.Show(batch))
+			}
+		}
+	})
+}
+
+func TestBatchLingersInFullAfterASlowFlush(t *testing.T) {
+	turns.Explore(t, 20, func(t *testing.T) {
+		in, start := make(chan int, 3), time.Now()
+		for n := range 3 {
+			in <- n
+		}
+		time.AfterFunc(time.Minute, func() { close(in) })
+		var flushes turns.Log[string]
+		Batch(in, 2, 10*time.Second, func(batch []int) {
+			flushes.Add(fmt.Sprint(batch, " at ", time.Since(start)))
+			time.Sleep(15 * time.Second)
+		})
+		check.Equal(t, "Batch with size 2 and linger 10s: 0, 1 and 2 are buffered, and each flush takes 15s",
+			flushes.Events(), []string{"[0 1] at 0s", "[2] at 25s"})
+	})
+}
+
 func TestFlushMayKeepItsBatch(t *testing.T) {
 	turns.Explore(t, 5, func(t *testing.T) {
 		in := make(chan int)
@@ -217,9 +293,10 @@ func TestBatchWaitsForFlush(t *testing.T) {
 		in := turns.Filled(1, 2, 3)
 		var flushes turns.Gates[int]
 		call := turns.Go(func() { Batch(in, 2, time.Second, func(batch []int) { flushes.Pass(len(batch)) }) })
-		turns.Settle()
+		turns.Stall()
 		check.Equal(t, "the values received before the first flush returns, with size 2", 3-len(in), 2)
 		flushes.Open(2)
+		turns.Stall()
 		call.Blocks(t, "Batch during its last flush")
 		flushes.Open(1)
 		call.Returns(t, "Batch after its last flush")

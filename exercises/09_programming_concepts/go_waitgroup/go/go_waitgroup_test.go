@@ -46,7 +46,7 @@ func expectConcurrentCalls(t *testing.T, name string, run func(hosts []string, v
 			for i := range count {
 				hosts = append(hosts, fmt.Sprint("web", i%100))
 			}
-			const latency = 3007 * time.Millisecond
+			const latency = time.Hour + 7*time.Millisecond
 			var visited turns.Log[string]
 			start := time.Now()
 			run(slices.Clone(hosts), func(host string) {
@@ -84,8 +84,9 @@ func TestAPanicOnlyFailsItsOwnHost(t *testing.T) {
 			check.ErrorIs(t, "the result of a probe that panics", err, ErrPanicked)
 		}
 	})
-	turns.Explore(t, 50, func(t *testing.T) {
+	turns.Explore(t, 100, func(t *testing.T) {
 		expectResults(t, []string{"panics"}, ErrPanicked)
+		expectResults(t, []string{"panics", "queue", "panics", "web"}, ErrPanicked, errDiskFull, ErrPanicked, nil)
 		expectResults(t, []string{"db", "panics later", "cache", "panics"}, nil, ErrPanicked, errRefused, ErrPanicked)
 	})
 }

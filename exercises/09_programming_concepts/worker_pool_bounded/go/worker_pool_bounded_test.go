@@ -76,7 +76,7 @@ func (f *fixture) shutdown(ctx context.Context) *turns.Call[Report] {
 func (f *fixture) finish(jobs ...int) Report {
 	f.gates.Open(jobs...)
 	turns.Settle()
-	return f.shutdown(background).Returns(f.t, "Shutdown after all jobs have returned")
+	return f.shutdown(background).Finishes(f.t, "Shutdown after all jobs have returned")
 }
 
 func expect[T any](t *testing.T, what string, call *turns.Call[T], expected T) {
@@ -93,6 +93,7 @@ func TestEachJobDeliversItsResult(t *testing.T) {
 			turns.Receives(t, "the result of "+what, result, expected)
 		}
 		run("a job that succeeds", succeed, nil)
+		turns.Stall()
 		run("a job that fails", func() error { return io.EOF }, io.EOF)
 		run("a job that panics", func() error { panic("out of range") }, ErrPanicked)
 		run("a second job that panics", func() error { panic(io.EOF) }, ErrPanicked)
@@ -109,16 +110,18 @@ func TestJobsStartInOrderOnAllWorkers(t *testing.T) {
 			check.Equal(t, what, f.gates.Arrivals(), all[:3+finished])
 			f.gates.Open(next)
 		}
+		turns.Stall()
 		turns.Receives(t, "a result that is read late", f.results[1], nil)
 		f.finish(4, 6)
 	})
-	turns.Explore(t, 50, func(t *testing.T) {
-		f := withJobs(t, 3, 3, 0)
-		for n := range 3 {
-			f.submit(background, n)
+	turns.Explore(t, 100, func(t *testing.T) {
+		f := withJobs(t, 3, 4, 0)
+		burst := []*turns.Call[error]{f.trySubmit(0), f.submit(background, 1), f.trySubmit(2), f.submit(background, 3)}
+		for _, call := range burst {
+			check.NoError(t, "one of 4 racing submissions, with room for all of them in the queue", call.Wait())
 		}
-		check.AnyOrder(t, "the jobs running on 3 workers after a burst", f.gates.Arrivals(), []int{0, 1, 2})
-		f.finish(0, 1, 2)
+		check.Equal(t, "the number of jobs running on 3 workers after a burst of 4", len(f.gates.Arrivals()), 3)
+		f.finish(0, 1, 2, 3)
 	})
 }
 
@@ -126,6 +129,7 @@ func TestAFullQueueBlocksOrRejects(t *testing.T) {
 	turns.Explore(t, 30, func(t *testing.T) {
 		f := withJobs(t, 3, 2, 5)
 		calls := []*turns.Call[error]{f.submit(background, 5), f.submit(background, 5), f.submit(background, 5)}
+		turns.Stall()
 		calls[0].Blocks(t, "Submit with a full queue")
 		expect(t, "TrySubmit with a full queue", f.trySubmit(9), ErrFull)
 		f.gates.Open(0, 1)
@@ -145,6 +149,27 @@ func TestOnlyOneCallerGetsTheLastSlot(t *testing.T) {
 		check.Equal(t, "whether exactly one of two TrySubmit calls got the last slot",
 			(a.Wait() == nil) != (b.Wait() == nil), true)
 		f.finish(0, 1)
+	})
+}
+
+func TestAJobThatArrivesAsAnotherEndsStillRuns(t *testing.T) {
+	turns.Explore(t, 200, func(t *testing.T) {
+		p := New(1, 1)
+		run := func(job Job) {
+			if result, err := p.Submit(background, job); err == nil {
+				<-result
+			}
+		}
+		turns.Go(func() {
+			run(succeed)
+			run(func() error { panic("out of range") })
+			if result, err := p.TrySubmit(succeed); err == nil {
+				<-result
+			}
+			other := func() { run(succeed) }
+			turns.Together(other, other, other)
+		}).Finishes(t, "waiting for the result of a job that was submitted just as the only worker finished another")
+		p.Shutdown(background)
 	})
 }
 
@@ -224,6 +249,7 @@ func TestShutdownRejectsNewJobsAndDrainsTheQueue(t *testing.T) {
 		expect(t, "a blocked Submit when Shutdown starts", a, ErrShutDown)
 		expect(t, "another blocked Submit when Shutdown starts", b, ErrShutDown)
 		for n, when := range []string{"with a full queue", "with room in the queue", "with an empty queue"} {
+			turns.Stall()
 			shutdown.Blocks(t, "Shutdown while a job is running")
 			check.ErrorIs(t, "TrySubmit during Shutdown, "+when, f.trySubmit(9).Wait(), ErrShutDown)
 			check.ErrorIs(t, "Submit during Shutdown, "+when, f.submit(background, 9).Wait(), ErrShutDown)
@@ -253,6 +279,7 @@ func TestShutdownDiscardsOnceItsContextIsDone(t *testing.T) {
 			turns.Receives(t, "a queued job after Shutdown's context is canceled", result, ErrDiscarded)
 		}
 		for _, n := range []int{1, 2} {
+			turns.Stall()
 			shutdown.Blocks(t, "Shutdown with a canceled context, while a job is running")
 			f.gates.Open(n)
 			turns.Receives(t, "the result of a job that was already running", f.results[n], nil)
@@ -303,4 +330,26 @@ func TestShutdownLosesNoJobInARace(t *testing.T) {
 				int(accepted.Load())-report.Done-report.Discarded, 0)
 		})
 	}
+}
+
+func TestShutdownRacesWithBlockedCallers(t *testing.T) {
+	turns.Explore(t, 150, func(t *testing.T) {
+		f := withJobs(t, 1, 1, 0)
+		f.pool.Submit(background, f.job(0))
+		f.pool.Submit(background, func() error { panic("out of range") })
+		f.gates.Open(1)
+		ctx, cancel := turns.WithCancel(background)
+		callers := []*turns.Call[error]{f.submit(ctx, 1), f.submit(background, 1)}
+		turns.Settle()
+		var report Report
+		turns.Together(func() { f.gates.Open(0) }, func() { turns.Yield(); cancel() }, func() { report = f.pool.Shutdown(ctx) })
+		accepted := 2
+		for _, caller := range callers {
+			if caller.Wait() == nil {
+				accepted++
+			}
+		}
+		check.Equal(t, "the accepted jobs missing from the report, if Shutdown races with blocked Submit calls and a cancellation",
+			accepted-report.Done-report.Failed-report.Discarded, 0)
+	})
 }

@@ -47,6 +47,7 @@ func seal(signed string, key []byte) string {
 
 func accepts(t *testing.T, what, token string, key []byte, expected Claims) {
 	t.Helper()
+	defer check.ReportPanic(t, "Verify of "+what)
 	claims, err := Verify(token, key)
 	check.NoError(t, "Verify of "+what, err)
 	check.Equal(t, "Verify of "+what, claims, expected)
@@ -55,6 +56,7 @@ func accepts(t *testing.T, what, token string, key []byte, expected Claims) {
 
 func rejects(t *testing.T, what, token string, expected error) {
 	t.Helper()
+	defer check.ReportPanic(t, "Verify of "+what)
 	claims, err := Verify(token, key)
 	check.ErrorIs(t, "Verify of "+what, err, expected)
 	check.Equal(t, "whether Verify returns nil claims for "+what, claims == nil, true)

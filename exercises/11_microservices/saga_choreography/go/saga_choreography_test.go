@@ -47,6 +47,13 @@ func paid(order, quantity int64) Message {
 	return Message{Order: order, Event: Event{Kind: Paid, Quantity: quantity}}
 }
 
+func published(event Event, ok bool) string {
+	if !ok {
+		return "publishes nothing"
+	}
+	return fmt.Sprintf("publishes %s with %d cents and a quantity of %d", event.Kind, event.Cents, event.Quantity)
+}
+
 // play compares one service with a model.
 func play(t *testing.T, name string, messages ...Message) {
 	service, held, over := newService(name), map[int64]int64{}, map[int64]bool{}
@@ -54,6 +61,7 @@ func play(t *testing.T, name string, messages ...Message) {
 	var parcels []int64
 	var history check.History
 	history.Add("a new %s %s", name, check.Show(service))
+	defer history.ReportPanic(t)
 	for _, message := range messages {
 		order, event := message.Order, message.Event
 		var expected Event
@@ -89,9 +97,7 @@ func play(t *testing.T, name string, messages ...Message) {
 			expected.Kind, parcels = Shipped, append(parcels, order)
 		}
 		what := history.Add("Handle(%d, %v)", order, event)
-		if actual, ok := service.Handle(order, event); ok || expected.Kind != "" {
-			check.Equal(t, what, []any{actual, ok}, []any{expected, expected.Kind != ""})
-		}
+		check.Equal(t, what, published(service.Handle(order, event)), published(expected, expected.Kind != ""))
 		switch s := service.(type) {
 		case *Payments:
 			check.Equal(t, "Balance after "+what, s.Balance, total)
@@ -205,7 +211,7 @@ func (db *database) call(operation string) error {
 }
 
 func (db *database) Begin(ctx context.Context) (Tx, error) {
-	check.Equal(db.t, "whether Consume passes its context to Begin", ctx.Value(db) != nil, true)
+	check.Equal(db.t, "whether Consume passes its context to Begin", ctx.Value(db) != nil && ctx.Done() != nil, true)
 	if err := db.call("Begin"); err != nil {
 		return nil, err
 	}
@@ -272,8 +278,9 @@ func (db *database) consume(id int64, message Message, failAt string) error {
 	if failAt != "" {
 		what += ", with a failure in " + failAt
 	}
+	defer check.ReportPanic(db.t, what)
 	db.failAt, db.err, db.commits = failAt, nil, 0
-	err := Consume(context.WithValue(context.Background(), db, true), db, id, message)
+	err := Consume(context.WithValue(db.t.Context(), db, true), db, id, message)
 	check.ErrorIs(db.t, what, err, db.err)
 	check.Equal(db.t, "the open transactions after "+what, db.open, 0)
 	check.AtMost(db.t, "the transactions that write during "+what, db.commits, 1)

@@ -38,6 +38,7 @@ func play(t *testing.T, ttl time.Duration, keep int, script func(m *model)) {
 	turns.Explore(t, 1, func(t *testing.T) {
 		m := &model{t: t, registry: New(ttl, keep), keep: uint64(keep), ttl: ttl}
 		m.history.Add("New(%v, %d)", ttl, keep)
+		defer m.history.ReportPanic(t)
 		script(m)
 	})
 }
@@ -105,9 +106,10 @@ func (m *model) lookup(service string) {
 		}
 	}
 	slices.Sort(expected)
+	what := m.history.Add("Lookup(%q)", service)
 	addrs, index := m.registry.Lookup(service)
-	check.Equal(m.t, m.history.Add("Lookup(%q)", service), []any{addrs, index},
-		[]any{expected, uint64(len(m.log))})
+	check.Equal(m.t, "the addresses from "+what, addrs, expected)
+	check.Equal(m.t, "the index from "+what, index, uint64(len(m.log)))
 	clear(addrs)
 }
 
@@ -125,7 +127,8 @@ func (m *model) changesSince(service string, index uint64) {
 		}
 	}
 	check.NoError(m.t, what, err)
-	check.Equal(m.t, what, []any{changes, current}, []any{expected, end})
+	check.Equal(m.t, "the changes from "+what, changes, expected)
+	check.Equal(m.t, "the index from "+what, current, end)
 	clear(changes)
 }
 
@@ -300,6 +303,34 @@ func TestRacingMethodsAreAtomic(t *testing.T) {
 				v.addrs, replay(changes[:min(5, v.index)]))
 		}
 	})
+}
+
+func TestRacingRestartsAndFailuresAreAtomic(t *testing.T) {
+	for _, age := range []time.Duration{ttl - 1, ttl} {
+		situation := fmt.Sprintf(`%v after New(%v, 1) and lease = Register("pay", "a")`, age, ttl)
+		turns.Atomic(t, 150, situation, func() ([]turns.Op, turns.Op) {
+			r := New(ttl, 1)
+			id := r.Register("pay", "a")
+			time.Sleep(age)
+			lookup := turns.Do(`Lookup("pay")`, func() string {
+				addrs, index := r.Lookup("pay")
+				return fmt.Sprint(addrs, " at index ", index)
+			})
+			return []turns.Op{
+				turns.Do(`Register("pay", "a") issues a new ID`, func() bool { return r.Register("pay", "a") != id }),
+				turns.Do("Heartbeat(lease) succeeds", func() bool { return r.Heartbeat(id) == nil }),
+				turns.Do("Deregister(lease) succeeds", func() bool { return r.Deregister(id) == nil }),
+				turns.Do(`ChangesSince("pay", 1)`, func() string {
+					changes, index, err := r.ChangesSince("pay", 1)
+					if err != nil {
+						return "an error"
+					}
+					return fmt.Sprintf("%+v at index %d", changes, index)
+				}),
+				lookup,
+			}, lookup
+		})
+	}
 }
 
 // replay returns the addresses that are listed after the changes.

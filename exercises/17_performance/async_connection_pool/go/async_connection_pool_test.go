@@ -18,12 +18,15 @@ const checkAfter, lifetime = time.Minute, time.Hour
 
 var (
 	background = context.Background()
+	errRefused = errors.New("connection refused")
 	errDown    = errors.New("the database is down")
 )
 
 type fault func(context.Context) error
 
 func fail(context.Context) error { return errDown }
+
+func refuse(context.Context) error { return errRefused }
 
 func hang(ctx context.Context) error {
 	<-ctx.Done()
@@ -161,7 +164,7 @@ func (f *fixture) use(ctx context.Context, end func(*Lease)) func() {
 	return func() {
 		lease, err := f.pool.Get(ctx)
 		if err != nil {
-			if !errors.Is(err, ErrClosed) && !errors.Is(err, ctx.Err()) {
+			if !errors.Is(err, ErrClosed) && !errors.Is(err, ctx.Err()) && !errors.Is(err, errRefused) {
 				f.problems.Add("Get failed: " + err.Error())
 			}
 			return
@@ -202,6 +205,7 @@ func TestWaitersAreServedInOrder(t *testing.T) {
 				waiter.Blocks(t, "Get with MaxOpen connections in use")
 				waiters = append(waiters, waiter)
 			}
+			turns.Stall()
 			f.newCalls()
 			for i, waiter := range waiters {
 				if i == 1 {
@@ -351,6 +355,25 @@ func TestLimitsHoldInARace(t *testing.T) {
 	}
 }
 
+var alwaysPinging = Config{MaxOpen: 2, MaxIdle: 2, MaxLifetime: lifetime}
+
+func TestRacingFailuresCostNoCapacity(t *testing.T) {
+	explore(t, 150, alwaysPinging, func(t *testing.T, f *fixture) {
+		release := f.use(background, (*Lease).Release)
+		release()
+		f.faults["Ping"] <- fail
+		f.faults["Dial"] <- refuse
+		f.faults["Dial"] <- refuse
+		turns.Together(release, release, release, release)
+		for range 2 {
+			const what = "one of MaxOpen checkouts, after 4 callers raced while a Ping and two Dials failed"
+			result := f.start(background).Finishes(t, what)
+			check.NoError(t, what, result.Err)
+			defer result.Value.Release()
+		}
+	})
+}
+
 func TestCanceledCallersLeaveThePoolAlone(t *testing.T) {
 	explore(t, 20, limits(1, 1), func(t *testing.T, f *fixture) {
 		ctx, cancel := turns.WithTimeout(background, time.Second)
@@ -472,4 +495,15 @@ func TestCloseLeaksNothingInARace(t *testing.T) {
 			caller.Wait()
 		})
 	}
+}
+
+func TestCloseRacesWithFailuresAndCancellation(t *testing.T) {
+	explore(t, 150, alwaysPinging, func(t *testing.T, f *fixture) {
+		release := f.use(background, (*Lease).Release)
+		release()
+		f.faults["Ping"] <- fail
+		f.faults["Dial"] <- refuse
+		ctx, cancel := turns.WithCancel(background)
+		turns.Together(release, release, f.use(ctx, (*Lease).Discard), func() { turns.Yield(); cancel() }, f.pool.Close)
+	})
 }
