@@ -10,6 +10,7 @@ from __future__ import annotations
 import _thread
 import ast
 import inspect
+import linecache
 import queue
 import random
 import sys
@@ -18,6 +19,7 @@ import time
 import traceback
 from collections.abc import Callable, Iterator
 from functools import cache, partial
+from itertools import product
 from types import FrameType, ModuleType
 from typing import Any
 
@@ -60,12 +62,18 @@ class _Schedule:
         self.started = 0
         self.stalled: _Managed | None = None  # See `with_stalls`.
         self.should_stall: Callable[[_Managed], bool] = lambda thread: False
+        self.interruption = ""  # Where `races` or `with_stalls` suspended a thread.
 
     def run(self, scenario: Callable[[], None]) -> None:
         _Managed(self, threading.Thread(target=scenario), is_test=True).turn.release()
         self.over.acquire()
         if self.error:
+            if self.interruption and not isinstance(self.error, NotImplementedError):
+                print(f"The scheduler switched to another thread {self.interruption}")
             raise self.error
+
+    def quote(self, line: int) -> str:
+        return f"line {line}: {linecache.getline(self.answer or '', line).strip()}"
 
     def demote(self, thread: _Managed) -> None:
         """Gives a thread the lowest priority, unless it has exited."""
@@ -100,12 +108,15 @@ class _Schedule:
         frames, places, note = sys._current_frames(), set(), ""
         for thread in self.threads:
             stack = traceback.extract_stack(frames[thread.ident])
-            places.update([(f.lineno, f.line) for f in stack if f.filename == self.answer][-1:])
+            # A condition's waiter sleeps on a private lock, whose holder is of no interest.
+            is_waiter = any(f.name == "wait" for f in stack)
+            for line in [f.lineno or 0 for f in stack if f.filename == self.answer][-1:]:
+                places.add((line, "" if is_waiter else thread.describe_holder()))
             for frame in stack if thread.is_test else []:
                 if frame.name.startswith("test_"):
                     note = f"\nthe test is at: {frame.line}"
-        for number, line in sorted(places):
-            print(f"A thread is blocked at line {number}: {line}")
+        for line, holder in sorted(places):
+            print(f"A thread is blocked at {self.quote(line)}{holder}")
         if self.uses_time:
             note += "\nTime stands still in these tests, so timeouts and sleeps never end."
         return note
@@ -120,6 +131,8 @@ class _Managed:
         self.can_time_out = False
         self.is_held: Callable[[], bool] = lambda: False  # See `races`.
         self.switches = self.polls = self.line = 0
+        self.is_mid_statement = False
+        self.wanted: _Lock | None = None
         schedule.started += 1
         self.number = schedule.started
         self.turn, self.body = _closed_gate(), thread.run
@@ -130,6 +143,24 @@ class _Managed:
         parent, _local.me = _me(), None  # `start` has to wait for the real thread.
         _start(thread)
         _local.me, self.ident = parent, thread.ident or 0
+
+    def place(self) -> str:
+        where = "in the middle of" if self.is_mid_statement else "at"
+        return f"{where} {self.schedule.quote(self.line)}"
+
+    def describe_holder(self) -> str:
+        if not (self.wanted and self.wanted.holder and self.wanted.locked()):
+            return ""
+        holder, line = self.wanted.holder
+        if not line:
+            return ""
+        if holder is self:
+            who = "The same thread"
+        elif holder.done:
+            who = "A thread that has exited"
+        else:
+            who = f"The thread that last ran line {holder.line}"
+        return f"\n  {who} has held that lock since {self.schedule.quote(line)}"
 
     def change_priority(self) -> None:
         threads = self.schedule.threads
@@ -163,8 +194,13 @@ class _Managed:
 
         def trace_line(frame: FrameType, event: str, arg: object) -> Any:
             nonlocal previous
-            self.line = frame.f_lineno
+            self.line, self.is_mid_statement, caller = frame.f_lineno, False, frame.f_back
+            returns_value = event == "return" and arg is not None and points
             if event == "line" and frame.f_lineno != previous and frame.f_lineno in points:
+                self.wait_until(lambda: True)
+            elif returns_value and caller and caller.f_code.co_filename == self.schedule.answer:
+                # The value can be stale by the time it is used, as in `self.n = self.count() + 1`.
+                self.line, self.is_mid_statement = caller.f_lineno, True
                 self.wait_until(lambda: True)
             else:
                 self.schedule.count_step()
@@ -191,9 +227,12 @@ class _Managed:
             self.change_priority()
         if not schedule.stalled and schedule.should_stall(self):
             schedule.stalled = self
+            schedule.interruption = self.place()
         self.can_run = condition
         chosen = schedule.pick()
         if chosen is not self:
+            if self.line and self.is_held():
+                schedule.interruption = self.place()
             chosen.turn.release()
             self.turn.acquire()
 
@@ -207,13 +246,18 @@ class _Lock:
 
     def __init__(self) -> None:
         self._real = _thread.allocate_lock()
+        self.holder: tuple[_Managed, int] | None = None  # Who acquired it last, and at which line.
 
     def acquire(self, blocking: bool = True, timeout: float = -1) -> bool:
         if me := _me():
             me.count_poll()
             waits = blocking and timeout != 0
+            me.wanted = self
             me.wait_until(lambda: not (waits and self._real.locked()), timed=timeout > 0)
-            return self._real.acquire(False)
+            me.wanted = None
+            if acquired := self._real.acquire(False):
+                self.holder = me, me.line
+            return acquired
         return self._real.acquire(blocking, timeout)
 
     __enter__ = acquire
@@ -323,7 +367,7 @@ def races() -> Iterator[Callable[..., list[Any]]]:
         def run_first() -> Any:
             me = _me()
             assert me
-            me.schedule.steps = 0
+            me.schedule.steps, me.schedule.interruption = 0, ""
             me.is_held = lambda: holding and me.switches == point
             held.append(me)
             return first()
@@ -340,6 +384,37 @@ def races() -> Iterator[Callable[..., list[Any]]]:
         yield partial(race, point)
         if not was_interrupted:
             return
+
+
+def check_atomic(
+    situation: str,
+    create: Callable[[], Any],
+    calls: dict[str, Callable[[Any], Any]],
+    describe_state: Callable[[Any], str],
+) -> None:
+    """Races every pair of calls on a new object, and expects what one of their two orders gives.
+
+    No call may have to wait for another one. Use it inside `explore`.
+    """
+
+    def outcome(names: tuple[str, ...], run: Callable[..., list[Any]]) -> str:
+        subject = uninterrupted(create)
+        first, second = run(*[partial(calls[name], subject) for name in names])
+        return f"A: {first}; B: {second}; then {uninterrupted(describe_state, subject)}"
+
+    for names in product(calls, repeat=2):
+        allowed = {
+            outcome(names, lambda a, b: [a(), b()]),
+            outcome(names, lambda a, b: [b(), a()][::-1]),
+        }
+        for race in races():
+            if (actual := outcome(names, race)) not in allowed:
+                raise AssertionError(
+                    f"{situation}, thread A {names[0]} while thread B {names[1]}\n"
+                    + "expected: "
+                    + "\n      or: ".join(sorted(allowed))
+                    + f"\nactual:   {actual}"
+                )
 
 
 def explore(
@@ -367,10 +442,10 @@ def with_stalls(answer: ModuleType) -> Callable[..., Any]:
     """
 
     def sweep(scenario: Callable[[], None]) -> None:
-        tried: set[tuple[int, int]] = set()
+        tried: set[tuple[int, int, bool]] = set()
 
         def is_untried(thread: _Managed) -> bool:
-            place = thread.number, thread.line
+            place = thread.number, thread.line, thread.is_mid_statement
             if thread.is_test or not thread.line or place in tried:
                 return False
             tried.add(place)

@@ -9,7 +9,7 @@ import counting_semaphore
 from counting_semaphore import Closed, Semaphore
 
 from practice import TestCase, expect
-from thread_scheduler import concurrently, pause, races, settle
+from thread_scheduler import check_atomic, concurrently, pause, races, settle
 
 schedules = partial(thread_scheduler.explored, counting_semaphore)
 
@@ -174,3 +174,34 @@ class Tests(TestCase):
                     result,
                     "returns" if name == "release" else "raises Closed",
                 )
+
+    @schedules(1)
+    def test_every_call_can_race_with_the_others(self):
+        def create():
+            semaphore = Semaphore(3)
+            semaphore.acquire()
+            return semaphore
+
+        def describe(semaphore):
+            in_use = [outcome(semaphore.release) for _ in range(4)].count("returns")
+            return f"{in_use} in use, and acquire {outcome(semaphore.acquire)}"
+
+        calls = {
+            "calls try_acquire()": Semaphore.try_acquire,
+            "calls acquire()": lambda it: outcome(it.acquire),
+            "calls release()": lambda it: outcome(it.release),
+            "calls release(3)": lambda it: outcome(it.release, 3),
+            "calls close()": lambda it: outcome(it.close),
+        }
+        check_atomic("with 1 of 3 permits in use", create, calls, describe)
+
+    @schedules(1)
+    def test_racing_releases_wake_one_waiter_for_each_permit(self):
+        for n, admitted in ((1, 2), (3, 1)):
+            for race in races():
+                semaphore, outcomes = exhausted(2, waiters=2)
+                race(partial(outcome, semaphore.release, n), semaphore.release)
+                settle()
+                what = f"2 threads wait on Semaphore(2) while release({n}) races with release()"
+                expect(f"{what}: the calls that finish", len(outcomes), admitted)
+                semaphore.close()

@@ -11,7 +11,7 @@ import futex_condvar
 from futex_condvar import BoundedQueue, Closed, Condition
 
 from practice import TestCase, expect
-from thread_scheduler import concurrently, races, settle
+from thread_scheduler import check_atomic, concurrently, races, settle
 
 CLOSED = "raises Closed"
 FORBIDDEN = {
@@ -195,3 +195,35 @@ class Tests(TestCase):
                 call = partial(queue.put, "b") if items else queue.get
                 result, _ = race(*[partial(outcome, call), queue.close][::order])[::order]
                 expect("a blocking call races with close", result, CLOSED)
+
+    @schedules(1)
+    def test_put_and_get_race_as_one_is_about_to_sleep(self):
+        for items, order in product(["", "a"], [1, -1]):
+            for race in races():
+                queue = filled(1, items)
+                item, _ = race(*[queue.get, partial(queue.put, "b")][::order])[::order]
+                expect(
+                    f"get races with put('b') on the queue {list(items)}",
+                    item,
+                    items or "b",
+                )
+
+    @schedules(1)
+    def test_close_races_with_calls_that_do_not_sleep(self):
+        def drain(queue):
+            queue.close()
+            return f"4 gets after close give {[outcome(queue.get) for _ in range(4)]}"
+
+        calls = {
+            "calls get()": lambda it: outcome(it.get),
+            "calls put('c')": lambda it: outcome(it.put, "c"),
+            "calls close()": BoundedQueue.close,
+        }
+        check_atomic("with 2 of 4 slots in use", partial(filled, 4, "ab"), calls, drain)
+        for race in races():
+            queue = filled(1, "")
+            put, got = race(partial(outcome, queue.put, "a"), partial(drain, queue))
+            what = (
+                "put('a') races with a thread that closes and empties the queue: it gets the item"
+            )
+            expect(what, "'a'" in got, put != CLOSED)

@@ -126,6 +126,31 @@ class Tests(TestCase):
             visit = partial(CriticalSection().visit, rivals=1)
             race(visit, visit)
 
+    @schedules(1)
+    def test_a_failing_try_lock_races_with_lock_and_unlock(self):
+        def attempt(mutex):
+            if mutex.try_lock():
+                mutex.unlock()
+
+        for waiters, name, order in product([0, 1], ["lock", "unlock"], [1, -1]):
+            for race in races():
+                section = locked(waiters)
+                mutex, what = (
+                    section.mutex,
+                    f"try_lock races with {name}, with {waiters=}",
+                )
+                rival = Thread(target=section.visit).start if name == "lock" else mutex.unlock
+                race(*[partial(attempt, mutex), rival][::order])
+                if name == "lock":
+                    mutex.unlock()
+                settle()
+                expect(f"{what}: the threads left asleep", len(section.futex._sleepers), 0)
+                expect(
+                    f"{what}: try_lock once everyone has unlocked",
+                    mutex.try_lock(),
+                    True,
+                )
+
     @schedules(60)
     def test_competing_threads_take_turns(self):
         for rivals in (0, 3):

@@ -110,6 +110,20 @@ class Network:
         return self.send_times
 
 
+class FloodedNetwork(Network):
+    """Has a datagram ready for every `recv` from 9 s to 14 s."""
+
+    def __init__(self, delays, datagram):
+        super().__init__(delays, noise=[(9, datagram)])
+        self.datagram = datagram
+
+    def recv(self, size):
+        if not 9 <= self.now < 14:
+            return super().recv(size)
+        self.now += 1 / 16
+        return self.datagram[:size]
+
+
 class Tests(TestCase):
     def test_a_full_window_rejects_messages(self):
         check(2, 0, *offers("abc"))
@@ -185,6 +199,20 @@ class Tests(TestCase):
                 [0, 10, 20],
             )
             expect("transfer polls with short timeouts", network.timeouts > 6, False)
+
+    def test_transfer_retransmits_on_time_during_steady_traffic(self):
+        for name, datagram in [
+            ("duplicate ACKs", b"A\0\0"),
+            ("datagrams that aren't ACKs", b"?"),
+        ]:
+            losses = iter([[]])
+            network = FloodedNetwork(lambda losses=losses: next(losses, [1]), datagram)
+            expect(
+                f"a packet is lost at 0 s, and its timeout is 10 s\n{name} arrive nonstop from 9 s "
+                "to 14 s, so recv never times out\nthe packet's send times (rules 4 and 7)",
+                network.run(1, 1),
+                [0, 10],
+            )
 
     def test_transfer_lets_socket_errors_propagate(self):
         def fail_once(method, number, error):

@@ -2,13 +2,14 @@ import thread_scheduler  # This patches `threading`, so it has to come before th
 
 # isort: split
 from functools import partial
+from threading import Thread
 
 import netflix_edge_range_cache
 from edge_http import OriginError, RangeNotSatisfiable, Request, Response, parse_range
 from netflix_edge_range_cache import Edge
 
 from practice import Rejected, TestCase, cases, fresh
-from thread_scheduler import concurrently, pause, races, uninterrupted
+from thread_scheduler import concurrently, pause, races, settle, uninterrupted
 
 VERSIONS = {"v1": b"ABCDEFGHIJ", "v2": b"klmnopqrstuvw", "v3": b"0123456"}
 
@@ -221,6 +222,29 @@ class Tests(TestCase):
             world = World()
             world.view_together([part("0-3")] * 2, race)
             world.expect("the number of fetches:", len(world.fetches), 1)
+
+    @schedules(1)
+    def test_racing_miss_outlives_a_failed_or_outdated_fetch(self):
+        for event, failures in [("fail", 1), ("v2", 0)]:
+            for race in races():
+                World(events={1: event}).view_together([part("0-3")] * 2, race, failures)
+
+    @schedules(1)
+    def test_waiters_for_one_chunk_continue_while_another_is_slow(self):
+        def in_turn(*views):
+            for view in views:
+                Thread(target=view).start()
+                settle()
+            arrived.add(4)
+            pause(lambda: len(world.responses) == 2)
+            arrived.add(0)
+            pause(lambda: len(world.responses) == 4)
+            return [world.responses[i] for i in range(4)]
+
+        world, arrived = World(), set()
+        world.log.append("chunk 0 doesn't arrive until both requests for chunk 1 have finished")
+        world.gate = lambda path, start: start in arrived
+        world.view_together([part("0-3")] * 2 + [part("4-7")] * 2, in_turn)
 
     @schedules(1)
     def test_hit_or_miss_races_with_an_eviction(self):

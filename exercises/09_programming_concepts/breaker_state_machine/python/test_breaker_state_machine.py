@@ -10,7 +10,7 @@ import breaker_state_machine
 from breaker_state_machine import Breaker, BreakerBusy, BreakerOpen, Config, Outcome
 
 from practice import TestCase, cases
-from thread_scheduler import races, settle
+from thread_scheduler import check_atomic, races, settle
 
 CONFIG = Config(window=60, min_calls=4, percent=50, pause=10, max_pause=35, trials=1)
 OUTCOMES = {"S": Outcome.SUCCESS, "F": Outcome.FAILURE, "I": Outcome.IGNORED}
@@ -278,6 +278,24 @@ class Tests(TestCase):
                 script, results = run(names, race)
                 if results not in allowed:
                     script.expect(" or ".join(dict.fromkeys(map(str, allowed))), results)
+
+    @with_threads
+    def test_racing_trials_count_only_once(self):
+        def create():
+            return Script(min_calls=1, trials=4).run("F").at(10).acquire().acquire()
+
+        def probe(script):
+            result, permit = try_acquire(script.breaker)
+            if result == "a permit":
+                script.breaker.report(permit, Outcome.IGNORED)
+            return f"acquire() gives {result}"
+
+        def report(outcome, script):
+            script.breaker.report(script.permits.pop(), outcome)
+            return probe(script)
+
+        calls = {f"reports {OUTCOMES[it].name}": partial(report, OUTCOMES[it]) for it in "SF"}
+        check_atomic("with 2 of 4 trial permits outstanding", create, calls, probe)
 
     @with_threads
     def test_report_reads_the_clock_under_the_lock(self):

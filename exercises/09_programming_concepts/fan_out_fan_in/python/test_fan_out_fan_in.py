@@ -110,6 +110,18 @@ class Tests(TestCase):
         settle()
         expect("which sources are canceled", [source.stopped for source in sources], [True] * 3)
 
+    @with_stalls
+    def test_fan_in_is_canceled_as_a_source_closes(self):
+        endless = Source(count())
+        output = fan_in([Source([1]), endless])
+        output.cancel()
+        settle()
+        expect(
+            "the output is canceled as one source ends: the other stops",
+            endless.stopped,
+            True,
+        )
+
     @schedules(4)
     def test_ordered_map_keeps_the_order(self):
         for values, workers, window in (([], 2, 2), ([3, None, 3], 2, 1), ([4, 3, 2, 1, 0], 3, 4)):
@@ -158,6 +170,15 @@ class Tests(TestCase):
             settle()
             expect(f"{window=}, canceled after {reads} reads: source stops", source.stopped, True)
 
+    @with_stalls
+    def test_ordered_map_is_canceled_while_a_thread_is_delayed(self):
+        source = Source(count())
+        output = ordered_map(source, 1, 2, str)
+        output.receive()
+        output.cancel()
+        settle()
+        expect("window=2, canceled after 1 read: the source stops", source.stopped, True)
+
     @schedules(4)
     def test_run_all_runs_the_jobs_concurrently(self):
         barrier, events = Barrier(3), []
@@ -191,3 +212,16 @@ class Tests(TestCase):
         gate.set()
         settle()
         expect("one job divides by 0, and two fail on stop", raised, ["ZeroDivisionError"])
+
+    @with_stalls
+    def test_run_all_records_the_exception_before_others_react(self):
+        raised = None
+        try:
+            run_all([lambda stop: stop.wait() and [].pop(), lambda stop: 1 / 0])
+        except (IndexError, ZeroDivisionError) as error:
+            raised = type(error).__name__
+        expect(
+            "one job divides by 0, and another fails on stop",
+            raised,
+            "ZeroDivisionError",
+        )

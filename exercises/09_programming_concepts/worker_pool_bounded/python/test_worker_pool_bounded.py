@@ -147,6 +147,29 @@ class Tests(TestCase):
         pool.shutdown(drain=True)
 
     @with_stalls
+    def test_a_job_that_arrives_as_another_ends_still_runs(self):
+        def submit_in_turn():
+            jobs = int, lambda: 1 / 0, int
+            return [outcome(pool.submit(job).wait) for job in jobs]
+
+        pool = Pool(1, 1)
+        what = "3 jobs in Pool(1, 1), each submitted as soon as the previous one has a result"
+        expect(what, Call(submit_in_turn).state(), [0, "raises ZeroDivisionError", 0])
+        pool.shutdown(drain=True)
+
+    @schedules(1)
+    def test_submit_notices_a_slot_that_is_freed_as_it_starts_to_wait(self):
+        for race in races():
+            pool, gate, _, _ = busy_pool(1, 1)
+            ticket, _ = race(partial(pool.submit, int), gate.set)
+            expect(
+                "the result of a job that was submitted as a full queue emptied",
+                ticket.wait(),
+                0,
+            )
+            pool.shutdown(drain=True)
+
+    @with_stalls
     def test_shutdown_counts_jobs_that_end_at_the_same_time(self):
         for job, report in ((int, Report(done=2)), (lambda: 1 / 0, Report(failed=2))):
             pool = Pool(2, 2)
@@ -230,3 +253,16 @@ class Tests(TestCase):
                 expect(f"{what}: the ticket stays blocked", result == "blocked", False)
                 wanted = Report(done=int(result == 0), discarded=int(result == "raises Discarded"))
                 expect(f"{what}: the report", report, wanted)
+
+    @schedules(1)
+    def test_shutdown_races_with_a_submission_to_a_full_queue(self):
+        for name in ("submit", "try_submit"):
+            for race in races():
+                pool, gate, _, _ = busy_pool(1, 1)
+                submit = partial(outcome, getattr(pool, name), int)
+                result, shutdown = race(submit, partial(Call, pool.shutdown, True))
+                what = f"{name} on a full queue races with shutdown(drain=True)"
+                if (name, result) != ("try_submit", "raises PoolFull"):
+                    expect(what, result, "raises PoolShutDown")
+                gate.set()
+                expect(f"{what}: the report", shutdown.state(), Report(done=2))

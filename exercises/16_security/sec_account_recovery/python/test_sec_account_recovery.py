@@ -1,6 +1,9 @@
 import hashlib
+import io
 import os
+import random
 import re
+from contextlib import ExitStack
 from copy import deepcopy
 from unittest.mock import patch
 
@@ -14,7 +17,7 @@ from sec_account_recovery import (
     reset_password,
 )
 
-from practice import TestCase, expect, fresh
+from practice import TestCase, Valid, expect, fresh
 
 ANN, EVE, PASSWORD = 1001, 0, "a long passphrase"
 ADDRESS = "Ann@mail.example"
@@ -105,6 +108,29 @@ class Tests(TestCase):
                 bool(re.fullmatch("[0-9a-f]{,31}", token)),
                 False,
             )
+
+    def test_tokens_keep_the_randomness_that_was_drawn(self):
+        def token_from(stream):
+            self.setUp()
+            random.seed(1)
+            with ExitStack() as patches:
+                for name in ("random._urandom", "os.urandom"):
+                    patches.enter_context(patch(name, stream.read))
+                for name in ("time.time", "time.time_ns"):
+                    patches.enter_context(patch(name, lambda: 1_900_000_000))
+                return self.token()
+
+        data = random.Random(1).randbytes(4096)
+        stream = io.BytesIO(data)
+        original, kept = token_from(stream), 0
+        for bit in range(8 * stream.tell()):
+            flipped = bytearray(data)
+            flipped[bit // 8] ^= 1 << bit % 8
+            kept += token_from(io.BytesIO(flipped)) != original
+            if kept == 128:
+                break
+        what = "the random bits from the operating system that affect the token (rule 4)"
+        expect(what, kept, Valid("at least 128", lambda it: it >= 128))
 
     def test_a_leaked_database_has_no_usable_tokens(self):
         token = self.token()

@@ -108,19 +108,24 @@ class Tests(TestCase):
             shop.get(updated)
 
     def test_a_database_error_propagates_and_changes_nothing(self):
+        calls = []
         for kind, (method, argument) in product(
-            [ConnectionError, ValueError], [("get_many", [7, 3, 9]), ("update", 7)]
+            [ConnectionError, ValueError, RedisError],
+            [("get_many", [7, 3, 9]), ("update", 7)],
         ):
 
             def fail(*ids, kind=kind):
+                calls.append(ids)
                 raise kind("the database failed")
 
             shop = Shop(7)
-            shop.what += f", the database fails in {method}({argument})"
+            shop.what += f", the database raises {kind.__name__} in {method}({argument})"
             before = shop.entries()
             with self.assertRaises(kind, msg=shop.what):
                 getattr(shop.cache, method)(fresh(argument), fail)
             shop.expect("the values and TTLs", shop.entries(), before)
+            shop.expect("calls to the database", len(calls), 1)
+            calls.clear()
             shop.get(7, 3, 9)
 
     def test_get_many_survives_a_broken_connection(self):
