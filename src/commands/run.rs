@@ -87,18 +87,9 @@ pub(crate) fn run(global: &Global, options: &Options) -> anyhow::Result<Exit> {
     let real = check
         .map(|check| check_real(&context, &exercise, check, &sources))
         .transpose()?;
-    if format == Format::Text {
-        if verdict.passed() && recorded.is_stored {
-            let progress = context.store.progress();
-            let project = backlings_study::project_note(&context.course, progress, &exercise);
-            verdict
-                .notes
-                .extend(project.map(|it| note::render(&it, Audience::CommandLine)));
-        }
-        // A practical problem's later parts stay hidden.
-        if options.all && !exercise.is_practical() {
-            verdict.parts = backlings_course::Parts::default();
-        }
+    // A practical problem's later parts stay hidden.
+    if format == Format::Text && options.all && !exercise.is_practical() {
+        verdict.parts = backlings_course::Parts::default();
     }
     let real = real.as_ref();
     match format {
@@ -210,7 +201,6 @@ fn judge(
 ) -> anyhow::Result<(Verdict, Recorded)> {
     let (workspace, course) = (&context.workspace, &context.course);
     let working_copy = workspace.working_copy(course, exercise);
-    let restored = working_copy.restore_tests(&mut context.store);
     let version = working_copy.version_note(context.store.progress());
     let filter = options.test.clone().map(TestFilter::Contains);
     let plan = TestPlan::interactive(filter, options.shows_everything());
@@ -224,32 +214,36 @@ fn judge(
     });
     line.clear();
     let mut verdict = verdict.context("the run was canceled")?;
-    verdict.notes.extend(restored);
+    if let Some(filter) = &options.test
+        && matches!(verdict.kind, VerdictKind::NoTests { .. })
+        && !verdict.expected.is_empty()
+    {
+        verdict.notes.iter().for_each(output::note);
+        return Err(no_such_test(exercise, filter, &verdict.expected).into());
+    }
+    // The judge has used the course's own tests, so this can wait until the options are known to be valid.
+    verdict
+        .notes
+        .extend(working_copy.restore_tests(&mut context.store));
     let audience = options.format.format.audience();
     let mut notes = annotate(workspace, course, exercise, sources, &mut verdict, audience);
     notes.retain(|it| !(options.real && matches!(it, Note::RealCheck { .. })));
-    for it in notes.iter().chain(&version) {
-        verdict.notes.push(note::render(it, audience));
+    notes.extend(version);
+    if options.test.is_some() && verdict.passed() {
+        let exercise = exercise.name.clone();
+        notes.push(Note::Filtered { exercise });
     }
-    if let Some(filter) = &options.test {
-        if matches!(verdict.kind, VerdictKind::NoTests { .. }) && !verdict.expected.is_empty() {
-            verdict.notes.iter().for_each(output::note);
-            return Err(no_such_test(exercise, filter, &verdict.expected).into());
-        }
-        if verdict.passed() {
-            let name = &exercise.name;
-            verdict.notes.push(format!(
-                "This result was not recorded. Run `backlings run {name}` to run all tests."
-            ));
-        }
+    let recorded = match options.seed {
+        Some(_) => Recorded::default(),
+        None => working_copy.record(&verdict, sources, &mut context.store),
+    };
+    notes.extend(options.seed.map(Note::Seeded).or(recorded.note.clone()));
+    if verdict.passed() && recorded.is_stored {
+        notes.extend(working_copy.notes_after_pass(context.store.progress()));
     }
-    if let Some(seed) = options.seed {
-        let note =
-            format!("Randomized tests ran only with seed {seed}, so this result was not recorded.");
-        verdict.notes.push(note);
-        return Ok((verdict, Recorded::default()));
-    }
-    let recorded = working_copy.record(&verdict, sources, &mut context.store);
+    verdict
+        .notes
+        .extend(notes.iter().map(|it| note::render(it, audience)));
     verdict.notes.extend_from_slice(&recorded.warnings);
     Ok((verdict, recorded))
 }

@@ -22,6 +22,11 @@ impl Verdict {
         open.filter_map(|test| self.part_of(test)).min()
     }
 
+    /// Returns the number of parts before the [current](Self::current_part) one.
+    pub fn passed_parts(&self) -> Option<usize> {
+        self.current_part().map(|number| number - 1)
+    }
+
     /// Returns the failures to work on now, which leaves out those of the later parts.
     pub fn current_failures(&self) -> impl Iterator<Item = &Failure> {
         let part = |failure: &Failure| self.part_of(&failure.test);

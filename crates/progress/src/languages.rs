@@ -129,9 +129,9 @@ impl Languages {
     }
 
     /// Replaces the list and the projects' language. A new base language also applies to the
-    /// exercises that were switched individually.
+    /// exercises that were switched individually, unless it only extends the list.
     pub fn choose(&mut self, mut choice: Self) {
-        if choice.base() == self.base() {
+        if choice.base() == self.base() || choice.accepted().starts_with(self.accepted()) {
             choice.exercises = std::mem::take(&mut self.exercises);
         }
         *self = choice;

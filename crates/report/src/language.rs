@@ -83,7 +83,7 @@ pub fn held_back_offer(context: &Context) -> Option<String> {
     (new > 0).then(|| {
         format!(
             "You can now do {} in Go 1.25 or later. To switch, run `{}`. Work that you have \
-             started stays in its language.",
+             started stays in its language, and weeks that you have finished may gain exercises.",
             count(new, "more exercise"),
             command_to_add(languages.accepted(), language)
         )

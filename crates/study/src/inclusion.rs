@@ -1,11 +1,8 @@
 //! Decides whether an exercise counts for a learner, given their languages, skips and servers.
 
-use backlings_course::{Course, Exercise, ExerciseKind, Language, Section};
-use backlings_judge::needs::missing_software;
+use backlings_course::{Course, Exercise, Language, Section};
 use backlings_judge::unavailable;
 use backlings_progress::Progress;
-
-use super::note::Note;
 
 pub(crate) fn is_included(progress: &Progress, exercise: &Exercise) -> bool {
     !progress.is_skipped(&exercise.name)
@@ -91,26 +88,4 @@ pub(crate) fn is_in_language(progress: &Progress, exercise: &Exercise) -> bool {
 pub fn is_skipped(progress: &Progress, exercise: &Exercise) -> bool {
     let name = &exercise.name;
     progress.is_skipped(name) || (!progress.is_done(name) && unavailable(exercise).is_some())
-}
-
-/// Returns the note that follows a pass if the course continues with a lab that has no server.
-pub fn skipped_lab_note(course: &Course, passed: &Exercise) -> Option<Note> {
-    let all = course.exercises().iter();
-    let mut later = all.skip_while(|it| it.name != passed.name).skip(1);
-    let next = later.find(|it| !it.is_optional_stage())?;
-    let is_for_learner = next.pick_version(&[passed.language()]).is_some()
-        && (!passed.is_stage() || next.project() == passed.project());
-    let error = missing_software(next).filter(|_| is_for_learner)?;
-    let kind = match next.kind {
-        _ if next.is_self_contained() => "exercise",
-        ExerciseKind::Code(_) | ExerciseKind::Files | ExerciseKind::Incident(_) => "lab",
-        ExerciseKind::Stage(_) => "project's stage",
-        ExerciseKind::Ticket(_) => "ticket",
-    };
-    let exercise = next.name.clone();
-    Some(Note::SkippedLab {
-        kind,
-        exercise,
-        error,
-    })
 }

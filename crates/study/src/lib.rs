@@ -32,10 +32,12 @@ pub use choices::{follow_languages, set_skipped, set_warm_up, warm_up_language};
 pub use completion::Completion;
 use inclusion::is_in_language;
 pub use inclusion::{
-    Optional, is_for_other_learners, is_optional, is_skipped, other_language, skipped_lab_note,
+    Optional, is_for_other_learners, is_optional, is_skipped, other_language,
     teaches_other_language, why_optional,
 };
-pub use project::{current_project, open_stage, project_note, reached_stage, set_first_project};
+pub use project::{
+    credited_stages, current_project, open_stage, project_note, reached_stage, set_first_project,
+};
 pub use review_questions::review_questions;
 pub use roadmap::{
     blocks, comes_first, first_project, for_learner, is_in_roadmap, main_project,

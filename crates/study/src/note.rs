@@ -46,7 +46,13 @@ pub enum Note {
         advice: Option<String>,
         help: Option<ErrorHelp>,
     },
-    /// The course's next exercise needs software that this machine lacks.
+    /// A result doesn't count, because the project has the course's code for this stage.
+    Bypassed { stage: String },
+    /// A pass doesn't count, because only some tests ran.
+    Filtered { exercise: String },
+    /// A result doesn't count, because the randomized tests only ran with this seed.
+    Seeded(u64),
+    /// The roadmap's next exercise needs software that this machine lacks.
     SkippedLab {
         kind: &'static str,
         exercise: String,

@@ -31,12 +31,17 @@ pub fn score<'a>(course: &Course, progress: &Progress, subject: &'a Subject) -> 
     let correct = answers.iter().filter(|correct| **correct).count();
     let is_known = correct > 0 && correct == subject.questions.len();
     let sections = subject.sections.iter().filter(|_| is_known);
-    let (kept, suggested) = sections
+    let (mut kept, suggested): (Vec<_>, _) = sections
         .filter_map(|id| course.section(id))
         .flat_map(|(_, section)| section.exercises())
         .filter(|name| !progress.is_done(name) && !progress.is_skipped(name))
         .cloned()
         .partition(|name| subject.keep.contains(name));
+    kept.retain(|name| {
+        course
+            .exercise(name)
+            .is_some_and(|it| !crate::is_optional(progress, it))
+    });
     Score {
         subject: &subject.id,
         title: &subject.title,

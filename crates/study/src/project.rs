@@ -75,6 +75,17 @@ pub fn set_first_project(course: &Course, progress: &mut Progress, project: Opti
     }
 }
 
+/// Returns the earlier stages that a pass of `stage` completes too, as its regression tests.
+pub fn credited_stages<'c>(
+    course: &'c Course,
+    progress: &Progress,
+    stage: &Exercise,
+) -> Vec<&'c Exercise> {
+    let mut earlier = course.earlier_stages(stage);
+    earlier.retain(|it| !progress.is_bypassed(&it.name));
+    earlier
+}
+
 /// Returns a note if the learner is only at `current` because they once put its project first.
 pub(crate) fn detour_note(
     course: &Course,

@@ -240,10 +240,9 @@ pub fn language(
     {
         return Some(language);
     }
-    let accepted = progress.languages.accepted();
     let has_exercises_only_in = |language: Language| {
         let exercises = section.core.iter().filter_map(|name| course.exercise(name));
-        let mut versions = exercises.filter_map(|it| it.pick_version(accepted));
+        let mut versions = exercises.filter_map(|it| progress.languages.version_of(it));
         versions.all(|it| it == language || it == Language::Any)
     };
     let first = Some(progress.languages.first()).filter(|it| has_passage_in(course, section, *it));

@@ -1,7 +1,7 @@
 //! Says which servers and programs a learner's roadmap is waiting for, and how much depends on them.
 
 use backlings_base::text::count;
-use backlings_course::{Course, Exercise, FULL_ROADMAP};
+use backlings_course::{Course, Exercise, ExerciseKind, FULL_ROADMAP};
 use backlings_judge::EnvironmentError;
 use backlings_judge::needs::{missing_products, missing_software};
 use backlings_progress::Progress;
@@ -123,5 +123,24 @@ pub(crate) fn passed_over_note(
         exercise: first.name.clone(),
         error: missing_software(first)?,
         waiting: Waiting::among(progress, &exercises)?.summary(),
+    })
+}
+
+/// Returns a note if the roadmap has a waiting exercise right after `passed`.
+pub fn skipped_lab_note(course: &Course, progress: &Progress, passed: &Exercise) -> Option<Note> {
+    let exercises = followed(course, progress).into_iter();
+    let next = exercises.skip_while(|it| it.name != passed.name).nth(1)?;
+    let error = missing_software(next).filter(|_| is_waiting(progress, next))?;
+    let kind = match next.kind {
+        _ if next.is_self_contained() => "exercise",
+        ExerciseKind::Code(_) | ExerciseKind::Files | ExerciseKind::Incident(_) => "lab",
+        ExerciseKind::Stage(_) => "project's stage",
+        ExerciseKind::Ticket(_) => "ticket",
+    };
+    let exercise = next.name.clone();
+    Some(Note::SkippedLab {
+        kind,
+        exercise,
+        error,
     })
 }

@@ -51,6 +51,17 @@ pub fn render(note: &Note, audience: Audience) -> String {
             let help = help.as_ref().map(|help| error_help(help, audience));
             Vec::from_iter([code, advice.clone(), help].into_iter().flatten()).join(" ")
         }
+        Note::Bypassed { stage } => format!(
+            "This result doesn't count, because you took the course's code for {stage}. To do the \
+             stage yourself, get your code back with `backlings restore {stage}`, or start over \
+             with `backlings reset {stage}`."
+        ),
+        Note::Filtered { exercise } => format!(
+            "This result was not recorded. Run `backlings run {exercise}` to run all tests."
+        ),
+        Note::Seeded(seed) => {
+            format!("Randomized tests ran only with seed {seed}, so this result was not recorded.")
+        }
         Note::SkippedLab {
             kind,
             exercise,

@@ -347,10 +347,15 @@ impl EffectRunner {
             // The session drew the pass without waiting for the disk, which has the last word.
             events.extend(self.progress_events());
         }
-        if is_pass && self.mode.mock().is_none() {
-            let note =
-                backlings_study::project_note(self.course(), self.progress(), self.exercise(item));
-            events.extend(note.map(|note| Event::LeadingNotice(Notice::note(&note))));
+        events.extend(recorded.note.map(|it| Event::Notice(Notice::note(&it))));
+        if is_pass {
+            let notes = self.working_copy(item).notes_after_pass(self.progress());
+            events.extend(
+                notes
+                    .iter()
+                    .rev()
+                    .map(|it| Event::LeadingNotice(Notice::note(it))),
+            );
         }
         if !warnings.is_empty() {
             events.push(Event::Notice(Notice::warn(warnings.join("; "))));

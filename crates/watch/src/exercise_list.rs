@@ -165,16 +165,13 @@ impl ExerciseList {
 
     fn stage(&self, exercise: &Exercise, project: &str, progress: &Progress) -> Stage {
         let earlier = self.course.earlier_stages(exercise);
+        let credited = backlings_study::credited_stages(&self.course, progress, exercise);
         Stage {
             number: (!exercise.is_side_stage()).then_some(earlier.len() + 1),
             total: self.course.stages(project).len(),
             comes_first: backlings_study::comes_first(&self.course, progress, exercise),
             is_bypassed: progress.is_bypassed(&exercise.name),
-            earlier: earlier
-                .iter()
-                .map(|stage| stage.name.clone())
-                .filter(|it| !progress.is_bypassed(it))
-                .collect(),
+            earlier: credited.iter().map(|it| it.name.clone()).collect(),
             project: project.into(),
         }
     }

@@ -4,7 +4,6 @@ use backlings_course::{Course, Exercise};
 use backlings_judge::labs::client_command;
 use backlings_judge::{Sources, Verdict};
 use backlings_study::note::{Audience, Note};
-use backlings_study::skipped_lab_note;
 
 use super::Workspace;
 use super::compiler_errors::compiler_error_note;
@@ -42,7 +41,6 @@ pub fn annotate(
             exercise: exercise.name.clone(),
             tools: check.tools(),
         }));
-        notes.extend(skipped_lab_note(course, exercise));
     } else if audience == Audience::Watch {
         // Only watch mode keeps a server running after the verdict.
         notes.extend(connection_notes(exercise, verdict));

@@ -8,7 +8,7 @@ use backlings_base::exit::bail_usage;
 use backlings_base::fs_util::write;
 use backlings_base::supervise::git;
 use backlings_course::project::PROJECTS;
-use backlings_course::{Course, Exercise, File};
+use backlings_course::{Course, File};
 use backlings_judge::editor_files::AGENTS;
 use backlings_progress::{Languages, Store};
 
@@ -135,20 +135,15 @@ fn clean_up(dir: &Path) {
 fn populate(dir: &Path, course: &Course, options: &InitOptions) -> Result<Created, anyhow::Error> {
     let workspace = Workspace::at(dir);
     let languages = &options.languages;
-    let (exercises, versions) = if options.minimal {
+    if options.minimal {
         workspace.save_layout(&InstalledLanguages::default().with(languages))?;
-        let own = |it: &Exercise| it.in_language(languages.version_of(it)?);
-        let versions = Vec::from_iter(course.exercises().iter().filter_map(own));
-        (versions.len(), versions)
-    } else {
-        (course.exercises().len(), workspace.versions(course))
-    };
+    }
+    let versions = workspace.versions(course);
     for exercise in &versions {
         for file in workspace.course_files(course, exercise)? {
             workspace.install_file(exercise, &file)?;
         }
     }
-    workspace.install_displaced_versions(course, languages)?;
     for starter in missing_starters(&workspace, course, languages.project())? {
         for (path, bytes) in starter.paths() {
             write(&dir.join(path), bytes)?;
@@ -191,7 +186,7 @@ fn populate(dir: &Path, course: &Course, options: &InitOptions) -> Result<Create
     })?;
     write_index(&workspace, course, store.progress())?;
     Ok(Created {
-        exercises,
+        exercises: versions.chunk_by(|a, b| a.name == b.name).count(),
         workspace,
         git: options.git && !in_git(dir) && git_init(dir),
     })

@@ -144,8 +144,6 @@ impl Context {
             self.select_languages();
         }
         self.follow_list(before.accepted())?;
-        let languages = &self.store.progress().languages;
-        (self.workspace).install_displaced_versions(&self.course, languages)?;
         self.switch_starters()?;
         Ok(self.describe_starters())
     }
@@ -231,7 +229,9 @@ impl Context {
     pub fn accept_held_back(&mut self) -> anyhow::Result<()> {
         self.require_no_coding_mock()?;
         self.store.update(|it| it.languages.accept_held_back())?;
-        self.follow_languages()
+        self.follow_languages()?;
+        self.workspace
+            .rebuild_active_plan(&self.course, &mut self.store)
     }
 
     /// Switches one exercise to its version in `language`.

@@ -65,7 +65,7 @@ pub use init::{Created, InitOptions};
 pub use interviews::{DesignInterview, Mocks, PracticeSheet, neutral_problem};
 pub use language_choice::{course_languages, find_language, problem_languages};
 pub use learner_speed::LearnerSpeed;
-pub use migrate::migrate;
+pub use migrate::{install_former_versions, migrate};
 pub use overwrite::Saved;
 pub use parts::revealed_parts;
 pub use project::ProjectCode;

@@ -49,6 +49,24 @@ fn from_0_12(context: &mut Context) -> anyhow::Result<()> {
     Ok(())
 }
 
+/// Installs the versions that the learner's languages selected up to release 0.13, because scripts
+/// for those releases write their answers there.
+pub fn install_former_versions(context: &Context) -> anyhow::Result<()> {
+    let (course, workspace) = (&context.course, &context.workspace);
+    let former = |exercise: &Exercise| {
+        let mut accepted = context.store.progress().languages.accepted().iter();
+        accepted.find_map(|it| {
+            exercise
+                .in_language(*it)
+                .filter(|it| it.since_revision == 0)
+        })
+    };
+    let newer = (course.exercises().iter())
+        .filter(|it| it.since_revision > 0 && workspace.dir(it).is_dir());
+    let versions = Vec::from_iter(newer.filter_map(former));
+    workspace.install(course, &Vec::from_iter(&versions))
+}
+
 /// Keeps the learner's place after any release of the course that rearranges its roadmaps.
 fn from_former_roadmaps(context: &mut Context) -> anyhow::Result<()> {
     let (course, root) = (&context.course, context.workspace.root());

@@ -95,6 +95,7 @@ impl Context {
                 let recorded = workspace
                     .working_copy(course, exercise)
                     .record(verdict, sources, store);
+                verdict.notes.extend(recorded.note.as_ref().map(render));
                 verdict.notes.extend(recorded.warnings);
                 if verdict.passed() {
                     pass_cache.remember(exercise, std::mem::take(key), verdict.passed.len());

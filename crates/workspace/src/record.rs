@@ -3,6 +3,8 @@
 use backlings_course::{Afterword, Exercise, File};
 use backlings_judge::{Sources, Verdict, VerdictKind};
 use backlings_progress::{Entry, Event, Passed, Progress, SnapshotContents, StateError, Store};
+use backlings_study::note::Note;
+use backlings_study::{credited_stages, project_note, servers};
 use jiff::Timestamp;
 
 use super::WorkingCopy;
@@ -18,6 +20,8 @@ pub struct Recorded {
     pub is_stored: bool,
     /// Whether the result should have been stored, but wasn't.
     pub is_lost: bool,
+    /// Why the result doesn't count, if the learner may expect it to.
+    pub note: Option<Note>,
     /// What went wrong, and which of the learner's files were saved before being replaced.
     pub warnings: Vec<String>,
 }
@@ -31,16 +35,10 @@ impl WorkingCopy<'_> {
         let mut warnings = self.join_group(verdict);
         let started = verdict.passed() || !self.is_untouched(sources);
         let is_bypassed = store.progress().is_bypassed(&exercise.name);
-        if is_bypassed {
-            warnings.push(format!(
-                "This result doesn't count, because you took the course's code for {0}. To do the \
-                 stage yourself, get your code back with `backlings restore {0}`, or start over \
-                 with `backlings reset {0}`.",
-                exercise.name
-            ));
-        }
         if !verdict.counts() || !started || is_bypassed {
+            let stage = exercise.name.clone();
             return Recorded {
+                note: is_bypassed.then_some(Note::Bypassed { stage }),
                 warnings,
                 ..Recorded::default()
             };
@@ -58,7 +56,7 @@ impl WorkingCopy<'_> {
                 verdict.run,
                 &hash,
             );
-            let parts = verdict.current_part().map(|number| number - 1);
+            let parts = verdict.passed_parts();
             store.record(&Entry { parts, ..entry })
         };
         let is_lost = result.is_err();
@@ -80,8 +78,20 @@ impl WorkingCopy<'_> {
         Recorded {
             is_stored: !is_lost,
             is_lost,
+            note: None,
             warnings,
         }
+    }
+
+    /// Returns the notes about what follows a recorded pass. A mock interview has its own order.
+    pub fn notes_after_pass(&self, progress: &Progress) -> Vec<Note> {
+        if self.workspace.mocks(self.course).live_coding().is_some() {
+            return Vec::new();
+        }
+        let notes = [project_note, servers::skipped_lab_note].into_iter();
+        notes
+            .filter_map(|note| note(self.course, progress, self.exercise))
+            .collect()
     }
 
     /// Makes an exercise's dependency group available to rust-analyzer, if the verdict shows that
@@ -115,10 +125,8 @@ impl WorkingCopy<'_> {
         }
         let mut hash = verdict.hash.to_string();
         let mut finished = vec![&exercise.name];
-        // The earlier stages have just passed as regression tests.
-        for earlier in course.earlier_stages(exercise) {
-            let progress = store.progress();
-            if !progress.is_done(&earlier.name) && !progress.is_bypassed(&earlier.name) {
+        for earlier in credited_stages(course, store.progress(), exercise) {
+            if !store.progress().is_done(&earlier.name) {
                 store.credit(&earlier.name, &hash, Timestamp::now())?;
                 finished.push(&earlier.name);
             }

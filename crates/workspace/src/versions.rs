@@ -7,7 +7,7 @@ use anyhow::Context as _;
 use backlings_base::fs_util::entries;
 use backlings_course::{Course, Exercise, File, Runner};
 use backlings_judge::Sources;
-use backlings_progress::{Languages, Progress};
+use backlings_progress::Progress;
 
 use super::contents::Contents;
 use super::layout::Layout;
@@ -24,28 +24,6 @@ impl Workspace {
     /// Fails if a course file is unreadable or the workspace isn't writable.
     pub(super) fn install_selected_versions(&self, course: &Course) -> anyhow::Result<()> {
         self.install(course, &self.missing_versions(course))
-    }
-
-    /// Installs the versions that these languages selected before the course gained newer ones,
-    /// because scripts for earlier releases write their answers there.
-    pub(super) fn install_displaced_versions(
-        &self,
-        course: &Course,
-        languages: &Languages,
-    ) -> anyhow::Result<()> {
-        let newer = course.exercises().iter().filter(|it| it.since_revision > 0);
-        for exercise in newer {
-            let mut others = languages.accepted().to_vec();
-            others.retain(|it| *it != exercise.language());
-            if let Some(version) = exercise
-                .pick_version(&others)
-                .and_then(|it| exercise.in_language(it))
-                && !self.is_installed(&self.layout(), &version)
-            {
-                self.add_files(&version, self.course_files(course, &version)?)?;
-            }
-        }
-        Ok(())
     }
 
     /// Adds the learner's new languages to a minimal workspace, with their exercises and settings.
@@ -91,7 +69,7 @@ impl Workspace {
         layout != Layout::Full && !self.is_installed(&layout, version)
     }
 
-    fn install(&self, course: &Course, versions: &[&Exercise]) -> anyhow::Result<()> {
+    pub(super) fn install(&self, course: &Course, versions: &[&Exercise]) -> anyhow::Result<()> {
         for version in versions {
             self.add_files(
                 version,

@@ -118,6 +118,9 @@ pub(super) fn create(
     };
     let created = Workspace::init(&options.dir, &course, &init)?;
     let mut context = open::created(created.workspace.clone(), course, global)?;
+    if !prompt::possible() {
+        backlings_workspace::install_former_versions(&context)?;
+    }
     let mut sentences = Vec::new();
     let is_default = |it: Language| it == Language::default();
     if !languages.project().is_none_or(is_default) || !is_default(languages.base()) {

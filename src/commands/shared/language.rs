@@ -24,6 +24,7 @@ pub struct LanguageOptions {
     #[arg(long, value_name = "NAME", add = candidates(&Language::KNOWN))]
     language: Option<String>,
     /// With --language go, the language of the exercises that don't exist in Go: python, rust or none
+    /// [default: none if interactive, otherwise python]
     #[arg(long, value_name = "NAME", requires = "language", add = candidates(&[Language::Rust, Language::Python]))]
     problem_language: Option<String>,
 }
@@ -118,6 +119,9 @@ pub(crate) fn switch(
         ));
     }
     sentences.extend(context.choose_languages(choice)?);
+    if !prompt::possible() {
+        backlings_workspace::install_former_versions(context)?;
+    }
     let message = sentences.join(" ");
     match format {
         CalendarFormat::Text => {

@@ -37,6 +37,8 @@ pub struct Report<'a> {
     language: Language,
     #[serde(skip)]
     about_problems: String,
+    #[serde(skip)]
+    base_language: Language,
     /// The number of the plan's exercises in which the learner writes Rust.
     in_rust: usize,
     /// The next stage of the project to suggest to a learner who doesn't write Rust.
@@ -139,8 +141,8 @@ impl<'a> Report<'a> {
             .projects()
             .iter()
             .flat_map(|it| course.stages(&it.name));
-        let mut stages =
-            stages.filter(|it| !language.has_design_exercises() && !progress.is_done(&it.name));
+        let mut stages = stages
+            .filter(|it| !languages.base().has_design_exercises() && !progress.is_done(&it.name));
         let left_out = left_out(course, progress, plan, guide);
         Ok(Self {
             start: plan.first_day(),
@@ -156,6 +158,7 @@ impl<'a> Report<'a> {
                 .and_then(|name| guide.company(name))
                 .map_or(&[], |company| &company.emphasis),
             language,
+            base_language: languages.base(),
             about_problems: about_problems(course, languages).unwrap_or_else(|advice| advice),
             in_rust: count_rust(exercises()),
             suggested_stage: stages.next().map(|stage| stage.name.as_str()),

@@ -175,8 +175,8 @@ fn task_noun(report: &Report<'_>, task: &TaskJson<'_>) -> Option<&'static str> {
 
 /// Says how much of the plan is in Rust, and what the alternative is.
 fn add_language(page: &mut Page, report: &Report<'_>) {
-    let alternative = alternative_to(report.course, report.language);
-    if report.language.has_design_exercises() {
+    let alternative = alternative_to(report.course, report.base_language);
+    if report.base_language.has_design_exercises() {
         if let Some(other) = alternative {
             page.paragraph(&format!(
                 "Rust is needed for {} of the {}. For a plan in {other} instead, run \
@@ -188,10 +188,10 @@ fn add_language(page: &mut Page, report: &Report<'_>) {
         }
         return;
     }
-    let mut message = report.about_problems.clone();
-    if report.in_rust == 0 {
-        message += " You write no Rust in what is left.";
-    }
+    let mut message = format!(
+        "{} You write no Rust in what is left.",
+        report.about_problems
+    );
     let stage = report
         .suggested_stage
         .and_then(|name| report.course.exercise(name));

@@ -68,11 +68,11 @@ pub fn draw<'c>(
     }
     let mut exercises = by_preference(progress, activity, exercises);
     // An interview doesn't fall back on the base language while the preferred one has problems.
-    let preferred = progress.languages.first();
-    if preferred != progress.languages.base()
-        && exercises.iter().any(|it| it.language() == preferred)
-    {
-        exercises.retain(|it| it.language() == preferred);
+    let languages = &progress.languages;
+    let preferred = problem_language(course, languages).filter(|it| *it != languages.base());
+    let is_preferred = |it: &&Exercise| Some(it.language()) == preferred;
+    if exercises.iter().any(is_preferred) {
+        exercises.retain(is_preferred);
     }
     let is_solved = |exercise: &&Exercise| progress.is_done(&exercise.name);
     let pool = Pool {

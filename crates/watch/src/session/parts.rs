@@ -47,7 +47,7 @@ impl Session {
     /// Opens the pass screen if a verdict passes a part for the first time, and returns whether it
     /// does.
     pub(super) fn pass_parts(&mut self, verdict: &Verdict) -> bool {
-        let passed = verdict.current_part().map_or(0, |number| number - 1);
+        let passed = verdict.passed_parts().unwrap_or(0);
         let is_new =
             passed > self.parts_passed() && self.open_part().is_some() && !self.current.untouched;
         if is_new {

@@ -79,7 +79,7 @@ pub fn neutral_problem(course: &Course, exercise: &Exercise) -> Result<String, C
     Ok(exercise.problem_in(&String::from_utf8_lossy(stub)))
 }
 
-/// Returns the neutral version of a Rust or Python file that the learner edits.
+/// Returns the neutral version of a file that the learner edits.
 fn neutral(exercise: &Exercise, name: &str, stub: &[u8], tests: &[u8]) -> Option<Vec<u8>> {
     // A practical problem's steps are its parts, which say nothing about the approach.
     if exercise.is_practical() {
