@@ -6,7 +6,7 @@ use backlings_base::supervise::Cancel;
 use backlings_course::{Exercise, RealCheck};
 use backlings_judge::{Sources, TestFilter, TestPlan, Verdict, VerdictKind, disk_use};
 use backlings_ops::real_tools::{Outcome, Report, Request};
-use backlings_study::note::{Audience, Note};
+use backlings_study::note::Note;
 use backlings_ui::status_line::StepLine;
 use backlings_ui::verdict::{self, Viewport};
 use backlings_ui::{Style, note, output, real_report};

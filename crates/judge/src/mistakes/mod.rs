@@ -119,8 +119,8 @@ fn recognize_stopped<'a>(
     }
 }
 
-/// Like [`recognize`], but allows for messages that have been reworded. The failing tests must still
-/// match. If they match several answers, one of those must have more messages in common than the rest.
+/// Like [`recognize`], but allows for messages that have been reworded. The failing tests and at least
+/// one message must still match, and no other answer may have as many messages in common.
 fn recognize_reworded<'a>(signatures: &'a ExpectedFailures, verdict: &Verdict) -> Option<&'a str> {
     let seen = verdict.failure_summary();
     let fails_same_tests = |known: &ExpectedFailure| match verdict.unfinished {
@@ -143,7 +143,7 @@ fn recognize_reworded<'a>(signatures: &'a ExpectedFailures, verdict: &Verdict) -
         .collect();
     candidates.sort();
     let (most, name) = candidates.pop()?;
-    name.filter(|_| candidates.iter().all(|(count, _)| *count < most))
+    name.filter(|_| most > 0 && candidates.iter().all(|(count, _)| *count < most))
 }
 
 /// Returns whether the tests or the kit have changed since the messages were recorded. It reads the

@@ -24,6 +24,11 @@ fn zero_stays_zero() {
 fn two_becomes_four() {
     check(double(2), 4);
 }
+
+#[test]
+fn three_becomes_six() {
+    assert_eq!(double(3), 6);
+}
 ";
 
 /// Returns a verified course whose failure messages come from its kit.
@@ -158,10 +163,11 @@ fn slow_a_hint_survives_a_kit_change_that_rewords_the_failure() {
         })
     };
     let only_squaring = [Some("Don't square.".to_string()), None];
-    // While the record is current, failing the same test as squaring isn't enough.
-    let same_test = "if number == 7 { 0 } else { number * 2 }";
+    // While the record is current, every message has to match.
+    let same_test = "if number == 7 { 0 } else { number * number }";
     assert_eq!(hints("fresh", ["number.pow(2)", same_test]), only_squaring);
     write_kit(&course, "actual == expected", "found");
-    // Failing every test, like the stub, never is.
-    assert_eq!(hints("stale", ["number.pow(2)", "-1"]), only_squaring);
+    // Failing the same tests with other messages is never enough.
+    let unlike = "if number > 2 { 0 } else { number * 2 }";
+    assert_eq!(hints("stale", ["number.pow(2)", unlike]), only_squaring);
 }
