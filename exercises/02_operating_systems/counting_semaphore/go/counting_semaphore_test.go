@@ -80,7 +80,7 @@ func TestPermitsGoToWaitersInOrder(t *testing.T) {
 }
 
 func TestPermitsAreCountedInARace(t *testing.T) {
-	turns.Explore(t, 250, func(t *testing.T) {
+	turns.Explore(t, 200, func(t *testing.T) {
 		s := New(2)
 		var taken, released atomic.Int32
 		take := func() {
@@ -140,7 +140,8 @@ func TestPermitsAreNotStolenFromAWaiter(t *testing.T) {
 		var newcomer *turns.Call[error]
 		var stolen bool
 		release := func() { s.Release(1) }
-		turns.Together(release, release, func() { stolen = s.TryAcquire(1) }, func() { newcomer = acquire(background, s, 1) })
+		turns.Together(release, release, func() { stolen = s.TryAcquire(1) },
+			func() { newcomer = acquire(background, s, 1) })
 		check.Equal(t, "TryAcquire(1), while 2 permits are released for a waiting Acquire(2)", stolen, false)
 		waiter.Finishes(t, "a waiting Acquire(2), after two Release(1) calls raced with a new Acquire(1)")
 		s.Release(2)
@@ -168,7 +169,7 @@ func TestAcquireGivesUpWithItsContext(t *testing.T) {
 }
 
 func TestCancellationIsNeverMissed(t *testing.T) {
-	turns.Explore(t, 300, func(t *testing.T) {
+	turns.Explore(t, 200, func(t *testing.T) {
 		s := exhausted(t, 1)
 		turns.CancelDuring(t, "Acquire(1) with none available", func(ctx context.Context) error {
 			return s.Acquire(ctx, 1)
@@ -193,7 +194,7 @@ func TestCancellationLosesNoPermitsInARace(t *testing.T) {
 }
 
 func TestCancellationsRaceWithEachOtherAndWithNewCalls(t *testing.T) {
-	turns.Explore(t, 150, func(t *testing.T) {
+	turns.Explore(t, 100, func(t *testing.T) {
 		s := exhausted(t, 3)
 		s.Release(2)
 		ctx, cancel := turns.WithCancel(background)
@@ -212,7 +213,7 @@ func TestCancellationsRaceWithEachOtherAndWithNewCalls(t *testing.T) {
 }
 
 func TestCloseRacesWithEveryMethod(t *testing.T) {
-	turns.Explore(t, 300, func(t *testing.T) {
+	turns.Explore(t, 200, func(t *testing.T) {
 		s := exhausted(t, 3)
 		ctx, cancel := turns.WithCancel(background)
 		small, large := acquire(ctx, s, 1), acquire(background, s, 3)

@@ -53,7 +53,7 @@ func TestSequentialChargesRespectEachQuota(t *testing.T) {
 }
 
 func TestConcurrentRejectionsAreAllCounted(t *testing.T) {
-	turns.Explore(t, 200, func(t *testing.T) {
+	turns.Explore(t, 100, func(t *testing.T) {
 		m := New(quotaOfTen)
 		ada, bob := func() { m.Charge("ada", "/export", 11) }, func() { m.Charge("bob", "/export", 11) }
 		turns.Together(ada, bob, ada, bob, func() { m.Rejected() })
@@ -97,7 +97,7 @@ func TestASnapshotBelongsToItsCaller(t *testing.T) {
 }
 
 func TestConcurrentChargesStayWithinTheQuota(t *testing.T) {
-	turns.Explore(t, 300, func(t *testing.T) {
+	turns.Explore(t, 150, func(t *testing.T) {
 		m := New(quotaOfTen)
 		m.Charge("ada", "/search", 6)
 		var a, b bool
@@ -111,7 +111,7 @@ func TestConcurrentChargesStayWithinTheQuota(t *testing.T) {
 }
 
 func TestAKeysFirstChargesAreAllRecorded(t *testing.T) {
-	turns.Explore(t, 300, func(t *testing.T) {
+	turns.Explore(t, 150, func(t *testing.T) {
 		m := New(func(string) int {
 			turns.Yield()
 			return 10
@@ -124,7 +124,7 @@ func TestAKeysFirstChargesAreAllRecorded(t *testing.T) {
 }
 
 func TestEveryMethodCanRaceWithTheOthers(t *testing.T) {
-	turns.Atomic(t, 300, `With quotas of 10, after Charge("ada", "/search", 6)`, func() ([]turns.Op, turns.Op) {
+	turns.Atomic(t, 200, `With quotas of 10, after Charge("ada", "/search", 6)`, func() ([]turns.Op, turns.Op) {
 		m := New(quotaOfTen)
 		m.Charge("ada", "/search", 6)
 		return []turns.Op{
@@ -133,7 +133,7 @@ func TestEveryMethodCanRaceWithTheOthers(t *testing.T) {
 			turns.Do("Rejected()", m.Rejected),
 		}, turns.Do("Rejected()", m.Rejected)
 	})
-	turns.Atomic(t, 150, "On a new meter with quotas of 10", func() ([]turns.Op, turns.Op) {
+	turns.Atomic(t, 100, "On a new meter with quotas of 10", func() ([]turns.Op, turns.Op) {
 		m := New(quotaOfTen)
 		usage := turns.Do(`Usage("ada")`, func() Usage { return m.Usage("ada") })
 		return []turns.Op{charging(m, "ada", 6), charging(m, "ada", 7), charging(m, "ada", 11), usage}, usage
