@@ -1,5 +1,5 @@
 use super::DynArray;
-use counted::{Counted, counts};
+use counted::{Counted, Scenario, counts, expect, no_panic};
 use seeded::cases;
 use std::mem::ManuallyDrop;
 use std::panic::{AssertUnwindSafe, catch_unwind};
@@ -24,9 +24,9 @@ fn assert_holds<T: Copy + PartialEq + std::fmt::Debug>(
 ) {
     let got: Vec<_> = (0..array.len()).map(|i| array.get(i).copied()).collect();
     let expected: Vec<_> = expected.iter().copied().map(Some).collect();
-    assert_eq!(got, expected, "values after {after}");
+    expect!(got, expected, "values after {after}");
     let len = array.len();
-    assert_eq!(array.get(len), None, "get({len}) after {after}");
+    expect!(array.get(len), None, "get({len}) after {after}");
 }
 
 /// Checks that `operation` panics via `out_of_range(i)` on an array of `len` values and leaves the
@@ -41,6 +41,7 @@ fn assert_refuses<R>(
     with_array(values.iter().copied(), |array| {
         let capacity = array.slots.capacity();
         let call = || drop(operation(array));
+        let expected = format!("index {i} is out of range for length {len}");
         let message = match catch_unwind(AssertUnwindSafe(call)) {
             Ok(()) => panic!("{name} on an array of length {len} did not panic"),
             Err(payload) => match payload.downcast::<String>() {
@@ -48,13 +49,13 @@ fn assert_refuses<R>(
                 Err(payload) => payload.downcast::<&str>().map_or("", |text| *text).into(),
             },
         };
-        let expected = format!("index {i} is out of range for length {len}");
-        assert_eq!(
-            message, expected,
+        expect!(
+            message,
+            expected,
             "the panic message from {name} at length {len}"
         );
         assert_holds(array, values, &format!("{name} panicked"));
-        assert_eq!(
+        expect!(
             array.slots.capacity(),
             capacity,
             "the capacity after vs. before {name} panicked at length {len}"
@@ -65,8 +66,8 @@ fn assert_refuses<R>(
 #[test]
 fn insert_shifts_later_values_right() {
     with_array(['a', 'b', 'c'], |array| {
-        array.insert(1, 'x');
-        assert_eq!(
+        no_panic!(array.insert(1, 'x'), "insert(1, 'x') on [a, b, c]");
+        expect!(
             array.len(),
             4,
             "the length after insert(1, 'x') on [a, b, c]"
@@ -94,7 +95,10 @@ fn insert_at_the_length_appends() {
 fn insert_grows_a_full_array() {
     for len in 1..=20 {
         with_array(0..len, |array| {
-            array.insert(0, 99);
+            no_panic!(
+                array.insert(0, 99),
+                "insert(0, 99) on an array of length {len}"
+            );
             let expected: Vec<_> = std::iter::once(99).chain(0..len).collect();
             let after = format!("insert(0, 99) on an array of length {len}");
             assert_holds(array, &expected, &after);
@@ -106,9 +110,8 @@ fn insert_grows_a_full_array() {
 fn remove_closes_the_gap() {
     for (i, rest) in [(0, ['b', 'c']), (1, ['a', 'c']), (2, ['a', 'b'])] {
         with_array(['a', 'b', 'c'], |array| {
-            let removed = array.remove(i);
             let expected = ['a', 'b', 'c'][i];
-            assert_eq!(removed, expected, "remove({i}) on [a, b, c]");
+            expect!(array.remove(i), expected, "remove({i}) on [a, b, c]");
             assert_holds(array, &rest, &format!("remove({i}) on [a, b, c]"));
         });
     }
@@ -118,9 +121,12 @@ fn remove_closes_the_gap() {
 fn swap_remove_puts_the_last_value_into_the_gap() {
     for (i, rest) in [(0, ['d', 'b', 'c']), (1, ['a', 'd', 'c'])] {
         with_array(['a', 'b', 'c', 'd'], |array| {
-            let removed = array.swap_remove(i);
             let expected = ['a', 'b'][i];
-            assert_eq!(removed, expected, "swap_remove({i}) on [a, b, c, d]");
+            expect!(
+                array.swap_remove(i),
+                expected,
+                "swap_remove({i}) on [a, b, c, d]"
+            );
             assert_holds(array, &rest, &format!("swap_remove({i}) on [a, b, c, d]"));
         });
     }
@@ -129,9 +135,9 @@ fn swap_remove_puts_the_last_value_into_the_gap() {
 #[test]
 fn swap_remove_of_the_last_value_leaves_the_others() {
     with_array(['a', 'b'], |array| {
-        assert_eq!(array.swap_remove(1), 'b', "swap_remove(1) on [a, b]");
+        expect!(array.swap_remove(1), 'b', "swap_remove(1) on [a, b]");
         assert_holds(array, &['a'], "swap_remove(1) on [a, b]");
-        assert_eq!(array.swap_remove(0), 'a', "swap_remove(0) on [a]");
+        expect!(array.swap_remove(0), 'a', "swap_remove(0) on [a]");
         assert_holds(array, &[], "swap_remove(0) on [a]");
         assert!(array.is_empty(), "is_empty after swap_remove(0) on [a]");
     });
@@ -173,18 +179,17 @@ fn insert_and_remove_shift_only_later_values() {
     for i in 0..40_u64 {
         with_array(0..40, |array| {
             let did = counts(|| array.insert(i as usize, 99)).1;
-            assert_eq!(did.buffers, 0, "buffers allocated despite 24 free slots");
-            let puts = did.moves;
-            assert_eq!(
-                puts,
+            expect!(did.buffers, 0, "buffers allocated despite 24 free slots");
+            expect!(
+                did.moves,
                 40 - i + 1,
                 "values put into slots by insert({i}, _) at length 40"
             );
         });
         with_array(0..40, |array| {
             let did = counts(|| array.remove(i as usize)).1;
-            assert_eq!(did.buffers, 0, "buffers allocated by remove");
-            assert_eq!(
+            expect!(did.buffers, 0, "buffers allocated by remove");
+            expect!(
                 did.moves,
                 40 - i - 1,
                 "values put into slots by remove({i}) at length 40"
@@ -192,15 +197,14 @@ fn insert_and_remove_shift_only_later_values() {
         });
     }
     with_array(0..511, |array| {
-        let puts = counts(|| array.insert(511, 99)).1.moves;
-        assert_eq!(
-            puts, 1,
+        expect!(
+            counts(|| array.insert(511, 99)).1.moves,
+            1,
             "values put into slots by insert(511, _) at length 511 with one free slot"
         );
         for len in (1..=512).rev() {
-            let puts = counts(|| array.remove(0)).1.moves;
-            assert_eq!(
-                puts,
+            expect!(
+                counts(|| array.remove(0)).1.moves,
                 len - 1,
                 "values put into slots by remove(0) at length {len} with 512 slots"
             );
@@ -241,16 +245,16 @@ fn each_value_is_dropped_exactly_once() {
         });
     })
     .1;
-    assert_eq!(
+    expect!(
         (did.created, did.drops),
         (10, 10),
         "values (created, dropped)"
     );
     with_array([], |array| {
         let insert = AssertUnwindSafe(|| array.insert(1, Counted::new(7)));
-        let drops = counts(|| catch_unwind(insert)).1.drops;
-        assert_eq!(
-            drops, 1,
+        expect!(
+            counts(|| catch_unwind(insert)).1.drops,
+            1,
             "number of times the value passed to an out-of-range insert was dropped"
         );
     });
@@ -260,34 +264,34 @@ fn each_value_is_dropped_exactly_once() {
 fn behaves_like_vec_under_random_operations() {
     cases(300, |rng| {
         with_array([], |array| {
-            let (mut model, mut log) = (Vec::new(), Vec::new());
+            let (mut model, mut log) = (Vec::new(), Scenario::new("an empty array"));
             for step in 0..rng.size() {
                 let len = model.len();
                 match rng.weighted(&[5, 2, 2, 1]) {
                     0 => {
                         let i = rng.range(0..=len);
-                        log.push(format!("insert({i}, {step})"));
-                        array.insert(i, step);
+                        log.step(format!("insert({i}, {step})"));
+                        no_panic!(array.insert(i, step), "{log}");
                         model.insert(i, step);
                     }
                     1 if len > 0 => {
                         let i = rng.below(len);
-                        log.push(format!("remove({i})"));
-                        assert_eq!(array.remove(i), model.remove(i), "the last of {log:?}");
+                        log.step(format!("remove({i})"));
+                        expect!(array.remove(i), model.remove(i), "{log}");
                     }
                     2 if len > 0 => {
                         let i = rng.below(len);
-                        log.push(format!("swap_remove({i})"));
-                        let (got, expected) = (array.swap_remove(i), model.swap_remove(i));
-                        assert_eq!(got, expected, "the last of {log:?}");
+                        log.step(format!("swap_remove({i})"));
+                        let expected = model.swap_remove(i);
+                        expect!(array.swap_remove(i), expected, "{log}");
                     }
                     _ => {
-                        log.push(format!("push({step})"));
+                        log.step(format!("push({step})"));
                         array.push(step);
                         model.push(step);
                     }
                 }
-                assert_holds(array, &model, &format!("{log:?}"));
+                assert_holds(array, &model, &format!("these steps:\n{log}"));
             }
         });
     });

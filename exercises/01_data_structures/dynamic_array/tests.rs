@@ -1,5 +1,5 @@
 use super::DynArray;
-use counted::{Counted, counts};
+use counted::{Counted, Scenario, counts, expect, no_panic};
 use seeded::cases;
 use std::mem::ManuallyDrop;
 use std::panic::{AssertUnwindSafe, catch_unwind, resume_unwind};
@@ -20,13 +20,20 @@ fn values<T: Copy + std::fmt::Debug>(array: &DynArray<T>) -> Vec<Option<T>> {
 fn a_pushed_value_can_be_read_at_its_index() {
     with_array(|array| {
         for value in 0..20 {
-            array.push(value * 10);
-            let len = array.len();
-            assert_eq!(len, value + 1, "the length after {} pushes", value + 1);
+            no_panic!(array.push(value * 10), "push on an array of length {value}");
+            expect!(
+                array.len(),
+                value + 1,
+                "the length after {} pushes",
+                value + 1
+            );
         }
         for i in 0..20 {
-            let got = array.get(i);
-            assert_eq!(got, Some(&(i * 10)), "get({i}) after pushing 0, 10, .. 190");
+            expect!(
+                array.get(i),
+                Some(&(i * 10)),
+                "get({i}) after pushing 0, 10, .. 190"
+            );
         }
     });
 }
@@ -35,12 +42,12 @@ fn a_pushed_value_can_be_read_at_its_index() {
 fn get_returns_none_when_out_of_bounds() {
     with_array(|array| {
         assert!(array.is_empty(), "is_empty of a new array");
-        assert_eq!(array.get(0), None, "get(0) on an empty array");
+        expect!(array.get(0), None, "get(0) on an empty array");
         array.push('a');
         array.push('b');
         assert!(!array.is_empty(), "is_empty of an array of length 2");
         for i in [2, 3, 100, usize::MAX] {
-            assert_eq!(array.get(i), None, "get({i}) on an array of length 2");
+            expect!(array.get(i), None, "get({i}) on an array of length 2");
         }
     });
 }
@@ -48,16 +55,16 @@ fn get_returns_none_when_out_of_bounds() {
 #[test]
 fn pop_takes_the_last_value() {
     with_array(|array| {
-        assert_eq!(array.pop(), None, "pop on an empty array");
+        expect!(array.pop(), None, "pop on an empty array");
         array.push(1);
         array.push(2);
-        assert_eq!(array.pop(), Some(2), "pop after pushing 1 and 2");
-        assert_eq!(array.len(), 1, "the length after pushing 1, 2 and one pop");
+        expect!(array.pop(), Some(2), "pop after pushing 1 and 2");
+        expect!(array.len(), 1, "the length after pushing 1, 2 and one pop");
         array.push(3);
-        assert_eq!(array.pop(), Some(3), "pop after pushing 3 on [1]");
-        assert_eq!(array.pop(), Some(1), "pop on [1]");
-        assert_eq!(array.pop(), None, "pop after the last value was removed");
-        assert_eq!(
+        expect!(array.pop(), Some(3), "pop after pushing 3 on [1]");
+        expect!(array.pop(), Some(1), "pop on [1]");
+        expect!(array.pop(), None, "pop after the last value was removed");
+        expect!(
             array.len(),
             0,
             "the length after the last value was removed"
@@ -144,16 +151,23 @@ fn shrink_to_fit_leaves_no_empty_slot() {
     for len in 0..=20 {
         with_array(|array| {
             (0..len + 3).for_each(|value| array.push(value));
-            (0..3).for_each(|_| assert!(array.pop().is_some()));
+            (0..3).for_each(|_| {
+                assert!(
+                    array.pop().is_some(),
+                    "pop returned None for a nonempty array"
+                )
+            });
             array.shrink_to_fit();
-            let capacity = array.capacity();
-            assert_eq!(capacity, len, "capacity of {len} values after shrinking");
+            expect!(
+                array.capacity(),
+                len,
+                "capacity of {len} values after shrinking"
+            );
             let expected: Vec<_> = (0..len).map(Some).collect();
-            assert_eq!(values(array), expected, "values after shrink_to_fit");
-            array.push(99);
-            let got = array.get(len);
-            assert_eq!(
-                got,
+            expect!(values(array), expected, "values after shrink_to_fit");
+            no_panic!(array.push(99), "push after shrink_to_fit with {len} values");
+            expect!(
+                array.get(len),
                 Some(&99),
                 "get({len}) after shrinking and pushing one more value"
             );
@@ -163,7 +177,7 @@ fn shrink_to_fit_leaves_no_empty_slot() {
         with_array(|array| {
             (0..len).for_each(|value| array.push(value));
             array.shrink_to_fit();
-            assert_eq!(
+            expect!(
                 array.capacity(),
                 len,
                 "capacity after {len} pushes and shrink_to_fit"
@@ -182,7 +196,11 @@ fn extend_from_appends_in_order() {
         let expected: Vec<_> = [1, 2, 3, 4, 5, 10, 15, 20, 25, 30, 35, 40]
             .map(Some)
             .to_vec();
-        assert_eq!(values(array), expected);
+        expect!(
+            values(array),
+            expected,
+            "push(1), then extend_from with [2, 3, 4], with nothing, and with 5, 10, .. 40"
+        );
     });
 }
 
@@ -197,7 +215,7 @@ fn extend_by(each: u64) {
             buffers += did.buffers;
             let n = calls * each;
             let done = format!("{calls} calls to extend_from with {each} values each");
-            assert_eq!(array.len() as u64, n, "the length after {done}");
+            expect!(array.len() as u64, n, "the length after {done}");
             assert!(
                 moves <= 5 * n,
                 "{done} put {moves} values into slots, but the limit is {}",
@@ -220,7 +238,7 @@ fn one_long_extend_from_grows_geometrically() {
         let stream = std::iter::from_fn(|| values.next());
         let moves = counts(|| array.extend_from(stream)).1.moves;
         let done = "extend_from with 1,000 values and no `size_hint`";
-        assert_eq!(array.len(), 1_000, "the length after {done}");
+        expect!(array.len(), 1_000, "the length after {done}");
         assert!(
             moves <= 5_000,
             "{done} put {moves} values into slots, but the limit is 5000"
@@ -242,7 +260,11 @@ fn extend_from_does_not_overallocate() {
             // advance.
             array.extend_from((0..10_000).filter(|n| n % 100 == 0));
             let (len, capacity) = (array.len(), array.capacity());
-            assert_eq!(len, 100 * calls, "the length");
+            expect!(
+                len,
+                100 * calls,
+                "the length after {calls} calls to extend_from with 100 values each"
+            );
             let limit = 2 * len + 8;
             assert!(
                 capacity <= limit,
@@ -275,13 +297,18 @@ fn each_value_is_dropped_exactly_once() {
                 array.extend_from((0..len).map(Counted::new));
                 array.shrink_to_fit();
                 let popped = array.pop();
-                assert_eq!(popped.map(|v| *v), (0..len).next_back());
+                expect!(
+                    popped.map(|v| *v),
+                    (0..len).next_back(),
+                    "pop after extend_from(0..{len}) and shrink_to_fit"
+                );
                 array.push(Counted::new(1));
             });
         })
         .1;
-        assert_eq!(
-            did.drops, did.created,
+        expect!(
+            did.drops,
+            did.created,
             "values dropped vs. values created, for an array of length {len}"
         );
     }
@@ -293,7 +320,7 @@ fn zero_sized_values_are_dropped_too() {
         with_array(|array| (0..9).for_each(|_| array.push(Counted::new(()))));
     })
     .1;
-    assert_eq!(did.drops, 9, "`Counted<()>` values dropped, of 9 pushed");
+    expect!(did.drops, 9, "`Counted<()>` values dropped, of 9 pushed");
 }
 
 /// Extends an array of 1 value with an iterator that yields 5 and panics.
@@ -314,14 +341,17 @@ fn extend_and_panic(array: &mut DynArray<Counted<i32>>) {
 fn keeps_values_yielded_before_iterator_panics() {
     with_array(|array| {
         extend_and_panic(array);
-        assert_eq!(
+        expect!(
             array.len(),
             6,
-            "1 value before and 5 yielded before the panic"
+            "push(0)\nextend_from with an iterator that yields 5 values and then panics\nlen()"
         );
         for i in 0..6 {
-            let got = array.get(i).map(|v| *v.inner());
-            assert_eq!(got, Some(i as i32), "get({i}) after the panic");
+            expect!(
+                array.get(i).map(|v| *v.inner()),
+                Some(i as i32),
+                "get({i}) after the panic"
+            );
         }
     });
 }
@@ -329,44 +359,40 @@ fn keeps_values_yielded_before_iterator_panics() {
 #[test]
 fn after_a_panic_in_the_iterator_each_value_is_dropped_exactly_once() {
     let did = counts(|| with_array(extend_and_panic)).1;
-    assert_eq!(did.drops, did.created, "values dropped vs. values created");
+    expect!(did.drops, did.created, "values dropped vs. values created");
 }
 
 #[test]
 fn behaves_like_vec_under_random_operations() {
     cases(300, |rng| {
         with_array(|array| {
-            let (mut model, mut log) = (Vec::new(), Vec::new());
+            let (mut model, mut log) = (Vec::new(), Scenario::new("an empty array"));
             for step in 0..rng.size() {
                 match rng.weighted(&[5, 4, 1, 1]) {
                     0 => {
-                        log.push(format!("push({step})"));
-                        array.push(step);
+                        log.step(format!("push({step})"));
+                        no_panic!(array.push(step), "{log}");
                         model.push(step);
                     }
                     1 => {
-                        log.push("pop".into());
-                        assert_eq!(
-                            array.pop(),
-                            model.pop(),
-                            "the result of the last operation in {log:?}"
-                        );
+                        log.step("pop()");
+                        expect!(array.pop(), model.pop(), "{log}");
                     }
                     2 => {
-                        log.push("shrink_to_fit".into());
-                        array.shrink_to_fit();
+                        log.step("shrink_to_fit()");
+                        no_panic!(array.shrink_to_fit(), "{log}");
                     }
                     _ => {
                         let more = rng.vec(rng.size() / 8, |_| step);
-                        log.push(format!("extend_from({more:?})"));
-                        array.extend_from(more.iter().copied());
+                        log.step(format!("extend_from({more:?})"));
+                        no_panic!(array.extend_from(more.iter().copied()), "{log}");
                         model.extend(more);
                     }
                 }
                 let expected: Vec<_> = model.iter().copied().map(Some).collect();
-                assert_eq!(values(array), expected, "values after {log:?}");
+                expect!(values(array), expected, "{log}\nthe values");
                 let len = model.len();
-                assert_eq!(array.get(len), None, "get({len}) after {log:?}");
+                expect!(array.get(len), None, "{log}\nget({len})");
             }
         });
     });

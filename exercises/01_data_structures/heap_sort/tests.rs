@@ -1,5 +1,5 @@
 use super::{heap_sort, make_heap, sift_down};
-use counted::{Probe, allocations, at_most, counts};
+use counted::{Probe, allocations, at_most, counts, expect, no_panic};
 use seeded::Rng;
 use std::backtrace::Backtrace;
 use std::cmp::Ordering;
@@ -45,8 +45,9 @@ fn assert_same_elements(xs: &[usize], input: &[usize], done: &str) {
     let (mut xs_sorted, mut expected) = (xs.to_vec(), input.to_vec());
     xs_sorted.sort();
     expected.sort();
-    assert_eq!(
-        xs_sorted, expected,
+    expect!(
+        xs_sorted,
+        expected,
         "{done} produced {xs:?}; comparing its elements in sorted order"
     );
 }
@@ -59,7 +60,10 @@ fn sift_arrays_of(len: u32, pick: impl Fn(&[usize]) -> bool) {
             continue;
         }
         let mut xs = probes(&input);
-        let (_, did) = counts(|| at_most(1_000, || sift_down(&mut xs, 0)));
+        let (_, did) = no_panic!(
+            counts(|| at_most(1_000, || sift_down(&mut xs, 0))),
+            "sift_down({input:?}, 0)"
+        );
         let (xs, done) = (plain(&xs), format!("sift_down({input:?}, 0)"));
         assert_same_elements(&xs, &input, &done);
         assert_heap(&xs, 0, &done);
@@ -75,7 +79,10 @@ fn sift_arrays_of(len: u32, pick: impl Fn(&[usize]) -> bool) {
 fn make_heaps_of(len: u32) {
     for input in arrays(len) {
         let mut xs = probes(&input);
-        at_most(1_000, || make_heap(&mut xs));
+        no_panic!(
+            at_most(1_000, || make_heap(&mut xs)),
+            "make_heap({input:?})"
+        );
         let (xs, done) = (plain(&xs), format!("make_heap({input:?})"));
         assert_same_elements(&xs, &input, &done);
         assert_heap(&xs, 0, &done);
@@ -119,11 +126,11 @@ fn sift_down_continues_until_heap_property_holds() {
     }
     let mut xs = [3, 9, 8, 1, 5];
     sift_down(&mut xs, 0);
-    assert_eq!(xs, [9, 5, 8, 1, 3], "sift_down([3, 9, 8, 1, 5], 0)");
+    expect!(xs, [9, 5, 8, 1, 3], "sift_down([3, 9, 8, 1, 5], 0)");
     let mut xs: Vec<usize> = (1..1 << 18).rev().collect();
     xs[0] = 0;
     sift_down(&mut xs, 0);
-    assert_eq!(
+    expect!(
         xs.iter().position(|&x| x == 0),
         Some(131_071),
         "index of the 0 after sift_down([0, 262142, 262141, .., 1], 0)"
@@ -165,7 +172,10 @@ fn sift_down_does_not_move_element_not_less_than_its_children() {
             .enumerate()
             .map(|(i, &key)| Placed(Probe::new(key), i));
         let mut xs: Vec<Placed> = placed.collect();
-        at_most(1_000, || sift_down(&mut xs, 0));
+        no_panic!(
+            at_most(1_000, || sift_down(&mut xs, 0)),
+            "sift_down({input:?}, 0)"
+        );
         let places: Vec<usize> = xs.iter().map(|x| x.1).collect();
         assert!(
             places.is_sorted(),
@@ -179,16 +189,18 @@ fn sift_down_does_not_move_element_not_less_than_its_children() {
 fn sift_down_can_start_at_any_index() {
     for input in arrays(6) {
         let mut xs = probes(&input);
-        at_most(1_000, || sift_down(&mut xs, 2));
+        no_panic!(
+            at_most(1_000, || sift_down(&mut xs, 2)),
+            "sift_down({input:?}, 2)"
+        );
         let (xs, done) = (plain(&xs), format!("sift_down({input:?}, 2)"));
         assert_same_elements(&xs, &input, &done);
         assert_heap(&xs, 2, &done);
         let others = [0, 1, 3, 4];
-        assert_eq!(
+        expect!(
             others.map(|i| xs[i]),
             others.map(|i| input[i]),
-            "{done}: the elements at indexes 0, 1, 3 and 4 are outside the subtree at index 2 \
-             and must not move"
+            "{done}: the elements at indexes 0, 1, 3 and 4 are outside the subtree at index 2 and must not move"
         );
     }
     // The element at `root` either stays or moves down one level, where its children are equal to
@@ -207,8 +219,9 @@ fn sift_down_can_start_at_any_index() {
             let (_, did) = counts(|| at_most(1_000, || sift_down(&mut xs, root)));
             let (compared, done) = (did.comparisons, format!("sift_down({input:?}, {root})"));
             let places: Vec<usize> = xs.iter().map(|x| x.1).collect();
-            assert_eq!(
-                places, expected,
+            expect!(
+                places,
+                expected,
                 "{done}: the original index of each element"
             );
             assert!(
@@ -244,11 +257,10 @@ fn make_heap_is_linear() {
             "make_heap of 2000 elements (input: {name}) made {compared} comparisons; the limit \
              is {most}"
         );
-        assert_eq!(
+        expect!(
             flaw(&plain(&xs), 0),
             None,
-            "make_heap of 2000 elements (input: {name}): index of an element that is less than \
-             its child"
+            "make_heap of 2000 elements (input: {name}): index of an element that is less than its child"
         );
     }
     for len in 0..=32 {
@@ -266,10 +278,13 @@ fn make_heap_is_linear() {
 fn sorts_every_small_array() {
     for input in (0..=6).flat_map(arrays) {
         let mut xs = probes(&input);
-        at_most(1_000, || heap_sort(&mut xs));
+        no_panic!(
+            at_most(1_000, || heap_sort(&mut xs)),
+            "heap_sort({input:?})"
+        );
         let mut expected = input.clone();
         expected.sort();
-        assert_eq!(plain(&xs), expected, "heap_sort({input:?})");
+        expect!(plain(&xs), expected, "heap_sort({input:?})");
     }
 }
 
@@ -329,5 +344,5 @@ fn does_not_call_standard_library_sort() {
 fn nothing_is_allocated() {
     let mut xs = probes(&patterns()[3].1);
     let (_, heap) = allocations(|| at_most(3_000_000, || heap_sort(&mut xs)));
-    assert_eq!(heap.calls, 0, "allocations by heap_sort of 2000 elements");
+    expect!(heap.calls, 0, "allocations by heap_sort of 2000 elements");
 }

@@ -1,5 +1,5 @@
 use super::ProbeMap;
-use counted::{Counted, Probe, at_most, counts};
+use counted::{Counted, Probe, at_most, counts, expect};
 use seeded::cases;
 use std::collections::BTreeMap;
 use std::hash::{BuildHasher, BuildHasherDefault, DefaultHasher, Hasher};
@@ -61,24 +61,26 @@ fn get<S: BuildHasher>(map: &Map<S>, key: u32) -> Option<u32> {
 fn assert_holds<S: BuildHasher + Default>(hash: &str, keys: &[u32], absent: &[u32]) {
     let mut map = new::<S>();
     for (i, &key) in keys.iter().enumerate() {
-        let before = insert(&mut map, key);
         let inserted = &keys[..=i];
-        assert_eq!(
-            before, None,
+        expect!(
+            insert(&mut map, key),
+            None,
             "the result of the last insert in {inserted:?}, {hash}"
         );
-        assert_eq!(map.len(), i + 1, "len after insert{inserted:?}, {hash}");
+        expect!(map.len(), i + 1, "len after inserting {inserted:?}, {hash}");
         for &key in inserted {
-            let got = get(&map, key);
-            assert_eq!(
-                got,
+            expect!(
+                get(&map, key),
                 Some(key * 10),
-                "get({key}) after insert{inserted:?}, {hash}"
+                "get({key}) after inserting {inserted:?}, {hash}"
             );
         }
         for &key in absent {
-            let got = get(&map, key);
-            assert_eq!(got, None, "get({key}) after insert{inserted:?}, {hash}");
+            expect!(
+                get(&map, key),
+                None,
+                "get({key}) after inserting {inserted:?}, {hash}"
+            );
         }
     }
 }
@@ -87,7 +89,7 @@ fn assert_holds<S: BuildHasher + Default>(hash: &str, keys: &[u32], absent: &[u3
 fn an_inserted_key_is_found() {
     let map = new::<Itself>();
     assert!(map.is_empty(), "is_empty of a new map");
-    assert_eq!(get(&map, 3), None, "get(3) of an empty map");
+    expect!(get(&map, 3), None, "get(3) of an empty map");
     assert_holds::<Itself>("each key is its own hash", &[3, 6, 1], &[2, 4, 7]);
 }
 
@@ -99,14 +101,16 @@ fn handles_keys_with_the_same_home_slot() {
 #[test]
 fn collision_probes_the_next_slot() {
     let mut map = new::<Itself>();
-    (0..110).for_each(|key| assert_eq!(insert(&mut map, key), None));
+    (0..110).for_each(|key| expect!(insert(&mut map, key), None, "inserting the new key {key}"));
     let capacity = map.capacity() as u32;
     // Keys 0 to 99 fill their home slots. Ten more keys with home slot 0 then fill slots 100 to
     // 109.
     let mut map = new::<Itself>();
     let keys = || (0..100).chain((1..=10).map(|n| n * capacity));
-    keys().for_each(|key| assert_eq!(insert(&mut map, key), None));
-    let search = || keys().for_each(|key| assert_eq!(get(&map, key), Some(key * 10)));
+    keys().for_each(|key| expect!(insert(&mut map, key), None, "inserting the new key {key}"));
+    let search = || {
+        keys().for_each(|key| expect!(get(&map, key), Some(key * 10), "get({key}) among 110 keys"))
+    };
     let (reads, least) = (counts(search).1.reads, 100 + (101..=110).sum::<u64>());
     assert!(
         reads >= least,
@@ -131,12 +135,19 @@ fn insert_returns_previous_value() {
     let mut map = new::<Itself>();
     for key in [3, 11] {
         at_most(1_000, || map.insert(Probe::new(key), 1));
-        let before = at_most(1_000, || map.insert(Probe::new(key), 2));
-        assert_eq!(before, Some(1), "the second insert({key}, ..)");
-        assert_eq!(get(&map, key), Some(2), "get({key}) after that");
+        expect!(
+            at_most(1_000, || map.insert(Probe::new(key), 2)),
+            Some(1),
+            "the second insert({key}, ..)"
+        );
+        expect!(
+            get(&map, key),
+            Some(2),
+            "get({key}) after inserting it with the values 1 and 2"
+        );
     }
     assert!(!map.is_empty(), "is_empty after two inserts");
-    assert_eq!(map.len(), 2, "len after inserting 3 and 11 twice each");
+    expect!(map.len(), 2, "len after inserting 3 and 11 twice each");
 }
 
 #[test]
@@ -151,7 +162,7 @@ fn growth_keeps_all_entries() {
         (0..400).for_each(|key| _ = map.insert(Probe::new(key), key))
     });
     for key in 0..400 {
-        assert_eq!(
+        expect!(
             get(&map, key),
             Some(key),
             "get({key}) among 400 keys, all hashes equal"
@@ -169,8 +180,11 @@ fn lookup_of_missing_key_terminates() {
             "after inserting 0 to {key} no slot is empty"
         );
         for missing in 1_000..1_064 {
-            let got = get(&map, missing);
-            assert_eq!(got, None, "get({missing}) after inserting 0 to {key}");
+            expect!(
+                get(&map, missing),
+                None,
+                "get({missing}) after inserting 0 to {key}"
+            );
         }
     }
 }
@@ -183,7 +197,9 @@ fn misses_probe_few_slots_at_any_length() {
         if key % 50 == 0 || key % 64 == 63 {
             let misses = 100;
             let missing = (1_000_000..).take(misses);
-            let search = || missing.for_each(|key| assert_eq!(get(&map, key), None));
+            let search = || {
+                missing.for_each(|key| expect!(get(&map, key), None, "get({key}), a missing key"))
+            };
             let reads = counts(search).1.reads;
             assert!(
                 reads <= 16 * misses as u64,
@@ -272,7 +288,7 @@ fn each_value_is_dropped_exactly_once() {
         }
     })
     .1;
-    assert_eq!((did.created, did.drops), (70, 70), "values (made, dropped)");
+    expect!((did.created, did.drops), (70, 70), "values (made, dropped)");
 }
 
 fn compare_with_the_model<S: BuildHasher + Default>(hash: &str) {
@@ -280,16 +296,20 @@ fn compare_with_the_model<S: BuildHasher + Default>(hash: &str) {
         let (mut map, mut model) = (new::<S>(), BTreeMap::new());
         for step in 0..rng.size() as u32 {
             let key = rng.range(0..80);
-            let got = at_most(200_000, || map.insert(Probe::new(key), step));
             let expected = model.insert(key, step);
-            assert_eq!(
-                got, expected,
+            expect!(
+                at_most(200_000, || map.insert(Probe::new(key), step)),
+                expected,
                 "insert({key}, {step}) with {model:?}, {hash}"
             );
-            assert_eq!(map.len(), model.len(), "len with {model:?}, {hash}");
+            expect!(map.len(), model.len(), "len with {model:?}, {hash}");
             let key = rng.range(0..100);
-            let (got, expected) = (get(&map, key), model.get(&key).copied());
-            assert_eq!(got, expected, "get({key}) with {model:?}, {hash}");
+            let expected = model.get(&key).copied();
+            expect!(
+                get(&map, key),
+                expected,
+                "get({key}) with {model:?}, {hash}"
+            );
         }
     });
 }

@@ -1,5 +1,5 @@
 use super::LruCache;
-use counted::{Counted, allocations, counts};
+use counted::{Counted, Scenario, allocations, counts, expect};
 
 #[global_allocator]
 static ALLOC: counted::Alloc = counted::Alloc;
@@ -31,44 +31,44 @@ fn keys(cache: &Cache, expected: usize) -> Vec<u32> {
 
 #[track_caller]
 fn assert_keys<const N: usize>(cache: &Cache, expected: [u32; N], what: &str) {
-    assert_eq!(
+    expect!(
         keys(cache, N),
         expected,
-        "{what}: left is your keys (most recently used first), right is the expected keys"
+        "{what}\nthe keys, most recently used first"
     );
 }
 
 #[test]
 fn finds_inserted_entries() {
     let mut cache = cache(3, 2);
-    assert_eq!(
+    expect!(
         cache.peek(&1),
         Some(&Value(10)),
         "put(1, 10), put(2, 20), peek(1)"
     );
-    assert_eq!(
+    expect!(
         cache.get(&2),
         Some(&Value(20)),
         "put(1, 10), put(2, 20), get(2)"
     );
-    assert_eq!(cache.peek(&3), None, "put(1, 10), put(2, 20), peek(3)");
-    assert_eq!(cache.get(&3), None, "put(1, 10), put(2, 20), get(3)");
+    expect!(cache.peek(&3), None, "put(1, 10), put(2, 20), peek(3)");
+    expect!(cache.get(&3), None, "put(1, 10), put(2, 20), get(3)");
 }
 
 #[test]
 fn does_not_evict_below_capacity() {
     let mut cache = cache(3, 1);
-    assert_eq!(
+    expect!(
         cache.put(2, Value(20)),
         None,
         "capacity 3, put 1: put(2, 20)"
     );
-    assert_eq!(
+    expect!(
         cache.put(3, Value(30)),
         None,
         "capacity 3, put 1, 2: put(3, 30)"
     );
-    assert_eq!(
+    expect!(
         cache.peek(&1),
         Some(&Value(10)),
         "capacity 3, put 1, 2, 3: peek(1)"
@@ -79,7 +79,7 @@ fn does_not_evict_below_capacity() {
 fn iter_yields_most_recently_used_first() {
     let cache = cache(3, 3);
     let entries: Vec<(u32, u32)> = cache.iter().take(4).map(|(k, v)| (*k, v.0)).collect();
-    assert_eq!(entries, [(3, 30), (2, 20), (1, 10)], "put 1, 2, 3");
+    expect!(entries, [(3, 30), (2, 20), (1, 10)], "put 1, 2, 3");
 }
 
 #[test]
@@ -100,7 +100,7 @@ fn peek_does_not_change_order() {
     cache.peek(&2);
     assert_keys(&cache, [3, 2, 1], "put 1, 2, 3, peeked at 1 and 2");
     // Peeking doesn't change the order, so key 1 is still the next to be evicted.
-    assert_eq!(
+    expect!(
         cache.put(4, Value(40)),
         Some((1, Value(10))),
         "capacity 3, put 1, 2, 3, peeked at 1 and 2: put(4, 40) must evict 1"
@@ -110,14 +110,14 @@ fn peek_does_not_change_order() {
 #[test]
 fn evicts_least_recently_used_entry() {
     let mut cache = cache(2, 2);
-    assert_eq!(
+    expect!(
         cache.put(3, Value(30)),
         Some((1, Value(10))),
         "capacity 2, put 1, 2: put(3, 30) must evict 1"
     );
     assert_keys(&cache, [3, 2], "capacity 2, put 1, 2, 3");
     cache.get(&2);
-    assert_eq!(
+    expect!(
         cache.put(4, Value(40)),
         Some((3, Value(30))),
         "capacity 2, put 1, 2, 3, get 2: put(4, 40) must evict 3"
@@ -127,9 +127,9 @@ fn evicts_least_recently_used_entry() {
 #[test]
 fn an_evicted_key_is_not_found() {
     let mut cache = cache(2, 3);
-    assert_eq!(cache.peek(&1), None, "capacity 2, put 1, 2, 3: peek(1)");
-    assert_eq!(cache.get(&1), None, "capacity 2, put 1, 2, 3: get(1)");
-    assert_eq!(
+    expect!(cache.peek(&1), None, "capacity 2, put 1, 2, 3: peek(1)");
+    expect!(cache.get(&1), None, "capacity 2, put 1, 2, 3: get(1)");
+    expect!(
         cache.put(1, Value(11)),
         Some((2, Value(20))),
         "capacity 2, put 1, 2, 3: put(1, 11) adds a new entry and must evict 2"
@@ -140,19 +140,23 @@ fn an_evicted_key_is_not_found() {
 #[test]
 fn put_replaces_and_refreshes_existing_key() {
     let mut cache = cache(3, 2);
-    assert_eq!(
+    expect!(
         cache.put(1, Value(11)),
         Some((1, Value(10))),
         "put(1, 10), put(2, 20), put(1, 11): must return the replaced entry"
     );
-    assert_eq!(cache.peek(&1), Some(&Value(11)), "its new value");
+    expect!(
+        cache.peek(&1),
+        Some(&Value(11)),
+        "put(1, 10), put(2, 20), put(1, 11), peek(1)"
+    );
     assert_keys(&cache, [1, 2], "put 1, 2, 1");
 }
 
 #[test]
 fn put_with_existing_key_evicts_nothing() {
     let mut cache = cache(2, 2);
-    assert_eq!(
+    expect!(
         cache.put(2, Value(21)),
         Some((2, Value(20))),
         "capacity 2, put 1, 2: put(2, 21) must return the replaced entry"
@@ -163,15 +167,15 @@ fn put_with_existing_key_evicts_nothing() {
 #[test]
 fn a_removed_entry_is_gone_and_makes_room() {
     let mut cache = cache(2, 2);
-    assert_eq!(cache.remove(&1), Some(Value(10)), "put 1, 2, remove(1)");
-    assert_eq!(
+    expect!(cache.remove(&1), Some(Value(10)), "put 1, 2, remove(1)");
+    expect!(
         cache.remove(&1),
         None,
         "put 1, 2, removed 1, remove(1) again"
     );
-    assert_eq!(cache.peek(&1), None, "put 1, 2, removed 1, peek(1)");
+    expect!(cache.peek(&1), None, "put 1, 2, removed 1, peek(1)");
     assert_keys(&cache, [2], "put 1, 2, removed 1");
-    assert_eq!(
+    expect!(
         cache.put(3, Value(30)),
         None,
         "capacity 2, put 1, 2, removed 1: there is room for put(3, 30)"
@@ -183,12 +187,12 @@ fn a_removed_entry_is_gone_and_makes_room() {
 fn zero_capacity_put_returns_the_entry() {
     let mut cache = cache(0, 0);
     for key in [1, 2] {
-        assert_eq!(
+        expect!(
             cache.put(key, Value(10)),
             Some((key, Value(10))),
             "put({key}, 10) into a cache of capacity 0"
         );
-        assert_eq!(
+        expect!(
             cache.get(&key),
             None,
             "get({key}) from a cache of capacity 0"
@@ -225,7 +229,7 @@ fn resize_reserves_nothing() {
     let mut before = 2;
     for capacity in [1_000_000, 2, usize::MAX, 2] {
         let (gone, heap) = allocations(|| cache.resize(capacity));
-        assert_eq!(
+        expect!(
             gone,
             [],
             "capacity {before}, 2 entries: the result of resize({capacity})"
@@ -247,8 +251,8 @@ fn shrinking_evicts_least_recently_used_entries() {
     cache.resize(2);
     let what = "put 1, 2, 3, 4, get 1, resize(2)";
     assert_keys(&cache, [1, 4], what);
-    assert_eq!(cache.peek(&2), None, "{what}, peek(2)");
-    assert_eq!(
+    expect!(cache.peek(&2), None, "{what}, peek(2)");
+    expect!(
         cache.put(5, Value(50)),
         Some((4, Value(40))),
         "{what}, put(5, 50): the capacity is 2 now"
@@ -258,7 +262,7 @@ fn shrinking_evicts_least_recently_used_entries() {
 #[test]
 fn resize_returns_entries_in_eviction_order() {
     let mut cache = cache(4, 4);
-    assert_eq!(
+    expect!(
         cache.resize(1),
         [(1, Value(10)), (2, Value(20)), (3, Value(30))],
         "put 1, 2, 3, 4: the result of resize(1)"
@@ -268,16 +272,20 @@ fn resize_returns_entries_in_eviction_order() {
 #[test]
 fn growing_makes_room_for_more_entries() {
     let mut cache = cache(2, 2);
-    assert_eq!(
+    expect!(
         cache.resize(3),
         [],
         "capacity 2, put 1, 2: the result of resize(3)"
     );
-    assert_eq!(cache.put(3, Value(30)), None, "then put(3, 30)");
+    expect!(
+        cache.put(3, Value(30)),
+        None,
+        "capacity 2, put 1, 2, resize(3): put(3, 30)"
+    );
     assert_keys(&cache, [3, 2, 1], "capacity 2, put 1, 2, resize(3), put 3");
     for capacity in [256, 65_536, usize::MAX / 2 + 1, usize::MAX] {
-        assert_eq!(cache.resize(capacity), [], "3 entries, resize({capacity})");
-        assert_eq!(
+        expect!(cache.resize(capacity), [], "3 entries, resize({capacity})");
+        expect!(
             cache.put(4, Value(40)),
             None,
             "3 entries, resize({capacity}), put(4, 40)"
@@ -293,73 +301,53 @@ fn random_operations_agree_with_a_plain_list() {
         let mut cache = Cache::new(capacity);
         // The entries, from most to least recently used.
         let mut model: Vec<(u32, u32)> = Vec::new();
-        let mut done = vec![format!("new({capacity})")];
+        let mut done = Scenario::new(format!("new({capacity})"));
         for value in 0..rng.size() as u32 {
             let key = rng.below(12) as u32;
             let at = model.iter().position(|entry| entry.0 == key);
             match rng.weighted(&[8, 5, 2, 2, 1]) {
                 0 => {
-                    done.push(format!("put({key}, {value})"));
+                    done.step(format!("put({key}, {value})"));
                     let known = at.map(|at| model.remove(at));
                     model.insert(0, (key, value));
                     let evicted = (model.len() > capacity).then(|| model.pop()).flatten();
                     let expected = known.or(evicted).map(|(key, value)| (key, Value(value)));
-                    assert_eq!(
-                        cache.put(key, Value(value)),
-                        expected,
-                        "after {done:?}: left is your last answer, right the expected one"
-                    );
+                    expect!(cache.put(key, Value(value)), expected, "{done}");
                 }
                 1 => {
-                    done.push(format!("get({key})"));
+                    done.step(format!("get({key})"));
                     if let Some(at) = at {
                         model[..=at].rotate_right(1);
                     }
                     let expected = at.map(|_| Value(model[0].1));
-                    assert_eq!(
-                        cache.get(&key),
-                        expected.as_ref(),
-                        "after {done:?}: left is your last answer, right the expected one"
-                    );
+                    expect!(cache.get(&key), expected.as_ref(), "{done}");
                 }
                 2 => {
-                    done.push(format!("peek({key})"));
+                    done.step(format!("peek({key})"));
                     let expected = at.map(|at| Value(model[at].1));
-                    assert_eq!(
-                        cache.peek(&key),
-                        expected.as_ref(),
-                        "after {done:?}: left is your last answer, right the expected one"
-                    );
+                    expect!(cache.peek(&key), expected.as_ref(), "{done}");
                 }
                 3 => {
-                    done.push(format!("remove({key})"));
+                    done.step(format!("remove({key})"));
                     let expected = at.map(|at| Value(model.remove(at).1));
-                    assert_eq!(
-                        cache.remove(&key),
-                        expected,
-                        "after {done:?}: left is your last answer, right the expected one"
-                    );
+                    expect!(cache.remove(&key), expected, "{done}");
                 }
                 _ => {
                     capacity = rng.below(9);
-                    done.push(format!("resize({capacity})"));
+                    done.step(format!("resize({capacity})"));
                     let mut expected = Vec::new();
                     while model.len() > capacity {
                         expected.extend(model.pop().map(|(key, value)| (key, Value(value))));
                     }
-                    assert_eq!(
-                        cache.resize(capacity),
-                        expected,
-                        "after {done:?}: left is your last answer, right the expected one"
-                    );
+                    expect!(cache.resize(capacity), expected, "{done}");
                 }
             }
             let entries = cache.iter().take(model.len() + 3);
             let entries: Vec<(u32, u32)> = entries.map(|(k, v)| (*k, v.0)).collect();
-            assert_eq!(
-                entries, model,
-                "after {done:?}: left is your entries (most recently used first), right is the \
-                 expected entries"
+            expect!(
+                entries,
+                model,
+                "{done}\nthe entries, most recently used first"
             );
         }
     });
@@ -434,7 +422,7 @@ fn resize_evicts_without_searching() {
         cache.put(Counted::new(key), Value(key));
     }
     let (gone, did) = counts(|| cache.resize(1_000));
-    assert_eq!(
+    expect!(
         gone.len(),
         1_000,
         "entries evicted when resizing from 2,000 to 1,000"
@@ -478,7 +466,7 @@ fn iter_allocates_nothing() {
     let mut cache = cache(100, 100);
     cache.get(&50);
     let (sum, heap) = allocations(|| cache.iter().map(|(key, _)| key).sum::<u32>());
-    assert_eq!(sum, 5_050, "the sum of the keys 1 to 100");
+    expect!(sum, 5_050, "the sum of the keys 1 to 100");
     assert!(
         heap.calls == 0,
         "iterating over 100 entries allocated {} bytes; the list should already be in the right order",

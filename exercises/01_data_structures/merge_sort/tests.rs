@@ -1,5 +1,5 @@
 use super::{merge, merge_sort};
-use counted::{Probe, at_most, counts};
+use counted::{Probe, at_most, counts, expect, no_panic};
 use seeded::Rng;
 use std::backtrace::Backtrace;
 use std::cmp::Ordering;
@@ -78,18 +78,21 @@ fn sort(mut xs: Vec<Tagged>) -> Vec<Tagged> {
 
 #[test]
 fn merge_with_empty_side_returns_other_side() {
-    assert_eq!(merge(&[] as &[i32], &[]), [], "merge([], [])");
-    assert_eq!(merge(&[1, 2, 3], &[]), [1, 2, 3], "merge([1, 2, 3], [])");
-    assert_eq!(merge(&[], &[1, 2, 3]), [1, 2, 3], "merge([], [1, 2, 3])");
+    expect!(merge(&[] as &[i32], &[]), [], "merge([], [])");
+    expect!(merge(&[1, 2, 3], &[]), [1, 2, 3], "merge([1, 2, 3], [])");
+    expect!(merge(&[], &[1, 2, 3]), [1, 2, 3], "merge([], [1, 2, 3])");
 }
 
 #[test]
 fn merge_returns_all_elements_in_order() {
     each_sorted_pair(|left, right| {
-        let merged = at_most(1_000, || merge(&left, &right));
+        let merged = no_panic!(
+            at_most(1_000, || merge(&left, &right)),
+            "merge({left:?}, {right:?})"
+        );
         let mut expected = [keys(&left), keys(&right)].concat();
         expected.sort();
-        assert_eq!(
+        expect!(
             keys(&merged),
             expected,
             "keys of merge({left:?}, {right:?})"
@@ -100,12 +103,16 @@ fn merge_returns_all_elements_in_order() {
 #[test]
 fn merge_takes_equal_elements_from_the_left_first() {
     each_sorted_pair(|left, right| {
-        let merged = at_most(1_000, || merge(&left, &right));
+        let merged = no_panic!(
+            at_most(1_000, || merge(&left, &right)),
+            "merge({left:?}, {right:?})"
+        );
         let mut expected = [left.clone(), right.clone()].concat();
         expected.sort_by_key(|x| *x.key.inner());
-        let (merged, expected) = (format!("{merged:?}"), format!("{expected:?}"));
-        assert_eq!(
-            merged, expected,
+        let expected = format!("{expected:?}");
+        expect!(
+            format!("{merged:?}"),
+            expected,
             "merge({left:?}, {right:?}), shown as key.index"
         );
     });
@@ -131,8 +138,11 @@ fn merge_makes_one_comparison_per_output_element() {
 fn assert_sorts(keys_in: &[u8]) {
     let mut expected = keys_in.to_vec();
     expected.sort();
-    let sorted = keys(&sort(tag(keys_in, 0)));
-    assert_eq!(sorted, expected, "merge_sort of {keys_in:?}");
+    expect!(
+        keys(&sort(tag(keys_in, 0))),
+        expected,
+        "merge_sort of {keys_in:?}"
+    );
 }
 
 #[test]

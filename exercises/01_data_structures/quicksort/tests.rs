@@ -1,5 +1,5 @@
 use super::{partition, quicksort};
-use counted::{Budget, Probe, allocations, at_most, big_stack, counts};
+use counted::{Budget, Probe, allocations, at_most, big_stack, counts, expect, no_panic};
 use seeded::Rng;
 use std::backtrace::Backtrace;
 use std::cell::RefCell;
@@ -28,13 +28,17 @@ fn partition_all(pick: impl Fn(&[usize], usize) -> bool) {
     for input in (1..=6).flat_map(arrays) {
         for pivot in (0..input.len()).filter(|&pivot| pick(&input, pivot)) {
             let mut xs = probes(&input);
-            let equal = at_most(1_000, || partition(&mut xs, pivot));
+            let equal = no_panic!(
+                at_most(1_000, || partition(&mut xs, pivot)),
+                "partition({input:?}, {pivot})"
+            );
             let (xs, value) = (plain(&xs), input[pivot]);
             let done = format!("partition({input:?}, {pivot}) produced {xs:?}");
             let count = |less: &dyn Fn(&usize) -> bool| input.iter().filter(|x| less(x)).count();
             let expected = count(&|x| *x < value)..count(&|x| *x <= value);
-            assert_eq!(
-                equal, expected,
+            expect!(
+                &equal,
+                &expected,
                 "{done}; the range of the elements equal to {value}"
             );
             let in_order = |(i, x): (usize, &usize)| {
@@ -47,8 +51,9 @@ fn partition_all(pick: impl Fn(&[usize], usize) -> bool) {
             let (mut before, mut after) = (input.clone(), xs.clone());
             before.sort();
             after.sort();
-            assert_eq!(
-                after, before,
+            expect!(
+                after,
+                before,
                 "{done}; comparing its elements in sorted order"
             );
         }
@@ -72,7 +77,10 @@ fn sort_pattern(wanted: &str) {
     let (name, input) = patterns().into_iter().find(|p| p.0 == wanted).unwrap();
     let mut xs = probes(&input);
     let most = 4 * 2_000 * 11;
-    let (_, did) = counts(|| at_most(4_500_000, || quicksort(&mut xs)));
+    let (_, did) = no_panic!(
+        counts(|| at_most(4_500_000, || quicksort(&mut xs))),
+        "quicksort of 2000 elements (input: {name})"
+    );
     assert!(
         plain(&xs).is_sorted(),
         "2000 elements (input: {name}) did not end up sorted"
@@ -124,10 +132,13 @@ fn partition_compares_each_element_at_most_twice() {
 fn sorts_every_small_array() {
     for input in (0..=6).flat_map(arrays) {
         let mut xs = probes(&input);
-        at_most(1_000, || quicksort(&mut xs));
+        no_panic!(
+            at_most(1_000, || quicksort(&mut xs)),
+            "quicksort({input:?})"
+        );
         let mut expected = input.clone();
         expected.sort();
-        assert_eq!(plain(&xs), expected, "quicksort({input:?})");
+        expect!(plain(&xs), expected, "quicksort({input:?})");
     }
 }
 
@@ -160,12 +171,13 @@ fn equal_elements_take_n_log_n_comparisons() {
 fn nothing_is_allocated() {
     let mut xs = probes(&patterns()[2].1);
     let (_, heap) = allocations(|| at_most(4_500_000, || quicksort(&mut xs)));
-    assert_eq!(heap.calls, 0, "allocations by quicksort of 2000 elements");
+    expect!(heap.calls, 0, "allocations by quicksort of 2000 elements");
     for mirrored in [false, true] {
         let mut xs = Adversary::elements(300, mirrored);
         let (_, heap) = allocations(|| quicksort(&mut xs));
-        assert_eq!(
-            heap.calls, 0,
+        expect!(
+            heap.calls,
+            0,
             "allocations by quicksort when each pivot is bad"
         );
     }

@@ -1,5 +1,5 @@
 use super::RecencyList;
-use counted::{allocations, at_most, counts};
+use counted::{Scenario, allocations, at_most, counts, expect, no_panic};
 
 #[global_allocator]
 static ALLOC: counted::Alloc = counted::Alloc;
@@ -14,10 +14,10 @@ fn list_of<const N: usize>(values: [char; N]) -> (RecencyList<char>, [usize; N])
 /// Checks that `iter` yields the expected values, newest first.
 #[track_caller]
 fn assert_values(list: &RecencyList<char>, expected: &str, what: &str) {
-    assert_eq!(
+    expect!(
         String::from_iter(newest_first(list, expected.len())),
         expected,
-        "{what}: left is your list (newest first), right is the expected list"
+        "{what}\nthe list, newest first"
     );
 }
 
@@ -27,10 +27,10 @@ fn assert_popped(mut list: RecencyList<char>, expected: &str, what: &str) {
     let popped: String = (0..=expected.len())
         .filter_map(|_| list.pop_oldest())
         .collect();
-    assert_eq!(
-        popped, expected,
-        "{what}: left is what `pop_oldest` returned until the list was empty, right is the \
-         expected sequence"
+    expect!(
+        popped,
+        expected,
+        "{what}\nthe results of `pop_oldest` until the list is empty"
     );
 }
 
@@ -43,32 +43,31 @@ fn newest_first<T: Copy + std::fmt::Debug>(list: &RecencyList<T>, expected: usiz
 #[test]
 fn a_slot_holds_its_value() {
     let (list, slots) = list_of(['a', 'b', 'c']);
-    let values = slots.map(|slot| list.get(slot).copied());
-    assert_eq!(
-        values,
+    expect!(
+        slots.map(|slot| list.get(slot).copied()),
         [Some('a'), Some('b'), Some('c')],
-        "the slots are {slots:?}"
+        "get on the slots {slots:?}, which pushing a, b and c returned"
     );
 }
 
 #[test]
 fn pushed_values_come_newest_first() {
     let (list, _) = list_of(['a', 'b', 'c']);
-    assert_eq!(
+    expect!(
         newest_first(&list, 3),
         ['c', 'b', 'a'],
         "after pushing a, b, c"
     );
     let (list, _) = list_of([]);
-    assert_eq!(newest_first(&list, 0), [], "iterating over an empty list");
+    expect!(newest_first(&list, 0), [], "iterating over an empty list");
 }
 
 #[test]
 fn the_only_value_is_the_oldest() {
     let (mut list, _) = list_of(['a']);
-    assert_eq!(list.pop_oldest(), Some('a'), "pushed a, popped");
+    expect!(list.pop_oldest(), Some('a'), "pushed a, popped");
     assert_values(&list, "", "pushed a, popped");
-    assert_eq!(list.pop_oldest(), None, "popped from an empty list");
+    expect!(list.pop_oldest(), None, "popped from an empty list");
 }
 
 #[test]
@@ -97,7 +96,7 @@ fn a_touched_value_is_the_newest() {
             list.touch(slots[i]),
             "{what}: touch returned false for a slot that is in use"
         );
-        assert_eq!(
+        expect!(
             list.get(slots[i]),
             Some(&values[i]),
             "{what}: the value in its slot"
@@ -129,7 +128,7 @@ fn removes_value_at_any_position() {
     for (i, expected) in ["dcb", "dca", "dba", "cba"].into_iter().enumerate() {
         let (mut list, slots) = list_of(values);
         let what = format!("pushed a, b, c, d, removed {}", values[i]);
-        assert_eq!(
+        expect!(
             list.remove(slots[i]),
             Some(values[i]),
             "{what}: the result of remove"
@@ -137,7 +136,7 @@ fn removes_value_at_any_position() {
         assert_values(&list, expected, &what);
     }
     let (mut list, [slot]) = list_of(['a']);
-    assert_eq!(list.remove(slot), Some('a'), "pushed a, removed it");
+    expect!(list.remove(slot), Some('a'), "pushed a, removed it");
     assert_values(&list, "", "pushed a, removed it");
 }
 
@@ -173,15 +172,15 @@ fn rejects_slot_without_a_value() {
     let (mut list, [a, b, c]) = list_of(['a', 'b', 'c']);
     list.remove(b);
     let what = "pushed a, b, c, removed b";
-    assert_eq!(list.get(b), None, "{what}: get on b's slot");
+    expect!(list.get(b), None, "{what}: get on b's slot");
     assert!(!list.touch(b), "{what}: touch on b's slot");
-    assert_eq!(list.remove(b), None, "{what}: removed b again");
+    expect!(list.remove(b), None, "{what}: removed b again");
     let unknown = a.max(b).max(c) + 1;
     assert!(
         !list.touch(unknown),
         "{what}: touch on slot {unknown}, which was never allocated"
     );
-    assert_eq!(
+    expect!(
         list.remove(unknown),
         None,
         "{what}: remove on slot {unknown}, which was never allocated"
@@ -192,7 +191,7 @@ fn rejects_slot_without_a_value() {
         "pushed a, b, c, removed b, then tried slots that hold no value",
     );
     for slot in [256, 65_536, usize::MAX / 2 + 1, usize::MAX] {
-        assert_eq!(
+        expect!(
             (list.touch(slot), list.remove(slot)),
             (false, None),
             "{what}: touch and remove on slot {slot}, which was never allocated"
@@ -229,11 +228,10 @@ fn freed_slots_are_reused() {
             pushed.iter().for_each(|&slot| _ = list.remove(slot));
             slots.extend(pushed);
         }
-        assert_eq!(
+        expect!(
             slots.len(),
             1_100,
-            "slots used after filling with_capacity({capacity}) with 1,100 values and emptying \
-             it, twice"
+            "slots used after filling with_capacity({capacity}) with 1,100 values and emptying it, twice"
         );
     }
 }
@@ -255,71 +253,51 @@ fn random_operations_match_reference_list() {
         let mut list = RecencyList::with_capacity(0);
         // The values with their slots, newest first.
         let mut model: Vec<(usize, u32)> = Vec::new();
-        let mut done = Vec::new();
+        let mut done = Scenario::new("an empty list");
         for value in 0..rng.size() as u32 {
             let slot = rng.below(model.len() + 3);
             let at = model.iter().position(|entry| entry.0 == slot);
             match rng.weighted(&[5, 5, 3, 1]) {
                 0 => {
-                    let slot = list.push(value);
-                    done.push(format!("push({value}) = {slot}"));
+                    let slot = no_panic!(list.push(value), "{done}\npush({value})");
+                    done.step(format!("push({value}) = {slot}"));
                     let taken = model.iter().any(|entry| entry.0 == slot);
-                    assert!(!taken, "after {done:?}: this slot already holds a value");
+                    assert!(!taken, "{done}\nthis slot already holds a value");
                     model.insert(0, (slot, value));
                 }
                 1 => {
-                    done.push(format!("touch({slot})"));
-                    assert_eq!(
-                        list.touch(slot),
-                        at.is_some(),
-                        "after {done:?}: left is your last result, right is the expected result"
-                    );
+                    done.step(format!("touch({slot})"));
+                    expect!(list.touch(slot), at.is_some(), "{done}");
                     if let Some(at) = at {
                         model[..=at].rotate_right(1);
                     }
                 }
                 2 => {
-                    done.push(format!("remove({slot})"));
+                    done.step(format!("remove({slot})"));
                     let expected = at.map(|at| model.remove(at).1);
-                    assert_eq!(
-                        list.remove(slot),
-                        expected,
-                        "after {done:?}: left is your last result, right is the expected result"
-                    );
+                    expect!(list.remove(slot), expected, "{done}");
                 }
                 _ => {
-                    done.push("pop_oldest()".to_string());
+                    done.step("pop_oldest()");
                     let expected = model.pop().map(|entry| entry.1);
-                    assert_eq!(
-                        list.pop_oldest(),
-                        expected,
-                        "after {done:?}: left is your last result, right is the expected result"
-                    );
+                    expect!(list.pop_oldest(), expected, "{done}");
                 }
             }
             let expected: Vec<u32> = model.iter().map(|entry| entry.1).collect();
-            assert_eq!(
+            expect!(
                 newest_first(&list, expected.len()),
                 expected,
-                "after {done:?}: left is your list (newest first), right is the expected list"
+                "{done}\nthe list, newest first"
             );
             for &(slot, value) in &model {
-                assert_eq!(list.get(slot), Some(&value), "slot {slot} after {done:?}");
+                expect!(list.get(slot), Some(&value), "{done}\nget({slot})");
             }
         }
         while let Some((_, expected)) = model.pop() {
-            done.push("pop_oldest()".to_string());
-            assert_eq!(
-                list.pop_oldest(),
-                Some(expected),
-                "after {done:?}: left is your last result, right is the expected result"
-            );
+            done.step("pop_oldest()");
+            expect!(list.pop_oldest(), Some(expected), "{done}");
         }
-        assert_eq!(
-            list.pop_oldest(),
-            None,
-            "from the empty list, after {done:?}"
-        );
+        expect!(list.pop_oldest(), None, "{done}\npop_oldest()");
     });
 }
 
@@ -368,7 +346,7 @@ fn operations_take_constant_time() {
     ] {
         let work = || match name {
             "push without a free slot" => slots.extend((0..N).map(|i| list.push(i))),
-            "next of iter" => assert_eq!(
+            "next of iter" => expect!(
                 newest_first(&list, N).len(),
                 N,
                 "number of values yielded by iter"

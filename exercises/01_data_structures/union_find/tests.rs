@@ -1,5 +1,5 @@
 use super::{DisjointSet, LinkUp, first_connected};
-use counted::{at_most, counts, ends, small_stack};
+use counted::{at_most, counts, ends, expect, lines_with, small_stack};
 use seeded::Rng;
 
 /// Returns the smallest member of each element's set according to `find`, or `None` if `find`
@@ -23,13 +23,13 @@ fn each_element_starts_in_its_own_set() {
         doing.note(|| "4 new elements".into());
         let mut sets = DisjointSet::new(4);
         let expected: Vec<_> = (0..4).map(Some).collect();
-        assert_eq!(
+        expect!(
             groups(&mut sets, 4),
             expected,
             "the smallest member of each set, for 4 new elements"
         );
-        assert_eq!(sets.sets(), 4, "the number of sets, for 4 new elements");
-        assert_eq!(sets.size_of(2), 1, "size_of(2), for 4 new elements");
+        expect!(sets.sets(), 4, "the number of sets, for 4 new elements");
+        expect!(sets.size_of(2), 1, "size_of(2), for 4 new elements");
     });
 }
 
@@ -42,12 +42,12 @@ fn union_merges_two_sets() {
             sets.union(0, 1),
             "union(0, 1) of 3 elements should return true, because they were in different sets"
         );
-        assert_eq!(
+        expect!(
             groups(&mut sets, 3),
             [Some(0), Some(0), Some(2)],
-            "union(0, 1) of 3 elements"
+            "union(0, 1) of 3 elements\nthe smallest member of each element's set"
         );
-        assert_eq!(
+        expect!(
             sets.sets(),
             2,
             "union(0, 1) of 3 elements: the number of sets"
@@ -67,16 +67,16 @@ fn union_merges_entire_sets() {
             );
         }
         let expected = [Some(0), Some(0), Some(0), Some(0), Some(4)];
-        assert_eq!(
+        expect!(
             groups(&mut sets, 5),
             expected,
-            "union(0, 1), union(2, 3), union(1, 3) of 5 elements"
+            "union(0, 1), union(2, 3), union(1, 3) of 5 elements\nthe smallest member of each element's set"
         );
         let sizes: Vec<usize> = (0..5).map(|x| sets.size_of(x)).collect();
-        assert_eq!(
+        expect!(
             sizes,
             [4, 4, 4, 4, 1],
-            "size_of(0), .., size_of(4) after the unions"
+            "size_of(0), .., size_of(4) after union(0, 1), union(2, 3), union(1, 3)"
         );
     });
     ends(|doing| {
@@ -87,7 +87,7 @@ fn union_merges_entire_sets() {
             sets.union(a, b);
         }
         for x in [0, N - 1, N / 3] {
-            assert_eq!(sets.size_of(x), N, "{what}: size_of({x})");
+            expect!(sets.size_of(x), N, "{what}: size_of({x})");
         }
     });
 }
@@ -106,13 +106,10 @@ fn a_union_within_a_set_changes_nothing() {
                  because they were already in the same set"
             );
         }
-        assert_eq!(
-            sets.sets(),
-            2,
-            "the number of sets, which are [0, 1, 2] and [3]"
-        );
-        assert_eq!(sets.size_of(0), 3, "size_of(0) in [0, 1, 2]");
-        assert_eq!(sets.size_of(3), 1, "size_of(3) in [3]");
+        let what = "4 elements\nunion(0, 1)\nunion(1, 2)\nfour unions within a set";
+        expect!(sets.sets(), 2, "{what}\nthe number of sets");
+        expect!(sets.size_of(0), 3, "{what}\nsize_of(0)");
+        expect!(sets.size_of(3), 1, "{what}\nsize_of(3)");
     });
 }
 
@@ -133,31 +130,28 @@ fn random_unions_match_the_model() {
                         done.len()
                     )
                 });
-                let what = || format!("{n} elements, after the unions {done:?}");
-                let two = labels[a] != labels[b];
-                assert_eq!(
-                    sets.union(a, b),
-                    two,
-                    "{}: return value of the last union",
-                    what()
+                let what = format_args!(
+                    "{n} elements\n{}",
+                    lines_with(&done, |(a, b)| format!("union({a}, {b})"))
                 );
+                let two = labels[a] != labels[b];
+                expect!(sets.union(a, b), two, "{what}");
                 let (kept, gone) = (labels[a].min(labels[b]), labels[a].max(labels[b]));
                 labels
                     .iter_mut()
                     .filter(|label| **label == gone)
                     .for_each(|label| *label = kept);
                 let expected: Vec<_> = labels.iter().copied().map(Some).collect();
-                assert_eq!(
+                expect!(
                     groups(&mut sets, n),
                     expected,
-                    "{}: the smallest member of each element's set",
-                    what()
+                    "{what}\nthe smallest member of each element's set"
                 );
                 let x = rng.below(n);
                 let size = labels.iter().filter(|label| **label == labels[x]).count();
-                assert_eq!(sets.size_of(x), size, "{}: size_of({x})", what());
+                expect!(sets.size_of(x), size, "{what}\nsize_of({x})");
                 let count = (0..n).filter(|&x| labels[x] == x).count();
-                assert_eq!(sets.sets(), count, "{}: the number of sets", what());
+                expect!(sets.sets(), count, "{what}\nthe number of sets");
             }
         });
     });
@@ -178,18 +172,18 @@ fn first_connected_returns_time_of_the_last_needed_link() {
             link_up(8, 3, 0),
             link_up(9, 1, 3),
         ];
-        assert_eq!(
+        expect!(
             first_connected(4, &log),
             Some(8),
             "first_connected of 4 machines in {log:?}"
         );
-        assert_eq!(
+        expect!(
             first_connected(3, &log[..3]),
             Some(5),
             "first_connected of 3 machines in {:?}",
             &log[..3]
         );
-        assert_eq!(
+        expect!(
             first_connected(5, &log),
             None,
             "first_connected of 5 machines in {log:?}"
@@ -207,7 +201,7 @@ fn the_log_may_be_in_any_order() {
             link_up(4, 0, 2),
             link_up(4, 2, 1),
         ];
-        assert_eq!(
+        expect!(
             first_connected(3, &log),
             Some(4),
             "first_connected of 3 machines in {log:?}"
@@ -231,7 +225,7 @@ fn the_log_may_be_in_any_order() {
             let log = links.map(|(at, a, b)| link_up(at, a, b));
             let what = format!("first_connected of {n} machines in {log:?}");
             doing.note(|| what.clone());
-            assert_eq!(first_connected(n, &log), expected, "{what}");
+            expect!(first_connected(n, &log), expected, "{what}");
         }
     });
 }
@@ -242,7 +236,7 @@ fn every_u64_is_a_valid_timestamp() {
         doing.note(|| "first_connected".into());
         for last in [1 << 32, u64::MAX] {
             let log = [link_up(last, 0, 1), link_up(7, 1, 2)];
-            assert_eq!(
+            expect!(
                 first_connected(3, &log),
                 Some(last),
                 "first_connected of 3 machines in {log:?}"
@@ -255,23 +249,23 @@ fn every_u64_is_a_valid_timestamp() {
 fn one_machine_is_connected_from_the_start() {
     ends(|doing| {
         doing.note(|| "first_connected".into());
-        assert_eq!(
+        expect!(
             first_connected(1, &[]),
             Some(0),
             "first_connected of 1 machine without links"
         );
-        assert_eq!(
+        expect!(
             first_connected(0, &[]),
             Some(0),
             "first_connected of 0 machines"
         );
         let log = [link_up(7, 0, 0)];
-        assert_eq!(
+        expect!(
             first_connected(1, &log),
             Some(0),
             "first_connected of 1 machine in {log:?}"
         );
-        assert_eq!(
+        expect!(
             first_connected(2, &log),
             None,
             "first_connected of 2 machines in {log:?}"
@@ -429,11 +423,10 @@ fn a_chain_of_parents_does_not_overflow_the_stack() {
         small_stack(64, || {
             let mut sets = DisjointSet::new(N);
             sets.parent = (0..N).map(|i| (i + 1).min(N - 1)).collect();
-            assert_eq!(
+            expect!(
                 sets.find(0),
                 N - 1,
-                "find(0), where each of {N} elements has the next one as its parent and the \
-                 last one is the root"
+                "find(0), where each of {N} elements has the next one as its parent and the last one is the root"
             );
         });
     });

@@ -1,4 +1,5 @@
 use super::time_slices;
+use counted::expect;
 
 fn check(work: &[u32], quantum: u32) {
     let (mut left, mut expected) = (work.to_vec(), Vec::new());
@@ -8,10 +9,10 @@ fn check(work: &[u32], quantum: u32) {
             *n = n.saturating_sub(quantum);
         }
     }
-    let got = time_slices(work, quantum);
-    assert!(
-        got == expected,
-        "work {work:?}, quantum {quantum}: expected {expected:?}, got {got:?}"
+    expect!(
+        time_slices(work, quantum),
+        expected,
+        "work {work:?}, quantum {quantum}\nthe turns, as (task, ticks)"
     );
 }
 
@@ -54,10 +55,11 @@ fn handles_many_tasks_and_many_turns() {
         let turns = time_slices(&vec![ticks; tasks], 1);
         let all = tasks * ticks as usize;
         for i in 0..=all {
-            let (expected, got) = ((i < all).then_some((i % tasks, 1)), turns.get(i).copied());
-            assert!(
-                got == expected,
-                "{tasks} tasks of {ticks} ticks, quantum 1, turn {i}: expected {expected:?}, got {got:?}"
+            let expected = (i < all).then_some((i % tasks, 1));
+            expect!(
+                turns.get(i).copied(),
+                expected,
+                "{tasks} tasks of {ticks} ticks, quantum 1, turn {i}"
             );
         }
     }

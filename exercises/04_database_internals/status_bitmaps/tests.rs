@@ -1,17 +1,24 @@
 use super::Column;
+use counted::no_panic;
 
 fn check(rows: &[Option<u8>]) {
-    let column = Column::new(rows);
+    let column = no_panic!(Column::new(rows), "Column::new({rows:?})");
     for value in [0, 1, 2, 64, 128, 200, 255] {
         for (name, got) in [
-            ("eq", Column::eq(&column, value)),
-            ("not_eq", column.not_eq(value)),
+            (
+                "eq",
+                no_panic!(Column::eq(&column, value), "eq({value}) of {rows:?}"),
+            ),
+            (
+                "not_eq",
+                no_panic!(column.not_eq(value), "not_eq({value}) of {rows:?}"),
+            ),
         ] {
             let fits = |&i: &usize| rows[i].is_some_and(|v| (v == value) == (name == "eq"));
             let expected: u64 = (0..rows.len()).filter(fits).map(|i| 1 << i).sum();
             assert!(
                 got == expected,
-                "{name}({value}) of {rows:?}:\nexpected {expected:#b}, got {got:#b}"
+                "{name}({value}) of {rows:?}\nexpected: {expected:#b}\nactual:   {got:#b}"
             );
         }
     }

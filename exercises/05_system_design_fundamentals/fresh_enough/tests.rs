@@ -1,19 +1,21 @@
 use super::{Session, route};
+use counted::expect;
 
 #[track_caller]
 fn check(seen: u64, copies: &[u64], expected: Option<usize>) -> u64 {
     let mut session = Session { seen };
-    let got = route(&mut session, copies);
-    assert!(
-        got == expected,
-        "seen {seen}, replicas at {copies:?}: expected {expected:?}, got {got:?}"
+    let what = format_args!("the session has seen {seen}, and the replicas are at {copies:?}");
+    expect!(
+        route(&mut session, copies),
+        expected,
+        "{what}\nthe index of the chosen replica"
     );
-    let (expected, got) = (expected.map_or(seen, |copy| copies[copy]), session.seen);
-    assert!(
-        got == expected,
-        "seen {seen}, replicas at {copies:?}: expected seen to be {expected} afterward, got {got}"
+    expect!(
+        session.seen,
+        expected.map_or(seen, |copy| copies[copy]),
+        "{what}\n`seen` afterward"
     );
-    got
+    session.seen
 }
 
 #[test]

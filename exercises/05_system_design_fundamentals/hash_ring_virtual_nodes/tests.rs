@@ -1,5 +1,5 @@
 use super::{Ring, jump_hash};
-use counted::{Probe, counts};
+use counted::{Probe, counts, expect, no_panic};
 use seeded::Rng;
 use std::cell::Cell;
 
@@ -38,7 +38,7 @@ impl Test {
             ring: Ring::new(hash),
             hash,
             points: Vec::new(),
-            done: "new".into(),
+            done: "an empty ring".into(),
         };
         for &(node, weight) in nodes {
             test.add(node, weight);
@@ -47,8 +47,8 @@ impl Test {
     }
 
     fn add(&mut self, node: u32, weight: u32) {
-        self.done += &format!(", add({node}, {weight})");
-        self.ring.add(node, weight);
+        self.done += &format!("\nadd(node: {node}, weight: {weight})");
+        no_panic!(self.ring.add(node, weight), "{}", self.done);
         self.points.retain(|point| point.1 != node);
         for number in 0..100 * weight {
             self.points
@@ -58,8 +58,8 @@ impl Test {
     }
 
     fn remove(&mut self, node: u32) {
-        self.done += &format!(", remove({node})");
-        self.ring.remove(node);
+        self.done += &format!("\nremove(node: {node})");
+        no_panic!(self.ring.remove(node), "{}", self.done);
         self.points.retain(|point| point.1 != node);
     }
 
@@ -75,11 +75,11 @@ impl Test {
         let key = format!("@{place}");
         let hash = *(self.hash)(&key).inner();
         let walk = self.walk(hash);
-        let (expected, got) = (walk.first().map(|point| point.1), self.ring.owner(&key));
-        assert!(
-            got == expected,
-            "{}\nowner of a key with hash {hash}: expected {expected:?}, got {got:?}\nthe next \
-             points (position, node) should be {:?}",
+        let expected = walk.first().map(|point| point.1);
+        expect!(
+            self.ring.owner(&key),
+            expected,
+            "{}\nowner of a key with hash {hash}\nthe next points (position, node) should be {:?}",
             self.done,
             &walk[..walk.len().min(3)]
         );
@@ -103,10 +103,10 @@ impl Test {
                 expected.push(node);
             }
         }
-        let got = self.ring.replicas(&format!("@{hash}"), n);
-        assert!(
-            got == expected,
-            "{}\n{n} replicas of a key with hash {hash}: expected {expected:?}, got {got:?}",
+        expect!(
+            self.ring.replicas(&format!("@{hash}"), n),
+            expected,
+            "{}\n{n} replicas of a key with hash {hash}",
             self.done
         );
     }
@@ -191,10 +191,10 @@ fn key_is_hashed_unmodified() {
     for key in ["", "Ann", "BOB", " ann ", " bob\n", "zoë", "7#5"] {
         let node = test.walk(*wide(key).inner())[0].1;
         let expected = (Some(node), vec![node]);
-        let got = (test.ring.owner(key), test.ring.replicas(key, 1));
-        assert!(
-            got == expected,
-            "nodes 1 to 9, owner and 1 replica of {key:?}: expected {expected:?}, got {got:?}"
+        expect!(
+            (test.ring.owner(key), test.ring.replicas(key, 1)),
+            expected,
+            "nodes 1 to 9, owner and 1 replica of {key:?}"
         );
     }
 }
@@ -287,10 +287,10 @@ fn jump_hash_matches_known_values() {
         (u64::MAX, 2_000_000_000, 699_554_662),
         (2_313_046_976_756_913_067, u32::MAX, 2_147_483_648),
     ] {
-        let got = jump_hash(key, shards);
-        assert!(
-            got == expected,
-            "jump_hash({key}, {shards}): expected {expected}, got {got}"
+        expect!(
+            jump_hash(key, shards),
+            expected,
+            "jump_hash({key}, {shards})"
         );
     }
 }

@@ -1,4 +1,5 @@
 use super::{Unavailable, Versioned, read};
+use counted::{expect, lines};
 
 const fn says(value: u32, counter: u64, writer: char) -> Option<Versioned> {
     Some(Versioned {
@@ -14,18 +15,12 @@ const RIVAL: Option<Versioned> = says(5, 2, 'D');
 
 #[track_caller]
 fn check(answers: &[Option<Versioned>], expected: Option<Versioned>) {
-    let (expected, got) = (expected.ok_or(Unavailable), read(answers));
-    let shown = || {
-        answers
-            .iter()
-            .map(|answer| format!("  {answer:?}\n"))
-            .collect::<String>()
-    };
-    assert!(
-        got == expected,
-        "{} replicas:\n{}expected {expected:?}, got {got:?}",
+    expect!(
+        read(answers),
+        expected.ok_or(Unavailable),
+        "the responses of {} replicas:\n{}",
         answers.len(),
-        shown()
+        lines(answers)
     );
 }
 

@@ -1,27 +1,16 @@
 use super::SmoothWrr;
-
-/// Formats the most recent calls for a failure message.
-fn last(done: &[String]) -> String {
-    let skipped = done.len().saturating_sub(12);
-    let calls = done[skipped..].join("\n");
-    match skipped {
-        0 => calls,
-        _ => format!("({skipped} earlier lines)\n{calls}"),
-    }
-}
+use counted::{Scenario, expect};
 
 struct Test {
     balancer: SmoothWrr,
-    weights: Vec<u32>,
-    done: Vec<String>,
+    done: Scenario,
 }
 
 impl Test {
     fn new(weights: &[u32]) -> Self {
         Self {
             balancer: SmoothWrr::new(weights),
-            weights: weights.to_vec(),
-            done: Vec::new(),
+            done: Scenario::new(format!("new(weights: {weights:?})")),
         }
     }
 
@@ -29,26 +18,22 @@ impl Test {
     #[track_caller]
     fn picks(&mut self, expected: &str) {
         let show = |pick: Option<usize>| pick.map_or("-".into(), |server| server.to_string());
-        let got: String = expected
-            .chars()
-            .map(|_| show(self.balancer.pick()))
-            .collect();
-        self.done.push(format!("{} x pick()", expected.len()));
-        assert!(
-            got == expected,
-            "new({:?})\n{}: expected the servers {expected}, got {got} (- is None)",
-            self.weights,
-            last(&self.done)
+        self.done.step(format!("{} x pick()", expected.len()));
+        expect!(
+            String::from_iter(expected.chars().map(|_| show(self.balancer.pick()))),
+            expected,
+            "{}\nthe servers picked, one digit each (- is None)",
+            self.done
         );
     }
 
     fn set_up(&mut self, server: usize, up: bool) {
-        self.done.push(format!("set_up({server}, {up})"));
+        self.done.step(format!("set_up({server}, {up})"));
         self.balancer.set_up(server, up);
     }
 
     fn set_weight(&mut self, server: usize, weight: u32) {
-        self.done.push(format!("set_weight({server}, {weight})"));
+        self.done.step(format!("set_weight({server}, {weight})"));
         self.balancer.set_weight(server, weight);
     }
 }

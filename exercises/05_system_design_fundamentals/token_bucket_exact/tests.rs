@@ -1,18 +1,9 @@
 use super::{Denied, TokenBucket};
+use counted::{Scenario, expect};
 use std::time::Duration;
 
 const SECOND: u64 = 1_000_000_000;
 const DAY: u64 = 86_400 * SECOND;
-
-/// Formats the most recent calls for a failure message.
-fn last(done: &[String]) -> String {
-    let skipped = done.len().saturating_sub(12);
-    let calls = done[skipped..].join("\n");
-    match skipped {
-        0 => calls,
-        _ => format!("({skipped} earlier lines)\n{calls}"),
-    }
-}
 
 fn after(nanos: u64) -> Result<(), Denied> {
     Err(Denied::After(Duration::from_nanos(nanos)))
@@ -20,8 +11,7 @@ fn after(nanos: u64) -> Result<(), Denied> {
 
 struct Test {
     bucket: TokenBucket,
-    made: String,
-    done: Vec<String>,
+    done: Scenario,
 }
 
 impl Test {
@@ -29,8 +19,9 @@ impl Test {
         let now = Duration::from_nanos(now);
         Self {
             bucket: TokenBucket::new(capacity, per_sec, now),
-            made: format!("new({capacity}, {per_sec}, {now:?})"),
-            done: Vec::new(),
+            done: Scenario::new(format!(
+                "new(capacity: {capacity}, per_sec: {per_sec}, now: {now:?})"
+            )),
         }
     }
 
@@ -43,14 +34,8 @@ impl Test {
     #[track_caller]
     fn take(&mut self, n: u32, now: u64, expected: Result<(), Denied>) {
         let now = Duration::from_nanos(now);
-        self.done.push(format!("try_take({n}, {now:?})"));
-        let got = self.bucket.try_take(n, now);
-        assert!(
-            got == expected,
-            "{}\n{}: expected {expected:?}, got {got:?}",
-            self.made,
-            last(&self.done)
-        );
+        self.done.step(format!("try_take({n}, now: {now:?})"));
+        expect!(self.bucket.try_take(n, now), expected, "{}", self.done);
     }
 }
 

@@ -1,43 +1,32 @@
 use super::TtlCache;
-
-/// Formats the most recent calls for a failure message.
-fn last(done: &[String]) -> String {
-    let skipped = done.len().saturating_sub(12);
-    let calls = done[skipped..].join("\n");
-    match skipped {
-        0 => calls,
-        _ => format!("({skipped} earlier lines)\n{calls}"),
-    }
-}
+use counted::{Scenario, expect, no_panic};
 
 struct Test {
     cache: TtlCache,
-    ttl: u64,
-    done: Vec<String>,
+    done: Scenario,
 }
 
 impl Test {
     fn new(ttl: u64) -> Self {
         Self {
             cache: TtlCache::new(ttl),
-            ttl,
-            done: Vec::new(),
+            done: Scenario::new(format!("new(ttl: {ttl})")),
         }
     }
 
     fn put(&mut self, key: &str, value: &str, now: u64) {
-        self.done.push(format!("put({key:?}, {value:?}, {now})"));
-        self.cache.put(key, value, now);
+        self.done
+            .step(format!("put({key:?}, {value:?}, now: {now})"));
+        no_panic!(self.cache.put(key, value, now), "{}", self.done);
     }
 
     #[track_caller]
     fn get(&self, key: &str, now: u64, expected: Option<&str>) {
-        let got = self.cache.get(key, now);
-        assert!(
-            got == expected,
-            "new({})\n{}\nget({key:?}, {now}): expected {expected:?}, got {got:?}",
-            self.ttl,
-            last(&self.done)
+        expect!(
+            self.cache.get(key, now),
+            expected,
+            "{}\nget({key:?}, now: {now})",
+            self.done
         );
     }
 }

@@ -1,4 +1,5 @@
 use super::{RetryAt, ShardClock, ShardMap, compose, split};
+use counted::expect;
 
 #[test]
 fn an_id_is_time_then_shard_then_sequence() {
@@ -7,10 +8,8 @@ fn an_id_is_time_then_shard_then_sequence() {
         .chain((0..64).map(|bit| 1 << bit))
     {
         let parts = parts(id);
-        let got = compose(parts.0, parts.1, parts.2);
-        assert!(got == id, "compose{parts:?}: expected {id}, got {got}");
-        let got = split(id);
-        assert!(got == parts, "split({id}): expected {parts:?}, got {got:?}");
+        expect!(compose(parts.0, parts.1, parts.2), id, "compose{parts:?}");
+        expect!(split(id), parts, "split({id}), as (ms, shard, sequence)");
     }
 }
 
@@ -102,17 +101,22 @@ fn run(shard: u16, bursts: &[(u64, usize)], restarts: bool) {
         if now > latest {
             (latest, used) = (now, 0);
         }
-        for _ in 0..calls {
+        for call in 0..calls {
+            let restart = if restarts && call == 0 {
+                "the generator restarts\n"
+            } else {
+                ""
+            };
             let expected = if used < 1024 {
                 Ok((latest, shard, used))
             } else {
                 Err(RetryAt(latest + 1))
             };
             let before = last.map(parts);
-            let got = clock.next_id(now).inspect(|&id| last = Some(id)).map(parts);
-            assert!(
-                got == expected,
-                "next_id({now}) after {before:?}, as (ms, shard, sequence): expected {expected:?}, got {got:?}"
+            expect!(
+                clock.next_id(now).inspect(|&id| last = Some(id)).map(parts),
+                expected,
+                "the last ID, as (ms, shard, sequence), is {before:?}\n{restart}next_id(now: {now})"
             );
             used += 1;
         }

@@ -1,11 +1,12 @@
 use super::ready;
+use counted::expect;
 
 #[track_caller]
 fn check(write: &[u64], from: usize, applied: &[u64], expected: bool) {
-    let got = ready(write, from, applied);
-    assert!(
-        got == expected,
-        "the write {write:?} from replica {from}, with {applied:?} applied: expected {expected}, got {got}"
+    expect!(
+        ready(write, from, applied),
+        expected,
+        "the write {write:?} from replica {from}, with {applied:?} applied"
     );
 }
 

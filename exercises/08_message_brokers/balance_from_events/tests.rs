@@ -1,12 +1,5 @@
 use super::{Event, balance};
-
-#[track_caller]
-fn same<T: PartialEq + std::fmt::Debug>(what: &str, got: T, expected: T) {
-    assert!(
-        got == expected,
-        "{what}: expected {expected:?}, got {got:?}"
-    );
-}
+use counted::expect;
 
 fn check(changes: &[i64], version: usize) {
     let events: Vec<_> = changes
@@ -17,10 +10,10 @@ fn check(changes: &[i64], version: usize) {
             _ => Event::Withdrew(-cents),
         })
         .collect();
-    same(
-        &format!("balance({events:?}, {version})"),
+    expect!(
         balance(&events, version),
-        changes[..version.min(changes.len())].iter().sum(),
+        changes[..version.min(changes.len())].iter().sum::<i64>(),
+        "balance({events:?}, {version})"
     );
 }
 
@@ -30,11 +23,11 @@ fn events_add_up() {
     check(&[0, i64::MAX, -2], 3);
     check(&[0, -i64::MAX, 2], 3);
     let events = [Event::Deposited(-5), Event::Withdrew(-2)];
-    same(&format!("balance({events:?}, 2)"), balance(&events, 2), -3);
-    same(
-        "70,000 deposits of 1, version 69,999",
+    expect!(balance(&events, 2), -3, "balance({events:?}, 2)");
+    expect!(
         balance(&vec![Event::Deposited(1); 70_000], 69_999),
         69_999,
+        "70,000 deposits of 1, version 69,999"
     );
 }
 

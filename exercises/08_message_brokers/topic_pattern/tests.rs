@@ -2,22 +2,15 @@ use super::{
     Part::{self, Hash, Star, Word},
     fits, topic_matches,
 };
+use counted::expect;
 use std::cell::Cell;
-
-#[track_caller]
-fn same<T: PartialEq + std::fmt::Debug>(what: &str, got: T, expected: T) {
-    assert!(
-        got == expected,
-        "{what}: expected {expected:?}, got {got:?}"
-    );
-}
 
 fn check(pattern: &str, yes: &[&str], no: &[&str]) {
     for key in yes.iter().chain(no) {
-        same(
-            &format!("pattern {pattern:?}, key {key:?}"),
+        expect!(
             topic_matches(pattern, key),
             yes.contains(key),
+            "pattern {pattern:?}, key {key:?}"
         );
     }
 }
@@ -31,10 +24,10 @@ fn literal_word_matches_itself() {
 fn star_matches_exactly_one_word() {
     check("order.*", &["order.paid"], &["order", "order.paid.eu"]);
     for words in [44, 299, 300, 301] {
-        same(
-            &format!("300 * wildcards against {words} words"),
+        expect!(
             fits(&[Star; 300], &vec![0; words]),
             words == 300,
+            "300 * wildcards against {words} words"
         );
     }
 }
@@ -54,7 +47,7 @@ fn hash_matches_zero_or_more_words() {
         &["a.b", "a.c.c.b"],
     );
     check("#.a.a.b.#.b.#", &["a.a.a.b.b"], &["b.a.a.b"]);
-    same("# against 300 words", fits(&[Hash], &[0; 300]), true);
+    expect!(fits(&[Hash], &[0; 300]), true, "# against 300 words");
 }
 
 fn definition(pattern: &[Part<usize>], key: &[usize]) -> bool {
@@ -84,11 +77,8 @@ fn all_short_patterns_follow_the_definition() {
             .map(|&i| [Word(0), Word(1), Star, Hash][i])
             .collect();
         for key in &keys {
-            let (got, expected) = (fits(&pattern, key), definition(&pattern, key));
-            assert!(
-                got == expected,
-                "fits({pattern:?}, {key:?}): expected {expected}, got {got}"
-            );
+            let expected = definition(&pattern, key);
+            expect!(fits(&pattern, key), expected, "fits({pattern:?}, {key:?})");
         }
     }
 }
@@ -113,12 +103,10 @@ fn many_hashes_need_few_comparisons() {
         let a = Counting('a', &left);
         let mut pattern = [Hash, Word(a)].repeat(20);
         pattern.insert(20, Word(Counting(last, &left)));
-        same(
-            &format!(
-                "#.a repeated 20 times with {last} in the middle, against a repeated 130 times"
-            ),
+        expect!(
             fits(&pattern, &[a; 130]),
             last == 'a',
+            "#.a repeated 20 times with {last} in the middle, against a repeated 130 times"
         );
     }
     // The key contains every word in the pattern, and both ends match. Only the order is wrong.
@@ -126,9 +114,9 @@ fn many_hashes_need_few_comparisons() {
     let [a, b] = ['a', 'b'].map(|word| Counting(word, &left));
     let (mut pattern, mut key) = ([Hash, Word(a)].repeat(20), [a; 130]);
     (pattern[21], key[1]) = (Word(b), b);
-    same(
-        "#.a repeated 20 times with b in the middle, against a.b followed by a repeated 128 times",
+    expect!(
         fits(&pattern, &key),
         false,
+        "#.a repeated 20 times with b in the middle, against a.b followed by a repeated 128 times"
     );
 }

@@ -1,5 +1,6 @@
 use super::Refusal::{self, Expired, NotForUs, NotYet};
 use super::{Claims, check};
+use counted::expect;
 
 const US: &[&str] = &["billing"];
 
@@ -8,10 +9,10 @@ fn case(nbf: Option<u64>, exp: Option<u64>, aud: &[&str], now: u64, expected: Re
     for me in ["billing", "billing-eu"] {
         let aud = aud.iter().map(|name| name.replace("billing", me)).collect();
         let claims = Claims { exp, nbf, aud };
-        let got = check(&claims, me, now);
-        assert!(
-            got == expected,
-            "{claims:?}, checked by {me} at {now}: expected {expected:?}, got {got:?}"
+        expect!(
+            check(&claims, me, now),
+            expected,
+            "{claims:?}, checked by {me} at {now}"
         );
     }
 }

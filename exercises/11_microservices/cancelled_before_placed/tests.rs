@@ -1,16 +1,19 @@
 use super::Deed::{self, Charge, Refund};
 use super::Event::{self, Cancelled, Placed};
 use super::Payments;
+use counted::{expect, lines, no_panic};
 
 #[track_caller]
 fn check(events: &[Event], expected: Option<Deed>) {
     let (mut payments, mut got) = (Payments::default(), None);
-    for &event in events {
-        got = payments.hear(event);
+    for (i, &event) in events.iter().enumerate() {
+        got = no_panic!(payments.hear(event), "{}", lines(&events[..=i]));
     }
-    assert!(
-        got == expected,
-        "for the last event of {events:?}: expected {expected:?}, got {got:?}"
+    expect!(
+        got,
+        expected,
+        "{}\nthe action for the last event",
+        lines(events)
     );
 }
 

@@ -1,12 +1,5 @@
 use super::route;
-
-#[track_caller]
-fn same<T: PartialEq + std::fmt::Debug>(done: &str, expected: T, got: T) {
-    assert!(
-        expected == got,
-        "{done}: expected {expected:?}, got {got:?}"
-    );
-}
+use counted::expect;
 
 fn check(table: &[&str], paths: &str) {
     for path in paths.split(' ') {
@@ -16,11 +9,7 @@ fn check(table: &[&str], paths: &str) {
             .into_iter()
             .chain(cuts)
             .find_map(|cut| table.iter().position(|p| *p == cut));
-        same(
-            &format!("route({table:?}, {path:?})"),
-            expected,
-            route(table, path),
-        );
+        expect!(route(table, path), expected, "route({table:?}, {path:?})");
     }
 }
 

@@ -1,16 +1,18 @@
 use super::Event::{self, Paid, Placed, Sent};
 use super::{Line, Page, Status};
+use counted::{expect, lines, no_panic};
 
 #[track_caller]
 fn check(events: &[Event], expected: &[Line]) {
     let mut page = Page::default();
-    for event in events {
-        page.hear(event);
+    for (i, event) in events.iter().enumerate() {
+        no_panic!(page.hear(event), "{}", lines(&events[..=i]));
     }
-    let got = page.orders();
-    assert!(
-        got == expected,
-        "after {events:?}: expected {expected:?}, got {got:?}"
+    expect!(
+        page.orders(),
+        expected,
+        "orders() after these events:\n{}",
+        lines(events)
     );
 }
 

@@ -1,5 +1,6 @@
 use super::Verdict::{Fine, Killed, Refused};
 use super::{Verdict, judge};
+use counted::expect;
 
 #[test]
 fn chapter_example_is_fine() {
@@ -50,10 +51,9 @@ fn all_small_numbers_agree_with_a_simulation() {
 
 #[track_caller]
 fn check(wait: u32, grace: u32, last_sender: u32, longest: u32, expected: Verdict) {
-    let got = judge(wait, grace, last_sender, longest);
-    assert!(
-        got == expected,
-        "wait {wait}, grace {grace}, last_sender {last_sender}, longest {longest}: \
-         expected {expected:?}, got {got:?}"
+    expect!(
+        judge(wait, grace, last_sender, longest),
+        expected,
+        "wait {wait}, grace {grace}, last_sender {last_sender}, longest {longest}"
     );
 }

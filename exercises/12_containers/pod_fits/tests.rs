@@ -1,5 +1,6 @@
 use super::Reason::{Cpu, Memory, Taint};
 use super::{Node, Pod, Reason, Resources, fits};
+use counted::expect;
 
 const GIB: u64 = 1 << 30;
 
@@ -156,12 +157,11 @@ fn node(requests: &[(u64, u64)]) -> Node {
 
 #[track_caller]
 fn check(pod: &Pod, node: &Node, expected: Result<(), Reason>) {
-    let got = fits(pod, node);
     let taken: Vec<Resources> = node.pods.iter().map(|pod| pod.requests).collect();
-    assert!(
-        got == expected,
-        "the node has {:?} and the taints {:?}\nits pods request {taken:?}\n\
-         the new pod requests {:?} and tolerates {:?}\nexpected {expected:?}, got {got:?}",
+    expect!(
+        fits(pod, node),
+        expected,
+        "the node has {:?} and the taints {:?}\nits pods request {taken:?}\nthe new pod requests {:?} and tolerates {:?}",
         node.allocatable,
         node.taints,
         pod.requests,

@@ -1,12 +1,9 @@
 use super::growth;
+use counted::expect;
 
 #[track_caller]
 fn check(samples: &[f64], expected: Option<f64>) {
-    let got = growth(samples);
-    assert!(
-        got == expected,
-        "growth({samples:?}): expected {expected:?}, got {got:?}"
-    );
+    expect!(growth(samples), expected, "growth({samples:?})");
 }
 
 #[test]

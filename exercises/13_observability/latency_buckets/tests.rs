@@ -1,13 +1,14 @@
 use super::buckets;
+use counted::expect;
 
 const BOUNDS: &[f64] = &[0.1, 0.5, 1.0];
 
 #[track_caller]
 fn check(bounds: &[f64], seconds: &[f64], expected: &[u64]) {
-    let got = buckets(bounds, seconds);
-    assert!(
-        got == expected,
-        "buckets({bounds:?}, {seconds:?}): expected {expected:?}, got {got:?}"
+    expect!(
+        buckets(bounds, seconds),
+        expected,
+        "buckets({bounds:?}, {seconds:?})"
     );
 }
 

@@ -1,5 +1,6 @@
 use super::Verdict::{self, Good, Wait, Worse};
 use super::verdict;
+use counted::expect;
 
 #[test]
 fn a_slower_canary_is_worse_and_a_faster_one_is_good() {
@@ -69,10 +70,10 @@ fn random_groups_match_the_pair_count() {
 
 #[track_caller]
 fn check(old: &[u32], canary: &[u32], least: usize, expected: Verdict) {
-    let got = verdict(old, canary, least);
-    assert!(
-        got == expected,
-        "verdict({}, {}, {least}): expected {expected:?}, got {got:?}",
+    expect!(
+        verdict(old, canary, least),
+        expected,
+        "verdict(old: {}, canary: {}, least: {least})",
         show(old),
         show(canary)
     );

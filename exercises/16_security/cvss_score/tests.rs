@@ -1,4 +1,5 @@
 use super::cvss31_base;
+use counted::no_panic;
 
 const HEARTBLEED: &str = "CVSS:3.1/AV:N/AC:L/PR:N/UI:N/S:U/C:H/I:N/A:N";
 const METRICS: [(&str, &str); 8] = [
@@ -116,11 +117,14 @@ fn all_vectors_match_the_reference_table() {
 
 #[track_caller]
 fn check(vector: &str, expected: Option<f64>) {
-    let got = cvss31_base(vector);
+    let got = no_panic!(cvss31_base(vector), "{vector:?}");
     let right = got
         .zip(expected)
         .map_or(got == expected, |(a, b)| (a - b).abs() < 1e-9);
-    assert!(right, "{vector:?}: expected {expected:?}, got {got:?}");
+    assert!(
+        right,
+        "{vector:?}\nexpected: {expected:?}\nactual:   {got:?}"
+    );
 }
 
 /// All scores in the order of `METRICS`, computed with the Python package `cvss`.

@@ -1,4 +1,5 @@
 use super::{Advisory, Range, Version, affected};
+use counted::expect;
 
 const EARLY: Range = Range {
     from: (0, 0, 0),
@@ -121,10 +122,10 @@ fn check(patched: &[Range], unaffected: &[Range], versions: &[Version], expected
         unaffected: unaffected.to_vec(),
     };
     for &version in versions {
-        let got = affected(version, &advisory);
-        assert!(
-            got == expected,
-            "version {version:?}: expected {expected}, got {got}\n  patched:    {patched:?}\n  unaffected: {unaffected:?}"
+        expect!(
+            affected(version, &advisory),
+            expected,
+            "version {version:?}\n  patched:    {patched:?}\n  unaffected: {unaffected:?}"
         );
     }
 }

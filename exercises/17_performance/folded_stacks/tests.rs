@@ -1,28 +1,20 @@
 use super::{Folded, fold, regressions, self_and_total};
+use counted::{expect, lines, no_panic};
 use std::collections::BTreeMap;
-
-#[track_caller]
-fn same<T: PartialEq + std::fmt::Debug>(what: &str, expected: T, got: T) {
-    assert!(
-        expected == got,
-        "{what}: expected {expected:?}, got {got:?}"
-    );
-}
 
 fn profile(lines: &[(&str, u64)]) -> Folded {
     lines.iter().map(|&(stack, n)| (stack.into(), n)).collect()
 }
 
 fn grown(before: &[(&str, u64)], after: &[(&str, u64)], expected: &str) {
-    let got: Vec<_> = regressions(&profile(before), &profile(after))
+    let what = format_args!(
+        "the regressions between these profiles\nbefore: {before:?}\nafter:  {after:?}"
+    );
+    let got: Vec<_> = no_panic!(regressions(&profile(before), &profile(after)), "{what}")
         .iter()
         .map(|(name, by)| format!("{name} {by:.4}"))
         .collect();
-    same(
-        &format!("from {before:?} to {after:?}"),
-        expected,
-        &got.join(", "),
-    );
+    expect!(got.join(", "), expected, "{what}");
 }
 
 #[test]
@@ -33,10 +25,10 @@ fn folds_identical_stacks_outermost_caller_first() {
         vec!["a", "a", "main"],
         vec!["sql", "main"],
     ];
-    same(
-        &format!("fold({samples:?})"),
-        profile(&[("main;sql", 2), ("main;a;a", 1)]),
+    expect!(
         fold(&samples),
+        profile(&[("main;sql", 2), ("main;a;a", 1)]),
+        "fold({samples:?})"
     );
 }
 
@@ -57,16 +49,20 @@ fn a_function_counts_once_in_a_sample() {
             })
             .filter(|row| row.1.1 > 0)
             .collect();
-        same(
-            &format!("self and total of {samples:?}"),
+        let folded = no_panic!(fold(&samples), "fold({samples:?})");
+        expect!(
+            BTreeMap::from_iter(self_and_total(&folded)),
             expected,
-            self_and_total(&fold(&samples)).into_iter().collect(),
+            "the samples, innermost function first:\n{}\neach function's (self, total)",
+            lines(&samples)
         );
     });
-    same(
-        "self and total of a stack seen 2^33 times",
-        Some(&(1 << 33, 1 << 33)),
-        self_and_total(&profile(&[("a", 1 << 33)])).get("a"),
+    expect!(
+        self_and_total(&profile(&[("a", 1 << 33)]))
+            .get("a")
+            .copied(),
+        Some((1 << 33, 1 << 33)),
+        "self and total of a stack seen 2^33 times"
     );
 }
 
@@ -117,12 +113,12 @@ fn largest_increase_in_self_share_comes_first() {
     grown(&[("m;a", 1), ("n;a", 1), ("b", 2)], &[("a", 1)], "a 0.5000");
     let many = (0..30).map(|i| (format!("f{i}"), 1)).collect();
     let got = regressions(&profile(&[("a", 1)]), &many);
-    same(
-        "increases of 1/30, for 30 new functions with one sample each",
-        30,
+    expect!(
         got.iter()
             .filter(|row| (row.1 - 1.0 / 30.0).abs() < 1e-12)
             .count(),
+        30,
+        "increases of 1/30, for 30 new functions with one sample each"
     );
 }
 

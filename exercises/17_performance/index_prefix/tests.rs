@@ -1,18 +1,11 @@
 use super::useful;
-
-#[track_caller]
-fn same<T: PartialEq + std::fmt::Debug>(what: &str, expected: T, got: T) {
-    assert!(
-        expected == got,
-        "{what}: expected {expected:?}, got {got:?}"
-    );
-}
+use counted::expect;
 
 fn check(index: &[&str], equal: &[&str], range: &[&str], expected: usize) {
-    same(
-        &format!("index {index:?}, equal {equal:?}, range {range:?}"),
-        expected,
+    expect!(
         useful(index, equal, range),
+        expected,
+        "index {index:?}, equal {equal:?}, range {range:?}"
     );
 }
 

@@ -1,12 +1,12 @@
 use super::all_connected_at;
-use counted::ends;
+use counted::{ends, expect};
 
 #[track_caller]
 fn check(people: usize, meetings: &[(u64, usize, usize)], expected: Option<u64>) {
-    assert_eq!(
+    expect!(
         all_connected_at(people, meetings),
         expected,
-        "{people} people and the meetings (time, a, b) {meetings:?} (left is yours)"
+        "{people} people and the meetings (time, a, b) {meetings:?}"
     );
 }
 
@@ -114,10 +114,10 @@ fn a_meeting_costs_few_steps_in_large_groups() {
                 _ => (i as u64, i, 0),
             };
             let meetings: Vec<(u64, usize, usize)> = (1..n).rev().map(meeting).collect();
-            assert_eq!(
+            expect!(
                 all_connected_at(n, &meetings),
                 Some(99_999),
-                "{n} people who meet {what} (left is yours)"
+                "{n} people who meet {what}"
             );
         }
     });

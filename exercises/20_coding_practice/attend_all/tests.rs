@@ -1,12 +1,12 @@
 use super::can_attend_all;
-use counted::ends;
+use counted::{ends, expect};
 
 #[track_caller]
 fn check(meetings: &[(u32, u32)], expected: bool) {
-    assert_eq!(
+    expect!(
         can_attend_all(meetings),
         expected,
-        "can_attend_all({meetings:?}) (left is yours)"
+        "can_attend_all({meetings:?})"
     );
 }
 

@@ -1,5 +1,5 @@
 use super::{Tree, balanced};
-use counted::{big_stack, ends};
+use counted::{big_stack, ends, expect, no_panic};
 
 /// Formats a tree as `value(left, right)`, with `-` for an empty subtree.
 fn show(tree: &Tree<Item>) -> String {
@@ -39,7 +39,7 @@ fn height(tree: &Tree<Item>) -> u32 {
 /// Builds the tree of 1 to `n` and checks its order.
 #[track_caller]
 fn check_order(n: u32) {
-    let tree = balanced(items(n));
+    let tree = no_panic!(balanced(items(n)), "balanced(1 to {n})");
     let mut found = Vec::new();
     in_order(&tree, &mut found);
     assert!(
@@ -52,7 +52,7 @@ fn check_order(n: u32) {
 /// Builds the tree of 1 to `n` and checks its height.
 #[track_caller]
 fn check_height(n: u32) {
-    let tree = balanced(items(n));
+    let tree = no_panic!(balanced(items(n)), "balanced(1 to {n})");
     assert!(
         height(&tree) <= u32::BITS - n.leading_zeros(),
         "balanced(1 to {n}) returned {}: it has {} levels, but {} are enough for {n} nodes",
@@ -64,29 +64,17 @@ fn check_height(n: u32) {
 
 #[test]
 fn no_items_make_an_empty_tree() {
-    assert_eq!(
-        show(&balanced(items(0))),
-        "-",
-        "balanced([]) (left is yours)"
-    );
+    expect!(show(&balanced(items(0))), "-", "balanced([])");
 }
 
 #[test]
 fn one_item_is_the_root() {
-    assert_eq!(
-        show(&balanced(items(1))),
-        "1",
-        "balanced([1]) (left is yours)"
-    );
+    expect!(show(&balanced(items(1))), "1", "balanced([1])");
 }
 
 #[test]
 fn three_items_use_two_levels() {
-    assert_eq!(
-        show(&balanced(items(3))),
-        "2(1, 3)",
-        "balanced([1, 2, 3]) (left is yours)"
-    );
+    expect!(show(&balanced(items(3))), "2(1, 3)", "balanced([1, 2, 3])");
 }
 
 #[test]

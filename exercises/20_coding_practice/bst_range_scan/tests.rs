@@ -1,5 +1,5 @@
 use super::{Tree, TreeNode, range};
-use counted::{Probe, at_most, counts};
+use counted::{Probe, at_most, counts, expect};
 
 fn node<T>(value: T, left: Tree<T>, right: Tree<T>) -> Tree<T> {
     Some(Box::new(TreeNode { value, left, right }))
@@ -25,11 +25,10 @@ fn show<T: std::fmt::Debug>(tree: &Tree<T>) -> String {
 
 #[track_caller]
 fn check(tree: &Tree<u32>, low: u32, high: u32, expected: &[u32]) {
-    let answer: Vec<u32> = range(tree, &low, &high).into_iter().copied().collect();
-    assert_eq!(
-        answer,
+    expect!(
+        Vec::from_iter(range(tree, &low, &high).into_iter().copied()),
         expected,
-        "the range from {low} to {high} of {} (left is yours)",
+        "the range from {low} to {high} of {}",
         show(tree)
     );
 }
@@ -166,10 +165,10 @@ fn a_range_may_be_long_and_deep() {
         for (side, tree) in [("left", left), ("right", right)] {
             let found = range(&tree, &0_u32, &u32::MAX);
             for key in 0..2_000 {
-                assert_eq!(
+                expect!(
                     found.get(key as usize),
                     Some(&&key),
-                    "all keys of a path of 2,000 to the {side}, at {key} (left is yours)"
+                    "all keys of a path of 2,000 to the {side}, at {key}"
                 );
             }
         }

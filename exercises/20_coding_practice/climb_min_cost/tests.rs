@@ -1,16 +1,12 @@
 use super::cheapest_climb;
-use counted::{allocations, ends};
+use counted::{allocations, ends, expect};
 
 #[global_allocator]
 static ALLOC: counted::Alloc = counted::Alloc;
 
 #[track_caller]
 fn check(costs: &[u32], expected: u64) {
-    assert_eq!(
-        cheapest_climb(costs),
-        expected,
-        "cheapest_climb({costs:?}) (left is yours)"
-    );
+    expect!(cheapest_climb(costs), expected, "cheapest_climb({costs:?})");
 }
 
 #[test]
@@ -73,10 +69,10 @@ fn handles_long_staircases() {
         doing.note(|| "100 stairs that cost 3 each".into());
         check(&[3; 100], 150);
         doing.note(|| "5,000 stairs that cost u32::MAX each".into());
-        assert_eq!(
+        expect!(
             cheapest_climb(&[u32::MAX; 5_000]),
             2_500 * u64::from(u32::MAX),
-            "5,000 stairs that cost u32::MAX each (left is yours)"
+            "5,000 stairs that cost u32::MAX each"
         );
     });
 }
@@ -86,16 +82,13 @@ fn nothing_is_allocated() {
     for len in 0..=20 {
         let costs = vec![3; len];
         let (_, heap) = allocations(|| cheapest_climb(&costs));
-        assert_eq!(heap.calls, 0, "{len} stairs: your allocations (left)");
+        expect!(heap.calls, 0, "{len} stairs: your allocations");
     }
     ends(|doing| {
         doing.note(|| "100,000 stairs that cost 3 each".into());
         let costs = vec![3; 100_000];
         let (got, heap) = counted::big_stack(|| allocations(|| cheapest_climb(&costs)));
-        assert_eq!(
-            (got, heap.calls),
-            (150_000, 0),
-            "100,000 stairs that cost 3 each: your answer and allocations (left)"
-        );
+        expect!(got, 150_000, "100,000 stairs that cost 3 each");
+        expect!(heap.calls, 0, "100,000 stairs: your allocations");
     });
 }

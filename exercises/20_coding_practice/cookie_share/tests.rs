@@ -1,12 +1,12 @@
 use super::served;
-use counted::ends;
+use counted::{ends, expect};
 
 #[track_caller]
 fn check(appetites: &[u32], cookies: &[u32], expected: usize) {
-    assert_eq!(
+    expect!(
         served(appetites, cookies),
         expected,
-        "served({appetites:?}, {cookies:?}) (left is yours)"
+        "served(appetites: {appetites:?}, cookies: {cookies:?})"
     );
 }
 
@@ -101,26 +101,22 @@ fn handles_a_million_children_and_cookies() {
         // one less.
         let appetites: Vec<u32> = (0..1_000_000).rev().map(|i| 2 * i).collect();
         let cookies: Vec<u32> = (0..1_000_000).rev().map(|i| 2 * i + 1).collect();
-        assert_eq!(
+        expect!(
             served(&appetites, &cookies),
             1_000_000,
-            "the appetites 1,999,998 ... 2, 0 and the cookies 1,999,999 ... 3, 1 (left is yours)"
+            "the appetites 1,999,998 ... 2, 0 and the cookies 1,999,999 ... 3, 1"
         );
         doing.note(|| "a million appetites of 1, a million cookies of 0 and of 2 each".into());
         let cookies: Vec<u32> = (0..2_000_000).map(|i| i % 2 * 2).collect();
-        assert_eq!(
+        expect!(
             served(&[1; 1_000_000], &cookies),
             1_000_000,
-            "a million appetites of 1, a million cookies of 0 and of 2 each (left is yours)"
+            "a million appetites of 1, a million cookies of 0 and of 2 each"
         );
     });
     ends(|doing| {
         let what = "100,000 appetites of 2 and as many cookies of 1";
         doing.note(|| what.into());
-        assert_eq!(
-            served(&[2; 100_000], &[1; 100_000]),
-            0,
-            "{what} (left is yours)"
-        );
+        expect!(served(&[2; 100_000], &[1; 100_000]), 0, "{what}");
     });
 }

@@ -1,5 +1,5 @@
 use super::fill;
-use counted::ends;
+use counted::{ends, expect, no_panic};
 
 #[track_caller]
 fn check<const R: usize, const C: usize>(
@@ -8,11 +8,9 @@ fn check<const R: usize, const C: usize>(
     expected: [[u8; C]; R],
 ) {
     let mut filled: Vec<Vec<u8>> = image.iter().map(|cells| cells.to_vec()).collect();
-    fill(&mut filled, row, col, color);
-    assert_eq!(
-        filled, expected,
-        "fill({image:?}, {row}, {col}, {color}) (left is yours)"
-    );
+    let call = format_args!("fill({image:?}, row: {row}, col: {col}, color: {color})");
+    no_panic!(fill(&mut filled, row, col, color), "{call}");
+    expect!(filled, expected, "{call}");
 }
 
 #[test]
@@ -127,10 +125,10 @@ fn all_small_images_match_reference() {
                     doing.note(|| format!("fill({image:?}, {row}, {col}, {color})"));
                     let mut filled = image.clone();
                     fill(&mut filled, row, col, color);
-                    assert_eq!(
+                    expect!(
                         filled,
                         by_passes(&image, row, col, color),
-                        "fill({image:?}, {row}, {col}, {color}) (left is yours)"
+                        "fill({image:?}, {row}, {col}, {color})"
                     );
                 }
             }
@@ -185,8 +183,11 @@ fn a_long_corridor_may_be_straight() {
             doing.note(|| what.clone());
             let mut image = vec![vec![1; cols]; rows];
             fill(&mut image, 0, 0, 7);
-            let painted = image.iter().flatten().filter(|cell| **cell == 7).count();
-            assert_eq!(painted, 100_000, "{what}: painted cells (left is yours)");
+            expect!(
+                image.iter().flatten().filter(|cell| **cell == 7).count(),
+                100_000,
+                "{what}: painted cells"
+            );
         }
     });
 }
@@ -198,7 +199,10 @@ fn open_region_takes_constant_time_per_cell() {
         doing.note(|| what.into());
         let mut image = vec![vec![1; 40]; 40];
         fill(&mut image, 0, 0, 7);
-        let painted = image.iter().flatten().filter(|cell| **cell == 7).count();
-        assert_eq!(painted, 1_600, "{what}: painted cells (left is yours)");
+        expect!(
+            image.iter().flatten().filter(|cell| **cell == 7).count(),
+            1_600,
+            "{what}: painted cells"
+        );
     });
 }

@@ -1,5 +1,5 @@
 use super::is_happy;
-use counted::{allocations, ends};
+use counted::{allocations, ends, expect};
 use std::collections::HashSet;
 
 #[global_allocator]
@@ -7,11 +7,7 @@ static ALLOC: counted::Alloc = counted::Alloc;
 
 #[track_caller]
 fn check(start: u64, base: u64, expected: bool) {
-    assert_eq!(
-        is_happy(start, base),
-        expected,
-        "is_happy({start}, {base}) (left is yours)"
-    );
+    expect!(is_happy(start, base), expected, "is_happy({start}, {base})");
 }
 
 #[test]
@@ -109,19 +105,13 @@ fn terminates_for_unhappy_numbers() {
 fn nothing_is_allocated() {
     for (start, base) in [(7, 10), (986_543_210, 10), (12_345, 4)] {
         let (_, heap) = allocations(|| is_happy(start, base));
-        assert_eq!(
-            heap.calls, 0,
-            "is_happy({start}, {base}): your allocations (left)"
-        );
+        expect!(heap.calls, 0, "is_happy({start}, {base}): your allocations");
     }
     ends(|doing| {
         for (start, base) in (2..=16).flat_map(|base| [(4, base), (u64::MAX, base)]) {
             doing.note(|| format!("is_happy({start}, {base})"));
             let (_, heap) = allocations(|| is_happy(start, base));
-            assert_eq!(
-                heap.calls, 0,
-                "is_happy({start}, {base}): your allocations (left)"
-            );
+            expect!(heap.calls, 0, "is_happy({start}, {base}): your allocations");
         }
     });
 }

@@ -1,5 +1,5 @@
 use super::known_by_all;
-use counted::Budget;
+use counted::{Budget, expect};
 
 /// Returns your result for `n` people, where `edges` says who knows whom.
 #[track_caller]
@@ -21,10 +21,10 @@ fn ask(n: usize, edges: &[(usize, usize)]) -> Option<usize> {
 
 #[track_caller]
 fn check(n: usize, edges: &[(usize, usize)], expected: Option<usize>) {
-    assert_eq!(
+    expect!(
         ask(n, edges),
         expected,
-        "{n} people, who knows whom: {edges:?}; the person known by all (left is yours)"
+        "{n} people, who knows whom: {edges:?}; the person known by all"
     );
 }
 
@@ -88,19 +88,18 @@ fn makes_at_most_three_queries_per_person() {
         // Everyone knows `known`, and some people also know each other.
         for others in ["nobody else", "those after them", "those before them"] {
             let questions = Budget::new(3_000, "calls to `knows` for 1,000 people");
-            let answer = known_by_all(n, |a, b| {
-                questions.spend();
-                let more = match others {
-                    "nobody else" => false,
-                    "those after them" => a < b,
-                    _ => b < a,
-                };
-                b == known || a != known && more
-            });
-            assert_eq!(
-                answer,
+            expect!(
+                known_by_all(n, |a, b| {
+                    questions.spend();
+                    let more = match others {
+                        "nobody else" => false,
+                        "those after them" => a < b,
+                        _ => b < a,
+                    };
+                    b == known || a != known && more
+                }),
                 Some(known),
-                "1,000 people who all know {known} and {others}: the answer (left is yours)"
+                "1,000 people who all know {known} and {others}: the answer"
             );
         }
     }
@@ -111,13 +110,13 @@ fn one_exception_among_many_people_is_found() {
     for (known, other) in [(0, 999), (999, 0), (500, 777), (999, 998)] {
         for exception in [(known, other), (other, known)] {
             let questions = Budget::new(3_000, "calls to `knows` for 1,000 people");
-            let answer = known_by_all(1_000, |a, b| {
-                questions.spend();
-                (b == known || a != known && a > b) != ((a, b) == exception)
-            });
-            assert_eq!(
-                answer, None,
-                "1,000 people; only knows{exception:?} rules out {known} (left is yours)"
+            expect!(
+                known_by_all(1_000, |a, b| {
+                    questions.spend();
+                    (b == known || a != known && a > b) != ((a, b) == exception)
+                }),
+                None,
+                "1,000 people; only knows{exception:?} rules out {known}"
             );
         }
     }

@@ -1,5 +1,5 @@
 use super::KthLargest;
-use counted::{Counted, counts};
+use counted::{Counted, counts, expect};
 use seeded::Rng;
 use std::num::NonZeroUsize;
 
@@ -12,14 +12,13 @@ fn kth<T: Ord + std::fmt::Debug>(k: usize) -> KthLargest<T> {
 fn check(k: usize, items: &[u32]) {
     let mut stream = kth(k);
     for (i, &item) in items.iter().enumerate() {
-        let answer = stream.push(Counted::new(item)).map(|item| *item.inner());
         let mut sorted = items[..=i].to_vec();
         sorted.sort();
         let expected = (k <= sorted.len()).then(|| sorted[sorted.len() - k]);
-        assert_eq!(
-            answer,
+        expect!(
+            stream.push(Counted::new(item)).map(|item| *item.inner()),
             expected,
-            "k = {k}, after pushing {:?}: the result of push({item}) (left is yours)",
+            "k = {k}, after pushing {:?}: the result of push({item})",
             &items[..i]
         );
     }
@@ -47,12 +46,7 @@ fn returns_none_before_k_items() {
 fn handles_huge_k() {
     let mut stream = KthLargest::new(NonZeroUsize::MAX);
     for item in [8, 9] {
-        assert_eq!(
-            stream.push(item),
-            None,
-            "k = {}, pushed {item} (left is yours)",
-            usize::MAX
-        );
+        expect!(stream.push(item), None, "k = {}, pushed {item}", usize::MAX);
     }
     check((1 << 48) + 1, &[8, 9]);
 }
@@ -106,10 +100,10 @@ fn a_push_makes_few_comparisons() {
         let mut comparisons = 0;
         for (&item, pushes) in items.iter().zip(1..) {
             let (answers, did) = counts(|| stream.push(Counted::new(item)).is_some());
-            assert_eq!(
+            expect!(
                 answers,
                 pushes >= 1_000,
-                "k = 1,000, {pushes} {order} items: whether there is an answer (left is yours)"
+                "k = 1,000, {pushes} {order} items: whether there is an answer"
             );
             comparisons += did.comparisons;
             // An occasional push may be expensive, so the first thousand share one budget.

@@ -1,12 +1,12 @@
 use super::last_stone;
-use counted::ends;
+use counted::{ends, expect};
 
 #[track_caller]
 fn check(stones: &[u64], expected: u64) {
-    assert_eq!(
+    expect!(
         last_stone(stones.to_vec()),
         expected,
-        "last_stone({stones:?}) (left is yours)"
+        "last_stone({stones:?})"
     );
 }
 
@@ -77,16 +77,12 @@ fn handles_four_hundred_thousand_stones() {
             .map(|i| (1_000_000_000_000 + 400_000 * i, i))
             .flat_map(|(weight, difference)| [weight, weight + difference])
             .collect();
-        assert_eq!(
-            last_stone(stones),
-            0,
-            "400,000 stones: the last one (left is yours)"
-        );
+        expect!(last_stone(stones), 0, "400,000 stones: the last one");
     });
     ends(|doing| {
         let what = "100,000 stones of 1 and one of 1,000,000";
         doing.note(|| what.into());
         let stones = [vec![1; 100_000], vec![1_000_000]].concat();
-        assert_eq!(last_stone(stones), 900_000, "{what} (left is yours)");
+        expect!(last_stone(stones), 900_000, "{what}");
     });
 }

@@ -1,5 +1,5 @@
 use super::has_cycle;
-use counted::{Allocations, Budget, allocations};
+use counted::{Allocations, Budget, allocations, expect, no_panic};
 
 #[global_allocator]
 static ALLOC: counted::Alloc = counted::Alloc;
@@ -25,12 +25,14 @@ fn check(links: &[Option<usize>], start: usize) {
         visited.push(at);
         node = links[at];
     }
-    let (answer, calls, _) = search(links, start);
-    assert_eq!(
+    let (answer, calls, _) = no_panic!(
+        search(links, start),
+        "nodes 0, 1, ... link to {links:?}; the path starts at {start}"
+    );
+    expect!(
         answer,
         node.is_some(),
-        "nodes 0, 1, ... link to {links:?}; the path from {start} is {visited:?}, then {node:?} \
-         (left is your answer)"
+        "nodes 0, 1, ... link to {links:?}; the path from {start} is {visited:?}, then {node:?}"
     );
     let allowed = 5 * visited.len() as u64 + 8;
     assert!(
@@ -100,11 +102,10 @@ fn every_number_may_be_a_node() {
                 at.unwrap_or_else(|| panic!("`next` was called with {node}, which is not a node"));
             nodes.get(at + 1).copied().or(last)
         };
-        assert_eq!(
+        expect!(
             has_cycle(nodes[0], next),
             last.is_some(),
-            "the nodes {nodes:?} are linked in order, and the last links to {last:?} (left is \
-             your answer)"
+            "the nodes {nodes:?} are linked in order, and the last links to {last:?}"
         );
     }
 }
@@ -145,13 +146,13 @@ fn long_paths_need_few_calls_and_no_memory() {
         ),
     ];
     for (what, links, expected) in ways {
-        let (answer, calls, heap) = search(&links, 0);
-        assert_eq!(answer, expected, "{what} (left is your answer)");
+        let (answer, calls, heap) = no_panic!(search(&links, 0), "{what}");
+        expect!(answer, expected, "{what}");
         assert!(
             calls <= 100_008,
             "{what}: {calls} calls to `next`, but the limit is 100,008"
         );
-        assert_eq!(heap.calls, 0, "{what}: your allocations (left)");
+        expect!(heap.calls, 0, "{what}: your allocations");
     }
     for last in [None, Some(0)] {
         let calls = Budget::new(5 * 1_100_000 + 8, "calls to `next` for 1,100,000 nodes");
@@ -163,10 +164,10 @@ fn long_paths_need_few_calls_and_no_memory() {
                 last
             }
         };
-        assert_eq!(
+        expect!(
             has_cycle(0, next),
             last.is_some(),
-            "1,100,000 nodes, the last leads to {last:?} (left is your answer)"
+            "1,100,000 nodes, the last leads to {last:?}"
         );
     }
 }

@@ -1,5 +1,5 @@
 use super::{List, ListNode, merge_sorted};
-use counted::{Probe, allocations, at_most, counts, ends, small_stack};
+use counted::{Probe, allocations, at_most, counts, ends, expect, no_panic, small_stack};
 use std::cmp::Ordering;
 
 #[global_allocator]
@@ -66,7 +66,10 @@ fn tasks(name: &'static str, due: &[u32]) -> Vec<Task> {
 /// Merges lists with these due times, and checks each value and which list it came from.
 #[track_caller]
 fn check(a: &[u32], b: &[u32]) {
-    let merged = merge_sorted(chain(tasks("a", a)), chain(tasks("b", b)));
+    let merged = no_panic!(
+        merge_sorted(chain(tasks("a", a)), chain(tasks("b", b))),
+        "merging {a:?} and {b:?}"
+    );
     let mut expected = tasks("a", a);
     expected.extend(tasks("b", b));
     expected.sort();
@@ -77,10 +80,10 @@ fn check(a: &[u32], b: &[u32]) {
             .collect::<Vec<_>>()
             .join(", ")
     };
-    assert_eq!(
+    expect!(
         show(&values(merged)),
         show(&expected),
-        "the lists {a:?} and {b:?}: each value and where it came from (left is yours)"
+        "the lists {a:?} and {b:?}: each value and where it came from"
     );
 }
 
@@ -134,10 +137,10 @@ fn relinks_existing_nodes() {
     let (left, right) = (places(&a), places(&b));
     let expected = [left[0], right[0], left[1], right[1], left[2], right[2]];
     let merged = merge_sorted(a, b);
-    assert_eq!(
+    expect!(
         places(&merged),
         expected,
-        "the lists 0, 2, 4 and 1, 3, 5: the addresses of your nodes (left)"
+        "the lists 0, 2, 4 and 1, 3, 5\nthe addresses of the nodes, which must be the original ones"
     );
 }
 
@@ -168,9 +171,10 @@ fn there_are_fewer_comparisons_than_nodes_and_no_allocations() {
             "1,000 nodes in each list, {what}: {} comparisons, but the limit is {allowed}",
             did.comparisons
         );
-        assert_eq!(
-            heap.calls, 0,
-            "1,000 nodes in each list, {what}: your allocations (left)"
+        expect!(
+            heap.calls,
+            0,
+            "1,000 nodes in each list, {what}: your allocations"
         );
     }
 }

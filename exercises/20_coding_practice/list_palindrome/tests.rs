@@ -1,5 +1,5 @@
 use super::{List, ListNode, is_palindrome};
-use counted::{allocations, ends, small_stack};
+use counted::{allocations, ends, expect, no_panic, small_stack};
 
 #[global_allocator]
 static ALLOC: counted::Alloc = counted::Alloc;
@@ -36,21 +36,18 @@ fn places<T>(list: &List<T>) -> Vec<*const ListNode<T>> {
 fn check(text: &str) {
     let mut list = chain(text.chars().map(Letter).collect::<Vec<_>>());
     let before = places(&list);
-    let answer = is_palindrome(&mut list);
+    let answer = no_panic!(
+        is_palindrome(&mut list),
+        "the list of the letters of {text:?}"
+    );
     let after = places(&list);
     let left: String = take_apart(list)
         .into_iter()
         .map(|letter| letter.0)
         .collect();
     let expected = text.chars().eq(text.chars().rev());
-    assert_eq!(
-        answer, expected,
-        "the list of the letters of {text:?} (left is your answer)"
-    );
-    assert_eq!(
-        left, text,
-        "the values of the list {text:?} after the call (left)"
-    );
+    expect!(answer, expected, "the list of the letters of {text:?}");
+    expect!(left, text, "the values of the list {text:?} after the call");
     assert!(
         before == after,
         "the list {text:?} has different nodes or a different order after the call"
@@ -119,16 +116,17 @@ fn uses_no_allocations_or_recursion() {
         let mut list = up_and_down(len);
         let (answer, heap) = small_stack(64, || allocations(|| is_palindrome(&mut list)));
         take_apart(list);
-        assert!(answer, "a palindrome of {len} nodes");
-        assert_eq!(
-            heap.calls, 0,
-            "a palindrome of {len} nodes: your allocations (left)"
+        expect!(answer, true, "a palindrome of {len} nodes");
+        expect!(
+            heap.calls,
+            0,
+            "a palindrome of {len} nodes: your allocations"
         );
     }
     for text in ["a", "aba", "abca"] {
         let mut list = chain(text.chars().map(Letter).collect::<Vec<_>>());
         let (_, heap) = allocations(|| is_palindrome(&mut list));
-        assert_eq!(heap.calls, 0, "the list {text:?}: your allocations (left)");
+        expect!(heap.calls, 0, "the list {text:?}: your allocations");
     }
 }
 
@@ -140,7 +138,7 @@ fn does_not_traverse_to_each_counterpart() {
         let mut list = up_and_down(200_000);
         let answer = is_palindrome(&mut list);
         take_apart(list);
-        assert!(answer, "a palindrome of 200,000 nodes");
+        expect!(answer, true, "a palindrome of 200,000 nodes");
     });
     ends(|doing| {
         let what = "140,000 zeros, except for a 1 at index 69,000";

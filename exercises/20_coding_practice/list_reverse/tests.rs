@@ -1,5 +1,5 @@
 use super::{List, ListNode, reverse};
-use counted::{Counted, allocations, counts, small_stack};
+use counted::{Counted, allocations, counts, expect, small_stack};
 
 #[global_allocator]
 static ALLOC: counted::Alloc = counted::Alloc;
@@ -30,11 +30,10 @@ fn places<T>(list: &List<T>) -> Vec<*const ListNode<T>> {
 #[track_caller]
 fn check(given: &[u32]) {
     let expected: Vec<u32> = given.iter().rev().copied().collect();
-    let reversed = reverse(chain(given.to_vec()));
-    assert_eq!(
-        values(reversed),
+    expect!(
+        values(reverse(chain(given.to_vec()))),
         expected,
-        "reverse of the list {given:?} (left is yours)"
+        "reverse of the list {given:?}"
     );
 }
 
@@ -68,10 +67,10 @@ fn relinks_existing_nodes() {
     let mut expected = places(&list);
     expected.reverse();
     let reversed = reverse(list);
-    assert_eq!(
+    expect!(
         places(&reversed),
         expected,
-        "the list 0, 1, ... 9: the addresses of your nodes (left)"
+        "the list 0, 1, ... 9\nthe addresses of the nodes, which must be the original ones"
     );
 }
 
@@ -79,16 +78,13 @@ fn relinks_existing_nodes() {
 fn nothing_is_allocated_cloned_or_dropped() {
     let list = chain((0..10).map(Counted::new));
     let ((reversed, did), heap) = allocations(|| counts(|| reverse(list)));
-    assert_eq!(
-        heap.calls, 0,
-        "a list of ten values: your allocations (left)"
-    );
-    assert_eq!(
+    expect!(heap.calls, 0, "a list of ten values: your allocations");
+    expect!(
         (did.clones, did.drops),
         (0, 0),
-        "a list of ten values: clones and drops (left)"
+        "a list of ten values: clones and drops"
     );
-    assert_eq!(
+    expect!(
         values(reversed).len(),
         10,
         "a list of ten values: how many are left"
@@ -105,10 +101,7 @@ fn long_list_does_not_overflow_the_stack() {
         values.iter().copied().eq((0..20_000).rev()),
         "a list of 20,000 nodes is not reversed"
     );
-    assert_eq!(
-        heap.calls, 0,
-        "a list of 20,000 nodes: your allocations (left)"
-    );
+    expect!(heap.calls, 0, "a list of 20,000 nodes: your allocations");
     counted::ends(|doing| {
         doing.note(|| "a list of 200,000 nodes".into());
         let got = self::values(reverse(chain(0..200_000)));

@@ -1,12 +1,12 @@
 use super::lone;
-use counted::{allocations, ends};
+use counted::{allocations, ends, expect};
 
 #[global_allocator]
 static ALLOC: counted::Alloc = counted::Alloc;
 
 #[track_caller]
 fn check(xs: &[u64], expected: u64) {
-    assert_eq!(lone(xs), expected, "lone({xs:?}) (left is yours)");
+    expect!(lone(xs), expected, "lone({xs:?})");
 }
 
 #[test]
@@ -63,11 +63,11 @@ fn finds_single_number_in_random_lists() {
 fn nothing_is_allocated() {
     let xs: Vec<u64> = (0..=500).chain(0..500).collect();
     let (answer, heap) = allocations(|| lone(&xs));
-    assert_eq!(answer, 500, "0 to 500, then 0 to 499 (left is yours)");
-    assert_eq!(heap.calls, 0, "1,001 numbers: your allocations (left)");
+    expect!(answer, 500, "0 to 500, then 0 to 499");
+    expect!(heap.calls, 0, "1,001 numbers: your allocations");
     for xs in [&[5][..], &[u64::MAX, 0, u64::MAX]] {
         let (_, heap) = allocations(|| lone(xs));
-        assert_eq!(heap.calls, 0, "lone({xs:?}): your allocations (left)");
+        expect!(heap.calls, 0, "lone({xs:?}): your allocations");
     }
 }
 
@@ -77,16 +77,13 @@ fn handles_half_a_million_numbers() {
         doing.note(|| "0 to 249,999, then 0 to 250,000".into());
         let xs: Vec<u64> = (0..250_000).chain(0..=250_000).collect();
         let (answer, heap) = allocations(|| lone(&xs));
-        assert_eq!(heap.calls, 0, "500,001 numbers: your allocations (left)");
-        assert_eq!(
-            answer, 250_000,
-            "0 to 249,999, then 0 to 250,000 (left is yours)"
-        );
+        expect!(heap.calls, 0, "500,001 numbers: your allocations");
+        expect!(answer, 250_000, "0 to 249,999, then 0 to 250,000");
     });
     ends(|doing| {
         let what = "0 to 250,000, then 0 to 249,999";
         doing.note(|| what.into());
         let xs: Vec<u64> = (0..=250_000).chain(0..250_000).collect();
-        assert_eq!(lone(&xs), 250_000, "{what} (left is yours)");
+        expect!(lone(&xs), 250_000, "{what}");
     });
 }

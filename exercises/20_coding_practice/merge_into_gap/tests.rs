@@ -1,5 +1,5 @@
 use super::merge_into;
-use counted::{Probe, allocations, at_most, counts};
+use counted::{Probe, allocations, at_most, counts, expect, no_panic};
 
 #[global_allocator]
 static ALLOC: counted::Alloc = counted::Alloc;
@@ -14,11 +14,14 @@ fn check(a: &[u32], b: &[u32]) {
     let mut merged: Vec<Probe<u32>> = a.iter().copied().map(Probe::new).collect();
     merged.resize(a.len() + b.len(), Probe::new(0));
     let items: Vec<Probe<u32>> = b.iter().copied().map(Probe::new).collect();
-    at_most(100_000, || merge_into(&mut merged, a.len(), &items));
+    no_panic!(
+        at_most(100_000, || merge_into(&mut merged, a.len(), &items)),
+        "{b:?} merged into {a:?}"
+    );
     let mut expected = [a, b].concat();
     expected.sort();
     let merged: Vec<u32> = merged.iter().map(|item| *item.inner()).collect();
-    assert_eq!(merged, expected, "{b:?} merged into {a:?} (left is yours)");
+    expect!(merged, expected, "{b:?} merged into {a:?}");
 }
 
 #[test]
@@ -100,9 +103,10 @@ fn nothing_is_allocated() {
     for (order, a, b) in long_runs() {
         let mut merged = [a, vec![0; 10_000]].concat();
         let (_, heap) = allocations(|| merge_into(&mut merged, 10_000, &b));
-        assert_eq!(
-            heap.calls, 0,
-            "10,000 and 10,000 items, {order}: your allocations (left)"
+        expect!(
+            heap.calls,
+            0,
+            "10,000 and 10,000 items, {order}: your allocations"
         );
         assert!(
             merged.iter().copied().eq(0..20_000),
@@ -136,9 +140,9 @@ fn short_and_uneven_runs_follow_all_rules() {
             let mut expected = [a, b].concat();
             expected.sort();
             for (at, (got, expected)) in merged.iter().zip(&expected).enumerate() {
-                assert_eq!(got.inner(), expected, "{what}: item {at} (left is yours)");
+                expect!(got.inner(), expected, "{what}: item {at}");
             }
-            assert_eq!(heap.calls, 0, "{what}: your allocations (left)");
+            expect!(heap.calls, 0, "{what}: your allocations");
             assert!(
                 did.comparisons <= u64::from(n + m),
                 "{what}: {} comparisons, but the limit is {}",

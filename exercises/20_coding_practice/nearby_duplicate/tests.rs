@@ -1,15 +1,14 @@
 use super::has_nearby_duplicate;
-use counted::{Probe, at_most, counts};
+use counted::{Probe, at_most, counts, expect, no_panic};
 
 #[track_caller]
 fn check(xs: &[u8], k: usize) {
     let mut pairs = (0..xs.len()).flat_map(|j| (0..j).map(move |i| (i, j)));
     let pair = pairs.find(|&(i, j)| xs[i] == xs[j] && j - i <= k);
-    assert_eq!(
+    expect!(
         has_nearby_duplicate(xs, k),
         pair.is_some(),
-        "has_nearby_duplicate({xs:?}, {k}): the indexes of a nearby pair are {pair:?} (left is \
-         your answer)"
+        "has_nearby_duplicate({xs:?}, {k}): the indexes of a nearby pair are {pair:?}"
     );
 }
 
@@ -74,7 +73,10 @@ fn random_slices_match_brute_force() {
 fn the_work_does_not_grow_with_k() {
     let xs: Vec<Probe<u32>> = (0..10_000).map(Probe::new).collect();
     for k in [1, 30, 5_000, 10_000] {
-        let (answer, did) = counts(|| at_most(1_000_000, || has_nearby_duplicate(&xs, k)));
+        let (answer, did) = no_panic!(
+            counts(|| at_most(1_000_000, || has_nearby_duplicate(&xs, k))),
+            "10,000 distinct elements, k = {k}"
+        );
         assert!(
             !answer,
             "10,000 different items, k = {k}: there is no duplicate"
@@ -94,10 +96,10 @@ fn the_work_does_not_grow_with_k() {
 fn pair_may_be_far_apart() {
     let xs: Vec<Probe<u32>> = (0..66_000).chain([1]).map(Probe::new).collect();
     for (k, expected) in [(65_998, false), (65_999, true)] {
-        let answer = at_most(16 * 66_001, || has_nearby_duplicate(&xs, k));
-        assert_eq!(
-            answer, expected,
-            "0 to 65,999, then 1 again, k = {k} (left is yours)"
+        expect!(
+            at_most(16 * 66_001, || has_nearby_duplicate(&xs, k)),
+            expected,
+            "0 to 65,999, then 1 again, k = {k}"
         );
     }
     let xs: Vec<u32> = (0..66_000).chain([65_999]).collect();
@@ -120,10 +122,10 @@ impl std::hash::Hash for Clash {
 #[test]
 fn handles_hash_collisions() {
     for (xs, expected) in [([1, 2, 3], false), ([1, 2, 1], true)] {
-        assert_eq!(
+        expect!(
             has_nearby_duplicate(&xs.map(Clash), 2),
             expected,
-            "{xs:?}, k = 2, where all hashes are equal (left is yours)"
+            "{xs:?}, k = 2, where all hashes are equal"
         );
     }
 }

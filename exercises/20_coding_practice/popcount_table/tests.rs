@@ -1,5 +1,5 @@
 use super::bit_counts;
-use counted::allocations;
+use counted::{allocations, expect, no_panic};
 
 #[global_allocator]
 static ALLOC: counted::Alloc = counted::Alloc;
@@ -16,53 +16,41 @@ fn ones(mut i: usize) -> u8 {
 
 #[track_caller]
 fn check(n: usize) {
-    let counts = bit_counts(n);
-    assert_eq!(
-        counts.len(),
-        n + 1,
-        "bit_counts({n}): its length (left is yours)"
-    );
+    let counts = no_panic!(bit_counts(n), "bit_counts({n})");
+    expect!(counts.len(), n + 1, "bit_counts({n}): its length");
     for (i, &count) in counts.iter().enumerate() {
-        assert_eq!(
+        expect!(
             count,
             ones(i),
-            "bit_counts({n}): entry {i}, in binary {i:b} (left is yours)"
+            "bit_counts({n}): entry {i}, in binary {i:b}"
         );
     }
 }
 
 #[test]
 fn computes_small_tables() {
-    assert_eq!(bit_counts(1), [0, 1], "bit_counts(1) (left is yours)");
-    assert_eq!(
-        bit_counts(5),
-        [0, 1, 1, 2, 1, 2],
-        "bit_counts(5) (left is yours)"
-    );
+    expect!(bit_counts(1), [0, 1], "bit_counts(1)");
+    expect!(bit_counts(5), [0, 1, 1, 2, 1, 2], "bit_counts(5)");
 }
 
 #[test]
 fn includes_zero_and_n() {
     for n in [0, 1, 7, 8, 100] {
-        assert_eq!(
-            bit_counts(n).len(),
-            n + 1,
-            "bit_counts({n}): its length (left is yours)"
-        );
+        expect!(bit_counts(n).len(), n + 1, "bit_counts({n}): its length");
     }
-    assert_eq!(bit_counts(0), [0], "bit_counts(0) (left is yours)");
+    expect!(bit_counts(0), [0], "bit_counts(0)");
 }
 
 #[test]
 fn a_power_of_two_has_a_single_one() {
     let n = 1 << 17;
-    let counts = bit_counts(n);
+    let counts = no_panic!(bit_counts(n), "bit_counts({n})");
     for k in 0..=17 {
         let i = 1 << k;
-        assert_eq!(
+        expect!(
             counts.get(i),
             Some(&1),
-            "bit_counts({n}): entry {i}, in binary {i:b} (left is yours)"
+            "bit_counts({n}): entry {i}, in binary {i:b}"
         );
     }
 }
@@ -70,11 +58,10 @@ fn a_power_of_two_has_a_single_one() {
 #[test]
 fn below_a_power_of_two_all_bits_are_ones() {
     for k in 1..=17 {
-        let last = bit_counts((1 << k) - 1).pop();
-        assert_eq!(
-            last,
+        expect!(
+            bit_counts((1 << k) - 1).pop(),
             Some(k),
-            "bit_counts({}): the last entry (left is yours)",
+            "bit_counts({}): the last entry",
             (1 << k) - 1
         );
     }

@@ -1,4 +1,5 @@
 use super::RangeSums;
+use counted::expect;
 use std::ops::Range;
 
 /// Sums a slice directly, or returns `None` if the range is invalid.
@@ -10,10 +11,10 @@ fn added_up(xs: &[i64], range: Range<usize>) -> Option<i64> {
 fn check(xs: &[i64], start: usize, end: usize) {
     let range = start..end;
     let expected = added_up(xs, range.clone());
-    assert_eq!(
+    expect!(
         RangeSums::new(xs).sum(range),
         expected,
-        "the numbers {xs:?}: sum({start}..{end}) (left is yours)"
+        "the numbers {xs:?}: sum({start}..{end})"
     );
 }
 
@@ -89,10 +90,10 @@ fn precomputation_takes_linear_time() {
     counted::ends(|doing| {
         doing.note(|| "`new` for a million numbers".into());
         let xs: Vec<i64> = (0..1_000_000).collect();
-        assert_eq!(
+        expect!(
             RangeSums::new(&xs).sum(999_998..1_000_000),
             Some(1_999_997),
-            "the numbers 0 to 999,999: sum(999998..1000000) (left is yours)"
+            "the numbers 0 to 999,999: sum(999998..1000000)"
         );
     });
 }

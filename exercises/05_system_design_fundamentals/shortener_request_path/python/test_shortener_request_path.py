@@ -64,7 +64,9 @@ class World(Services):
         if expected not in ("KeyReused", "RateLimited", "Unavailable"):
             self.expect("the code's URL on the leader:", self.links.get(expected, [None])[0], url)
             if self.nodes:
-                self.expect("the last call:", self.calls[-1], "cache_delete")
+                self.expect(
+                    "the last call, which must clear a cached miss:", self.calls[-1], "cache_delete"
+                )
 
 
 class Tests(TestCase):

@@ -170,7 +170,7 @@ class Tests(TestCase):
             for number in range(len(pipeline.logs[topic])):
                 pipeline.poll(stage, number, [])
                 pipeline.poll(stage, number, [])
-                what = f"+4: the number of unread events after a {stage} worker polls twice"
+                what = f"one order: the unread events after a {stage} worker polls twice"
                 expect(what, len(pipeline.unread(stage, number)), 0)
 
     def test_an_order_that_is_declined_three_times_is_a_dead_letter(self):

@@ -114,11 +114,10 @@ class Tests(TestCase):
 
     def test_memory_stops_growing(self):
         rng = random.Random(1)
-        expect(
-            "60,000 values of all sizes take over 2 MiB",
-            footprint(recorded(latencies(rng, 60_000))) > 2 << 20,
-            False,
-        )
+        if footprint(recorded(latencies(rng, 60_000))) > 2 << 20:
+            self.fail(
+                "the memory for 60,000 values of all sizes\nexpected: at most 2 MiB\nactual:   more"
+            )
         values = rng.sample(range(2**30, 2**30 + 2**26), 20_000)
         histogram = recorded(values[:2_000])
         limit = footprint(histogram) + 16_384
