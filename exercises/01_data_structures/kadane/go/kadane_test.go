@@ -35,6 +35,10 @@ func TestMatchesBruteForceOnRandomSlices(t *testing.T) {
 
 func TestLongSlicesAreFastEnough(t *testing.T) {
 	maxSubArray.Large(t, problem.Repeat(125_000, 10_000, -1)).Returns(1_249_875_001)
-	maxSubArray.Large(t, problem.Repeat(250_000, 10_000)).Returns(2_500_000_000)
+	maxSubArray.Large(t, problem.Repeat(250_000, 1)).Returns(250_000)
 	maxSubArray.Large(t, problem.Repeat(250_000, -10_000)).Returns(-10_000)
+}
+
+func TestTheSumMayExceed32Bits(t *testing.T) {
+	maxSubArray.Large(t, problem.Repeat(250_000, 10_000)).Returns(2_500_000_000)
 }

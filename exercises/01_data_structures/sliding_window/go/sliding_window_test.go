@@ -20,11 +20,6 @@ func TestSumMayEqualTheBudget(t *testing.T) {
 	longestWithin.Call(t, []int{2, 3}, 5).Returns(0, 2)
 }
 
-func TestLargeSumsAreExact(t *testing.T) {
-	longestWithin.Call(t, []int{1e18, 1, 1}, int(1e18)).Returns(1, 3)
-	longestWithin.Call(t, problem.Repeat[int](10, 1e18), int(1e18)).Returns(0, 1)
-}
-
 func TestCostsMayBeZero(t *testing.T) {
 	longestWithin.Call(t, []int{1, 0, 0, 1}, 0).Returns(1, 3)
 }
@@ -50,6 +45,11 @@ func TestMatchesBruteForceOnRandomSlices(t *testing.T) {
 		}
 		longestWithin.Call(t, costs, budget).Returns(start, end)
 	}
+}
+
+func TestLargeSumsAreExact(t *testing.T) {
+	longestWithin.Call(t, []int{1e18, 1, 1}, int(1e18)).Returns(1, 3)
+	longestWithin.Call(t, problem.Repeat[int](10, 1e18), int(1e18)).Returns(0, 1)
 }
 
 func TestUsesConstantSpace(t *testing.T) {

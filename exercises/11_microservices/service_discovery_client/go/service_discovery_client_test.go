@@ -215,6 +215,12 @@ func TestOutcomesDuringAnEjectionAreIgnored(t *testing.T) {
 	c.wait(20*time.Second).probe().end(calls[12:], errRefused).fail(3, "a").probe().fail(1, "a").probe()
 }
 
+func TestACallThatStartsDuringAnEjectionCountsIfItEndsAfterIt(t *testing.T) {
+	c := newClient(t).update(1, "a b").fail(5, "a").fail(5, "b")
+	calls := c.start(5, "a")
+	c.wait(30*time.Second).end(calls, errRefused).probe()
+}
+
 func TestPanicModeStartsWhenMoreThanHalfAreEjected(t *testing.T) {
 	newClient(t).update(1, "a").fail(5, "a").probe()
 	newClient(t).update(1, "a b").fail(5, "a").probe().fail(5, "b").probe()

@@ -29,6 +29,12 @@ func TestADecreaseIsARestart(t *testing.T) {
 	checkGrowth(t, []float64{1e12, 1e12 - 0.5}, 1e12-0.5)
 }
 
+func TestTinyChangesCount(t *testing.T) {
+	const unit = 1.0 / (1 << 60) // With a power of two, the sums are exact in any order.
+	checkGrowth(t, []float64{2 * unit, 3 * unit}, unit)
+	checkGrowth(t, []float64{3 * unit, 2 * unit}, 2*unit)
+}
+
 func TestFewerThanTwoSamples(t *testing.T) {
 	checkGrowth(t, []float64{7}, 0)
 	checkGrowth(t, nil, 0)

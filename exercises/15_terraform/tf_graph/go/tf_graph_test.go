@@ -78,7 +78,7 @@ func wrapped(e Expr) []Expr {
 		Template{e}, List{e}, Call{Function: "disk", Args: []Expr{e}},
 		Index{Collection: e, Key: x}, Index{Collection: ref("var.x"), Key: e},
 		Conditional{If: e, Then: x, Else: x}, Conditional{If: x, Then: e, Else: x},
-		Conditional{If: x, Then: x, Else: e}, loop("d", e, x, nil), loop("d", x, e, nil), loop("d", x, x, e),
+		Conditional{If: x, Then: x, Else: e}, loop("item", e, x, nil), loop("item", x, e, nil), loop("item", x, x, e),
 	}
 }
 
@@ -102,6 +102,7 @@ func TestLoopVariablesAreNotAddresses(t *testing.T) {
 func TestLoopVariablesHaveALimitedScope(t *testing.T) {
 	inner := loop("disk", ref("disk.a"), ref("disk.id"), nil)
 	expect(t, inner, "disk.a")
+	expect(t, loop("d", ref("var.x"), ref("disk.a"), nil), "disk.a")
 	expect(t, List{inner, ref("disk.b")}, "disk.a", "disk.b")
 	expect(t, loop("disk", ref("var.x"), List{inner, ref("disk.id")}, ref("disk.ok")))
 	expect(t, List{loop("path", ref("var.x"), ref("path"), nil), ref("path.root")})

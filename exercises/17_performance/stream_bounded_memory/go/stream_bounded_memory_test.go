@@ -69,6 +69,12 @@ func checkInput(t *testing.T, input string, end error) {
 	expected, expectedErr := model(input, end)
 	run := func(how string, wrap func(io.Reader) io.Reader) {
 		what := fmt.Sprintf("Summarize of %s (%d bytes) and then %v%s", check.Show(input), len(input), end, how)
+		for i, line := range slices.Collect(strings.Lines(input)) {
+			if len(line) >= MaxLine {
+				what += fmt.Sprintf("\nline %d has %d bytes, including any terminator", i+1, len(line))
+				break
+			}
+		}
 		defer check.ReportPanic(t, what)
 		var actual []Summary
 		r := wrap(io.MultiReader(strings.NewReader(input), iotest.ErrReader(end)))
