@@ -239,7 +239,7 @@ fn judge(
     };
     notes.extend(options.seed.map(Note::Seeded).or(recorded.note.clone()));
     if verdict.passed() && recorded.is_stored {
-        notes.extend(working_copy.notes_after_pass(context.store.progress()));
+        notes.extend(working_copy.notes_after_pass(context.store.progress(), audience));
     }
     verdict
         .notes

@@ -5,7 +5,7 @@ use std::collections::BTreeSet;
 use backlings_base::text::count;
 use backlings_course::{Course, Exercise, Language};
 use backlings_progress::{Languages, Progress};
-use backlings_study::interview::problem_language;
+use backlings_study::problem_language;
 use backlings_study::{Optional, is_optional, why_optional};
 use backlings_workspace::{Context, problem_languages};
 

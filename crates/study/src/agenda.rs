@@ -266,7 +266,7 @@ impl AgendaSources<'_> {
     }
 
     fn coding_mock(&self) -> Option<MockChoice> {
-        crate::interview::problem_language(self.course, &self.progress.languages)?;
+        crate::problem_language(self.course, &self.progress.languages)?;
         let plan = self.progress.active_interview_plan(self.today);
         let company = plan.and_then(|plan| plan.company.clone());
         Some(MockChoice::Coding { company })

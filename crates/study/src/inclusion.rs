@@ -2,7 +2,10 @@
 
 use backlings_course::{Course, Exercise, Language, Section};
 use backlings_judge::unavailable;
-use backlings_progress::Progress;
+use backlings_progress::{Languages, Progress};
+
+/// The topic of the coding problems. In a course without it, interviews draw from all exercises.
+pub(crate) const POOL: &str = "coding_practice";
 
 pub(crate) fn is_included(progress: &Progress, exercise: &Exercise) -> bool {
     !progress.is_skipped(&exercise.name)
@@ -74,6 +77,20 @@ pub fn other_language(progress: &Progress, exercise: &Exercise) -> Option<Langua
     let (first, language) = (progress.languages.first(), exercise.language());
     let is_second = !first.has_all_problems() && ![first, Language::Any].contains(&language);
     (is_second && !exercise.is_stage()).then_some(language)
+}
+
+/// Returns the language in which the learner solves coding problems, unless the course has none for
+/// them.
+pub fn problem_language(course: &Course, languages: &Languages) -> Option<Language> {
+    let has_some = |language| {
+        let mut pool = course
+            .exercises()
+            .iter()
+            .filter(|it| course.topic(it).id == POOL);
+        pool.any(|it| languages.pick_version(it, &[language]) == Some(language))
+    };
+    let mut candidates = languages.for_interviews().iter().copied();
+    candidates.find(|&it| it.has_all_problems() || has_some(it))
 }
 
 /// Returns whether plans and mock interviews may use an exercise, given the learner's language.

@@ -32,7 +32,7 @@ pub use choices::{follow_languages, set_skipped, set_warm_up, warm_up_language};
 pub use completion::Completion;
 use inclusion::is_in_language;
 pub use inclusion::{
-    Optional, is_for_other_learners, is_optional, is_skipped, other_language,
+    Optional, is_for_other_learners, is_optional, is_skipped, other_language, problem_language,
     teaches_other_language, why_optional,
 };
 pub use project::{

@@ -10,6 +10,7 @@ use backlings_judge::{Judge, TestPlan, Verdict};
 use backlings_progress::{Entry, Event as Logged, Progress, Store};
 use backlings_study::arrival_note;
 use backlings_study::interview::Help;
+use backlings_study::note::Audience;
 use backlings_ui::terminal::{Terminal, with_default_stop};
 use backlings_workspace::{LearnerSpeed, Saved, WorkingCopy, Workspace, activity};
 use jiff::Timestamp;
@@ -349,7 +350,9 @@ impl EffectRunner {
         }
         events.extend(recorded.note.map(|it| Event::Notice(Notice::note(&it))));
         if is_pass {
-            let notes = self.working_copy(item).notes_after_pass(self.progress());
+            let notes = self
+                .working_copy(item)
+                .notes_after_pass(self.progress(), Audience::Watch);
             events.extend(
                 notes
                     .iter()

@@ -3,7 +3,7 @@
 use backlings_course::{Afterword, Exercise, File};
 use backlings_judge::{Sources, Verdict, VerdictKind};
 use backlings_progress::{Entry, Event, Passed, Progress, SnapshotContents, StateError, Store};
-use backlings_study::note::Note;
+use backlings_study::note::{Audience, Note};
 use backlings_study::{credited_stages, project_note, servers};
 use jiff::Timestamp;
 
@@ -84,14 +84,20 @@ impl WorkingCopy<'_> {
     }
 
     /// Returns the notes about what follows a recorded pass. A mock interview has its own order.
-    pub fn notes_after_pass(&self, progress: &Progress) -> Vec<Note> {
+    pub fn notes_after_pass(&self, progress: &Progress, audience: Audience) -> Vec<Note> {
         if self.workspace.mocks(self.course).live_coding().is_some() {
             return Vec::new();
         }
-        let notes = [project_note, servers::skipped_lab_note].into_iter();
+        let mut notes = Vec::from_iter(project_note(self.course, progress, self.exercise));
+        // Watch mode says so when it arrives at the exercise after the lab.
+        if audience != Audience::Watch {
+            notes.extend(servers::skipped_lab_note(
+                self.course,
+                progress,
+                self.exercise,
+            ));
+        }
         notes
-            .filter_map(|note| note(self.course, progress, self.exercise))
-            .collect()
     }
 
     /// Makes an exercise's dependency group available to rust-analyzer, if the verdict shows that

@@ -6,7 +6,7 @@ use backlings_course::{Course, Language};
 use backlings_judge::Toolchain;
 use backlings_progress::Languages;
 use backlings_report::language::about_problems;
-use backlings_study::interview::problem_language;
+use backlings_study::problem_language;
 use backlings_ui::{output, prompt};
 use backlings_workspace::{Context, course_languages, find_language, problem_languages};
 use clap_complete::engine::{ArgValueCandidates, CompletionCandidate};

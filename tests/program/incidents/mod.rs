@@ -238,7 +238,7 @@ fn inspect_stays_with_the_last_incident_until_that_passes() {
     project.succeed(&["skip", "plain"]);
     project.succeed(&["inspect", "other"]);
     assert_eq!(project.json(&["inspect"]).1["exercise"], "other");
-    project.mark_done("other");
+    project.record("other", backlings_judge::VerdictKind::Passed);
     assert_eq!(project.json(&["inspect"]).1["exercise"], NAME);
 }
 

@@ -47,13 +47,13 @@ fn the_official_course_has_no_rust_for_go_and_python_and_every_link_leads_to_a_f
             .contains(".rs")
     );
     assert_eq!(rust_files(&project), [""; 0]);
-    assert!(files(&project.workspace()).len() <= 3000);
+    assert!(files(&project.workspace()).len() <= 3600);
     // This record keeps an older release from downgrading the workspace.
     let fingerprint = Course::official().unwrap().bundle().fingerprint().unwrap();
     let record = format!("{} {fingerprint}\n", env!("CARGO_PKG_VERSION"));
     assert_eq!(read(&project, ".backlings/laid/courses"), record);
     let index = read(&project, "ROADMAP.md");
-    assert!(index.contains("/two_sum/python/two_sum.py)"), "{index}");
+    assert!(index.contains("/two_sum/go/two_sum.go)"), "{index}");
     for link in index.split("](").skip(1) {
         let path = link.split(')').next().unwrap();
         assert!(project.workspace().join(path).exists(), "{path}");

@@ -7,8 +7,8 @@ use std::collections::BTreeMap;
 
 use backlings_course::{Countdown, Course, DaysOff, Guide, Hours, Language, Level};
 use backlings_progress::{Activity, Adjustment, InterviewPlan, Task, TaskKind};
-use backlings_study::interview::problem_language;
 use backlings_study::plan::{LeftOut, Reason, left_out};
+use backlings_study::problem_language;
 use backlings_study::reviews::{Reviews, reviewed_for};
 use backlings_study::{Completion, today};
 use backlings_workspace::Context;

@@ -1,31 +1,16 @@
 //! Draws the problems for a coding interview.
 
 use backlings_course::Difficulty::{self, Easy, Hard, Medium};
-use backlings_course::{Course, Exercise, Language, Level};
-use backlings_progress::{Activity, Languages, Progress};
+use backlings_course::{Course, Exercise, Level};
+use backlings_progress::{Activity, Progress};
 
-use crate::{is_in_language, today};
+use crate::inclusion::POOL;
+use crate::{is_in_language, problem_language, today};
 
-/// The topic that problems are drawn from. A course without it draws from all of its exercises.
-const POOL: &str = "coding_practice";
 /// The maximum number of problems in one interview.
 const MAX_PROBLEMS: usize = 3;
 /// A problem is drawn from at least this many where possible, so that none comes up too often.
 const ENOUGH_CHOICES: usize = 25;
-
-/// Returns the language in which the learner solves coding problems, unless the course has none for
-/// them.
-pub fn problem_language(course: &Course, languages: &Languages) -> Option<Language> {
-    let has_some = |language| {
-        let mut pool = course
-            .exercises()
-            .iter()
-            .filter(|it| course.topic(it).id == POOL);
-        pool.any(|it| languages.pick_version(it, &[language]) == Some(language))
-    };
-    let mut candidates = languages.for_interviews().iter().copied();
-    candidates.find(|&it| it.has_all_problems() || has_some(it))
-}
 
 /// The mixes of difficulties that suit a level, best first.
 fn mixes(level: Level) -> &'static [&'static [Difficulty]] {
@@ -242,6 +227,18 @@ mod tests {
                 counts.retain(|_, count| *count > 20);
                 assert!(counts.is_empty(), "{level:?}, {company:?}: {counts:?}");
             }
+        }
+    }
+
+    #[test]
+    fn a_mock_interview_stays_in_go_despite_a_second_language() {
+        use backlings_course::Language;
+        let progress = crate::fixture::learner(&[Language::Go, Language::Python]);
+        let course = crate::fixture::course_in(Language::Go);
+        for seed in 0..10 {
+            fastrand::seed(seed);
+            let drawn = draw(course, &progress, &Default::default(), None, 90);
+            assert!(!drawn.is_empty() && drawn.iter().all(|it| it.language() == Language::Go));
         }
     }
 }

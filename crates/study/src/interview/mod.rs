@@ -16,7 +16,7 @@ mod timer;
 pub use attempt::{DesignAttempt, SelfScore};
 pub use complexity::{ComplexityAnswer, ComplexityAnswers};
 pub use design::{Answer, Material, Report, Rubric, SHEET, closest_passages};
-pub use draw::{draw, draw_practical, problem_language};
+pub use draw::{draw, draw_practical};
 pub use hidden_help::hide_help;
 pub use neutral_stub::{go as neutral_go, neutral_stub, python as neutral_python};
 pub use record::{Help, Mock, MockKind, Problem};

@@ -12,7 +12,7 @@ use backlings_course::{
 use backlings_progress::{InterviewPlan, Languages, TaskKind};
 
 use crate::inclusion::{is_chapter_for, teaches_its_language};
-use crate::interview::problem_language;
+use crate::problem_language;
 /// The factor for essential sections and exercises.
 const ESSENTIAL: f64 = 4.0;
 /// The factor for the last of the classics. It rises to twice that for the first one.

@@ -10,7 +10,7 @@ use backlings_progress::{InterviewPlan, Task, TaskKind};
 
 use super::order::teaching_order;
 use super::{Planner, Ranking};
-use crate::interview::problem_language;
+use crate::problem_language;
 
 /// A 45-minute mock interview, plus time to go over it afterward.
 const MOCK_MINUTES: u32 = 55;

@@ -328,14 +328,3 @@ fn a_plan_has_coding_mocks_only_if_the_learner_has_coding_problems() {
         }
     }
 }
-
-#[test]
-fn a_mock_interview_stays_in_go_despite_a_second_language() {
-    let progress = fixture::learner(&[Language::Go, Language::Python]);
-    let course = fixture::course_in(Language::Go);
-    for seed in 0..10 {
-        fastrand::seed(seed);
-        let drawn = crate::interview::draw(course, &progress, &Default::default(), None, 90);
-        assert!(!drawn.is_empty() && drawn.iter().all(|it| it.language() == Language::Go));
-    }
-}

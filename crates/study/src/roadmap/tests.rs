@@ -51,7 +51,7 @@ fn at_most_six_puzzles_come_in_a_row() {
 }
 
 #[test]
-fn every_block_has_a_theme_and_at_most_ten_hours_a_week() {
+fn every_block_has_a_theme_and_four_to_ten_hours_a_week() {
     for_each_learner(|label, course, progress| {
         for entry in blocks(course, progress, &progress.roadmap) {
             let block = entry.block.expect("every exercise belongs to a week");
@@ -59,7 +59,10 @@ fn every_block_has_a_theme_and_at_most_ten_hours_a_week() {
             assert!(!block.theme.is_empty() && !block.why.is_empty(), "{label}");
             let minutes: u32 = entry.exercises.iter().map(|it| it.minutes).sum();
             let weeks = block.span().unwrap().count() as u32;
-            assert!(minutes <= 600 * weeks, "{label}: {minutes} minutes");
+            assert!(
+                (240..=600).contains(&minutes.div_ceil(weeks)),
+                "{label}: {minutes} minutes"
+            );
             assert_eq!(entry.exercises[0].difficulty, Difficulty::Easy, "{label}");
         }
     });
