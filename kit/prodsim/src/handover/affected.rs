@@ -2,7 +2,9 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use super::prose::{has_phrase, is_negative, split_exclusion, words};
+use super::prose::{
+    has_any, has_phrase, is_negative, is_one_of, split_at_any, split_exclusion, words,
+};
 use super::{FILE, Findings, Recording};
 
 const METHODS: [&str; 6] = ["get", "head", "post", "put", "patch", "delete"];
@@ -16,7 +18,7 @@ const UNHARMED: [&str; 7] = [
     "unaffected",
     "not affected",
 ];
-const EVERYTHING: [&str; 6] = ["everything", "everyone", "all", "every", "both", "whole"];
+const EVERYTHING: &str = "everything everyone all every both whole";
 
 /// The indices of some traces.
 type Traces = BTreeSet<usize>;
@@ -24,33 +26,47 @@ type Traces = BTreeSet<usize>;
 /// A replay's traces by what they belong to.
 #[derive(Default)]
 struct Index {
+    service: &'static str,
     harmed: Traces,
     silently_harmed: Traces,
+    showing_fault: Traces,
     routes: BTreeMap<String, Traces>,
     /// The pods and the [`Findings::groups`].
     groups: BTreeMap<String, Traces>,
 }
 
-/// Returns whether everything that `text` names was harmed, and whether together it accounts for
-/// most of the harm. What it rules out may have a tenth of the harm. It is an error if `text` names
+/// Returns whether everything that `answer` names was harmed, and whether together it accounts for
+/// most of the harm. What it rules out may have a tenth of the harm. It is an error if `answer` names
 /// nothing in the replay.
-pub(super) fn is_true(text: &str, findings: &Findings, outage: &Recording) -> Result<bool, String> {
+pub(super) fn is_true(
+    answer: &str,
+    findings: &Findings,
+    outage: &Recording,
+) -> Result<bool, String> {
     let index = Index::new(findings, outage);
-    let (text, excluded) = split_exclusion(text);
-    if is_negative(&text) {
+    let (text, excluded) = split_exclusion(answer);
+    if is_negative(&text) && (is_negative(answer) || !words(&text).is_empty()) {
         return Ok(index.harmed.is_empty());
     }
-    let is_unharmed = |clause: &String| UNHARMED.iter().any(|it| has_phrase(clause, it));
-    let (mut spared, clauses): (Vec<_>, Vec<_>) =
-        split_clauses(&text).into_iter().partition(is_unharmed);
-    spared.extend(split_clauses(&excluded));
-    let spared = Traces::from_iter(index.named_in(&spared).into_iter().flatten());
+    let (clauses, mut spared) = split_unharmed(&text);
+    spared.extend(split_list(&excluded));
+    let (text, mut named) = (&clauses.join(" "), index.named_in(&clauses));
+    if is_negative(answer) && index.harmed.is_empty() {
+        // "Nothing but X" can name the harmless requests that set off an alert.
+        return Ok(named.iter().all(|it| !it.is_disjoint(&index.showing_fault)));
+    }
+    let mut spared = Traces::from_iter(index.named_in(&spared).into_iter().flatten());
+    for part in &named {
+        // "/books/:id/offer, not /books" only rules out the other routes under /books.
+        if part.is_subset(&spared) && *part != spared {
+            spared = &spared - part;
+        }
+    }
     if 10 * spared.intersection(&index.harmed).count() > index.harmed.len() {
         return Ok(false);
     }
-    let (text, mut named) = (&clauses.join(" "), index.named_in(&clauses));
-    let says_everything = EVERYTHING.iter().any(|it| has_phrase(text, it))
-        || named.is_empty() && has_phrase(text, outage.service);
+    let says_everything =
+        has_any(text, EVERYTHING) || named.is_empty() && has_phrase(text, outage.service);
     let is_everything = says_everything && (index.is_widespread() || index.spares_only(&spared));
     if named.is_empty() {
         // "Logins" or "the offers" name a route by one of its segments.
@@ -69,24 +85,41 @@ pub(super) fn is_true(text: &str, findings: &Findings, outage: &Recording) -> Re
     Ok(is_complete && named.iter().all(|it| index.has_harm(it)))
 }
 
-/// Splits text at its punctuation and conjunctions. In "partitions 2 and 3", the second clause
-/// becomes "partitions 3".
-fn split_clauses(text: &str) -> Vec<String> {
-    let separators = [
-        " and ", " or ", " but ", " while ", " & ", " - ", " – ", " — ", ". ",
-    ];
-    let text = separators
-        .iter()
-        .fold(text.to_string(), |text, it| text.replace(it, ","));
+/// Splits text into the clauses that report harm, and those that say that something is fine.
+fn split_unharmed(text: &str) -> (Vec<String>, Vec<String>) {
+    let (mut harmed, mut unharmed) = (Vec::new(), Vec::new());
+    // "X is healthy but fails" is one clause, which reports harm.
+    let text = &text.replace(" but fail", " yet fail");
+    let is_unharmed =
+        |clause: &str| UNHARMED.iter().any(|it| has_phrase(clause, it)) && !has_any(clause, "yet");
+    for sentence in split_at_any(text, &[";", ". ", " but ", " while ", " - ", " – ", " — "]) {
+        let mut clauses = split_list(sentence);
+        let ends_a_list = |it: &String| {
+            is_unharmed(it) && has_any(it, "are were") && !has_any(it, "other others rest")
+        };
+        if clauses.last().is_some_and(ends_a_list) {
+            // In both "A, B and C are fine" and "A; B, C and D are fine", only A is harmed.
+            let first = sentence.rsplit_once(',').filter(|_| harmed.is_empty());
+            unharmed.extend(clauses.drain(first.map_or(0, |it| split_list(it.0).len())..));
+        }
+        unharmed.extend(clauses.extract_if(.., |it| is_unharmed(it)));
+        harmed.extend(clauses);
+    }
+    (harmed, unharmed)
+}
+
+/// Splits a list into its items. In "partitions 2 and 3", the second becomes "partitions 3".
+fn split_list(text: &str) -> Vec<String> {
     let mut clauses = Vec::<String>::new();
-    for clause in text
-        .split([',', ';'])
-        .map(str::trim)
-        .filter(|it| !it.is_empty())
-    {
+    for clause in split_at_any(text, &[",", " and ", " or ", " & "]) {
         let previous = clauses.last().map(|it| words(it)).unwrap_or_default();
         clauses.push(match (&previous[..], &words(clause)[..]) {
-            ([.., stem, _], [only]) if only.len() == 1 => format!("{stem} {only}"),
+            ([.., stem, _], [first, rest @ ..])
+                if first.len() == 1
+                    && rest.first().is_none_or(|it| is_one_of(it, "are were only")) =>
+            {
+                format!("{stem} {clause}")
+            }
             _ => clause.into(),
         });
     }
@@ -95,13 +128,19 @@ fn split_clauses(text: &str) -> Vec<String> {
 
 impl Index {
     fn new(findings: &Findings, outage: &Recording) -> Self {
-        let mut index = Self::default();
+        let mut index = Self {
+            service: outage.service,
+            ..Self::default()
+        };
         for (number, trace) in outage.traces.iter().enumerate() {
             if (findings.is_harmed)(trace) {
                 index.harmed.insert(number);
             }
             if findings.silently_harmed.contains(&&*trace.root().name) {
                 index.silently_harmed.insert(number);
+            }
+            if (findings.shows_fault)(trace) {
+                index.showing_fault.insert(number);
             }
             let mut groups = (findings.groups)(trace);
             if trace.status().is_some() {
@@ -144,6 +183,7 @@ impl Index {
             let mut own = [self.paths_in(clause), self.groups_in(clause)].concat();
             if let ([], [word]) = (&own[..], &words(clause)[..])
                 && clauses.len() > 1
+                && ![self.service, "customers"].contains(&&**word)
             {
                 own.extend(Some(self.routes_like(None, word)).filter(|it| !it.is_empty()));
             }
@@ -176,7 +216,7 @@ impl Index {
 
     /// Returns the traces of each path in `text`, which can follow a method.
     fn paths_in(&self, text: &str) -> Vec<Traces> {
-        let terms = text.split(|it: char| it.is_whitespace() || ",;=\"'`[]“”‘’".contains(it));
+        let terms = text.split(|it: char| it.is_whitespace() || ",;=\"'`[]()|“”‘’".contains(it));
         let (mut named, mut method) = (Vec::new(), None);
         for term in terms.filter(|it| !it.is_empty()) {
             if term.starts_with('/') && term.len() > 1 {

@@ -3,7 +3,7 @@
 use serde_json::Value;
 
 use super::prose::{has_phrase, words};
-use super::{Findings, Recording};
+use super::{Findings, IsSymptom, Recording};
 
 /// The shortest prefix of a trace ID that is accepted. `backlings inspect` shows eight digits.
 const SHORTEST_ID: usize = 6;
@@ -17,6 +17,8 @@ const MAX_CITATIONS: usize = 3;
 pub(super) enum Citation {
     NotFound,
     Unrelated,
+    /// It shows the harm, but nothing of how the fault causes it.
+    Symptom,
     ShowsFault,
 }
 
@@ -39,20 +41,33 @@ fn times(text: &str) -> impl Iterator<Item = &str> {
 
 /// Rates the best citation in `text`. A short log line without a trace ID needs its message and its
 /// time in milliseconds, because either one could be guessed.
-pub(super) fn check(text: &str, findings: &Findings, replay: &Recording) -> Citation {
+pub(super) fn check(
+    text: &str,
+    findings: &Findings,
+    is_symptom: IsSymptom,
+    replay: &Recording,
+) -> Citation {
     let is_recent = |second: i64| second >= findings.onset - super::TOLERANCE;
     let link = findings.linked_by.unwrap_or_default();
     let harmed = replay.traces.iter().filter(|it| (findings.is_harmed)(it));
     let linked = Vec::from_iter(harmed.filter_map(|it| it.attribute(link)));
-    let shows_fault = |id: &str| {
+    let rate = |id: &str| {
         let mut traces = replay.traces.iter();
         let trace = traces.find(|it| it.spans().any(|span| span.id.starts_with(id)))?;
         let is_abnormal = (findings.is_harmed)(trace)
             || (findings.shows_fault)(trace)
             || trace.attribute(link).is_some_and(|it| linked.contains(&it));
-        Some(is_abnormal && is_recent(trace.root().start.as_secs().cast_signed()))
+        Some(
+            if !is_abnormal || !is_recent(trace.root().start.as_secs().cast_signed()) {
+                Citation::Unrelated
+            } else if is_symptom(trace, &replay.traces) {
+                Citation::Symptom
+            } else {
+                Citation::ShowsFault
+            },
+        )
     };
-    let mut cited = Vec::from_iter(ids(text).filter_map(shows_fault).take(MAX_CITATIONS));
+    let mut cited = Vec::from_iter(ids(text).filter_map(rate).take(MAX_CITATIONS));
 
     let stamps = Vec::from_iter(times(text).take(MAX_CITATIONS).map(|it| format!("T{it}Z")));
     let written = words(text);
@@ -66,18 +81,19 @@ pub(super) fn check(text: &str, findings: &Findings, replay: &Recording) -> Cita
         let record: Value = serde_json::from_str(line).unwrap_or_default();
         let message = record["message"].as_str().unwrap_or_default();
         if written == words(message) || has_stamp(line) && has_phrase(text, message) {
+            let of_trace = record["trace_id"].as_str().and_then(rate);
             let is_listed = findings.log_lines.iter().any(|it| line.contains(it))
-                || linked.contains(&record[link].to_string().replace('"', ""));
+                || of_trace != Some(Citation::Symptom)
+                    && linked.contains(&record[link].to_string().replace('"', ""));
             let second = record["timestamp"]
                 .as_str()
                 .and_then(|it| super::time::second(it).ok());
-            cited.push(is_listed && second.is_some_and(is_recent));
-            cited.extend(record["trace_id"].as_str().and_then(shows_fault));
+            cited.push(if is_listed && second.is_some_and(is_recent) {
+                Citation::ShowsFault
+            } else {
+                of_trace.unwrap_or(Citation::Unrelated)
+            });
         }
     }
-    match cited.into_iter().max() {
-        None => Citation::NotFound,
-        Some(false) => Citation::Unrelated,
-        Some(true) => Citation::ShowsFault,
-    }
+    cited.into_iter().max().unwrap_or(Citation::NotFound)
 }

@@ -1,6 +1,6 @@
 //! The kinds of cause that all incidents share.
 
-use super::prose::has_phrase;
+use super::prose::{has_phrase, words};
 
 /// A kind of cause. The incidents' `HANDOVER.md` defines each one, and some occur in no incident.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -82,6 +82,7 @@ const NAMES: &[(Fault, &[&str])] = &[
         &[
             "expired certificate",
             "expired cert",
+            "expired client certificate",
             "expired TLS",
             "expired mTLS",
             "cert expired",
@@ -124,6 +125,7 @@ const NAMES: &[(Fault, &[&str])] = &[
             "non-idempotent retry",
             "non-idempotent retries",
             "nonidempotent",
+            "not idempotent",
             "idempotency",
         ],
     ),
@@ -169,13 +171,14 @@ const NAMES: &[(Fault, &[&str])] = &[
 ];
 
 /// What can precede a kind to rule it out.
-const DENIALS: [&str; 7] = [
+const DENIALS: [&str; 8] = [
     "no",
     "not",
     "not a",
     "not an",
     "not the",
     "isn't a",
+    "rather than",
     "rather than a",
 ];
 /// The names of things whose absence is the fault, as in "no graceful shutdown".
@@ -195,13 +198,20 @@ impl Fault {
 
     /// Returns the kind that `text` names, unless it names none or several.
     pub(super) fn named(text: &str) -> Option<Self> {
-        let has = |name: &str| has_phrase(text, name) || has_phrase(text, &format!("{name}s"));
-        let is_denied = |name: &&str| {
-            !SAFEGUARDS.contains(name) && DENIALS.iter().any(|it| has(&format!("{it} {name}")))
+        let has = |text: &str, name: &str| {
+            has_phrase(text, name) || has_phrase(text, &format!("{name}s"))
         };
+        let spaced = |text: &str| format!(" {} ", words(text).join(" "));
+        let mut claimed = spaced(text);
+        let names = NAMES.iter().flat_map(|(_, names)| *names);
+        for name in names.filter(|it| !SAFEGUARDS.contains(it) && has(text, it)) {
+            for denial in DENIALS {
+                claimed = claimed.replace(spaced(&format!("{denial} {name}")).trim_end(), " ");
+            }
+        }
         let mut named = NAMES
             .iter()
-            .filter(|(_, names)| names.iter().any(|it| has(it)) && !names.iter().any(is_denied));
+            .filter(|(_, names)| names.iter().any(|it| has(&claimed, it)));
         let (fault, _) = named.next()?;
         named.next().is_none().then_some(*fault)
     }

@@ -1,12 +1,14 @@
 //! Parses `handover.txt`. None of these errors depends on the incident.
 
-use super::prose::{has_phrase, without_remarks};
+use super::prose::{has_any, is_one_of, without_remarks};
 use super::{Fault, time};
 
 pub(crate) const FILE: &str = "handover.txt";
 const FIELDS: [&str; 5] = ["cause", "affected", "began", "trigger", "evidence"];
-/// The field for prose, which isn't graded.
-const NOTES: &str = "notes";
+/// The names of the field for prose, which isn't graded.
+const NOTES: &str = "notes note";
+/// The labels that continue a value instead of starting an unknown field.
+const CONTINUATIONS: &str = "also and node partition partitions pod pods replica route routes";
 
 /// The learner's findings.
 pub(crate) struct Handover {
@@ -71,7 +73,7 @@ fn fields(text: &str) -> Result<([String; 5], Vec<String>), String> {
             && name
                 .chars()
                 .all(|it| it.is_alphabetic() || " _-".contains(it))
-            && !["also", "and"].iter().any(|it| has_phrase(&name, it));
+            && !has_any(&name, CONTINUATIONS);
         match FIELDS.iter().position(|it| *it == name) {
             Some(index) if values[index].is_empty() => (current, line) = (Some(index), value),
             Some(_) if in_prose => {
@@ -81,7 +83,7 @@ fn fields(text: &str) -> Result<([String; 5], Vec<String>), String> {
                 current = None;
             }
             Some(_) => return Err(format!("{FILE}, line {number}: `{name}` appears twice")),
-            None if name == NOTES => (current, in_prose) = (None, true),
+            None if is_one_of(&name, NOTES) => (current, in_prose) = (None, true),
             None if is_label && !may_continue && (current.is_some() || !in_prose) => {
                 ungraded.push(format!(
                     "Line {number} counts as a note, because `{name}` isn't a field."
@@ -104,15 +106,13 @@ fn fields(text: &str) -> Result<([String; 5], Vec<String>), String> {
     Ok((values, ungraded))
 }
 
-/// Trims a line and removes its comment. A `#` before a number, as in `revision #212`, starts none.
+/// Trims a line and removes its comment. The `#` in `revision #212` or `trace #da6ae5c5` starts none.
 fn without_comment(line: &str) -> &str {
     let line = line.trim();
     let start = line.match_indices('#').find(|&(at, _)| {
-        let is_number = line[at + 1..]
-            .trim_start()
-            .bytes()
-            .all(|it| it.is_ascii_digit())
-            || line[at + 1..].starts_with(char::is_numeric);
+        let rest = &line[at + 1..];
+        let word = rest.split(' ').next().unwrap_or_default();
+        let is_number = word.contains(char::is_numeric) || rest.trim().parse::<u32>().is_ok();
         at == 0 || line[..at].ends_with(char::is_whitespace) && !is_number
     });
     start.map_or(line, |(at, _)| line[..at].trim_end())

@@ -23,6 +23,9 @@ use citation::Citation;
 /// How many seconds a time may be off, because a graph only shows it approximately.
 const TOLERANCE: i64 = 5;
 
+/// Whether a trace shows only a symptom, given all of the replay's traces.
+pub(crate) type IsSymptom = fn(&Trace, &[Trace]) -> bool;
+
 /// What the learner can see of a replay.
 pub(crate) struct Recording {
     pub(crate) service: &'static str,
@@ -80,14 +83,20 @@ impl Findings {
     pub(crate) fn review(
         &self,
         handover: &Handover,
+        is_symptom: IsSymptom,
         outage: &Recording,
         mitigated: impl FnOnce() -> Option<Recording>,
     ) -> Result<(), String> {
-        let mut citation = citation::check(&handover.evidence, self, outage);
+        let mut citation = citation::check(&handover.evidence, self, is_symptom, outage);
         if citation != Citation::ShowsFault
             && let Some(mitigated) = mitigated()
         {
-            citation = citation.max(citation::check(&handover.evidence, self, &mitigated));
+            citation = citation.max(citation::check(
+                &handover.evidence,
+                self,
+                is_symptom,
+                &mitigated,
+            ));
         }
         if citation == Citation::NotFound {
             return Err(format!(
@@ -119,8 +128,13 @@ impl Findings {
             ),
             (
                 citation == Citation::ShowsFault,
-                "Look again at the evidence that you cite: ask whether it would look any different \
-                 without the fault.",
+                if citation == Citation::Symptom {
+                    "Look again at the evidence that you cite: it only shows a symptom. Find the \
+                     request or log line in which the fault itself happens."
+                } else {
+                    "Look again at the evidence that you cite: ask whether it would look any \
+                     different without the fault."
+                },
             ),
         ];
         let wrong = Vec::from_iter(findings.iter().filter(|(is_true, _)| !is_true));
@@ -132,7 +146,7 @@ impl Findings {
         let (began, triggers) = (time::show(began), triggers.join("; "));
         let mut message = format!(
             "the replay contradicts at least one of your findings. {advice}\n\
-             They were read as:\n  cause: {cause}\n  began: {began}\n  trigger: {triggers}"
+             Your findings were read as:\n  cause: {cause}\n  began: {began}\n  trigger: {triggers}"
         );
         let remarks = citation::remark(&handover.evidence).into_iter();
         for remark in remarks.chain(handover.ungraded.iter().cloned()) {

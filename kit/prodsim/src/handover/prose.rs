@@ -2,7 +2,7 @@
 
 /// What can introduce something that an answer rules out.
 const EXCLUSIONS: [&str; 9] = [
-    " but not ",
+    " but ",
     " except ",
     " excluding ",
     " apart from ",
@@ -12,6 +12,29 @@ const EXCLUSIONS: [&str; 9] = [
     " instead of ",
     " not ",
 ];
+
+/// What makes "but" or "not" qualify an answer instead, as in "not only" and "but mostly".
+const QUALIFIERS: &str = "all especially just limited mainly mostly only specific worst";
+
+/// Returns whether `word` is in a `list` that is separated by spaces.
+pub(super) fn is_one_of(word: &str, list: &str) -> bool {
+    list.split(' ').any(|it| it.eq_ignore_ascii_case(word))
+}
+
+/// Returns whether `text` has any word of a `list` that is separated by spaces.
+pub(super) fn has_any(text: &str, list: &str) -> bool {
+    words(text).iter().any(|it| is_one_of(it, list))
+}
+
+/// Splits text at each of the `separators`, and omits the blank parts.
+pub(super) fn split_at_any<'a>(text: &'a str, separators: &[&str]) -> Vec<&'a str> {
+    let mut parts = vec![text];
+    for separator in separators {
+        parts = parts.iter().flat_map(|it| it.split(separator)).collect();
+    }
+    parts.retain(|it| !it.trim().is_empty());
+    parts
+}
 
 /// Splits text into its runs of letters and its runs of digits, so that `api-3` equals `api3`.
 pub(super) fn words(text: &str) -> Vec<String> {
@@ -42,34 +65,55 @@ pub(super) fn is_negative(text: &str) -> bool {
 pub(super) fn split_exclusion(text: &str) -> (String, String) {
     let text = format!(" {text}");
     let lowercase = text.to_ascii_lowercase();
-    let markers = EXCLUSIONS.iter().chain(&[" but "]);
-    let found = markers.flat_map(|it| lowercase.match_indices(it));
-    let found = found.filter(|&(at, marker)| {
-        let (before, after) = (&lowercase[..at], &lowercase[at + marker.len()..]);
-        match marker {
-            " but " => ["thing", "one", "all", "pods", "routes"]
-                .iter()
-                .any(|it| before.ends_with(it)),
-            // "Logins are not working" rules nothing out.
-            " not " => {
-                let follows_verb = [
-                    " is", " are", " was", " were", " do", " does", " can", " did",
-                ];
-                let next = after.split([' ', ',']).next().unwrap_or_default();
-                !follows_verb.iter().any(|it| before.ends_with(it))
-                    && !["working", "loading", "responding", "only", "just", "all"].contains(&next)
-            }
-            _ => true,
-        }
-    });
-    let Some((at, marker)) = found.min_by_key(|(at, _)| *at) else {
+    let found = EXCLUSIONS.iter().flat_map(|it| lowercase.match_indices(it));
+    let found = found.map(|(at, marker)| (&text[..at], marker, &text[at + marker.len()..]));
+    let found = found.filter(|(before, marker, after)| rules_out(before, marker, after));
+    let Some((before, marker, after)) = found.min_by_key(|it| it.0.len()) else {
         return (text, String::new());
     };
-    let (named, excluded) = (&text[..at], &text[at + marker.len()..]);
-    if words(named).len() == 1 && is_negative(named) && !marker.ends_with("not ") {
-        return (excluded.into(), String::new());
+    if words(before).len() == 1 && is_negative(before) && marker != " not " {
+        return split_exclusion(after);
     }
-    (named.into(), excluded.into())
+    // The answer resumes in "not X but Y" and in "not X, Y".
+    let comma = if before.trim().is_empty() {
+        ","
+    } else {
+        ", only "
+    };
+    let ends = [";", ". ", " but ", " - ", comma].map(|it| after.find(it));
+    let (excluded, rest) = after.split_at(ends.into_iter().flatten().min().unwrap_or(after.len()));
+    let (named, also_excluded) = split_exclusion(rest);
+    (
+        format!("{before}{named}"),
+        format!("{excluded}, {also_excluded}"),
+    )
+}
+
+/// Returns whether one of the [`EXCLUSIONS`] rules out the text after it.
+fn rules_out(before: &str, marker: &str, after: &str) -> bool {
+    let previous = before.rsplit(' ').next().unwrap_or_default();
+    let next = after
+        .split([' ', ',', ':', ';', '.'])
+        .next()
+        .unwrap_or_default();
+    match marker {
+        _ if is_one_of(next, QUALIFIERS) || next == "not" => false,
+        " but " => is_one_of(
+            previous.trim_end_matches('s'),
+            "all everything everyone nothing none endpoint partition pod replica request route",
+        ),
+        // "Logins are not fast" and "orders not found" describe the harm.
+        " not " if previous.ends_with(char::is_alphanumeric) && !is_one_of(previous, "and but") => {
+            let is_a_state = next.ends_with("ed")
+                || next.ends_with("ble")
+                || is_one_of(
+                    next,
+                    "being found getting loading responding showing working",
+                );
+            !is_a_state && !is_one_of(previous, "is are was were do does did can could will")
+        }
+        _ => true,
+    }
 }
 
 /// Removes the text in parentheses, unless there is nothing else or they don't match.

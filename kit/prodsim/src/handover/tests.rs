@@ -6,6 +6,8 @@ use crate::{Change, ChangeKind, Span, Trace};
 
 const LOG_LINE: &str = r#"{"timestamp":"2026-03-10T14:00:30.000Z","message":"table full"}"#;
 const LONG_MESSAGE: &str = "nf_conntrack: table full, dropping packet";
+/// A failed request that shows nothing of the fault.
+const SYMPTOM: &str = "abcdef59";
 const TRUE: [(&str, &str); 5] = [
     ("cause", "degraded instance"),
     ("affected", "api-2"),
@@ -80,7 +82,8 @@ fn review(findings: &Findings, edits: &[(&str, &str)]) -> Result<(), String> {
         "# A comment\n{}Notes: Any prose.\nCause: a node.",
         lines.concat()
     );
-    findings.review(&Handover::parse(&text)?, &outage(), || None)
+    let is_symptom = |trace: &Trace, _: &[Trace]| trace.root().id.starts_with(SYMPTOM);
+    findings.review(&Handover::parse(&text)?, is_symptom, &outage(), || None)
 }
 
 /// Checks values that are separated by `|`.
@@ -124,6 +127,14 @@ fn nothing_is_affected_by_a_false_alert() {
         Ok(())
     );
     assert!(review(&harmless, &[]).is_err());
+    for (exception, is_true) in [("the alert", true), ("/offer", true), ("/books/:id", false)] {
+        let affected = format!("nothing but {exception}");
+        assert_eq!(
+            review(&harmless, &[("affected", &affected)]).is_ok(),
+            is_true,
+            "{affected}"
+        );
+    }
 }
 
 #[test]
@@ -216,6 +227,62 @@ fn a_citation_has_to_show_the_fault() {
         &format!("trace ABCDEF3500000000|{LOG_LINE}|14:00:30.000 table full|abcdef30, abcdef31"),
         "abcdef30|abc|table full|14:00:30.000|abcdef01 abcdef02 abcdef03 abcdef31",
     );
+}
+
+#[test]
+fn a_symptom_is_not_enough_evidence() {
+    let error = review(&findings(), &[("evidence", SYMPTOM)]).unwrap_err();
+    assert!(error.contains("only shows a symptom"), "{error}");
+    check(
+        "evidence",
+        &format!("{SYMPTOM}, abcdef31|trace #abcdef31"),
+        &format!("{SYMPTOM}, abcdef30"),
+    );
+}
+
+#[test]
+fn an_explanation_does_not_change_an_answer() {
+    check("cause", "a bad node, not a bad pod", "not a bad node");
+    check(
+        "affected",
+        "offers not found on api-2|not api-1 but api-2|api-2, api-1 not affected|\
+         api-2; api-1 and /books/:id are fine|/offer, not /books|(GET /offer)|\
+         api-2 is healthy but fails|offers not available on api-2",
+        "api-1 and api-2 are fine|api-2 and 1 are down|api-2\npod: api-1|all endpoints but /offer",
+    );
+    check(
+        "began",
+        "14:00:30, after the deploy at 13:59:00|14:00:30 UTC / 15:00:30 CET|14:00:30 +5 seconds|\
+         14:00:30 (as on 2026-03-05)|March 10, 2026 14:00:30|30s - first error|14:00:30 TIMEOUT",
+        "14:01:30, after the deploy at 14:00:30|14:00:30 cet|14:00:30 UTC + 1|yesterday 14:00:30|\
+         14:00:30 on March 9|30s after the alert",
+    );
+    check(
+        "trigger",
+        "the log-shipper v3.1; v5.2.0 is unrelated|not the api but the shipper|v5.2.0 -> v3.1",
+        "log-shipper and the api deploy|log-shipper 3.2",
+    );
+}
+
+#[test]
+fn only_a_negative_answer_means_that_no_change_is_the_trigger() {
+    let findings = Findings {
+        triggers: &[super::NO_CHANGE],
+        ..findings()
+    };
+    for (trigger, is_true) in [
+        ("nothing but an outage at the provider", true),
+        ("none, no deploy or setting; v5.2.0 is too old", true),
+        ("none or the log-shipper", false),
+        ("not the api, the log-shipper", false),
+        ("not sure", false),
+    ] {
+        assert_eq!(
+            review(&findings, &[("trigger", trigger)]).is_ok(),
+            is_true,
+            "{trigger}"
+        );
+    }
 }
 
 #[test]

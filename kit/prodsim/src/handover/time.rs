@@ -1,16 +1,18 @@
 //! Reads the usual ways to write a time.
 
-use super::prose::{without_remarks, words};
+use super::prose::{has_any, is_one_of, without_remarks, words};
 use crate::context::START;
 
 const DAY: i64 = 86_400;
 /// The year, month and day of [`START`].
 const DATE: [i64; 3] = [2026, 3, 10];
+/// The time zones that are recognized in lowercase too.
+const ZONES: &str = "aest bst cdt cest cet cst edt eet est ist jst mdt msk mst pdt pst";
 const UNREADABLE: &str = "must be a time with seconds, written as HH:MM:SS";
 
 /// Returns the time in `text`, as seconds after the start of the simulation. It can be a time of day
 /// with an offset from UTC, an RFC 3339 timestamp, a Unix time, or an elapsed time such as `30s`.
-/// Of several times, as in a range, the earliest counts. An error says what the text has to be.
+/// Of several times, the first that isn't the alert's counts. An error says what the text has to be.
 pub(super) fn second(text: &str) -> Result<i64, &'static str> {
     let text = &text.replace('−', "-");
     let graded = without_remarks(text);
@@ -20,23 +22,26 @@ pub(super) fn second(text: &str) -> Result<i64, &'static str> {
     if clocks.iter().any(|it| graded.contains(it.written)) {
         clocks.retain(|it| graded.contains(it.written));
     }
-    let Some(first) = clocks.iter().min_by_key(|it| it.second) else {
+    let Some(first) = clocks.iter().min_by_key(|it| it.is_of_alert) else {
         return elapsed(&graded).ok_or(UNREADABLE);
     };
     if graded.contains(" or ")
         && clocks
             .iter()
-            .any(|it| it.second > first.second + super::TOLERANCE)
+            .any(|it| (it.second - first.second).abs() > super::TOLERANCE)
     {
         return Err("must be one time");
     }
     // In a range, only the last time may have the zone.
-    let mut shift = first.shift()?;
-    if shift == 0 {
-        shift = clocks[clocks.len() - 1].shift()?;
-    }
+    let shift = match first.shift()? {
+        Some(shift) => shift,
+        None => clocks[clocks.len() - 1].shift()?.unwrap_or(0),
+    };
     let second = first.second + shift - START.cast_signed() % DAY;
-    Ok(match date(text) {
+    // A date in a later clause belongs to some other event.
+    let (before, after) = graded.split_once(first.written).unwrap_or_default();
+    let after = after.split([',', ';']).next().unwrap_or_default();
+    Ok(match date(before).or_else(|| date(after)) {
         Some([year, month, day]) if [year, month] == DATE[..2] => second + (day - DATE[2]) * DAY,
         Some(_) => return Err("must have the incident's date, or none"),
         None => (second + DAY / 2).rem_euclid(DAY) - DAY / 2,
@@ -64,6 +69,8 @@ pub(super) fn show(second: i64) -> String {
 struct Clock<'a> {
     second: i64,
     written: &'a str,
+    /// Whether it is introduced as the time of the alert.
+    is_of_alert: bool,
     /// The rest of the text.
     after: &'a str,
 }
@@ -87,6 +94,7 @@ fn clocks(mut text: &str, separator: char) -> Vec<Clock<'_>> {
             found.push(Clock {
                 second,
                 written,
+                is_of_alert: has_any(&text[..start], "alert alerted paged"),
                 after,
             });
         }
@@ -96,23 +104,28 @@ fn clocks(mut text: &str, separator: char) -> Vec<Clock<'_>> {
 }
 
 impl Clock<'_> {
-    /// Returns the seconds to add for a "p.m." and a zone after the time.
-    fn shift(&self) -> Result<i64, &'static str> {
+    /// Returns the seconds to add for a "p.m." and a zone after the time, if it has either.
+    fn shift(&self) -> Result<Option<i64>, &'static str> {
         // A comma can introduce a fraction of a second.
         let after = self
             .after
             .trim_start_matches(|it: char| it == ',' || it.is_ascii_digit());
         let afternoon = strip_any(after, &["p.m.", "p.m", "pm"]);
         let zone = afternoon.unwrap_or(after);
-        let zone = strip_any(zone, &["utc", "gmt"]).unwrap_or(zone.trim_start_matches([' ', '(']));
+        let utc = strip_any(zone, &["utc", "gmt", "etc/utc", "z"]);
+        let zone = utc.unwrap_or(zone.trim_start_matches([' ', '(']));
         let name = zone.split([' ', ')', ',', '.']).next().unwrap_or_default();
-        let is_abbreviation = name.ends_with('T') && name.chars().all(char::is_uppercase);
+        let is_abbreviation = name.len() <= 4
+            && name.ends_with('T')
+            && name.chars().all(char::is_uppercase)
+            && !is_one_of(name, "GET POST PUT");
         let is_place = name.starts_with(char::is_uppercase) && name.contains('/');
-        if is_abbreviation && !["GET", "POST", "PUT"].contains(&name) || is_place {
+        if is_abbreviation || is_place || is_one_of(name, ZONES) {
             return Err("must be in UTC, like the dashboard, or have an offset such as +01:00");
         }
         let half_days = i64::from(afternoon.is_some() && self.second < DAY / 2);
-        Ok(half_days * DAY / 2 - offset(zone.trim_start()).unwrap_or(0))
+        let offset = offset(zone.trim_start()).or(utc.or(afternoon).map(|_| 0));
+        Ok(offset.map(|it| half_days * DAY / 2 - it))
     }
 }
 
@@ -129,9 +142,12 @@ fn strip_any<'a>(text: &'a str, prefixes: &[&str]) -> Option<&'a str> {
 /// Parses a leading `+1`, `-0500` or `+05:30`. The end of a range is too large to be one.
 fn offset(text: &str) -> Option<i64> {
     let (sign, rest) = text.split_at_checked(1)?;
-    let digits = rest
-        .split(|it: char| !it.is_alphanumeric() && it != ':')
-        .next()?;
+    let rest = if sign == "+" { rest.trim_start() } else { rest };
+    let mut parts = rest.split(|it: char| !it.is_alphanumeric() && it != ':');
+    let digits = parts.next()?;
+    if parts.next().and_then(seconds_in).is_some() {
+        return None;
+    }
     let number: i64 = digits.replace(':', "").parse().ok()?;
     let (hours, minutes) = match digits.len() {
         ..=2 => (number, 0),
@@ -145,8 +161,16 @@ fn offset(text: &str) -> Option<i64> {
     }
 }
 
-/// Finds a date that is written as YYYY-MM-DD.
+/// Finds a date that is written as YYYY-MM-DD, "March 9", "9 Mar" or "yesterday".
 fn date(text: &str) -> Option<[i64; 3]> {
+    let [year, month, today] = DATE;
+    if has_any(text, "yesterday") {
+        return Some([year, month, today - 1]);
+    }
+    if has_any(text, "mar march") {
+        let mut numbers = words(text).into_iter().filter_map(|it| it.parse().ok());
+        return Some([year, month, numbers.find(|it| *it <= 31)?]);
+    }
     let mut candidates = text.split(|it: char| !it.is_ascii_digit() && it != '-');
     candidates.find_map(|it| {
         match Vec::from_iter(it.split('-').map_while(|it| it.parse().ok()))[..] {
@@ -159,8 +183,10 @@ fn date(text: &str) -> Option<[i64; 3]> {
 /// Reads a Unix time, or a time since the start such as `1m30s`.
 fn elapsed(text: &str) -> Option<i64> {
     let mut words = words(text);
-    let is_relative = |it: &String| ["before", "ago", "alert", "page", "deploy"].contains(&&**it);
-    if text.contains([':', '-']) || words.iter().any(is_relative) {
+    words.retain(|it| it != "and");
+    let is_relative = has_any(text, "before ago")
+        || has_any(text, "after") && !has_any(text, "start replay simulation");
+    if is_relative || text.contains(':') || text.trim_start().starts_with('-') {
         return None;
     }
     let first = words
@@ -183,11 +209,16 @@ fn elapsed(text: &str) -> Option<i64> {
         seconds @ 1_000_000_000.. => return Some(seconds - start),
         _ => {}
     }
-    let numbers = (first..words.len()).filter_map(|at| Some((at, words[at].parse::<u32>().ok()?)));
-    let parts = numbers.map(|(at, number)| match &**words.get(at + 1)? {
-        "s" | "sec" | "secs" | "seconds" => Some(i64::from(number)),
-        "m" | "min" | "minute" | "minutes" => Some(60 * i64::from(number)),
+    let parts = words[first..].chunks_exact(2);
+    let parts =
+        parts.map_while(|it| Some(i64::from(it[0].parse::<u32>().ok()?) * seconds_in(&it[1])?));
+    parts.reduce(|sum, it| sum + it)
+}
+
+fn seconds_in(unit: &str) -> Option<i64> {
+    match unit {
+        "s" | "sec" | "secs" | "second" | "seconds" => Some(1),
+        "m" | "min" | "minute" | "minutes" => Some(60),
         _ => None,
-    });
-    parts.sum()
+    }
 }

@@ -2,66 +2,91 @@
 
 use std::collections::BTreeSet;
 
-use super::prose::{is_negative, split_exclusion, words};
+use super::prose::{is_negative, is_one_of, split_at_any, split_exclusion, words};
 use super::{FILE, NO_CHANGE, time};
 use crate::Change;
 
 const FILLER: [&str; 13] = [
     "", "a", "an", "and", "at", "by", "for", "in", "of", "on", "the", "to", "with",
 ];
+/// The words that an item of a list can have without saying which change it is.
+const GENERIC: &str = "also change config deploy it maybe migration probably release was";
+const LIST_SEPARATORS: [&str; 8] = [",", ";", " and ", " or ", " but ", " + ", " & ", " / "];
 
-/// Returns the summary of each change that `text` names, and [`NO_CHANGE`] if it says `none`.
-pub(super) fn named(text: &str, changes: &[Change]) -> Result<Vec<&'static str>, String> {
-    let (text, _) = split_exclusion(text);
-    let mut alternatives = text.split(" or ");
-    let mut named = best(alternatives.next().unwrap_or_default(), changes)?;
-    // "No deploy or setting" is one answer, but "none or v1.2" is two.
-    let is_one = is_negative(&text) && versions(&text).is_empty();
-    for other in alternatives.filter(|_| !is_one) {
-        named.extend(best(other, changes).unwrap_or_default());
+/// Returns the summary of each change that `answer` names, and [`NO_CHANGE`] if it says `none`.
+pub(super) fn named(answer: &str, changes: &[Change]) -> Result<Vec<&'static str>, String> {
+    let text = without_old_version(&split_exclusion(answer).0);
+    let items = split_at_any(&text, &LIST_SEPARATORS);
+    let mut named = Vec::from_iter(items.iter().filter_map(|it| exactly(it, changes)));
+    if !is_negative(answer) && !named.contains(&NO_CHANGE) {
+        let best = best(&text, changes)?;
+        if !best.iter().any(|it| named.contains(it)) {
+            named.extend(best);
+        }
+    } else if named.is_empty() {
+        named.push(NO_CHANGE);
     }
-    if !is_negative(&text) {
-        let (written, mut known) = (versions(&text), false);
-        for version in &written {
-            let has_it = |it: &&Change| {
-                terms(&format!("{} {}", it.summary, it.details.join(" ")))
-                    .iter()
-                    .any(|it| format!("{it}.").starts_with(&format!("{version}.")))
-            };
-            let owners = Vec::from_iter(changes.iter().filter(has_it).map(|it| it.summary));
-            known |= !owners.is_empty();
-            // In "from v1.1 to v1.2", the first version is only context.
-            if !owners.iter().any(|it| named.contains(it)) && !text.contains("from ") {
-                named.extend(owners);
-            }
-        }
-        if !written.is_empty() && !known {
-            return Err(format!(
-                "{FILE}: no change on the dashboard has the version in `trigger`"
-            ));
-        }
+    if named.iter().all(|it| has_wrong_number(&text, it)) {
+        return Err(format!(
+            "{FILE}: the number in `trigger` isn't the one that the dashboard has for that change"
+        ));
     }
     named.sort_unstable();
     named.dedup();
     Ok(named)
 }
 
-/// Returns the version numbers in `text` that are written with a `v`, without trailing zeros.
-fn versions(text: &str) -> Vec<String> {
+/// Returns whether `text` has another version than `summary`, or "revision 211" for "revision 212".
+fn has_wrong_number(text: &str, summary: &str) -> bool {
+    let (written, own) = (versions(text), versions(summary));
+    if !written.is_empty() && !own.is_empty() {
+        return written.is_disjoint(&own);
+    }
+    let (written, own) = (words(text), words(summary));
+    let shape = |pair: &[String]| pair.join(" ").replace(char::is_numeric, "0");
+    let mut missing = own.windows(2).filter(|it| !written.contains(&it[1]));
+    missing.any(|pair| {
+        let is_alike = |it: &[String]| it[0] == pair[0] && shape(it) == shape(pair);
+        written.windows(2).any(is_alike)
+    })
+}
+
+/// Returns the version numbers in `text` that are written with a `v`.
+fn versions(text: &str) -> BTreeSet<String> {
     let words = text.split(|it: char| !it.is_alphanumeric() && it != '.');
     let numbers = words.filter_map(|it| it.strip_prefix(['v', 'V']));
     let numbers = numbers.filter(|it| it.starts_with(char::is_numeric) && it.contains('.'));
-    numbers
-        .flat_map(terms)
-        .map(|it| it.trim_end_matches(".0").into())
-        .collect()
+    numbers.flat_map(terms).collect()
 }
 
-/// Returns the summaries of the changes that match `text` best, or [`NO_CHANGE`].
-fn best(text: &str, changes: &[Change]) -> Result<Vec<&'static str>, String> {
-    if is_negative(text) {
-        return Ok(vec![NO_CHANGE]);
+/// Removes the first version from "v1.1 to v1.2".
+fn without_old_version(text: &str) -> String {
+    let mut words = Vec::from_iter(text.split_whitespace());
+    let is_version = |word: &str| !versions(word).is_empty();
+    let is_upgrade =
+        |it: &[&str]| is_version(it[0]) && is_one_of(it[1], "to -> →") && is_version(it[2]);
+    if let Some(at) = words.windows(3).position(is_upgrade) {
+        words.remove(at);
     }
+    words.join(" ")
+}
+
+/// Returns what an item of a list names, unless it has other words too, as an explanation does.
+fn exactly(item: &str, changes: &[Change]) -> Option<&'static str> {
+    if words(item) == [NO_CHANGE] {
+        return Some(NO_CHANGE);
+    }
+    let mut written = terms(item);
+    written.retain(|it| !is_one_of(it, GENERIC));
+    let has_all = |it: &&Change| !written.is_empty() && written.is_subset(&terms(it.summary));
+    match Vec::from_iter(changes.iter().filter(has_all))[..] {
+        [only] => Some(only.summary),
+        _ => marked(item, changes).map(|it| it.summary),
+    }
+}
+
+/// Returns the summaries of the changes that match `text` best.
+fn best(text: &str, changes: &[Change]) -> Result<Vec<&'static str>, String> {
     if let Some(change) = marked(text, changes) {
         return Ok(vec![change.summary]);
     }
@@ -90,11 +115,11 @@ fn marked<'a>(text: &str, changes: &'a [Change]) -> Option<&'a Change> {
     marked.get(index).copied()
 }
 
-/// Splits text into words and numbers. `v1.2` equals `1.2`, and `0042` equals `42`.
+/// Splits text into words and numbers. `v1.2.0` equals `1.2`, and `0042` equals `42`.
 fn terms(text: &str) -> BTreeSet<String> {
     let text = text.to_lowercase();
     let terms = text.split(|it: char| !it.is_alphanumeric() && !".:".contains(it));
     let terms = terms.map(|it| it.trim_matches(['.', ':']).trim_start_matches(['v', '0']));
     let terms = terms.filter(|it| !FILLER.contains(it));
-    terms.map(Into::into).collect()
+    terms.map(|it| it.trim_end_matches(".0").into()).collect()
 }

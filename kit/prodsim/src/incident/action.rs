@@ -53,7 +53,18 @@ pub(super) fn parse(
 ) -> Result<Vec<Step>, String> {
     let mut steps = Vec::new();
     for (line, number) in text.lines().zip(1..) {
-        let line = line.split('#').next().unwrap_or_default().trim();
+        let line = match line.trim().split_once('#') {
+            // `restart api #3` means one pod, so it mustn't restart the whole service.
+            Some((action, pod))
+                if action.starts_with("restart")
+                    && !action.contains('-')
+                    && pod.parse::<u8>().is_ok() =>
+            {
+                line.trim()
+            }
+            Some((action, _comment)) => action.trim(),
+            None => line.trim(),
+        };
         if line.is_empty() {
             continue;
         }
@@ -79,6 +90,14 @@ fn parse_step(
 ) -> Result<Step, String> {
     let line = line.to_lowercase();
     let words: Vec<&str> = line.split_whitespace().collect();
+    let is_pattern = |it: &&str| it.starts_with('/') && it.contains([':', '*', '{', '<', ',', ';']);
+    if words.first() == Some(&"shed") && words.iter().any(is_pattern) {
+        return Err(
+            "`shed` takes one literal path, without placeholders or wildcards, and applies \
+                    to everything under it"
+                .into(),
+        );
+    }
     let (words, at) = match words.iter().position(|word| *word == "at") {
         Some(at) => (&words[..at], parse_time(&words[at + 1..], paged_at)?),
         None if words.iter().any(|word| word.contains(':')) => {

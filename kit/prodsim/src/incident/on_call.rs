@@ -8,8 +8,8 @@ use std::sync::{Mutex, OnceLock};
 use super::action::{Action, Step};
 use super::response::{changes, with_dashboard};
 use super::{Incident, MITIGATION_FILE, Scenario, decode, replay_hint};
-use crate::handover::{self, Findings, Handover, Recording};
-use crate::{Objective, Simulation, Trace, assert_met, evidence, lock};
+use crate::handover::{self, Findings, Handover, IsSymptom, Recording};
+use crate::{Objective, Simulation, Trace, evidence, lock};
 
 /// The scenario that replays the outage with the learner's saved actions.
 const MITIGATED: &str = "mitigated";
@@ -30,6 +30,7 @@ pub struct OnCall {
     read: fn(&str) -> &'static [u8],
     /// The indices of the objectives that no mitigation can meet.
     excused: Vec<usize>,
+    is_symptom: IsSymptom,
 }
 
 impl OnCall {
@@ -52,6 +53,7 @@ impl OnCall {
             evidence_test,
             read,
             excused: Vec::new(),
+            is_symptom: |_, _| false,
         }
     }
 
@@ -80,6 +82,15 @@ impl OnCall {
             let count = count(sim);
             Objective::new(format!("Target: no {harm}"), count, count == 0)
         })
+    }
+
+    /// Rejects some of the traces that the [`Findings`] would accept as evidence, because they show
+    /// nothing of how the fault works. `is_symptom` gets a cited trace and all of the replay's traces.
+    /// A symptom's log lines are rejected too, unless they are among the [`Findings::log_lines`].
+    #[must_use]
+    pub fn with_symptoms(mut self, is_symptom: fn(&Trace, &[Trace]) -> bool) -> Self {
+        self.is_symptom = is_symptom;
+        self
     }
 
     fn with_target(
@@ -113,7 +124,20 @@ impl OnCall {
             Err(why) => panic!("{why}"),
         };
         let hint = replay_hint::print_on_panic(self.incident.exercise, MITIGATED);
-        assert_met(&targets);
+        let mut missed = String::new();
+        for target in targets.iter().filter(|it| !it.met) {
+            // A measurement in the message would keep backlings from recognizing a known mistake.
+            let goal = target.description.trim_start_matches("Target: ");
+            println!(
+                "The target is \"{goal}\", and the replay measured {}.",
+                target.measured
+            );
+            missed += &format!("\n  {goal}");
+        }
+        assert!(
+            missed.is_empty(),
+            "with the actions in {MITIGATION_FILE}, the replay doesn't meet every target. It misses:{missed}"
+        );
         drop(hint);
 
         let changed = BTreeSet::from_iter(steps.iter().map(changed_by));
@@ -200,7 +224,7 @@ impl OnCall {
                 let steps = self.incident.saved_steps(&self.mitigated()).ok()?;
                 (!steps.is_empty()).then(|| self.record(&steps))
             };
-            findings.review(&handover, &self.record(&[]), mitigated)
+            findings.review(&handover, self.is_symptom, &self.record(&[]), mitigated)
         })
     }
 
