@@ -1,4 +1,4 @@
-//! # Customers are being charged twice
+//! # Payments don't match purchases
 //!
 //! You are on call for an online bookstore, and the finance team's monitoring has paged you:
 //!

@@ -1,4 +1,4 @@
-//! # The storefront keeps stalling
+//! # The storefront has latency spikes
 //!
 //! You are on call for an online bookstore, and your phone has just gone off:
 //!

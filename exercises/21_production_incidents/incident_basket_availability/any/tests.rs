@@ -1,12 +1,17 @@
 //! The on-call version's targets and findings. Reading this file will spoil the investigation.
 
-use prodsim::OnCall;
 use prodsim::handover::{Fault, Findings, NO_CHANGE};
+use prodsim::{OnCall, Trace};
 
 include!("scenarios.rs");
 
 fn on_call() -> OnCall {
-    OnCall::new(incident(), rust_evidence, learner_files::read_bytes)
+    OnCall::new(incident(), rust_evidence, learner_files::read_bytes).with_symptoms(is_symptom)
+}
+
+/// A customer's failed request doesn't show why the pods are gone.
+fn is_symptom(trace: &Trace, _: &[Trace]) -> bool {
+    matches!(cause(), Cause::LivenessProbe) && trace.attribute("probe").is_none()
 }
 
 fn findings() -> Findings {

@@ -6,7 +6,7 @@ use prodsim::{OnCall, Trace};
 include!("scenarios.rs");
 
 fn on_call() -> OnCall {
-    OnCall::new(incident(), rust_evidence, learner_files::read_bytes)
+    OnCall::new(incident(), rust_evidence, learner_files::read_bytes).with_symptoms(is_symptom)
 }
 
 fn seller(trace: &Trace) -> Vec<String> {
@@ -16,6 +16,15 @@ fn seller(trace: &Trace) -> Vec<String> {
         .filter(is_sender)
         .map(u64::to_string)
         .collect()
+}
+
+/// A database call that times out looks the same behind a lock as behind another seller's exports.
+fn is_symptom(trace: &Trace, _: &[Trace]) -> bool {
+    match cause() {
+        Cause::BlockingMigration => true,
+        Cause::HotTenant => !trace.mentions("/sellers/417/export"),
+        Cause::DescriptorLeak => false,
+    }
 }
 
 fn findings() -> Findings {

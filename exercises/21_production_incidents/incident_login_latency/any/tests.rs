@@ -1,16 +1,19 @@
 //! The on-call version's targets and findings. Reading this file will spoil the investigation.
 
-use prodsim::OnCall;
 use prodsim::handover::{Fault, Findings};
+use prodsim::{OnCall, Trace};
 
 include!("scenarios.rs");
 
 fn on_call() -> OnCall {
-    OnCall::new(incident(), rust_evidence, learner_files::read_bytes).at_most(
-        1,
-        150,
-        "logins are slow",
-    )
+    OnCall::new(incident(), rust_evidence, learner_files::read_bytes)
+        .with_symptoms(is_symptom)
+        .at_most(1, 150, "logins are slow")
+}
+
+/// Only the lookups by email scan the table.
+fn is_symptom(trace: &Trace, _: &[Trace]) -> bool {
+    !trace.mentions("WHERE email")
 }
 
 fn findings() -> Findings {

@@ -1,14 +1,20 @@
 //! The on-call version's targets and findings. Reading this file will spoil the investigation.
 
-use prodsim::OnCall;
 use prodsim::handover::{Fault, Findings};
+use prodsim::{OnCall, Trace};
 
 include!("scenarios.rs");
 
 fn on_call() -> OnCall {
     OnCall::new(incident(), rust_evidence, learner_files::read_bytes)
+        .with_symptoms(is_symptom)
         .at_most(0, 75, "requests fail")
         .excusing(1)
+}
+
+/// A request that fails while the pod is down adds no time series.
+fn is_symptom(trace: &Trace, _: &[Trace]) -> bool {
+    trace.is_error()
 }
 
 fn findings() -> Findings {

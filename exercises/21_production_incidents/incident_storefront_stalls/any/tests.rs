@@ -1,16 +1,19 @@
 //! The on-call version's targets and findings. Reading this file will spoil the investigation.
 
-use prodsim::OnCall;
 use prodsim::handover::{Fault, Findings, NO_CHANGE};
+use prodsim::{OnCall, Trace};
 
 include!("scenarios.rs");
 
 fn on_call() -> OnCall {
-    OnCall::new(incident(), rust_evidence, learner_files::read_bytes).at_most(
-        1,
-        45,
-        "home page and search requests are slow",
-    )
+    OnCall::new(incident(), rust_evidence, learner_files::read_bytes)
+        .with_symptoms(is_symptom)
+        .at_most(1, 45, "home page and search requests are slow")
+}
+
+/// Most slow requests only waited for the one that fetched an exchange rate.
+fn is_symptom(trace: &Trace, _: &[Trace]) -> bool {
+    !trace.mentions("/v1/rates/")
 }
 
 fn findings() -> Findings {
