@@ -38,7 +38,7 @@ func readCopy(start *answer.Node, originals []*answer.Node) [][]int {
 			problem.Reject("a graph with the unknown value %d", node.Val)
 		case node == originals[i]:
 			problem.Reject("a graph that contains the original node %d instead of a copy", node.Val)
-		case slices.Contains(node.Neighbors, nil):
+		case copies[i] == nil && slices.Contains(node.Neighbors, nil):
 			problem.Reject("a graph in which node %d has a nil neighbor", node.Val)
 		case copies[i] == nil:
 			copies[i], queue = node, append(queue, node.Neighbors...)
@@ -80,4 +80,6 @@ func TestLargeGraphIsFastEnough(t *testing.T) {
 	const n = 150_000
 	ring := problem.Slice(n, func(i int) []int { return problem.Sorted([]int{(i+n-1)%n + 1, (i+1)%n + 1}) })
 	cloneGraph.Large(t, ring).Returns(ring)
+	star := append([][]int{problem.Range(2, n+1)}, problem.Repeat(n-1, []int{1})...)
+	cloneGraph.Large(t, star).Returns(star)
 }

@@ -46,4 +46,6 @@ func TestMatchesBruteForceOnRandomSlices(t *testing.T) {
 func TestLongSlicesAreFastEnough(t *testing.T) {
 	g, s := problem.Range(100_001, 500_001), problem.Range(1, 400_001)
 	findContentChildren.Large(t, problem.Reversed(g), problem.Reversed(s)).Returns(300_000)
+	// No cookie is large enough, so a search never ends early.
+	findContentChildren.Large(t, problem.Range(400_001, 800_001), s).Returns(0)
 }

@@ -58,4 +58,13 @@ func TestLargeCatalogIsFastEnough(t *testing.T) {
 	const n = 150_000
 	findOrder.Large(t, n, problem.Slice(n-1, func(i int) []int { return []int{i, i + 1} })).Returns(problem.Reversed(problem.Range(0, n)))
 	findOrder.Large(t, n, problem.Slice(n-1, func(i int) []int { return []int{i + 1, i} })).Returns(problem.Range(0, n))
+	// Almost all the courses are available at once, and two require each other.
+	star := problem.Slice(n-1, func(i int) []int { return []int{0, i + 1} })
+	findOrder.Large(t, n, append(star, []int{n - 1, 0})).Returns([]int{})
+}
+
+func TestManyPathsAreFastEnough(t *testing.T) {
+	// Each course requires the next two.
+	pairs := problem.Slice(197, func(i int) []int { return []int{i / 2, i/2 + 1 + i%2} })
+	findOrder.Large(t, 100, pairs).Returns(problem.Reversed(problem.Range(0, 100)))
 }

@@ -12,7 +12,7 @@
 // Example: for three courses, `[[0, 1], [1, 2]]` returns `true`. If you add `[2, 0]`, the result is
 // `false`.
 //
-// How it's tested: examples and random inputs are checked against a brute-force solution. Chains of
+// How it's tested: examples and random inputs are checked against a brute-force solution. Inputs with
 // 150,000 courses, and a graph with exponentially many paths, must each take less than a second of CPU
 // time.
 

@@ -49,4 +49,6 @@ func TestLargeCatalogIsFastEnough(t *testing.T) {
 	canFinish.Large(t, n, problem.Slice(n-1, func(i int) []int { return []int{i, i + 1} })).Returns(true)
 	canFinish.Large(t, n, problem.Slice(n-1, func(i int) []int { return []int{i + 1, i} })).Returns(true)
 	canFinish.Large(t, n, problem.Slice(n, func(i int) []int { return []int{i, (i + 1) % n} })).Returns(false)
+	// Almost all the courses are available at once.
+	canFinish.Large(t, n, problem.Slice(n-1, func(i int) []int { return []int{0, i + 1} })).Returns(true)
 }

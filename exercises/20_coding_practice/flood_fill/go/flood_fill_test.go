@@ -35,6 +35,10 @@ func TestDoesNotSpreadDiagonally(t *testing.T) {
 
 func TestImageNeedNotBeSquare(t *testing.T) {
 	floodFill.Call(t, [][]int{{65_535, 65_535, 1, 65_535}}, 0, 0, 0).Returns([][]int{{0, 0, 1, 65_535}})
+	floodFill.Call(t, [][]int{{0}, {0}, {1}}, 0, 0, 2).Returns([][]int{{2}, {2}, {1}})
+}
+
+func TestStopsAtCellsOfTheNewColor(t *testing.T) {
 	floodFill.Call(t, [][]int{{0}, {65_535}, {0}}, 0, 0, 65_535).Returns([][]int{{65_535}, {65_535}, {0}})
 }
 

@@ -5,14 +5,15 @@
 //
 // 1. Read the root's level from left to right, the next level from right to left, and keep
 //    alternating. Missing nodes leave no gaps.
-// 2. The tree has 0 to 80,000 nodes, with values between -100 and 100. An empty tree has no levels.
+// 2. The tree has 0 to 300,000 nodes, with values between -100 and 100. An empty tree has no levels.
 // 3. Use O(n) time.
 //
 // Example: `[1, 2, 3, 4, 5, nil, 6]` returns `[[1], [3, 2], [4, 5, 6]]`. Trees are shown in level
 // order, with `nil` for a missing child.
 //
 // How it's tested: examples and random inputs are checked against a brute-force solution. A tree that
-// is 80,000 levels deep must take less than a second of CPU time. Recursion is fine.
+// is 80,000 levels deep, and one with about 130,000 nodes on one level, must each take less than a
+// second of CPU time. Recursion is fine.
 
 package zigzag
 

@@ -44,3 +44,8 @@ func TestDeepTreeIsFastEnough(t *testing.T) {
 	values := problem.Ints(problem.Rand(), 80_000, -100, 100)
 	zigzagLevelOrder.Large(t, problem.PathTree(values, "LR")).Returns(slices.Collect(slices.Chunk(values, 1)))
 }
+
+func TestWideTreeIsFastEnough(t *testing.T) {
+	levels := problem.Slice(18, func(depth int) []int { return make([]int, 1<<depth) })
+	zigzagLevelOrder.Large(t, problem.BalancedTree(make([]int, 1<<18-1))).Returns(levels)
+}

@@ -46,4 +46,5 @@ func TestMatchesBruteForceOnRandomStrings(t *testing.T) {
 func TestLongStringsAreFastEnough(t *testing.T) {
 	isPalindrome.Large(t, strings.Repeat("Ab1c", 75_000)+strings.Repeat("C1Ba", 75_000)).Returns(true)
 	isPalindrome.Large(t, strings.Repeat("a", 70_000)+"b,c"+strings.Repeat("a", 70_000)).Returns(false)
+	isPalindrome.Large(t, strings.Repeat("a, ", 200_000)).Returns(true)
 }

@@ -5,7 +5,7 @@
 //
 // 1. Return the deepest node whose subtree contains both `p` and `q`: the node itself, not its value.
 // 2. A node is part of its own subtree, so the result may be `p` or `q`.
-// 3. `p` and `q` are two different nodes of the tree. The tree has 2 to 80,000 nodes, with distinct
+// 3. `p` and `q` are two different nodes of the tree. The tree has 2 to 160,000 nodes, with distinct
 //    values between -10^9 and 10^9 in no particular order.
 // 4. Use O(n) time.
 //

@@ -48,4 +48,7 @@ func TestMatchesBruteForceOnRandomInputs(t *testing.T) {
 
 func TestDeepTreeIsFastEnough(t *testing.T) {
 	lowestCommonAncestor.Large(t, problem.PathTree(problem.Range(1, 80_000), "LR"), 79_999, 79_990).Returns(79_990)
+	// The two paths have only the root in common.
+	left, right := problem.PathTree(problem.Range(1, 80_000), "LR"), problem.PathTree(problem.Range(80_001, 160_000), "LR")
+	lowestCommonAncestor.Large(t, &problem.TreeNode{Left: left, Right: right}, 79_999, 159_999).Returns(0)
 }

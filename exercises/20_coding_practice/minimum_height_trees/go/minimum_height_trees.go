@@ -13,7 +13,8 @@
 // result in a height of 2, and all others in a height of 3.
 //
 // How it's tested: examples and random inputs are checked against a brute-force solution. A path of
-// about 150,000 nodes must take less than a second of CPU time. Recursion is fine.
+// 150,000 nodes, and a tree in which one node has 149,999 neighbors, must each take less than a second
+// of CPU time. Recursion is fine.
 
 package center
 

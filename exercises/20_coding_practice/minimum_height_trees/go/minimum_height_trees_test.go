@@ -43,3 +43,8 @@ func TestMatchesBruteForceOnRandomInputs(t *testing.T) {
 func TestLongPathIsFastEnough(t *testing.T) {
 	findMinHeightTrees.Large(t, 150_000, problem.Slice(149_999, func(i int) []int { return []int{i, i + 1} })).ReturnsInAnyOrder([]int{74_999, 75_000})
 }
+
+func TestNodeWithManyNeighborsIsFastEnough(t *testing.T) {
+	star := problem.Slice(149_999, func(i int) []int { return []int{0, i + 1} })
+	findMinHeightTrees.Large(t, 150_000, problem.Shuffled(problem.Rand(), star)).Returns([]int{0})
+}

@@ -62,4 +62,6 @@ func TestLargeGridIsFastEnough(t *testing.T) {
 		clear(grid[row+2][1:])
 	}
 	orangesRotting.Large(t, grid).Returns(80_199)
+	// A quarter of the oranges are rotten, which is too many for one search each.
+	orangesRotting.Large(t, problem.Repeat(200, problem.Repeat(200, 2, 1), problem.Repeat(400, 1))).Returns(2)
 }

@@ -46,4 +46,6 @@ func TestManyServicesAreFastEnough(t *testing.T) {
 	possibleBipartition.Large(t, n, append(path, []int{1, n})).Returns(true)
 	possibleBipartition.Large(t, n, append(problem.Reversed(path), []int{2, n})).Returns(false)
 	possibleBipartition.Large(t, n, problem.Slice(n-1, func(i int) []int { return []int{1, i + 2} })).Returns(true)
+	// Each pair is a connected component of its own.
+	possibleBipartition.Large(t, n, problem.Slice(n/2, func(i int) []int { return []int{2*i + 1, 2*i + 2} })).Returns(true)
 }
