@@ -67,11 +67,14 @@ impl Shell {
     pub fn check_failing_command(&self, args: &[&str], last_lines: &[&str]) {
         let command = ["sh", "-c", "echo partial; echo oops >&2; exit 7"];
         let run = self.run(&[args, &command].concat());
-        run.exits_with(7)
-            .prints([&["partial"], last_lines].concat())
-            .require(
-                run.stderr.contains("oops"),
-                "hid the command's standard error",
-            );
+        run.exits_with(7);
+        // Unless its output is prescribed, a script may add a message about the failure.
+        if !last_lines.is_empty() || run.stdout.matches("partial\n").count() != 1 {
+            run.prints([&["partial"], last_lines].concat());
+        }
+        run.require(
+            run.stderr.contains("oops"),
+            "hid the command's standard error",
+        );
     }
 }

@@ -48,7 +48,7 @@ pub(super) fn is_true(
     if is_negative(&text) && (is_negative(answer) || !words(&text).is_empty()) {
         return Ok(index.harmed.is_empty());
     }
-    let (clauses, mut spared) = split_unharmed(&text);
+    let (clauses, mut spared) = split_unharmed(&text, &index);
     spared.extend(split_list(&excluded));
     let (text, mut named) = (&clauses.join(" "), index.named_in(&clauses));
     if is_negative(answer) && index.harmed.is_empty() {
@@ -86,10 +86,17 @@ pub(super) fn is_true(
 }
 
 /// Splits text into the clauses that report harm, and those that say that something is fine.
-fn split_unharmed(text: &str) -> (Vec<String>, Vec<String>) {
+fn split_unharmed(text: &str, index: &Index) -> (Vec<String>, Vec<String>) {
     let (mut harmed, mut unharmed) = (Vec::new(), Vec::new());
     // "X is healthy but fails" is one clause, which reports harm.
-    let text = &text.replace(" but fail", " yet fail");
+    let text = &match text.split_once(" but ") {
+        Some((subject, rest))
+            if rest.starts_with("fail") || index.named_in(&split_list(rest)).is_empty() =>
+        {
+            format!("{subject} yet {rest}")
+        }
+        _ => text.into(),
+    };
     let is_unharmed =
         |clause: &str| UNHARMED.iter().any(|it| has_phrase(clause, it)) && !has_any(clause, "yet");
     for sentence in split_at_any(text, &[";", ". ", " but ", " while ", " - ", " – ", " — "]) {

@@ -163,7 +163,8 @@ fn a_zone_a_date_and_the_afternoon_are_part_of_the_time() {
         "2026-03-10T15:00:32+01:00|09:00:32 -0500|19:30:32,120+05:30|15:00:32 (UTC+1)|2:00:32 p.m.|\
          2026-03-11T01:00:32+11:00|01:00:32 GMT+11|14:00:30-14:02:00|14:00:30-14:02|\
          (deploy at 13:59:00) 14:00:30|alert at 14:01:00, first error at 14:00:31|\
-         10.03.26 14:00:30|14:00:30 GET /books|0m30s|30.5 s|1773151230.5|14:00:30 (+1s)",
+         10.03.26 14:00:30|14:00:30 GET /books|14:00:30 (I/O wait)|14:00:30 (JWT errors)|\
+         0m30s|30.5 s|1773151230.5|14:00:30 (+1s)",
         "14:00:32+05:30|14:00:32 UTC-5|14:00:32 CET|14:00:32 (Europe/Berlin)|2026-03-09 14:00:30|\
          2025-03-10T14:00:30Z|14:00:30 or 14:01:30|30m 1s|-30s|30s before the alert|2:00:32 a.m.",
     );
@@ -181,7 +182,8 @@ fn what_an_answer_rules_out_is_not_taken_for_the_answer() {
     check(
         "affected",
         "everything except /books/:id|nothing but api-2|api-2; api-1 is fine|api-2 not api-1|\
-         /offer is not working on api-2|route=/offer|all pods but api-1",
+         /offer is not working on api-2|route=/offer|all pods but api-1|\
+         api-2 is healthy but returns 502s",
         "everything except api-2|everything but /offer|not api-2|api-2 is fine|api-2, not /offer",
     );
     check(

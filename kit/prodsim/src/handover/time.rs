@@ -8,6 +8,7 @@ const DAY: i64 = 86_400;
 const DATE: [i64; 3] = [2026, 3, 10];
 /// The time zones that are recognized in lowercase too.
 const ZONES: &str = "aest bst cdt cest cet cst edt eet est ist jst mdt msk mst pdt pst";
+const REGIONS: &str = "africa america asia atlantic australia canada europe indian pacific us";
 const UNREADABLE: &str = "must be a time with seconds, written as HH:MM:SS";
 
 /// Returns the time in `text`, as seconds after the start of the simulation. It can be a time of day
@@ -118,8 +119,10 @@ impl Clock<'_> {
         let is_abbreviation = name.len() <= 4
             && name.ends_with('T')
             && name.chars().all(char::is_uppercase)
-            && !is_one_of(name, "GET POST PUT");
-        let is_place = name.starts_with(char::is_uppercase) && name.contains('/');
+            && zone.trim_end_matches([' ', ')', '.']) == name;
+        let is_place = name
+            .split_once('/')
+            .is_some_and(|(region, _)| is_one_of(region, REGIONS));
         if is_abbreviation || is_place || is_one_of(name, ZONES) {
             return Err("must be in UTC, like the dashboard, or have an offset such as +01:00");
         }
