@@ -49,8 +49,22 @@ func TestAPublicAddressIsOutsideEveryBlock(t *testing.T) {
 	expect(t, special, false, "10.0.0.0", "10.255.255.255", "172.16.0.0", "172.31.255.255", "febf::1", "100.127.255.255")
 	expect(t, special, true, "9.255.255.255", "11.0.0.0", "172.15.255.255", "172.32.0.0", "fec0::", "100.1.2.3")
 	expect(t, nil, true, "192.0.2.1", "10.0.0.1", "::1", "0.0.0.0")
+}
+
+func TestABlockCoversOnlyItsOwnIPVersion(t *testing.T) {
 	expect(t, []string{"::/0"}, true, "192.0.2.1")
 	expect(t, []string{"0.0.0.0/0"}, true, "2001:db8::1")
+	mixed := []string{"::1/128", "10.0.0.0/8"}
+	expect(t, mixed, true, "192.0.2.1", "0.0.0.1", "a00::")
+	expect(t, mixed, false, "10.0.0.1", "::1")
+}
+
+func TestBlocksMayOverlap(t *testing.T) {
+	for _, inner := range []string{"10.1.0.0/16", "10.0.0.0/16", "10.0.0.0/8"} {
+		for _, entries := range [][]string{{inner, "10.0.0.0/8"}, {"10.0.0.0/8", inner}} {
+			expect(t, entries, false, "10.0.0.1", "10.1.0.1", "10.2.0.1")
+		}
+	}
 }
 
 func TestOnlyTheLeadingBitsMatter(t *testing.T) {
