@@ -1,3 +1,4 @@
+use std::collections::HashSet;
 use std::fs;
 use std::path::{Path, PathBuf};
 use std::time::Duration;
@@ -78,22 +79,27 @@ fn dump(database: &Database) -> Vec<u8> {
     database.query(&sql).concat().join("\n").into()
 }
 
+/// Returns all of the service's data.
+fn stored(service: &Service) -> Vec<u8> {
+    // A later stage moves the data from DATA_DIR to PostgreSQL.
+    if let Some(database) = service.database() {
+        return dump(&database);
+    }
+    let mut files = files(&service.data_dir());
+    // The index of SQLite's write-ahead log has no data, and its checksums would look like a salt.
+    files.retain(|path| !path.to_string_lossy().ends_with("-shm"));
+    Vec::from_iter(files.into_iter().flat_map(fs::read)).concat()
+}
+
 /// Kills the service, and searches its data and its log for the passwords, each of which has a description.
 #[track_caller]
 fn expect_not_stored(service: &Service, user: &User, passwords: &[(&str, &str)]) {
     service.signal(Signal::Kill);
-    // A later stage moves the data from DATA_DIR to PostgreSQL.
-    let (storage, container, contents) = match service.database() {
-        Some(database) => ("the database", "a table in the database", dump(&database)),
-        None => {
-            let contents: Vec<_> = files(&service.data_dir())
-                .into_iter()
-                .flat_map(fs::read)
-                .collect();
-            ("DATA_DIR", "a file in DATA_DIR", contents.concat())
-        }
+    let (storage, container) = match service.database() {
+        Some(_) => ("the database", "a table in the database"),
+        None => ("DATA_DIR", "a file in DATA_DIR"),
     };
-    let data = searchable(&contents);
+    let data = searchable(&stored(service));
     if !data.contains(&user.email) {
         service.fail(&format!(
             "expected {container} to contain the user's email, but none does"
@@ -132,9 +138,12 @@ fn expect_no_login(service: &Service, user: &User, password: &str, about: &str) 
         .expect_error(401, "credentials");
 }
 
-/// Checks that guessing a password costs CPU time, beyond what the framework needs for any request.
+/// Checks that guessing a password costs CPU time. Only a comparison with the service's other requests
+/// can fail the test, so a fast machine can't.
 #[track_caller]
 fn expect_slow_hash(service: &Service, user: &User) {
+    /// CPU time is measured in steps of 10 ms, so much less than this is noise.
+    const MEASURABLE: Duration = Duration::from_millis(80);
     // From a later stage on, PostgreSQL could be doing the hashing.
     if service.database().is_some() {
         return;
@@ -146,22 +155,64 @@ fn expect_slow_hash(service: &Service, user: &User) {
         }
         service.cpu_time().saturating_sub(start)
     };
+    let log_in = || login(service, &user.email, &user.password);
     let (mut logins, mut reads) = (Duration::ZERO, Duration::ZERO);
-    // A slow hash gets there long before all 20 logins.
+    // A slow hash usually stands out long before all 20 logins.
     for count in [1, 2, 2, 5, 10] {
-        logins += cost(login(service, &user.email, &user.password), count);
+        logins += cost(log_in(), count);
         reads += cost(current_user(service, user), count);
-        if logins >= reads + Duration::from_millis(80) {
+        if logins >= reads + MEASURABLE {
             return;
         }
     }
-    println!(
-        "CPU time: {logins:?} for 20 logins, and {reads:?} for 20 requests without a password"
-    );
-    service.fail(
-        "without PASSWORD_HASHING=fast: expected a slow hash, \
-         but checking a password takes less than 4 ms of CPU time",
-    );
+    // If no batch is measurable, the work happens out of sight, for example in a container.
+    let mut batches = [20, 60, 200, 600, 2000]
+        .into_iter()
+        .map(|count| (count, cost(current_user(service, user), count)));
+    let Some((count, reads)) = batches.find(|(_, reads)| *reads >= MEASURABLE) else {
+        return;
+    };
+    let logins = cost(log_in(), count);
+    if logins < 4 * reads {
+        service.checkpoint();
+        service.note(&format!(
+            "{count} logins took {logins:?} of CPU time, and as many GET /api/user took {reads:?}."
+        ));
+        service.fail(
+            "without PASSWORD_HASHING=fast: expected a slow hash, \
+             but a login costs little more CPU time than a request without a password",
+        );
+    }
+}
+
+/// Changes the user's password and changes it back, which must store bytes that were never stored
+/// before, whatever the schema and the encoding. This kills the service.
+#[track_caller]
+fn expect_new_salt(service: &Service, user: &User) {
+    const WINDOW: usize = 8;
+    /// Fewer than any hash has, but more than one of SQLite's checksums.
+    const NEW_BYTES: usize = 12;
+    let mut before = Vec::new();
+    for password in ["temporary secret", &user.password] {
+        before.extend(stored(service));
+        user_update(service, user, json!({"password": password}))
+            .send()
+            .expect_status(200);
+    }
+    service.signal(Signal::Kill);
+    // Skipping the empty space in a database file saves most of the work.
+    let is_used = |window: &&[u8]| *window != [0; WINDOW];
+    let known: HashSet<_> = before.windows(WINDOW).filter(is_used).collect();
+    let after = stored(service);
+    let windows = Vec::from_iter(after.windows(WINDOW).filter(is_used));
+    // A window is new if it overlaps the new bytes at all.
+    let mut runs = windows.split(|it| known.contains(it));
+    if !runs.any(|run| run.len() >= NEW_BYTES + WINDOW - 1) {
+        service.fail(
+            "after a password was changed and changed back: expected a hash with a new random salt, \
+             but the service stored the same value as before",
+        );
+    }
 }
 
 /// Sends passwords in every kind of request, and checks that none of them is stored or logged.
@@ -253,6 +304,7 @@ fn passwords_work_after_updates_and_restarts_with_other_parameters() {
     user_update(&service, &bob, json!({"password": "another secret"}))
         .send()
         .expect_status(200);
+    expect_new_salt(&service, &eve);
     service.restart_with(fast());
     for (user, password) in [
         (&eve, eve.password.as_str()),
