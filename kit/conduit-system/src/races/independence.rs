@@ -3,7 +3,7 @@
 use std::thread;
 use std::time::Duration;
 
-use blackbox::{PATIENCE, Request, Response, Service, json, poll};
+use blackbox::{Request, Response, Service, json, poll};
 use conduit_api::{
     Authenticate, User, article_fields, create_article, create_comment, login, new_article,
     register, registration, user_fields, user_update,
@@ -172,15 +172,18 @@ fn run(races: &Races, action: Action, pause: Pause, round: usize) -> Outcome {
             pause.describe()
         ));
         let is_blocked = || locks::waiting(&mut races.monitor.borrow_mut()) > 0;
-        let limit = if round == ROUNDS { PATIENCE } else { BRIEFLY };
         let overtakes = |request: &InFlight<'_>| {
-            poll(limit, || (request.is_done() || is_blocked()).then_some(()));
+            // The session that is blocked could be a background job's, so only the response counts
+            // in the round that can fail the test.
+            if round == ROUNDS {
+                return request.finishes();
+            }
+            poll(BRIEFLY, || {
+                (request.is_done() || is_blocked()).then_some(())
+            });
             request.is_done()
         };
-        if round == ROUNDS
-            && !overtakes(&InFlight::send(scope, b.get("/api/tags")))
-            && !is_blocked()
-        {
+        if round == ROUNDS && !overtakes(&InFlight::send(scope, b.get("/api/tags"))) {
             return Outcome::ReadWaited;
         }
         let second = second.about("while an unrelated write waits for the database");
