@@ -54,6 +54,7 @@ fn a_file_is_served_byte_for_byte() {
         ("/hello.txt", "hello.txt"),
         ("/hello.txt?v=/../", "hello.txt"),
         ("/docs/guide/intro.txt", "docs/guide/intro.txt"),
+        ("/a;b=c&d.txt", "a;b=c&d.txt"),
         ("/empty.txt", "empty.txt"),
         ("/noise.png", "noise.png"),
         ("/large.bin", "large.bin"),
@@ -114,6 +115,9 @@ fn anything_but_a_regular_file_is_404() {
         "/missing.txt",
         "/hello.txt/",
         "/hello.txt/a",
+        // A URL parser takes parts of these for a parameter and a host.
+        "/hello.txt;a",
+        "//a/hello.txt",
         "/broken.txt",
         "/loop.txt",
     ];
@@ -211,6 +215,7 @@ fn the_extension_determines_the_content_type() {
         ("/noise.png", "image/png"),
         ("/photo.jpg", "image/jpeg"),
         ("/page.html.bak", "application/octet-stream"),
+        ("/page.html.br", "application/octet-stream"),
         ("/v1.js/LICENSE", "application/octet-stream"),
         ("/css", "application/octet-stream"),
     ] {
