@@ -20,6 +20,7 @@ var (
 	crashCause  = regexp.MustCompile(`(?m)^((?:panic|fatal error): .*?)(?: \[recovered.*)?$`)
 	stackFrame  = regexp.MustCompile(`(?m)^\s+(\S.*\.go):(\d+)(?: .*)?$`)
 	raceAccess  = regexp.MustCompile(`(?im)^(?:previous )?((?:atomic )?(?:read|write)) at 0x`)
+	atomicCall  = regexp.MustCompile(`(?m)^\s+sync/(atomic\.\w+)\(\)`)
 	mention     = regexp.MustCompile(`(\w+\.go):\d+`)
 )
 
@@ -132,7 +133,12 @@ func (e *exercise) describeRace(report string) failure {
 			f.location = cmp.Or(f.location, frames[0].location)
 		}
 		if access := raceAccess.FindStringSubmatch(section); access != nil {
-			accesses = append(accesses, fmt.Sprintf("%s at %v", strings.ToLower(access[1]), frames[0]))
+			where := fmt.Sprint("at ", frames[0])
+			// The race detector can omit an atomic operation's caller, so the test's line would mislead.
+			if call := atomicCall.FindStringSubmatch(section); call != nil && frames[0].code == "" {
+				where = "in " + call[1]
+			}
+			accesses = append(accesses, strings.ToLower(access[1])+" "+where)
 		} else if frames[0].code != "" {
 			starts = append(starts, fmt.Sprintf("goroutine started at %v", frames[0]))
 		}
@@ -147,6 +153,8 @@ func (e *exercise) describeRace(report string) failure {
 		lines = append(lines[len(accesses):], "Call Add or Go for every goroutine before anything can call Wait.")
 	case has("closechan") && has("chansend"):
 		lines = append(lines, "One goroutine closes a channel while another may still send on it.")
+	case atomicCall.MatchString(report):
+		lines = append(lines, "An atomic operation still races with a plain read or write of the same variable.")
 	case len(accesses) < 2:
 		lines = append(lines, "An access that isn't listed happened inside the standard library.")
 	}

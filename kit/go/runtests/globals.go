@@ -45,9 +45,16 @@ func addReset(sources map[string][]byte) error {
 		slices.ContainsFunc(reached, func(g *global) bool { return g.hasGoStatement }) {
 		return nil
 	}
+	// A constant may be an alias of another variable, which then has to keep its identity too.
+	var kept []*global
+	for _, g := range variables {
+		if all.isConstant(g) {
+			kept = append(kept, all.reach(g)...)
+		}
+	}
 	calls := ""
 	for i, g := range reached {
-		if slices.Contains(variables, g) && !all.isConstant(g) || slices.Contains(all["init"], g) {
+		if slices.Contains(variables, g) && !slices.Contains(kept, g) || slices.Contains(all["init"], g) {
 			g.in.addLine(fmt.Sprintf("func _reset%d() { %s }", i, g.initializer()))
 			calls += fmt.Sprintf("_reset%d(); ", i)
 		}

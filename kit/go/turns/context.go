@@ -15,7 +15,10 @@ var errCause = errors.New("context.Cause(ctx), which can differ from ctx.Err()")
 // WithCancel is like [context.WithCancel], but sets a cause, so a test can tell it from ctx.Err().
 func WithCancel(parent context.Context) (context.Context, context.CancelFunc) {
 	ctx, cancel := context.WithCancelCause(parent)
-	return ctx, func() { cancel(errCause) }
+	return ctx, func() {
+		countCancellation()
+		cancel(errCause)
+	}
 }
 
 // WithTimeout is like [context.WithTimeout], but sets a cause as [WithCancel] does.

@@ -19,6 +19,8 @@ var schedule struct {
 	steps  uint64
 	// skipped counts the turns that paused goroutines have given up.
 	skipped uint64
+	// cancellations counts the test's cancellations, which a paused goroutine can miss like steps.
+	cancellations uint64
 }
 
 // never belongs to no bubble, so waiting for it also stops the fake clock.
@@ -42,6 +44,9 @@ func currentPlan() plan { return schedule.plan }
 //go:norace
 func steps() uint64 { return schedule.steps }
 
+//go:norace
+func countCancellation() { schedule.cancellations++ }
+
 // activity keeps changing as long as the answer is running or paused.
 //
 //go:norace
@@ -64,7 +69,7 @@ func yield(point string) {
 		return
 	}
 	schedule.steps++
-	step := schedule.steps
+	step, cancellations := schedule.steps, schedule.cancellations
 	haltIfEndless()
 	if step%timeSlice == 0 {
 		runtime.Gosched()
@@ -77,6 +82,6 @@ func yield(point string) {
 		runtime.Gosched()
 	}
 	if point != "" {
-		recordPoint(point, schedule.steps-step)
+		recordPoint(point, schedule.steps-step+schedule.cancellations-cancellations)
 	}
 }

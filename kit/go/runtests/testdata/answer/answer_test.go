@@ -1,6 +1,7 @@
 package answer
 
 import (
+	"context"
 	"testing"
 
 	"kit/check"
@@ -25,6 +26,10 @@ func TestDefer(t *testing.T) {
 	turns.Explore(t, 200, func(t *testing.T) { check.Equal(t, "stored", DeferInWrongOrder(), true) })
 }
 
+func TestLostWakeup(t *testing.T) {
+	turns.Explore(t, 300, func(t *testing.T) { turns.CancelDuring(t, "the wait", WakeWithoutLock, context.Canceled) })
+}
+
 func race(t *testing.T, first, second func(*Table)) {
 	turns.Explore(t, 200, func(*testing.T) {
 		var table Table
@@ -42,6 +47,7 @@ func TestRight(t *testing.T) {
 		other := turns.Start(UseGlobals)
 		check.ErrorIs(t, "UseGlobals", UseGlobals(), sentinel)
 		other.Wait()
+		check.ErrorIs(t, "Overflow", Overflow(), ErrFull)
 		check.Equal(t, "JoinOnOnce", JoinOnOnce(), 3)
 	})
 }

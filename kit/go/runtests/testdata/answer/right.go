@@ -21,6 +21,17 @@ var (
 	filled  chan int
 )
 
+type fullError struct{ limit int }
+
+func (*fullError) Error() string { return "full" }
+
+var (
+	errFull       = &fullError{limit: 1}
+	ErrFull error = errFull
+)
+
+func Overflow() error { return errFull }
+
 func init() {
 	filled = make(chan int, 1)
 	filled <- 1

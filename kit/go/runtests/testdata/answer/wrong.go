@@ -2,6 +2,7 @@
 package answer
 
 import (
+	"context"
 	"sync"
 	a "sync/atomic"
 )
@@ -70,4 +71,15 @@ func (t *Table) RowThenTable() {
 
 func (t *Table) Forget() {
 	t.row.Lock() // forget
+}
+
+func WakeWithoutLock(ctx context.Context) error {
+	cond := sync.NewCond(new(sync.Mutex))
+	context.AfterFunc(ctx, cond.Broadcast)
+	cond.L.Lock()
+	for ctx.Err() == nil {
+		cond.Wait()
+	}
+	cond.L.Unlock()
+	return ctx.Err()
 }
