@@ -195,6 +195,15 @@ func TestTheCallerMayModifyTheBody(t *testing.T) {
 	}
 }
 
+func TestLaterRequestsLeaveABodyAlone(t *testing.T) {
+	// Under the race detector, a sync.Pool drops some of its values at random.
+	scenario(t, 10, 4, func(t *testing.T, w *world) {
+		first, _ := w.get("/a")
+		w.get("/b")
+		w.checkResponse(w.now("the first response, read again after the second request"), "/a", first, nil)
+	})
+}
+
 func TestEvictsTheLeastRecentlyUsedChunks(t *testing.T) {
 	scenario(t, 1, 8, func(t *testing.T, w *world) {
 		w.play("/a bytes=0-7", "/a bytes=0-3", "/b bytes=0-3", "/a bytes=0-3", "/a bytes=4-7", "/a", "/a")
