@@ -22,7 +22,7 @@ pub(super) struct Contender {
     root: PathBuf,
     /// The paths of the files that the learner edits, by exercise name. The main file comes first.
     files: HashMap<String, Vec<String>>,
-    /// If set, `go test -race` is timed instead of the binary.
+    /// If set, `go test` is timed instead of the binary.
     pub(super) go: Option<GoToolchain>,
 }
 
@@ -124,7 +124,10 @@ impl Contender {
                     .into_iter()
                     .filter_map(|(name, it)| Some((name, it?))),
             );
-            stdout(command.args(["test", "-race"]).current_dir(dir))?;
+            // The judge only uses the race detector for the tests that schedule goroutines.
+            let tests = std::fs::read_to_string(dir.join(format!("{exercise}_test.go")))?;
+            let race = tests.contains("\"kit/turns\"").then_some("-race");
+            stdout(command.arg("test").args(race).current_dir(dir))?;
             return Ok(Timing {
                 total: millis(start.elapsed()),
                 compile: f64::NAN,

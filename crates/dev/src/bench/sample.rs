@@ -23,7 +23,7 @@ pub struct SamplePlan {
     pub runs: usize,
     /// Whether to skip the exercises that need crates from a registry.
     pub offline: bool,
-    /// Another backlings binary to compare with. Without one, Go is compared with `go test -race`.
+    /// Another backlings binary to compare with. Without one, Go is compared with `go test`.
     pub against: Option<PathBuf>,
     /// Where to keep the workspaces, or `None` for a temporary directory.
     pub dir: Option<PathBuf>,
@@ -35,7 +35,7 @@ pub struct SampleReport {
     pub seed: u64,
     pub this: Measured,
     pub other: Option<Measured>,
-    /// Whether `other` is `go test -race`, which only has total times.
+    /// Whether `other` is `go test`, which only has total times.
     #[serde(skip)]
     pub is_against_go: bool,
     /// `this.total_ms` divided by `other.total_ms`.

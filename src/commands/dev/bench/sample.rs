@@ -16,7 +16,7 @@ pub(super) struct SampleOptions {
     /// Time `run` after a one-line edit, on 30 random exercises from the course
     #[arg(long, value_name = "SEED", num_args = 0..=1, require_equals = true, default_missing_value = "0")]
     sample: Option<u64>,
-    /// Language of the exercises to sample; Go is compared with `go test -race`
+    /// Language of the exercises to sample; Go is compared with `go test`
     #[arg(long, value_enum, default_value_t, requires = "sample")]
     language: Language,
     /// Time another backlings binary side by side, on exercises that both have
@@ -95,7 +95,7 @@ fn summary(report: &SampleReport) -> Table {
     add_binary(&mut table, "this binary", &report.this);
     match &report.other {
         Some(go) if report.is_against_go => {
-            table.row(cells("go test -race", go.total_ms, 0));
+            table.row(cells("go test", go.total_ms, 0));
         }
         Some(other) => add_binary(&mut table, "other binary", other),
         None => {}
