@@ -1,7 +1,7 @@
 //! Chooses the next leader and its voters.
 
-use super::Search;
 use super::terms::Until;
+use super::{Search, Theme};
 use crate::protocol::{Node, Role, name};
 use crate::sim::steering::ELECTION_TIMEOUT;
 use crate::sim::timeline::names;
@@ -17,6 +17,7 @@ impl Search {
     /// Returns the campaign that has won, at the moment when it does.
     pub(super) fn change_leader(&mut self) -> Option<Campaign> {
         let first = match self.rng.weighted(&self.mix.successions) {
+            _ if self.theme == Theme::Duel => self.rematch(),
             0 => self.challenge(),
             1 => self.comeback(),
             2 => self.reelection(),
@@ -48,14 +49,9 @@ impl Search {
         followers.sort_by_key(|&it| it == witness);
         let followers = followers.split_off(self.needed());
         self.commit_with(leader, &followers);
-        if self.rng.chance(self.mix.old_messages) {
-            self.deliver_old_requests(witness);
-        }
+        self.disturb(witness);
         let mut voters = self.except(&[&followers[..], &[leader]].concat());
         let candidate = voters.pop()?;
-        if self.rng.chance(1.5 * self.mix.crash) {
-            self.sim.restart(&[witness]);
-        }
         voters.push(witness);
         if witness != leader {
             self.leave_uncommitted();
@@ -84,6 +80,33 @@ impl Search {
         }
         self.leave_uncommitted();
         Some(self.with_voters(former))
+    }
+
+    /// The previous leader runs again with its own uncommitted entries. It may win until the latest
+    /// leader commits something, and from then on a single witness has to stop it.
+    fn rematch(&mut self) -> Option<Campaign> {
+        let &(latest, _) = self.winners.last()?;
+        let former = self.former_leader()?;
+        let others = self.except(&[latest, former]);
+        let (voters, followers) = (&others[..self.needed()], &others[self.needed() - 1..]);
+        let has_returned = matches!(self.winners[..], [.., (it, _), _, _] if it == latest);
+        if has_returned && self.rng.chance(0.7) {
+            self.replicate(latest, followers, Until::Applied);
+            self.disturb(followers[0]);
+        } else {
+            self.leave_uncommitted();
+        }
+        Some((former, voters.to_vec()))
+    }
+
+    /// Gives a witness the chance to forget what it has acknowledged.
+    fn disturb(&mut self, witness: Node) {
+        if self.rng.chance(self.mix.old_messages) {
+            self.deliver_old_requests(witness);
+        }
+        if self.rng.chance(1.5 * self.mix.crash) {
+            self.sim.restart(&[witness]);
+        }
     }
 
     fn former_leader(&self) -> Option<Node> {

@@ -11,7 +11,8 @@
 //! - [`checks`] requires progress from whichever state a history ends in.
 //!
 //! One kind of fault can hide another, as a restart hides stale state in memory. Each history
-//! therefore leaves out some kinds, which is known as swarm testing.
+//! therefore leaves out some kinds, which is known as swarm testing. A new write hides bugs too,
+//! because it commits everything before it, so some stages add [dueling leaders](Theme::Duel).
 
 mod checks;
 mod elections;
@@ -44,10 +45,27 @@ impl Stage {
         }
         // Snapshots make each run about twice as expensive.
         let runs = if self == Self::Snapshots { 4 } else { 6 };
-        each_seed(runs, |rng| {
-            Search::new(self.start(nodes, rng, &RELIABLE)).run();
-        });
+        let search = |runs, theme| {
+            each_seed(runs, |rng| {
+                Search::new(self.start(nodes, rng, &RELIABLE), theme).run();
+            });
+        };
+        search(runs, Theme::Mixed);
+        // Duels test commitment and storage, and the later stages take long enough already.
+        if matches!(self, Self::Replication | Self::Recovery) {
+            search(1, Theme::Duel);
+        }
     }
+}
+
+/// What all histories on one cluster have in common.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Theme {
+    /// Most leaders commit writes of their own.
+    Mixed,
+    /// Two leaders take turns without hearing from each other, and mostly commit entries of earlier
+    /// terms. The paper's Figure 8 is one such history.
+    Duel,
 }
 
 /// The probabilities of the optional faults in one history.
@@ -68,13 +86,16 @@ struct Mix {
 }
 
 impl Mix {
-    fn choose(stage: Stage, rng: &mut Rng) -> Self {
+    fn choose(stage: Stage, theme: Theme, rng: &mut Rng) -> Self {
         Self {
             successions: *rng.pick(match stage {
                 Stage::Clients => &[[3, 3, 1, 1], [1, 8, 1, 1]],
                 _ => &[[6, 1, 1, 1], [3, 5, 1, 1]],
             }),
-            stall: *rng.pick(&[0.1, 0.1, 0.5]),
+            stall: match theme {
+                Theme::Mixed => *rng.pick(&[0.1, 0.1, 0.5]),
+                Theme::Duel => 0.9,
+            },
             regrouping: *rng.pick(&[0.1, 0.6]),
             crash: *rng.pick(match stage {
                 Stage::Recovery => &[0.3, 0.6],
@@ -98,6 +119,7 @@ impl Mix {
 struct Search {
     sim: Simulation,
     rng: Rng,
+    theme: Theme,
     mix: Mix,
     workload: Workload,
     /// All nodes, by when they last took part in a term. The first is probably the furthest behind.
@@ -113,9 +135,10 @@ struct Search {
 }
 
 impl Search {
-    fn new(mut sim: Simulation) -> Self {
+    fn new(mut sim: Simulation, theme: Theme) -> Self {
         let mut rng = sim.rng.fork();
         Self {
+            theme,
             mix: Mix::default(),
             workload: Workload::new(sim.stage == Stage::Snapshots && rng.chance(0.3)),
             by_recency: sim.nodes(),
@@ -153,7 +176,7 @@ impl Search {
         let sim = &mut self.sim;
         let title = format!("Soak test, history {number} of {HISTORIES}");
         sim.timeline.begin_schedule(sim.network.now(), title);
-        self.mix = Mix::choose(sim.stage, &mut self.rng);
+        self.mix = Mix::choose(sim.stage, self.theme, &mut self.rng);
         self.workload.begin_history(number, sim.highest_applied());
         self.start = sim.mark();
         let leader = sim.latest_leader(&sim.nodes());

@@ -1,6 +1,6 @@
 //! Chooses whom a leader reaches, and the moment at which it is cut off.
 
-use super::Search;
+use super::{Search, Theme};
 use crate::protocol::{Node, Role, name};
 use crate::sim::faults::Noise;
 use crate::sim::timeline::names;
@@ -48,6 +48,10 @@ impl Search {
             // Its first messages are lost, along with any no-op in them.
             self.pause();
             self.run_candidates(leader, &followers);
+        }
+        if self.theme == Theme::Duel && self.rng.chance(0.7) {
+            // The leader gets no requests, so its log ends with what it has inherited and any no-op.
+            return self.pause();
         }
         for _ in 0..*self.rng.pick(&[1, 1, 1, 2, 3]) {
             if self.sim.role(leader) != Role::Leader {
@@ -100,7 +104,9 @@ impl Search {
         self.has_left_entries = true;
         let mut reached = self.except(&[leader]);
         reached.reverse();
-        reached.truncate(self.rng.range(0..=self.needed()));
+        // Entries on a majority would decide a duel.
+        let most = self.needed() - usize::from(self.theme == Theme::Duel);
+        reached.truncate(self.rng.range(0..=most));
         let (id, ids) = (name(leader), names(&reached));
         self.sim.note(format!(
             "{id} gets writes that it can't commit, and sends them to {ids}"
