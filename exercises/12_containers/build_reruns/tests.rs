@@ -1,4 +1,5 @@
 use super::{Step, reruns};
+use counted::{expect, lines};
 
 #[test]
 fn a_copy_runs_again_if_one_of_its_files_has_changed() {
@@ -101,9 +102,10 @@ fn copy(files: &[&str]) -> Step {
 
 #[track_caller]
 fn check(steps: &[Step], changed: &[&str], expected: &[usize]) {
-    let got = reruns(steps, changed);
-    assert!(
-        got == expected,
-        "after changing {changed:?}: expected {expected:?}, got {got:?}\n  steps: {steps:?}"
+    expect!(
+        reruns(steps, changed),
+        expected,
+        "{}\nthe steps that run again after changing {changed:?}",
+        lines(steps)
     );
 }

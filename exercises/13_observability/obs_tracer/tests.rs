@@ -1,16 +1,9 @@
+use counted::expect;
 use std::sync::Arc;
 use std::sync::atomic::{AtomicU64, Ordering::SeqCst};
 
 use super::Reference::{ChildOf, FollowsFrom};
 use super::{Context, Host, Record, TextMap, Tracer, activate, extract, inject};
-
-#[track_caller]
-fn same<T: PartialEq + std::fmt::Debug>(what: &str, expected: T, got: T) {
-    assert!(
-        expected == got,
-        "{what}\nexpected {expected:?}\n     got {got:?}"
-    );
-}
 
 /// Assigns IDs starting at 1, and samples every other trace, starting with the first.
 #[derive(Default)]
@@ -64,15 +57,19 @@ fn a_span_is_reported_once_with_its_times() {
         tags: map(&[("card", "debit")]),
         logs: vec![(5, "retry".into()), (5, "ok".into())],
     };
-    same(
-        "begin at 3, two logs at 5, finish at 8",
-        vec![expected],
+    expect!(
         tracer.drain().records,
+        vec![expected],
+        "begin at 3, two logs at 5, finish at 8"
     );
     span.log("late");
     span.finish();
     drop(span);
-    same("then log, finish and drop", vec![], tracer.drain().records);
+    expect!(
+        tracer.drain().records,
+        vec![],
+        "the new records after a finished span logs, finishes again and is dropped"
+    );
 
     let (host, tracer) = setup(9);
     let big = u64::MAX - 9;
@@ -103,10 +100,11 @@ fn a_span_is_reported_once_with_its_times() {
         tags: map(&[("a", "b")]),
         logs: logs.into(),
     };
-    same(
-        "a child with three logs is finished, then logs again and is dropped",
-        vec![expected],
+    expect!(
         tracer.drain().records,
+        vec![expected],
+        "a child of a sampled root logs three times and finishes\n\
+         it logs again and is dropped\nthe reported records"
     );
 }
 
@@ -117,20 +115,25 @@ fn dropping_a_span_ends_it() {
         let _span = tracer.start("pay").begin();
         host.time.store(4, SeqCst);
     }
-    same(
-        "the end of a span that is dropped at 4",
-        Some(4),
+    expect!(
         tracer.drain().records.first().map(|r| r.end),
+        Some(4),
+        "the end of a span that is dropped at 4"
     );
     let (_, tracer) = setup(9);
     let root = tracer.start("root").begin();
     drop(tracer.start("child").child_of(root.context()).begin());
     drop(tracer.start("not sampled").begin());
     drop(root);
-    same(
-        "spans 2, 3 (not sampled) and 1 are dropped: ids in the queue",
+    expect!(
+        tracer
+            .drain()
+            .records
+            .iter()
+            .map(|r| r.id)
+            .collect::<Vec<_>>(),
         vec![2, 1],
-        tracer.drain().records.iter().map(|r| r.id).collect(),
+        "spans 2, 3 (not sampled) and 1 are dropped: ids in the queue"
     );
 }
 
@@ -149,17 +152,17 @@ fn baggage_propagates_only_to_descendants() {
         ("sibling", &sibling, "free"),
         ("child's follower", &below, "gold"),
     ] {
-        same(
-            &format!("the root sets free, a child sets gold: baggage of the {who}"),
-            map(&[("plan", plan)]),
+        expect!(
             span.context().baggage,
+            map(&[("plan", plan)]),
+            "the root sets free, a child sets gold: baggage of the {who}"
         );
     }
     root.set_baggage("plan", "later");
-    same(
-        "the root sets baggage after its context was activated: baggage of a new child",
-        map(&[("plan", "free")]),
+    expect!(
         tracer.start("child").begin().context().baggage,
+        map(&[("plan", "free")]),
+        "the root sets baggage after its context was activated: baggage of a new child"
     );
     let other = Context {
         sampled: false,
@@ -170,10 +173,10 @@ fn baggage_propagates_only_to_descendants() {
     span.set_baggage("A", "");
     span.finish();
     span.set_baggage("b", " X");
-    same(
-        "not sampled, explicit parent has a=1: set A, finish, set b",
-        map(&[("a", "1"), ("A", ""), ("b", " X")]),
+    expect!(
         span.context().baggage,
+        map(&[("a", "1"), ("A", ""), ("b", " X")]),
+        "not sampled, explicit parent has a=1: set A, finish, set b"
     );
 }
 
@@ -188,11 +191,10 @@ fn active_span_is_thread_local() {
         let _scope = activate(context);
         (alone, tracer.start("handed").begin().context().trace)
     };
-    let got = std::thread::scope(|threads| threads.spawn(work).join().unwrap());
-    same(
-        "trace ids on a new thread, before and after it activates span 1",
+    expect!(
+        std::thread::scope(|threads| threads.spawn(work).join().unwrap()),
         (2, 1),
-        got,
+        "trace ids on a new thread, before and after it activates span 1"
     );
 }
 
@@ -213,12 +215,16 @@ fn a_full_queue_drops_and_counts() {
                 }
                 let queue = tracer.drain();
                 let ids: Vec<u64> = queue.records.iter().map(|r| r.id).collect();
-                same(
-                    &format!(
-                        "capacity {capacity}, 3 sampled spans and 1 unsampled: (ids, dropped)"
-                    ),
-                    ((first..first + capacity).collect(), 3 - capacity),
-                    (ids, queue.dropped),
+                let what = format!("capacity {capacity}, 3 sampled spans and 1 unsampled");
+                expect!(
+                    ids,
+                    Vec::from_iter(first..first + capacity),
+                    "{what}\nthe IDs in the queue"
+                );
+                expect!(
+                    queue.dropped,
+                    3 - capacity,
+                    "{what}\nthe count of dropped spans"
                 );
             }
         }
@@ -229,7 +235,7 @@ fn a_full_queue_drops_and_counts() {
 fn context_round_trips_through_headers() {
     for sampled in [true, false] {
         let mut headers = map(&[("accept", "*/*")]);
-        same("extract without a context", None, extract(&headers));
+        expect!(extract(&headers), None, "extract without a context");
         let context = Context {
             trace: u64::MAX,
             span: 1 << 40,
@@ -237,12 +243,12 @@ fn context_round_trips_through_headers() {
             baggage: map(&[("accept", "a=b, c;é:"), ("baggage-Plan", "")]),
         };
         inject(&context, &mut headers);
-        same(
-            "the accept header after inject",
-            Some("*/*"),
+        expect!(
             headers.get("accept").map(String::as_str),
+            Some("*/*"),
+            "the accept header after inject"
         );
-        same("inject, then extract", Some(context), extract(&headers));
+        expect!(extract(&headers), Some(context), "inject, then extract");
     }
     for baggage in [
         map(&[]),
@@ -262,12 +268,12 @@ fn context_round_trips_through_headers() {
         };
         let mut headers = map(&[("Lost-baggage-Desk", "")]);
         inject(&context, &mut headers);
-        same(
-            "the Lost-baggage-Desk header after inject",
-            Some(""),
+        expect!(
             headers.get("Lost-baggage-Desk").map(String::as_str),
+            Some(""),
+            "the Lost-baggage-Desk header after inject"
         );
-        same("inject, then extract", Some(context), extract(&headers));
+        expect!(extract(&headers), Some(context), "inject, then extract");
     }
 }
 
@@ -283,10 +289,10 @@ fn a_baggage_key_may_look_like_a_header_name() {
     for _ in 0..3 {
         let mut headers = TextMap::new();
         inject(&context, &mut headers);
-        same(
-            "inject, then extract",
-            Some(&context),
-            extract(&headers).as_ref(),
+        expect!(
+            extract(&headers),
+            Some(context.clone()),
+            "inject, then extract"
         );
         context.baggage = headers.into_keys().map(|name| (name, "x".into())).collect();
     }
@@ -302,16 +308,16 @@ fn random_programs_across_three_services_build_correct_trees() {
         for id in 1..3 + rng.size() as u64 / 10 {
             if id > 1 && rng.chance(0.6) {
                 let context = rng.pick(&made).clone();
-                story += &format!("activate {}; ", context.span);
+                story += &format!("activate span {}\n", context.span);
                 scopes.push((context.clone(), activate(context)));
             }
             if rng.chance(0.4) && scopes.pop().is_some() {
-                story += "drop the newest scope; ";
+                story += "drop the newest scope\n";
             }
             let tracer = rng.pick(&tracers);
             let mut builder = tracer.start("work");
             let mut parent = scopes.last().map(|scope| (ChildOf, scope.0.clone()));
-            story += &format!("span {id}");
+            story += &format!("begin span {id}");
             if id > 1 && rng.chance(0.4) {
                 let (how, context) = (*rng.pick(&[ChildOf, FollowsFrom]), rng.pick(&made).clone());
                 story += &format!(" {how:?} {}", context.span);
@@ -322,7 +328,7 @@ fn random_programs_across_three_services_build_correct_trees() {
                 };
                 parent = Some((how, context));
             }
-            story += "; ";
+            story += "\n";
             roots += u64::from(parent.is_none());
             let (trace, sampled) = parent
                 .as_ref()
@@ -330,29 +336,29 @@ fn random_programs_across_three_services_build_correct_trees() {
             let mut span = builder.begin();
             span.log("working");
             span.finish();
-            same(
-                &story,
+            expect!(
+                span.context(),
                 Context {
                     trace,
                     span: id,
                     sampled,
                     baggage: map(&[]),
                 },
-                span.context(),
+                "{story}its context"
             );
-            same(
-                &format!("{story}number of calls to sample"),
-                roots,
+            expect!(
                 host.asked.load(SeqCst),
+                roots,
+                "{story}number of calls to sample"
             );
-            same(
-                &format!("{story}its reported (trace, id, parent)"),
-                sampled.then_some((trace, id, parent.map(|(how, p)| (how, p.span)))),
+            expect!(
                 tracer
                     .drain()
                     .records
                     .pop()
                     .map(|r| (r.trace, r.id, r.parent)),
+                sampled.then_some((trace, id, parent.map(|(how, p)| (how, p.span)))),
+                "{story}its reported (trace, id, parent)"
             );
             made.push(span.context());
         }
@@ -374,15 +380,15 @@ fn ending_span_leaves_its_context_active() {
         (context.trace, context.baggage)
     };
     let story = "span 1 is activated, sets a=1, is activated again and ends";
-    same(
-        &format!("{story}: (trace, baggage) of a new span"),
-        (1, map(&[("a", "1")])),
+    expect!(
         next(),
+        (1, map(&[("a", "1")])),
+        "{story}: (trace, baggage) of a new span"
     );
     drop(inner);
-    same(
-        &format!("{story}: the same after the inner scope is dropped"),
-        (1, map(&[])),
+    expect!(
         next(),
+        (1, map(&[])),
+        "{story}: the same after the inner scope is dropped"
     );
 }

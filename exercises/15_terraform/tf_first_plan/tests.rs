@@ -1,5 +1,6 @@
 use super::Action::{self, Change, Create, Delete};
 use super::plan;
+use counted::expect;
 use std::collections::BTreeMap;
 
 /// A name, its desired size, its ID in the state, the real size for that ID, and the expected
@@ -31,10 +32,10 @@ fn check(rows: &[Row], strangers: &[(u64, u32)]) {
         .iter()
         .filter_map(|row| Some((row.0.to_string(), row.4?)))
         .collect();
-    let got = plan(&wish, &state, &real);
-    assert!(
-        got == expected,
-        "wish {wish:?}, state {state:?}, real {real:?}\nexpected {expected:?}, got {got:?}"
+    expect!(
+        plan(&wish, &state, &real),
+        expected,
+        "wish {wish:?}, state {state:?}, real {real:?}"
     );
 }
 

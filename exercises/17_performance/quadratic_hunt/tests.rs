@@ -1,13 +1,5 @@
 use super::{dedup_in_order, join_totals, slow, top_k, window_max};
-use counted::Counted;
-
-#[track_caller]
-fn same<T: PartialEq + std::fmt::Debug>(what: &str, expected: T, got: T) {
-    assert!(
-        expected == got,
-        "{what}: expected {expected:?}, got {got:?}"
-    );
-}
+use counted::{Counted, expect};
 
 #[track_caller]
 fn within(what: &str, most: u64, got: u64) {
@@ -51,11 +43,10 @@ fn small(check: &dyn Fn(&[u32], usize)) {
 #[test]
 fn dedup_returns_same_result_with_less_work() {
     small(&|items, _| {
-        assert!(
-            slow::dedup_in_order(items) == dedup_in_order(items),
-            "dedup_in_order({items:?}): expected {:?}, got {:?}",
+        expect!(
+            dedup_in_order(items),
             slow::dedup_in_order(items),
-            dedup_in_order(items)
+            "dedup_in_order({items:?})"
         )
     });
     cheap("dedup_in_order", 32_000, &|items| {
@@ -63,20 +54,20 @@ fn dedup_returns_same_result_with_less_work() {
     });
     let twins = [7, 7];
     let kept = dedup_in_order(&[&twins[0], &twins[1]]);
-    same(
-        "whether the first of two equal items is kept",
-        true,
+    expect!(
         std::ptr::eq(kept[0], &twins[0]),
+        true,
+        "whether the first of two equal items is kept"
     );
 }
 
 #[test]
 fn top_k_returns_same_result_with_less_work() {
     small(&|items, k| {
-        same(
-            &format!("top_k({items:?}, {k})"),
-            slow::top_k(items, k),
+        expect!(
             top_k(items, k),
+            slow::top_k(items, k),
+            "top_k({items:?}, {k})"
         )
     });
     for (k, per_item) in [(6, 8), (254, 18), (2, 6)] {
@@ -91,10 +82,10 @@ fn join_returns_same_result_with_less_work() {
     small(&|items, k| {
         let (customers, rest) = items.split_at(k.min(items.len()));
         let orders: Vec<_> = rest.iter().copied().zip((1 << 54)..).collect();
-        same(
-            &format!("join_totals({customers:?}, {orders:?})"),
-            slow::join_totals(customers, &orders),
+        expect!(
             join_totals(customers, &orders),
+            slow::join_totals(customers, &orders),
+            "join_totals({customers:?}, {orders:?})"
         );
     });
     let orders: Vec<_> = (0..3000).map(|i| (Counted::new(i), 1)).collect();
@@ -106,10 +97,10 @@ fn join_returns_same_result_with_less_work() {
 #[test]
 fn window_max_returns_same_result_with_less_work() {
     small(&|items, w| {
-        same(
-            &format!("window_max({items:?}, {w})"),
-            slow::window_max(items, w),
+        expect!(
             window_max(items, w),
+            slow::window_max(items, w),
+            "window_max({items:?}, {w})"
         )
     });
     cheap("window_max with w = 100", 12_000, &|items| {
@@ -131,24 +122,24 @@ impl std::hash::Hash for Colliding {
 #[test]
 fn items_with_the_same_hash_can_differ() {
     let items = [Colliding(1), Colliding(2)];
-    same(
-        "items kept by dedup_in_order, out of two with the same hash",
-        2,
+    expect!(
         dedup_in_order(&items).len(),
+        2,
+        "items kept by dedup_in_order, out of two with the same hash"
     );
-    same(
-        "join_totals with an order for the second of two customers",
-        vec![0, 5],
+    expect!(
         join_totals(&items, &[(Colliding(2), 5)]),
+        vec![0, 5],
+        "join_totals with an order for the second of two customers"
     );
 }
 
 #[test]
 fn orders_of_unlisted_customers_do_not_overflow() {
     let orders = [(2, u64::MAX), (1, u64::MAX), (2, 1)];
-    same(
-        &format!("join_totals([1], {orders:?})"),
-        vec![u64::MAX],
+    expect!(
         join_totals(&[1], &orders),
+        vec![u64::MAX],
+        "join_totals([1], {orders:?})"
     );
 }

@@ -1,17 +1,9 @@
-use counted::{Probe, allocations, at_most};
+use counted::{Probe, allocations, at_most, expect, no_panic};
 
 use super::{Online, brute, examples, optimal};
 
 #[global_allocator]
 static ALLOC: counted::Alloc = counted::Alloc;
-
-#[track_caller]
-fn same<T: PartialEq + std::fmt::Debug>(what: &str, expected: T, got: T) {
-    assert!(
-        expected == got,
-        "{what}\nexpected {expected:?}\n     got {got:?}"
-    );
-}
 
 #[derive(Clone, Copy, Debug, PartialEq)]
 enum Bug {
@@ -111,11 +103,7 @@ fn examples_are_correct_and_catch_six_bugs() {
             shifts.iter().all(|shift| shift.0 <= shift.1),
             "your example {shifts:?}: a shift must not end before it starts"
         );
-        same(
-            &format!("your example {shifts:?}"),
-            model(shifts, None),
-            *got,
-        );
+        expect!(*got, model(shifts, None), "your example {shifts:?}");
     }
     for bug in [
         Bug::CountsTheEnd,
@@ -137,26 +125,22 @@ fn examples_are_correct_and_catch_six_bugs() {
 #[test]
 fn brute_force_is_correct() {
     for shifts in small() {
-        same(
-            &format!("brute({shifts:?})"),
-            model(&shifts, None),
-            brute(&shifts),
-        );
+        expect!(brute(&shifts), model(&shifts, None), "brute({shifts:?})");
     }
-    same(
-        "brute on 300 copies of (1, 2)",
-        Some((300, 1)),
+    expect!(
         brute(&[(1u32, 2); 300]),
+        Some((300, 1)),
+        "brute on 300 copies of (1, 2)"
     );
 }
 
 #[test]
 fn optimal_is_correct() {
     for shifts in small() {
-        same(
-            &format!("optimal({shifts:?})"),
-            model(&shifts, None),
+        expect!(
             optimal(&shifts),
+            model(&shifts, None),
+            "optimal({shifts:?})"
         );
     }
 }
@@ -165,16 +149,16 @@ fn optimal_is_correct() {
 fn optimal_stays_within_comparison_limit() {
     for (name, shifts, (count, at)) in large() {
         let mut shifts: Vec<_> = shifts.into_iter().map(probe).collect();
-        same(
-            name,
-            Some((count, Probe::new(at))),
+        expect!(
             at_most(300_000, || optimal(&shifts)),
+            Some((count, Probe::new(at))),
+            "{name}"
         );
         seeded::Rng::new(1).shuffle(&mut shifts);
-        same(
-            name,
-            Some((count, Probe::new(at))),
+        expect!(
             at_most(300_000, || optimal(&shifts)),
+            Some((count, Probe::new(at))),
+            "{name}"
         );
     }
 }
@@ -184,13 +168,14 @@ fn stream_is_correct_after_each_shift() {
     for mut shifts in small() {
         shifts.sort_by_key(|shift| shift.0);
         let mut online = Online::empty();
-        same("before any push", None, online.answer());
+        expect!(online.answer(), None, "before any push");
         for (i, &shift) in shifts.iter().enumerate() {
-            online.push(shift);
-            same(
-                &format!("after pushing {:?}", &shifts[..=i]),
-                model(&shifts[..=i], None),
+            no_panic!(online.push(shift), "pushing {:?}", &shifts[..=i]);
+            expect!(
                 online.answer(),
+                model(&shifts[..=i], None),
+                "after pushing {:?}",
+                &shifts[..=i]
             );
         }
     }
@@ -206,7 +191,7 @@ fn stream_stays_within_comparison_limit() {
                 online.answer();
             }
         });
-        same(name, Some((count, Probe::new(at))), online.answer());
+        expect!(online.answer(), Some((count, Probe::new(at))), "{name}");
     }
 }
 

@@ -1,11 +1,11 @@
 use super::reorder;
-use counted::ends;
+use counted::{ends, expect, no_panic};
 
 #[track_caller]
 fn check<const N: usize>(lines: [&str; N], expected: [&str; N]) {
     let mut answer = lines;
-    reorder(&mut answer);
-    assert_eq!(answer, expected, "{lines:?} reordered (left is yours)");
+    no_panic!(reorder(&mut answer), "{lines:?} reordered");
+    expect!(answer, expected, "{lines:?} reordered");
 }
 
 #[test]
@@ -98,10 +98,10 @@ fn many_counters_keep_their_order() {
     reorder(&mut answer);
     let texts = answer.iter().take_while(|line| **line == "a text").count();
     for (at, counter) in counters.iter().enumerate() {
-        assert_eq!(
+        expect!(
             answer.get(texts + at),
             Some(counter),
-            "200 counter lines with text lines between them: counter {at} (left is yours)"
+            "200 counter lines with text lines between them: counter {at}"
         );
     }
 }
@@ -143,12 +143,8 @@ fn random_lists_match_insertion_sort() {
         });
         let lines: Vec<&str> = owned.iter().map(String::as_str).collect();
         let mut answer = lines.clone();
-        reorder(&mut answer);
-        assert_eq!(
-            answer,
-            by_insertion(&lines),
-            "{lines:?} reordered (left is yours)"
-        );
+        no_panic!(reorder(&mut answer), "{lines:?} reordered");
+        expect!(answer, by_insertion(&lines), "{lines:?} reordered");
     });
 }
 
@@ -184,9 +180,10 @@ fn handles_text_lines_after_many_counters() {
         reorder(&mut lines);
         for (i, line) in lines.iter().enumerate() {
             let expected = &owned[(i + 40_000) % 80_000];
-            assert_eq!(
-                line, expected,
-                "40,000 counter lines, then 40,000 text lines: line {i} (left is yours)"
+            expect!(
+                line,
+                expected,
+                "40,000 counter lines, then 40,000 text lines: line {i}"
             );
         }
     });

@@ -1,5 +1,5 @@
 use super::{Tree, TreeNode, contains};
-use counted::{Probe, at_most, big_stack, counts};
+use counted::{Probe, at_most, big_stack, counts, expect};
 use std::collections::BTreeSet;
 
 fn node<T>(value: T, left: Tree<T>, right: Tree<T>) -> Tree<T> {
@@ -52,10 +52,10 @@ fn all_trees(n: usize, values: &[u32]) -> Vec<Tree<u32>> {
 
 #[track_caller]
 fn check(big: &Tree<u32>, small: &Tree<u32>, expected: bool) {
-    assert_eq!(
+    expect!(
         contains(big, small),
         expected,
-        "whether {} contains {} (left is yours)",
+        "whether {} contains {}",
         show(big),
         show(small)
     );
@@ -199,9 +199,10 @@ fn comparisons_stay_within_the_product_of_the_sizes() {
         for (last, expected) in [(2, true), (3, false)] {
             let (big, small) = (chain(1_000, 2), chain(500, last));
             let (answer, did) = counts(|| at_most(500_000, || contains(&big, &small)));
-            assert_eq!(
-                answer, expected,
-                "a path of 999 ones and a 2, and one of 499 ones and a {last} (left is yours)"
+            expect!(
+                answer,
+                expected,
+                "a path of 999 ones and a 2, and one of 499 ones and a {last}"
             );
             assert!(
                 did.comparisons <= 500_000,
@@ -223,7 +224,7 @@ fn comparisons_stay_within_the_product_of_the_sizes() {
             let (answer, did) = counts(|| contains(&chain(b, 2), &chain(s, last)));
             let what =
                 format!("paths of {b} and {s} nodes, all ones except for the leaves 2 and {last}");
-            assert_eq!(answer, last == 2, "{what} (left is yours)");
+            expect!(answer, last == 2, "{what}");
             assert!(
                 did.comparisons <= u64::from(b * s),
                 "{what}: {} comparisons, but the limit is {}",

@@ -1,5 +1,5 @@
 use super::{Tree, TreeNode, diameter};
-use counted::{big_stack, ends};
+use counted::{big_stack, ends, expect};
 use std::collections::VecDeque;
 
 fn node<T>(value: T, left: Tree<T>, right: Tree<T>) -> Tree<T> {
@@ -52,12 +52,7 @@ fn all_trees(n: usize, values: &[u32]) -> Vec<Tree<u32>> {
 
 #[track_caller]
 fn check(tree: Tree<u32>, expected: usize) {
-    assert_eq!(
-        diameter(&tree),
-        expected,
-        "the diameter of {} (left is yours)",
-        show(&tree)
-    );
+    expect!(diameter(&tree), expected, "the diameter of {}", show(&tree));
 }
 
 #[test]
@@ -163,7 +158,7 @@ fn no_height_is_computed_twice() {
                 }
                 // The root's leaf is one edge farther from the end than the root is.
                 let longest = if teeth { 200_000 } else { 199_999 };
-                assert_eq!(diameter(&tree), longest, "{what} (left is yours)");
+                expect!(diameter(&tree), longest, "{what}");
             });
         }
     });

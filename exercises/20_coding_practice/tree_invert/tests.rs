@@ -1,5 +1,5 @@
 use super::{Tree, TreeNode, invert};
-use counted::{allocations, big_stack};
+use counted::{allocations, big_stack, expect, no_panic};
 use std::collections::BTreeMap;
 
 #[global_allocator]
@@ -30,8 +30,8 @@ fn show<T: std::fmt::Debug>(tree: &Tree<T>) -> String {
 #[track_caller]
 fn check(mut tree: Tree<u32>, expected: &str) {
     let before = show(&tree);
-    invert(&mut tree);
-    assert_eq!(show(&tree), expected, "{before} inverted (left is yours)");
+    no_panic!(invert(&mut tree), "{before} inverted");
+    expect!(show(&tree), expected, "{before} inverted");
 }
 
 #[test]
@@ -108,18 +108,14 @@ fn mirrors_all_small_shapes_and_round_trips() {
                 .map(|(way, &value)| (mirror(way), value))
                 .collect();
             invert(&mut tree);
-            assert_eq!(
+            expect!(
                 all_places(&tree),
                 expected,
-                "{before} inverted is {}: the values by path from the root (left is yours)",
+                "{before} inverted is {}: the values by path from the root",
                 show(&tree)
             );
             invert(&mut tree);
-            assert_eq!(
-                show(&tree),
-                before,
-                "{before} inverted twice (left is yours)"
-            );
+            expect!(show(&tree), before, "{before} inverted twice");
         }
     }
 }
@@ -146,10 +142,10 @@ fn does_not_rebuild_nodes() {
             let mut rest = &tree;
             for i in (0..100_000).rev() {
                 let top = rest.as_deref();
-                assert_eq!(
+                expect!(
                     top.map(|top| top.value),
                     Some(i),
-                    "a path of 100,000 nodes ({nodes}): the mirrored node at depth {} (left is yours)",
+                    "a path of 100,000 nodes ({nodes}): the mirrored node at depth {}",
                     99_999 - i
                 );
                 let was_left = nodes == "left" || nodes == "zigzag" && i % 2 == 0;

@@ -1,5 +1,5 @@
 use super::{Tree, TreeNode, is_symmetric};
-use counted::{Probe, at_most, big_stack, counts};
+use counted::{Probe, at_most, big_stack, counts, expect};
 use std::collections::BTreeMap;
 
 fn node<T>(value: T, left: Tree<T>, right: Tree<T>) -> Tree<T> {
@@ -52,10 +52,10 @@ fn all_trees(n: usize, values: &[u32]) -> Vec<Tree<u32>> {
 
 #[track_caller]
 fn check(tree: Tree<u32>, expected: bool) {
-    assert_eq!(
+    expect!(
         is_symmetric(&tree),
         expected,
-        "is_symmetric of {} (left is yours)",
+        "is_symmetric of {}",
         show(&tree)
     );
 }
@@ -198,7 +198,7 @@ fn no_more_comparisons_than_nodes() {
     for odd in 1..=63 {
         let (answer, did) = counts(|| is_symmetric(&full(1, odd)));
         let what = format!("a perfect tree of 63 nodes where node {odd} (in level order) differs");
-        assert_eq!(answer, odd == 1, "{what} (left is yours)");
+        expect!(answer, odd == 1, "{what}");
         assert!(
             did.comparisons <= 63,
             "{what}: {} comparisons, but the limit is 63",
