@@ -10,7 +10,7 @@ use url::Url;
 fn same<T: PartialEq<U> + Debug, U: Debug>(what: &str, got: T, expected: U) {
     assert!(
         got == expected,
-        "{what}: expected {expected:?}, got {got:?}"
+        "{what}\nexpected: {expected:?}\nactual:   {got:?}"
     );
 }
 
@@ -47,6 +47,27 @@ fn moved(status: u16, to: &str) -> Answer {
         location: Some(to.into()),
         ..Answer::new(status)
     }
+}
+
+fn describe(answer: &Answer) -> String {
+    if answer.status == 0 {
+        return "a broken connection".into();
+    }
+    let mut parts = vec![format!("status {}", answer.status)];
+    parts.extend(answer.location.iter().map(|to| format!("location {to:?}")));
+    parts.extend(
+        answer
+            .retry_after
+            .map(|delay| format!("retry_after {delay:?}")),
+    );
+    parts.push(match answer.body.trim() {
+        "" => format!("a body of {} bytes", answer.body.len()),
+        body => format!("the body {body}"),
+    });
+    if answer.cut_off {
+        parts.push("and then the connection breaks".into());
+    }
+    parts.join(", ")
 }
 
 fn web(site: &[(&str, Answer)]) -> Web {
@@ -87,9 +108,18 @@ impl Run {
             .iter()
             .flat_map(|(url, times)| vec![url.as_str(); times.len()]);
         same(
-            &format!("{what}, the requests"),
+            &format!("{what}\nthe requested URLs, sorted"),
             Vec::from_iter(all).join(" "),
             urls,
+        );
+    }
+
+    #[track_caller]
+    fn reported(&self, what: &str, url: &str, expected: Page) {
+        same(
+            &format!("{what}\nthe report's entry for {url}"),
+            self.report.get(url),
+            Some(&expected),
         );
     }
 
@@ -166,7 +196,7 @@ fn each_page_is_read_once() {
         ],
     );
     run.visited("/ links to a, b, a; a to b, c; b to /, c", "/ /a /b /c");
-    same("/c", run.report["/c"], Page::Read { bytes: 12 });
+    run.reported("/c has a 12-byte body", "/c", Page::Read { bytes: 12 });
 }
 
 #[test]
@@ -225,7 +255,7 @@ fn follows_redirects_like_links() {
             &format!("{status} to /new/, whose link a redirects to itself"),
             "/ /new/ /new/a",
         );
-        same("/", run.report["/"], Page::Redirect);
+        run.reported(&format!("/ responds with {status}"), "/", Page::Redirect);
     }
 }
 
@@ -287,12 +317,16 @@ fn errors_are_reported_and_do_not_stop_the_crawl() {
         ));
     }
     for (answer, expected) in cases {
+        let what = format!(
+            "/ links to /a and /b\nboth respond with {}",
+            describe(&answer)
+        );
         let run = run(
             config(1, 1),
             &[("/", page("a b")), ("/a", answer.clone()), ("/b", answer)],
         );
-        run.visited(&format!("/a and /b result in {expected:?}"), "/ /a /b");
-        same("/a", run.report["/a"], expected);
+        run.visited(&what, "/ /a /b");
+        run.reported(&what, "/a", expected);
     }
 }
 
@@ -307,9 +341,9 @@ fn stops_reading_an_oversized_body() {
         answer.body += "é";
         answer.body += &" ".repeat(bytes - answer.body.len());
         let run = run(config(1, 1), &[("/", answer)]);
-        let what = format!("{bytes} bytes with a limit of 400");
+        let what = format!("/ has {bytes} bytes and links to /x, with max_bytes 400");
         run.visited(&what, urls);
-        same(&what, run.report["/"], expected);
+        run.reported(&what, "/", expected);
         assert!(
             run.chunks <= 20,
             "{what}: expected reading to stop after 20 chunks, got {}",
@@ -417,14 +451,17 @@ fn a_503_is_retried_with_backoff() {
             },
             &[("/", Answer::new(503))],
         );
+        let what = format!(
+            "attempts is {attempts} and backoff is 10 s\n/ always responds with 503 after 1 s"
+        );
         same(
-            "request times in seconds, with a backoff of 10 and responses that take 1",
+            &format!("{what}\nthe request times in seconds"),
             &run.times("/"),
             &times,
         );
-        same("/", run.report["/"], Page::Status(503));
+        run.reported(&what, "/", Page::Status(503));
         same(
-            "the second at which scrape finishes",
+            &format!("{what}\nthe second at which scrape finishes"),
             run.seconds,
             times[times.len() - 1] + 1,
         );
@@ -439,11 +476,19 @@ fn retry_after_overrides_one_delay() {
         ..moved(503, "y")
     };
     let late = run(config(1, 1), &[("/", Answer::new(503)), ("/", later)]);
-    late.visited("503 with a link and a location", "/ / / /");
+    let what = "attempts is 4, backoff is 10 s, and each response takes 1 s\n\
+                / responds with a plain 503\n\
+                its later 503s have retry_after 3 s, a link to /x and the location /y";
+    late.visited(what, "/ / / /");
     same(
-        "request and finish times in seconds, with retry_after 3 starting with the second response",
-        (late.times("/"), late.seconds),
-        (vec![0, 11, 15, 19], 20),
+        &format!("{what}\nthe request times in seconds"),
+        late.times("/"),
+        [0, 11, 15, 19],
+    );
+    same(
+        &format!("{what}\nthe second at which scrape finishes"),
+        late.seconds,
+        20,
     );
     for after in [0, 3, 99, 3000] {
         let first = Answer {
@@ -455,7 +500,11 @@ fn retry_after_overrides_one_delay() {
             &[("/", first), ("/", Answer::new(503)), ("/", page("a"))],
         );
         same(
-            &format!("request times in seconds for 503 with retry_after {after}, 503, 200"),
+            &format!(
+                "backoff is 10 s, and each response takes 1 s\n\
+                 / responds with 503 and retry_after {after} s, then a plain 503, then 200\n\
+                 the request times in seconds"
+            ),
             run.times("/"),
             [0, after + 1, after + 22],
         );
@@ -475,17 +524,21 @@ fn retry_after_overrides_one_delay() {
         (Answer::new(0), Page::Broken, "/ / /"),
         (Answer::new(500), Page::Status(500), "/ / /"),
     ] {
+        let what = format!(
+            "max_pages is 2\n/ responds with 503 twice, then with {}",
+            describe(&last)
+        );
         let run = run(
             config.clone(),
             &[("/", first.clone()), ("/", Answer::new(503)), ("/", last)],
         );
-        run.visited(&format!("503, 503, {expected:?}, with max_pages 2"), urls);
+        run.visited(&what, urls);
         same(
             "request times in seconds, with retry_after 0.6 and a backoff of 0.3",
             run.times("/"),
             [0, 1, 3],
         );
-        same("/", run.report["/"], expected);
+        run.reported(&what, "/", expected);
     }
 }
 

@@ -87,6 +87,30 @@ fn each_finished_call_starts_another() {
     });
 }
 
+#[derive(Debug, PartialEq)]
+enum Outcome {
+    NoPanic,
+    PanicWithStr(&'static str),
+    PanicWithString(String),
+    PanicWithUsize(usize),
+    PanicWithAnotherType,
+}
+
+fn outcome<T>(result: std::thread::Result<T>) -> Outcome {
+    let Err(payload) = result else {
+        return Outcome::NoPanic;
+    };
+    if let Some(&text) = payload.downcast_ref::<&str>() {
+        Outcome::PanicWithStr(text)
+    } else if let Some(text) = payload.downcast_ref::<String>() {
+        Outcome::PanicWithString(text.clone())
+    } else if let Some(&number) = payload.downcast_ref::<usize>() {
+        Outcome::PanicWithUsize(number)
+    } else {
+        Outcome::PanicWithAnotherType
+    }
+}
+
 #[test]
 fn panic_propagates_after_running_calls_finish() {
     for bad in 0..2 {
@@ -100,25 +124,21 @@ fn panic_propagates_after_running_calls_finish() {
                 }
             };
             let call = start(move || {
-                catch_unwind(AssertUnwindSafe(|| parallel_map(vec![0, 1], 2, f)))
-                    .map_err(|payload| payload.downcast_ref::<&str>().copied())
+                outcome(catch_unwind(AssertUnwindSafe(|| {
+                    parallel_map(vec![0, 1], 2, f)
+                })))
             });
             settle();
             freed.add(bad);
             call.waits("the map while a call is still running");
             freed.add(1 - bad);
-            call.gives("the map, with the panic payload as Err", Err(Some("boom")));
+            call.gives("parallel_map", Outcome::PanicWithStr("boom"));
         });
     }
     for (count, limit) in [(1, 2), (3, 1), (7, 2)] {
         explore(3, "every call panics", move || {
             let got = catch_unwind(|| parallel_map(vec![(); count], limit, |()| boom::<()>()));
-            let got = got.map_err(|payload| payload.downcast_ref::<&str>().copied());
-            same(
-                "the map, with the panic payload as Err",
-                got,
-                Err(Some("boom")),
-            );
+            same("parallel_map", outcome(got), Outcome::PanicWithStr("boom"));
         });
     }
     for bad in 0..5_usize {
@@ -129,11 +149,7 @@ fn panic_propagates_after_running_calls_finish() {
                 }
             };
             let got = catch_unwind(|| parallel_map((0..5).collect(), 2, f));
-            same(
-                "the map, with the panic payload as Err",
-                got.map_err(|payload| payload.downcast_ref().copied()),
-                Err(Some(bad)),
-            );
+            same("parallel_map", outcome(got), Outcome::PanicWithUsize(bad));
         });
     }
 }

@@ -12,7 +12,7 @@ use tokio::time::{Instant, sleep, timeout};
 fn same<T: PartialEq + std::fmt::Debug>(done: &str, expected: T, got: T) {
     assert!(
         expected == got,
-        "{done}: expected {expected:?}, got {got:?}"
+        "{done}\nexpected: {expected:?}\nactual:   {got:?}"
     );
 }
 
@@ -28,7 +28,11 @@ struct Running(Log, usize, Instant);
 
 impl Running {
     fn new(log: &Log, start: Instant, header: &str) -> Self {
-        let told = decode(header).expect("the header is written by `encode`");
+        let Some(told) = decode(header) else {
+            panic!(
+                "the header passed to `send`\nexpected: a timeout from `encode`\nactual:   {header:?}"
+            )
+        };
         let mut all = log.lock().unwrap();
         assert!(all.len() < 20, "expected a few attempts, got over 20");
         all.push([start.elapsed().as_millis(), told.as_millis(), 0]);
@@ -44,6 +48,16 @@ impl Drop for Running {
     }
 }
 
+fn describe(attempts: &[[u128; 3]]) -> String {
+    if attempts.is_empty() {
+        return "no attempts".into();
+    }
+    let lines = attempts.iter().map(|[start, timeout, end]| {
+        format!("an attempt from {start} to {end} ms, with a timeout header of {timeout} ms")
+    });
+    Vec::from_iter(lines).join("\n          ")
+}
+
 fn run(done: &str, begin: &dyn Fn(Log, Instant) -> Attempt, reply: Reply, attempts: &[[u128; 3]]) {
     let runtime = tokio::runtime::Builder::new_current_thread()
         .enable_time()
@@ -54,19 +68,21 @@ fn run(done: &str, begin: &dyn Fn(Log, Instant) -> Attempt, reply: Reply, attemp
         let (log, start) = (Log::default(), Instant::now());
         let got = timeout(ms(99_000), begin(log.clone(), start))
             .await
-            .expect("`call` returns");
+            .unwrap_or_else(|_| panic!("{done}\n`call` still had not returned after 99 s"));
         let end = start.elapsed().as_millis();
         sleep(ms(99_000)).await;
         let seen = log.lock().unwrap().clone();
-        same(
-            &format!("{done}; attempts as [started, timeout, dropped]"),
-            attempts,
-            &seen,
+        assert!(
+            seen == attempts,
+            "{done}\nexpected: {}\nactual:   {}",
+            describe(attempts),
+            describe(&seen)
         );
+        same(&format!("{done}\nthe result of `call`"), reply, got);
         same(
-            &format!("{done}; result and elapsed time"),
-            (reply, attempts.last().map_or(0, |a| a[2])),
-            (got, end),
+            &format!("{done}\nthe time at which `call` returns, in ms"),
+            attempts.last().map_or(0, |a| a[2]),
+            end,
         );
     });
 }
@@ -78,7 +94,14 @@ fn check(
     reply: Reply,
     attempts: &[[u128; 3]],
 ) {
-    let done = format!("{left} ms left, {tries} tries of 400 ms, responses after {script:?}");
+    let responses = script
+        .iter()
+        .map(|(takes, reply)| format!("{reply:?} after {takes} ms"));
+    let done = format!(
+        "`call` with {left} ms left, per_try 400 ms and {tries} tries\n\
+         the service responds with {}, and so on",
+        Vec::from_iter(responses).join(", then ")
+    );
     let begin = |log: Log, start| -> Attempt {
         let send = move |header: String| -> Attempt {
             let running = Running::new(&log, start, &header);
@@ -107,14 +130,14 @@ fn deadline_starts_at_arrival_and_is_capped_by_the_limit() {
         (Some(" 750m"), None),
     ] {
         same(
-            &format!("{header:?} with a limit of 2 s"),
+            &format!("the time left after from_header({header:?}) with a limit of 2 s"),
             left.map(ms),
             Deadline::from_header(header, ms(2000), now).map(|d| d.0 - now),
         );
     }
     let got = Deadline::from_header(Some("1500n"), ms(2), now).map(|d| d.0 - now);
     same(
-        "1500n with a limit of 2 ms",
+        "the time left after from_header(Some(\"1500n\")) with a limit of 2 ms",
         Some(Duration::from_nanos(1500)),
         got,
     );
@@ -125,14 +148,14 @@ fn the_remaining_time_stops_at_zero() {
     let now = Instant::now();
     for (after, left) in [(3, 7), (10, 0), (11, 0)] {
         same(
-            &format!("{after} of 10 ms have elapsed"),
+            &format!("`remaining` after {after} of 10 ms"),
             ms(left),
             Deadline(now + ms(10)).remaining(now + ms(after)),
         );
     }
     let long = Duration::new(5_000_000, 1);
     same(
-        "no time has elapsed",
+        "`remaining` before any time has elapsed",
         long,
         Deadline(now + long).remaining(now),
     );
@@ -221,7 +244,7 @@ fn hop(log: Log, start: Instant, header: String, work: &'static [u64]) -> Attemp
 #[test]
 fn three_services_stop_together() {
     run(
-        "a 1 s deadline for services that take 50, 200 and 800 ms",
+        "a 1 s deadline for a chain of services that take 50, 200 and 800 ms",
         &|log, start| hop(log, start, "1S".into(), &[50, 200, 800]),
         Err(TimedOut),
         &[[0, 1000, 1000], [50, 950, 1000], [250, 750, 1000]],

@@ -1,5 +1,6 @@
 use super::html::{Token, decode, tokenize};
 use super::{Profile, escape_html, render, safe_url, script_json};
+use counted::{expect, no_panic};
 use serde_json::{Value, json};
 
 const STRINGS: [&str; 19] = [
@@ -31,6 +32,19 @@ fn start(name: &str, attributes: &[(&str, &str)]) -> Token {
     Token::Start(name.into(), attributes.collect())
 }
 
+fn describe(token: Option<&Token>) -> String {
+    match token {
+        Some(Token::Start(name, attributes)) if attributes.is_empty() => format!("<{name}>"),
+        Some(Token::Start(name, attributes)) => {
+            format!("<{name}> with the attributes {attributes:?}")
+        }
+        Some(Token::End(name)) => format!("</{name}>"),
+        Some(Token::Text(text)) => format!("the text {text:?}"),
+        Some(Token::Script(script)) => format!("a script that contains {script}"),
+        None => "the end of the page".into(),
+    }
+}
+
 /// Renders a profile and checks what a browser would see.
 #[track_caller]
 fn check_page(name: &str, website: &str, href: &str, settings: Value) {
@@ -39,7 +53,11 @@ fn check_page(name: &str, website: &str, href: &str, settings: Value) {
         website: website.into(),
         settings,
     };
-    let page = render(&profile);
+    let input = format!(
+        "name: {name:?}\nwebsite: {website:?}\nsettings: {}",
+        profile.settings
+    );
+    let page = no_panic!(render(&profile), "{input}");
     let mut tokens = tokenize(&page);
     for token in &mut tokens {
         // Any JSON spelling of the same value is fine.
@@ -66,7 +84,10 @@ fn check_page(name: &str, website: &str, href: &str, settings: Value) {
         let (expected, got) = (expected.get(index), tokens.get(index));
         assert!(
             got == expected,
-            "{profile:?}\npage: {page:?}\ntoken {index}: expected {expected:?}, got {got:?}"
+            "{input}\nyour page: {page:?}\nthe first difference in what a browser parses\n\
+             expected: {}\nactual:   {}",
+            describe(expected),
+            describe(got)
         );
     }
 }
@@ -74,10 +95,10 @@ fn check_page(name: &str, website: &str, href: &str, settings: Value) {
 #[test]
 fn escaped_text_has_no_markup_characters() {
     for text in STRINGS {
-        let escaped = escape_html(text);
+        let escaped = no_panic!(escape_html(text), "escape_html({text:?})");
         assert!(
             !escaped.contains(['<', '>', '"', '\'']),
-            "{text:?}: expected no angle brackets or quotes, got {escaped:?}"
+            "escape_html({text:?})\nexpected: no angle brackets or quotes\nactual:   {escaped:?}"
         );
     }
 }
@@ -85,18 +106,19 @@ fn escaped_text_has_no_markup_characters() {
 #[test]
 fn escaped_text_decodes_to_the_original() {
     for text in STRINGS {
-        let escaped = escape_html(text);
-        assert_eq!(
+        let escaped = no_panic!(escape_html(text), "escape_html({text:?})");
+        expect!(
             decode(&escaped),
             text,
-            "{text:?} was escaped as {escaped:?}"
+            "escape_html({text:?}) returned {escaped:?}\nthe text that a browser displays"
         );
     }
     // Browsers decode many more references than the tokenizer does, some without a semicolon.
     for text in ["&copy;", "&copy", "&#60"] {
+        let escaped = no_panic!(escape_html(text), "escape_html({text:?})");
         assert!(
-            !escape_html(text).contains(text),
-            "expected the ampersand in {text:?} to be escaped"
+            !escaped.contains(text),
+            "escape_html({text:?})\nexpected: an escaped ampersand\nactual:   {escaped:?}"
         );
     }
 }
@@ -112,7 +134,7 @@ fn allowed_urls_are_kept() {
             "https://a.example/javascript:%C3%A9",
         ),
     ] {
-        assert_eq!(safe_url(input), expected, "{input:?}");
+        expect!(safe_url(input), expected, "safe_url({input:?})");
     }
 }
 
@@ -128,7 +150,7 @@ fn javascript_urls_are_rejected_in_any_spelling() {
         "javascript\r",
     ] {
         let input = format!("{scheme}:alert(1)//https://a.example/");
-        assert_eq!(safe_url(&input), "about:invalid", "{input:?}");
+        expect!(safe_url(&input), "about:invalid", "safe_url({input:?})");
     }
 }
 
@@ -145,7 +167,7 @@ fn everything_outside_the_allowlist_is_rejected() {
         "&#106;avascript:x",
         "",
     ] {
-        assert_eq!(safe_url(input), "about:invalid", "{input:?}");
+        expect!(safe_url(input), "about:invalid", "safe_url({input:?})");
     }
 }
 
@@ -153,15 +175,14 @@ fn everything_outside_the_allowlist_is_rejected() {
 fn script_json_round_trips_without_angle_brackets() {
     for text in STRINGS {
         for value in [json!(text), json!({text: [text, 1, null, "\0\r"]})] {
-            let script = script_json(&value);
+            let script = no_panic!(script_json(&value), "script_json({value})");
             assert!(
                 !script.contains('<'),
-                "{value}: expected no `<`, got {script}"
+                "script_json({value})\nexpected: JSON without a `<`\nactual:   {script}"
             );
-            assert_eq!(
-                serde_json::from_str(&script).ok(),
-                Some(value),
-                "parsing {script}"
+            assert!(
+                serde_json::from_str::<Value>(&script).is_ok_and(|parsed| parsed == value),
+                "script_json({value})\nexpected: valid JSON for the same value\nactual:   {script}"
             );
         }
     }
@@ -238,7 +259,7 @@ fn only_the_parsed_scheme_decides() {
         ),
         ("http://[::1]:80", "http://[::1]/"),
     ] {
-        assert_eq!(safe_url(input), expected, "{input:?}");
+        expect!(safe_url(input), expected, "safe_url({input:?})");
     }
     for input in [
         "httpsx://a.example/",
@@ -254,7 +275,7 @@ fn only_the_parsed_scheme_decides() {
         "http://a b/",
         "#top",
     ] {
-        assert_eq!(safe_url(input), "about:invalid", "{input:?}");
+        expect!(safe_url(input), "about:invalid", "safe_url({input:?})");
     }
 }
 

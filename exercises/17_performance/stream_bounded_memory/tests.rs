@@ -2,6 +2,7 @@ use super::{
     StreamError::{self, Bad, Io, TooLong},
     aggregate, read_ahead,
 };
+use counted::{expect, expect_at_most, no_panic};
 use std::{
     cell::{Cell, RefCell},
     io::{self, ErrorKind, Read, Write},
@@ -14,19 +15,6 @@ use std::{
 
 #[global_allocator]
 static ALLOCATOR: counted::Alloc = counted::Alloc;
-
-#[track_caller]
-fn same<T: PartialEq + std::fmt::Debug>(what: &str, expected: T, got: T) {
-    assert!(
-        expected == got,
-        "{what}: expected {expected:?}, got {got:?}"
-    );
-}
-
-#[track_caller]
-fn within(what: &str, most: u64, got: u64) {
-    assert!(got <= most, "{what}: expected at most {most}, got {got}");
-}
 
 struct Reader<'a>(&'a mut dyn FnMut(&mut [u8]) -> io::Result<usize>);
 
@@ -48,33 +36,50 @@ impl Write for Writer<'_> {
 }
 
 fn check(text: &str, expected: Result<&str, StreamError>) {
-    let expected = expected.map(|out| (text.lines().count() as u64, out.to_owned()));
     for interrupts in [false, true] {
+        let fault = if interrupts {
+            "\nevery other read fails with Interrupted"
+        } else {
+            ""
+        };
         for size in (1..=text.len() + 1).rev() {
             let (mut rest, calls) = (text.as_bytes(), counted::Budget::new(1000, "reads"));
             let out = RefCell::new(Vec::new());
-            let got = aggregate(
-                &mut Reader(&mut |buffer| {
-                    calls.spend();
-                    if interrupts && calls.used() % 2 == 1 {
-                        return Err(ErrorKind::Interrupted.into());
-                    }
-                    (&mut rest).take(size as u64).read(buffer)
-                }),
-                &mut Writer(&|bytes| {
-                    out.borrow_mut()
-                        .write(&bytes[..size.min(bytes.len())])
-                        .unwrap()
-                }),
-                20,
+            let mut run = || {
+                aggregate(
+                    &mut Reader(&mut |buffer| {
+                        calls.spend();
+                        if interrupts && calls.used() % 2 == 1 {
+                            return Err(ErrorKind::Interrupted.into());
+                        }
+                        (&mut rest).take(size as u64).read(buffer)
+                    }),
+                    &mut Writer(&|bytes| {
+                        out.borrow_mut()
+                            .write(&bytes[..size.min(bytes.len())])
+                            .unwrap()
+                    }),
+                    20,
+                )
+            };
+            let input = format!(
+                "aggregate({text:?}) with max_line 20\n\
+                 each read and write transfers at most {size} bytes{fault}"
             );
-            same(
-                &format!(
-                    "{text:?}, max_line 20, read and written {size} bytes at a time, interrupts: {interrupts}"
-                ),
-                &expected,
-                &got.map(|n| (n, String::from_utf8_lossy(&out.borrow()).into_owned())),
+            let got = no_panic!(run(), "{input}");
+            let output = String::from_utf8_lossy(&out.borrow()).into_owned();
+            expect!(
+                got.as_ref().map(|_| output.as_str()),
+                expected.as_ref().copied(),
+                "{input}\nthe output or error"
             );
+            if let Ok(records) = got {
+                expect!(
+                    records,
+                    text.lines().count() as u64,
+                    "{input}\nthe number of records"
+                );
+            }
         }
     }
 }
@@ -100,10 +105,10 @@ fn reports_total_and_top_users_per_minute() {
     check("0,,1\n0,a\r,1\n", Ok("0,2,,a\r\n"));
     let mut out = Vec::new();
     _ = aggregate(&mut &b"0,a,1\n0,b,18446744073709551613"[..], &mut out, 100);
-    same(
-        "amounts of 1 and 2^64 - 3",
+    expect!(
+        String::from_utf8_lossy(&out),
         "0,18446744073709551614,b,a\n",
-        &String::from_utf8_lossy(&out),
+        "amounts of 1 and 2^64 - 3"
     );
 }
 
@@ -130,10 +135,10 @@ fn reports_line_number_of_bad_line() {
     ] {
         check(text, Err(Bad { line: 2 }));
     }
-    same(
-        "a name that is not UTF-8",
-        Err(Bad { line: 1 }),
+    expect!(
         aggregate(&mut &b"0,\xff,1\n"[..], &mut io::sink(), 20),
+        Err(Bad { line: 1 }),
+        "a name that is not UTF-8"
     );
     check("0,a,1\n120,a,1\n60,a,1\n", Err(Bad { line: 3 }));
     check("x\n", Err(Bad { line: 1 }));
@@ -151,16 +156,16 @@ fn a_line_may_have_max_line_bytes_and_no_more() {
     }
     check("0,éééééééé,1\n", Err(TooLong { line: 1 }));
     let long = format!("0,{},1\n", "a".repeat(69_995));
-    same(
-        "a line of 70,000 bytes, with that max_line",
-        Ok(1),
+    expect!(
         aggregate(&mut long.as_bytes(), &mut io::sink(), 70_000),
+        Ok(1),
+        "a line of 70,000 bytes, with that max_line"
     );
     for (max_line, expected) in [(0, Err(TooLong { line: 1 })), (usize::MAX, Ok(1))] {
-        same(
-            &format!("one record with max_line {max_line}"),
-            expected,
+        expect!(
             aggregate(&mut &b"0,a,1\n"[..], &mut io::sink(), max_line),
+            expected,
+            "one record with max_line {max_line}"
         );
     }
 }
@@ -184,26 +189,26 @@ impl Write for FailsOnce {
 #[test]
 fn returns_read_and_write_errors() {
     let mut errors = Some(ErrorKind::TimedOut);
-    same(
-        "a read that fails",
-        Err(Io(ErrorKind::TimedOut)),
+    expect!(
         aggregate(
             &mut Reader(&mut |_| errors.take().map_or(Ok(0), |kind| Err(kind.into()))),
             &mut io::sink(),
             20,
         ),
+        Err(Io(ErrorKind::TimedOut)),
+        "a read that fails"
     );
     for text in ["0,a,1\n", "0,a,1\n60,a,1\n"] {
-        same(
-            &format!("{text:?} into a full output"),
-            Err(Io(ErrorKind::WriteZero)),
+        expect!(
             aggregate(&mut text.as_bytes(), &mut Writer(&|_| 0), 20),
+            Err(Io(ErrorKind::WriteZero)),
+            "{text:?} into a full output"
         );
     }
-    same(
-        "two minutes, when only the first write fails",
-        Err(Io(ErrorKind::BrokenPipe)),
+    expect!(
         aggregate(&mut &b"0,a,1\n60,a,1\n"[..], &mut FailsOnce(true), 20),
+        Err(Io(ErrorKind::BrokenPipe)),
+        "two minutes, when only the first write fails"
     );
     for kind in [
         ErrorKind::UnexpectedEof,
@@ -213,10 +218,10 @@ fn returns_read_and_write_errors() {
         let mut error = Some(kind);
         let mut fail = |_: &mut [u8]| error.take().map_or(Ok(0), |kind| Err(kind.into()));
         let mut input = b"0,a,1\n0,a,1".chain(Reader(&mut fail));
-        same(
-            "a read that fails in the second line",
-            Err(Io(kind)),
+        expect!(
             aggregate(&mut input, &mut io::sink(), 20),
+            Err(Io(kind)),
+            "a read that fails in the second line"
         );
     }
 }
@@ -228,10 +233,11 @@ fn writes_each_minute_promptly_in_one_call() {
     let got = aggregate(
         &mut Reader(&mut |buffer| {
             if !rest.is_empty() {
-                same(
-                    &format!("calls to write after records from {} minutes", sent / 8),
-                    (sent / 8).saturating_sub(1),
+                expect!(
                     writes.get(),
+                    (sent / 8).saturating_sub(1),
+                    "calls to write after records from {} minutes",
+                    sent / 8
                 );
             }
             (&mut rest).take(4).read(buffer).inspect(|n| sent += n)
@@ -242,11 +248,8 @@ fn writes_each_minute_promptly_in_one_call() {
         }),
         20,
     );
-    same(
-        "(result, calls to write) for three minutes",
-        (Ok(3), 3),
-        (got, writes.get()),
-    );
+    expect!(got, Ok(3), "three records, each from a different minute");
+    expect!(writes.get(), 3, "calls to write for three minutes");
 }
 
 #[test]
@@ -269,12 +272,8 @@ fn long_input_needs_little_memory() {
     ] {
         let (got, used) =
             counted::allocations(|| aggregate(&mut text.as_bytes(), &mut io::sink(), 100));
-        same(what, expected, got);
-        within(
-            &format!("peak memory in bytes for {what}"),
-            96 << 10,
-            used.peak,
-        );
+        expect!(got, expected, "{what}");
+        expect_at_most!(used.peak, 96 << 10, "bytes", "peak memory for {what}");
     }
 }
 
@@ -295,10 +294,11 @@ fn twelve_items(capacity: usize, fails_at: usize) {
     });
     let mut seen = Vec::new();
     let ahead = |n: usize| {
-        within(
-            &format!("items taken at item {n}, with capacity {capacity}"),
-            (n + capacity + 1) as u64,
-            taken.load(SeqCst) as u64,
+        expect_at_most!(
+            taken.load(SeqCst),
+            n + capacity + 1,
+            "items",
+            "how far the reader thread has read when the consumer is at item {n}"
         )
     };
     let got = read_ahead(items, capacity, |n| {
@@ -312,27 +312,30 @@ fn twelve_items(capacity: usize, fails_at: usize) {
         seen.push(n);
         if n == fails_at { Err(n) } else { Ok(()) }
     });
-    same(
-        "the result",
+    expect!(
+        got,
         if fails_at <= 12 {
             Err(fails_at)
         } else {
             Ok(())
         },
-        got,
+        "the result of read_ahead"
     );
-    same("items consumed", Vec::from_iter(1..=fails_at.min(12)), seen);
+    expect!(seen, Vec::from_iter(1..=fails_at.min(12)), "items consumed");
     ahead(fails_at);
-    same(
-        "whether the reader has exited",
-        true,
+    expect!(
         Arc::strong_count(&taken) == 1,
+        true,
+        "whether the reader thread has exited when read_ahead returns"
     );
 }
 
 fn explore(fails_at: usize) {
     for capacity in [1, 3] {
-        let story = format!("read_ahead of 12 items with capacity {capacity}");
+        let mut story = format!("read_ahead of 12 items with capacity {capacity}");
+        if fails_at <= 12 {
+            story += &format!(", where consuming item {fails_at} fails");
+        }
         let Err(failure) = panic::catch_unwind(|| {
             turns::explore(20, &story, move || twelve_items(capacity, fails_at));
         }) else {
