@@ -70,6 +70,21 @@ fn describe(answer: &Answer) -> String {
     parts.join(", ")
 }
 
+fn describe_crawl(seed: &str, config: &Config, site: &[(&str, Answer)]) -> String {
+    const SHOWN: usize = 5;
+    let Config {
+        total, per_host, ..
+    } = config;
+    let mut text = format!("scrape from {seed} with total {total} and per_host {per_host}");
+    for (link, answer) in site.iter().take(SHOWN) {
+        text += &format!("\n{} responds with {}", short(&url(link)), describe(answer));
+    }
+    if site.len() > SHOWN {
+        text += &format!("\n... {} more ...", site.len() - SHOWN);
+    }
+    text
+}
+
 fn web(site: &[(&str, Answer)]) -> Web {
     let web = Web::default();
     for (link, answer) in site {
@@ -138,21 +153,23 @@ fn run_from(seed: &str, config: Config, site: &[(&str, Answer)]) -> Run {
         )
         .await;
         let script = web.0.lock().unwrap();
+        let scenario = describe_crawl(seed, &config, site);
         let Ok(report) = report else {
             panic!(
-                "expected scrape to finish, but it was still waiting after an hour and {} requests",
+                "{scenario}\nexpected scrape to finish, but it was still waiting after an hour \
+                 and {} requests",
                 script.requests.len()
             )
         };
         assert!(
             script.most <= config.total,
-            "expected at most {} requests in flight, got {}",
+            "{scenario}\nexpected at most {} requests in flight, got {}",
             config.total,
             script.most
         );
         assert!(
             script.most_for_a_host <= config.per_host,
-            "expected at most {} requests in flight to a host, got {}",
+            "{scenario}\nexpected at most {} requests in flight to a host, got {}",
             config.per_host,
             script.most_for_a_host
         );
@@ -172,7 +189,7 @@ fn run_from(seed: &str, config: Config, site: &[(&str, Answer)]) -> Run {
                 .push((*at - start).as_secs());
         }
         same(
-            "the report lists the URLs that were requested",
+            &format!("{scenario}\nthe report must list exactly the requested URLs"),
             Vec::from_iter(run.report.keys()),
             Vec::from_iter(run.asked.keys()),
         );

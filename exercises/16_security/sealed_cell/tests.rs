@@ -1,4 +1,5 @@
 use super::{Sealed, Vault, decrypt, encrypt};
+use counted::expect;
 
 const VAULT: Vault = Vault { key: [42; 32] };
 
@@ -60,10 +61,10 @@ fn cell_decrypts_in_its_own_row() {
         (2, &"ill ".repeat(70)),
         (u64::MAX, " 39 °C\0 since the day before yesterday\n"),
     ] {
-        let got = VAULT.open(row, &seal(row, text));
-        assert!(
-            got.as_deref() == Some(text),
-            "sealed and opened in row {row}: expected Some({text:?}), got {got:?}"
+        expect!(
+            VAULT.open(row, &seal(row, text)),
+            Some(text.to_owned()),
+            "sealing and opening {text:?} in row {row}"
         );
     }
 }
@@ -89,27 +90,32 @@ fn the_row_is_the_associated_data() {
 fn cell_does_not_decrypt_anywhere_else() {
     let cell = seal(7, "healthy");
     for row in (0..64).map(|bit| 7 ^ (1 << bit)) {
-        closed(
-            &format!("a cell moved from row 7 to row {row}"),
+        expect!(
             VAULT.open(row, &cell),
+            None,
+            "opening a cell moved from row 7 to row {row}"
         );
     }
-    closed(
-        "a cell encrypted with another key",
+    expect!(
         Vault { key: [43; 32] }.open(7, &cell),
+        None,
+        "opening a cell encrypted with another key"
     );
-    closed(
-        "an empty string moved from row 7 to row 8",
+    expect!(
         VAULT.open(8, &seal(7, "")),
+        None,
+        "opening an empty string moved from row 7 to row 8"
     );
-    closed(
-        "a cell moved from row 0 to row 7",
+    expect!(
         VAULT.open(7, &seal(0, "ill")),
+        None,
+        "opening a cell moved from row 0 to row 7"
     );
     let bytes = encrypt(&VAULT.key, &cell.nonce, &[], b"ill");
-    closed(
-        "a cell without associated data",
+    expect!(
         VAULT.open(7, &Sealed { bytes, ..cell }),
+        None,
+        "opening a cell without associated data"
     );
 }
 
@@ -124,31 +130,38 @@ fn detects_every_modification() {
             .chain(&mut changed.bytes)
             .nth(bit / 8)
             .unwrap() ^= 1 << (bit % 8);
-        closed(
-            &format!("a cell with bit {bit} flipped"),
+        expect!(
             VAULT.open(7, &changed),
+            None,
+            "opening a cell with bit {bit} flipped"
         );
     }
     for length in 0..cell.bytes.len() {
         let mut cut = cell.clone();
         cut.bytes.truncate(length);
-        closed(
-            &format!("a cell truncated to {length} bytes"),
+        expect!(
             VAULT.open(7, &cut),
+            None,
+            "opening a cell truncated to {length} bytes"
         );
     }
     let mut longer = cell;
     longer.bytes.push(0);
-    closed("a cell with an extra byte", VAULT.open(7, &longer));
+    expect!(
+        VAULT.open(7, &longer),
+        None,
+        "opening a cell with an extra byte"
+    );
 }
 
 #[test]
 fn rejects_invalid_utf8() {
     let nonce = [1; 12];
     let bytes = encrypt(&VAULT.key, &nonce, &7u64.to_be_bytes(), &[0xff]);
-    closed(
-        "a cell that contains the byte ff",
+    expect!(
         VAULT.open(7, &Sealed { nonce, bytes }),
+        None,
+        "opening a cell that contains the byte ff"
     );
 }
 
@@ -174,11 +187,6 @@ fn each_cell_gets_a_new_random_nonce() {
 
 fn seal(row: u64, text: &str) -> Sealed {
     VAULT.seal(row, text, &mut || *b"twelve bytes")
-}
-
-#[track_caller]
-fn closed(what: &str, got: Option<String>) {
-    assert!(got.is_none(), "{what}: expected None, got {got:?}");
 }
 
 fn unhex(text: &str) -> Vec<u8> {
