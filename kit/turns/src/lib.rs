@@ -18,6 +18,7 @@ thread_local! {
     static SEED: Cell<u64> = const { Cell::new(0) };
     static SETTLING: Cell<bool> = const { Cell::new(false) };
     static REPORTED: Cell<bool> = const { Cell::new(false) };
+    static EXPLORING: Cell<bool> = const { Cell::new(false) };
 }
 
 struct Turns {
@@ -119,16 +120,21 @@ fn run(runs: u64, story: &str, scenario: Box<dyn Fn() + Send + Sync>) {
     static HOOK: Once = Once::new();
     HOOK.call_once(|| {
         // Shuttle installs a verbose panic hook on its first run. Replace it with one that prints
-        // only the first failure.
+        // only a scenario's first failure. The hook is global, so it leaves other panics alone.
         let usual = panic::take_hook();
         runner(1).run(|| ());
         panic::set_hook(Box::new(move |info| {
-            if info.payload_as_str().and_then(plain).is_none() && !REPORTED.replace(true) {
+            if !EXPLORING.get()
+                || (info.payload_as_str().and_then(plain).is_none() && !REPORTED.replace(true))
+            {
                 usual(info);
             }
         }));
     });
-    let Err(payload) = panic::catch_unwind(AssertUnwindSafe(|| runner(runs).run(scenario))) else {
+    EXPLORING.set(true);
+    let result = panic::catch_unwind(AssertUnwindSafe(|| runner(runs).run(scenario)));
+    EXPLORING.set(false);
+    let Err(payload) = result else {
         return;
     };
     if REPORTED.get() {

@@ -70,3 +70,10 @@ fn interleavings_vary_and_are_reproducible() {
     assert_eq!(first.len(), 20);
     assert!(first.iter().any(|order| *order != first[0]));
 }
+
+#[test]
+fn a_panic_outside_a_scenario_does_not_silence_later_ones() {
+    explore(1, "installs the panic hook", || ());
+    std::panic::catch_unwind(|| panic!("caught by the test")).unwrap_err();
+    assert!(!super::REPORTED.get());
+}
