@@ -49,12 +49,17 @@ fn fetches_only_missing_chunks_and_evicts_least_recently_used() {
             let (chunk_len, capacity) = (rng.range(3..=5), rng.range(5..18));
             let far = Arc::new(Far::default());
             let edge = Edge::new(far.clone(), chunk_len, capacity);
-            let (mut cached, mut done): (Vec<(&str, usize)>, _) = (vec![], vec![]);
+            let mut cached: Vec<(&str, usize)> = vec![];
+            let mut history = format!(
+                "Files have 10 bytes, chunks have {chunk_len}, and the capacity is {capacity}.\n"
+            );
             for _ in 0..2 + rng.size() / 8 {
                 let (path, first) = (*rng.pick(&["/a", "/A"]), rng.below(11));
                 let last = first + rng.below(6);
-                check(&edge, get(path, &format!("bytes={first}-{last}")), 0);
-                done.push(format!("{path} {first}-{last}"));
+                let range = format!("bytes={first}-{last}");
+                let request = get(path, &range);
+                check_after(&history, &edge, request, 0);
+                history += &format!("A viewer sends {}.\n", show_request(request));
                 let mut expected = vec![];
                 for byte in first..=last.min(9) {
                     let chunk = (path, byte - byte % chunk_len);
@@ -72,8 +77,10 @@ fn fetches_only_missing_chunks_and_evicts_least_recently_used() {
                         cached.remove(0);
                     }
                 }
-                let sizes = format!("chunks of {chunk_len}, capacity {capacity}");
-                let what = format!("files of 10 bytes, {sizes}, the last of {done:?}");
+                let what = format!(
+                    "{history}The last request must fetch exactly the chunks that an LRU cache \
+                     would not hold (rules 2 and 3)."
+                );
                 far.fetched(&expected, &what);
             }
         })
@@ -93,8 +100,9 @@ fn fetch_requests_exactly_one_chunk() {
             let got = far.state().lengths.clone();
             assert!(
                 got == expected,
-                "{range} of 10 bytes, chunks of 4: expected fetches that return {expected:?} \
-                 bytes, got {got:?}"
+                "A viewer requests {range} of a 10-byte file, and the chunk length is 4.\n\
+                 Each fetch must request exactly one chunk that the viewer needs (rule 2).\n\
+                 expected fetches that return {expected:?} bytes, got {got:?}"
             );
         }
     });
@@ -109,12 +117,16 @@ fn a_failure_is_not_cached() {
         let got = edge.handle(&get("/a", ""));
         assert!(
             got == bad_gateway(),
-            "the second chunk failed: expected bad_gateway(), got {got:?}"
+            "A viewer requests all of /a, and the fetch of its second chunk fails.\n\
+             The response must be bad_gateway() (rule 5), but it has {}.",
+            show_response(&got)
         );
         check(&edge, get("/a", ""), 0);
         far.fetched(
             &[0, 4, 4, 8],
-            "the second fetch failed, and then the file was requested again",
+            "A viewer requests the first 4-byte chunk of a 10-byte file.\n\
+             A request for the whole file fails, because the fetch at offset 4 fails.\n\
+             Its retry must fetch only the chunks that are still missing (rules 2 and 5).",
         );
     });
 }
@@ -129,8 +141,9 @@ fn failed_fetch_evicts_nothing() {
         check(&edge, get("/a", "bytes=0-1"), 0);
         far.fetched(
             &[0, 4],
-            "capacity of one chunk, with requests for the first chunk, the second (which fails) \
-             and the first again",
+            "The cache holds one 4-byte chunk.\n\
+             A viewer requests chunk 0, then chunk 1 (whose fetch fails), then chunk 0 again.\n\
+             A failed fetch must not evict anything (rules 3 and 5).",
         );
     });
 }
@@ -141,11 +154,18 @@ fn a_replaced_file_is_not_served_from_old_chunks() {
         let (far, edge) = start(99);
         check(&edge, get("/a", "bytes=0-5"), 0);
         far.state().version = 1;
-        check(&edge, get("/a", ""), 1);
+        let history = "An earlier request cached chunks of the file.\n\
+            The origin then replaced the file, and versions must not mix (rule 6).\n";
+        check_after(history, &edge, get("/a", ""), 1);
         // Another file, whose versions have the same length.
-        check(&edge, get("/a?b", ""), 1);
+        check_after(
+            "Another file, /a, is cached with the same ETag.\n",
+            &edge,
+            get("/a?b", ""),
+            1,
+        );
         far.state().version = 2;
-        check(&edge, get("/a?b", ""), 2);
+        check_after(history, &edge, get("/a?b", ""), 2);
     });
 }
 
@@ -160,7 +180,14 @@ fn request_restarts_when_file_is_replaced_midway() {
             ] {
                 let (far, edge) = start(99);
                 far.state().swaps = swaps.clone();
-                check(
+                let fetches = match swaps[..] {
+                    [first, .., last] => format!("each of fetches {first} to {last}"),
+                    _ => format!("fetch {}", swaps[0]),
+                };
+                let history =
+                    format!("The file is replaced mid-request, just before {fetches} (rule 6).\n");
+                check_after(
+                    &history,
                     &edge,
                     Request {
                         if_range,
@@ -171,7 +198,8 @@ fn request_restarts_when_file_is_replaced_midway() {
                 // Restore the old version. No chunk of a newer version may be cached under its
                 // ETag.
                 far.state().version = 0;
-                check(&edge, get("/a", ""), 0);
+                let history = history + "After that request, the first version is restored.\n";
+                check_after(&history, &edge, get("/a", ""), 0);
             }
         }
     });
@@ -183,10 +211,19 @@ fn concurrent_viewers_cause_one_fetch_per_chunk() {
         let (far, edge) = start(99);
         let ranges = ["bytes=0-5", "bytes=2-7", "bytes=4-5"];
         for (got, range) in together(&edge, ranges).iter().zip(ranges) {
-            same(got, get("/a", range), 0);
+            same(
+                "Three viewers request overlapping ranges at once.\n",
+                got,
+                get("/a", range),
+                0,
+            );
         }
         far.state().starts.sort();
-        far.fetched(&[0, 4], "three concurrent viewers");
+        far.fetched(
+            &[0, 4],
+            "Three viewers request bytes 0-5, 2-7 and 4-5 at once, and the chunk length is 4.\n\
+             Each chunk must be fetched only once (rule 4).",
+        );
     });
 }
 
@@ -199,9 +236,15 @@ fn waiters_continue_after_failed_fetch() {
         got.sort();
         assert!(
             got == [206, 206, 502],
-            "three viewers, and the first fetch fails: expected [206, 206, 502], got {got:?}"
+            "Three viewers request the same chunk at once, and the first fetch fails.\n\
+             Only the request that made that fetch may fail (rule 5).\n\
+             expected the statuses [206, 206, 502], got {got:?}"
         );
-        far.fetched(&[0, 0], "three viewers, and the first fetch fails");
+        far.fetched(
+            &[0, 0],
+            "Three viewers request the same chunk at once, and the first fetch fails.\n\
+             The two waiting requests must share one more fetch (rules 4 and 5).",
+        );
     });
 }
 
@@ -211,7 +254,13 @@ fn waiters_continue_when_their_chunk_is_evicted_or_replaced() {
         let (far, edge) = start(4);
         far.state().swaps = vec![2];
         for got in together(&edge, [""; 3]) {
-            same(&got, get("/a", ""), 1);
+            same(
+                "Three viewers request /a at once, and the cache holds one chunk.\n\
+                 The file is replaced just before the second fetch (rule 6).\n",
+                &got,
+                get("/a", ""),
+                1,
+            );
         }
     });
 }
@@ -232,8 +281,10 @@ fn fetch_does_not_block_other_chunks() {
         });
         assert!(
             *most.lock().unwrap() > 1,
-            "the first chunk of /a, and {other:?}: expected concurrent fetches, but they ran \
-             sequentially in all 100 interleavings"
+            "One viewer requests the first chunk of /a while another sends {}.\n\
+             Fetches of different chunks must be able to overlap (rule 4), but they ran \
+             sequentially in all 100 interleavings.",
+            show_request(other)
         );
     }
 }
@@ -281,13 +332,43 @@ fn file(path: &str, version: usize) -> (String, &'static str) {
     (format!("\"v{version}\""), text)
 }
 
-#[track_caller]
-fn check(edge: &Edge, request: Request, version: usize) {
-    same(&edge.handle(&request), request, version);
+fn show_request(request: Request) -> String {
+    let mut text = format!("GET {}", request.path);
+    for (name, value) in [("Range", request.range), ("If-Range", request.if_range)] {
+        if let Some(value) = value {
+            text += &format!(", `{name}: {value}`");
+        }
+    }
+    text
+}
+
+fn show_response(response: &Response) -> String {
+    let header = |name: &str, value: Option<&str>| match value {
+        Some(value) => format!("{name} `{value}`"),
+        None => format!("no {name}"),
+    };
+    format!(
+        "status {}, {}, {}, body {:?}",
+        response.status,
+        header("ETag", response.etag.as_deref()),
+        header("Content-Range", response.content_range.as_deref()),
+        String::from_utf8_lossy(&response.body)
+    )
 }
 
 #[track_caller]
-fn same(got: &Response, request: Request, version: usize) {
+fn check(edge: &Edge, request: Request, version: usize) {
+    check_after("", edge, request, version);
+}
+
+/// `history` describes the earlier steps, each ending with a newline.
+#[track_caller]
+fn check_after(history: &str, edge: &Edge, request: Request, version: usize) {
+    same(history, &edge.handle(&request), request, version);
+}
+
+#[track_caller]
+fn same(history: &str, got: &Response, request: Request, version: usize) {
     let (etag, text) = file(request.path, version);
     let len = text.len();
     let current = request.if_range.unwrap_or(&etag) == etag;
@@ -296,16 +377,20 @@ fn same(got: &Response, request: Request, version: usize) {
         Part::Unsatisfiable if current => (416, Some(format!("bytes */{len}")), ""),
         _ => (200, None, text),
     };
-    let expected = (status, &Some(etag), &range, body.into());
-    let got = (
-        got.status,
-        &got.etag,
-        &got.content_range,
-        String::from_utf8_lossy(&got.body),
-    );
+    let expected = Response {
+        status,
+        etag: Some(etag.clone()),
+        content_range: range,
+        body: body.into(),
+    };
     assert!(
-        got == expected,
-        "{request:?}, and the file is now {text}\nexpected {expected:?}\n     got {got:?}"
+        *got == expected,
+        "{history}A viewer sends {}.\n\
+         The response must match the origin's file, now {text} with ETag {etag} (rule 1).\n\
+         expected {}\n     got {}",
+        show_request(request),
+        show_response(&expected),
+        show_response(got)
     );
 }
 
@@ -335,7 +420,7 @@ impl Far {
         let got = std::mem::take(&mut self.state().starts);
         assert!(
             got == expected,
-            "{what}: expected fetches at offsets {expected:?}, got {got:?}"
+            "{what}\nexpected fetches at offsets {expected:?}, got {got:?}"
         );
     }
 }

@@ -10,7 +10,7 @@ use std::task::{Context, Poll, Wake, Waker};
 fn same<T: PartialEq<U> + Debug, U: Debug>(what: &str, got: T, expected: U) {
     assert!(
         got == expected,
-        "{what}: expected {expected:?}, got {got:?}"
+        "{what}\nexpected {expected:?}\n     got {got:?}"
     );
 }
 
@@ -64,7 +64,7 @@ impl Os for Scripted {
         state.timeouts.push(timeout);
         assert!(
             state.timeouts.len() == 1,
-            "expected one wait in a turn, got a second"
+            "turn() must call os.wait once (rule 1), but it made a second call."
         );
         state.now = state.after_wait;
         std::mem::take(&mut state.events)
@@ -110,7 +110,9 @@ impl Rig {
     fn sleeping(&self, name: char, millis: u64) -> Boxed<'_, ()> {
         let mut sleep: Boxed<()> = Box::pin(self.runtime.sleep(millis));
         same(
-            "the first poll of a sleep",
+            &format!(
+                "Task {name} polls a new sleep({millis}), which must not complete yet (rule 2)."
+            ),
             self.poll(name, &mut sleep),
             Poll::Pending,
         );
@@ -126,7 +128,10 @@ impl Rig {
     ) -> Boxed<'a, Result<u8, ErrorKind>> {
         let mut io = operation(source, direction, &[ErrorKind::WouldBlock; 2]);
         same(
-            "io that would block",
+            &format!(
+                "Task {name} polls a new io({direction:?}) whose operation returns WouldBlock.\n\
+                 io must wait for an event (rule 4)."
+            ),
             self.poll(name, &mut io),
             Poll::Pending,
         );
@@ -144,18 +149,26 @@ impl Rig {
     /// Runs one turn whose wait returns at time `until`.
     #[track_caller]
     fn turn(&self, what: &str, timeout: Option<u64>, until: u64, woken: &str) {
+        let start = self.os.now();
         self.os.state().after_wait = until;
         self.runtime.turn();
         let mut state = self.os.state();
+        let what = format!("{what}\nturn() is called at {start} ms");
+        let [got] = std::mem::take(&mut state.timeouts)[..] else {
+            panic!("{what}.\nIt must call os.wait once (rule 1), but it never did.");
+        };
         same(
-            &format!("{what}; the wait timeouts"),
-            std::mem::take(&mut state.timeouts),
-            [timeout],
+            &format!("{what}.\nIt passed the wrong timeout to os.wait (rule 1)."),
+            got,
+            timeout,
         );
         same(
-            &format!("{what}; woken at {until} ms"),
-            std::mem::take(&mut state.woken),
-            woken,
+            &format!(
+                "{what}, and os.wait returns at {until} ms.\n\
+                 It must wake exactly the tasks whose events arrived or timers expired (rule 1)."
+            ),
+            Vec::from_iter(state.woken.drain(..)),
+            Vec::from_iter(woken.chars()),
         );
     }
 }
@@ -180,9 +193,14 @@ fn operation<'a>(
 #[test]
 fn an_idle_runtime_sleeps_and_a_busy_one_does_not() {
     let rig = Rig::new();
-    rig.turn("nothing to do", None, 0, "");
+    rig.turn("The runtime has no tasks and no timers.", None, 0, "");
     rig.runtime.spawn(async {});
-    rig.turn("a task is woken", Some(0), 0, "");
+    rig.turn(
+        "A task has just been spawned, so it is already woken.",
+        Some(0),
+        0,
+        "",
+    );
 }
 
 #[test]
@@ -190,19 +208,41 @@ fn earliest_timer_sets_the_timeout() {
     let rig = Rig::new();
     let mut sleeps = [('a', 80), ('b', 50), ('c', 70), ('d', 1 << 40)]
         .map(|(name, millis)| rig.sleeping(name, millis));
-    let what = "a, b, c and d sleep until 80, 50, 70 and 2^40";
+    let what = "Tasks a, b, c and d sleep until 80, 50, 70 and 2^40 ms.";
     rig.turn(what, Some(50), 49, "");
-    same("b at 49", rig.poll('b', &mut sleeps[1]), Poll::Pending);
-    rig.turn(what, Some(1), 50, "b");
-    same("b at 50", rig.poll('b', &mut sleeps[1]), Poll::Ready(()));
+    same(
+        "A sleep until 50 ms is polled at 49 ms, so it must not complete yet (rule 2).",
+        rig.poll('b', &mut sleeps[1]),
+        Poll::Pending,
+    );
+    rig.turn(
+        &format!("{what}\nNo timer has fired yet."),
+        Some(1),
+        50,
+        "b",
+    );
+    same(
+        "A sleep until 50 ms is polled at 50 ms, so it must complete (rule 2).",
+        rig.poll('b', &mut sleeps[1]),
+        Poll::Ready(()),
+    );
     rig.os.state().now = 90;
     rig.turn(
-        "a task ran until 90, so c and a are overdue",
+        &format!(
+            "{what}\n\
+             The timer of b has fired. Those of c and a are overdue, and must fire in deadline \
+             order (rule 2)."
+        ),
         Some(0),
         90,
         "ca",
     );
-    rig.turn(what, Some((1 << 40) - 90), 90, "");
+    rig.turn(
+        &format!("{what}\nOnly the timer of d is left."),
+        Some((1 << 40) - 90),
+        90,
+        "",
+    );
 }
 
 #[test]
@@ -212,25 +252,42 @@ fn sleep_is_measured_from_the_call() {
     let mut sleep: Boxed<()> = Box::pin(rig.runtime.sleep(10));
     rig.os.state().now = 104;
     let _ = rig.poll('a', &mut sleep);
-    rig.turn("sleep(10) at 100, first polled at 104", Some(6), 110, "a");
+    rig.turn(
+        "Task a calls sleep(10) at 100 ms, so its deadline is 110 ms (rule 2).\n\
+         It first polls the sleep at 104 ms.",
+        Some(6),
+        110,
+        "a",
+    );
     rig.os.state().now = 111;
     same(
-        "that sleep at 111",
+        "A sleep whose timer fired at 110 ms must complete when polled at 111 ms (rule 2).",
         rig.poll('a', &mut sleep),
         Poll::Ready(()),
     );
     sleep = Box::pin(rig.runtime.sleep(0));
-    same("sleep(0)", rig.poll('a', &mut sleep), Poll::Ready(()));
+    same(
+        "sleep(0) must complete on its first poll (rule 2).",
+        rig.poll('a', &mut sleep),
+        Poll::Ready(()),
+    );
     sleep = rig.sleeping('a', 5);
     rig.os.state().now = 116;
     same(
-        "sleep(5) at 111, polled at 116 without a turn",
+        "sleep(5) is called and polled at 111 ms.\n\
+         When polled at 116 ms, it must complete even though no turn has run (rule 2).",
         rig.poll('a', &mut sleep),
         Poll::Ready(()),
     );
     drop(sleep);
     let _endless = rig.sleeping('a', u64::MAX);
-    rig.turn("sleep(u64::MAX) at 116", Some(u64::MAX - 116), 200, "");
+    rig.turn(
+        "All earlier sleeps have been dropped.\n\
+         Task a calls sleep(u64::MAX) at 116 ms, so its deadline saturates (rule 2).",
+        Some(u64::MAX - 116),
+        200,
+        "",
+    );
 }
 
 #[test]
@@ -240,17 +297,19 @@ fn dropping_a_sleep_removes_only_its_own_timer() {
         [('a', 9), ('b', 9), ('c', 9), ('d', 5)].map(|(name, millis)| rig.sleeping(name, millis));
     drop((a, c, d));
     rig.turn(
-        "a, b and c sleep until 9, d until 5, and all but b are dropped",
+        "Tasks a, b and c sleep until 9 ms, and d sleeps until 5 ms.\n\
+         The sleeps of a, c and d are dropped, which leaves only the timer of b (rule 2).",
         Some(9),
         9,
         "b",
     );
-    rig.turn("no timer is left", None, 9, "");
+    rig.turn("Every timer has fired or has been dropped.", None, 9, "");
     let [first, second] = ['x'; 2].map(|name| rig.sleeping(name, 1));
     drop(first);
     let third = rig.sleeping('x', 1);
     rig.turn(
-        "x sleeps twice until 10, drops the first, and adds a third",
+        "Task x starts two sleeps until 10 ms.\n\
+         It drops the first and starts a third with the same deadline.",
         Some(1),
         10,
         "xx",
@@ -266,12 +325,14 @@ fn dropping_a_sleep_removes_only_its_own_timer() {
         rig.runtime.sleep(1),
     ));
     rig.turn(
-        "e sleeps until 15; sleeps that are complete, never polled or polled twice are dropped",
+        "Task e sleeps until 15 ms.\n\
+         All other sleeps are dropped (rule 2): three that expired, two that were never \
+         polled, and one until 12 ms that was polled twice.",
         Some(5),
         15,
         "e",
     );
-    rig.turn("no timer is left", None, 15, "");
+    rig.turn("Every timer has fired or has been dropped.", None, 15, "");
 }
 
 #[test]
@@ -279,28 +340,35 @@ fn register_prepares_the_descriptor() {
     let rig = Rig::new();
     let source = rig.runtime.register(3).unwrap();
     same(
-        "non-blocking after register(3)",
+        "register(3) must call os.set_nonblocking once (rule 3). Non-blocking descriptors:",
         rig.os.state().nonblocking.clone(),
         [3],
     );
-    same("added after register(3)", rig.os.state().added.clone(), [3]);
+    same(
+        "register(3) must call os.add (rule 3). Descriptors in the Os:",
+        rig.os.state().added.clone(),
+        [3],
+    );
     let _io = rig.blocked('r', &source, Read);
-    for fd in [98, 99, 3] {
+    for (fd, failing) in [(98, "os.set_nonblocking"), (99, "os.add"), (3, "os.add")] {
         same(
-            "register when the Os fails",
+            &format!("register({fd}) must return the error from {failing} (rule 3)."),
             rig.runtime.register(fd).err().map(|error| error.kind()),
             Some(ErrorKind::InvalidInput),
         );
     }
     rig.event(3, true, false);
     rig.turn(
-        "r reads on 3, and a second register(3) has failed",
+        "Task r waits to read fd 3.\n\
+         A second register(3) fails, which must not affect the first Source (rule 3).\n\
+         Then fd 3 becomes readable.",
         None,
         0,
         "r",
     );
     same(
-        "added after these failures",
+        "register(3) succeeds, and then register(98), register(99) and register(3) fail.\n\
+         A failed register must not change the descriptors in the Os (rule 3).",
         rig.os.state().added.clone(),
         [3],
     );
@@ -311,7 +379,12 @@ fn io_tries_before_it_waits() {
     let rig = Rig::new();
     let source = rig.runtime.register(3).unwrap();
     rig.event(3, true, true);
-    rig.turn("an event with no waiter", None, 0, "");
+    rig.turn(
+        "An event arrives for fd 3, but no task is waiting for it.",
+        None,
+        0,
+        "",
+    );
     let cases: [(&[ErrorKind], _); 9] = [
         (
             &[ErrorKind::ConnectionAborted],
@@ -330,12 +403,19 @@ fn io_tries_before_it_waits() {
         ),
     ];
     for (errors, expected) in cases {
+        let outcome = match errors {
+            [] => "returns Ok(7)".to_string(),
+            [kind] => format!("fails with {kind:?}"),
+            [kind, ..] => format!(
+                "fails with {kind:?} {} times, then returns Ok(7)",
+                errors.len()
+            ),
+        };
         for direction in [Read, Write] {
             same(
                 &format!(
-                    "the first poll of io ({direction:?}) with {} errors, the first being {:?}",
-                    errors.len(),
-                    errors.first()
+                    "The operation of an io({direction:?}) {outcome}.\n\
+                     The first poll must return the result without waiting (rule 4)."
                 ),
                 rig.poll('a', &mut operation(&source, direction, errors)),
                 Poll::Ready(expected),
@@ -352,12 +432,24 @@ fn io_tries_before_it_waits() {
         ],
     );
     for _ in 0..2 {
-        same("io that would block", rig.poll('w', &mut io), Poll::Pending);
+        same(
+            "Task w polls io(Write), whose operation returns WouldBlock on its first two \
+             attempts.\n\
+             io must wait for an event each time (rule 4).",
+            rig.poll('w', &mut io),
+            Poll::Pending,
+        );
         rig.event(3, false, true);
-        rig.turn("fd 3 becomes writable", None, 0, "w");
+        rig.turn(
+            "Task w waits to write to fd 3, which becomes writable.",
+            None,
+            0,
+            "w",
+        );
     }
     same(
-        "io that is interrupted after waiting",
+        "After an event, the operation of an io(Write) returns Interrupted and then Ok(7).\n\
+         io must retry immediately after Interrupted (rule 4).",
         rig.poll('w', &mut io),
         Poll::Ready(Ok(7)),
     );
@@ -367,28 +459,32 @@ fn io_tries_before_it_waits() {
         &[ErrorKind::Interrupted, ErrorKind::WouldBlock],
     );
     same(
-        "io after Interrupted and WouldBlock",
+        "The operation of an io(Read) returns Interrupted and then WouldBlock.\n\
+         io must retry once and then wait for an event (rule 4).",
         rig.poll('r', &mut io),
         Poll::Pending,
     );
     drop(io);
     let _writer = rig.blocked('w', &source, Write);
     same(
-        "a new read after a pending read was dropped",
+        "A pending io(Read) is dropped.\n\
+         A new io(Read) on that source must attempt its operation immediately (rule 4).",
         rig.poll('r', &mut operation(&source, Read, &[])),
         Poll::Ready(Ok(7)),
     );
     let mut io: Boxed<io::Result<u8>> =
         Box::pin(source.io(Read, || Err(io::Error::other("scripted"))));
     same(
-        "the error message",
+        "An operation fails with a custom error, which io must return unchanged (rule 4).",
         rig.poll('r', &mut io).map_err(|error| error.to_string()),
         Poll::Ready(Err("scripted".to_string())),
     );
     drop(io);
     rig.event(3, false, true);
     rig.turn(
-        "w kept waiting while two reads completed, and fd 3 becomes writable",
+        "Task w waits to write to fd 3.\n\
+         Two reads on fd 3 complete, which must not affect the writer (rule 5).\n\
+         Then fd 3 becomes writable.",
         None,
         0,
         "w",
@@ -406,32 +502,48 @@ fn event_wakes_only_the_matching_waiters() {
     let _other = rig.blocked('o', &other, Read);
     rig.event(3, true, false);
     rig.turn(
-        "r reads and w writes on fd 3, which becomes readable",
+        "Task r waits to read fd 3, w waits to write to it, and o waits to read fd 4 (rule \
+         5).\n\
+         Then fd 3 becomes readable.",
         None,
         0,
         "r",
     );
     same(
-        "io that would block again",
+        "io is polled after an event, and its operation returns WouldBlock again.\n\
+         It must wait for another event (rule 4).",
         rig.poll('x', &mut both[0]),
         Poll::Pending,
     );
     rig.event(3, false, true);
-    rig.turn("fd 3 becomes writable", None, 0, "w");
+    rig.turn(
+        "Task w waits to write to fd 3, which becomes writable.",
+        None,
+        0,
+        "w",
+    );
     same(
-        "io that would block again",
+        "io is polled after an event, and its operation returns WouldBlock again.\n\
+         It must wait for another event (rule 4).",
         rig.poll('x', &mut both[1]),
         Poll::Pending,
     );
     rig.event(3, true, true);
     rig.turn(
-        "both wait with waker x, and fd 3 becomes readable and writable",
+        "A pending read and a pending write on fd 3 were both last polled by task x (rule \
+         5).\n\
+         One event reports that fd 3 is readable and writable.",
         None,
         0,
         "xx",
     );
     for io in &mut both {
-        same("the third attempt", rig.poll('x', io), Poll::Ready(Ok(7)));
+        same(
+            "An operation returns WouldBlock twice and then Ok(7).\n\
+             io is polled after the second event, so it must return that result (rule 4).",
+            rig.poll('x', io),
+            Poll::Ready(Ok(7)),
+        );
     }
 }
 
@@ -449,7 +561,9 @@ fn uses_the_latest_waker_even_while_tasks_are_busy() {
     rig.event(3, true, false);
     rig.event(4, true, false);
     rig.turn(
-        "a task is woken; a sleep and two reads were last polled by b",
+        "Task a polls a sleep until 5 ms and a read on fd 3.\n\
+         Task b then polls both, which replaces their wakers (rule 5), and a read on fd 4.\n\
+         Another task is already woken, and both descriptors become readable.",
         Some(0),
         5,
         "bbb",
@@ -457,7 +571,14 @@ fn uses_the_latest_waker_even_while_tasks_are_busy() {
     let mut io = rig.blocked('a', &sources[0], Write);
     let _ = rig.poll('b', &mut io);
     rig.event(3, false, true);
-    rig.turn("a write was last polled by b", Some(0), 5, "b");
+    rig.turn(
+        "Task a polls a write on fd 3.\n\
+         Task b then polls it, which replaces its waker (rule 5).\n\
+         Another task is already woken, and fd 3 becomes writable.",
+        Some(0),
+        5,
+        "b",
+    );
 }
 
 #[test]
@@ -470,14 +591,16 @@ fn dropping_a_source_removes_its_descriptor_and_wakers() {
     ));
     drop(source);
     same(
-        "descriptors in the Os after the drop",
+        "Dropping the only Source must call os.remove (rule 3). Number of descriptors left:",
         rig.os.state().added.len(),
         0,
     );
     let again = rig.runtime.register(3).unwrap();
     rig.event(3, true, true);
     rig.turn(
-        "the descriptor number of a dropped source is reused",
+        "Tasks r and w wait to read and write on fd 3.\n\
+         Their futures and the Source are dropped, which discards the wakers (rule 3).\n\
+         Then fd 3 is registered again and becomes readable and writable.",
         None,
         0,
         "",
@@ -485,7 +608,14 @@ fn dropping_a_source_removes_its_descriptor_and_wakers() {
     let _io = rig.blocked('r', &again, Read);
     drop([2, 4].map(|fd| rig.runtime.register(fd)));
     rig.event(3, true, false);
-    rig.turn("r reads on 3, and 2 and 4 are dropped", None, 0, "r");
+    rig.turn(
+        "Task r waits to read fd 3.\n\
+         Sources for fds 2 and 4 are registered and dropped.\n\
+         Then fd 3 becomes readable.",
+        None,
+        0,
+        "r",
+    );
 }
 
 #[test]
@@ -501,7 +631,13 @@ fn one_turn_handles_all_events_and_timers() {
     }));
     let _idle = rig.runtime.register(0);
     rig.event(1000, false, false);
-    rig.turn("an event for neither direction", Some(5), 0, "");
+    rig.turn(
+        "Task x waits for reads, writes and sleeps until 5 ms.\n\
+         An event arrives that is neither readable nor writable.",
+        Some(5),
+        0,
+        "",
+    );
     rig.event(0, true, true);
     for fd in 1000..1300 {
         rig.event(fd, true, false);
@@ -510,7 +646,9 @@ fn one_turn_handles_all_events_and_timers() {
     rig.os.state().after_wait = 5;
     rig.runtime.turn();
     same(
-        "wakeups for 300 timers and 300 sources with an event in each direction",
+        "300 sources each have a waiting reader and writer, and 300 sleeps end at 5 ms.\n\
+         os.wait returns at 5 ms with a read event and a write event for each source.\n\
+         One turn() must wake every waiter (rules 1 and 5). Number of wakeups:",
         rig.os.state().woken.len(),
         900,
     );

@@ -14,7 +14,9 @@ fn problem(answer: Answer, status: u16) -> Value {
     let kind = answer.header("content-type").unwrap_or("none");
     assert!(
         kind == "application/problem+json",
-        "{answer}: expected application/problem+json, got {kind}"
+        "{answer}\n\
+         Every error response must have the Content-Type of a problem (rules 1 and 5).\n\
+         expected application/problem+json\n     got {kind}"
     );
     let title = axum::http::StatusCode::from_u16(status)
         .unwrap()
@@ -27,7 +29,8 @@ fn problem(answer: Answer, status: u16) -> Value {
     ] {
         assert!(
             body[name] == value,
-            "expected {name} to be {value}, but {answer}"
+            "{answer}\nThe problem's `{name}` is wrong (rule 1).\nexpected {value}\n     got {}",
+            body[name]
         );
     }
     body
@@ -40,7 +43,9 @@ fn invalid(order: Value, expected: &[&str]) {
         got.len() == expected.len() && expected.iter().all(|at| got.contains(&at.to_string()));
     assert!(
         same,
-        "validate({order}): expected {expected:?}, got {got:?}"
+        "validate({order})\n\
+         It must return one escaped JSON pointer per invalid value (rules 2 and 3).\n\
+         expected {expected:?} in any order\n     got {got:?}"
     );
 }
 
@@ -114,17 +119,25 @@ fn an_invalid_order_lists_its_errors() {
     let has = |at: &str| errors.iter().any(|error| error["pointer"] == at);
     assert!(
         errors.len() == 2 && has("/name") && has("/items"),
-        "an empty order: expected errors for /name and /items, got {body}"
+        "POST /orders is sent with the body {{}}.\n\
+         The `errors` array must have one entry per missing field (rules 2 and 4).\n\
+         expected the pointers /name and /items\n     got {body}"
     );
     let api = Api::new(app(|_| Ok(())));
-    for (order, pointer) in [
-        (json!(7), ""),
-        (json!({"name": "A", "items": {"a/\"": 0}}), "/items/a~1\""),
+    for (order, pointer, invalid_value) in [
+        (json!(7), "", "the whole order, which is not an object"),
+        (
+            json!({"name": "A", "items": {"a/\"": 0}}),
+            "/items/a~1\"",
+            "the item whose quantity is 0",
+        ),
     ] {
         let body = problem(api.post("/orders").json(&order).send(), 422);
         assert!(
             body["errors"][0]["pointer"] == pointer,
-            "{order}: expected an error for {pointer:?}, got {body}"
+            "POST /orders is sent with the body {order}.\n\
+             The `errors` array must point to {invalid_value} (rules 2 to 4).\n\
+             expected a first entry with the pointer {pointer:?}\n     got {body}"
         );
     }
     let mut order = json!({"name": "A"});
@@ -135,7 +148,9 @@ fn an_invalid_order_lists_its_errors() {
     let got = body["errors"].as_array().map_or(0, Vec::len);
     assert!(
         got == 110,
-        "110 invalid items: expected 110 errors, got {got}"
+        "POST /orders is sent with 110 items whose quantity is 0.\n\
+         The `errors` array must have one entry per invalid value (rules 2 and 4).\n\
+         expected 110 entries\n     got {got}"
     );
 }
 
@@ -146,21 +161,21 @@ fn sold_out_names_the_item() {
         body["detail"]
             .as_str()
             .is_some_and(|text| text.contains("12\" pizza")),
-        "expected a detail that names the 12\" pizza, got {body}"
+        "POST /orders fails with ApiError::SoldOut for the item 12\" pizza.\n\
+         The `detail` field must name the item (rule 4), but the body is {body}"
     );
 }
 
 #[test]
 fn does_not_leak_internal_errors() {
-    let answer = order(|_| {
-        Err(ApiError::Internal(
-            "hunter2 is no password for stock.db".into(),
-        ))
-    });
+    const MESSAGE: &str = "hunter2 is no password for stock.db";
+    let answer = order(|_| Err(ApiError::Internal(MESSAGE.into())));
     let sent = format!("{:?} {}", answer.headers, answer.text());
     assert!(
         !sent.contains("hunter2") && !sent.contains("stock.db"),
-        "expected no part of the database's error message, got {sent}"
+        "POST /orders fails with ApiError::Internal({MESSAGE:?}).\n\
+         No part of that message may reach the client (rule 4), but the response is:\n\
+         {sent}"
     );
     problem(answer, 500);
     problem(
@@ -203,7 +218,8 @@ fn discards_the_old_body() {
         let body = problem(api.get("/").send(), 400).to_string();
         assert!(
             !body.contains("hunter2"),
-            "as_problem of {kind}: expected no part of the old body, got {body}"
+            "as_problem receives a 400 response with the {kind} body `hunter2`.\n\
+             It must discard the old body (rule 5), but the new one is {body}"
         );
     }
 }
@@ -222,10 +238,14 @@ fn rewrites_only_errors_and_keeps_their_headers() {
             .header("set-cookie", "a=1")
             .header("x-note", "a")
             .header("x-note", "b");
+        let what =
+            format!("as_problem receives a {status} response with an application/json body.");
         let new = as_problem(old.body("{}".into()).unwrap());
         assert!(
             new.status() == status,
-            "as_problem: expected the status {status}, got {}",
+            "{what}\n\
+             It must keep the status code (rule 5).\n\
+             expected {status}\n     got {}",
             new.status()
         );
         let kind = if status < 400 {
@@ -244,7 +264,9 @@ fn rewrites_only_errors_and_keeps_their_headers() {
             let got: Vec<_> = new.headers().get_all(name).iter().collect();
             assert!(
                 got == expected,
-                "as_problem of a {status}: expected the {name} {expected:?}, got {got:?}"
+                "{what}\n\
+                 The response that it returns has the wrong {name} headers (rule 5).\n\
+                 expected {expected:?}\n     got {got:?}"
             );
         }
         let old_length = new
@@ -253,7 +275,8 @@ fn rewrites_only_errors_and_keeps_their_headers() {
             .is_some_and(|length| length == "2");
         assert!(
             status < 400 || !old_length,
-            "as_problem of a {status}: the Content-Length of the old body is still there"
+            "{what}\n\
+             It must remove the old body's Content-Length (rule 5), but the header is still 2."
         );
     }
 }
@@ -278,7 +301,9 @@ fn problems_and_successes_keep_their_body() {
         let got = api.get("/").send().text();
         assert!(
             got == r#"{"a":1}"#,
-            "as_problem of a {status} with {kind}: expected the old body, got {got}"
+            "as_problem receives a {status} response with Content-Type: {kind}.\n\
+             It must leave successes and problems unchanged (rule 5).\n\
+             expected the body {{\"a\":1}}\n     got {got}"
         );
     }
 }

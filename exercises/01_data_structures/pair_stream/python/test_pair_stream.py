@@ -1,5 +1,7 @@
 import tracemalloc
 from collections import defaultdict
+from collections.abc import Iterator
+from contextlib import contextmanager
 
 from practice import Design, OverBudget, TestCase, TopLevel, Valid, cases
 
@@ -27,7 +29,7 @@ def push_pairs_with_memory_limit(stream_class, target):
             stream.push(amount)
             stream.push(target - amount)
         if tracemalloc.get_traced_memory()[1] > 64 * 1024:
-            raise OverBudget("used more than 64 KiB for push(10**9), then 1, -1, ..., 4999, -4999")
+            raise OverBudget("used more than 64 KiB of memory")
         return stream.push(target - 10**9)
     finally:
         tracemalloc.stop()
@@ -45,6 +47,17 @@ design = Design(__file__, "PairStream", Model)
 
 def check(target, amounts, seconds=0.25):
     design.check([target], [("push", amount) for amount in amounts], seconds)
+
+
+@contextmanager
+def scenario(*lines: str) -> Iterator[None]:
+    """Adds these lines to a failure message, after the constructor call."""
+    try:
+        yield
+    except AssertionError as error:
+        start = "PairStream(0)"
+        error.args = (str(error).replace(start, "\n".join([start, *lines]), 1),)
+        raise
 
 
 class Tests(TestCase):
@@ -69,12 +82,27 @@ class Tests(TestCase):
             check(rng.randint(-2, 2), rng.choices(range(-3, 4), k=size))
 
     def test_many_open_amounts_are_fast_enough(self):
-        check(0, [*range(1, 20_001), *range(-20_000, 0)], seconds=1)
+        with scenario(
+            "The test pushes 1 to 20,000, and then -20,000 to -1.",
+            "A push must take O(1) time, no matter how many amounts are open (rule 4).",
+        ):
+            check(0, [*range(1, 20_001), *range(-20_000, 0)], seconds=1)
 
     def test_many_equal_amounts_are_fast_enough(self):
         problem = TopLevel(__file__, "PairStream", call=push_equal_amounts)
-        problem.check(0, expected=list(range(200_000)), seconds=1.5)
+        with scenario(
+            "push(70), 200,000 times",
+            "push(-70), 200,000 times",
+            "Each push(-70) must return the oldest open position in O(1) time (rules 3 and 4).",
+        ):
+            problem.check(0, expected=list(range(200_000)), seconds=1.5)
 
     def test_forgets_paired_amounts(self):
         problem = TopLevel(__file__, "PairStream", call=push_pairs_with_memory_limit)
-        problem.check(0, expected=0, seconds=1)
+        with scenario(
+            "push(10**9)",
+            "push(1), push(-1), push(2), push(-2), ..., push(4999), push(-4999)",
+            "push(-10**9)",
+            "At most two amounts are open at a time, so memory use must not grow (rule 5).",
+        ):
+            problem.check(0, expected=0, seconds=1)

@@ -1,6 +1,6 @@
 from statistics import median
 
-from practice import Design, Problem, TestCase, cases
+from practice import Design, Problem, TestCase, cases, show
 
 
 class Model(list):
@@ -19,12 +19,35 @@ def add_all(find_median, nums):
 
 
 check = Design(__file__, "MedianFinder", Model).check
-check_stream = Problem(__file__, "findMedian", class_name="MedianFinder", call=add_all).check
+stream = Problem(__file__, "findMedian", class_name="MedianFinder", call=add_all)
+
+
+def check_stream(nums: list[int], expected: list[float], seconds: float) -> None:
+    """Checks the median after each value. A failure shows the calls that `add_all` makes."""
+    try:
+        stream.check(nums, expected=expected, seconds=seconds)
+    except AssertionError as error:
+        scenario = (
+            "MedianFinder()\n"
+            f"addNum(n), then findMedian(), for each n in {nums[0]}, {nums[1]}, ..., {nums[-1]}\n"
+            f"Finding all {len(nums):,} medians must take under {seconds} s of CPU time (rule 3)."
+        )
+        error.args = (str(error).replace(f"findMedian({show(nums)})", scenario, 1),)
+        raise
 
 
 class Tests(TestCase):
     def test_odd_number_of_values(self):
-        check([], [("addNum", 6), ("findMedian",), ("addNum", 1), ("addNum", 9), ("findMedian",)])
+        check(
+            [],
+            [
+                ("addNum", 6),
+                ("findMedian",),
+                ("addNum", 1),
+                ("addNum", 9),
+                ("findMedian",),
+            ],
+        )
 
     def test_even_number_of_values(self):
         check([], [("addNum", -6), ("addNum", 1), ("findMedian",), ("findMedian",)])
@@ -37,7 +60,12 @@ class Tests(TestCase):
             check([], steps + [("findMedian",)])
 
     def test_extreme_values(self):
-        steps = [("addNum", 100_000), ("findMedian",), ("addNum", -100_000), ("findMedian",)]
+        steps = [
+            ("addNum", 100_000),
+            ("findMedian",),
+            ("addNum", -100_000),
+            ("findMedian",),
+        ]
         check([], steps + [("addNum", -100_000), ("findMedian",)])
 
     def test_long_stream_is_fast_enough(self):
