@@ -248,7 +248,7 @@ fn reads_succeed_while_writes_wait_for_a_lock() {
             InFlight::send(scope, request.about("that had to wait for a lock"))
         });
         poll(PATIENCE, || (locks.waiting() > 0).then_some(()));
-        // A service may also make its writers wait for each other.
+        // The tests of the races check that writers don't wait for each other.
         poll(Duration::from_millis(200), || {
             (locks.waiting() == users.len()).then_some(())
         });
