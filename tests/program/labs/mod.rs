@@ -119,7 +119,7 @@ fn watch_mode_advances_past_a_lab_without_its_server() {
     let watch = Terminal::run(&project.workspace(), command(&project, &["watch"]));
     watch.wait_for_text("· first");
     project.solve("first");
-    watch.wait_for_text("lab cache is skipped");
+    watch.wait_for_text("cache would come first");
     watch.send("\r");
     watch.wait_for_text("· last");
     project.solve("last");
