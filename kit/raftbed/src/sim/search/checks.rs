@@ -46,11 +46,13 @@ impl Search {
         self.sim.report(failure);
     }
 
-    /// Checks that a bare majority makes progress from the current state, and then the whole cluster.
-    pub(super) fn check_recovery(&mut self) {
+    /// Checks that a bare majority that includes `required` makes progress from the current state, and
+    /// then the whole cluster.
+    pub(super) fn check_recovery(&mut self, required: &[Node]) {
         let nodes = self.sim.nodes();
         let mut majority = nodes.clone();
         self.rng.shuffle(&mut majority);
+        majority.sort_by_key(|it| !required.contains(it));
         majority.truncate(self.sim.majority());
         for group in [&majority, &nodes] {
             self.sim.only(group);

@@ -100,7 +100,7 @@ impl Search {
     }
 
     /// Gives a witness the chance to forget what it has acknowledged.
-    fn disturb(&mut self, witness: Node) {
+    pub(super) fn disturb(&mut self, witness: Node) {
         if self.rng.chance(self.mix.old_messages) {
             self.deliver_old_requests(witness);
         }
@@ -146,7 +146,7 @@ impl Search {
         (candidate, voters)
     }
 
-    fn stand(&mut self, (candidate, voters): Campaign) -> Option<Campaign> {
+    pub(super) fn stand(&mut self, (candidate, voters): Campaign) -> Option<Campaign> {
         let start = self.sim.mark();
         self.pause();
         if self.rng.chance(self.mix.rival) {
@@ -163,16 +163,22 @@ impl Search {
     /// Leaves an election undecided: that of a rival, or an earlier one of the candidate itself.
     fn contest(&mut self, candidate: Node, voters: &[Node]) {
         let rival = *self.rng.pick(&self.except(voters));
-        if self.seek(Role::Candidate, rival, voters).is_some() {
-            let (id, term) = (name(rival), self.sim.term(rival));
-            self.sim.note(format!("{id} is a candidate in term {term}"));
-            self.pause();
+        if self.nominate(rival, voters).is_some() {
             self.deliver_old_responses(rival);
             for voter in self.except(&[voters, &[candidate, rival]].concat()) {
                 self.ask_again(rival, voter);
             }
         }
         self.pause();
+    }
+
+    /// Tries to make `node` a candidate whose requests for votes are lost.
+    pub(super) fn nominate(&mut self, node: Node, voters: &[Node]) -> Option<()> {
+        self.seek(Role::Candidate, node, voters)?;
+        let (id, term) = (name(node), self.sim.term(node));
+        self.sim.note(format!("{id} is a candidate in term {term}"));
+        self.pause();
+        Some(())
     }
 
     /// Tries to give `node` a role in a new term. Unlike [`Simulation::elect`], this gives up at the

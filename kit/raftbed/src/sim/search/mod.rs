@@ -8,6 +8,7 @@
 //! - [`terms`] lets it reach chosen followers, and cuts it off right after a store, a commit or a snapshot.
 //! - [`stragglers`] gives a turn to whatever is out of date: deposed leaders, candidates and old messages.
 //! - [`workload`] keeps clients waiting across terms, and writes so that any later result shows a loss.
+//! - [`outages`] ends some histories early, without a leader or with a former leader still cut off.
 //! - [`checks`] requires progress from whichever state a history ends in.
 //!
 //! One kind of fault can hide another, as a restart hides stale state in memory. Each history
@@ -16,6 +17,7 @@
 
 mod checks;
 mod elections;
+mod outages;
 mod stragglers;
 mod terms;
 mod workload;
@@ -28,10 +30,6 @@ use super::runner::{RELIABLE, each_seed};
 use super::{Mark, Simulation, Stage};
 use crate::protocol::{Node, Role};
 use workload::Workload;
-
-/// The number of histories on each cluster, and of terms in each history.
-const HISTORIES: usize = 5;
-const TERMS: usize = 10;
 
 /// A run ends early once it exceeds one of these, so that a talkative design stays within its limits.
 const MAX_EVENTS: usize = 10_000;
@@ -55,6 +53,11 @@ impl Stage {
         if matches!(self, Self::Replication | Self::Recovery) {
             search(1, Theme::Duel);
         }
+        match self {
+            Self::Election | Self::Replication => search(1, Theme::Leaderless),
+            Self::Snapshots => search(1, Theme::Rejoin),
+            _ => {}
+        }
     }
 }
 
@@ -66,6 +69,29 @@ enum Theme {
     /// Two leaders take turns without hearing from each other, and mostly commit entries of earlier
     /// terms. The paper's Figure 8 is one such history.
     Duel,
+    /// A history ends with undecided elections, so the highest term and the newest log may be on
+    /// different nodes.
+    Leaderless,
+    /// A history ends when a former leader returns, having missed a few terms but hardly any writes.
+    Rejoin,
+}
+
+impl Theme {
+    /// Returns the number of histories on each cluster.
+    fn histories(self) -> usize {
+        match self {
+            Self::Mixed | Self::Duel => 5,
+            Self::Leaderless | Self::Rejoin => 12,
+        }
+    }
+
+    /// Returns the number of terms in each history, before any outage.
+    fn terms(self) -> usize {
+        match self {
+            Self::Mixed | Self::Duel => 10,
+            Self::Leaderless | Self::Rejoin => 1,
+        }
+    }
 }
 
 /// The probabilities of the optional faults in one history.
@@ -93,11 +119,12 @@ impl Mix {
                 _ => &[[6, 1, 1, 1], [3, 5, 1, 1]],
             }),
             stall: match theme {
-                Theme::Mixed => *rng.pick(&[0.1, 0.1, 0.5]),
-                Theme::Duel => 0.9,
+                Theme::Mixed | Theme::Rejoin => *rng.pick(&[0.1, 0.1, 0.5]),
+                Theme::Duel | Theme::Leaderless => 0.9,
             },
             regrouping: *rng.pick(&[0.1, 0.6]),
             crash: *rng.pick(match stage {
+                _ if theme == Theme::Rejoin => &[0.3, 0.6],
                 Stage::Recovery => &[0.3, 0.6],
                 Stage::Clients | Stage::Snapshots => &[0.0, 0.4],
                 _ => &[0.0; 2],
@@ -137,10 +164,12 @@ struct Search {
 impl Search {
     fn new(mut sim: Simulation, theme: Theme) -> Self {
         let mut rng = sim.rng.fork();
+        // Each history adds a key, and the storage limit only applies to a few keys.
+        let is_small = sim.stage == Stage::Snapshots && theme == Theme::Mixed && rng.chance(0.3);
         Self {
             theme,
             mix: Mix::default(),
-            workload: Workload::new(sim.stage == Stage::Snapshots && rng.chance(0.3)),
+            workload: Workload::new(is_small),
             by_recency: sim.nodes(),
             winners: Vec::new(),
             has_left_entries: false,
@@ -152,9 +181,9 @@ impl Search {
     }
 
     fn run(mut self) {
-        for number in 1..=HISTORIES {
+        for number in 1..=self.theme.histories() {
             self.begin_history(number);
-            for _ in 0..TERMS {
+            for _ in 0..self.theme.terms() {
                 if self.room() > 0
                     && self.is_within_limits()
                     && let Some((leader, voters)) = self.change_leader()
@@ -162,7 +191,12 @@ impl Search {
                     self.run_term(leader, voters);
                 }
             }
-            self.check_recovery();
+            let required = match self.theme {
+                Theme::Mixed | Theme::Duel => None,
+                Theme::Leaderless => self.abandon_elections(),
+                Theme::Rejoin => self.leave_leader_behind(),
+            };
+            self.check_recovery(&required.unwrap_or_default());
             if !self.is_within_limits() {
                 break;
             }
@@ -174,7 +208,7 @@ impl Search {
 
     fn begin_history(&mut self, number: usize) {
         let sim = &mut self.sim;
-        let title = format!("Soak test, history {number} of {HISTORIES}");
+        let title = format!("Soak test, history {number} of {}", self.theme.histories());
         sim.timeline.begin_schedule(sim.network.now(), title);
         self.mix = Mix::choose(sim.stage, self.theme, &mut self.rng);
         self.workload.begin_history(number, sim.highest_applied());

@@ -104,8 +104,8 @@ impl Search {
         self.has_left_entries = true;
         let mut reached = self.except(&[leader]);
         reached.reverse();
-        // Entries on a majority would decide a duel.
-        let most = self.needed() - usize::from(self.theme == Theme::Duel);
+        // Entries on a majority would survive, and the other themes need logs that diverge.
+        let most = self.needed() - usize::from(self.theme != Theme::Mixed);
         reached.truncate(self.rng.range(0..=most));
         let (id, ids) = (name(leader), names(&reached));
         self.sim.note(format!(

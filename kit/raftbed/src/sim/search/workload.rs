@@ -100,10 +100,7 @@ impl Search {
             if self.rng.chance(0.8) {
                 self.connect(&[]);
             }
-            let count = self.rng.range(8..=40).min(self.room());
-            self.sim
-                .note(format!("{} gets a burst of writes", name(leader)));
-            self.send_burst(leader, count);
+            self.send_long_burst(leader);
             self.connect(&group);
         }
         let mut last = None;
@@ -135,6 +132,13 @@ impl Search {
             self.filler()
         };
         self.send(client, node, op)
+    }
+
+    pub(super) fn send_long_burst(&mut self, leader: Node) {
+        let count = self.rng.range(8..=40).min(self.room());
+        self.sim
+            .note(format!("{} gets a burst of writes", name(leader)));
+        self.send_burst(leader, count);
     }
 
     pub(super) fn send_burst(&mut self, leader: Node, count: usize) {
