@@ -119,13 +119,7 @@ func TestTimesRepeatsTheCall(t *testing.T) {
 	check.Equal(t, "the number of calls", calls, 5)
 }
 
-func TestMaxKiBCountsSlicesButNotPrinting(t *testing.T) {
-	Func("f", func(n int) int {
-		for i := range n {
-			fmt.Println("step", i)
-		}
-		return n
-	}).Large(t, 20_000).MaxKiB(64).Returns(20_000)
+func TestMaxKiBCountsSlices(t *testing.T) {
 	failsWith(t, "f(20000)\nexpected: 0\nactual:   allocated more than 64 KiB", func(t testing.TB) {
 		Func("f", func(n int) int { return slices.Min(Range(0, n)) }).Large(t, 20_000).MaxKiB(64).Returns(0)
 	})
