@@ -213,6 +213,11 @@ fn a_stage_whose_predecessor_is_pending_holds_nobody_up() {
 #[test]
 fn a_stage_passes_only_if_its_soak_tests_do() {
     let project = TestProject::with_uncompiled_project();
+    let tests = project
+        .course_dir()
+        .join("exercises/01_basics/one/tests.rs");
+    let other = "#[test]\nfn runs_once() { assert!(std::env::var(\"BACKLINGS_SOAK\").is_err()) }\n";
+    write(&tests, &(fs::read_to_string(&tests).unwrap() + other));
     let info = project.course_dir().join("info.toml");
     write(
         &info,
@@ -222,7 +227,7 @@ fn a_stage_passes_only_if_its_soak_tests_do() {
         &project.own("backlings.toml"),
         &SH_CONFIG.replace("\"./main.sh\"", "'sh', 'main.sh'"),
     );
-    for (names, expected) in [("${BACKLINGS_SOAK:-one}", (1, 0)), ("one", (0, 1))] {
+    for (names, expected) in [("${BACKLINGS_SOAK:-one}", (1, 1)), ("one", (0, 2))] {
         write(&project.own("main.sh"), &script(names));
         let (code, verdict) = project.verdict("one");
         assert_eq!(
