@@ -3,7 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use super::prose::{
-    has_any, has_phrase, is_negative, is_one_of, split_at_any, split_exclusion, words,
+    has_any, has_phrase, is_additive, is_negative, is_one_of, split_at_any, split_exclusion, words,
 };
 use super::{FILE, Findings, Recording};
 
@@ -49,7 +49,10 @@ pub(super) fn is_true(
         return Ok(index.harmed.is_empty());
     }
     let (clauses, mut spared) = split_unharmed(&text, &index);
-    spared.extend(split_list(&excluded));
+    // "Everyone other than X too" says that the harm has spread from X.
+    if !(is_additive(answer) && has_any(&text, EVERYTHING) && index.is_widespread()) {
+        spared.extend(split_list(&excluded));
+    }
     let (text, mut named) = (&clauses.join(" "), index.named_in(&clauses));
     if is_negative(answer) && index.harmed.is_empty() {
         // "Nothing but X" can name the harmless requests that set off an alert.
@@ -118,19 +121,38 @@ fn split_unharmed(text: &str, index: &Index) -> (Vec<String>, Vec<String>) {
 /// Splits a list into its items. In "partitions 2 and 3", the second becomes "partitions 3".
 fn split_list(text: &str) -> Vec<String> {
     let mut clauses = Vec::<String>::new();
-    for clause in split_at_any(text, &[",", " and ", " or ", " & "]) {
+    let items = split_at_any(text, &[",", " and ", " or ", " & "]);
+    for clause in items.into_iter().flat_map(split_shorthand) {
         let previous = clauses.last().map(|it| words(it)).unwrap_or_default();
-        clauses.push(match (&previous[..], &words(clause)[..]) {
-            ([.., stem, _], [first, rest @ ..])
-                if first.len() == 1
-                    && rest.first().is_none_or(|it| is_one_of(it, "are were only")) =>
-            {
-                format!("{stem} {clause}")
-            }
+        clauses.push(match &previous[..] {
+            [.., stem, _] if lacks_stem(clause) => format!("{stem} {clause}"),
             _ => clause.into(),
         });
     }
     clauses
+}
+
+/// Splits "partition 2/3" and "replicas a+b", but not a path, a fraction or "disk I/O".
+fn split_shorthand(item: &str) -> Vec<&str> {
+    let parts = Vec::from_iter(item.split(['/', '+']));
+    let has_stem = matches!(
+        &words(parts[0])[..],
+        [.., stem, last] if stem.starts_with(char::is_alphabetic) && last.len() == 1
+    );
+    if has_stem && parts[1..].iter().all(|it| lacks_stem(it)) && !has_phrase(item, "I/O") {
+        parts
+    } else {
+        vec![item]
+    }
+}
+
+/// Returns whether an item is only the number or letter of a name, as in "3" or "b are down".
+fn lacks_stem(item: &str) -> bool {
+    match &words(item)[..] {
+        [] => false,
+        [only] => only.len() == 1,
+        [first, next, ..] => first.len() == 1 && is_one_of(next, "are were only"),
+    }
 }
 
 impl Index {

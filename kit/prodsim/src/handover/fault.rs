@@ -37,7 +37,6 @@ const NAMES: &[(Fault, &[&str])] = &[
         Fault::BadConfigPush,
         &[
             "bad config push",
-            "bad configuration push",
             "config push",
             "bad config",
             "bad configuration",

@@ -14,7 +14,14 @@ const EXCLUSIONS: [&str; 9] = [
 ];
 
 /// What makes "but" or "not" qualify an answer instead, as in "not only" and "but mostly".
-const QUALIFIERS: &str = "all especially just limited mainly mostly only specific worst";
+const QUALIFIERS: &str = "all especially just limited mainly mostly not only specific worst";
+/// What "but" follows when it means "except", in the singular.
+const WHOLES: &str =
+    "all everything everyone nothing none endpoint partition pod replica request route";
+/// What "not" follows when it describes the harm, as in "logins are not fast".
+const AUXILIARIES: &str = "is are was were do does did can could will";
+/// What "not" precedes when it describes the harm, as in "orders not found".
+const STATES: &str = "being found getting loading responding showing working";
 
 /// Returns whether `word` is in a `list` that is separated by spaces.
 pub(super) fn is_one_of(word: &str, list: &str) -> bool {
@@ -61,6 +68,13 @@ pub(super) fn is_negative(text: &str) -> bool {
     }
 }
 
+/// Returns whether an answer has "also", "as well" or a final "too", unlike that of "too slow".
+pub(super) fn is_additive(text: &str) -> bool {
+    let mut clauses = text.split([',', ';', '.']).map(words);
+    clauses.any(|it| it.last().is_some_and(|last| last == "too"))
+        || ["also", "as well"].iter().any(|it| has_phrase(text, it))
+}
+
 /// Splits an answer into what it names and what it rules out. "Nothing but X" names X.
 pub(super) fn split_exclusion(text: &str) -> (String, String) {
     let text = format!(" {text}");
@@ -97,20 +111,12 @@ fn rules_out(before: &str, marker: &str, after: &str) -> bool {
         .next()
         .unwrap_or_default();
     match marker {
-        _ if is_one_of(next, QUALIFIERS) || next == "not" => false,
-        " but " => is_one_of(
-            previous.trim_end_matches('s'),
-            "all everything everyone nothing none endpoint partition pod replica request route",
-        ),
-        // "Logins are not fast" and "orders not found" describe the harm.
+        _ if is_one_of(next, QUALIFIERS) => false,
+        " but " => is_one_of(previous.trim_end_matches('s'), WHOLES),
         " not " if previous.ends_with(char::is_alphanumeric) && !is_one_of(previous, "and but") => {
-            let is_a_state = next.ends_with("ed")
-                || next.ends_with("ble")
-                || is_one_of(
-                    next,
-                    "being found getting loading responding showing working",
-                );
-            !is_a_state && !is_one_of(previous, "is are was were do does did can could will")
+            let is_a_state =
+                next.ends_with("ed") || next.ends_with("ble") || is_one_of(next, STATES);
+            !is_a_state && !is_one_of(previous, AUXILIARIES)
         }
         _ => true,
     }

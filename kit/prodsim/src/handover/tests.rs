@@ -194,6 +194,38 @@ fn what_an_answer_rules_out_is_not_taken_for_the_answer() {
 }
 
 #[test]
+fn harm_to_the_others_too_rules_nothing_out() {
+    let widespread = Findings {
+        is_harmed: |trace| trace.root().start.as_secs() > 30,
+        ..findings()
+    };
+    for (affected, is_true) in [
+        ("everyone other than api-2 too", true),
+        ("all pods besides api-2, as well.", true),
+        ("api-2, and also everyone other than api-2", true),
+        ("everyone other than api-2", false),
+        ("everyone other than api-2 is too slow", false),
+    ] {
+        let result = review(&widespread, &[("affected", affected)]);
+        assert_eq!(result.is_ok(), is_true, "{affected}");
+    }
+    check(
+        "affected",
+        "everyone other than api-1|api-2, and all routes other than /books/:id too",
+        "everyone other than api-2 too",
+    );
+}
+
+#[test]
+fn a_slash_can_separate_the_items_of_a_list() {
+    check(
+        "affected",
+        "api-2, 1/4 of requests|1/2 of api-2|api-2 1/4 of requests|api-2 /offer|api-2, api I/O",
+        "api-2/1|api 2 / 1|api-2/9|api-2/2/1|api-2/api-1|api-2+1|api-2/1 are down",
+    );
+}
+
+#[test]
 fn every_item_of_a_list_counts() {
     check(
         "affected",

@@ -6,9 +6,7 @@ use super::prose::{is_negative, is_one_of, split_at_any, split_exclusion, words}
 use super::{FILE, NO_CHANGE, time};
 use crate::Change;
 
-const FILLER: [&str; 13] = [
-    "", "a", "an", "and", "at", "by", "for", "in", "of", "on", "the", "to", "with",
-];
+const FILLER: &str = "a an and at by for in of on the to with";
 /// The words that an item of a list can have without saying which change it is.
 const GENERIC: &str = "also change config deploy it maybe migration probably release was";
 const LIST_SEPARATORS: [&str; 8] = [",", ";", " and ", " or ", " but ", " + ", " & ", " / "];
@@ -120,6 +118,6 @@ fn terms(text: &str) -> BTreeSet<String> {
     let text = text.to_lowercase();
     let terms = text.split(|it: char| !it.is_alphanumeric() && !".:".contains(it));
     let terms = terms.map(|it| it.trim_matches(['.', ':']).trim_start_matches(['v', '0']));
-    let terms = terms.filter(|it| !FILLER.contains(it));
+    let terms = terms.filter(|it| !it.is_empty() && !is_one_of(it, FILLER));
     terms.map(|it| it.trim_end_matches(".0").into()).collect()
 }
