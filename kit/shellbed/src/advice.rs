@@ -51,7 +51,7 @@ impl Run<'_> {
         in_script(ignored_shebang(text, &code))
             .or_else(in_command)
             .or_else(|| in_script(self.explain_error(&code)))
-            .or_else(|| in_script(self.surroundings(&code, &commands)))
+            .or_else(|| in_script(self.environment(&code, &commands)))
             .or_else(|| self.errexit(&commands))
     }
 
@@ -190,7 +190,7 @@ impl Run<'_> {
         })
     }
 
-    fn surroundings(&self, code: &str, commands: &[Command]) -> Option<String> {
+    fn environment(&self, code: &str, commands: &[Command]) -> Option<String> {
         let mut words = commands.iter().flat_map(|it| &it.words);
         let is_missing = |name: &str| {
             let mut errors = self
