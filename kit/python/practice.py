@@ -260,11 +260,14 @@ class Problem(_Answer):
         self.class_name, self.method = class_name, method
         self.view, self.in_place, self.call = view, in_place, call
 
-    def check(self, *args: Any, expected: Any, seconds: float = 0.25) -> Any:
-        """Calls the method on copies of `args`, checks the result and returns it."""
-        return self._judge(partial(self._check, args, expected, seconds))
+    def check(self, *args: Any, expected: Any, seconds: float = 0.25, scenario: str = "") -> Any:
+        """Calls the method on copies of `args`, checks the result and returns it.
 
-    def _check(self, args: Sequence[Any], expected: Any, seconds: float) -> Any:
+        A failure shows `scenario`, if there is one, instead of the call.
+        """
+        return self._judge(partial(self._check, args, expected, seconds, scenario))
+
+    def _check(self, args: Sequence[Any], expected: Any, seconds: float, scenario: str) -> Any:
         solution = self.find(self.class_name, self.method)
         copies = [plain_copy(fresh_if_small(arg)) for arg in args]
 
@@ -276,11 +279,13 @@ class Problem(_Answer):
             result = limited(call, seconds, self.recursion_limit)
             return plain_copy(self.view(copies[0] if self.in_place else result))
 
-        actual = attempt(run, lambda _: expecting(show_call(self.method, args), expected))
+        def describe(note: str = "") -> str:
+            return expecting((scenario or show_call(self.method, args)) + note, expected)
+
+        actual = attempt(run, lambda _: describe())
         if expected != actual:
             note = "\nthe first argument after the call:" if self.in_place else ""
-            shown = show_call(self.method, args)
-            raise AssertionError(expecting(shown + note, expected) + show_actual(actual, expected))
+            raise AssertionError(describe(note) + show_actual(actual, expected))
         return actual
 
 
@@ -303,11 +308,18 @@ class Design(_Answer):
         super().__init__(test_file, names)
         self.class_name, self.model = class_name, model
 
-    def check(self, args: Sequence[Any], steps: Sequence[Any], seconds: float = 0.25) -> None:
-        """Constructs the class from `args`, then runs steps such as `("put", 1, 2)`."""
-        self._judge(partial(self._check, args, steps, seconds))
+    def check(
+        self, args: Sequence[Any], steps: Sequence[Any], seconds: float = 0.25, scenario: str = ""
+    ) -> None:
+        """Constructs the class from `args`, then runs steps such as `("put", 1, 2)`.
 
-    def _check(self, args: Sequence[Any], steps: Sequence[Any], seconds: float) -> None:
+        A failure shows `scenario`, if there is one, instead of the constructor call.
+        """
+        self._judge(partial(self._check, args, steps, seconds, scenario))
+
+    def _check(
+        self, args: Sequence[Any], steps: Sequence[Any], seconds: float, scenario: str
+    ) -> None:
         design = self.find(self.class_name, *dict.fromkeys(step[0] for step in steps))
         model = self.model(*map(plain_copy, args))
         flat = {type(arg) for step in steps for arg in step} <= SCALARS
@@ -334,7 +346,7 @@ class Design(_Answer):
             start = max(0, end - (5 if end > 40 else 40))
             shown = [f"... {start:,} operations ..."] if start else []
             shown += [show_call(step[0], step[1:]) for step in steps[start:end]]
-            history = "\n".join([show_call(self.class_name, args), *shown])
+            history = "\n".join([scenario or show_call(self.class_name, args), *shown])
             return expecting(history, wanted[end - 1] if end else None)
 
         attempt(partial(limited, run, seconds, self.recursion_limit), describe)

@@ -1,7 +1,5 @@
 import tracemalloc
 from collections import defaultdict
-from collections.abc import Iterator
-from contextlib import contextmanager
 
 from practice import Design, OverBudget, TestCase, TopLevel, Valid, cases
 
@@ -45,19 +43,8 @@ def push_equal_amounts(stream_class, target):
 design = Design(__file__, "PairStream", Model)
 
 
-def check(target, amounts, seconds=0.25):
-    design.check([target], [("push", amount) for amount in amounts], seconds)
-
-
-@contextmanager
-def scenario(*lines: str) -> Iterator[None]:
-    """Adds these lines to a failure message, after the constructor call."""
-    try:
-        yield
-    except AssertionError as error:
-        start = "PairStream(0)"
-        error.args = (str(error).replace(start, "\n".join([start, *lines]), 1),)
-        raise
+def check(target, amounts, seconds=0.25, scenario=""):
+    design.check([target], [("push", amount) for amount in amounts], seconds, scenario)
 
 
 class Tests(TestCase):
@@ -82,27 +69,30 @@ class Tests(TestCase):
             check(rng.randint(-2, 2), rng.choices(range(-3, 4), k=size))
 
     def test_many_open_amounts_are_fast_enough(self):
-        with scenario(
-            "The test pushes 1 to 20,000, and then -20,000 to -1.",
-            "A push must take O(1) time, no matter how many amounts are open (rule 4).",
-        ):
-            check(0, [*range(1, 20_001), *range(-20_000, 0)], seconds=1)
+        scenario = (
+            "PairStream(0)\n"
+            "The test pushes 1 to 20,000, and then -20,000 to -1.\n"
+            "A push must take O(1) time, no matter how many amounts are open (rule 4)."
+        )
+        check(0, [*range(1, 20_001), *range(-20_000, 0)], seconds=1, scenario=scenario)
 
     def test_many_equal_amounts_are_fast_enough(self):
         problem = TopLevel(__file__, "PairStream", call=push_equal_amounts)
-        with scenario(
-            "push(70), 200,000 times",
-            "push(-70), 200,000 times",
-            "Each push(-70) must return the oldest open position in O(1) time (rules 3 and 4).",
-        ):
-            problem.check(0, expected=list(range(200_000)), seconds=1.5)
+        scenario = (
+            "PairStream(0)\n"
+            "push(70), 200,000 times\n"
+            "push(-70), 200,000 times\n"
+            "Each push(-70) must return the oldest open position in O(1) time (rules 3 and 4)."
+        )
+        problem.check(0, expected=list(range(200_000)), seconds=1.5, scenario=scenario)
 
     def test_forgets_paired_amounts(self):
         problem = TopLevel(__file__, "PairStream", call=push_pairs_with_memory_limit)
-        with scenario(
-            "push(10**9)",
-            "push(1), push(-1), push(2), push(-2), ..., push(4999), push(-4999)",
-            "push(-10**9)",
-            "At most two amounts are open at a time, so memory use must not grow (rule 5).",
-        ):
-            problem.check(0, expected=0, seconds=1)
+        scenario = (
+            "PairStream(0)\n"
+            "push(10**9)\n"
+            "push(1), push(-1), push(2), push(-2), ..., push(4999), push(-4999)\n"
+            "push(-10**9)\n"
+            "At most two amounts are open at a time, so memory use must not grow (rule 5)."
+        )
+        problem.check(0, expected=0, seconds=1, scenario=scenario)

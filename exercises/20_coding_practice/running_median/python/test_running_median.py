@@ -1,6 +1,6 @@
 from statistics import median
 
-from practice import Design, Problem, TestCase, cases, show
+from practice import Design, Problem, TestCase, cases
 
 
 class Model(list):
@@ -24,16 +24,12 @@ stream = Problem(__file__, "findMedian", class_name="MedianFinder", call=add_all
 
 def check_stream(nums: list[int], expected: list[float], seconds: float) -> None:
     """Checks the median after each value. A failure shows the calls that `add_all` makes."""
-    try:
-        stream.check(nums, expected=expected, seconds=seconds)
-    except AssertionError as error:
-        scenario = (
-            "MedianFinder()\n"
-            f"addNum(n), then findMedian(), for each n in {nums[0]}, {nums[1]}, ..., {nums[-1]}\n"
-            f"Finding all {len(nums):,} medians must take under {seconds} s of CPU time (rule 3)."
-        )
-        error.args = (str(error).replace(f"findMedian({show(nums)})", scenario, 1),)
-        raise
+    scenario = (
+        "MedianFinder()\n"
+        f"addNum(n), then findMedian(), for each n in {nums[0]}, {nums[1]}, ..., {nums[-1]}\n"
+        f"Finding all {len(nums):,} medians must take under {seconds} s of CPU time (rule 3)."
+    )
+    stream.check(nums, expected=expected, seconds=seconds, scenario=scenario)
 
 
 class Tests(TestCase):
