@@ -16,8 +16,7 @@ use crate::commands::shared::candidates;
 use crate::commands::shared::filters::Filters;
 use crate::commands::shared::options::{FILTERS, FormatOption, Global};
 
-const AFTER_HELP: &str = "\
-Exit codes:
+const AFTER_HELP: &str = "Exit codes:
   0  Success: every exercise that was tested passed
   1  At least one exercise failed
   2  Invalid command-line arguments
@@ -43,7 +42,7 @@ enum Command {
     Watch(commands::watch::Options),
     /// Run an exercise's tests once
     Run(commands::run::Options),
-    /// Run a project or an exercise that is a server and restart it on every save, or start a lab's server
+    /// Run your server and restart it on every save, or start a lab's server
     Serve(commands::serve::Options),
     /// Show a production incident's dashboard, logs and traces
     Inspect(commands::inspect::Options),
@@ -84,7 +83,7 @@ enum Command {
     Solution(commands::solution::Options),
     /// Reset exercises to their starting code, saving a snapshot of your work
     Reset(commands::reset::Options),
-    /// Restore your code from a snapshot taken before a reset, update or restore
+    /// Restore your code from a snapshot, for example to undo a reset
     Restore {
         /// Exercise name or path
         #[arg(add = exercises())]
@@ -96,7 +95,7 @@ enum Command {
         #[arg(long, value_name = "N", default_value_t = 1, value_parser = clap::value_parser!(u32).range(1..))]
         version: u32,
     },
-    /// Update the workspace with the exercises from this version of backlings
+    /// Update the workspace with the exercises from this release of backlings
     Update {
         /// Show what would change without changing anything
         #[arg(long)]

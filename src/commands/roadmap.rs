@@ -41,7 +41,7 @@ pub struct Options {
     /// If you write Python or Go, also do the exercises that only exist in Rust
     #[arg(long)]
     rust: bool,
-    /// Make those exercises optional again
+    /// Make the exercises that only exist in Rust optional again
     #[arg(long, conflicts_with_all = ["rust", "warm_up"])]
     no_rust: bool,
     /// Take the course's warm-up exercises before the rest of your roadmap

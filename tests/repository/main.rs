@@ -16,6 +16,7 @@ mod gateway;
 mod go_modules;
 mod install;
 mod kit;
+mod options_page;
 #[cfg(unix)]
 mod package;
 mod parts;

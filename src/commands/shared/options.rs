@@ -17,7 +17,8 @@ Filters (exercises must match all filters; separate multiple values with commas)
   roadmap=junior                Roadmap that includes the exercise
   project=conduit               Project whose stages to select
   status=done|pending           Whether you have completed the exercise
-  kind=NAME                     rust, files (not Rust), incident, stage (of a project) or ticket
+  kind=NAME                     rust (code in any language), files, incident, stage or ticket
+  version=rust|python|go|any    Language that the exercise exists in (any: SQL, YAML or a stage)
   NAME...                       Part of an exercise name, or several full names";
 
 /// Options accepted by every command.

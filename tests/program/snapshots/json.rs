@@ -66,6 +66,26 @@ fn every_command_that_prints_json_has_a_snapshot() {
 }
 
 #[test]
+fn the_examples_in_the_manual_have_only_keys_from_the_snapshots() {
+    let read = |path: &str| fs::read_to_string(Path::new(env!("CARGO_MANIFEST_DIR")).join(path));
+    let page = read("docs/reference/json.md").unwrap();
+    let chunks = Vec::from_iter(page.split("```json"));
+    assert!(chunks.len() > 1, "the page has no examples");
+    for (before, rest) in chunks.iter().zip(&chunks[1..]) {
+        // An example is the output of the last command that the text before it mentions.
+        let (_, arguments) = before.rsplit_once("`backlings ").unwrap();
+        let (command, _) = arguments.split_once(' ').unwrap();
+        let snapshot = read(&format!("tests/program/snapshots/json/{command}.snap")).unwrap();
+        let (example, _) = rest.split_once("```").unwrap();
+        let shape = Shape::of(&[serde_json::from_str(example).unwrap()]).to_string();
+        for (path, _) in shape.lines().filter_map(|line| line.split_once(':')) {
+            let is_known = snapshot.contains(&format!("\n{path}:"));
+            assert!(is_known, "the snapshot of `{command}` has no {path}");
+        }
+    }
+}
+
+#[test]
 fn list_and_show() {
     let learners = [Learner::returning(), Learner::new("python")];
     // A project's language is unknown without its configuration.
