@@ -55,6 +55,7 @@
 
 mod compared;
 mod config;
+mod cpu_bound;
 mod curl;
 mod database;
 mod dotenv;

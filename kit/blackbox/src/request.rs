@@ -10,7 +10,7 @@ use subprocess::describe_exit;
 
 use crate::http::{self, Incoming, Outgoing};
 use crate::transcript::{Exchange, Step};
-use crate::{Response, Service, Value, compared, concurrently, lock, poll};
+use crate::{Response, Service, Value, compared, concurrently, cpu_bound, lock, poll};
 
 /// A request that hasn't been sent yet.
 #[derive(Clone)]
@@ -20,6 +20,7 @@ pub struct Request<'a> {
     outgoing: Outgoing,
     about: String,
     via: Option<SocketAddr>,
+    is_cpu_bound: bool,
 }
 
 /// The reason why [`Request::attempt`] got no response.
@@ -58,6 +59,7 @@ impl<'a> Request<'a> {
             outgoing: Outgoing::new(method, path),
             about: String::new(),
             via: None,
+            is_cpu_bound: false,
         }
     }
 
@@ -94,12 +96,19 @@ impl<'a> Request<'a> {
         self
     }
 
+    /// Marks a request that takes real computation, such as hashing a password. While the service keeps
+    /// computing, the timeout applies to its CPU time, which barely grows on a busy machine.
+    pub fn cpu_bound(mut self) -> Self {
+        self.is_cpu_bound = true;
+        self
+    }
+
     /// Sends the request. Fails the test unless a response arrives within 10 seconds.
     #[track_caller]
     pub fn send(self) -> Response {
         let address = self.address();
         let (service, exchange) = self.record(false);
-        let outcome = exchange.request.send(address);
+        let outcome = send(service, &exchange, address);
         conclude(service, exchange, outcome)
     }
 
@@ -116,13 +125,13 @@ impl<'a> Request<'a> {
         let recorded: Vec<_> = requests.into_iter().map(begin).collect();
         let waiting = (Mutex::new(recorded.len()), Condvar::new());
         let outcomes = concurrently(recorded.len(), |index| {
-            let (address, (_, exchange)) = &recorded[index];
+            let (address, (service, exchange)) = &recorded[index];
             let begun = exchange.request.send_all_but_last(*address);
             wait_for_others(&waiting);
             let (mut stream, last) = begun?;
             // If the service has closed the connection, reading reports that.
             stream.write_all(&[last]).ok();
-            exchange.request.receive(&stream)
+            receive(service, exchange, &stream)
         });
         let mut responses = Vec::new();
         for ((_, (service, exchange)), outcome) in recorded.into_iter().zip(outcomes) {
@@ -137,7 +146,7 @@ impl<'a> Request<'a> {
     pub fn try_send(self) -> Option<Response> {
         let address = self.address();
         let (service, exchange) = self.record(false);
-        match exchange.request.send(address) {
+        match send(service, &exchange, address) {
             Err(error @ (http::Error::Refused | http::Error::Closed | http::Error::Truncated)) => {
                 service.reporter.conclude(&exchange, Err(error));
                 None
@@ -151,7 +160,7 @@ impl<'a> Request<'a> {
     pub fn attempt(self) -> Result<Response, NoResponse> {
         let address = self.address();
         let (service, exchange) = self.record(false);
-        let (reason, error) = match exchange.request.send(address) {
+        let (reason, error) = match send(service, &exchange, address) {
             Err(error @ http::Error::Refused) => (NoResponse::Refused, error),
             Err(error @ (http::Error::Closed | http::Error::Truncated)) => {
                 (NoResponse::Closed, error)
@@ -197,6 +206,7 @@ impl<'a> Request<'a> {
             service: self.service.reporter.source.clone(),
             is_indirect: self.via.is_some(),
             is_held,
+            is_cpu_bound: self.is_cpu_bound,
             log_start: self.service.reporter.source.log.position(),
             ..Exchange::default()
         });
@@ -220,9 +230,30 @@ impl Pending<'_> {
     /// Waits for the response without sending the rest of the body.
     #[track_caller]
     pub fn response(self) -> Response {
-        let outcome = self.exchange.request.receive(&self.stream);
+        let outcome = receive(self.service, &self.exchange, &self.stream);
         conclude(self.service, self.exchange, outcome)
     }
+}
+
+fn send(
+    service: &Service,
+    exchange: &Exchange,
+    address: SocketAddr,
+) -> Result<Incoming, http::Error> {
+    let request = &exchange.request;
+    let stream = request.begin(address, request.body.len())?;
+    receive(service, exchange, &stream)
+}
+
+fn receive(
+    service: &Service,
+    exchange: &Exchange,
+    stream: &TcpStream,
+) -> Result<Incoming, http::Error> {
+    if exchange.is_cpu_bound {
+        cpu_bound::wait_for_response(stream, &service.process())?;
+    }
+    exchange.request.receive(stream)
 }
 
 /// Counts this thread as ready, and waits for the others. The wait is limited, because a service with

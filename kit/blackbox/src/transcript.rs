@@ -31,6 +31,8 @@ pub(crate) struct Exchange {
     pub(crate) is_indirect: bool,
     /// Whether the test held back part of the body.
     pub(crate) is_held: bool,
+    /// Whether the response may take longer while the service is computing.
+    pub(crate) is_cpu_bound: bool,
     pub(crate) outcome: OnceLock<Result<Incoming, http::Error>>,
     pub(crate) expected_status: OnceLock<u16>,
     /// The position of the service's log when the request was sent.

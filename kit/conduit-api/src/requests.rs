@@ -52,13 +52,14 @@ pub fn without(mut fields: Value, name: &str) -> Value {
 
 /// Builds `POST /api/users`.
 pub fn registration(service: &Service, fields: Value) -> Request<'_> {
-    service.post("/api/users").json(json!({"user": fields}))
+    let body = json!({"user": fields});
+    service.post("/api/users").json(body).cpu_bound()
 }
 
 /// Builds `POST /api/users/login`.
 pub fn login<'a>(service: &'a Service, email: &str, password: &str) -> Request<'a> {
     let body = json!({"user": {"email": email, "password": password}});
-    service.post("/api/users/login").json(body)
+    service.post("/api/users/login").json(body).cpu_bound()
 }
 
 /// Builds `GET /api/user`.
@@ -72,6 +73,7 @@ pub fn user_update<'a>(service: &'a Service, user: &User, fields: Value) -> Requ
         .put("/api/user")
         .by(user)
         .json(json!({"user": fields}))
+        .cpu_bound()
 }
 
 /// Builds `POST /api/articles`.
