@@ -17,7 +17,8 @@
 use std::io::{self, BufReader, Write};
 use std::net::{Shutdown, SocketAddr, TcpStream};
 use std::sync::{Arc, Condvar, Mutex, MutexGuard};
-use std::time::Instant;
+use std::thread;
+use std::time::{Duration, Instant};
 
 use blackbox::{PATIENCE, lock};
 use serde_json::Value;
@@ -25,6 +26,12 @@ use serde_json::Value;
 use crate::audit::Timeline;
 use crate::http::{self, Head};
 use crate::server::Server;
+
+/// A body that trickles in begins with this many spaces, which JSON allows.
+const TRICKLE_BYTES: usize = 300;
+
+/// The pause after each of those spaces.
+const TRICKLE_PAUSE: Duration = Duration::from_millis(10);
 
 /// What the fake does with a call.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -137,6 +144,7 @@ struct Shared {
 
 struct State {
     script: Script,
+    is_trickling: bool,
     calls: Vec<Call>,
     /// The connection of each call that is still open, by index into `calls`.
     connections: Vec<Option<Arc<TcpStream>>>,
@@ -149,6 +157,7 @@ impl Fake {
         let shared = Arc::new(Shared {
             state: Mutex::new(State {
                 script: Box::new(script),
+                is_trickling: false,
                 calls: Vec::new(),
                 connections: Vec::new(),
             }),
@@ -181,6 +190,12 @@ impl Fake {
     /// Gives all future calls the same reply.
     pub fn always(&self, reply: Reply) {
         self.script(move |_| reply.clone());
+    }
+
+    /// Sets whether the bodies of future responses trickle in for at least three seconds. A deadline
+    /// for the whole call ends such a response, but a timeout for each read never fires.
+    pub fn set_trickling(&self, is_trickling: bool) {
+        self.shared.lock().is_trickling = is_trickling;
     }
 
     /// Replies to a call that is being held.
@@ -288,6 +303,15 @@ impl State {
     fn reply(&mut self, index: usize, reply: Reply) {
         self.calls[index].reply = Some((Instant::now(), reply.clone()));
         let (text, stays_open) = match reply {
+            Reply::Respond(status, body) if self.is_trickling => {
+                if let Some(connection) = self.connections[index].take() {
+                    thread::spawn(move || {
+                        trickle(&*connection, status, &body, || thread::sleep(TRICKLE_PAUSE))?;
+                        connection.shutdown(Shutdown::Write)
+                    });
+                }
+                return;
+            }
             Reply::Respond(status, body) => (http::response(status, &body), false),
             Reply::Close => (String::new(), false),
             Reply::Hold => (String::new(), true),
@@ -302,6 +326,23 @@ impl State {
             self.connections[index] = None;
         }
     }
+}
+
+/// Writes a response whose body begins with spaces, and pauses after each of them.
+fn trickle(
+    mut writer: impl Write,
+    status: u16,
+    body: &str,
+    mut pause: impl FnMut(),
+) -> io::Result<()> {
+    let padded = " ".repeat(TRICKLE_BYTES) + body;
+    let response = http::response(status, &padded);
+    writer.write_all(&response.as_bytes()[..response.len() - padded.len()])?;
+    for _ in 0..TRICKLE_BYTES {
+        writer.write_all(b" ")?;
+        pause();
+    }
+    writer.write_all(body.as_bytes())
 }
 
 #[cfg(test)]
@@ -330,6 +371,16 @@ mod tests {
         fake.release(&held, Reply::Respond(200, "done".into()));
         assert!(receive(patient).ends_with("\r\n\r\ndone"));
         assert!(fake.calls()[held.number - 1].succeeded());
+    }
+
+    #[test]
+    fn a_response_that_trickles_in_is_slow_but_complete() {
+        let (mut response, mut waited) = (Vec::new(), Duration::ZERO);
+        trickle(&mut response, 200, "[1]", || waited += TRICKLE_PAUSE).unwrap();
+        let response = String::from_utf8(response).unwrap();
+        let (head, body) = response.split_once("\r\n\r\n").unwrap();
+        assert!(head.contains(&format!("Content-Length: {}\r\n", body.len())));
+        assert_eq!((body.trim_start(), waited.as_secs()), ("[1]", 3));
     }
 
     #[test]
