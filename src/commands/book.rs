@@ -78,13 +78,13 @@ fn open_single_page(
     remedy: &str,
 ) -> anyhow::Result<()> {
     output::note(format!(
-        "{reason}, so you get the single-page version, which has no search and shows figures as \
+        "{reason}, so you get the single-page book, which has no search and shows figures as \
          text. For the full book, {remedy}."
     ));
     let page = cache.join("course.html");
     let html = SinglePage::new(course, course.sections())?.render();
     fs::write(&page, html).with_context(|| mdbook::cannot_write(&page))?;
-    open("The single-page version is ready", &page)
+    open("The single-page book is ready", &page)
 }
 
 /// Builds the website behind a progress bar, and returns its directory.

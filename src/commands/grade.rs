@@ -73,8 +73,8 @@ pub struct Options {
     jobs: Option<u16>,
     /// Disable the sandbox if your compiler doesn't work in it. Submissions can then access your
     /// files, environment variables, processes and network
-    #[arg(long)]
-    no_fence: bool,
+    #[arg(long = "no-fence")]
+    no_sandbox: bool,
 }
 
 /// Parses a deadline. A date without a time includes that whole day.
@@ -103,7 +103,7 @@ pub(crate) fn run(global: &Global, options: &Options) -> anyhow::Result<Exit> {
     course.select_languages(|it| it.pick_version(&[options.language]));
     let exercises = assigned(&course, &options.filters.filters, options.language)?;
     let supervisor = Supervisor::from_current_exe()?;
-    let finder = Finder::new(&course, &exercises, &supervisor, !options.no_fence)?;
+    let finder = Finder::new(&course, &exercises, &supervisor, !options.no_sandbox)?;
     let class = read(path, &finder, options)?;
     if options.dry_run {
         return dry_run::print(&class, &exercises, &finder, options.format);
@@ -301,7 +301,7 @@ fn grade(
             path.display()
         )
     })?;
-    if !options.no_fence {
+    if !options.no_sandbox {
         let gaps = [Sandbox::gap(), Sandbox::network_gap()];
         gaps.into_iter().flatten().for_each(output::note);
     }
@@ -313,7 +313,7 @@ fn grade(
         fingerprints: Fingerprints::new(course),
         compiler,
         finder,
-        sandboxed: !options.no_fence,
+        sandboxed: !options.no_sandbox,
         force: options.force,
         jobs: options.jobs.map_or(cores, usize::from),
     };

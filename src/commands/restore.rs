@@ -10,23 +10,23 @@ pub(crate) fn list(global: &Global, word: &str) -> anyhow::Result<()> {
     let exercise = &context.version_to_restore(context.exercise(Some(word))?);
 
     let working_copy = context.working_copy(exercise);
-    let versions = working_copy.restorable_snapshots(&context.store)?;
+    let snapshots = working_copy.restorable_snapshots(&context.store)?;
     let style = Style::stdout();
     let edited_tests = working_copy.edited_test_snapshots(&context.store)?;
-    let numbers = (1..=versions.len()).map(|number| number.to_string());
-    let mut lines: Vec<String> = versions
+    let numbers = (1..=snapshots.len()).map(|number| number.to_string());
+    let mut lines: Vec<String> = snapshots
         .iter()
         .chain(&edited_tests)
         .zip(numbers.chain(std::iter::repeat("-".into())))
-        .map(|(version, number)| {
-            let at = version
+        .map(|(snapshot, number)| {
+            let at = snapshot
                 .at
                 .to_zoned(jiff::tz::TimeZone::system())
                 .strftime("%Y-%m-%d %H:%M:%S");
             format!(
                 "{number:>3}  {at}  {:<10} {}",
-                version.why,
-                style.paint(Tone::Dim, version.path.display().to_string())
+                snapshot.why,
+                style.paint(Tone::Dim, snapshot.path.display().to_string())
             )
         })
         .collect();
@@ -39,14 +39,14 @@ pub(crate) fn list(global: &Global, word: &str) -> anyhow::Result<()> {
     output::lines(lines)
 }
 
-pub(crate) fn run(global: &Global, word: &str, version: u32) -> anyhow::Result<()> {
+pub(crate) fn run(global: &Global, word: &str, number: u32) -> anyhow::Result<()> {
     let mut context = open::for_editing(global)?;
     let exercise = context.version_to_restore(context.exercise(Some(word))?);
 
     let restored = context
         .workspace
         .working_copy(&context.course, &exercise)
-        .restore(version, &mut context.store)?;
+        .restore(number, &mut context.store)?;
     open::write_index(&context);
     let mut lines = vec![format!("Restored your code for {}.", exercise.name)];
     lines.extend(restored.describe(&context.workspace, &exercise));

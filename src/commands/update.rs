@@ -1,4 +1,4 @@
-//! `backlings update`: updates the workspace to the current version of the course.
+//! `backlings update`: updates the workspace to the current release of the course.
 
 use backlings_base::text::count;
 use backlings_course::escape_controls;
@@ -57,10 +57,10 @@ pub(crate) fn run(global: &Global, dry_run: bool, yes: bool) -> anyhow::Result<(
     for script in &scripts {
         offer(&context.workspace, script, dry_run, yes)?;
     }
-    if let Some(offer) = backlings_report::language::held_back_offer(&context) {
+    if let Some(offer) = backlings_report::language::new_versions_offer(&context) {
         output::lines(output::paragraph(&offer))?;
         if !dry_run && !yes && prompt::possible() && prompt::confirm("Switch now?")? {
-            context.accept_held_back()?;
+            context.accept_new_versions()?;
             open::write_index(&context);
             output::lines(["Your roadmap now has the exercises in Go."])?;
         }
@@ -76,13 +76,13 @@ fn offer(
     yes: bool,
 ) -> anyhow::Result<()> {
     let path = escape_controls(&workspace.display_path(&script.path)).into_owned();
-    output::lines([format!("There is a new version of {path}.")])?;
+    output::lines([format!("There is an update for {path}.")])?;
     let agrees = || {
         let question = "You haven't edited yours. Replace it?";
         anyhow::Ok(yes || prompt::possible() && prompt::confirm(question)?)
     };
     let outcome = if script.is_in_ticket {
-        "A ticket keeps the version in its Git history. Tickets that you open for the first time \
+        "A ticket keeps the script in its Git history. Tickets that you open for the first time \
          get the new one."
     } else if !dry_run && agrees()? {
         output::lines(script.replace(workspace)?)?;

@@ -147,7 +147,7 @@ fn run_session(
     options.track.clone_from(&global.track);
     let workspace = context.workspace.clone();
     let reopen = || open::again(&workspace, global);
-    let may_offer_go = backlings_report::language::held_back_offer(&context).is_some();
+    let may_offer_go = backlings_report::language::new_versions_offer(&context).is_some();
     let presentation = options.presentation;
     let summary = backlings_watch::run(context, options, &reopen)?;
     match (summary.end, summary.interview) {
@@ -167,7 +167,7 @@ fn run_session(
             // This is shown once, so it waits until no other notice can replace it.
             if may_offer_go
                 && !workspace.seen_tips().contains(GO_OFFER)
-                && let Some(offer) = backlings_report::language::held_back_offer(&reopen()?)
+                && let Some(offer) = backlings_report::language::new_versions_offer(&reopen()?)
                 && workspace.record_tip(GO_OFFER).is_ok()
             {
                 output::lines([output::paragraph(&offer), vec![String::new()]].concat())?;

@@ -282,7 +282,7 @@ pub(crate) fn workspace(opened: Option<anyhow::Result<Context>>) -> Finding {
             let detail = format!("{}, {done} done", context.workspace.root().display());
             let updates = plan_update(&context).map_or(0, |plan| plan.changes.len());
             if updates > 0 {
-                let detail = format!("{detail}; created by a different version of backlings");
+                let detail = format!("{detail}; created by a different release of backlings");
                 return advise(&detail, "backlings update --dry-run");
             }
             Finding::good(NAME, detail)

@@ -179,8 +179,8 @@ impl Bundle {
         }
     }
 
-    /// Returns a hash that identifies this version of the course. Fingerprints are unordered, so
-    /// they can't tell which version is newer.
+    /// Returns a hash that identifies this release of the course. Fingerprints are unordered, so
+    /// they can't tell which release is newer.
     ///
     /// # Errors
     /// Fails if a file is unreadable.

@@ -33,9 +33,9 @@ pub enum CourseError {
     /// The directory doesn't contain a course.
     #[error("{} is not a course: it has no info.toml", .0.display())]
     NotACourse(PathBuf),
-    /// The course requires a newer version of backlings.
+    /// The course requires a newer release of backlings.
     #[error(
-        "{path} has format_version {found}, but this version of backlings only supports up to \
+        "{path} has format_version {found}, but this release of backlings only supports up to \
          {known}: update backlings"
     )]
     Newer {

@@ -16,7 +16,7 @@ pub enum Passage<'t> {
     Tabs(Vec<Tab<'t>>),
 }
 
-/// One language's version of a passage.
+/// A passage in one language.
 #[derive(Debug)]
 pub struct Tab<'t> {
     /// One of [`Language::KNOWN`].
@@ -27,7 +27,7 @@ pub struct Tab<'t> {
     pub body: &'t str,
 }
 
-/// Returns the text for a reader of `language`. A passage that lacks it keeps all of its versions,
+/// Returns the text for a reader of `language`. A passage that lacks it keeps all of its tabs,
 /// and so does every passage if the language is unknown.
 pub fn in_language(source: &str, language: Option<Language>) -> String {
     let mut kept = String::new();

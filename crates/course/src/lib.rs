@@ -333,7 +333,7 @@ impl Course {
         Ok(find(&escape_controls(&self.tests(exercise)?.text())))
     }
 
-    /// Returns the solution's version of each file that the learner edits, including the problem
+    /// Returns the solution's copy of each file that the learner edits, including the problem
     /// statement. For a stage, that is the whole reference in the project's default language.
     ///
     /// # Errors
@@ -358,7 +358,7 @@ impl Course {
         Ok(files)
     }
 
-    /// Returns the directory that holds the solution's version of a file.
+    /// Returns the directory that holds the solution's copy of a file.
     pub fn solution_dir_of(&self, exercise: &Exercise, file: &str) -> String {
         if exercise.is_seed(file) {
             return exercise.dir();

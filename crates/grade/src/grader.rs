@@ -152,7 +152,7 @@ impl Grader<'_> {
                 }
                 Err((verdict, reason)) => Grade::new(task.exercise, *verdict, reason),
             };
-            grade.annotated(&finding.notes, finding.doubt)
+            grade.annotated(&finding.notes, finding.flag)
         };
         let findings = self.finder.find(submission);
         tasks.iter().zip(findings).map(grade).collect()

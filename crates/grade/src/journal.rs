@@ -73,7 +73,7 @@ impl Index {
                 let known = rest.starts_with(format!("{VERSION},").as_bytes());
                 ensure!(
                     known,
-                    "the file was written by a newer version of backlings"
+                    "the file was written by a newer release of backlings"
                 );
                 index.header = serde_json::from_slice(&line).ok();
             } else if let Ok(record) = serde_json::from_slice::<Record>(&line) {

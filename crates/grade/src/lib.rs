@@ -15,7 +15,7 @@ mod tests;
 mod verdict;
 mod zip_path;
 
-pub use answer::{Doubt, Finder, Finding};
+pub use answer::{Finder, Finding, ReviewFlag};
 pub use class::{Class, Layout, Partition, Submission};
 pub use grader::Grader;
 pub use journal::Journal;

@@ -107,7 +107,7 @@ fn partition_errors(partitions: &[(Header, String)]) -> Vec<String> {
         }
         files.entry(part.number).or_default().push(file);
         let other = match (header.course == *course, header.class == *class) {
-            (false, _) => "different exercises, or a different version of the course or backlings",
+            (false, _) => "different exercises, or a different release of the course or backlings",
             (_, false) => "a different list of submissions",
             _ => continue,
         };

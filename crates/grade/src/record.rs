@@ -7,7 +7,7 @@ use backlings_judge::{Verdict, VerdictKind};
 use backlings_ui::verdict;
 use serde::{Deserialize, Serialize};
 
-use super::Doubt;
+use super::ReviewFlag;
 use super::verdict::GradeVerdict;
 
 /// The maximum length of a failure reason, in bytes.
@@ -75,10 +75,11 @@ impl Grade {
     }
 
     /// Records how the answer was found.
-    pub(super) fn annotated(self, notes: &[String], doubt: Doubt) -> Self {
+    pub(super) fn annotated(self, notes: &[String], flag: ReviewFlag) -> Self {
         Self {
             note: printable(&notes.join("; ")),
-            flagged: doubt == Doubt::Always || doubt == Doubt::UnlessPassed && !self.is_pass(),
+            flagged: flag == ReviewFlag::Always
+                || flag == ReviewFlag::UnlessPassed && !self.is_pass(),
             ..self
         }
     }

@@ -96,8 +96,8 @@ pub enum JudgeStep {
     Waiting,
     /// Waiting for another cargo process that is using the project's target directory.
     WaitingForCargo,
-    /// Building the version of the project that a stage began from.
-    PreviousVersion,
+    /// Building the revision of the project that a stage began from.
+    PreviousRevision,
     /// Building the exercise's dependencies.
     Dependencies {
         /// The name of the dependency group.
@@ -285,7 +285,7 @@ impl Judge {
 
     /// Builds projects in the learner's own directories, and finds the code that each stage began
     /// from in `dir`. Otherwise, a stage's sources are written to the cache, and its previous
-    /// version is the reference.
+    /// revision is the reference.
     #[must_use]
     pub fn with_own_projects(self, dir: PathBuf) -> Self {
         Self {

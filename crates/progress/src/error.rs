@@ -17,9 +17,9 @@ pub enum StateError {
         /// The underlying I/O error.
         source: io::Error,
     },
-    /// The progress file was written by a newer version of backlings.
+    /// The progress file was written by a newer release of backlings.
     #[error(
-        "{} was written by a newer version of backlings (format {version}): update backlings; \
+        "{} was written by a newer release of backlings (format {version}): update backlings; \
          nothing was changed",
         path.display()
     )]

@@ -169,10 +169,10 @@ impl Languages {
         }
     }
 
-    /// Merges in a later version, which wins if both have a value.
+    /// Merges in a later copy, which wins if both have a value.
     pub(super) fn merge(&mut self, mut later: Self) {
         if !later.order.is_empty() {
-            // A question that the later version leaves open may have been answered in this one.
+            // A question that the later copy leaves open may have been answered in this one.
             match later.implied {
                 _ if self.order.is_empty() || self.implied.is_some() => {}
                 Some(language) if self.accepts(language) => later.add(language),

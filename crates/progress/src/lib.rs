@@ -5,7 +5,7 @@
 //! | File | Contents |
 //! | --- | --- |
 //! | `progress.toml` | Completed and skipped exercises, the current one, languages and plans. Replaced atomically. |
-//! | `progress.toml.bak` | The previous version of `progress.toml`. |
+//! | `progress.toml.bak` | The previous contents of `progress.toml`. |
 //! | `history.jsonl` | An append-only log with one line per verdict or event. |
 //! | `quiz.jsonl` | An append-only log of quiz ratings, managed by `QuizLog`. |
 //! | `attempts/TOPIC/NAME/TIME/` | Snapshots of files that passed or were about to be replaced. |

@@ -25,7 +25,7 @@ struct Line {
     at: Timestamp,
     card: String,
     rating: Rating,
-    /// The time of the card's rating that this one corrects. Versions that don't know this field
+    /// The time of the card's rating that this one corrects. Releases that don't know this field
     /// count both ratings.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     replaces: Option<Timestamp>,

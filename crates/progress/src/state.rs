@@ -270,7 +270,7 @@ impl Progress {
         }
     }
 
-    /// Merges in a version of the progress from another machine. Nothing is removed. The later of
+    /// Merges in a copy of the progress from another machine. Nothing is removed. The later of
     /// two passes wins, and for any other value that both have, ours does.
     pub(super) fn merge_copy(&mut self, mut copy: Progress) {
         for (name, theirs) in &copy.done {
@@ -284,7 +284,7 @@ impl Progress {
         *self = copy;
     }
 
-    /// Merges in a later version of the same progress. Nothing is removed, and `later` wins if both
+    /// Merges in a later copy of the same progress. Nothing is removed, and `later` wins if both
     /// have a value.
     pub(super) fn merge(&mut self, later: Progress) {
         if !later.course.is_empty() {

@@ -87,8 +87,8 @@ impl Store {
         })
     }
 
-    /// Finds the passing result for a given version of an exercise's files. That version either
-    /// passed, or was created by editing a passing version and later replaced. `hashes` lists every
+    /// Finds the passing result for a given revision of an exercise's files. That revision either
+    /// passed, or was created by editing a passing revision and later replaced. `hashes` lists every
     /// hash that the files may have been recorded under.
     ///
     /// # Errors

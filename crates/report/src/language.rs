@@ -70,12 +70,12 @@ pub fn roadmap_note(context: &Context, roadmap: &str) -> Option<String> {
         ));
     }
     sentences.extend(left_out(accepted, &optional));
-    sentences.extend(held_back_offer(context));
+    sentences.extend(new_versions_offer(context));
     Some(sentences.join(" "))
 }
 
 /// Offers the versions in a language to a learner who chose it before there were any.
-pub fn held_back_offer(context: &Context) -> Option<String> {
+pub fn new_versions_offer(context: &Context) -> Option<String> {
     let languages = &context.store.progress().languages;
     let language = languages.held_back()?;
     let exercises = context.course.exercises().iter();

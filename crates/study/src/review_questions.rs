@@ -1,4 +1,4 @@
-//! Lays out the questions at the end of a chapter, with their answers apart.
+//! Formats the questions at the end of a chapter separately from their answers.
 
 use backlings_base::text::escape_markdown;
 use backlings_course::{Course, CourseError, Section, Topic, questions};

@@ -32,7 +32,7 @@ pub fn lines(diff: &str, style: &Style) -> Vec<String> {
     escape_controls(diff).lines().map(paint).collect()
 }
 
-/// Compares one of the solution's files with the learner's version of it.
+/// Compares one of the solution's files with the learner's copy of it.
 pub fn with_solution(yours: &Sources, solution: &File, style: &Style) -> String {
     let own = yours.files.iter().find(|file| file.name == solution.name);
     let own = own

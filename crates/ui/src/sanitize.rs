@@ -22,7 +22,7 @@ pub fn one_line(text: &str, style: &Style) -> String {
 }
 
 fn line(raw: &str, color: bool) -> String {
-    // Progress bars use carriage returns to overwrite the line, so keep only the last version.
+    // Progress bars use carriage returns to overwrite the line, so keep only the final text.
     let seen = raw
         .trim_end_matches('\r')
         .rsplit('\r')

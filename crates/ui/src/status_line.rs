@@ -120,7 +120,7 @@ pub fn describe(step: &JudgeStep) -> String {
         JudgeStep::WaitingForCargo => {
             "waiting for another cargo process to release its lock".into()
         }
-        JudgeStep::PreviousVersion => "building the previous version".into(),
+        JudgeStep::PreviousRevision => "building the previous revision".into(),
         JudgeStep::Compiling => "compiling".into(),
         JudgeStep::StartingServer(server) => format!("starting {}", server.product()),
         JudgeStep::Testing { total: 0, .. } => "testing".into(),

@@ -194,7 +194,7 @@ impl EffectRunner {
                 let exercise = self.exercise(item);
                 let project = exercise.project().filter(|_| exercise.is_stage());
                 let action = format!(
-                    "Restored your version of {}",
+                    "Restored your code for {}",
                     project.unwrap_or(&exercise.name)
                 );
                 events = self.replaced(&saved, &action);
@@ -381,7 +381,7 @@ impl EffectRunner {
             return moved;
         };
         format!(
-            " The replaced version is saved in {}. Press u to restore it.{moved}",
+            " The replaced code is saved in {}. Press u to restore it.{moved}",
             self.workspace.display_path(path)
         )
     }

@@ -111,7 +111,7 @@ const MAIN: &[(&str, &[Binding])] = &[
         binding(&[Key::Char('p')], Action::Previous, "go to the previous exercise"),
         binding(&[Key::Char('l')], Action::List, "list the exercises and pick one"),
         binding(&[Key::Char('w')], Action::Agenda, "show this week's steps and what is due today"),
-        binding(&[Key::Char('x')], Action::Reset, "reset the exercise (asks first and saves your version)"),
+        binding(&[Key::Char('x')], Action::Reset, "reset the exercise (asks first and saves your code)"),
         binding(&[Key::Char('u')], Action::Restore, "undo the last reset (asks before replacing newer work)"),
         binding(&[Key::Char('?')], Action::Help, "show this help"),
         binding(&[Key::Char('q'), Key::Ctrl('c'), Key::Ctrl('d')], Action::Quit, "quit"),

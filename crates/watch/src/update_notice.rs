@@ -54,7 +54,7 @@ impl Installation {
         self.0
             .take_if(|(path, time)| modified(path) != Some(*time))?;
         Some(Notice::info(
-            "backlings was upgraded or moved. Quit and start it again to use the new version.",
+            "backlings was upgraded or moved. Quit and start it again to use the new release.",
         ))
     }
 }

@@ -100,7 +100,7 @@ impl Workspace {
         files
     }
 
-    /// Writes a configuration file. Returns notes about the learner's version, if it was saved.
+    /// Writes a configuration file. Returns notes about the learner's copy, if it was saved.
     pub(super) fn write_config_file(&self, file: File) -> anyhow::Result<Vec<String>> {
         let base = Contents::of(&self.base_dir(&file.name));
         let is_base = |_: &str, current: &Contents| base.bytes().is_some_and(|it| current.is(it));

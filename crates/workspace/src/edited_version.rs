@@ -1,7 +1,7 @@
 //! Decides which version of an exercise to judge when the learner edits one that isn't their default.
 //!
-//! A new edit is judged if the default version is untouched. An *old answer*, which was already there
-//! at a language switch or a reset, never is. Old answers are recognized by their contents, because
+//! A new edit is judged if the default version is untouched. An *inactive answer*, which was already there
+//! at a language switch or a reset, never is. Inactive answers are recognized by their contents, because
 //! Git and sync programs change modification times.
 
 use std::collections::BTreeSet;
@@ -14,8 +14,8 @@ use backlings_study::note::Note;
 
 use super::{Context, WorkingCopy, Workspace};
 
-/// The hashes of the old answers.
-type OldAnswers = BTreeSet<String>;
+/// The hashes of the inactive answers.
+type InactiveAnswers = BTreeSet<String>;
 
 /// Returns the versions that have their own files, other than this one.
 fn other_versions(exercise: &Exercise) -> impl Iterator<Item = Exercise> {
@@ -99,7 +99,7 @@ impl WorkingCopy<'_> {
     /// Fails if the workspace isn't writable.
     pub fn prefer_version(&self) -> Result<(), StateError> {
         let (workspace, course, exercise) = (self.workspace, self.course, self.exercise);
-        workspace.mark_as_old(course, other_versions(exercise))
+        workspace.mark_as_inactive(course, other_versions(exercise))
     }
 }
 
@@ -114,18 +114,18 @@ impl Workspace {
 
     fn has_new_edit(&self, course: &Course, version: &Exercise) -> bool {
         let hash = self.answer_hash(course, version);
-        hash.is_some_and(|hash| !self.is_old(&hash))
+        hash.is_some_and(|hash| !self.is_inactive(&hash))
     }
 
-    pub(super) fn has_old_answer(&self, course: &Course, version: &Exercise) -> bool {
+    pub(super) fn has_inactive_answer(&self, course: &Course, version: &Exercise) -> bool {
         let hash = self.answer_hash(course, version);
-        hash.is_some_and(|hash| self.is_old(&hash))
+        hash.is_some_and(|hash| self.is_inactive(&hash))
     }
 
-    /// Without a readable record, any answer may be an old one.
-    fn is_old(&self, hash: &str) -> bool {
-        let old = self.old_answers_file().read().ok().flatten();
-        old.is_none_or(|old| old.contains(hash))
+    /// Without a readable record, any answer may be inactive.
+    fn is_inactive(&self, hash: &str) -> bool {
+        let hashes = self.inactive_answers_file().read().ok().flatten();
+        hashes.is_none_or(|it| it.contains(hash))
     }
 
     /// Hashes a version's editable files, unless they are untouched. The hash survives renaming the
@@ -141,34 +141,34 @@ impl Workspace {
         })
     }
 
-    /// Records that the code in these versions is an old answer from now on.
-    pub(super) fn mark_as_old(
+    /// Records that the code in these versions is an inactive answer from now on.
+    pub(super) fn mark_as_inactive(
         &self,
         course: &Course,
         versions: impl IntoIterator<Item = Exercise>,
     ) -> Result<(), StateError> {
         let versions = versions.into_iter();
         let hashes = Vec::from_iter(versions.filter_map(|it| self.answer_hash(course, &it)));
-        if hashes.is_empty() && self.tracks_old_answers() {
+        if hashes.is_empty() && self.tracks_inactive_answers() {
             return Ok(());
         }
-        let (file, lock) = (self.old_answers_file(), self.state_dir().lock()?);
-        let mut old = file.read()?.unwrap_or_default();
-        old.extend(hashes);
-        file.write(&lock, &old)
+        let (file, lock) = (self.inactive_answers_file(), self.state_dir().lock()?);
+        let mut inactive = file.read()?.unwrap_or_default();
+        inactive.extend(hashes);
+        file.write(&lock, &inactive)
     }
 
-    /// Marks the code in every version that isn't selected as an old answer.
-    pub(super) fn mark_unselected_as_old(&self, course: &Course) -> Result<(), StateError> {
-        self.mark_as_old(course, course.exercises().iter().flat_map(other_versions))
+    /// Marks the code in every version that isn't selected as an inactive answer.
+    pub(super) fn mark_unselected_as_inactive(&self, course: &Course) -> Result<(), StateError> {
+        self.mark_as_inactive(course, course.exercises().iter().flat_map(other_versions))
     }
 
     /// Returns `false` for a workspace that only earlier releases have opened.
-    pub(super) fn tracks_old_answers(&self) -> bool {
-        !matches!(self.old_answers_file().read(), Ok(None))
+    pub(super) fn tracks_inactive_answers(&self) -> bool {
+        !matches!(self.inactive_answers_file().read(), Ok(None))
     }
 
-    pub(super) fn old_answers_file(&self) -> StateFile<OldAnswers> {
+    pub(super) fn inactive_answers_file(&self) -> StateFile<InactiveAnswers> {
         StateFile::at(self.state().join("old-answers.json"))
     }
 }

@@ -1,6 +1,6 @@
-//! Reads and writes exercise files in a workspace, and tracks their base versions.
+//! Reads and writes exercise files in a workspace, and tracks their base copies.
 //!
-//! A file's *base version* is the course's copy as backlings last installed it. Base versions are
+//! A file's *base copy* is the course's file as backlings last installed it. Base copies are
 //! stored in `.backlings/laid` and let us distinguish the learner's changes from the course's.
 
 use std::convert::Infallible;
@@ -23,27 +23,32 @@ impl Workspace {
         self.root.join(exercise.dir())
     }
 
-    /// Returns the directory that contains an exercise's base versions.
-    pub(super) fn base_dir(&self, exercise_dir: &str) -> PathBuf {
-        self.root.join(STATE).join("laid").join(exercise_dir)
+    /// Returns the directory of the base copies, which mirrors the workspace.
+    pub(super) fn base_root(&self) -> PathBuf {
+        self.root.join(STATE).join("laid")
     }
 
-    /// Writes a course file into a new workspace and saves it as the base version.
+    /// Returns the directory that contains an exercise's base copies.
+    pub(super) fn base_dir(&self, exercise_dir: &str) -> PathBuf {
+        self.base_root().join(exercise_dir)
+    }
+
+    /// Writes a course file into a new workspace and saves it as the base copy.
     pub(super) fn install_file(&self, exercise: &Exercise, file: &File) -> io::Result<()> {
         let bytes = self.with_new_seed(exercise, file).bytes;
         write(&self.dir(exercise).join(&file.name), &bytes)?;
-        self.save_base_version(exercise, file)
+        self.save_base_copy(exercise, file)
     }
 
-    /// Saves a course file as the base version.
-    pub(super) fn save_base_version(&self, exercise: &Exercise, file: &File) -> io::Result<()> {
+    /// Saves a course file as the base copy.
+    pub(super) fn save_base_copy(&self, exercise: &Exercise, file: &File) -> io::Result<()> {
         write(
             &self.base_path(exercise, &exercise.dir(), &file.name),
             &file.bytes,
         )
     }
 
-    /// Returns the path of the base version of a file, if the exercise is installed in `dir`. The
+    /// Returns the path of the base copy of a file, if the exercise is installed in `dir`. The
     /// forwarders are the same in every exercise, so they share theirs.
     pub(super) fn base_path(&self, exercise: &Exercise, dir: &str, name: &str) -> PathBuf {
         let is_shared = self.is_forwarder(exercise, name);
@@ -51,18 +56,18 @@ impl Workspace {
             .join(name)
     }
 
-    pub(super) fn has_base_version(&self, exercise: &Exercise, name: &str) -> bool {
+    pub(super) fn has_base_copy(&self, exercise: &Exercise, name: &str) -> bool {
         self.base_path(exercise, &exercise.dir(), name).exists()
     }
 
-    /// Reads the base version of an exercise's file.
-    pub(super) fn base_version(&self, exercise: &Exercise, name: &str) -> Option<Vec<u8>> {
+    /// Reads the base copy of an exercise's file.
+    pub(super) fn base_copy(&self, exercise: &Exercise, name: &str) -> Option<Vec<u8>> {
         fs::read(self.base_path(exercise, &exercise.dir(), name)).ok()
     }
 
-    /// Returns whether `bytes` is the base version of an exercise's file, apart from formatting.
+    /// Returns whether `bytes` is the base copy of an exercise's file, apart from formatting.
     pub(super) fn matches_base(&self, exercise: &Exercise, name: &str, bytes: &[u8]) -> bool {
-        let base = self.base_version(exercise, name);
+        let base = self.base_copy(exercise, name);
         base.is_some_and(|base| is_equivalent(name, &base, bytes))
             || self.is_neutral_stub(exercise, name, bytes)
     }
@@ -113,7 +118,7 @@ impl Workspace {
             is_untouched: &|name, current| {
                 let name = base_name(name);
                 let is = |original: Option<Vec<u8>>| original.is_some_and(|it| current.is(&it));
-                is(self.base_version(exercise, name)) || is(self.neutral_version(exercise, name))
+                is(self.base_copy(exercise, name)) || is(self.neutral_base_copy(exercise, name))
             },
         };
         self.overwrite(&change, store)
@@ -134,7 +139,7 @@ impl Workspace {
     }
 }
 
-/// An earlier update may have written a file's base version next to it, as `NAME.new`.
+/// An earlier update may have written a file's base copy next to it, as `NAME.new`.
 fn base_name(name: &str) -> &str {
     name.strip_suffix(".new").unwrap_or(name)
 }

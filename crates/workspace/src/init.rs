@@ -160,7 +160,7 @@ fn populate(dir: &Path, course: &Course, options: &InitOptions) -> Result<Create
     fs::create_dir_all(dir.join("solutions"))?;
     for (path, text) in workspace.config_files() {
         write(&dir.join(path), text.as_bytes())?;
-        write(&workspace.state().join("laid").join(path), text.as_bytes())?;
+        write(&workspace.base_root().join(path), text.as_bytes())?;
     }
     write(&dir.join(AGENTS), assistants::INSTRUCTIONS)?;
     for stage in first_stages(course) {
@@ -168,7 +168,7 @@ fn populate(dir: &Path, course: &Course, options: &InitOptions) -> Result<Create
     }
     add_readme(&workspace)?;
     workspace.install_shared_files(course)?;
-    workspace.mark_as_old(course, [])?;
+    workspace.mark_as_inactive(course, [])?;
     workspace.record_installed(course)?;
     // Write the progress last, once all other files are in place.
     let (mut store, _) = Store::open(&workspace.state())?;

@@ -174,7 +174,7 @@ impl Context {
         })?;
         self.follow_languages()?;
         if before != self.store.progress().languages.accepted() {
-            self.workspace.mark_unselected_as_old(&self.course)?;
+            self.workspace.mark_unselected_as_inactive(&self.course)?;
         }
         Ok(())
     }
@@ -225,8 +225,8 @@ impl Context {
         notes
     }
 
-    /// Gives the learner the versions that were held back, except where they have started another.
-    pub fn accept_held_back(&mut self) -> anyhow::Result<()> {
+    /// Gives the learner the new versions in their language, except where they have started another.
+    pub fn accept_new_versions(&mut self) -> anyhow::Result<()> {
         self.require_no_coding_mock()?;
         self.store.update(|it| it.languages.accept_held_back())?;
         self.follow_languages()?;

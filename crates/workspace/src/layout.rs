@@ -114,7 +114,7 @@ impl Workspace {
         files.retain(|file| {
             let is_omitted = layout.omits(version, &file.name)
                 || layout != Layout::Full && course.withholds(version, &file.name);
-            !is_omitted || self.has_base_version(version, &file.name)
+            !is_omitted || self.has_base_copy(version, &file.name)
         });
         for file in &mut files {
             if self.is_forwarder(version, &file.name) {

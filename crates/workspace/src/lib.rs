@@ -78,7 +78,7 @@ pub use seed::has_new_cause;
 pub use source_clone::SourceClone;
 pub use spoilers::Spoilers;
 pub use ticket::TicketRepository;
-pub use update::course_version::older_course_warning;
+pub use update::course_release::older_course_warning;
 pub use update::renames::current_names;
 pub use update::{Change, plan_update, update};
 pub use working_copy::WorkingCopy;

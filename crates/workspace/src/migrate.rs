@@ -5,7 +5,7 @@
 //! progress file is parsed.
 
 use backlings_course::Exercise;
-use backlings_study::kept_places;
+use backlings_study::roadmap_migration;
 
 use super::Context;
 
@@ -34,7 +34,9 @@ fn from_0_11(context: &mut Context) -> anyhow::Result<()> {
     });
     if saved.is_ok() {
         context.follow_languages()?;
-        context.workspace.mark_unselected_as_old(&context.course)?;
+        context
+            .workspace
+            .mark_unselected_as_inactive(&context.course)?;
     }
     Ok(())
 }
@@ -42,9 +44,11 @@ fn from_0_11(context: &mut Context) -> anyhow::Result<()> {
 /// Up to release 0.12, only the selected version of an exercise was tested, so the code in the
 /// others must not be mistaken for a new answer.
 fn from_0_12(context: &mut Context) -> anyhow::Result<()> {
-    if !context.workspace.tracks_old_answers() {
+    if !context.workspace.tracks_inactive_answers() {
         // Until this succeeds, every answer counts as old.
-        let _ = context.workspace.mark_unselected_as_old(&context.course);
+        let _ = context
+            .workspace
+            .mark_unselected_as_inactive(&context.course);
     }
     Ok(())
 }
@@ -73,8 +77,9 @@ fn from_former_roadmaps(context: &mut Context) -> anyhow::Result<()> {
     let former = course.former_roadmaps()?;
     if context.store.progress().roadmap_revision.unwrap_or(0) < former.revision {
         let was_installed = |it: &Exercise| root.join(it.shared_dir()).is_dir();
-        let _ = (context.store)
-            .update(|progress| kept_places::record(course, progress, &former, was_installed));
+        let _ = (context.store).update(|progress| {
+            roadmap_migration::migrate(course, progress, &former, was_installed)
+        });
     }
     Ok(())
 }

@@ -114,7 +114,7 @@ struct Steps<'a> {
 }
 
 impl Workspace {
-    /// Saves the learner's versions of the affected files, then deletes and writes the files.
+    /// Saves the learner's copies of the affected files, then deletes and writes the files.
     ///
     /// Files are copied into a snapshot. Anything that a snapshot can't hold, such as a large or
     /// unreadable file or a directory, is moved next to the snapshots without being read. A file

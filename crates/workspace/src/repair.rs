@@ -13,7 +13,7 @@ impl Workspace {
         let mut notices = QuizLog::merge_conflict_copies(&state);
         notices.extend(self.hint_order_file().repair(&state));
         notices.extend(self.tips_file().repair(&state));
-        notices.extend(self.old_answers_file().repair(&state));
+        notices.extend(self.inactive_answers_file().repair(&state));
         notices.extend(mocks.repair(&state));
         for dir in [self.state(), mocks.dir(), self.state().join("attempts")] {
             notices.extend(dir_copy_notices(&dir, |copy| {

@@ -14,7 +14,7 @@ use super::formatting::is_equivalent;
 use super::overwrite::Saved;
 use super::project::replace::Replacement;
 use super::record::record_reset;
-use super::update::course_version::{StartingFiles, older_course_warning};
+use super::update::course_release::{StartingFiles, older_course_warning};
 use super::{Context, TicketRepository, WorkingCopy};
 use crate::go_module::install_go_module;
 use crate::python_kit::install_python_kit;
@@ -64,7 +64,7 @@ impl WorkingCopy<'_> {
                     workspace.record_installed(course)?;
                     format!("{name} was updated")
                 }
-                Contents::Missing if !workspace.has_base_version(exercise, name) => {
+                Contents::Missing if !workspace.has_base_copy(exercise, name) => {
                     format!("{name} was added")
                 }
                 Contents::Missing => format!("{name} was missing and has been restored"),
@@ -81,7 +81,7 @@ impl WorkingCopy<'_> {
                 None => note,
             });
             notes.extend(saved.moved_notes(workspace));
-            workspace.save_base_version(exercise, file)?;
+            workspace.save_base_copy(exercise, file)?;
         }
         Ok(notes)
     }
@@ -161,8 +161,8 @@ impl WorkingCopy<'_> {
         let files: Vec<_> = files.collect();
         let saved = workspace.write_exercise_files(exercise, &files, &edited, why, store)?;
         for file in &original_files {
-            // If this fails, the stale base version only makes the next update more conservative.
-            let _ = workspace.save_base_version(exercise, file);
+            // If this fails, the stale base copy only makes the next update more conservative.
+            let _ = workspace.save_base_copy(exercise, file);
         }
         Ok(saved)
     }

@@ -156,10 +156,10 @@ impl WorkingCopy<'_> {
         Ok(saved)
     }
 
-    /// Returns the base versions of the files that the learner edits.
+    /// Returns the base copies of the files that the learner edits.
     fn base_files(&self) -> Vec<File> {
         let (workspace, exercise) = (self.workspace, self.exercise);
-        let base = |name: &String| Some(File::new(name, workspace.base_version(exercise, name)?));
+        let base = |name: &String| Some(File::new(name, workspace.base_copy(exercise, name)?));
         exercise.files.iter().filter_map(base).collect()
     }
 }

@@ -80,7 +80,7 @@ impl SourceClone {
         for version in course.exercises().iter().flat_map(Exercise::versions) {
             for (name, path) in stubs(version).filter(|it| clone.is_edited(version, &it.1)) {
                 let committed = git::run(&clone.dir, &["show", &format!("HEAD:{path}")]).ok();
-                let original = committed.or_else(|| workspace.base_version(version, name));
+                let original = committed.or_else(|| workspace.base_copy(version, name));
                 originals.extend(original.map(|bytes| (path, bytes)));
             }
         }

@@ -96,8 +96,8 @@ impl Workspace {
             let failed = || format!("cannot install {}", self.display_path(&path));
             if matches!(Contents::of(&path), Contents::Missing) && !path.is_symlink() {
                 self.install_file(version, &file).with_context(failed)?;
-            } else if !self.has_base_version(version, &file.name) {
-                (self.save_base_version(version, &file)).with_context(failed)?;
+            } else if !self.has_base_copy(version, &file.name) {
+                (self.save_base_copy(version, &file)).with_context(failed)?;
             }
         }
         Ok(())
@@ -134,7 +134,7 @@ impl Workspace {
         let tests = version.tests_file();
         let names = version.files.iter().chain(&version.given).chain([&tests]);
         let last = names.rev().find(|name| !layout.omits(version, name));
-        last.is_none_or(|name| self.has_base_version(version, name))
+        last.is_none_or(|name| self.has_base_copy(version, name))
     }
 
     /// Returns the selected versions that [`Self::install_selected_versions`] would install.

@@ -103,7 +103,7 @@ impl Inner {
             return Err(error(io::ErrorKind::AlreadyExists));
         }
         self.nodes.push(node);
-        self.versions.push(0);
+        self.generations.push(0);
         let node = self.nodes.len() - 1;
         self.change(folder, vec![(name, Some(node))]);
         Ok(())
@@ -128,7 +128,7 @@ impl Inner {
         }
         let file = self.find(path)?;
         self.content(file)?;
-        self.versions[file] += 1;
+        self.generations[file] += 1;
         if let Node::File { live, .. } = &mut self.nodes[file] {
             live.extend(bytes);
         }
@@ -144,7 +144,7 @@ impl Disk for Machine {
         Ok(Stat {
             folder: matches!(inner.nodes[node], Node::Folder { .. }),
             len: len as u64,
-            modified: Some(SystemTime::UNIX_EPOCH + Duration::from_millis(inner.versions[node])),
+            modified: Some(SystemTime::UNIX_EPOCH + Duration::from_millis(inner.generations[node])),
             id: node as u64,
         })
     }

@@ -30,7 +30,7 @@ pub enum Step {
 }
 
 /// The contents of an exercise's files.
-type Version = Vec<(String, Vec<u8>)>;
+type Revision = Vec<(String, Vec<u8>)>;
 
 /// The guarantees that must survive any crash.
 #[derive(Clone, Default, PartialEq, Eq, PartialOrd, Ord)]
@@ -40,10 +40,10 @@ pub struct Guarantees {
     done: BTreeMap<&'static str, BTreeSet<Option<String>>>,
     /// The minimum and maximum number of hints shown for each exercise.
     hints: BTreeMap<&'static str, (u32, u32)>,
-    /// The versions that were saved as snapshots.
-    saved: Vec<(&'static str, Version)>,
+    /// The revisions that were saved as snapshots.
+    saved: Vec<(&'static str, Revision)>,
     /// The latest edit of each exercise, which must be in its files or in a snapshot.
-    typed: BTreeMap<&'static str, Version>,
+    typed: BTreeMap<&'static str, Revision>,
     current: BTreeSet<Option<&'static str>>,
     clock: i64,
 }
@@ -160,7 +160,7 @@ impl Learner {
     }
 
     fn pass(&mut self, exercise: &'static str, at: Timestamp) -> Result<(), StateError> {
-        let version = self.version(exercise)?;
+        let revision = self.revision(exercise)?;
         let hash = format!("{:08x}", self.guarantees.clock);
         self.guarantees.allow(exercise, Some(hash.clone()));
         let (compile, run) = (Duration::from_millis(80), Duration::from_millis(3));
@@ -172,10 +172,10 @@ impl Learner {
             compile,
             run,
         };
-        self.store.pass(&passed, &version)?;
+        self.store.pass(&passed, &revision)?;
         self.guarantees.done.insert(exercise, [Some(hash)].into());
         if self.store.take_notices().is_empty() {
-            self.guarantees.saved.push((exercise, version));
+            self.guarantees.saved.push((exercise, revision));
         }
         Ok(())
     }
@@ -184,13 +184,13 @@ impl Learner {
     /// survive.
     fn edit(&mut self, exercise: &'static str) -> Result<(), StateError> {
         self.guarantees.typed.remove(exercise);
-        let text = format!("version {}", self.guarantees.clock);
+        let text = format!("revision {}", self.guarantees.clock);
         for name in names(exercise) {
             let path = file(exercise, &name);
             replace(&self.machine, Path::new(&path), text.as_bytes())?;
         }
-        let version = self.version(exercise)?;
-        self.guarantees.typed.insert(exercise, version);
+        let revision = self.revision(exercise)?;
+        self.guarantees.typed.insert(exercise, revision);
         Ok(())
     }
 
@@ -202,7 +202,7 @@ impl Learner {
         at: Timestamp,
         files: &[(String, Vec<u8>)],
     ) -> Result<(), StateError> {
-        let old = self.version(exercise)?;
+        let old = self.revision(exercise)?;
         self.store
             .save_snapshot(&folder(exercise), &old, why, at, "")?;
         self.guarantees.saved.push((exercise, old));
@@ -213,8 +213,8 @@ impl Learner {
     }
 
     /// Reads the current contents of the exercise's files.
-    fn version(&self, exercise: &str) -> Result<Version, StateError> {
-        let mut version = Vec::new();
+    fn revision(&self, exercise: &str) -> Result<Revision, StateError> {
+        let mut revision = Vec::new();
         for name in names(exercise) {
             let path = file(exercise, &name);
             let mut bytes = Vec::new();
@@ -225,10 +225,10 @@ impl Learner {
                     path: path.into(),
                     source,
                 })?;
-            version.push((name, bytes));
+            revision.push((name, bytes));
         }
-        version.sort();
-        Ok(version)
+        revision.sort();
+        Ok(revision)
     }
 
     /// Asserts that every guarantee is met.
@@ -253,25 +253,25 @@ impl Learner {
             self.guarantees.current.iter().any(|name| *name == current),
             "current is {current:?}"
         );
-        self.check_versions();
+        self.check_revisions();
     }
 
-    fn check_versions(&self) {
+    fn check_revisions(&self) {
         for exercise in EXERCISES {
             let mut found = Vec::new();
             for snapshot in self.store.snapshots(&folder(exercise)).unwrap() {
                 assert!(!snapshot.why.is_empty(), "{snapshot:?} is not complete");
                 found.push(self.store.load(&snapshot).unwrap());
             }
-            for (_, version) in self
+            for (_, revision) in self
                 .guarantees
                 .saved
                 .iter()
                 .filter(|(of, _)| *of == exercise)
             {
-                assert!(found.contains(version), "{exercise}: {version:?} is lost");
+                assert!(found.contains(revision), "{exercise}: {revision:?} is lost");
             }
-            let files = self.version(exercise).unwrap();
+            let files = self.revision(exercise).unwrap();
             if let Some(typed) = self.guarantees.typed.get(exercise) {
                 let there = files == *typed || found.contains(typed);
                 assert!(there, "{exercise}: {typed:?} is lost");
@@ -280,7 +280,7 @@ impl Learner {
             for (_, bytes) in &files {
                 let text = String::from_utf8_lossy(bytes);
                 assert!(
-                    text == "todo!()" || text.starts_with("version "),
+                    text == "todo!()" || text.starts_with("revision "),
                     "{text:?}"
                 );
             }

@@ -1,7 +1,7 @@
 //! An in-memory machine that can crash or return a disk error at any operation.
 //!
-//! Every file and directory has two versions: the live one that processes see, and the durable one
-//! that survives a power failure. `sync` and `sync_dir` make the live version durable. Without
+//! Every file and directory has two copies: the live one that processes see, and the durable one
+//! that survives a power failure. `sync` and `sync_dir` make the live copy durable. Without
 //! them, a crash can leave any state between the two.
 
 use std::collections::BTreeMap;
@@ -118,7 +118,7 @@ impl Change {
 pub(super) struct Inner {
     pub(super) nodes: Vec<Node>,
     /// The number of times each node has changed.
-    pub(super) versions: Vec<u64>,
+    pub(super) generations: Vec<u64>,
     pub(super) pending: Vec<Change>,
     pub(super) fault: Option<Fault>,
     pub(super) operations: Vec<Operation>,
@@ -142,7 +142,7 @@ impl Machine {
 
     fn of(nodes: Vec<Node>) -> Self {
         Self(Arc::new(Mutex::new(Inner {
-            versions: vec![0; nodes.len()],
+            generations: vec![0; nodes.len()],
             nodes,
             pending: Vec::new(),
             fault: None,

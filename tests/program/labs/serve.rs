@@ -60,7 +60,7 @@ fn restarts_on_the_same_port_and_survives_errors() {
     assert_eq!(fetch(&first), "hello");
 
     project.save("greeter", &server("42"));
-    let screen = terminal.wait_for_text("The previous version is still running");
+    let screen = terminal.wait_for_text("The previous build is still running");
     assert!(screen.contains("mismatched types"), "{screen}");
     assert_eq!(fetch(&first), "hello");
 

@@ -31,7 +31,7 @@ fn without_a_terminal_only_yes_replaces_an_unedited_script() {
     let project = outdated_project();
     for args in [&["update"][..], &["update", "--dry-run", "--yes"]] {
         let output = project.succeed(args);
-        assert_has(&output, "new version of projects/counter/build.sh");
+        assert_has(&output, "an update for projects/counter/build.sh");
         assert_has(&output, "update --yes");
         assert_eq!(project.read_own("build.sh"), OLD);
     }

@@ -1,4 +1,4 @@
-//! Tests the stages that take a project to production: their servers, their previous version, and
+//! Tests the stages that take a project to production: their servers, their previous revision, and
 //! the whole system under `serve` and `inspect`.
 
 use std::fs;
@@ -11,10 +11,10 @@ use crate::support::pty::Terminal;
 use crate::support::pty::eventually;
 use crate::support::{TestProject, assert_has, one_line, stdout, write};
 
-/// Ignored tests that report what a version of the project prints, and whether there is a server.
+/// Ignored tests that report what a revision of the project prints, and whether there is a server.
 const SYSTEM: &str = r#"
-fn output(version: &str) -> String {
-    let variable = |name| std::env::var(format!("BACKLINGS_{version}_{name}")).unwrap();
+fn output(revision: &str) -> String {
+    let variable = |name| std::env::var(format!("BACKLINGS_{revision}_{name}")).unwrap();
     let mut command = Command::new(variable("START"));
     let output = command.current_dir(variable("DIR")).env("PORT", "0").stdout(Stdio::piped());
     let mut child = output.spawn().unwrap();
@@ -129,7 +129,7 @@ fn one_server_serves_a_stage_and_its_regression_tests() {
 }
 
 #[test]
-fn the_previous_version_is_the_code_that_the_stage_began_from() {
+fn the_previous_revision_is_the_code_that_the_stage_began_from() {
     let project = TestProject::with_script_project();
     project.extend_stage(
         "two",
@@ -163,7 +163,7 @@ fn the_previous_version_is_the_code_that_the_stage_began_from() {
     }
     assert!(!project.read_own("node_modules/builds").contains("previous"));
 
-    // The reference grew from its own previous version, which is compiled and listens on a port.
+    // The reference grew from its own previous revision, which is compiled and listens on a port.
     project.succeed(&["solution", "three", "--spoil", "--take", "--language=rust"]);
     let (_, output) = run("two", "");
     assert_has(&output, "left: \"listening on ");

@@ -12,9 +12,9 @@ const HELPERS: &str = r#"fn setting(name: &str) -> String {
     std::env::var(format!("BACKLINGS_{name}")).unwrap()
 }
 
-fn reply(version: &str) -> String {
+fn reply(revision: &str) -> String {
     let mut command = std::process::Command::new("sh");
-    command.arg("main.sh").current_dir(setting(&format!("{version}_DIR")));
+    command.arg("main.sh").current_dir(setting(&format!("{revision}_DIR")));
     String::from_utf8(command.output().unwrap().stdout).unwrap()
 }
 
@@ -26,11 +26,11 @@ fn says_it() {
 const REGRESSION_TEST: &str = r#"
 #[test]
 fn your_regression_test_fails_on_the_original_code() {
-    let passes = |version| {
+    let passes = |revision| {
         let test = setting("PROJECT_TEST");
         let mut command = std::process::Command::new(test.lines().next().unwrap());
         command.args(test.lines().skip(1)).current_dir(setting("PROJECT_DIR"));
-        command.env("REPLY", reply(version)).status().unwrap().success()
+        command.env("REPLY", reply(revision)).status().unwrap().success()
     };
     assert!(passes("PROJECT") && !passes("PREVIOUS"), "add a regression test");
 }

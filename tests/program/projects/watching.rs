@@ -159,7 +159,7 @@ fn serve_restarts_the_project_on_a_save_and_leaves_nothing_running() {
     assert_has(&fetch(address).unwrap(), "\r\n\r\nmine");
 
     write(&project.own("src/main.rs"), &rust("one"));
-    eventually("the new version", || {
+    eventually("the new build", || {
         fetch(address).is_ok_and(|response| response.ends_with("mine one"))
     });
     // The tests can run while the service does.

@@ -256,7 +256,7 @@ fn a_mistyped_rating_can_be_replaced_during_and_after_the_session() {
         assert_eq!(schedule["last_rating"], rating);
         assert_eq!(schedule["times_rated"], 1);
     }
-    // Earlier versions require these fields on every line.
+    // Earlier releases require these fields on every line.
     for line in fs::read_to_string(log(&project)).unwrap().lines() {
         let line: Value = serde_json::from_str(line).unwrap();
         assert!(

@@ -574,7 +574,7 @@ fn the_hint_for_a_known_mistake_is_shown_first_and_only_once() {
     assert!(hint.contains("Check the return value."), "{hint}");
     let next = project.stdout_of(&["hint", "first"]);
     assert!(next.contains("hint 1 of 2"), "{next}");
-    // Once the code changes, the mistake recognized in the previous version no longer applies.
+    // Once the code changes, the mistake recognized in the previous save no longer applies.
     project.verdict("first");
     project.save("first", "pub fn answer() -> u32 {\n    38\n}");
     let next = project.stdout_of(&["hint", "first"]);

@@ -155,7 +155,7 @@ fn reset_asks_for_confirmation_and_can_be_undone() {
         answer("one", 9)
     );
     watch.send("xy");
-    watch.wait_for_text("The replaced version is saved in");
+    watch.wait_for_text("The replaced code is saved in");
     watch.wait_for_text("Not started");
     assert_eq!(
         fs::read_to_string(workspace.file("one")).unwrap(),
@@ -184,7 +184,7 @@ fn undo_asks_before_replacing_newer_work() {
     workspace.save("one", 8);
     watch.wait_for_text("left: 8");
     watch.send("u");
-    watch.wait_for_text("Restore an older version of one?");
+    watch.wait_for_text("Restore an older snapshot of one?");
     watch.send("n");
     watch.wait_for_text("Nothing was replaced.");
     assert_eq!(
@@ -193,13 +193,13 @@ fn undo_asks_before_replacing_newer_work() {
     );
     watch.send("uy");
     watch.wait_for_text("left: 9");
-    // Returning to the newer version needs no confirmation.
+    // Returning to the newer code needs no confirmation.
     watch.send("u");
     watch.wait_for_text("left: 8");
 }
 
 #[test]
-fn a_course_version_mismatch_is_reported_once() {
+fn a_course_release_mismatch_is_reported_once() {
     let workspace = Workspace::new();
     let course = workspace
         .root()
@@ -220,11 +220,11 @@ fn a_course_version_mismatch_is_reported_once() {
         .output()
         .unwrap();
     assert!(updated.status.success(), "{updated:?}");
-    // After the revert, the workspace recognizes the course as a version that it has already
+    // After the revert, the workspace recognizes the course as a release that it has already
     // replaced.
     fs::write(course.join("tests.rs"), tests).unwrap();
     let watch = workspace.watch(&[]);
-    watch.wait_for_text("contains a newer version of the course");
+    watch.wait_for_text("contains a newer release of the course");
 }
 
 #[test]

@@ -15,7 +15,7 @@ fn watch_mode_reports_an_upgrade_and_keeps_working() {
     let watch = Terminal::run(&workspace.root(), Command::new(&program));
     watch.wait_for_text("Not started");
     fs::remove_file(&program).unwrap();
-    fs::write(&program, "another version").unwrap();
+    fs::write(&program, "another release").unwrap();
     watch.wait_for_text("backlings was upgraded");
     watch.send("z");
     watch.wait_for_text("Press Enter to return");

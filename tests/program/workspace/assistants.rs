@@ -16,9 +16,9 @@ fn update_never_turns_inline_suggestions_off() {
     let new = fs::read_to_string(&path).unwrap();
     assert_has(&new, OFF);
     let released = new.replace(&format!("    {OFF},\n"), "");
-    for (own, laid) in [(&new.replace(OFF, ON), &new), (&released, &released)] {
+    for (own, installed) in [(&new.replace(OFF, ON), &new), (&released, &released)] {
         write(&path, own);
-        write(&base, laid);
+        write(&base, installed);
         project.succeed(&["update"]);
         assert_eq!(&fs::read_to_string(&path).unwrap(), own);
     }

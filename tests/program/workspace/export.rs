@@ -44,7 +44,7 @@ fn a_server_that_includes_another_solution_runs_with_plain_cargo() {
 }
 
 #[test]
-fn an_exercise_with_other_files_exports_the_learners_version() {
+fn an_exercise_with_other_files_exports_the_learners_copy() {
     let mut query = Exercise::answer("query").with_toml("kind = \"files\"\nfiles = [\"q.sql\"]\n");
     let tests = "#[test]\nfn selects() {\n    assert!(include_str!(\"q.sql\").contains('1'));\n}\n";
     query.files = vec![

@@ -75,14 +75,14 @@ fn an_embedded_edit_becomes_the_stub_only_if_it_is_meant_for_the_course() {
 #[test]
 fn without_git_run_names_both_copies_and_the_workspace_keeps_the_original() {
     let (project, name) = (clone(), "bracket_check.rs");
-    let laid = project.workspace().join(".backlings/laid");
-    write(&laid.join(DIR).join(name), ORIGINAL);
+    let base = project.workspace().join(".backlings/laid");
+    write(&base.join(DIR).join(name), ORIGINAL);
     edit(&project, name, &embedded(name));
     project.succeed(&["reset", "bracket_check", "--yes"]);
     assert_eq!(read(&project.workspace(), name), ORIGINAL);
 
-    // Updating the tests records the course's version.
-    for root in [&laid, &project.workspace()] {
+    // Updating the tests records the course's release.
+    for root in [&base, &project.workspace()] {
         write(&root.join(DIR).join("tests.rs"), "fn old() {}");
     }
     // The note doesn't depend on the verdict, so don't spend time on compiling.
@@ -92,11 +92,11 @@ fn without_git_run_names_both_copies_and_the_workspace_keeps_the_original() {
     let edited = format!("You edited ./{DIR}/{name}");
     assert_has_all(&text, &[&edited, &format!("is workspace/{DIR}/{name}.")]);
 
-    let courses = fs::read_to_string(laid.join("courses")).unwrap();
+    let courses = fs::read_to_string(base.join("courses")).unwrap();
     assert_has(&courses, "uncommitted");
     let reverted = backlings::course::Course::official().unwrap();
     let earlier = courses.replace("uncommitted", &reverted.bundle().fingerprint().unwrap());
-    write(&laid.join("courses"), &(earlier + &courses));
+    write(&base.join("courses"), &(earlier + &courses));
     assert!(!backlings_workspace::Workspace::at(&project.workspace()).is_newer_than(&reverted));
 }
 

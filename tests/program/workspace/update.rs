@@ -86,7 +86,7 @@ fn changes_from_the_learner_and_the_course_are_merged() {
 }
 
 #[test]
-fn a_conflict_keeps_the_learners_version() {
+fn a_conflict_keeps_the_learners_copy() {
     let project = TestProject::new(&[exercise("first", STUB)]);
     let mine = fs::read_to_string(project.file("first"))
         .unwrap()
@@ -172,7 +172,7 @@ fn a_retired_exercise_keeps_its_files_and_progress() {
     let text = update(&project);
     assert!(text.contains("retire"), "{text}");
     assert!(project.file("gone").is_file());
-    // Progress on an unknown exercise is kept, because another version of the course may have it.
+    // Progress on an unknown exercise is kept, because another release of the course may have it.
     let progress =
         fs::read_to_string(project.workspace().join(".backlings/progress.toml")).unwrap();
     assert!(progress.contains("[done.gone]"), "{progress}");
@@ -315,7 +315,7 @@ fn an_older_course_does_not_overwrite_newer_files() {
     }
     let project = TestProject::new(&[old()]);
     project.write_course(&[new]);
-    // Updating a single file is enough to record which version of the course the workspace has.
+    // Updating a single file is enough to record which release of the course the workspace has.
     assert_eq!(project.verdict("first").0, 1);
     let tests = project.folder("first").join("tests.rs");
     let newer = fs::read_to_string(&tests).unwrap();

@@ -49,9 +49,9 @@ pub struct ProjectTests {
     pub project: String,
     /// Whether the tests run the project's `test` command.
     pub learner_tests: bool,
-    /// Whether the tests also start the version of the project that the exercise began from.
+    /// Whether the tests also start the revision of the project that the exercise began from.
     pub previous_version: bool,
-    /// If set, only the tests whose names contain this string start the previous version.
+    /// If set, only the tests whose names contain this string start the previous revision.
     pub previous_version_tests: Option<String>,
 }
 

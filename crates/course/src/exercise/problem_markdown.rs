@@ -13,7 +13,7 @@ impl Course {
 }
 
 impl Exercise {
-    /// Returns the leading comment of `stub`, a version of the main file, as Markdown.
+    /// Returns the leading comment of `stub`, the text of the main file, as Markdown.
     pub fn problem_in(&self, stub: &str) -> String {
         let file = self.main_file();
         let header =

@@ -36,7 +36,7 @@ impl Course {
         language: Language,
     ) -> Result<Vec<Vec<File>>, CourseError> {
         let mut files = self.starter(stage, language)?;
-        let mut versions = vec![files.clone()];
+        let mut revisions = vec![files.clone()];
         for stage in stage
             .project()
             .into_iter()
@@ -48,15 +48,18 @@ impl Course {
                 if !stage.is_optional_stage() {
                     files.clone_from(&after);
                 }
-                versions.push(after);
+                revisions.push(after);
             }
         }
-        Ok(versions)
+        Ok(revisions)
     }
 }
 
-/// Returns the [`text_hash`] of the README in each version of a project.
-pub fn readme_hashes(versions: &[Vec<File>]) -> BTreeSet<String> {
-    let readmes = versions.iter().flatten().filter(|file| file.name == README);
+/// Returns the [`text_hash`] of the README in each revision of a project.
+pub fn readme_hashes(revisions: &[Vec<File>]) -> BTreeSet<String> {
+    let readmes = revisions
+        .iter()
+        .flatten()
+        .filter(|file| file.name == README);
     readmes.map(|file| text_hash(&file.text())).collect()
 }

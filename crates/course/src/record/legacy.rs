@@ -16,7 +16,7 @@ pub const LEGACY_RECORD_FILES: [&str; 3] =
 const STUB: &str = "(stub)";
 
 #[derive(Deserialize)]
-struct Proof {
+struct LegacyRecord {
     compiler: String,
     proved: BTreeMap<String, VerifiedTarget>,
 }
@@ -43,10 +43,10 @@ pub(super) fn read(bundle: &Bundle, dir: &str) -> Result<Option<Record>, CourseE
 
 /// Returns `None` if the file is missing or invalid, in which case nothing counts as verified.
 fn verification(bundle: &Bundle, path: &str) -> Option<Verification> {
-    let proof: Proof = toml::from_str(&bundle.text(path).ok()?).ok()?;
+    let legacy: LegacyRecord = toml::from_str(&bundle.text(path).ok()?).ok()?;
     Some(Verification {
-        compiler: proof.compiler,
-        targets: proof.proved,
+        compiler: legacy.compiler,
+        targets: legacy.proved,
         ..Verification::default()
     })
 }

@@ -104,7 +104,7 @@ fn articles_are_sorted() {
 "#;
 
 /// Returns the source for one save. `mark` makes it unique, and `right` selects whether it passes.
-pub(super) fn version(mark: u32, right: bool) -> String {
+pub(super) fn source(mark: u32, right: bool) -> String {
     let wrong = if right { "" } else { " + 1" };
     SOURCE
         .replace("MARK: u32 = 0", &format!("MARK: u32 = {mark}"))
@@ -115,7 +115,7 @@ pub(super) fn version(mark: u32, right: bool) -> String {
 /// which only the first test calls.
 pub(super) fn noisy(mark: u32, print: &str) -> String {
     const COUNT: &str = "        self.counts.get(article)";
-    version(mark, false).replace(COUNT, &format!("        {print}\n{COUNT}"))
+    source(mark, false).replace(COUNT, &format!("        {print}\n{COUNT}"))
 }
 
 /// Returns the marker that appears in the test output of the failing code.
@@ -166,8 +166,8 @@ fn exercise(dir: &Path, topic: &str, name: &str) -> anyhow::Result<()> {
     );
     save(&own.join("exercise.toml"), spec)?;
     save(&own.join("tests.rs"), TESTS)?;
-    save(&own.join(format!("{name}.rs")), version(0, true))?;
-    save(&solution.join(format!("{name}.rs")), version(0, true))?;
+    save(&own.join(format!("{name}.rs")), source(0, true))?;
+    save(&solution.join(format!("{name}.rs")), source(0, true))?;
     save(&solution.join("after.md"), "That proved it.\n")?;
     Ok(())
 }

@@ -139,7 +139,7 @@ fn time_saves(
         stdout(&mut cargo).map(|_| start.elapsed())
     };
 
-    // A version that fails at startup fills the caches without running the regression tests.
+    // A revision that fails at startup fills the caches without running the regression tests.
     let warm_up = edit("assert_eq!(std::env::args().count(), 0);")?;
     plain_build(&warm_up)?;
     fs::write(&own, warm_up)?;

@@ -78,7 +78,7 @@ pub(super) fn measure(
     let failing = saves(&text, FAILED)?;
     let (before, after) = text
         .split_once(GAP)
-        .with_context(|| format!("{version} has an unexpected version of {EXERCISE}"))?;
+        .with_context(|| format!("{version} has unexpected code in {EXERCISE}"))?;
     let passing = saves(&format!("{before}{FILLED}{GAP}{after}"), PASSED)?;
     terminal.send("q")?;
     let of = |samples: &Samples, what: &str| {

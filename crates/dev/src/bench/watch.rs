@@ -73,7 +73,7 @@ impl WatchProcess {
         settle(&self.terminal, Duration::from_secs(5));
     }
 
-    /// Saves a unique version of the source file and returns the time until its verdict appears.
+    /// Saves a unique revision of the source file and returns the time until its verdict appears.
     fn verdict(
         &mut self,
         text: impl Fn(u32) -> String,
@@ -91,11 +91,11 @@ impl WatchProcess {
     }
 
     fn passing(&mut self) -> anyhow::Result<Duration> {
-        self.verdict(|mark| fixture::version(mark, true), |_| PASSED.into())
+        self.verdict(|mark| fixture::source(mark, true), |_| PASSED.into())
     }
 
     fn failing(&mut self) -> anyhow::Result<Duration> {
-        self.verdict(|mark| fixture::version(mark, false), fixture::mark)
+        self.verdict(|mark| fixture::source(mark, false), fixture::mark)
     }
 
     /// Returns the compile time plus the test time of the last verdict, in milliseconds.
@@ -123,7 +123,7 @@ fn verdicts(
     // Warm up, so that one-time setup isn't measured.
     process.failing()?;
     process.passing()?;
-    baseline.measure(&fixture::version(0, false))?;
+    baseline.measure(&fixture::source(0, false))?;
     for sample in 0..plan.samples {
         on(&format!(
             "save to verdict, {} of {}",
@@ -140,7 +140,7 @@ fn verdicts(
             // The history truncates both times to whole milliseconds, which loses 1 ms in total on
             // average.
             overhead.push(millis(time) - process.last_judged()? - 1.0);
-            alone.push_time(baseline.measure(&fixture::version(process.mark, passing))?);
+            alone.push_time(baseline.measure(&fixture::source(process.mark, passing))?);
         }
     }
     let mut rows = Vec::new();

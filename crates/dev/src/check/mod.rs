@@ -296,13 +296,13 @@ impl Checker<'_> {
         let parity_jobs = checks.iter().enumerate().map(|(index, check)| ParityJob {
             index,
             exercise: check.exercise,
-            versions: plan::parity_versions(check, &self.options.scope),
+            cases: plan::parity_cases(check, &self.options.scope),
         });
         let parity_jobs: Vec<ParityJob<'_>> = parity_jobs
-            .filter(|job| !job.versions.is_empty() && can_run(job.exercise))
+            .filter(|job| !job.cases.is_empty() && can_run(job.exercise))
             .filter(|job| job.exercise.is_cargo_target() || !job.exercise.runner().uses_cargo())
             .collect();
-        let (mut done, total) = (0, parity_jobs.iter().map(|it| it.versions.len()).sum());
+        let (mut done, total) = (0, parity_jobs.iter().map(|it| it.cases.len()).sum());
         let mut apply = |command: &str, comparisons: Vec<ParityResult>| {
             for comparison in comparisons {
                 let results = &mut results[comparison.index];

@@ -6,7 +6,7 @@ use super::Options;
 use super::exercise_check::ExerciseCheck;
 use super::finding::Rule;
 use super::target::{Target, TargetKind};
-use super::verify::cargo_parity::Version;
+use super::verify::cargo_parity::Case;
 
 /// The sampling interval: `--sample` reruns about 1 in N of the verified wrong answers.
 const SAMPLE_RATE: u64 = 16;
@@ -79,9 +79,9 @@ pub(super) fn schedule(check: &mut ExerciseCheck<'_>, options: &Options) {
     }
 }
 
-/// Returns the versions to compare with `cargo test`. By default these are the stub, the solution
+/// Returns the cases to compare with `cargo test`. By default these are the stub, the solution
 /// and one wrong answer, unless they were already compared.
-pub(super) fn parity_versions<'s>(check: &'s ExerciseCheck<'_>, scope: &Scope) -> Vec<Version<'s>> {
+pub(super) fn parity_cases<'s>(check: &'s ExerciseCheck<'_>, scope: &Scope) -> Vec<Case<'s>> {
     let seed = match scope {
         Scope::Sample(seed) => seed,
         _ => "",
@@ -89,14 +89,14 @@ pub(super) fn parity_versions<'s>(check: &'s ExerciseCheck<'_>, scope: &Scope) -
     let comparable = |target: &'s Target| {
         let result = check.results.get(&target.kind)?;
         let is_blocking = |rule| rule != Rule::Agreement;
-        let version = Version {
+        let case = Case {
             kind: &target.kind,
             files: &target.files,
             outcome: &result.outcome,
             confirmed: result.cargo,
         };
         let clean = !result.findings.iter().any(|found| is_blocking(found.rule));
-        (clean && version.terminates()).then_some((target, version))
+        (clean && case.terminates()).then_some((target, case))
     };
     let (wrong, own): (Vec<_>, Vec<_>) = check
         .targets
@@ -110,17 +110,17 @@ pub(super) fn parity_versions<'s>(check: &'s ExerciseCheck<'_>, scope: &Scope) -
     let own = own
         .into_iter()
         .filter(|(_, it)| reruns_all || !it.confirmed);
-    let mut selected: Vec<Version<'_>> = own.map(|(.., version)| version).collect();
+    let mut selected: Vec<Case<'_>> = own.map(|(.., case)| case).collect();
     if scope.is_full() {
         let wrong = wrong
             .into_iter()
             .filter(|(_, it)| reruns_all || !it.confirmed);
-        selected.extend(wrong.map(|(.., version)| version));
+        selected.extend(wrong.map(|(.., case)| case));
     } else if reruns_all || !wrong.iter().any(|(_, it)| it.confirmed) {
         let drawn = wrong
             .into_iter()
             .min_by_key(|(target, ..)| draw(seed, &check.exercise.name, target));
-        selected.extend(drawn.map(|(.., version)| version));
+        selected.extend(drawn.map(|(.., case)| case));
     }
     selected
 }

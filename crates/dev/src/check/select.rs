@@ -39,7 +39,7 @@ pub fn languages(course: &Course, terms: &[String]) -> Vec<Language> {
 }
 
 /// Returns the default sampling seed: the commit hash, so that each commit gets a different sample.
-/// Outside a git repository, it falls back to the backlings version.
+/// Outside a git repository, it falls back to the backlings release.
 pub fn default_seed(dir: &Path) -> String {
     let commit = stdout(&mut git::command(dir, &["rev-parse", "HEAD"]));
     commit.map_or(env!("CARGO_PKG_VERSION").into(), |it| it.trim().into())

@@ -85,7 +85,7 @@ pub struct MutantRunner<'a> {
 
 /// What the tests made of one mutant.
 #[derive(PartialEq, Eq)]
-enum Fate {
+enum MutantOutcome {
     Caught,
     TimedOut,
     Unviable,
@@ -145,7 +145,7 @@ impl MutantRunner<'_> {
         let judge = judge.with_plan(TestPlan::interactive(None, false));
         let solution = self.course.solution(exercise)?;
         let stubs = self.course.original_files(exercise)?;
-        if self.test(&judge, exercise, solution.clone())? != Fate::Survived {
+        if self.test(&judge, exercise, solution.clone())? != MutantOutcome::Survived {
             bail!("the unmodified solution does not pass");
         }
         let dir = self.state.join("mutants").join(worker.to_string());
@@ -165,10 +165,10 @@ impl MutantRunner<'_> {
                 let mut files = solution.clone();
                 files[index].bytes = mutant.apply(&code)?.into_bytes();
                 match self.test(&judge, exercise, files)? {
-                    Fate::Caught => score.caught += 1,
-                    Fate::TimedOut => score.timeouts += 1,
-                    Fate::Unviable => score.unviable += 1,
-                    Fate::Survived => score.survivors.push(mutant.into_survivor()),
+                    MutantOutcome::Caught => score.caught += 1,
+                    MutantOutcome::TimedOut => score.timeouts += 1,
+                    MutantOutcome::Unviable => score.unviable += 1,
+                    MutantOutcome::Survived => score.survivors.push(mutant.into_survivor()),
                 }
             }
         }
@@ -176,7 +176,12 @@ impl MutantRunner<'_> {
     }
 
     /// Judges `files`, and cancels the run as soon as a test fails.
-    fn test(&self, judge: &Judge, exercise: &Exercise, files: Vec<File>) -> anyhow::Result<Fate> {
+    fn test(
+        &self,
+        judge: &Judge,
+        exercise: &Exercise,
+        files: Vec<File>,
+    ) -> anyhow::Result<MutantOutcome> {
         let (sources, cancel) = (Sources::from_files(files), Cancel::new());
         let mut on = |step| {
             if matches!(step, JudgeStep::Failed(_)) {
@@ -185,14 +190,14 @@ impl MutantRunner<'_> {
         };
         let kind = match judge.judge(self.course, exercise, &sources, &cancel, &mut on) {
             Ok(verdict) => verdict.kind,
-            Err(Cancelled) => return Ok(Fate::Caught),
+            Err(Cancelled) => return Ok(MutantOutcome::Caught),
         };
         match kind {
-            VerdictKind::Passed => Ok(Fate::Survived),
-            VerdictKind::CompileFailed => Ok(Fate::Unviable),
-            VerdictKind::TimedOut { .. } => Ok(Fate::TimedOut),
+            VerdictKind::Passed => Ok(MutantOutcome::Survived),
+            VerdictKind::CompileFailed => Ok(MutantOutcome::Unviable),
+            VerdictKind::TimedOut { .. } => Ok(MutantOutcome::TimedOut),
             VerdictKind::Environment { what, .. } => bail!(what),
-            _ => Ok(Fate::Caught),
+            _ => Ok(MutantOutcome::Caught),
         }
     }
 

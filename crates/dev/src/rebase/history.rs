@@ -1,4 +1,4 @@
-//! Reads earlier versions of a solution from git.
+//! Reads earlier revisions of a solution from git.
 
 use std::path::Path;
 
@@ -25,7 +25,7 @@ impl<'a> History<'a> {
         }))
     }
 
-    /// Returns the committed versions of an exercise's solution, newest first.
+    /// Returns the committed revisions of an exercise's solution, newest first.
     pub(super) fn solutions(&self, exercise: &Exercise) -> anyhow::Result<Vec<Vec<File>>> {
         let commits = match &self.commit {
             Some(commit) => commit.clone(),
@@ -37,17 +37,17 @@ impl<'a> History<'a> {
                 String::from_utf8_lossy(&log.unwrap_or_default()).into_owned()
             }
         };
-        let versions = commits
+        let revisions = commits
             .lines()
             .map(|commit| self.solution(exercise, commit));
-        versions.filter_map(Result::transpose).collect()
+        revisions.filter_map(Result::transpose).collect()
     }
 
     /// Returns the solution at a commit with that commit's problem statement, so that line numbers
     /// match.
     fn solution(&self, exercise: &Exercise, commit: &str) -> anyhow::Result<Option<Vec<File>>> {
         if exercise.edits_project() {
-            // A stage's solution isn't stored as files, so there is no earlier version to read.
+            // A stage's solution isn't stored as files, so there is no earlier revision to read.
             return Ok(None);
         }
         let read = |dir: String, name: &String| -> anyhow::Result<Option<File>> {

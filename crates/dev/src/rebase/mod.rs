@@ -26,7 +26,7 @@ pub enum Outcome {
 pub enum RebaseError {
     #[error(transparent)]
     Invalid(#[from] WrongAnswerError),
-    #[error("the diff does not apply to any committed version of the solution either")]
+    #[error("the diff does not apply to any committed revision of the solution either")]
     NoBase,
     #[error("the solution and the mistake both changed {file} at `{code}`")]
     Conflict { file: String, code: String },

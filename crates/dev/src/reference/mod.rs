@@ -30,17 +30,17 @@ impl Reference<'_> {
     /// Creates the repository in `dir`, which must not exist. Returns the number of stages in it.
     pub fn check_out(&self, dir: &Path) -> anyhow::Result<usize> {
         let (course, language) = (self.course, self.language);
-        let mut versions = vec![(STARTER, course.starter(self.stages[0], language)?)];
+        let mut revisions = vec![(STARTER, course.starter(self.stages[0], language)?)];
         for stage in &self.stages {
             if course.has_reference(stage, language) {
-                versions.push((&stage.name, course.reference_after(stage, language)?));
+                revisions.push((&stage.name, course.reference_after(stage, language)?));
             }
         }
         init(dir)?;
-        for (subject, files) in &versions {
+        for (subject, files) in &revisions {
             commit(dir, AUTHOR, subject, files)?;
         }
-        Ok(versions.len() - 1)
+        Ok(revisions.len() - 1)
     }
 
     /// Writes the diffs of the repository in `dir` to the course in `course_dir`. Returns the
@@ -58,7 +58,7 @@ impl Reference<'_> {
         let stages = stages.map(|it| (&*it.name, Course::changes_path(it, self.language)));
         let mut targets = [(STARTER, starter)].into_iter().chain(stages);
 
-        let (mut versions, mut diffs) = (Vec::new(), Vec::new());
+        let (mut revisions, mut diffs) = (Vec::new(), Vec::new());
         for &(commit, subject) in &commits {
             let (expected, path) = targets
                 .next()
@@ -69,19 +69,19 @@ impl Reference<'_> {
                  repository needs one commit for the starter and then one for each stage"
             );
             let after = files_of(dir, commit)?;
-            let diff = patch::diff(versions.last().map_or(&[], Vec::as_slice), &after);
+            let diff = patch::diff(revisions.last().map_or(&[], Vec::as_slice), &after);
             ensure!(!diff.is_empty(), "the commit \"{subject}\" changes nothing");
             diffs.push((path, diff));
-            versions.push(after);
+            revisions.push(after);
         }
-        self.retire(&versions, course_dir)?;
+        self.retire(&revisions, course_dir)?;
         for (path, diff) in diffs {
             save(&course_dir.join(path), diff.as_bytes())?;
         }
         Ok(commits.len() - 1)
     }
 
-    /// Records the READMEs and the code that the `new` versions replace, because learners may still
+    /// Records the READMEs and the code that the `new` revisions replace, because learners may still
     /// have them.
     fn retire(&self, new: &[Vec<File>], course_dir: &Path) -> anyhow::Result<()> {
         let (course, first) = (self.course, self.stages[0]);
@@ -95,9 +95,9 @@ impl Reference<'_> {
             .map(|it| course.reference_after(it, self.language));
         let starter = course.starter(first, self.language);
         let old = Vec::from_iter([starter].into_iter().chain(stages).flatten());
-        let hashes = |versions: &[Vec<File>]| {
-            let mut hashes = readme_hashes(versions);
-            hashes.extend(versions.iter().skip(1).map(|files| code_hash(files)));
+        let hashes = |revisions: &[Vec<File>]| {
+            let mut hashes = readme_hashes(revisions);
+            hashes.extend(revisions.iter().skip(1).map(|files| code_hash(files)));
             hashes
         };
         for hash in hashes(&old).difference(&hashes(new)) {

@@ -4,7 +4,7 @@ use super::names::{canonical, directories, extension, is_portable, split};
 use super::snapshot::{self, Reviews};
 use super::target::{Target, text, under};
 use super::text::declares_module;
-use super::{Answer, Doubt, Finder, Finding};
+use super::{Answer, Finder, Finding, ReviewFlag};
 use crate::extract::{Contents, Found, INSIDE};
 use crate::verdict::GradeVerdict;
 
@@ -81,19 +81,19 @@ impl<'f> Attempt<'f> {
         if let Ok(answer) = &finding.answer
             && let Some(others) = passed_over(target, answer, &similar)
         {
-            finding.note(Doubt::UnlessPassed, format!("did not use {others}"));
+            finding.note(ReviewFlag::UnlessPassed, format!("did not use {others}"));
         }
         if let Ok(answer) = &finding.answer
             && let Some(files) = self.left_out(target, answer)
         {
             let note = format!("skipped {files} (a colon isn't allowed in an exercise's files)");
-            finding.note(Doubt::UnlessPassed, note);
+            finding.note(ReviewFlag::UnlessPassed, note);
         }
         if let Some(warnings) = self.contents.describe_warnings() {
-            finding.note(Doubt::UnlessPassed, warnings);
+            finding.note(ReviewFlag::UnlessPassed, warnings);
         }
         if let Some(hidden) = self.contents.describe_hidden() {
-            finding.note(Doubt::None, hidden);
+            finding.note(ReviewFlag::Never, hidden);
         }
         finding
     }
@@ -204,7 +204,7 @@ impl<'f> Attempt<'f> {
             answer.path
         );
         let mut finding = Finding::new(Ok(answer));
-        finding.note(Doubt::UnlessPassed, note);
+        finding.note(ReviewFlag::UnlessPassed, note);
         Some(finding)
     }
 
@@ -248,27 +248,27 @@ impl<'f> Attempt<'f> {
             Err(reason) => return Some(Finding::unreadable(reason)),
         };
         let rival = self.rivals(target).next();
-        let (doubt, remark) = if !weaker.is_empty() {
+        let (flag, remark) = if !weaker.is_empty() {
             let others = paths(weaker.iter().map(|it| it.file));
-            (Doubt::Always, format!(", which differs from {others}"))
+            (ReviewFlag::Always, format!(", which differs from {others}"))
         } else if too_many {
             let remark = format!(", one of more than {MAX_CANDIDATES} copies");
-            (Doubt::Always, remark)
+            (ReviewFlag::Always, remark)
         } else if first.evidence == Evidence::Contents {
             let remark = " because its contents match the exercise";
-            (Doubt::UnlessPassed, remark.into())
+            (ReviewFlag::UnlessPassed, remark.into())
         } else if let Some(rival) = rival.filter(|_| !target.encloses(&path)) {
             let remark = format!(", which could also be meant for {}", rival.exercise.name);
-            (Doubt::UnlessPassed, remark)
+            (ReviewFlag::UnlessPassed, remark)
         } else if let Some(stub) = stub.filter(|it| it.rank(target) <= first.rank(target)) {
             let remark = format!(" instead of the starting code in {}", stub.file.path);
-            (Doubt::UnlessPassed, remark)
+            (ReviewFlag::UnlessPassed, remark)
         } else if first.evidence == Evidence::SimilarName {
-            (Doubt::None, String::new())
+            (ReviewFlag::Never, String::new())
         } else {
             return Some(finding);
         };
-        finding.note(doubt, format!("used {path}{remark}"));
+        finding.note(flag, format!("used {path}{remark}"));
         Some(finding)
     }
 
@@ -317,18 +317,18 @@ impl<'f> Attempt<'f> {
             .collect();
         if !unknown.is_empty() {
             finding.note(
-                Doubt::Always,
+                ReviewFlag::Always,
                 format!("did not recognize {}", paths(unknown.into_iter())),
             );
         } else if !self.contents.is_empty() && self.claimed.iter().all(Vec::is_empty) {
-            finding.doubt = Doubt::Always;
+            finding.flag = ReviewFlag::Always;
         }
         let saved = stubs
             .first()
             .and_then(|it| snapshot::last_pass(target, &it.file.path, &self.contents.found));
         if let Some(saved) = saved {
             finding.note(
-                Doubt::Always,
+                ReviewFlag::Always,
                 format!(
                     "the exercise was reset; an earlier answer is in {}",
                     saved.path

@@ -39,13 +39,13 @@ pub struct Finding {
     pub answer: Result<Answer, (GradeVerdict, String)>,
     /// How the answer was chosen, if that isn't obvious.
     pub notes: Vec<String>,
-    pub doubt: Doubt,
+    pub flag: ReviewFlag,
 }
 
 /// When the teacher should check a finding.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
-pub enum Doubt {
-    None,
+pub enum ReviewFlag {
+    Never,
     /// A pass proves that the right file was chosen.
     UnlessPassed,
     Always,
@@ -56,19 +56,19 @@ impl Finding {
         Self {
             answer,
             notes: Vec::new(),
-            doubt: Doubt::None,
+            flag: ReviewFlag::Never,
         }
     }
 
     fn unreadable(reason: String) -> Self {
         Self {
-            doubt: Doubt::Always,
+            flag: ReviewFlag::Always,
             ..Self::new(Err((GradeVerdict::Unreadable, reason)))
         }
     }
 
-    fn note(&mut self, doubt: Doubt, note: String) {
-        self.doubt = self.doubt.max(doubt);
+    fn note(&mut self, flag: ReviewFlag, note: String) {
+        self.flag = self.flag.max(flag);
         self.notes.push(note);
     }
 
@@ -154,7 +154,7 @@ impl<'a> Finder<'a> {
                 if finding.is_missing() && !earlier.is_missing() {
                     *finding = earlier;
                     let note = "the latest attempt has no answer, so an earlier attempt was used";
-                    finding.note(Doubt::Always, note.into());
+                    finding.note(ReviewFlag::Always, note.into());
                 }
             }
         }

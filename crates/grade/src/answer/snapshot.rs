@@ -38,7 +38,7 @@ impl<'f> Reviews<'f> {
     }
 }
 
-/// Returns the last passing version of the exercise file at `path`, or else the version that a
+/// Returns the last passing snapshot of the exercise file at `path`, or else the one that a
 /// review replaced.
 pub(super) fn last_pass(target: &Target<'_>, path: &str, all: &[Found]) -> Option<Answer> {
     let root = workspace(path)?;

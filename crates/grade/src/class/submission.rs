@@ -61,16 +61,14 @@ fn attempts(entries: &[(Label<'_>, &Item)]) -> Vec<Vec<Part>> {
     for entries in entries.chunk_by(|(one, _), (two, _)| one.attempt == two.attempt) {
         let first = attempts.len();
         attempts.push(Vec::new());
-        let mut versions: HashMap<String, usize> = HashMap::new();
+        let mut ages: HashMap<String, usize> = HashMap::new();
         for (label, item) in entries {
             let (name, age) = match label.role {
                 Role::Receipt => continue,
                 Role::Container => (None, 0),
                 Role::File(name) if label.upload == 0 => (Some(name.into()), 0),
                 Role::File(name) => {
-                    let age = versions
-                        .entry(without_version(name))
-                        .and_modify(|it| *it += 1);
+                    let age = ages.entry(without_counter(name)).and_modify(|it| *it += 1);
                     (Some(name.into()), *age.or_default())
                 }
             };
@@ -87,9 +85,9 @@ fn attempts(entries: &[(Label<'_>, &Item)]) -> Vec<Vec<Part>> {
 }
 
 /// Removes the number that Canvas adds to a file name it has seen before, as in `lru-2.rs`.
-fn without_version(name: &str) -> String {
+fn without_counter(name: &str) -> String {
     let parts = name.split('.').map(|part| match part.rsplit_once('-') {
-        Some((stem, version)) if is_number(version) => stem,
+        Some((stem, counter)) if is_number(counter) => stem,
         _ => part,
     });
     parts.collect::<Vec<_>>().join(".")

@@ -8,7 +8,7 @@ use serde::Serialize;
 
 use super::csv::cell;
 use super::{GradeFormat, detail, tags};
-use crate::{Class, Doubt, Finder, Finding, GradeVerdict, Student};
+use crate::{Class, Finder, Finding, GradeVerdict, ReviewFlag, Student};
 
 #[derive(Serialize)]
 struct Plan<'a> {
@@ -37,8 +37,8 @@ impl<'a> Choice<'a> {
         };
         Self {
             exercise: &exercise.name,
-            flagged: finding.doubt == Doubt::Always
-                || finding.doubt == Doubt::UnlessPassed && file.is_none(),
+            flagged: finding.flag == ReviewFlag::Always
+                || finding.flag == ReviewFlag::UnlessPassed && file.is_none(),
             file,
             verdict,
             reason,

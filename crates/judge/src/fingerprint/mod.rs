@@ -118,7 +118,7 @@ impl<'a> Fingerprints<'a> {
     }
 
     /// Identifies a verdict: the exercise's fingerprint, the submitted code, the
-    /// [compiler](crate::Judge::compiler) and the backlings version.
+    /// [compiler](crate::Judge::compiler) and the backlings release.
     pub fn verdict(exercise: ContentHash, answer: &Sources, compiler: &str) -> String {
         let release = env!("CARGO_PKG_VERSION");
         let context = format!("{exercise} {} {compiler} {release}", answer.hash);

@@ -23,8 +23,8 @@ pub enum Unavailable {
     Missing(PathBuf),
     #[error("{} doesn't run ({cause})", path.display())]
     Broken { path: PathBuf, cause: String },
-    #[error("{} belongs to another version of backlings", .0.display())]
-    OtherVersion(PathBuf),
+    #[error("{} belongs to another release of backlings", .0.display())]
+    OtherRelease(PathBuf),
 }
 
 impl From<Unavailable> for EnvironmentError {
@@ -37,7 +37,7 @@ impl From<Unavailable> for EnvironmentError {
             Unavailable::Broken { .. } => {
                 "check that the file is executable and not quarantined, or reinstall backlings"
             }
-            Unavailable::OtherVersion(_) => {
+            Unavailable::OtherRelease(_) => {
                 "if backlings was upgraded while it was running, restart it; otherwise, reinstall it"
             }
         };
@@ -75,7 +75,7 @@ impl Program {
             cause: "it doesn't list its contents".into(),
         })?;
         if values("version ").next() != Some(VERSION) {
-            return Err(Unavailable::OtherVersion(path.into()));
+            return Err(Unavailable::OtherRelease(path.into()));
         }
         Ok(Self {
             path: path.into(),

@@ -34,7 +34,7 @@ const ENDLESS_LINE_CHARS: usize = 200;
 /// lines of its output are the problem and the remedy.
 const UNAVAILABLE: Termination = Termination::Exited(ExitKind::Code(69));
 
-/// Everything that is needed to build one version of a project.
+/// Everything that is needed to build one revision of a project.
 #[derive(Clone)]
 pub(super) struct Build {
     pub(super) supervisor: Supervisor,
@@ -63,9 +63,9 @@ pub(super) enum Place {
     },
     /// A directory in the cache, for a course's references and wrong answers.
     Checkout,
-    /// The previous version's directory in the cache.
+    /// The previous revision's directory in the cache.
     Previous {
-        /// The current version's target directory.
+        /// The current revision's target directory.
         dependencies: PathBuf,
         is_learners: bool,
     },

@@ -138,7 +138,7 @@ impl Build {
         if let Place::Previous { dependencies, .. } = &self.place
             && names_executable
         {
-            // Cargo keeps the output of a workspace wrapper separate, so the two versions share
+            // Cargo keeps the output of a workspace wrapper separate, so the two revisions share
             // their dependencies and nothing else.
             set_env(&mut env, "CARGO_BUILD_BUILD_DIR", dependencies);
             set_env(&mut env, "RUSTC_WORKSPACE_WRAPPER", "env");

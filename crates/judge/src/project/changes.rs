@@ -236,7 +236,7 @@ pub enum Cause {
     Undecided,
 }
 
-/// Explains the difference between two versions of the learner's project. `state` is the
+/// Explains the difference between two revisions of the learner's project. `state` is the
 /// workspace's state directory. The files below `data_dir`, a relative path, are the service's.
 pub fn cause_of_change(
     state: &Path,

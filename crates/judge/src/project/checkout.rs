@@ -1,4 +1,4 @@
-//! Writes a version of a project that exists only in memory, such as a reference, to a directory.
+//! Writes a revision of a project that exists only in memory, such as a reference, to a directory.
 
 use std::collections::{BTreeMap, HashMap};
 use std::path::Path;

@@ -4,7 +4,7 @@ use std::env;
 
 use backlings_course::{Course, Exercise};
 
-use super::previous::Version;
+use super::previous::Revision;
 use super::service::Service;
 use crate::toolchain::Overrides;
 use crate::{Request, set_env};
@@ -58,7 +58,7 @@ pub(super) fn for_service(course: &Course, stage: &Exercise, service: &Service) 
 pub(super) fn for_tests(
     request: &Request<'_>,
     service: &Service,
-    previous: Option<&Version>,
+    previous: Option<&Revision>,
 ) -> Overrides {
     let (judge, course, stage) = (request.judge, request.course, request.exercise);
     let (current, previous) = (&service.start, previous.map(|it| &it.start));
@@ -75,19 +75,19 @@ pub(super) fn for_tests(
         // The target directory stays as it is, because that is where the tests were built.
         set_env(&mut overrides, "BACKLINGS_PROJECT_TEST", test.to_lines());
     } else {
-        // The path is relative, so that each version uses its own directory.
+        // The path is relative, so that each revision uses its own directory.
         set_env(&mut overrides, "CARGO_TARGET_DIR", "target");
     }
-    for (version, start) in [("PROJECT", Some(current)), ("PREVIOUS", previous)] {
+    for (revision, start) in [("PROJECT", Some(current)), ("PREVIOUS", previous)] {
         if let Some(start) = start {
             set_env(
                 &mut overrides,
-                &format!("BACKLINGS_{version}_DIR"),
+                &format!("BACKLINGS_{revision}_DIR"),
                 &start.dir,
             );
             set_env(
                 &mut overrides,
-                &format!("BACKLINGS_{version}_START"),
+                &format!("BACKLINGS_{revision}_START"),
                 start.to_lines(),
             );
         }

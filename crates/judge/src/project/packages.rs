@@ -1,4 +1,4 @@
-//! Gives a project's previous version the installed packages and local files of the current one.
+//! Gives a project's previous revision the installed packages and local files of the current one.
 //!
 //! They are copied, because a build command such as `npm ci` or `uv sync` would change the
 //! learner's own through a link.
@@ -18,7 +18,7 @@ const PACKAGE_DIRS: [&str; 3] = ["node_modules", "vendor", "deps"];
 const MAX_SCRIPT_BYTES: u64 = 64 << 10;
 
 /// Copies what a build needs, but isn't source code, from `project` to `to`. Other ignored
-/// directories start empty, because they may hold the current version's build output.
+/// directories start empty, because they may hold the current revision's build output.
 pub(super) fn copy_ignored(project: &Path, to: &Path) -> io::Result<()> {
     let listing = list_project(project).map_err(io::Error::other)?;
     for path in listing.dirs.iter().flat_map(|dir| entries(dir)) {
@@ -84,8 +84,8 @@ fn copy_tree(from: &Path, to: &Path) -> io::Result<()> {
 fn relocate(venv: &Path, project: &Path, to: &Path) -> io::Result<()> {
     let project = project.canonicalize()?;
     let (old, new) = (project.to_string_lossy(), to.to_string_lossy());
-    let versions = entries(&venv.join("lib")).into_iter();
-    let dirs = versions.map(|dir| dir.join("site-packages"));
+    let interpreters = entries(&venv.join("lib")).into_iter();
+    let dirs = interpreters.map(|dir| dir.join("site-packages"));
     for path in dirs.chain([venv.join("bin")]).flat_map(|dir| entries(&dir)) {
         let found = path.symlink_metadata()?;
         if found.is_file()

@@ -1,7 +1,7 @@
-//! Builds the version of a project that a stage began from, for tests that run it next to the
+//! Builds the revision of a project that a stage began from, for tests that run it next to the
 //! current one, as a rolling deploy does.
 //!
-//! A ticket's previous version is its original code. A pull request hasn't been released, so only
+//! A ticket's previous revision is its original code. A pull request hasn't been released, so only
 //! the learner's regression test gets its original code, and the other tests get the main branch.
 
 use std::fs;
@@ -21,14 +21,14 @@ use crate::{
     EnvironmentError, Judge, JudgeError, JudgeStep, ProjectTree, Request, Sources, read_project,
 };
 
-/// A previous version that is ready to start.
-pub(super) struct Version {
+/// A previous revision that is ready to start.
+pub(super) struct Revision {
     pub(super) start: Command,
     /// Tells the learner if the code isn't their own.
     pub(super) note: Option<String>,
 }
 
-/// Where a previous version comes from.
+/// Where a previous revision comes from.
 enum Origin {
     /// The learner's own code, in this directory.
     Own(PathBuf),
@@ -40,12 +40,12 @@ enum Origin {
     MainBranch,
 }
 
-/// Returns the previous version for `stage`, which is built on first use.
-pub(super) fn version(
+/// Returns the previous revision for `stage`, which is built on first use.
+pub(super) fn revision(
     request: &Request<'_>,
     current: &Service,
     selection: &Selection,
-) -> Result<Version, JudgeError> {
+) -> Result<Revision, JudgeError> {
     let (judge, stage) = (request.judge, request.exercise);
     let (origin, files) = match stage.ticket() {
         Some(_) => choose_for_ticket(request.course, stage, selection)?,
@@ -69,7 +69,7 @@ pub(super) fn version(
     let start = match fs_util::read_cache::<(String, Vec<String>)>(&marker) {
         Some((built_in, start)) if built_in == dir.to_string_lossy() => start,
         _ => {
-            request.report(JudgeStep::PreviousVersion);
+            request.report(JudgeStep::PreviousRevision);
             let _ = fs::remove_dir_all(&kept);
             let tree = match &origin {
                 Origin::Own(start) => ProjectTree::read(start),
@@ -104,9 +104,9 @@ pub(super) fn version(
             start
         }
     };
-    let note = "Your project continues from the reference, so the previous version in these tests \
+    let note = "Your project continues from the reference, so the previous revision in these tests \
         is the reference's too.";
-    Ok(Version {
+    Ok(Revision {
         start: Command::find("start", &start, &dir)?.map_err(|why| broken(&why))?,
         note: (is_learners && matches!(origin, Origin::Reference)).then(|| note.into()),
     })
@@ -151,7 +151,7 @@ fn choose_for_stage(
 }
 
 /// Returns whether the project has at least a third of the files of some stage's reference, and
-/// has little in common with the learner's `own` previous version. The starter's files don't count.
+/// has little in common with the learner's `own` previous revision. The starter's files don't count.
 fn follows_reference(
     course: &Course,
     stage: &Exercise,
@@ -199,10 +199,12 @@ fn missing(course: &Course, stage: &Exercise, own: Option<Language>) -> Environm
     let default = course.project_of(stage).map(|it| it.default_language());
     let language = own.filter(has_code).or(default).unwrap_or_default();
     EnvironmentError::new(
-        format!("the tests of {name} need the previous version of your project, but there is none"),
+        format!(
+            "the tests of {name} need the previous revision of your project, but there is none"
+        ),
         format!(
             "run `backlings run {before}` on your code from before this stage, because a pass saves \
-             it as the previous version; or get the starting code with `backlings reset {name} \
+             it as the previous revision; or get the starting code with `backlings reset {name} \
              --language {}`",
             language.name()
         ),

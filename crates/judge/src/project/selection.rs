@@ -10,7 +10,7 @@ pub(super) struct Selection {
     pub(super) has_regression_test: bool,
     pub(super) has_other_tests: bool,
     pub(super) needs_learner_tests: bool,
-    pub(super) needs_previous_version: bool,
+    pub(super) needs_previous_revision: bool,
 }
 
 impl Selection {
@@ -31,7 +31,7 @@ impl Selection {
             has_regression_test,
             has_other_tests: tests.iter().any(|it| !it.contains(REGRESSION_TEST)),
             needs_learner_tests: always_runs_learner_tests || has_regression_test,
-            needs_previous_version: starts_previous || has_regression_test,
+            needs_previous_revision: starts_previous || has_regression_test,
         }
     }
 }

@@ -141,7 +141,7 @@ impl Service {
     }
 
     /// Withdraws a pass if the learner edited the project while the tests were running, because
-    /// the tests may have seen parts of two versions.
+    /// the tests may have seen parts of two revisions.
     pub(super) fn check_for_edits(&mut self, verdict: &mut Verdict) {
         let Some(tracker) = &mut self.tracker else {
             return;

@@ -76,7 +76,7 @@ pub(super) fn run(
 }
 
 /// Returns the stage's test binary, with the variables that tell it how to start `service` and, if
-/// the tests need it, the previous version.
+/// the tests need it, the previous revision.
 pub(super) fn tests_for(
     request: &StageRequest<'_>,
     service: &Service,
@@ -84,8 +84,8 @@ pub(super) fn tests_for(
 ) -> Result<Executable, JudgeError> {
     let mut binary = stage_binary(request)?;
     let selection = Selection::new(request);
-    let build = || previous::version(request, service, &selection);
-    let previous = selection.needs_previous_version.then(build).transpose()?;
+    let build = || previous::revision(request, service, &selection);
+    let previous = selection.needs_previous_revision.then(build).transpose()?;
     let env = environment::for_tests(request, service, previous.as_ref());
     binary.env.splice(..0, env);
     verdict.notes.extend(previous.and_then(|it| it.note));

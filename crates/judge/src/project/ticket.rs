@@ -38,7 +38,7 @@ pub(super) fn repository_note(judge: &Judge, exercise: &Exercise) -> Option<Stri
 }
 
 /// Tests the fix and, if it works, the learner's regression test. That takes longer, because their
-/// tests have to be built, and it may need another previous version.
+/// tests have to be built, and it may need another previous revision.
 pub(super) fn test(
     request: &StageRequest<'_>,
     service: &mut Service,

@@ -162,7 +162,7 @@ impl Canary {
         let version = &self.toolchain.version;
         Err(EnvironmentError::new(
             format!("a known-good test program does not run correctly with rustc {version}"),
-            "upgrade backlings to a version that supports this Rust release, or switch \
+            "upgrade backlings to a release that supports this Rust version, or switch \
              toolchains with `rustup default stable`",
         )
         .into())

@@ -11,7 +11,7 @@ use crate::storage::{atomic_write, conflict_copies, merge_logs, recover};
 impl Store {
     /// Merges the conflict copies, and adds a notice for each one.
     pub(super) fn merge_conflict_copies(&mut self) {
-        // The history goes first, because it decides between two versions of the progress.
+        // The history goes first, because it decides between two copies of the progress.
         for original in [self.paths.history.clone(), self.paths.progress.clone()] {
             for copy in conflict_copies::of_file(&*self.disk, &original) {
                 if let Err(error) = self.merge_copy(&original, &copy) {

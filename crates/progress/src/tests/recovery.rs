@@ -194,7 +194,7 @@ fn newer_format_is_read_but_never_written() {
         state_dir.write("progress.toml", progress);
         state_dir.write("progress.toml.bak", backup);
         let (mut store, notice) = state_dir.open_with_notice();
-        let expected = "was written by a newer version of backlings (format 2): update backlings";
+        let expected = "was written by a newer release of backlings (format 2): update backlings";
         assert!(notice.contains(expected), "{notice}");
         assert_eq!(done(&store), DONE);
         let before = state_dir.text("history.jsonl");

@@ -63,7 +63,7 @@ pub struct Problem {
     pub passed: Option<Timestamp>,
     /// The time spent on it, which is recorded when a coding interview ends.
     pub seconds: Option<u64>,
-    /// The number of versions that were tested, which is recorded when a coding interview ends.
+    /// The number of distinct saves that were tested, which is recorded when a coding interview ends.
     pub attempts: Option<usize>,
     /// For a practical problem that wasn't solved, the number of parts that passed in time.
     pub parts: Option<usize>,
@@ -157,7 +157,7 @@ impl Mock {
         Some(mock)
     }
 
-    /// Changes the latest stored version of the record while holding the lock, and returns it.
+    /// Changes the latest stored copy of the record while holding the lock, and returns it.
     pub fn update(
         &self,
         state: &StateDir,

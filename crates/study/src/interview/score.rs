@@ -16,7 +16,7 @@ impl Mock {
         let limit = self.limit();
         let mut problems = self.problems.clone();
         let mut seconds = vec![0; problems.len()];
-        let mut versions: Vec<Vec<String>> = vec![Vec::new(); problems.len()];
+        let mut hashes: Vec<Vec<String>> = vec![Vec::new(); problems.len()];
         let (mut active, mut since) = (0, 0);
         let mut spend = |index: usize, problem: &Problem, until: SignedDuration| {
             if problem.is_unsolved() {
@@ -36,7 +36,7 @@ impl Mock {
             } else if entry.event.is_empty() && problems[index].is_unsolved() {
                 spend(index, &problems[index], used);
                 active = index;
-                versions[index].push(entry.hash.to_string());
+                hashes[index].push(entry.hash.to_string());
                 problems[index].parts = problems[index].parts.max(entry.parts);
                 let effort = activity.exercises.get(&*entry.exercise);
                 let rounds = effort.into_iter().flat_map(|effort| &effort.rounds);
@@ -50,12 +50,12 @@ impl Mock {
         {
             spend(index, &problems[index], self.used().min(limit));
         }
-        for ((problem, seconds), mut versions) in problems.iter_mut().zip(seconds).zip(versions) {
+        for ((problem, seconds), mut hashes) in problems.iter_mut().zip(seconds).zip(hashes) {
             // Testing the same code again, for example from a second terminal, isn't a new attempt.
-            versions.dedup();
+            hashes.dedup();
             problem.parts = problem.parts.filter(|_| problem.is_unsolved());
             problem.seconds = Some(seconds);
-            problem.attempts = Some(versions.len());
+            problem.attempts = Some(hashes.len());
         }
         self.problems = problems;
         Ok(())

@@ -69,7 +69,7 @@ enum Server {
 }
 
 /// What runs next to a project's service, if its stage has it.
-struct Companions<'a> {
+struct Sidecars<'a> {
     web_client_port: Option<u16>,
     monitor: Option<Monitor<'a>>,
 }
@@ -98,7 +98,7 @@ impl Drop for Running<'_> {
 impl Session {
     /// Starts the server and restarts it after every save, until the learner quits.
     pub fn serve(&self) -> anyhow::Result<()> {
-        let companions = &self.start_companions()?;
+        let sidecars = &self.start_sidecars()?;
         let root = self.workspace.root();
         let mut saves = Saves::watch(root, Arc::clone(&self.course), &self.exercise);
         if self.exercise.edits_project() {
@@ -117,8 +117,7 @@ impl Session {
                         };
                         let stop = Cancel::new();
                         let token = stop.clone();
-                        let thread =
-                            scope.spawn(move || self.run(server, verb, companions, &token));
+                        let thread = scope.spawn(move || self.run(server, verb, sidecars, &token));
                         running = Some(Running {
                             stop,
                             thread: Some(thread),
@@ -127,7 +126,7 @@ impl Session {
                     None if self.quit.is_cancelled() => {}
                     None if running.as_ref().is_some_and(Running::is_alive) => self.status(
                         Mark::Attention,
-                        "The previous version is still running. Fix the error and save again.",
+                        "The previous build is still running. Fix the error and save again.",
                     ),
                     None => self.status(
                         Mark::Attention,
@@ -166,25 +165,25 @@ impl Session {
     /// Returns whether a save can't affect the running service, whose data a restart would delete.
     fn only_tests_changed(&self, built: Option<&Sources>) -> bool {
         let now = Sources::read(self.workspace.root(), &self.exercise).ok();
-        let versions = built.zip(now).filter(|_| self.exercise.edits_project());
-        versions.is_some_and(|(built, now)| project::only_tests_changed(built, &now))
+        let sources = built.zip(now).filter(|_| self.exercise.edits_project());
+        sources.is_some_and(|(built, now)| project::only_tests_changed(built, &now))
     }
 
-    fn start_companions(&self) -> anyhow::Result<Companions<'_>> {
+    fn start_sidecars(&self) -> anyhow::Result<Sidecars<'_>> {
         let (course, stage) = (&*self.course, &self.exercise);
         let files = course.web_client(stage).map(|it| it.files(course));
         let client = files
             .transpose()?
             .map(|it| web_client::start(it, self.port));
         let monitor = course.monitoring(stage).map(|it| Monitor::new(self, it));
-        Ok(Companions {
+        Ok(Sidecars {
             web_client_port: client.transpose().context("cannot start the web client")?,
             monitor: monitor.transpose().context("cannot listen for alerts")?,
         })
     }
 
-    /// Announces and runs one version of the server, until it exits or `stop` is canceled.
-    fn run(&self, server: Server, verb: &str, companions: &Companions<'_>, stop: &Cancel) {
+    /// Announces and runs one build of the server, until it exits or `stop` is canceled.
+    fn run(&self, server: Server, verb: &str, sidecars: &Sidecars<'_>, stop: &Cancel) {
         let announcement = self.announcement(verb, &server);
         let address = self.address(&server);
         if !self.exercise.edits_project() {
@@ -216,12 +215,12 @@ impl Session {
             }
             // The web client only forwards requests to 127.0.0.1.
             let is_reachable = address.ip() == Ipv4Addr::LOCALHOST;
-            if let Some(port) = companions.web_client_port.filter(|_| is_reachable) {
+            if let Some(port) = sidecars.web_client_port.filter(|_| is_reachable) {
                 let message =
                     format!("The web client is at http://127.0.0.1:{port}. Open it in a browser.");
                 self.status(Mark::Passed, &message);
             }
-            if let Some(monitor) = &companions.monitor {
+            if let Some(monitor) = &sidecars.monitor {
                 monitor.run(stop);
             }
         });

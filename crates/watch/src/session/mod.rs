@@ -105,7 +105,7 @@ pub enum Question {
     CopyEdit(backlings_study::note::Note),
     /// Take this later stage's starting code.
     SkipAhead(String),
-    /// Restore an older version of the current exercise.
+    /// Restore an older snapshot of the current exercise.
     Restore,
     /// End or leave the mock interview.
     Leave,

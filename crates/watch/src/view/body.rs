@@ -69,7 +69,7 @@ fn bottom(session: &Session, rows: usize) -> Vec<String> {
     if let Some(Overlay::Confirm(question)) = &session.overlay {
         let question = match question {
             Question::Reset => format!(
-                "Reset {}? Your version will be saved, and you can press u to restore it. (y/n)",
+                "Reset {}? Your code will be saved, and you can press u to restore it. (y/n)",
                 session.item().name
             ),
             Question::Join => format!(
@@ -96,7 +96,7 @@ fn bottom(session: &Session, rows: usize) -> Vec<String> {
                 invocation::message(&session.solution_question()).into_owned()
             }
             Question::Restore => format!(
-                "Restore an older version of {}? Your newer version will be saved, and you can \
+                "Restore an older snapshot of {}? Your newer code will be saved, and you can \
                  press u again to get it back. (y/n)",
                 session.item().name
             ),

@@ -40,8 +40,8 @@ fn describe_step(item: &Item, step: Option<&JudgeStep>) -> String {
                 total => format!("{message}: {done} of {total} {name}"),
             }
         }
-        Some(JudgeStep::PreviousVersion) => {
-            "Building the previous version (first time only)".into()
+        Some(JudgeStep::PreviousRevision) => {
+            "Building the previous revision (first time only)".into()
         }
         Some(JudgeStep::Regressions { done, total, .. }) => {
             let what = match item.stage() {

@@ -66,7 +66,7 @@ pub(super) enum Change {
 #[derive(Clone, Debug, PartialEq, Eq)]
 enum Known {
     Nothing,
-    Version(ContentHash),
+    Hash(ContentHash),
     Unreadable(String),
 }
 
@@ -150,7 +150,7 @@ impl FileWatcher {
 
     /// Makes `item` the current exercise.
     pub(super) fn watch(&mut self, item: usize, now: Instant) {
-        if let Known::Version(hash) = self.known {
+        if let Known::Hash(hash) = self.known {
             self.left = Some((self.target, hash));
         }
         self.target = item;
@@ -390,7 +390,7 @@ impl FileWatcher {
             Ok(sources) => {
                 let mut files = sources.files.iter().take(own);
                 let empty = files.any(|file| file.bytes.is_empty());
-                (Known::Version(sources.hash), empty)
+                (Known::Hash(sources.hash), empty)
             }
             Err(error) => (Known::Unreadable(describe(error, &self.root)), true),
         };
@@ -432,13 +432,13 @@ impl FileWatcher {
     }
 
     fn remember(&mut self, sources: &Sources) {
-        self.known = Known::Version(sources.hash);
+        self.known = Known::Hash(sources.hash);
         self.project = self.exercise().edits_project().then(|| sources.clone());
     }
 
     /// Explains why the current exercise now consists of `sources`.
     fn cause(&self, sources: &Sources) -> Cause {
-        let (Known::Version(_), Some(before)) = (&self.known, &self.project) else {
+        let (Known::Hash(_), Some(before)) = (&self.known, &self.project) else {
             return Cause::Edit;
         };
         let (state, data_dir) = (self.root.join(STATE), self.data_dir.as_deref());

@@ -33,8 +33,8 @@ use packages::{GENERATED, LOCAL, Package, header, needs_registry, packages};
 const PACKAGES: &str = "packages";
 /// The name of both the cargo workspace for groups that need a registry and the package of
 /// forwarding tests.
-const APART: &str = "apart";
-/// The `exercises` directory, relative to a package in [`PACKAGES`] or [`APART`].
+const REGISTRY_WORKSPACE: &str = "apart";
+/// The `exercises` directory, relative to a package in [`PACKAGES`] or [`REGISTRY_WORKSPACE`].
 const RELATIVE_EXERCISES: &str = "../../../exercises";
 /// The manifest of the exercises that need no registry, relative to the workspace root.
 const LOCAL_MANIFEST: &str = "exercises/Cargo.toml";
@@ -84,7 +84,7 @@ impl<'a> CargoPackages<'a> {
         let (workspace, course) = (self.workspace, self.course);
         let is_full = workspace.layout() == Layout::Full;
         packages(course, |it| {
-            is_full || workspace.has_base_version(it, it.root_file())
+            is_full || workspace.has_base_copy(it, it.root_file())
         })
     }
 
@@ -92,14 +92,14 @@ impl<'a> CargoPackages<'a> {
     /// that aren't on this machine. Returns notes about the files that were saved.
     pub(super) fn write_packages(&self) -> anyhow::Result<Vec<String>> {
         let workspace = self.workspace;
-        let (apart, offline): (Vec<_>, Vec<_>) = self
+        let (online, offline): (Vec<_>, Vec<_>) = self
             .packages()
             .into_iter()
             .partition(|package| package.needs_registry);
         // This file is written last, so its absence means that the packages are incomplete.
         let _ = fs::remove_file(self.state_gitignore());
         let _ = fs::remove_dir_all(workspace.state().join(PACKAGES));
-        let _ = fs::remove_dir_all(workspace.state().join(APART));
+        let _ = fs::remove_dir_all(workspace.state().join(REGISTRY_WORKSPACE));
         write(&workspace.state().join(PLACEHOLDER), b"")?;
         self.write_launcher()?;
         let mut notes = Vec::new();
@@ -114,10 +114,10 @@ impl<'a> CargoPackages<'a> {
             Layout::Full => TRACK_KIT.to_string(),
             Layout::Minimal(_) => String::new(),
         };
-        if !apart.is_empty() {
-            self.write_apart(&apart)?;
-            self.write_forwarding_tests(&apart)?;
-            for package in &apart {
+        if !online.is_empty() {
+            self.write_registry_workspace(&online)?;
+            self.write_forwarding_tests(&online)?;
+            for package in &online {
                 let _ = writeln!(ignored, "/{PACKAGES}/{}", package.name);
             }
         }
@@ -183,30 +183,34 @@ impl<'a> CargoPackages<'a> {
         Ok(write(&dir.join("Cargo.toml"), manifest.as_bytes())?)
     }
 
-    fn write_apart(&self, packages: &[Package<'_>]) -> anyhow::Result<()> {
+    fn write_registry_workspace(&self, packages: &[Package<'_>]) -> anyhow::Result<()> {
         let names: Vec<&String> = packages.iter().map(|package| &package.name).collect();
         let profile = include_str!("profile.toml.txt");
         let manifest =
             format!("{GENERATED}\n[workspace]\nresolver = \"3\"\nmembers = {names:?}\n\n{profile}");
-        let apart = self.workspace.state().join(APART);
-        write(&apart.join("Cargo.toml"), manifest.as_bytes())?;
+        let dir = self.workspace.state().join(REGISTRY_WORKSPACE);
+        write(&dir.join("Cargo.toml"), manifest.as_bytes())?;
         if let Ok(lock) = self.course.bundle().read(GROUPS_LOCK) {
-            write(&apart.join("Cargo.lock"), &lock)?;
+            write(&dir.join("Cargo.lock"), &lock)?;
         }
-        packages
-            .iter()
-            .try_for_each(|package| self.write_package(package, APART, RELATIVE_EXERCISES))
+        packages.iter().try_for_each(|package| {
+            self.write_package(package, REGISTRY_WORKSPACE, RELATIVE_EXERCISES)
+        })
     }
 
     /// Writes the forwarding tests. Each gets its own source file, because cargo warns about a file
     /// that several targets share.
     fn write_forwarding_tests(&self, packages: &[Package<'_>]) -> anyhow::Result<()> {
-        let dir = self.workspace.state().join(PACKAGES).join(APART);
+        let dir = self
+            .workspace
+            .state()
+            .join(PACKAGES)
+            .join(REGISTRY_WORKSPACE);
         // A file watcher can miss a file in a newly created directory, so create the record's
         // directory up front.
         let ignored = self.joined_record().with_file_name(".gitignore");
         write(&ignored, b"/Cargo.toml\n")?;
-        let mut manifest = header(APART);
+        let mut manifest = header(REGISTRY_WORKSPACE);
         for package in packages {
             let source = include_str!("forward_test.rs.txt").replace("GROUP_NAME", &package.name);
             for Exercise { name, .. } in &package.exercises {
@@ -300,7 +304,11 @@ impl<'a> CargoPackages<'a> {
     /// was at the time. cargo never reads this file. It is named `Cargo.toml` because rust-analyzer
     /// reloads when such a file changes inside a package that it already knows.
     fn joined_record(&self) -> PathBuf {
-        let forwarding = self.workspace.state().join(PACKAGES).join(APART);
+        let forwarding = self
+            .workspace
+            .state()
+            .join(PACKAGES)
+            .join(REGISTRY_WORKSPACE);
         forwarding.join("joined").join("Cargo.toml")
     }
 

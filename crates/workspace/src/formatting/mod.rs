@@ -1,4 +1,4 @@
-//! Decides whether two versions of a file differ only in line endings or formatting.
+//! Decides whether two revisions of a file differ only in line endings or formatting.
 //!
 //! This heuristic decides whether an exercise has been started, and whether `update` replaces a stub
 //! or merges it. It never decides whether a file is saved.
@@ -11,7 +11,7 @@ use backlings_judge::rust_source;
 
 use tokens::{Line, Syntax, Token, drop_trailing_commas, logical_lines, tokenize};
 
-/// Returns whether two versions of the file `name` have the same code and comments.
+/// Returns whether two revisions of the file `name` have the same code and comments.
 pub(super) fn is_equivalent(name: &str, one: &[u8], other: &[u8]) -> bool {
     let [one, other] = [one, other].map(|it| without_indirect_modules(name, it));
     if one == other {

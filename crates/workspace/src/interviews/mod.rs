@@ -128,7 +128,7 @@ impl Mocks<'_> {
         mock
     }
 
-    /// Changes one problem in the latest stored version of an interview.
+    /// Changes one problem in the latest stored copy of an interview.
     ///
     /// # Errors
     /// Fails if the file can't be written.
@@ -147,7 +147,7 @@ impl Mocks<'_> {
         updated.map(drop)
     }
 
-    /// Changes the latest stored version of an interview while holding the lock, and returns the
+    /// Changes the latest stored copy of an interview while holding the lock, and returns the
     /// result. `change` must not write any other state.
     ///
     /// # Errors

@@ -39,7 +39,7 @@ impl Mocks<'_> {
             .workspace
             .write_exercise_files(exercise, &files, &edited, "reset", store)?;
         for file in &originals {
-            self.workspace.save_base_version(exercise, file)?;
+            self.workspace.save_base_copy(exercise, file)?;
         }
         Ok(saved)
     }
@@ -79,7 +79,7 @@ pub fn neutral_problem(course: &Course, exercise: &Exercise) -> Result<String, C
     Ok(exercise.problem_in(&String::from_utf8_lossy(stub)))
 }
 
-/// Returns the neutral version of a file that the learner edits.
+/// Returns the neutral stub for a file that the learner edits.
 fn neutral(exercise: &Exercise, name: &str, stub: &[u8], tests: &[u8]) -> Option<Vec<u8>> {
     // A practical problem's steps are its parts, which say nothing about the approach.
     if exercise.is_practical() {
@@ -100,7 +100,7 @@ fn neutral(exercise: &Exercise, name: &str, stub: &[u8], tests: &[u8]) -> Option
 }
 
 impl Workspace {
-    /// Returns whether `bytes` is the neutral version of a file as backlings last installed it.
+    /// Returns whether `bytes` is the neutral stub for a file as backlings last installed it.
     pub(crate) fn is_neutral_stub(&self, exercise: &Exercise, name: &str, bytes: &[u8]) -> bool {
         // Most files can be ruled out without parsing anything.
         let steps = [
@@ -111,13 +111,13 @@ impl Workspace {
         if !str::from_utf8(bytes).is_ok_and(|text| steps.iter().any(|it| text.contains(it))) {
             return false;
         }
-        self.neutral_version(exercise, name)
+        self.neutral_base_copy(exercise, name)
             .is_some_and(|neutral| is_equivalent(name, &neutral, bytes))
     }
 
-    /// Returns the neutral stub that corresponds to a file's base version.
-    pub(crate) fn neutral_version(&self, exercise: &Exercise, name: &str) -> Option<Vec<u8>> {
-        let tests = self.base_version(exercise, TESTS).unwrap_or_default();
-        neutral(exercise, name, &self.base_version(exercise, name)?, &tests)
+    /// Returns the neutral stub that corresponds to a file's base copy.
+    pub(crate) fn neutral_base_copy(&self, exercise: &Exercise, name: &str) -> Option<Vec<u8>> {
+        let tests = self.base_copy(exercise, TESTS).unwrap_or_default();
+        neutral(exercise, name, &self.base_copy(exercise, name)?, &tests)
     }
 }

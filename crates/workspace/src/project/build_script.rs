@@ -78,7 +78,7 @@ pub(super) fn update(course: &Course, stage: &Exercise, files: &mut [File]) {
     }
 }
 
-/// A starter's build script, and its versions in earlier releases.
+/// A starter's build script, and its contents in earlier releases.
 struct Revision {
     current: File,
     former: Vec<File>,

@@ -23,7 +23,7 @@ pub(super) struct Changes {
     pub(super) write: ProjectTree,
     /// The files and links that the new code doesn't have.
     pub(super) delete: Vec<String>,
-    /// The ignored files that stay as they are, although the new code has another version.
+    /// The ignored files that stay as they are, although the new code has other contents for them.
     pub(super) kept: Vec<String>,
 }
 

@@ -22,9 +22,9 @@ impl Provided {
             .unwrap_or_default();
         let mut hashes: HashSet<String> = former.lines().map(String::from).collect();
         for language in course.project_languages(stage) {
-            let versions = course.project_versions(stage, *language)?;
-            hashes.extend(readme_hashes(&versions));
-            hashes.extend(versions[1..].iter().map(|files| code_hash(files)));
+            let revisions = course.project_versions(stage, *language)?;
+            hashes.extend(readme_hashes(&revisions));
+            hashes.extend(revisions[1..].iter().map(|files| code_hash(files)));
         }
         Ok(Self(hashes))
     }

@@ -1,6 +1,6 @@
 //! Updates a workspace to a newer course without losing the learner's work.
 
-pub(super) mod course_version;
+pub(super) mod course_release;
 pub(super) mod merge;
 mod relocate_course;
 pub(super) mod renames;
@@ -208,10 +208,10 @@ pub fn update(context: &mut Context, plan: &Plan, notes: &mut Vec<String>) -> an
     for (path, text) in workspace.config_files() {
         write(&workspace.base_dir(path), text)?;
     }
-    // Refresh all base versions, including those of files that needed no change.
+    // Refresh all base copies, including those of files that needed no change.
     for exercise in &workspace.versions(course) {
         for file in workspace.course_files(course, exercise)? {
-            workspace.save_base_version(exercise, &file)?;
+            workspace.save_base_copy(exercise, &file)?;
         }
     }
     notes.extend(workspace.install_topic_readmes(course)?);
@@ -248,7 +248,7 @@ fn plan_config_file(workspace: &Workspace, path: &str, new: &[u8]) -> Option<Cha
         Contents::Bytes(current) => current,
         Contents::Opaque => return None,
     };
-    let base = fs::read(workspace.state().join("laid").join(path)).ok()?;
+    let base = fs::read(workspace.base_root().join(path)).ok()?;
     if current == new || base == new {
         return None;
     }
@@ -359,10 +359,12 @@ fn apply(
             let target = changes.iter().find_map(Change::target);
             let version = |it: &Target| course.exercise(&it.exercise)?.in_language(it.language);
             if let Some(exercise) = &target.and_then(version) {
-                // Merging the course's new wording into an old answer isn't a new edit.
-                let is_old = workspace.has_old_answer(course, exercise);
+                // Merging the course's new wording into an inactive answer isn't a new edit.
+                let is_inactive = workspace.has_inactive_answer(course, exercise);
                 update_exercise(workspace, exercise, changes, store, notes)?;
-                return Ok(workspace.mark_as_old(course, is_old.then(|| exercise.clone()))?);
+                return Ok(
+                    workspace.mark_as_inactive(course, is_inactive.then(|| exercise.clone()))?
+                );
             }
             for file in changes.iter().filter_map(|change| change.file("")) {
                 notes.extend(workspace.write_config_file(file)?);

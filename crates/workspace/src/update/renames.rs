@@ -145,7 +145,7 @@ impl Workspace {
                 self.checksum_path(&solution),
                 self.checksum_path(&exercise.solution_root()),
             ),
-            // Move the base versions last, so that an interrupted rename is detected and retried.
+            // Move the base copies last, so that an interrupted rename is detected and retried.
             (self.base_dir(from), self.base_dir(&exercise.shared_dir())),
         ];
         for (from, to) in pairs {
@@ -199,12 +199,12 @@ impl Workspace {
 
     /// Returns the directories of all installed exercises, sorted.
     pub(crate) fn installed_exercises(&self) -> Vec<String> {
-        let exercises = entries(&self.state().join("laid").join("exercises"));
+        let exercises = entries(&self.base_root().join("exercises"));
         let mut dirs: Vec<String> = exercises
             .iter()
             .flat_map(|topic| entries(topic))
             .filter_map(|dir| {
-                let path = dir.strip_prefix(self.state().join("laid")).ok()?;
+                let path = dir.strip_prefix(self.base_root()).ok()?;
                 Some(path.to_str()?.replace('\\', "/"))
             })
             .collect();

@@ -1,4 +1,4 @@
-//! A property test: after random edits and commands, every version of a file that a command
+//! A property test: after random edits and commands, every revision of a file that a command
 //! replaced can still be found, in a directory that the command named.
 
 use std::collections::BTreeMap;
@@ -123,7 +123,7 @@ impl Learner {
         }
     }
 
-    /// Runs the commands and checks the property. Returns how many versions they replaced.
+    /// Runs the commands and checks the property. Returns how many revisions they replaced.
     fn run(&self, commands: &[String]) -> usize {
         let root = self.project.workspace();
         let before = edited_files(&root);
@@ -177,7 +177,7 @@ fn edited_files(dir: &Path) -> BTreeMap<PathBuf, Vec<u8>> {
 }
 
 #[test]
-fn every_replaced_version_can_be_found() {
+fn every_replaced_revision_can_be_found() {
     for seed in SEEDS {
         println!("seed {seed}");
         let mut learner = Learner::new(seed);

@@ -1,8 +1,8 @@
 //! Checks cargo parity: `cargo test` in a fresh workspace must give the same result as the judge.
 //!
-//! All exercises share one workspace and run in batches. Each round writes the next version of
+//! All exercises share one workspace and run in batches. Each round writes the next case of
 //! every exercise in the batch and tests them all with a single cargo invocation, which is several
-//! times faster than starting cargo for each version.
+//! times faster than starting cargo for each case.
 
 use std::collections::{BTreeSet, HashMap};
 use std::time::Duration;
@@ -18,16 +18,16 @@ use crate::check::Checker;
 use crate::check::finding::{Finding, Rule};
 use crate::check::target::TargetKind;
 
-/// An exercise and the versions of it to compare.
+/// An exercise and its cases: the stub, the solution or wrong answers.
 pub struct ParityJob<'a> {
     /// The index into the list of checked exercises.
     pub index: usize,
     pub exercise: &'a Exercise,
-    pub versions: Vec<Version<'a>>,
+    pub cases: Vec<Case<'a>>,
 }
 
 /// A stub, solution or wrong answer, with the judge's outcome for it.
-pub struct Version<'a> {
+pub struct Case<'a> {
     pub kind: &'a TargetKind,
     pub files: &'a [File],
     pub outcome: &'a ExpectedFailure,
@@ -35,14 +35,14 @@ pub struct Version<'a> {
     pub(crate) confirmed: bool,
 }
 
-impl Version<'_> {
-    /// Returns whether this version terminates without the judge's limits.
+impl Case<'_> {
+    /// Returns whether this case terminates without the judge's limits.
     pub(crate) fn terminates(&self) -> bool {
         ["passed", "tests_failed", "crashed"].contains(&self.outcome.verdict.as_str())
     }
 }
 
-/// The result of comparing one version.
+/// The result of comparing one case.
 pub struct ParityResult {
     pub index: usize,
     pub kind: TargetKind,
@@ -59,7 +59,7 @@ impl Checker<'_> {
         self.options.scope.is_sample() && !self.options.write
     }
 
-    /// Compares every version and passes each batch's results to `on`.
+    /// Compares every case and passes each batch's results to `on`.
     pub(crate) fn compare_with_cargo(
         &self,
         mut parity_jobs: Vec<ParityJob<'_>>,
@@ -92,14 +92,14 @@ impl Checker<'_> {
 
     fn batch(&self, workspace: &Workspace, parity_jobs: &[ParityJob<'_>]) -> Vec<ParityResult> {
         let mut comparisons = Vec::new();
-        let rounds = parity_jobs.iter().map(|job| job.versions.len());
+        let rounds = parity_jobs.iter().map(|job| job.cases.len());
         for round in 0..rounds.max().unwrap_or(0) {
             let entries: Vec<_> = parity_jobs
                 .iter()
-                .filter_map(|job| Some((job, job.versions.get(round)?)))
+                .filter_map(|job| Some((job, job.cases.get(round)?)))
                 .collect();
             let mut together = self.cargo(workspace, &entries);
-            for &(job, version) in &entries {
+            for &(job, case) in &entries {
                 let name = &job.exercise.name;
                 let reported = match &mut together {
                     Ok(all) => Ok(all.remove(name)),
@@ -107,14 +107,14 @@ impl Checker<'_> {
                     // A single build failure stops cargo from running any tests, so retry each
                     // exercise separately.
                     Err(_) => self
-                        .cargo(workspace, &[(job, version)])
+                        .cargo(workspace, &[(job, case)])
                         .map(|mut it| it.remove(name)),
                 };
                 let reported = reported.and_then(|it| it.context("cargo reported nothing"));
                 comparisons.push(ParityResult {
                     index: job.index,
-                    kind: version.kind.clone(),
-                    mismatch: compare(job.exercise, version, reported),
+                    kind: case.kind.clone(),
+                    mismatch: compare(job.exercise, case, reported),
                 });
             }
         }
@@ -162,14 +162,14 @@ impl Checker<'_> {
         Ok(std::fs::write(path, text)?)
     }
 
-    /// Tests these versions with one cargo command, and returns the outcomes by exercise.
+    /// Tests these cases with one cargo command, and returns the outcomes by exercise.
     fn cargo(
         &self,
         workspace: &Workspace,
-        entries: &[(&ParityJob<'_>, &Version<'_>)],
+        entries: &[(&ParityJob<'_>, &Case<'_>)],
     ) -> anyhow::Result<HashMap<String, PlainOutcome>> {
-        for (job, version) in entries {
-            for file in version.files {
+        for (job, case) in entries {
+            for file in case.files {
                 fs_util::save(&workspace.dir(job.exercise).join(&file.name), &file.bytes)?;
             }
         }
@@ -222,11 +222,11 @@ impl Checker<'_> {
 
 fn environment_errors(parity_jobs: &[ParityJob<'_>], error: &anyhow::Error) -> Vec<ParityResult> {
     let what = format!("cannot run `cargo test`: {error:#}");
-    let versions = parity_jobs.iter().flat_map(|job| {
-        let versions = job.versions.iter();
-        versions.map(move |version| (job, version.kind))
+    let cases = parity_jobs.iter().flat_map(|job| {
+        let cases = job.cases.iter();
+        cases.map(move |case| (job, case.kind))
     });
-    versions
+    cases
         .map(|(job, kind)| ParityResult {
             index: job.index,
             kind: kind.clone(),
@@ -270,13 +270,13 @@ fn read(out: &str, err: &str) -> HashMap<String, PlainOutcome> {
 /// Returns a finding if the judge's outcome differs from the `reported` one.
 pub(super) fn compare(
     exercise: &Exercise,
-    version: &Version<'_>,
+    case: &Case<'_>,
     reported: anyhow::Result<PlainOutcome>,
 ) -> Option<Finding> {
     let command = format!("`{}`", exercise.runner().test_command());
-    let judged = version.outcome;
+    let judged = case.outcome;
     let finding = |what: String| {
-        let label = match version.kind {
+        let label = match case.kind {
             TargetKind::Wrong(name) => format!("{name}.diff"),
             kind => format!("the {}", String::from(kind.clone())),
         };

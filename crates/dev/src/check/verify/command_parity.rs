@@ -8,18 +8,18 @@ use backlings_base::supervise::{Cancel, ExitKind, Job, Limits, Termination};
 use backlings_course::{Exercise, Runner, go};
 use backlings_judge::Python;
 
-use super::cargo_parity::{ParityJob, ParityResult, PlainOutcome, Version, compare};
+use super::cargo_parity::{Case, ParityJob, ParityResult, PlainOutcome, compare};
 use crate::check::Checker;
 
-/// Compares each version of one exercise.
+/// Compares each case of one exercise.
 pub fn run(checker: &Checker<'_>, job: &ParityJob<'_>) -> Vec<ParityResult> {
     let dir = checker.state.join("plain").join(job.exercise.dir());
-    let results = job.versions.iter().map(|version| {
-        let outcome = run_tests(checker, &dir, job.exercise, version);
+    let results = job.cases.iter().map(|case| {
+        let outcome = run_tests(checker, &dir, job.exercise, case);
         ParityResult {
             index: job.index,
-            kind: version.kind.clone(),
-            mismatch: compare(job.exercise, version, outcome),
+            kind: case.kind.clone(),
+            mismatch: compare(job.exercise, case, outcome),
         }
     });
     results.collect()
@@ -29,7 +29,7 @@ fn run_tests(
     checker: &Checker<'_>,
     dir: &Path,
     exercise: &Exercise,
-    version: &Version<'_>,
+    case: &Case<'_>,
 ) -> anyhow::Result<PlainOutcome> {
     backlings_base::supervise::remove_dir(dir);
     let mut original_files = checker.course.original_files(exercise)?;
@@ -42,7 +42,7 @@ fn run_tests(
         let args = [Python::OPTIONS, ["-m", "unittest"]].concat();
         (&checker.judge.python()?.path, args, Python::env())
     };
-    for file in original_files.iter().chain(version.files) {
+    for file in original_files.iter().chain(case.files) {
         fs_util::write(&dir.join(&file.name), &file.bytes)?;
     }
     let job = Job {

@@ -15,7 +15,7 @@ const LOCAL_DATA_SOURCES: [&str; 6] = [
     "aws_service_principal",
 ];
 
-/// The versions of a file that Terraform may see. Both keep the original's line numbers.
+/// The copies of a file that Terraform may see. Both keep the original's line numbers.
 pub(super) struct OfflineFile {
     /// The file without its backend. Validation doesn't configure providers.
     pub(super) for_validation: String,

@@ -161,7 +161,7 @@ impl<'p> Page<'p> {
         passages.collect()
     }
 
-    /// Renders every version of a passage. On the website, `tabs.js` shows one at a time.
+    /// Renders a passage in every language. On the website, `tabs.js` shows one at a time.
     fn tabs(&mut self, tabs: &[Tab<'_>]) -> String {
         let mut html = String::from("<div class=\"languages\">\n");
         // A term's first mention may be in a tab that the reader never opens.

@@ -1,4 +1,4 @@
-// Turns the versions of a passage into tabs. The reader's choice applies to the whole book.
+// Turns a passage in several languages into tabs. The reader's choice applies to the whole book.
 (() => {
   const STORAGE_KEY = "backlings-language";
   const groups = [...document.querySelectorAll(".languages")].map(createTabs);

@@ -52,7 +52,7 @@ pub fn chapter() -> Chapter {
     }
 }
 
-pub fn verdict(kind: VerdictKind, version: &str) -> Verdict {
+pub fn verdict(kind: VerdictKind, code: &str) -> Verdict {
     let failed = kind == VerdictKind::TestsFailed;
     Verdict {
         kind,
@@ -64,7 +64,7 @@ pub fn verdict(kind: VerdictKind, version: &str) -> Verdict {
         compile: Duration::from_millis(120),
         run: Duration::from_millis(30),
         cpu: Duration::from_millis(30),
-        ..Verdict::empty("any", hash(version))
+        ..Verdict::empty("any", hash(code))
     }
 }
 
@@ -78,14 +78,14 @@ fn failure() -> Failure {
     }
 }
 
-pub fn hash(version: &str) -> ContentHash {
-    sources(version).hash
+pub fn hash(code: &str) -> ContentHash {
+    sources(code).hash
 }
 
-fn sources(version: &str) -> Sources {
+fn sources(code: &str) -> Sources {
     Sources::from_files(vec![File {
         name: "x.rs".into(),
-        bytes: version.into(),
+        bytes: code.into(),
     }])
 }
 
@@ -166,7 +166,7 @@ impl TestSession {
         self.event(Event::Key(key))
     }
 
-    /// Finishes the current run, with the judged version still on disk.
+    /// Finishes the current run, with the judged code still on disk.
     pub fn judged(&mut self, kind: VerdictKind) -> Vec<String> {
         let verdict = verdict(kind, "v");
         self.judgement(Some(verdict), Some(hash("v")))

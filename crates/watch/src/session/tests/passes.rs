@@ -126,7 +126,7 @@ fn visiting_a_completed_exercise_does_not_advance() {
     assert_eq!(play.session.current.item, 0);
     play.keys("r");
     assert!(play.judged(VerdictKind::TestsFailed).is_empty());
-    assert!(play.is_done(0), "a failing version doesn't undo the pass");
+    assert!(play.is_done(0), "a failing save doesn't undo the pass");
 }
 
 #[test]

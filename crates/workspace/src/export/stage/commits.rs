@@ -1,4 +1,4 @@
-//! Creates a repository with a commit for each version of a project.
+//! Creates a repository with a commit for each revision of a project.
 
 use std::fs;
 
@@ -9,9 +9,9 @@ use jiff::Timestamp;
 use jiff::tz::TimeZone;
 
 use super::git::{Git, output};
-use super::timeline::{Origin, Timeline, Version};
+use super::timeline::{Origin, Revision, Timeline};
 
-/// Commits the timeline's versions, and then `current` if it differs from the last one. Returns
+/// Commits the timeline's revisions, and then `current` if it differs from the last one. Returns
 /// sentences about the result. The working tree is left for the caller to write.
 pub(super) fn create(
     project: Git<'_>,
@@ -27,9 +27,9 @@ pub(super) fn create(
         commits: Vec::new(),
     };
     let mut last = None;
-    for version in &timeline.versions {
-        let tree = last.insert(branch.add(&version.tree)?);
-        branch.commit(tree, &message(version), version.at)?;
+    for revision in &timeline.revisions {
+        let tree = last.insert(branch.add(&revision.tree)?);
+        branch.commit(tree, &message(revision), revision.at)?;
     }
     let tree = branch.add(current)?;
     if last.as_ref() != Some(&tree) {
@@ -87,9 +87,9 @@ fn identity(git: Git<'_>) -> Option<(String, String)> {
     Some((name.into(), rest.split_once('>')?.0.into()))
 }
 
-fn message(version: &Version<'_>) -> String {
-    let (name, title) = (&version.stage.name, &version.stage.title);
-    match version.origin {
+fn message(revision: &Revision<'_>) -> String {
+    let (name, title) = (&revision.stage.name, &revision.stage.title);
+    match revision.origin {
         Origin::Own => format!("{title}\n\nPasses the stage {name}."),
         Origin::Reference => format!(
             "{title} (reference solution)\n\nThe code for the stage {name} was taken from the \
@@ -104,13 +104,13 @@ fn message(version: &Version<'_>) -> String {
 
 /// Returns the message for the code that no stage's commit contains.
 fn final_message(timeline: &Timeline<'_>) -> String {
-    let versions = &timeline.versions;
-    let subject = if versions.is_empty() {
+    let revisions = &timeline.revisions;
+    let subject = if revisions.is_empty() {
         "Add the project"
     } else {
         "Add the changes since the last stage"
     };
-    let is_marked = |stage| versions.iter().any(|it| it.scope.taken.contains(stage));
+    let is_marked = |stage| revisions.iter().any(|it| it.scope.taken.contains(stage));
     if timeline.now.taken.iter().all(is_marked) {
         subject.into()
     } else {
@@ -128,7 +128,7 @@ struct Branch<'a> {
 
 impl Branch<'_> {
     /// Replaces the index with `files`, and returns the ID of the tree. `git add` also applies the
-    /// version's own `.gitignore` and the learner's global one, which may be all that keeps a secret
+    /// revision's own `.gitignore` and the learner's global one, which may be all that keeps a secret
     /// out of the commit.
     fn add(&self, files: &ProjectTree) -> anyhow::Result<String> {
         let dir = tempfile::tempdir().and_then(|dir| files.write(dir.path()).map(|()| dir));

@@ -79,8 +79,8 @@ fn write_history(
     if own_repository::exists(project, Git(archive.context.workspace.root()))? {
         return own_repository::copy(archive.listing, export, current);
     }
-    for version in &mut timeline.versions {
-        readme::replace(archive, &version.scope, &mut version.tree)?;
+    for revision in &mut timeline.revisions {
+        readme::replace(archive, &revision.scope, &mut revision.tree)?;
     }
     commits::create(project, export, &timeline, current)
 }

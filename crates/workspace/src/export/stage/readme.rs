@@ -1,4 +1,4 @@
-//! Writes a README that describes a version of a project, from the course's template.
+//! Writes a README that describes a revision of a project, from the course's template.
 //!
 //! The template's values are the commands `build`, `start` and `test`. These are its conditions:
 //!

@@ -1,4 +1,4 @@
-//! Finds the versions of a project that are worth a commit, in snapshots and in stage starts.
+//! Finds the revisions of a project that are worth a commit, in snapshots and in stage starts.
 
 use backlings_course::Exercise;
 use backlings_judge::{ProjectListing, ProjectTree};
@@ -10,7 +10,7 @@ use crate::project::provenance::{Provided, code_hash};
 use crate::project::snapshot;
 use crate::{Context, current_names};
 
-/// Where a version's code came from.
+/// Where a revision's code came from.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(super) enum Origin {
     /// The learner's own code passed the stage.
@@ -22,7 +22,7 @@ pub(super) enum Origin {
 }
 
 /// The project at the end of a stage, without the files that are ignored now.
-pub(super) struct Version<'c> {
+pub(super) struct Revision<'c> {
     pub(super) stage: &'c Exercise,
     pub(super) at: Timestamp,
     pub(super) origin: Origin,
@@ -32,8 +32,8 @@ pub(super) struct Version<'c> {
 
 /// A project's past and present.
 pub(super) struct Timeline<'c> {
-    /// The versions, oldest first.
-    pub(super) versions: Vec<Version<'c>>,
+    /// The revisions, oldest first.
+    pub(super) revisions: Vec<Revision<'c>>,
     /// The names of the passed stages whose code is gone.
     pub(super) lost: Vec<String>,
     pub(super) now: Scope,
@@ -54,7 +54,7 @@ impl<'c> Archive<'c> {
         let indexes = 0..self.stages.len();
         let takeovers = Vec::from_iter(indexes.filter_map(|it| self.takeover(it, &mut changes)));
         let replay = replay(self.stages, &changes);
-        let (mut versions, mut lost, mut now) = (Vec::new(), Vec::new(), replay.now);
+        let (mut revisions, mut lost, mut now) = (Vec::new(), Vec::new(), replay.now);
         let current = code_hash(&self.current.files);
         let mut passed_hashes = Vec::new();
         for (index, (pass, mut scope)) in replay.passes {
@@ -81,7 +81,7 @@ impl<'c> Archive<'c> {
             } else {
                 Origin::Own
             };
-            versions.push(Version {
+            revisions.push(Revision {
                 stage,
                 at: pass.at,
                 origin,
@@ -90,13 +90,13 @@ impl<'c> Archive<'c> {
             });
         }
         // A takeover is left out if the learner went back to an earlier stage, or if it has passed.
-        versions.extend(takeovers.into_iter().filter(|it| {
+        revisions.extend(takeovers.into_iter().filter(|it| {
             it.scope.reached <= now.reached
                 && !passed_hashes.contains(&(&it.stage.name, code_hash(&it.tree.files)))
         }));
-        versions.sort_by_key(|version| version.at);
+        revisions.sort_by_key(|revision| revision.at);
         Ok(Timeline {
-            versions,
+            revisions,
             lost,
             now,
         })
@@ -136,7 +136,7 @@ impl<'c> Archive<'c> {
     }
 
     /// Returns the reference for a stage, if the learner continued from it.
-    fn takeover(&self, index: usize, changes: &mut [Change]) -> Option<Version<'c>> {
+    fn takeover(&self, index: usize, changes: &mut [Change]) -> Option<Revision<'c>> {
         let following = self.context.course.following_stages(self.stages[index]);
         let mut places = following.into_iter().rev().map(Some).chain([None]);
         places.find_map(|next| self.takeover_in(index, next, changes))
@@ -149,7 +149,7 @@ impl<'c> Archive<'c> {
         index: usize,
         next: Option<&Exercise>,
         changes: &mut [Change],
-    ) -> Option<Version<'c>> {
+    ) -> Option<Revision<'c>> {
         let stage = self.stages[index];
         let tree = match next {
             Some(next) => self.start_of(next)?,
@@ -167,7 +167,7 @@ impl<'c> Archive<'c> {
             (changes[position].stage, changes[position].kind) = (index, Kind::Taken);
             Some(position)
         })?;
-        (changes[position].stage == index).then(|| Version {
+        (changes[position].stage == index).then(|| Revision {
             stage,
             at: changes[position].at,
             origin: Origin::Takeover,

@@ -89,7 +89,7 @@ mod tests;
     let windows = |text: &str| format!("\u{feff}{}", text.replace('\n', "\r\n"));
     assert_eq!(updated(&windows(&learner)), windows(&expected));
     assert_eq!(updated(&learner.replace(statement(OLD), "")), expected);
-    // Simulate an interrupted update that wrote the file but did not save the new base version.
+    // Simulate an interrupted update that wrote the file but did not save the new base copy.
     assert_eq!(updated(&expected), expected);
 }
 

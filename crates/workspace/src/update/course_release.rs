@@ -1,8 +1,8 @@
-//! Tracks which course versions have been installed, so that an older course never overwrites the
+//! Tracks which course releases have been installed, so that an older course never overwrites the
 //! files of a newer one.
 //!
 //! `.backlings/laid/courses` has one line per installed course, newest last. Each line contains the
-//! backlings version (`-` for a course in a directory) and the course's fingerprint. Fingerprints
+//! backlings release (`-` for a course in a directory) and the course's fingerprint. Fingerprints
 //! are unordered, so a course counts as older if it appears on an earlier line or ships with an
 //! older backlings.
 
@@ -22,7 +22,7 @@ const UNCOMMITTED: &str = "uncommitted";
 /// Returns the warning for using an older course in a workspace that contains a newer one.
 pub fn older_course_warning(course: &Course) -> String {
     format!(
-        "this workspace contains a newer version of the course: its files are left unchanged, \
+        "this workspace contains a newer release of the course: its files are left unchanged, \
          but your code is judged with the older tests; {}",
         help(course)
     )
@@ -65,12 +65,12 @@ impl WorkingCopy<'_> {
     pub(crate) fn starting_files(&self) -> Result<StartingFiles, CourseError> {
         let (workspace, course, exercise) = (self.workspace, self.course, self.exercise);
         let mut files = workspace.course_files(course, exercise)?;
-        let base_version = |file: &File| workspace.base_version(exercise, &file.name);
-        let differs = |file: &File| base_version(file).is_some_and(|base| base != file.bytes);
+        let base_copy = |file: &File| workspace.base_copy(exercise, &file.name);
+        let differs = |file: &File| base_copy(file).is_some_and(|base| base != file.bytes);
         let newer = files.iter().any(differs) && workspace.is_newer_than(course);
         if newer {
             for file in &mut files {
-                file.bytes = base_version(file).unwrap_or_else(|| std::mem::take(&mut file.bytes));
+                file.bytes = base_copy(file).unwrap_or_else(|| std::mem::take(&mut file.bytes));
             }
         }
         Ok(StartingFiles { files, newer })
@@ -79,7 +79,7 @@ impl WorkingCopy<'_> {
 
 impl Workspace {
     fn courses_path(&self) -> PathBuf {
-        self.state().join("laid").join("courses")
+        self.base_root().join("courses")
     }
 
     /// Records that `course` has been installed in the workspace, fully or in part.
@@ -92,7 +92,7 @@ impl Workspace {
             bundle if bundle.is_uncommitted() => UNCOMMITTED.into(),
             bundle => bundle.fingerprint()?,
         };
-        let own = format!("{} {fingerprint}", version(course));
+        let own = format!("{} {fingerprint}", release(course));
         let known = fs::read_to_string(self.courses_path()).unwrap_or_default();
         if known.lines().next_back() == Some(&own) {
             return Ok(());
@@ -103,7 +103,7 @@ impl Workspace {
         Ok(())
     }
 
-    /// Returns whether this exact version of the course is the most recently installed one.
+    /// Returns whether this exact release of the course is the most recently installed one.
     pub(crate) fn was_last_installed(&self, course: &Bundle) -> bool {
         let known = fs::read_to_string(self.courses_path()).unwrap_or_default();
         course
@@ -119,7 +119,7 @@ impl Workspace {
         let Some((newest, installed)) = newest else {
             return false;
         };
-        let ours = version(course);
+        let ours = release(course);
         let older = ours != "-" && numbers(ours) < numbers(newest);
         // Return early, because fingerprinting a course directory is slow.
         if !older && (before.is_empty() || installed == UNCOMMITTED) {
@@ -146,7 +146,7 @@ impl Workspace {
     pub(crate) fn reject_downgrade(&self, course: &Course) -> anyhow::Result<()> {
         anyhow::ensure!(
             !self.is_newer_than(course),
-            "this workspace contains a newer version of the course, so nothing was changed: {}. \
+            "this workspace contains a newer release of the course, so nothing was changed: {}. \
              (To downgrade to the older course, remove {} first.)",
             help(course),
             self.courses_path().display()
@@ -161,14 +161,14 @@ impl Workspace {
             let files = self.course_files(course, exercise).unwrap_or_default();
             files
                 .iter()
-                .all(|file| self.base_version(exercise, &file.name).as_ref() == Some(&file.bytes))
+                .all(|file| self.base_copy(exercise, &file.name).as_ref() == Some(&file.bytes))
         };
         !self.versions(course).iter().all(is_installed)
     }
 
     /// Replaces a "file is missing" error with advice to update if the workspace predates the file.
     pub fn explain_missing(&self, exercise: &Exercise, error: Unreadable) -> Unreadable {
-        let is_new = |name: &str| self.base_version(exercise, name).is_none();
+        let is_new = |name: &str| self.base_copy(exercise, name).is_none();
         let is_new = is_new(exercise.main_file()) || exercise.files.iter().any(|it| is_new(it));
         match error {
             Unreadable::Missing { exercise: name, .. } if is_new => {
@@ -179,16 +179,16 @@ impl Workspace {
     }
 }
 
-/// Returns the backlings version that a course ships with, or `-` for a course in a directory.
-fn version(course: &Course) -> &'static str {
+/// Returns the backlings release that a course ships with, or `-` for a course in a directory.
+fn release(course: &Course) -> &'static str {
     match course.bundle().dir() {
         None => env!("CARGO_PKG_VERSION"),
         Some(_) => "-",
     }
 }
 
-/// Parses the numeric components of a version, for comparison.
-fn numbers(version: &str) -> Vec<u64> {
-    let parts = version.split(['.', '-', '+']);
+/// Parses the numeric components of a release number, for comparison.
+fn numbers(release: &str) -> Vec<u64> {
+    let parts = release.split(['.', '-', '+']);
     parts.map_while(|part| part.parse().ok()).collect()
 }

@@ -13,7 +13,7 @@ use super::{Completion, is_optional};
 
 /// Adapts the progress to the current roadmaps. `was_installed` rules out the exercises that a
 /// workspace from an even earlier release has never had.
-pub fn record(
+pub fn migrate(
     course: &Course,
     progress: &mut Progress,
     former: &FormerRoadmaps,
@@ -160,7 +160,7 @@ mod tests {
             }
             progress.set_current(current);
 
-            record(course(), &mut progress, &former, |_| true);
+            migrate(course(), &mut progress, &former, |_| true);
             let new = crate::blocks(course(), &progress, roadmap);
             for (old, new) in old.iter().zip(&new).take(finished) {
                 let names = Vec::from_iter(new.exercises.iter().map(|it| &it.name));
