@@ -1,7 +1,8 @@
 //! Tests that `cargo install --git URL` needs no package name.
 //!
 //! Cargo reads every manifest in the repository, whichever workspace it belongs to, and looks for the
-//! only package with a binary, or else for the only package with an example.
+//! only package with a binary, or else for the only package with an example. That is one reason why
+//! a project's code is stored as diffs.
 
 use std::collections::BTreeSet;
 use std::fs;

@@ -1,4 +1,6 @@
 //! Invokes rustc and parses its diagnostics.
+//!
+//! Going through cargo would add about 0.2 s to every save.
 
 use std::ffi::OsString;
 use std::io;

@@ -22,8 +22,8 @@ pub struct Languages {
     pub(super) held_back: Option<HeldBack>,
 }
 
-/// The coding exercises that a language has gained since the learner chose it. They are offered
-/// those instead of being switched silently.
+/// The coding exercises that a language has gained since the learner chose it. They are *held back*:
+/// the learner keeps their current versions until they accept the offer to switch.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub(super) struct HeldBack {
     pub(super) language: Language,

@@ -1,5 +1,5 @@
 //! Decides which exercises a learner gets, and in which order. It combines the course with the
-//! learner's progress and the installed lab servers, and never writes to the disk.
+//! learner's progress and the installed lab servers, and never changes the learner's code.
 
 pub mod agenda;
 pub mod catch_up;

@@ -1,6 +1,6 @@
 //! Terminal output: styling, wrapping, tables, Markdown and verdicts.
 //!
-//! This layer renders verdicts but knows nothing about the workspace or the learner's progress.
+//! This crate renders what it is given. It never opens the workspace or the progress store.
 
 pub mod agenda;
 pub mod bar;

@@ -1,4 +1,5 @@
-//! Connects watch mode to the stored mock coding interview.
+//! Connects watch mode to the stored mock coding interview. Polling its file is how an interview
+//! is resumed, and how other terminals follow it.
 
 use std::time::Duration;
 

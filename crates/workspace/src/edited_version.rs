@@ -1,8 +1,8 @@
 //! Decides which version of an exercise to judge when the learner edits one that isn't their default.
 //!
-//! A new edit is judged if the default version is untouched. An *inactive answer*, which was already there
-//! at a language switch or a reset, never is. Inactive answers are recognized by their contents, because
-//! Git and sync programs change modification times.
+//! A new edit is judged if the default version is untouched. An *inactive answer*, which was already
+//! there at a language switch or a reset, never is. Inactive answers are recognized by their
+//! contents, because Git and sync programs change modification times.
 
 use std::collections::BTreeSet;
 

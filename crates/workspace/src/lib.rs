@@ -1,5 +1,5 @@
 //! Finds, creates and modifies the learner's workspace. Every change that backlings makes to it
-//! goes through this module.
+//! goes through this crate.
 
 mod agenda;
 mod annotate;

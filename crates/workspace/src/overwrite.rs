@@ -1,7 +1,7 @@
 //! Replaces and deletes files in the workspace, after saving whatever the learner wrote in them.
 //!
-//! Outside the state directory and the projects, every change to an existing file must go through
-//! [`Workspace::overwrite`].
+//! Outside the state directory, the projects and the tickets, every change to an existing file must
+//! go through [`Workspace::overwrite`].
 
 use std::path::{Path, PathBuf};
 use std::{fs, io};

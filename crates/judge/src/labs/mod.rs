@@ -1,7 +1,8 @@
 //! Starts the servers that labs and project stages need, and keeps them running between test runs.
 //!
 //! A test run leases a server for its exclusive use, so parallel runs never share one. Before a
-//! server is used again, whatever the previous run left behind is removed.
+//! server is used again, whatever the previous run left behind is removed. Until then, the learner
+//! can inspect it.
 
 mod installation;
 mod instance;

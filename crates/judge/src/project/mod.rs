@@ -3,6 +3,7 @@
 //!
 //! The tests start the service themselves, because they also restart it, signal it and change its
 //! configuration. It is therefore part of the supervised process tree, and ends with the tests.
+//! They also arrange any replicas, workers and faults, which the judge knows nothing about.
 
 mod build;
 mod build_lock;

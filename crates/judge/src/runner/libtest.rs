@@ -1,6 +1,7 @@
 //! Parses the JSON events of libtest, Rust's test harness, as they arrive.
 //!
 //! On a stable toolchain, libtest prints JSON if `RUSTC_BOOTSTRAP=1` is set for the test binary.
+//! It isn't set for the compiler, where it would enable unstable features in the learner's code.
 //! The exit code can't be trusted, because a test can call `exit(0)`. A pass therefore requires an
 //! `ok` event for each expected test, plus the final summary.
 

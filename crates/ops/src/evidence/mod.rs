@@ -1,5 +1,8 @@
 //! Collects and parses an incident's evidence: the logs, traces and metrics that result from running
 //! the learner's current code.
+//!
+//! The exercise's own test runs the workload and evaluates PromQL. backlings only reads the files
+//! that the test writes, so it knows nothing about the simulator.
 
 mod collect;
 mod dashboard;

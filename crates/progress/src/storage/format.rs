@@ -48,6 +48,8 @@ pub fn render(progress: &Progress) -> Result<String, toml::ser::Error> {
     Ok(format!("{FIRST_LINE}\n{body}\n{LAST_LINE}\n"))
 }
 
+/// Any project but the main one has its own key, because earlier releases take `project_first` to
+/// mean the main one.
 pub(crate) fn first_project_keys<S: Serializer>(
     project: &Option<FirstProject>,
     serializer: S,

@@ -6,7 +6,7 @@
 //! relative paths survive moving and cloning the workspace.
 //!
 //! cargo can't build anything in a workspace if one member's dependencies are unavailable. The
-//! dependency groups that need a registry therefore have their own cargo workspace in
+//! dependency groups that need a registry therefore have their own *registry workspace* in
 //! `.backlings/apart`, and each of their exercises has a forwarding test that runs cargo there.
 //! Once the judge has built a group, its package *joins* the learner's workspace. Joined packages
 //! use absolute paths and are ignored by git, because another machine may not have their crates.

@@ -1,4 +1,5 @@
-//! Matches advice to the wording of a compiler error.
+//! Matches advice to the wording of a compiler error, because one error code has many causes. The
+//! `deep_advice` test checks the rules against the real libraries.
 
 use backlings_base::text::one_line;
 use backlings_judge::Diagnostic;

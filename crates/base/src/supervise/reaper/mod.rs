@@ -220,6 +220,7 @@ fn become_reaper() {
     {
         // Otherwise `ps` and `top` would show `exe`. The name is limited to 15 bytes.
         let _ = std::fs::write("/proc/self/comm", "backlings-reap");
+        // Orphans become our children, even if they have left their process group.
         let _ = process::set_child_subreaper(Some(process::getpid()));
     }
     unblock_signals();
