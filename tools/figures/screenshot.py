@@ -16,7 +16,7 @@ import time
 ROOT = pathlib.Path(__file__).resolve().parents[2]
 EXERCISE = "01_data_structures/two_sum"
 MISTAKE = "pairs_with_itself"
-COLUMNS, ROWS = 88, 22
+COLUMNS, ROWS = 88, 23
 CELL_WIDTH, LINE_HEIGHT, MARGIN = 8.4, 18, 16
 COLORS = ["#484f58", "#ff7b72", "#3fb950", "#d29922", "#58a6ff", "#bc8cff", "#39c5cf", "#e6edf3"]
 
@@ -36,8 +36,8 @@ def capture(backlings: pathlib.Path, temp: pathlib.Path) -> str:
         command = ["tmux", "-u", "-S", str(temp / "tmux"), *args]
         return subprocess.run(command, check=True, capture_output=True, text=True).stdout
 
-    watch = shlex.join([str(backlings), "-C", str(workspace), "watch", name])
-    tmux("new-session", "-d", "-x", str(COLUMNS), "-y", str(ROWS), watch)
+    watch = shlex.join([str(backlings), "watch", name])
+    tmux("new-session", "-d", "-c", str(workspace), "-x", str(COLUMNS), "-y", str(ROWS), watch)
     try:
         deadline = time.monotonic() + 300
         while time.monotonic() < deadline:
