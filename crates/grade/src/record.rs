@@ -10,7 +10,6 @@ use serde::{Deserialize, Serialize};
 use super::ReviewFlag;
 use super::verdict::GradeVerdict;
 
-/// The maximum length of a failure reason, in bytes.
 const MAX_REASON_BYTES: usize = 2_000;
 
 /// A submission's grades, in course order.

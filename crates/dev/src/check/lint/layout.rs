@@ -10,7 +10,6 @@ use super::words::too_short;
 use crate::check::cache::full_run::FULL_RUN;
 use crate::check::finding::{Finding, Rule};
 
-/// The minimum length of a topic's README, in words.
 const MIN_README_WORDS: usize = 300;
 
 /// Checks that a topic with exercises has a long enough README.

@@ -6,7 +6,6 @@ use backlings_study::interview::design::Material;
 use super::words::word_count;
 use crate::check::finding::{Finding, Rule};
 
-/// The minimum length of a hint, in words.
 const MIN_HINT_WORDS: usize = 8;
 
 /// Checks the roadmaps and the guide for invalid filters, unknown names and items without

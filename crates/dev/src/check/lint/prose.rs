@@ -7,7 +7,6 @@ use super::{imports, incident, layout, metadata, stage};
 use crate::check::finding::{Finding, Rule};
 use crate::check::verify::{expectations, shadowing};
 
-/// The minimum length of `after.md`, in words.
 const MIN_AFTERWORD_WORDS: usize = 80;
 /// The minimum and maximum length of a problem statement, in lines.
 const STATEMENT_LINES: (usize, usize) = (15, 70);

@@ -8,7 +8,6 @@ use backlings_course::{Course, Exercise, ExerciseKind, HouseRule, Stage, Ticket}
 use super::words::too_short;
 use crate::check::finding::{Finding, Rule};
 
-/// The minimum length of a stage's statement, in words.
 const MIN_STATEMENT_WORDS: usize = 150;
 
 /// Checks a stage's statement, and that its starters and references can be used.
