@@ -74,11 +74,13 @@ def plain_copy(value: Any) -> Any:
     return items if set(map(type, items)) <= SCALARS else [plain_copy(item) for item in items]
 
 
-def show(value: Any, width: int = 160) -> str:
+def show(value: Any, width: int | None = None) -> str:
     """Like `repr`, but shortened and without addresses."""
     if isinstance(value, Argument):
         return show(value.value, width)
     if isinstance(value, list):
+        if width is None:
+            width = 160 if len(value) <= 100 else 30  # Nobody follows a large input by hand.
         parts = []
         for item in list.__iter__(value):
             if width <= 0:
