@@ -94,3 +94,7 @@ func TestGarbageIsAllocatedButNotRetained(t *testing.T) {
 	Equal(t, "retained by a substring", megabytes(Retained(func() any { return build()[:1] })), 4)
 	Equal(t, "retained by a length", megabytes(Retained(func() any { return len(build()) })), 0)
 }
+
+func TestSeveralResultsDoNotLookLikeASlice(t *testing.T) {
+	Equal(t, "Show", Show([]any{[]any{"B"}, true}), `(["B"], true)`)
+}

@@ -14,6 +14,7 @@ const (
 
 // Show formats a value for a failure message. It quotes strings, sorts maps, cuts off long values
 // and never prints an address, so a message is the same on every run. It omits unexported fields.
+// A []any stands for several results, so it is shown in parentheses.
 func Show(value any) string { return excerpt([]rune(format(reflect.ValueOf(value), 0)), 0) }
 
 // showDifference is like Show, but keeps the first difference between two long values visible.
@@ -70,6 +71,9 @@ func format(value reflect.Value, depth int) string {
 	case reflect.Slice, reflect.Array:
 		for i := range value.Len() {
 			parts = append(parts, format(value.Index(i), depth+1))
+		}
+		if depth == 0 && value.Type() == reflect.TypeFor[[]any]() {
+			return "(" + strings.Join(parts, ", ") + ")"
 		}
 		return "[" + strings.Join(parts, ", ") + "]"
 	case reflect.Map:

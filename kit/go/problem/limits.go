@@ -67,6 +67,7 @@ func Reject(format string, args ...any) { panic(rejection(fmt.Sprintf(format, ar
 func supervise(t testing.TB, l limits, describe func(overLimit bool) string, work func()) {
 	t.Helper()
 	configureRuntime()
+	markCall()
 	stdout := os.Stdout
 	if l.muted {
 		defer mute()()

@@ -39,6 +39,7 @@ func (l *lines) take() string {
 // right away, so that it isn't lost if the test runs into a limit.
 type transcript struct {
 	lines
+	stream
 	test          string
 	passed, ended bool
 	// logged has the test's messages, and location is where the first one came from.
@@ -58,29 +59,30 @@ func (t *transcript) read(line string) {
 	}
 	t.inLog = false
 	if status := statusLine.FindStringSubmatch(line); status != nil {
-		sendOutput(strings.TrimSuffix(line, status[0]))
+		t.forward(strings.TrimSuffix(line, status[0]))
 		if status[1] != "" && status[2] == t.test {
 			t.passed, t.ended = status[1] == "PASS", true
 		}
 	} else if t.ended {
 		if line != "FAIL\n" && line != "PASS\n" {
-			sendOutput(line)
+			t.forward(line)
 		}
 	} else if at := logLine.FindStringSubmatchIndex(line); at != nil {
-		sendOutput(line[:at[0]])
+		t.forward(line[:at[0]])
 		keep(&t.logged, line[at[1]:])
 		if t.location == "" {
 			t.location = line[at[2]:at[3]]
 		}
 		t.inLog = true
 	} else {
-		sendOutput(line)
+		t.forward(line)
 	}
 }
 
 // A crashLog separates the runtime's report of a panic or a data race from the output of println.
 type crashLog struct {
 	lines
+	stream
 	report strings.Builder
 }
 
@@ -92,19 +94,13 @@ func (c *crashLog) read(line string) {
 	if c.report.Len() > 0 {
 		keep(&c.report, line)
 	} else if at := crashStart.FindStringIndex(line); at != nil {
-		sendOutput(line[:at[0]])
+		c.forward(line[:at[0]])
 		keep(&c.report, line[at[0]:])
 	} else {
-		sendOutput(line)
+		c.forward(line)
 	}
 }
 
 func keep(text *strings.Builder, line string) {
 	text.WriteString(line[:min(len(line), maxText-text.Len())])
-}
-
-func sendOutput(text string) {
-	if text != "" {
-		send("output", fields{"text": text})
-	}
 }

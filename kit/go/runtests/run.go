@@ -10,6 +10,7 @@ import (
 	"strings"
 	"time"
 
+	"kit/problem"
 	"kit/turns"
 )
 
@@ -29,7 +30,9 @@ func (e *exercise) run() error {
 	budget := rerunBudget
 	for _, name := range selected {
 		send("started", fields{"name": name})
-		stdout, stderr := &transcript{test: name}, &crashLog{}
+		output := &relay{send: send}
+		stdout := &transcript{stream: stream{relay: output}, test: name}
+		stderr := &crashLog{stream: stream{relay: output}}
 		command := testCommand(context.Background(), name, "GOMAXPROCS=1")
 		command.Stdout, command.Stderr = stdout, stderr
 		if err := command.Run(); command.ProcessState == nil {
@@ -38,6 +41,7 @@ func (e *exercise) run() error {
 		}
 		stdout.flush()
 		stderr.flush()
+		stdout.finish()
 		if stdout.passed && command.ProcessState.Success() {
 			send("passed", fields{"name": name})
 			continue
@@ -60,7 +64,7 @@ func (e *exercise) run() error {
 func testCommand(ctx context.Context, name, setting string) *exec.Cmd {
 	command := exec.CommandContext(ctx, *binary, "-test.v", "-test.paniconexit0", "-test.run=^"+name+"$")
 	// By default, the race detector sleeps for a second before the process exits.
-	command.Env = append(os.Environ(), "GORACE=atexit_sleep_ms=0 halt_on_error=1", setting)
+	command.Env = append(os.Environ(), "GORACE=atexit_sleep_ms=0 halt_on_error=1", problem.MarkCalls+"=1", setting)
 	// A process that the code has started may keep the pipes open.
 	command.WaitDelay = 5 * time.Second
 	return command

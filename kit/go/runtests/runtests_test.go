@@ -8,6 +8,7 @@ import (
 	"testing"
 
 	"kit/check"
+	"kit/problem"
 )
 
 func loadAnswer(t *testing.T) *exercise {
@@ -47,6 +48,30 @@ func TestTheInstrumentedAnswer(t *testing.T) {
 				t.Errorf("%q is missing from:\n%s", part, report)
 			}
 		}
+	}
+}
+
+func TestOnlyTheLastCallsOutputRemains(t *testing.T) {
+	// A bar stands for the start of a call.
+	for _, c := range []struct{ stdout, stderr, expected string }{
+		{"a\n", "b\n", "a\nb\n"},
+		{"|a\n|b|c\n", "|||", "c\n"},
+		{"|a\n|", "||", ""},
+		{"|a\n|b\n", "|c\n|d\n", "b\nd\n"},
+	} {
+		shown := ""
+		output := &relay{send: func(event string, values fields) {
+			if event == "next_input" {
+				shown = ""
+			} else {
+				shown += values["text"].(string)
+			}
+		}}
+		stdout, stderr := &transcript{stream: stream{relay: output}}, &crashLog{stream: stream{relay: output}}
+		fmt.Fprint(stdout, strings.ReplaceAll(c.stdout, "|", problem.CallMarker))
+		fmt.Fprint(stderr, strings.ReplaceAll(c.stderr, "|", problem.CallMarker))
+		stdout.finish()
+		check.Equal(t, fmt.Sprintf("stdout %q, stderr %q", c.stdout, c.stderr), shown, c.expected)
 	}
 }
 
