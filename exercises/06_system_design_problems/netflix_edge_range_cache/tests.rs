@@ -1,10 +1,11 @@
 use super::Edge;
 use super::http::{Down, Origin, Part, Request, Response, bad_gateway, requested};
 use std::sync::{Arc, Mutex};
+use turns::explore;
 
 #[test]
 fn responds_with_200_206_or_416() {
-    orders(1, || {
+    alone(|| {
         let (_, edge) = start(99);
         for range in [
             "",
@@ -23,7 +24,7 @@ fn responds_with_200_206_or_416() {
 
 #[test]
 fn range_applies_only_when_if_range_matches() {
-    orders(1, || {
+    alone(|| {
         let (_, edge) = start(99);
         for tag in [
             "\"v0\"", "\"old\"", "W/\"v0\"", "v0", "\"V0\"", " \"v0\"", "", "*", "\"v0\"x",
@@ -44,8 +45,10 @@ fn range_applies_only_when_if_range_matches() {
 
 #[test]
 fn fetches_only_missing_chunks_and_evicts_least_recently_used() {
-    orders(1, || {
-        seeded::cases(200, |rng| {
+    seeded::cases(200, |rng| {
+        let rng = rng.clone();
+        alone(move || {
+            let mut rng = rng.clone();
             let (chunk_len, capacity) = (rng.range(3..=5), rng.range(5..18));
             let far = Arc::new(Far::default());
             let edge = Edge::new(far.clone(), chunk_len, capacity);
@@ -89,7 +92,7 @@ fn fetches_only_missing_chunks_and_evicts_least_recently_used() {
 
 #[test]
 fn fetch_requests_exactly_one_chunk() {
-    orders(1, || {
+    alone(|| {
         for (range, expected) in [
             ("bytes=1-2", vec![4]),
             ("bytes=2-5", vec![4, 4]),
@@ -110,7 +113,7 @@ fn fetch_requests_exactly_one_chunk() {
 
 #[test]
 fn a_failure_is_not_cached() {
-    orders(1, || {
+    alone(|| {
         let (far, edge) = start(99);
         check(&edge, get("/a", "bytes=0-1"), 0);
         far.state().failures = 1;
@@ -133,7 +136,7 @@ fn a_failure_is_not_cached() {
 
 #[test]
 fn failed_fetch_evicts_nothing() {
-    orders(1, || {
+    alone(|| {
         let (far, edge) = start(4);
         check(&edge, get("/a", "bytes=0-1"), 0);
         far.state().failures = 1;
@@ -150,7 +153,7 @@ fn failed_fetch_evicts_nothing() {
 
 #[test]
 fn a_replaced_file_is_not_served_from_old_chunks() {
-    orders(1, || {
+    alone(|| {
         let (far, edge) = start(99);
         check(&edge, get("/a", "bytes=0-5"), 0);
         far.state().version = 1;
@@ -171,7 +174,7 @@ fn a_replaced_file_is_not_served_from_old_chunks() {
 
 #[test]
 fn request_restarts_when_file_is_replaced_midway() {
-    orders(1, || {
+    alone(|| {
         for swaps in [vec![1], vec![2], vec![3], vec![2, 3], (1..=110).collect()] {
             for (range, if_range) in [
                 ("", None),
@@ -207,7 +210,7 @@ fn request_restarts_when_file_is_replaced_midway() {
 
 #[test]
 fn concurrent_viewers_cause_one_fetch_per_chunk() {
-    orders(200, || {
+    explore(200, "three viewers request the same file", || {
         let (far, edge) = start(99);
         let ranges = ["bytes=0-5", "bytes=2-7", "bytes=4-5"];
         for (got, range) in together(&edge, ranges).iter().zip(ranges) {
@@ -229,7 +232,7 @@ fn concurrent_viewers_cause_one_fetch_per_chunk() {
 
 #[test]
 fn waiters_continue_after_failed_fetch() {
-    orders(100, || {
+    explore(100, "three viewers, and a fetch that fails", || {
         let (far, edge) = start(99);
         far.state().failures = 1;
         let mut got = together(&edge, ["bytes=0-1"; 3]).map(|response| response.status);
@@ -250,7 +253,7 @@ fn waiters_continue_after_failed_fetch() {
 
 #[test]
 fn waiters_continue_when_their_chunk_is_evicted_or_replaced() {
-    orders(100, || {
+    explore(100, "three viewers, and a file that is replaced", || {
         let (far, edge) = start(4);
         far.state().swaps = vec![2];
         for got in together(&edge, [""; 3]) {
@@ -270,7 +273,7 @@ fn fetch_does_not_block_other_chunks() {
     for other in [get("/a", "bytes=4-5"), get("/b", "bytes=0-1")] {
         let most = Arc::new(Mutex::new(0));
         let seen = most.clone();
-        orders(100, move || {
+        explore(100, "two viewers request different chunks", move || {
             let (far, edge) = start(99);
             let shared = edge.clone();
             let viewer = shuttle::thread::spawn(move || shared.handle(&other));
@@ -289,17 +292,10 @@ fn fetch_does_not_block_other_chunks() {
     }
 }
 
-/// Runs a test in `count` thread interleavings. A "deadlock" failure means that a waiter was never
-/// woken.
-fn orders(count: usize, test: impl Fn() + Send + Sync + 'static) {
-    let mut config = shuttle::Config::new();
-    config.failure_persistence = shuttle::FailurePersistence::None;
-    config.stack_size = 1 << 20;
-    shuttle::Runner::new(
-        shuttle::scheduler::RandomScheduler::new_from_seed(1, count),
-        config,
-    )
-    .run(test);
+/// Runs a test that has one thread. Shuttle's locks only work under its scheduler.
+#[track_caller]
+fn alone(test: impl Fn() + Send + Sync + 'static) {
+    explore(1, "one request at a time", test);
 }
 
 fn together(edge: &Arc<Edge>, ranges: [&'static str; 3]) -> [Response; 3] {

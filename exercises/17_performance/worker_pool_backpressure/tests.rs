@@ -1,15 +1,7 @@
 use super::{Handle, JobLost, Mode, Refused, WorkerPool};
-use shuttle::{
-    Config, FailurePersistence, Runner,
-    scheduler::{PctScheduler, RandomScheduler, Schedule, Scheduler, Task, TaskId},
-    sync::Barrier,
-    thread,
-};
-use std::{
-    cell::Cell,
-    panic,
-    sync::{Arc, Mutex},
-};
+use shuttle::{sync::Barrier, thread};
+use std::sync::{Arc, Mutex};
+use turns::{boom, settle};
 
 #[track_caller]
 fn same<T: PartialEq + std::fmt::Debug>(what: &str, expected: T, got: T) {
@@ -22,73 +14,9 @@ fn same<T: PartialEq + std::fmt::Debug>(what: &str, expected: T, got: T) {
 type Job = Box<dyn FnOnce() -> u32 + Send>;
 type Log = Arc<Mutex<Vec<u32>>>;
 
-thread_local! {
-/// The number of runnable threads at the last scheduling decision.
-static AWAKE: Cell<usize> = const { Cell::new(0) };
-}
-
-/// A scheduler that never preempts a panicking thread. All `shuttle` threads share one OS thread,
-/// so the others would appear to be panicking too and would poison their locks.
-struct Turns(Box<dyn Scheduler>);
-
-impl Scheduler for Turns {
-    fn new_execution(&mut self) -> Option<Schedule> {
-        self.0.new_execution()
-    }
-
-    fn next_task(&mut self, tasks: &[&Task], now: Option<TaskId>, yields: bool) -> Option<TaskId> {
-        AWAKE.set(tasks.iter().filter(|task| task.runnable()).count());
-        if std::thread::panicking() && tasks.iter().any(|task| Some(task.id()) == now) {
-            return now;
-        }
-        self.0.next_task(tasks, now, yields)
-    }
-
-    fn next_u64(&mut self) -> u64 {
-        self.0.next_u64()
-    }
-}
-
-fn until_the_others_sleep() {
-    for _ in 0..1000 {
-        thread::yield_now();
-        if AWAKE.get() == 1 {
-            return;
-        }
-    }
-    panic!("expected waiting threads to block, but one is busy-waiting");
-}
-
-fn explore(what: &str, scene: fn()) {
-    let Err(failure) = panic::catch_unwind(|| {
-        let mut config = Config::new();
-        config.failure_persistence = FailurePersistence::None;
-        config.max_steps = shuttle::MaxSteps::FailAfter(20_000);
-        config.stack_size = 1 << 18;
-        Runner::new(
-            Turns(Box::new(RandomScheduler::new_from_seed(1, 60))),
-            config.clone(),
-        )
-        .run(scene);
-        Runner::new(
-            Turns(Box::new(PctScheduler::new_from_seed(1, 3, 40))),
-            config,
-        )
-        .run(scene);
-    }) else {
-        return;
-    };
-    if failure
-        .downcast_ref::<String>()
-        .is_some_and(|text| text.contains("deadlock"))
-    {
-        panic!("{what}: expected it to finish, but all threads are blocked (deadlock)");
-    }
-    assert!(
-        !failure.is::<JobLost>(),
-        "{what}: expected the panic to be caught, but it killed a worker"
-    );
-    panic::resume_unwind(failure)
+#[track_caller]
+fn explore(what: &str, scenario: fn()) {
+    turns::explore(100, what, scenario);
 }
 
 /// Creates a job that logs its number and returns it.
@@ -253,7 +181,7 @@ fn wakeups_reach_the_right_threads() {
 fn panicking_job_does_not_kill_worker() {
     explore("two jobs panic, then two must run concurrently", || {
         let pool = WorkerPool::new(2, 2);
-        let bad = || -> Job { Box::new(|| panic::resume_unwind(Box::new(JobLost))) };
+        let bad = || -> Job { Box::new(boom) };
         same(
             "a job that panics",
             Err(JobLost),
@@ -363,7 +291,7 @@ fn queue_has_space_as_soon_as_job_starts() {
                 let pool = pool.clone();
                 thread::spawn(move || accepted(pool.submit(Box::new(move || n))))
             });
-            until_the_others_sleep();
+            settle();
             first.wait();
             let handles = sleepers.map(|t| t.join().unwrap());
             second.wait();
@@ -377,7 +305,7 @@ fn queue_has_space_as_soon_as_job_starts() {
 fn each_try_submit_wakes_a_worker() {
     explore("try_submit of two jobs that wait for each other", || {
         let (pool, gate) = (WorkerPool::new(2, 2), Arc::new(Barrier::new(3)));
-        until_the_others_sleep();
+        settle();
         for _ in 0..2 {
             accepted(pool.try_submit(meet(&gate)));
         }
@@ -403,7 +331,7 @@ fn abort_drops_the_whole_queue() {
             queued.map(Handle::join),
         );
         for gate in gates {
-            until_the_others_sleep();
+            settle();
             same(
                 "whether shutdown returned while a job was running",
                 false,
