@@ -671,17 +671,16 @@ impl Transfer {
         Transfer { peer, running }
     }
 
+    /// Waits briefly for a datagram, and returns whether it is this packet.
+    fn receives(&self, seq: u16) -> bool {
+        let mut datagram = [0; 64];
+        let length = self.peer.recv(&mut datagram).unwrap_or(0);
+        Packet::decode(&datagram[..length]).is_some_and(|packet| packet.seq == seq)
+    }
+
     /// Waits for this packet, skipping any others.
     fn wait_for(&self, seq: u16, what: &str) {
-        let mut datagram = [0; 64];
-        loop {
-            let packet = match self.peer.recv(&mut datagram) {
-                Ok(length) => Packet::decode(&datagram[..length]),
-                Err(_) => None,
-            };
-            if packet.is_some_and(|packet| packet.seq == seq) {
-                return;
-            }
+        while !self.receives(seq) {
             assert!(
                 !self.running.is_finished(),
                 "transfer returned while the test was still waiting for {what}"
@@ -769,12 +768,10 @@ fn transfer_waits_only_until_next_wakeup() {
     sender.poll(Instant::now() - ms(59_700));
     let transfer = Transfer::with(sender, 1..2, None);
     let deadline = Instant::now() + ms(8_000);
-    let mut datagram = [0; 64];
     for seq in 0..2_u16 {
         loop {
             let is_over = transfer.running.is_finished() || Instant::now() > deadline;
-            let length = transfer.peer.recv(&mut datagram).unwrap_or(0);
-            if Packet::decode(&datagram[..length]).is_some_and(|packet| packet.seq == seq) {
+            if transfer.receives(seq) {
                 break;
             }
             assert!(
@@ -785,6 +782,29 @@ fn transfer_waits_only_until_next_wakeup() {
             );
         }
         transfer.ack(seq + 1);
+    }
+}
+
+#[test]
+fn transfer_retransmits_while_datagrams_keep_arriving() {
+    for (what, datagram) in [("duplicate ACK", &[0, 0][..]), ("1-byte datagram", &[0])] {
+        let transfer = Transfer::start(1, ms(300), 0..1);
+        let deadline = Instant::now() + ms(8_000);
+        let mut arrivals = 0;
+        while arrivals < 2 {
+            let is_over = transfer.running.is_finished() || Instant::now() > deadline;
+            transfer.peer.send(datagram).ok();
+            if transfer.receives(0) {
+                arrivals += 1;
+            } else if is_over {
+                panic!(
+                    "transfer of 1 message with a timeout of 0.3 s, while a {what} arrives every \
+                     few milliseconds: expected packet 0 to be retransmitted after 0.3 s (rule 4), \
+                     but no retransmission arrived within 8 s"
+                );
+            }
+        }
+        transfer.ack(1);
     }
 }
 
