@@ -9,6 +9,7 @@ import (
 
 	. "exercises/05_system_design_fundamentals/ring_owner/go"
 	"kit/check"
+	"kit/problem"
 )
 
 var example = []Point{{Position: 20, Node: "A"}, {Position: 50, Node: "B"}, {Position: 80, Node: "C"}}
@@ -56,9 +57,11 @@ func TestALookupTakesLogarithmicTime(t *testing.T) {
 	for i := range ring {
 		ring[i] = Point{Position: uint64(2*i + 1), Node: example[i%3].Node}
 	}
-	for i, point := range ring {
-		if node, _ := Owner(ring, uint64(2*i)); node != point.Node {
-			check.Equal(t, fmt.Sprintf("Owner([{1 A} {3 B} {5 C} {7 A} ...], %d)", 2*i), node, point.Node)
+	problem.LargeSequence(t, "100,000 lookups in the ring [{1 A} {3 B} {5 C} {7 A} ...] of 500,000 points", func(s *problem.Steps) {
+		for i := 0; i < len(ring); i += 5 {
+			s.Call("Owner(ring, %s)", 2*i)
+			node, _ := Owner(ring, uint64(2*i))
+			s.Equal(node, ring[i].Node)
 		}
-	}
+	})
 }

@@ -5,7 +5,7 @@
 //
 // 1. Each slice has the first three `products` that start with the prefix, in alphabetical order. If
 //    fewer than three match, the slice is shorter or empty.
-// 2. There are 1 to 200,000 distinct, unsorted products. A product has 1 to 1,000 lowercase letters,
+// 2. There are 1 to 200,000 distinct, unsorted products. A product has 1 to 3,000 lowercase letters,
 //    and `searchWord` has 1 to 20,000.
 // 3. Don't scan all the products for every keystroke.
 //

@@ -42,13 +42,21 @@ func TestMatchesALinearScanOnRandomCatalogs(t *testing.T) {
 }
 
 func TestLargeCatalogIsFastEnough(t *testing.T) {
-	// Only one product starts with the same letter as the search word.
-	const letters = "abcdefghijknopqrstuvwx"
+	// None of these products starts with the same letter as the search word.
+	const letters = "abcdefghijklmnopqrsxyz"
 	const n = len(letters)
-	products := problem.Slice(199_999, func(i int) string {
+	products := problem.Slice(199_700, func(i int) string {
 		return string([]byte{letters[i%n], letters[i/n%n], letters[i/n/n%n], letters[i/n/n/n]})
 	})
-	word := strings.Repeat("m", 20_000)
-	match := word[:1_000]
-	suggestedProducts.Large(t, append(products, match), word).Returns(append(problem.Repeat(1_000, []string{match}), make([][]string, 19_000)...))
+	word := strings.Repeat("t", 20_000)
+	suggestedProducts.Large(t, products, word).Returns(make([][]string, len(word)))
+
+	// These matches last for 3,000 keystrokes, but a search in a trie never has far to go for three.
+	word = word[:3_000]
+	matches := problem.Slice(300, func(i int) string { return word[:10*(i+1)] })
+	expected := make([][]string, len(word))
+	for i := range expected {
+		expected[i] = matches[i/10 : min(i/10+3, len(matches))]
+	}
+	suggestedProducts.Large(t, append(products, matches...), word).Returns(expected)
 }
