@@ -1,5 +1,6 @@
 use std::collections::HashMap;
 
+use counted::expect;
 use opentelemetry::propagation::TextMapPropagator;
 use opentelemetry_sdk::propagation::TraceContextPropagator;
 
@@ -12,7 +13,7 @@ const SPAN: &str = "00f067aa0ba902b7";
 fn same<T: PartialEq + std::fmt::Debug>(what: &str, expected: T, got: T) {
     assert!(
         expected == got,
-        "{what}\nexpected {expected:?}\n     got {got:?}"
+        "{what}\nexpected: {expected:?}\nactual:   {got:?}"
     );
 }
 
@@ -28,11 +29,23 @@ fn fill(form: &str) -> String {
     form.replace('T', TRACE).replace('S', SPAN)
 }
 
-fn reads(parse: fn(&str) -> Option<SpanContext>, form: &str, sampled: Option<bool>) {
-    same(
-        &format!("{:?}", fill(form)),
+#[track_caller]
+fn check_traceparent(form: &str, sampled: Option<bool>) {
+    let value = fill(form);
+    expect!(
+        parse_traceparent(&value),
         sampled.map(known),
-        parse(&fill(form)),
+        "parse_traceparent({value:?})"
+    );
+}
+
+#[track_caller]
+fn check_jaeger(form: &str, sampled: Option<bool>) {
+    let value = fill(form);
+    expect!(
+        parse_jaeger(&value),
+        sampled.map(known),
+        "parse_jaeger({value:?})"
     );
 }
 
@@ -53,11 +66,7 @@ fn members(n: usize) -> String {
 #[test]
 fn the_lowest_bit_means_sampled() {
     for flags in 0..=255 {
-        reads(
-            parse_traceparent,
-            &format!("00-T-S-{flags:02x}"),
-            Some(flags % 2 == 1),
-        );
+        check_traceparent(&format!("00-T-S-{flags:02x}"), Some(flags % 2 == 1));
     }
 }
 
@@ -68,7 +77,7 @@ fn requires_fixed_width_lowercase_fields() {
         for first in ["", "00", "A", "g", "+", " ", "é"] {
             let mut broken = fields.map(String::from);
             broken[i].replace_range(..1, first);
-            reads(parse_traceparent, &broken.join("-"), None);
+            check_traceparent(&broken.join("-"), None);
         }
     }
     for form in [
@@ -85,15 +94,15 @@ fn requires_fixed_width_lowercase_fields() {
         "00-T-S_01",
         "00--T-S-01",
     ] {
-        reads(parse_traceparent, form, None);
+        check_traceparent(form, None);
     }
 }
 
 #[test]
 fn an_id_of_zero_is_invalid() {
-    reads(parse_traceparent, &format!("00-{:032}-S-01", 0), None);
-    reads(parse_traceparent, &format!("00-T-{:016}-01", 0), None);
-    reads(parse_traceparent, &format!("01-{:032}-S-01-x", 0), None);
+    check_traceparent(&format!("00-{:032}-S-01", 0), None);
+    check_traceparent(&format!("00-T-{:016}-01", 0), None);
+    check_traceparent(&format!("01-{:032}-S-01-x", 0), None);
     for (trace, span) in [(1, 1), (1 << 127, 1 << 63), (u128::MAX, u64::MAX)] {
         let expected = Some(SpanContext {
             trace,
@@ -101,16 +110,20 @@ fn an_id_of_zero_is_invalid() {
             sampled: true,
         });
         let new = format!("00-{trace:032x}-{span:016x}-01");
-        same(&new, expected, parse_traceparent(&new));
+        expect!(
+            parse_traceparent(&new),
+            expected,
+            "parse_traceparent({new:?})"
+        );
         let old = format!("{trace:X}:{span:X}:{span:X}:FF");
-        same(&old, expected, parse_jaeger(&old));
+        expect!(parse_jaeger(&old), expected, "parse_jaeger({old:?})");
     }
 }
 
 #[test]
 fn only_later_versions_allow_extra_fields() {
     for form in ["01-T-S-01", "cc-T-S-01-NEW-é", "fe-T-S-01-"] {
-        reads(parse_traceparent, form, Some(true));
+        check_traceparent(form, Some(true));
     }
     for form in [
         "ff-T-S-01",
@@ -119,7 +132,7 @@ fn only_later_versions_allow_extra_fields() {
         "00-T-S-01-",
         "cc-T-S-01.x",
     ] {
-        reads(parse_traceparent, form, None);
+        check_traceparent(form, None);
     }
 }
 
@@ -132,16 +145,16 @@ fn jaeger_allows_short_fields() {
         ("T:S:0:10", false),
         ("T:S:0:a", false),
     ] {
-        reads(parse_jaeger, form, Some(sampled));
+        check_jaeger(form, Some(sampled));
     }
-    same(
-        "a:b:0:0",
+    expect!(
+        parse_jaeger("a:b:0:0"),
         Some(SpanContext {
             trace: 10,
             span: 11,
             sampled: false,
         }),
-        parse_jaeger("a:b:0:0"),
+        "parse_jaeger(\"a:b:0:0\")"
     );
     for form in [
         "0:S:0:1",
@@ -169,7 +182,7 @@ fn jaeger_allows_short_fields() {
         " a:S:0:1",
         "0xa:S:0:1",
     ] {
-        reads(parse_jaeger, form, None);
+        check_jaeger(form, None);
     }
 }
 
@@ -190,10 +203,10 @@ fn tracestate_is_combined_and_validated_as_a_whole() {
         (["", "\ta=1"], "a=1"),
         ([&full, "x=1"], ""),
     ] {
-        same(
-            &format!("{values:?}"),
-            pairs(expected),
+        expect!(
             parse_tracestate(&values),
+            pairs(expected),
+            "parse_tracestate({values:?})"
         );
     }
 }
@@ -237,10 +250,10 @@ fn extract_prefers_one_valid_traceparent() {
         (vec![("uber-trace-id", "?"), old], None),
         (vec![state, ("traceparent2", new.1)], None),
     ] {
-        same(
-            &format!("{headers:?}"),
-            expected.map(|(sampled, state)| (known(sampled), pairs(state))),
+        expect!(
             extract(&headers),
+            expected.map(|(sampled, state)| (known(sampled), pairs(state))),
+            "extract({headers:?})"
         );
     }
 }
@@ -287,7 +300,7 @@ fn inject_writes_both_formats_at_full_width() {
             ),
         ] {
             same(
-                &format!("{name} for trace {trace:#x}, span {span:#x}, sampled {sampled}"),
+                &format!("inject's {name} for trace {trace:#x}, span {span:#x}, sampled {sampled}"),
                 &*expected,
                 header(&got, name),
             );
@@ -342,9 +355,13 @@ fn context_round_trips_through_opentelemetry() {
             .into_iter()
             .collect();
         let jaeger = format!("{trace:032x}:{span:016x}:0:0{}", u8::from(context.sampled));
-        same("uber-trace-id", Some(&jaeger), sent.get("uber-trace-id"));
         same(
-            "the length of traceparent",
+            "inject's uber-trace-id",
+            Some(&jaeger),
+            sent.get("uber-trace-id"),
+        );
+        same(
+            "the length of inject's traceparent",
             Some(55),
             sent.get("traceparent").map(String::len),
         );
@@ -352,7 +369,7 @@ fn context_round_trips_through_opentelemetry() {
         peer.inject_context(&peer.extract(&sent), &mut back);
         let back: Vec<(&str, &str)> = back.iter().map(|(k, v)| (k.as_str(), v.as_str())).collect();
         same(
-            "round trip through OpenTelemetry",
+            "extract, after the headers from inject have passed through OpenTelemetry",
             Some((context, pairs("shop=9,a=1"))),
             extract(&back),
         );
