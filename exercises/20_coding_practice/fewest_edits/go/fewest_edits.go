@@ -10,7 +10,7 @@
 // Example: "cache" becomes "catch" in two edits: insert the t and delete the e.
 //
 // How it's tested: examples and random words are checked against a brute-force solution. Two words of
-// 200 letters must take less than a second of CPU time.
+// 500 letters must take less than a second of CPU time.
 
 package edits
 

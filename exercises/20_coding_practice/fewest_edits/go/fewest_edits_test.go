@@ -31,7 +31,12 @@ func TestWordsMayBeEmpty(t *testing.T) {
 	minDistance.Call(t, "", "").Returns(0)
 	minDistance.Call(t, "abc", "").Returns(3)
 	minDistance.Call(t, "", "ab").Returns(2)
-	minDistance.Call(t, strings.Repeat("a", 500), "").Returns(500)
+}
+
+func TestEitherWordMayHave500Letters(t *testing.T) {
+	long := strings.Repeat("a", 500)
+	minDistance.Call(t, long, "b").Returns(500)
+	minDistance.Call(t, "b", long).Returns(500)
 }
 
 func TestMatchesBruteForceOnRandomInputs(t *testing.T) {
@@ -43,5 +48,5 @@ func TestMatchesBruteForceOnRandomInputs(t *testing.T) {
 
 func TestLongWordsAreFastEnough(t *testing.T) {
 	minDistance.Large(t, strings.Repeat("uavbw", 40), strings.Repeat("xaybz", 40)).Returns(120)
-	minDistance.Large(t, strings.Repeat("ab", 100), strings.Repeat("ba", 100)).Returns(2)
+	minDistance.Large(t, strings.Repeat("ab", 250), strings.Repeat("ba", 250)).Returns(2)
 }
