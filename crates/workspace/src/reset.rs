@@ -136,6 +136,7 @@ impl WorkingCopy<'_> {
         if let Some(project) = self.project() {
             let ticket = workspace.ticket(course, exercise);
             let start = Replacement {
+                joins_at: project.join_after_reset(store.progress()),
                 always_save: ticket
                     .as_ref()
                     .is_some_and(TicketRepository::has_work_in_git),
@@ -146,7 +147,6 @@ impl WorkingCopy<'_> {
                 )
             };
             let mut saved = project.replace(start, store)?;
-            project.record_return(store)?;
             if let Some(ticket) = ticket {
                 ticket.reset(&mut saved).map_err(ResetError::Ticket)?;
             }

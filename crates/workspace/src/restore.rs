@@ -128,14 +128,13 @@ impl WorkingCopy<'_> {
             // The result may have another hash than the code that passed, because of ignored files.
             hashes.push(Sources::from_files(code.files.clone()).hash.to_string());
             let new = Replacement {
+                joins_at: project.join_as_of(snapshot.at, store)?,
                 always_save: ticket
                     .as_ref()
                     .is_some_and(TicketRepository::has_work_in_git),
                 ..Replacement::new(code, project.starts_as_of(snapshot.at)?, "restore")
             };
-            let saved = project.replace(new, store)?;
-            project.restore_join(snapshot.at, store)?;
-            saved
+            project.replace(new, store)?
         } else {
             let files = files(exercise, snapshot, store)?;
             let edited = workspace.edited_files(exercise, &self.base_files());

@@ -84,6 +84,7 @@ fn at(workspace: Workspace, global: &Global, cwd: PathBuf) -> anyhow::Result<Con
     for error in failed.into_iter().chain(migrate(&mut context)) {
         output::note(output::describe_error(&error));
     }
+    context.recover_bypassed_stages();
     // A failure only affects cargo and the editor, and the next command tries again.
     let _ = context.workspace.cargo(&context.course).follow_move();
     Ok(context)

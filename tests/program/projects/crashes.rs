@@ -1,9 +1,12 @@
 //! Kills the commands that replace a project, or fills their disk, at every step.
 
+use std::collections::BTreeSet;
 use std::fs;
 use std::os::unix::process::ExitStatusExt;
 use std::path::Path;
 use std::process::{Command, Output};
+
+use backlings::progress::Store;
 
 use super::fixture::trees::{TAKE, Tree, tree};
 use crate::support::{TestProject, assert_has, stderr, write};
@@ -45,12 +48,11 @@ impl Faulty {
         stderr(&output)
     }
 
-    /// Returns the project and the start of the second stage.
-    fn state(&self) -> (Tree, Tree) {
-        (
-            self.0.own_tree(),
-            tree(&self.0.workspace().join(".backlings/starts/two")),
-        )
+    /// Returns the project, the start of the second stage, and the bypassed stages.
+    fn state(&self) -> (Tree, Tree, BTreeSet<String>) {
+        let dir = self.0.workspace().join(".backlings");
+        let bypassed = Store::open(&dir).unwrap().0.progress().bypassed.clone();
+        (self.0.own_tree(), tree(&dir.join("starts/two")), bypassed)
     }
 
     fn sweep(&self, args: &[&str], fault: &str) {
@@ -92,6 +94,13 @@ fn shell(dir: &Path, script: &str) {
 #[ignore = "slow tier"]
 fn slow_taking_the_reference_survives_a_kill_at_any_step() {
     Faulty::new(TestProject::with_awkward_project()).sweep(TAKE, "kill");
+}
+
+#[test]
+#[ignore = "slow tier"]
+fn slow_skipping_ahead_survives_a_kill_at_any_step() {
+    let skip = &["reset", "two", "--language=sh"];
+    Faulty::new(TestProject::with_awkward_project()).sweep(skip, "kill");
 }
 
 #[test]

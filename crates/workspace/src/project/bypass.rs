@@ -1,27 +1,56 @@
 //! Keeps the bypassed stages in step with the project's code. A stage is *bypassed* while the
 //! project has the course's code for it, because the learner took a later stage's starting code.
 
+use std::fs;
+use std::path::PathBuf;
+
 use backlings_course::Exercise;
 use backlings_judge::ProjectTree;
 use backlings_progress::{Entry, Progress, StateError, Store};
 use backlings_study::catch_up::bypass_stages_before;
 use jiff::Timestamp;
 
-use super::ProjectCode;
 use super::starts::Starts;
+use super::{ProjectCode, first_stages};
+use crate::Context;
+
+impl Context {
+    /// Updates the bypassed stages if a command crashed after it had replaced a project's code.
+    pub fn recover_bypassed_stages(&mut self) {
+        for stage in first_stages(&self.course) {
+            let project = self.workspace.project(&self.course, stage);
+            // If this fails, the next command tries again.
+            let _ = project.record_pending_join(&mut self.store);
+        }
+    }
+}
 
 impl<'a> ProjectCode<'a> {
-    /// Records that the learner continues from this stage's starting code.
-    pub(super) fn record_join(&self, store: &mut Store) -> Result<(), StateError> {
-        let join =
-            |progress: &mut Progress| bypass_stages_before(self.course, progress, self.stage);
+    /// Returns the file in which a replacement leaves the stage that it joins the project at. It can't
+    /// write the progress itself, because it is holding the store's lock.
+    pub(super) fn pending_join_path(&self) -> PathBuf {
+        let project = self.stage.project().unwrap_or_default();
+        let name = format!(".join-{project}");
+        self.workspace.starts().path.join(name)
+    }
+
+    /// Records that the learner continues from the stage in that file, if there is one.
+    pub(super) fn record_pending_join(&self, store: &mut Store) -> Result<(), StateError> {
+        let path = self.pending_join_path();
+        let name = fs::read_to_string(&path).ok();
+        let Some(stage) = name.and_then(|it| self.course.exercise(&it)) else {
+            return Ok(());
+        };
+        let join = |progress: &mut Progress| bypass_stages_before(self.course, progress, stage);
         let mut joined = store.progress().clone();
         join(&mut joined);
-        if joined == *store.progress() {
-            return Ok(());
+        if joined != *store.progress() {
+            store.record(&Entry::joined(Timestamp::now(), &stage.name))?;
+            store.update(join)?;
         }
-        store.record(&Entry::joined(Timestamp::now(), &self.stage.name))?;
-        store.update(join)
+        // Another process may have recorded it too.
+        let _ = fs::remove_file(path);
+        Ok(())
     }
 
     /// Returns this stage and the numbered ones after it, from the first that is bypassed.
@@ -42,27 +71,24 @@ impl<'a> ProjectCode<'a> {
         begun.map(|it| (it, ProjectTree::default())).collect()
     }
 
-    /// Makes bypassed stages pending again, after the project went back to [`Self::start`].
-    pub(crate) fn record_return(&self, store: &mut Store) -> Result<(), StateError> {
-        if !self.undoes_bypass(store.progress()) {
-            return Ok(());
-        }
+    /// Returns the stage that [`Self::start`] belongs to, if going back makes bypassed stages pending.
+    pub(crate) fn join_after_reset(&self, progress: &Progress) -> Option<&'a Exercise> {
         let stages = [self.course.earlier_stages(self.stage), vec![self.stage]].concat();
         let begun = stages
             .iter()
             .rposition(|it| self.workspace.starts().has_begun(it));
-        let stage = stages[begun.unwrap_or(0)];
-        Self { stage, ..*self }.record_join(store)
+        self.undoes_bypass(progress)
+            .then(|| stages[begun.unwrap_or(0)])
     }
 
-    /// Bypasses the stages that were bypassed at `time`, after the code from then was restored.
-    pub(crate) fn restore_join(
+    /// Returns the stage at which the learner's own work began at `time`. A ticket has none.
+    pub(crate) fn join_as_of(
         &self,
         time: Timestamp,
-        store: &mut Store,
-    ) -> Result<(), StateError> {
+        store: &Store,
+    ) -> Result<Option<&'a Exercise>, StateError> {
         let Some(project) = self.stage.project().filter(|_| self.stage.is_stage()) else {
-            return Ok(());
+            return Ok(None);
         };
         let stages = self.course.all_stages(project);
         let mut stage = stages[0];
@@ -74,6 +100,6 @@ impl<'a> ProjectCode<'a> {
                     .unwrap_or(&stage);
             }
         })?;
-        Self { stage, ..*self }.record_join(store)
+        Ok(Some(stage))
     }
 }

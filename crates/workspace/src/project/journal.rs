@@ -27,6 +27,8 @@ pub(super) struct Journal {
     prune: BTreeSet<PathBuf>,
     /// The fingerprint of each file that is to be deleted or replaced.
     expected: BTreeMap<PathBuf, String>,
+    /// The stage at which the learner's own work begins in the new code, if that may change.
+    pub(super) joins_at: Option<String>,
 }
 
 impl Journal {
@@ -64,6 +66,7 @@ impl Journal {
                 .map(PathBuf::from)
                 .collect(),
             expected: changes.names().filter_map(expected).collect(),
+            joins_at: None,
         })
     }
 

@@ -124,13 +124,11 @@ impl ProjectCode<'_> {
         let following = following.filter(|next| next.name != stage.name);
         let mut starts = self.abandoned_starts(store.progress());
         starts.extend(following.map(|next| (next, code.clone())));
-        let why = "reference";
         let hash = provenance::code_hash(&code.files);
-        let saved = self.replace(Replacement::new(code, starts, why), store)?;
+        let mut new = Replacement::new(code, starts, "reference");
+        new.joins_at = self.undoes_bypass(store.progress()).then_some(stage);
+        let saved = self.replace(new, store)?;
         provenance::record_take(stage, Some(hash), store)?;
-        if self.undoes_bypass(store.progress()) {
-            self.record_join(store)?;
-        }
         Ok(saved)
     }
 
@@ -147,7 +145,6 @@ impl ProjectCode<'_> {
         let before = workspace.current_hash(stage);
         let saved = self.start_in_language(language, store)?;
         record_reset(stage, before, store)?;
-        self.record_join(store)?;
         Ok(saved)
     }
 
@@ -162,7 +159,9 @@ impl ProjectCode<'_> {
         let code = ProjectTree::from(files);
         let mut starts = self.abandoned_starts(store.progress());
         starts.push((stage, code.clone()));
-        self.replace(Replacement::new(code, starts, "reset"), store)
+        let mut new = Replacement::new(code, starts, "reset");
+        new.joins_at = Some(stage);
+        self.replace(new, store)
     }
 
     /// Replaces the project with the starter in `language`, unless the learner has edited it.

@@ -4,7 +4,7 @@ use std::io;
 
 use backlings_course::{Course, Exercise};
 use backlings_judge::{PROJECT_JOURNAL, PROJECT_STAGING, ProjectTree};
-use backlings_progress::{Lock, Store};
+use backlings_progress::{Lock, Store, write_atomically};
 use jiff::Timestamp;
 
 use super::changes::{Changes, Current};
@@ -20,6 +20,9 @@ pub(crate) struct Replacement<'a> {
     pub(crate) code: ProjectTree,
     /// The starts that change along with the code.
     pub(crate) starts: Starts<'a>,
+    /// The stage at which the learner's own work begins in this code. With `None`, the bypassed stages
+    /// stay as they are.
+    pub(crate) joins_at: Option<&'a Exercise>,
     /// The reason to store in the snapshot, such as "reset".
     pub(crate) why: &'a str,
     /// Whether to save a snapshot even if no work in the files is lost. A ticket's repository is kept
@@ -32,6 +35,7 @@ impl<'a> Replacement<'a> {
         Self {
             code,
             starts,
+            joins_at: None,
             why,
             always_save: false,
         }
@@ -73,11 +77,13 @@ impl ProjectCode<'_> {
         let lock = workspace.state_dir().lock()?;
         // Another process may have been interrupted while we didn't hold the lock.
         saved.remarks.extend(self.finish_replacement(&lock)?);
-        let committed = self.commit(&current.tree, &changes, &new.starts);
+        let committed = self.commit(&current.tree, &changes, &new.starts, new.joins_at);
         let finished = self.finish_replacement(&lock);
         committed?;
         saved.remarks.extend(finished?);
         saved.remarks.extend(kept_note(&changes.kept));
+        drop(lock);
+        self.record_pending_join(store)?;
         Ok(saved)
     }
 
@@ -103,10 +109,12 @@ impl ProjectCode<'_> {
         saved: &ProjectTree,
         changes: &Changes,
         starts: &Starts<'_>,
+        joins_at: Option<&Exercise>,
     ) -> Result<(), ResetError> {
         let (workspace, stage) = (self.workspace, self.stage);
         let dir = workspace.project_dir(stage);
-        let journal = Journal::prepare(&dir, changes)?;
+        let mut journal = Journal::prepare(&dir, changes)?;
+        journal.joins_at = joins_at.map(|it| it.name.clone());
         workspace
             .starts()
             .prepare(stage, starts)
@@ -135,7 +143,12 @@ impl ProjectCode<'_> {
             return Ok(Vec::new());
         }
         let apply = || -> io::Result<_> {
-            let renamed = Journal::read(&dir)?.apply(&dir)?;
+            let journal = Journal::read(&dir)?;
+            let renamed = journal.apply(&dir)?;
+            if let Some(name) = journal.joins_at {
+                write_atomically(&self.pending_join_path(), name.as_bytes())
+                    .map_err(io::Error::other)?;
+            }
             workspace.starts().install_prepared(stage)?;
             clean_up().map(|()| renamed)
         };
