@@ -80,12 +80,14 @@ impl Languages {
         self.project
     }
 
-    /// Returns the learner's version of an exercise, or `None` if they accept none.
+    /// Returns the learner's version of an exercise, or `None` if they accept none. Everyone gets a
+    /// custom course's exercise that exists only in Python.
     pub fn version_of(&self, exercise: &Exercise) -> Option<Language> {
         let own = self
             .switched(&exercise.name)
             .filter(|it| exercise.has_version(*it));
         own.or_else(|| self.pick_version(exercise, self.accepted()))
+            .or_else(|| (exercise.languages() == [Language::Python]).then_some(Language::Python))
     }
 
     /// Like [`Exercise::pick_version`], but passes over a version that is [held back](Self::holds_back).

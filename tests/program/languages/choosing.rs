@@ -368,3 +368,13 @@ fn solution_names_the_references_framework_unless_the_project_uses_it() {
     );
     assert!(!notes().contains("Axum"), "{}", notes());
 }
+
+#[test]
+fn every_learner_gets_an_exercise_that_exists_only_in_python() {
+    let project = TestProject::course(&[]);
+    let mut new = project.command(&["dev", "new", "basics", "same", "--kind", "python"]);
+    let output = new.current_dir(project.course_dir()).output().unwrap();
+    assert!(output.status.success(), "{}", stderr(&output));
+    assert!(project.init(&["--language", "rust"]).status.success());
+    assert_eq!(project.json(&["progress"]).1["total"], 1);
+}
