@@ -205,3 +205,29 @@ fn errors_in_a_project_are_reported_with_their_file() {
     let output = crate::support::stdout(&project.run(&check));
     assert_has(&output, "there is no project \"countr\"");
 }
+
+#[test]
+fn a_provided_patch_is_in_the_fingerprint_only_if_the_tests_read_it() {
+    let project = TestProject::course(&[]);
+    project.write_project_course();
+    let dir = project.course_dir().join("exercises/01_basics/two");
+    let spec = fs::read_to_string(dir.join("exercise.toml")).unwrap();
+    write(
+        &dir.join("exercise.toml"),
+        &format!("given = ['port.diff']\n{spec}"),
+    );
+    let fingerprint = |patch| {
+        write(&dir.join("port.diff"), patch);
+        let course = backlings_course::Course::from_dir(&project.course_dir()).unwrap();
+        let fingerprints = backlings_judge::Fingerprints::new(&course);
+        fingerprints
+            .exercise(course.exercise("two").unwrap())
+            .unwrap()
+    };
+    assert_eq!(fingerprint("old"), fingerprint("new"));
+    write(
+        &dir.join("tests.rs"),
+        "#[test] fn reads() { include_str!(\"port.diff\"); }",
+    );
+    assert_ne!(fingerprint("old"), fingerprint("new"));
+}

@@ -11,7 +11,7 @@ use std::sync::Mutex;
 
 use backlings_base::sync::lock;
 use backlings_course::project::STATEMENT;
-use backlings_course::{ContentHash, Course, CourseError, Exercise, Group, Runner, go};
+use backlings_course::{ContentHash, Course, CourseError, Exercise, File, Group, Runner, go};
 
 use super::Sources;
 use crate::rust_source::tokens;
@@ -25,7 +25,7 @@ const PYTHON_JUDGE_VERSION: u32 = 1;
 
 /// Computes the fingerprints of one course's exercises.
 pub struct Fingerprints<'a> {
-    course: &'a Course,
+    pub(crate) course: &'a Course,
     /// Each group is hashed on first use, because most commands need only a few.
     groups: Mutex<HashMap<&'a str, ContentHash>>,
 }
@@ -68,12 +68,15 @@ impl<'a> Fingerprints<'a> {
                 serde_json::json!([kit, exercise.name, limits.seconds, limits.memory_mb])
             }
         };
-        let given = self.course.original_files(exercise)?.into_iter();
+        let given = self.course.original_files(exercise)?;
+        // A stage's patches are for the learner, unless its tests name one.
+        let names_patch = |it: &File| it.name.ends_with(".rs") && it.text().contains(".diff\"");
+        let ignores_patches = exercise.is_stage() && !given.iter().any(names_patch);
         let given = given
+            .into_iter()
             .filter(|file| !exercise.files.contains(&file.name))
             .filter(|file| !(exercise.edits_project() && file.name == STATEMENT))
-            // The tests never read a patch that a stage offers to the learner.
-            .filter(|file| !(exercise.is_stage() && file.name.ends_with(".diff")))
+            .filter(|file| !(ignores_patches && file.name.ends_with(".diff")))
             .map(|file| {
                 let content = if exercise.data.contains(&file.name) {
                     text(&file.bytes)
