@@ -1,12 +1,16 @@
 //! `backlings check`: judges multiple exercises in parallel.
 
+use std::sync::Mutex;
+
 use backlings_base::exit::Exit;
 use backlings_base::supervise::cores;
+use backlings_base::sync::lock;
 use backlings_base::text::count;
 use backlings_course::{Exercise, no_match};
-use backlings_judge::{Rechecked, unavailable};
+use backlings_judge::{JudgeStep, Rechecked, unavailable};
 use backlings_study::labs::{self, SkippedLabs};
 use backlings_study::{Optional, is_for_other_learners, why_optional};
+use backlings_ui::status_line::StepLine;
 use backlings_ui::{Mark, Style, Tone, note, output, verdict};
 use backlings_workspace::Context;
 use serde::Serialize;
@@ -75,10 +79,24 @@ pub(crate) fn run(global: &Global, options: &Options) -> anyhow::Result<Exit> {
     let workers = options.jobs.map_or_else(cores, usize::from);
     let bar = progress_bar(selected.len(), format);
     let render = |it: &_| note::render(it, format.audience());
-    let results = context.recheck(&selected, options.force, workers, &render, &|exercise| {
+    let log = Mutex::new(StepLine::stderr().announcing_builds(format == Format::Text));
+    let on_step = |step| {
+        if matches!(step, JudgeStep::Dependencies { .. }) {
+            lock(&log).announce(&step);
+        }
+    };
+    let on_done = |exercise: &Exercise| {
         bar.set_message(exercise.name.clone());
         bar.inc(1);
-    });
+    };
+    let results = context.recheck(
+        &selected,
+        options.force,
+        workers,
+        &render,
+        &on_step,
+        &on_done,
+    );
     bar.finish_and_clear();
     open::write_index(&context);
     let results = results?;

@@ -47,7 +47,22 @@ pub(crate) enum State {
     },
     /// Another process holds cargo's lock.
     Blocked,
+    /// Another backlings process is building in the same directory.
+    Waiting,
     Finished(Result<(), JudgeError>),
+}
+
+const STARTING: State = State::Building {
+    done: 0,
+    total: 0,
+    name: String::new(),
+};
+
+/// Takes a lock with `acquire`, which calls its argument while it waits, and shows that in `state`.
+pub(crate) fn take_turn<T>(state: &Mutex<State>, acquire: impl FnOnce(&mut dyn FnMut()) -> T) -> T {
+    let acquired = acquire(&mut || *lock(state) = State::Waiting);
+    *lock(state) = STARTING;
+    acquired
 }
 
 impl FirstBuilds {
@@ -91,13 +106,15 @@ impl FirstBuilds {
         const POLL_INTERVAL: Duration = Duration::from_millis(20);
         while !build.is_built() {
             let (key, state) = self.running_or_new(build)?;
+            // Report the build even if it is waiting or has already ended.
+            let mut latest = STARTING;
             let result = loop {
-                let state = lock(&state).clone();
-                match state {
+                match latest {
                     State::Finished(result) => break result,
                     _ if request.cancel.is_cancelled() => {
                         return Err(JudgeError::Cancelled);
                     }
+                    State::Waiting => request.report(JudgeStep::Waiting),
                     State::Blocked => request.report(JudgeStep::WaitingForCargo),
                     State::Building { done, total, name } => {
                         request.report(JudgeStep::Dependencies {
@@ -109,6 +126,7 @@ impl FirstBuilds {
                     }
                 }
                 thread::sleep(POLL_INTERVAL);
+                latest = lock(&state).clone();
             };
             // The manifest may have changed in the meantime, or the build may have made way.
             if key == build.dependencies_key() && !matches!(result, Err(JudgeError::Cancelled)) {
@@ -132,11 +150,7 @@ impl FirstBuilds {
     }
 
     fn spawn(build: &impl Dependencies, is_early: bool) -> Result<FirstBuild, EnvironmentError> {
-        let state = Arc::new(Mutex::new(State::Building {
-            done: 0,
-            total: 0,
-            name: String::new(),
-        }));
+        let state = Arc::new(Mutex::new(STARTING));
         let (key, quit) = (build.dependencies_key(), Cancel::new());
         let (build, shared, stop) = (build.clone(), Arc::clone(&state), quit.clone());
         let work = move || {

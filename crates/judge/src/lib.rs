@@ -92,7 +92,7 @@ const CACHE: &str = "cache";
 /// The judge's current activity, for progress reporting.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum JudgeStep {
-    /// Waiting for another process that is judging the same exercise.
+    /// Waiting for another process that is judging the same exercise or building dependencies.
     Waiting,
     /// Waiting for another cargo process that is using the project's target directory.
     WaitingForCargo,

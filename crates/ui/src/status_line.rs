@@ -50,13 +50,18 @@ impl StepLine {
     }
 
     pub fn show(&self, step: &JudgeStep) {
+        self.announce(step);
+        self.show_text(describe(step));
+    }
+
+    /// Prints the step's line if the spinner is hidden.
+    pub fn announce(&self, step: &JudgeStep) {
         if self.bar.is_hidden()
             && let Some(line) = self.line_to_print(step, Instant::now())
         {
             // The run goes on even if nobody is reading its progress.
             let _ = writeln!(io::stderr(), "{line}");
         }
-        self.show_text(describe(step));
     }
 
     pub fn show_text(&self, text: String) {
@@ -106,7 +111,7 @@ fn building(group: &str) -> String {
 pub fn describe(step: &JudgeStep) -> String {
     match step {
         JudgeStep::Waiting => {
-            "waiting for another backlings process to finish judging this exercise".into()
+            "waiting for another backlings process to finish building or testing".into()
         }
         JudgeStep::Dependencies {
             group, total: 0, ..

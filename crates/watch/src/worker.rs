@@ -299,16 +299,16 @@ impl WorkerThread {
         known: &PassCache,
         cancel: &Cancel,
     ) -> Option<(Checked, Option<(String, usize)>)> {
-        let (course, exercise) = self.shared.exercise(item);
+        let exercise = self.shared.list.exercise(item);
         let root = self.shared.workspace.root();
         let checked = backlings_judge::recheck(
             &self.shared.judge,
-            course,
             root,
             exercise,
             fingerprints,
             Some(known),
             cancel,
+            &mut |_| {},
         )
         .ok()?;
         Some(match checked {

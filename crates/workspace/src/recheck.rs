@@ -3,8 +3,8 @@
 use std::collections::BTreeSet;
 
 use backlings_base::supervise::{Cancel, run_parallel};
-use backlings_course::Exercise;
-use backlings_judge::{Fingerprints, PassCache, Rechecked, disk_use};
+use backlings_course::{Exercise, Runner};
+use backlings_judge::{Fingerprints, JudgeStep, PassCache, Rechecked, disk_use};
 use backlings_study::labs::SkippedLabs;
 use backlings_study::note::Note;
 
@@ -12,15 +12,20 @@ use super::Context;
 
 impl Context {
     /// Removes the exercises whose toolchain isn't installed, unless the filters ask for them or it
-    /// is the toolchain of the language that the learner has chosen.
+    /// is that of the base language, and the learner has none for a language that they prefer.
     pub fn skip_other_toolchains(
         &self,
         selected: &mut Vec<&Exercise>,
         filters: &[String],
     ) -> anyhow::Result<Vec<SkippedLabs>> {
-        let (judge, own) = (self.judge()?, self.store.progress().languages.base());
+        let (judge, languages) = (self.judge()?, &self.store.progress().languages);
+        let (first, base) = (languages.first(), languages.base());
+        let runs_first = |it: &Runner| it.language() == first && judge.compiler(*it).is_ok();
+        let required = (first == base || !Runner::ALL.iter().any(runs_first)).then_some(base);
         let runners = BTreeSet::from_iter(selected.iter().map(|it| it.runner()));
-        let others = runners.into_iter().filter(|it| it.language() != own);
+        let others = runners
+            .into_iter()
+            .filter(|it| Some(it.language()) != required);
         let missing = BTreeSet::from_iter(others.filter(|it| judge.compiler(*it).is_err()));
         let reason = |it: &Exercise| {
             missing.get(&it.runner())?;
@@ -37,6 +42,7 @@ impl Context {
         force: bool,
         workers: usize,
         render: &dyn Fn(&Note) -> String,
+        on_step: &(dyn Fn(JudgeStep) + Sync),
         on: &dyn Fn(&Exercise),
     ) -> anyhow::Result<Vec<Rechecked>> {
         let judge = self.judge()?;
@@ -72,12 +78,12 @@ impl Context {
         let work = |_, exercise| {
             backlings_judge::recheck(
                 &judge,
-                course,
                 root,
                 exercise,
                 fingerprints,
                 known,
                 &Cancel::new(),
+                &mut |step| on_step(step),
             )
             .ok()
         };

@@ -24,6 +24,28 @@ fn an_exercise_waits_for_a_missing_program() {
     assert!(text.contains("0 done, 1 skipped"), "{text}");
 }
 
+#[cfg(unix)]
+#[test]
+fn check_needs_only_the_toolchain_of_a_go_developers_first_language() {
+    let Ok(root) = std::process::Command::new("go")
+        .args(["env", "GOROOT"])
+        .output()
+    else {
+        return crate::support::skip("`check` without Python", "Go is not installed");
+    };
+    let project = super::fixture::workspace_with(&["--language", "go,python"]);
+    let check = |path: &str| {
+        let mut check = project.command(&["check"]);
+        check.env("PATH", path).output().unwrap()
+    };
+    let output = check(&format!("{}/bin", stdout(&root).trim()));
+    assert!(
+        stdout(&output).contains("Skipped both: Python"),
+        "{output:?}"
+    );
+    assert_eq!(check("").status.code(), Some(3));
+}
+
 #[test]
 fn serving_a_python_problem_is_a_usage_error() {
     let project = TestProject::official_without_files(&["--language", "python"]);

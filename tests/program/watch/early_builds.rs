@@ -7,7 +7,7 @@ use std::net::TcpListener;
 
 use crate::support::pty::eventually;
 use crate::support::pty::{DEADLINE, Terminal};
-use crate::support::{Exercise, TestProject, write};
+use crate::support::{Exercise, TestProject, assert_has, write};
 
 /// Adds a dependency group whose only crate has the same name.
 fn add_group(project: &TestProject, name: &str) {
@@ -63,6 +63,10 @@ fn an_early_build_does_not_hold_up_another_exercise() {
     eventually("the early build", || {
         listener.accept().is_ok_and(|it| accepted.set(it.0).is_ok())
     });
+    let other = Terminal::run(&project.workspace(), project.command(&["watch", "second"]));
+    other.wait_for_text("Waiting for another backlings process");
+    drop(other);
+
     watch.send("l/third");
     watch.wait_for("the search", |screen| {
         screen.contains("title of third") && !screen.contains("title of second")
@@ -79,5 +83,18 @@ fn an_early_build_does_not_hold_up_another_exercise() {
         build.read(&mut [0]).unwrap(),
         0,
         "the build was not stopped"
+    );
+}
+
+#[test]
+fn a_redirected_check_says_what_it_is_building() {
+    let project = TestProject::course(&[Exercise::answer("first").with_toml("group = 'broken'\n")]);
+    add_group(&project, "broken");
+    // A build that fails at once is the cheapest one.
+    write(&project.course_dir().join("kit/broken/Cargo.toml"), "");
+    assert!(project.init(&[]).status.success());
+    assert_has(
+        &project.fail(3, &["check"]),
+        "building the dependencies of broken",
     );
 }

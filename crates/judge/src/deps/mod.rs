@@ -16,8 +16,9 @@ use backlings_course::{Bundle, ContentHash, CourseError, Group};
 use serde::{Deserialize, Serialize};
 
 use super::artifacts::Artifacts;
-use super::first_builds::{Dependencies, FirstBuilds, State};
+use super::first_builds::{Dependencies, FirstBuilds, State, take_turn};
 use super::self_test::canary::Canary;
+use super::sources::staging;
 use super::{EnvironmentError, JudgeError, Request, Toolchain};
 use cargo::Build;
 
@@ -34,8 +35,7 @@ pub(super) struct Groups {
     /// The groups that have been asked for, by name.
     planned: Mutex<HashMap<String, Arc<GroupBuild>>>,
     builds: FirstBuilds,
-    /// Serializes builds. Cargo would lock its target directory anyway, but waiting here lets us
-    /// report it.
+    /// Serializes the builds of this process.
     build_lock: Arc<Mutex<()>>,
 }
 
@@ -223,6 +223,9 @@ impl Dependencies for Arc<GroupBuild> {
     /// settings prevent that, tries again without them.
     fn build(&self, is_early: bool, quit: &Cancel, state: &Mutex<State>) -> Result<(), JudgeError> {
         let _guard = lock(&self.lock);
+        // Cargo has a lock of its own, but with `--quiet`, it doesn't say that it is waiting.
+        let path = self.cargo.target.with_extension("lock");
+        let _lock = take_turn(state, |on| staging::lock(&path, quit, on))?;
         let (canary, mut build) = (&self.canary, self.cargo.clone());
         build.jobs = is_early.then_some(1);
         // Third-party crates have build scripts, which need a working linker.
@@ -307,7 +310,7 @@ pub fn install_kit(bundle: &Bundle, kit: &Path) -> anyhow::Result<()> {
 fn write_kit(kit: &Path, files: &[KitFile]) -> std::io::Result<()> {
     if kit.is_dir() {
         let names: Vec<&str> = files.iter().map(|(path, _)| path.as_str()).collect();
-        super::sources::staging::clean(kit, "kit/", &names)?;
+        staging::clean(kit, "kit/", &names)?;
     }
     for (path, bytes) in files {
         let path = kit.join(path.strip_prefix("kit/").unwrap_or(path));

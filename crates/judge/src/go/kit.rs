@@ -11,7 +11,7 @@ use backlings_course::{ContentHash, Course, File, go};
 
 use super::{BUILD_LIMITS, GoToolchain};
 use crate::environment_error::remedy;
-use crate::first_builds::{Dependencies, State};
+use crate::first_builds::{Dependencies, State, take_turn};
 use crate::sources::staging;
 use crate::{EnvironmentError, Judge, JudgeError, set_env};
 
@@ -106,7 +106,8 @@ impl Dependencies for Kit {
 
     fn build(&self, is_early: bool, quit: &Cancel, state: &Mutex<State>) -> Result<(), JudgeError> {
         fs::create_dir_all(&self.dir)?;
-        let _lock = staging::lock(&self.dir.with_extension("lock"), quit, &mut || {})?;
+        let path = self.dir.with_extension("lock");
+        let _lock = take_turn(state, |on| staging::lock(&path, quit, on))?;
         if self.is_built() {
             return Ok(());
         }

@@ -3,9 +3,9 @@
 use std::path::Path;
 
 use backlings_base::supervise::{Cancel, Cancelled};
-use backlings_course::{Course, CourseError, Exercise};
+use backlings_course::{CourseError, Exercise};
 
-use crate::{Fingerprints, Judge, PassCache, Sources, Unreadable, Verdict};
+use crate::{Fingerprints, Judge, JudgeStep, PassCache, Sources, Unreadable, Verdict};
 
 /// The result of checking an exercise's files on disk.
 #[derive(Debug)]
@@ -31,13 +31,14 @@ pub enum Rechecked {
 /// have already passed.
 pub fn recheck(
     judge: &Judge,
-    course: &Course,
     root: &Path,
     exercise: &Exercise,
     fingerprints: &Fingerprints<'_>,
     known: Option<&PassCache>,
     cancel: &Cancel,
+    on: &mut dyn FnMut(JudgeStep),
 ) -> Result<Rechecked, Cancelled> {
+    let course = fingerprints.course;
     let sources = match Sources::read(root, exercise) {
         Ok(sources) => sources,
         Err(error) => return Ok(Rechecked::Unreadable(error)),
@@ -56,7 +57,7 @@ pub fn recheck(
     if let Some(tests) = known.and_then(|known| known.passed(exercise, &key)) {
         return Ok(Rechecked::Unchanged(tests));
     }
-    let verdict = judge.judge(course, exercise, &sources, cancel, &mut |_| {})?;
+    let verdict = judge.judge(course, exercise, &sources, cancel, on)?;
     let key = verdict.updated_sources.as_deref().map_or(key, key_of);
     Ok(Rechecked::Judged {
         verdict: Box::new(verdict),

@@ -12,7 +12,7 @@ use backlings_course::{ContentHash, File};
 use super::build::{Build, Progress};
 use super::build_lock::BuildLock;
 use crate::JudgeError;
-use crate::first_builds::{Dependencies, State};
+use crate::first_builds::{Dependencies, State, take_turn};
 
 impl Build {
     /// Returns the files that decide which dependencies the build installs, and how.
@@ -62,7 +62,7 @@ impl Dependencies for Build {
     }
 
     fn build(&self, is_early: bool, quit: &Cancel, state: &Mutex<State>) -> Result<(), JudgeError> {
-        let build_lock = BuildLock::acquire(&self.state, quit, &mut || {})?;
+        let build_lock = take_turn(state, |on| BuildLock::acquire(&self.state, quit, on))?;
         // Another process may have built them while we waited for the lock.
         if self.is_built() {
             return Ok(());
