@@ -236,4 +236,7 @@ fn a_stage_passes_only_if_its_soak_tests_do() {
             "{verdict}"
         );
     }
+    // This filter selects both tests.
+    let (code, verdict) = project.json(&["run", "one", "--test", "n"]);
+    assert_eq!((code, &verdict["passed"]), (0, &2.into()), "{verdict}");
 }

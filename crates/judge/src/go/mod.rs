@@ -1,4 +1,7 @@
 //! Judges an exercise's Go version. The driver, `kit/go/runtests`, builds and runs the tests.
+//!
+//! Each test has its own process. If the tests import `kit/turns`, the driver compiles a copy of
+//! the answer with scheduling points, using `-overlay` and, where it works, `-race`.
 
 mod kit;
 mod toolchain;
@@ -53,7 +56,7 @@ pub(crate) fn run(request: &Request<'_>) -> driver::Run {
     match &judge.plan.filter {
         Some(TestFilter::Contains(part)) => options.push(("-contains", part.into())),
         Some(TestFilter::Exact(name)) => options.push(("-exact", name.into())),
-        Some(TestFilter::Lacks { .. }) | None => {}
+        Some(TestFilter::AnyOf(_) | TestFilter::Lacks { .. }) | None => {}
     }
     let job = |command: &str| {
         let options = options

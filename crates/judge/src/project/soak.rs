@@ -17,28 +17,23 @@ pub(super) fn test(
         return Ok(());
     };
     let is_soak_test = |test: &String| test.contains(&part) && !test.contains("::");
-    if !verdict.passed.iter().any(is_soak_test) {
+    let mut tests = verdict.passed.clone();
+    tests.retain(is_soak_test);
+    if tests.is_empty() {
         return Ok(());
     }
     let passed = verdict.passed.len();
     request.report(JudgeStep::Soak { passed });
     let mut judge = request.judge.clone();
     judge.plan.first.clear();
-    judge
-        .plan
-        .filter
-        .get_or_insert(TestFilter::Contains(part.clone()));
+    judge.plan.filter = Some(TestFilter::AnyOf(tests));
     let quiet = judge.request(course, &stage, request.sources, request.cancel);
     let (mut result, quiet) = (quiet.new_verdict(), quiet.for_stage(stage));
     result.endpoints.clone_from(&verdict.endpoints);
     let mut binary = tests_for(&quiet, service, &mut result)?;
     set_env(&mut binary.env, "BACKLINGS_SOAK", "1");
     run(&quiet, binary, &mut result)?;
-    // With a filter of the learner's, every selected test has run again.
-    let is_filtered = request.judge.plan.filter.is_some();
-    verdict
-        .passed
-        .retain(|test| !is_filtered && !is_soak_test(test));
+    verdict.passed.retain(|test| !is_soak_test(test));
     result.expected.clear();
     verdict.run += result.run;
     verdict.append(result);

@@ -1,6 +1,7 @@
 //! Judges an exercise's Python version.
 //!
 //! `run_tests.py` loads the staged test file with `unittest` and reports each result as an event.
+//! The time limit of each call is in the kit, so that it also applies without backlings.
 
 mod interpreter;
 mod used_files;
@@ -34,7 +35,7 @@ pub(crate) fn run(request: &Request<'_>) -> driver::Run {
     match &judge.plan.filter {
         Some(TestFilter::Contains(part)) => args.extend(["contains".into(), part.into()]),
         Some(TestFilter::Exact(name)) => args.extend(["exact".into(), name.into()]),
-        Some(TestFilter::Lacks { .. }) | None => {}
+        Some(TestFilter::AnyOf(_) | TestFilter::Lacks { .. }) | None => {}
     }
     let job = driver::job(request, &python.path, args, Python::env())?;
     let mut installation = vec![python.path.clone()];

@@ -19,6 +19,8 @@ pub enum TestFilter {
     Contains(String),
     /// The test with this name, as it appears in a verdict.
     Exact(String),
+    /// The Rust tests with these names.
+    AnyOf(Vec<String>),
     /// The Rust tests whose names don't contain `part`, among those that another filter selects.
     Lacks {
         part: String,
@@ -35,6 +37,9 @@ impl TestFilter {
                 !name.contains(part) && among.as_ref().is_none_or(|it| it.matches(name, prefix))
             }
             Self::Exact(test) => libtest_names(test, prefix).iter().any(|full| full == name),
+            Self::AnyOf(tests) => tests
+                .iter()
+                .any(|test| libtest_names(test, prefix).contains(&name.into())),
         }
     }
 
@@ -43,7 +48,7 @@ impl TestFilter {
         Some(match self {
             Self::Contains(part) => Self::Contains(part.strip_prefix(prefix)?.into()),
             Self::Exact(test) => Self::Exact(test.strip_prefix(prefix)?.into()),
-            Self::Lacks { .. } => return None,
+            Self::AnyOf(_) | Self::Lacks { .. } => return None,
         })
     }
 
@@ -57,9 +62,10 @@ impl TestFilter {
                 arguments.extend(among.iter().flat_map(|it| it.arguments(prefix)));
                 arguments
             }
-            Self::Exact(test) => {
+            Self::Exact(test) => Self::AnyOf(vec![test.clone()]).arguments(prefix),
+            Self::AnyOf(tests) => {
                 let mut arguments = vec!["--exact".into()];
-                arguments.extend(libtest_names(test, prefix));
+                arguments.extend(tests.iter().flat_map(|test| libtest_names(test, prefix)));
                 arguments
             }
         }
