@@ -103,7 +103,7 @@ pub(crate) fn run(global: &Global, options: &Options) -> anyhow::Result<()> {
         open::write_index(&context);
         confirmation
     };
-    let all = options.all || output::width().is_none();
+    let all = options.all || output::columns().is_none();
     let roadmap = || RoadmapJson::new(&context, &name);
     match options.format {
         CalendarFormat::Ics => output::text(&ics::calendar(&context, &name)?)?,

@@ -270,9 +270,10 @@ fn print(
     let viewport = if options.shows_everything() {
         Viewport::UNBOUNDED
     } else {
+        let width = output::columns();
         Viewport {
-            width: output::width().map(usize::from),
-            height: Some(usize::MAX),
+            width,
+            height: Some(verdict::scrolling_height(verdict, width, output::rows())),
             more: "use --all to see everything",
         }
     };

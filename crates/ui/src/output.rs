@@ -11,14 +11,13 @@ use super::invocation;
 use super::style::{Style, Tone};
 
 /// Returns the terminal width, or `None` if stdout is not a terminal.
-pub fn width() -> Option<u16> {
-    let size = console::Term::stdout().size_checked();
-    size.map(|(_, columns)| columns.max(1))
+pub fn columns() -> Option<usize> {
+    Some(console::Term::stdout().size_checked()?.1.max(1).into())
 }
 
-/// Like [`width`], for laying out text.
-pub fn columns() -> Option<usize> {
-    width().map(usize::from)
+/// Returns the terminal's height, or `None` if stdout is not a terminal.
+pub fn rows() -> Option<usize> {
+    Some(console::Term::stdout().size_checked()?.0.into())
 }
 
 /// Returns the width for paragraphs and bars: the terminal width, capped for readability.

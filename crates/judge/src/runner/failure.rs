@@ -177,10 +177,11 @@ pub fn failure(test: String, output: &str, reason: Option<String>) -> Failure {
     }
 }
 
-/// Removes shuttle's advice to set an environment variable, which only distracts from the deadlock.
+/// Removes shuttle's notices, which only distract from the failure.
 fn without_library_notices(output: &str) -> String {
+    const NOTICES: [&str; 2] = ["Test deadlocked, and SHUTTLE_", "test panicked in task '"];
     let lines = output.lines();
-    let kept = lines.filter(|line| !line.starts_with("Test deadlocked, and SHUTTLE_"));
+    let kept = lines.filter(|line| !NOTICES.iter().any(|it| line.starts_with(it)));
     kept.collect::<Vec<_>>().join("\n")
 }
 
@@ -284,8 +285,9 @@ mod tests {
     use super::*;
 
     #[test]
-    fn shuttles_backtrace_notice_is_not_shown() {
+    fn shuttles_notices_are_not_shown() {
         let output = "mine\nTest deadlocked, and SHUTTLE_CAPTURE_BACKTRACE is not set.\n\
+            test panicked in task 'main-thread'\n\
             thread 't' panicked at a.rs:1:1:\ndeadlock\n";
         assert_eq!(failure("t".into(), output, None).output, "mine");
     }

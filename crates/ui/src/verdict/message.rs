@@ -65,7 +65,24 @@ pub(super) fn rows(lines: &[String], format: Format<'_>) -> Vec<Row> {
         }
     }
     rank_by_distance(&mut rows);
+    keep_with_introductions(&mut rows);
     rows
+}
+
+/// Keeps a row that ends in a colon together with the indented row that it introduces.
+fn keep_with_introductions(rows: &mut [Row]) {
+    let indent = |row: &Row| row.text.len() - row.text.trim_start().len();
+    for index in 1..rows.len() {
+        if let [above, row] = &mut rows[index - 1..=index]
+            && above.text.ends_with(':')
+            && indent(row) > indent(above)
+            && above.rank != ESSENTIAL
+            && row.rank != ESSENTIAL
+        {
+            above.rank = above.rank.min(row.rank);
+            row.continues = true;
+        }
+    }
 }
 
 /// Returns the index of the row of a wrapped line that has the character at `offset`.

@@ -30,8 +30,7 @@ pub use headline::{headline, own_tests_passed, summary};
 pub struct Viewport {
     /// The number of columns. With `None`, as in a pipe, lines aren't wrapped.
     pub width: Option<usize>,
-    /// The number of rows. With `None`, everything is shown. `usize::MAX` is for output that scrolls,
-    /// which gets every compiler error, or the first few failures.
+    /// The number of rows. With `None`, everything is shown.
     pub height: Option<usize>,
     /// How to see whatever doesn't fit, for example "press a to see everything".
     pub more: &'static str,
@@ -46,18 +45,24 @@ impl Viewport {
     };
 }
 
-/// The number of rows for failed tests in output that scrolls, unless the first one needs more.
-const SCROLLING_ROWS: usize = 20;
+/// Returns the viewport's height for output that scrolls in a window with this many `rows`. It has room
+/// for every compiler error, or for the first failure and as many others as fit in the window.
+pub fn scrolling_height(verdict: &Verdict, width: Option<usize>, rows: Option<usize>) -> usize {
+    const MIN_ROWS: usize = 20;
+    /// The rows for the advice and the shell's prompt that follow.
+    const MARGIN: usize = 6;
+    if verdict.kind == VerdictKind::CompileFailed {
+        return usize::MAX;
+    }
+    let room = rows.unwrap_or(0).saturating_sub(MARGIN).max(MIN_ROWS);
+    min_height(verdict, width.unwrap_or(usize::MAX), &Style::plain()).max(room)
+}
 
 /// Renders the verdict. Lines wider than the viewport are wrapped.
 pub fn lines(verdict: &Verdict, viewport: Viewport, style: &Style) -> Vec<String> {
     let width = viewport.width.unwrap_or(usize::MAX);
     let mut format = Format::brief(width, style);
     let lines = match viewport.height {
-        Some(usize::MAX) if verdict.kind != VerdictKind::CompileFailed => {
-            let height = min_height(verdict, width, style).max(SCROLLING_ROWS);
-            fit::lines(verdict, height, viewport.more, format)
-        }
         Some(height) => fit::lines(verdict, height, viewport.more, format),
         None => {
             format.brief = false;

@@ -26,7 +26,7 @@ const MAX_WANTED_ROWS: usize = 60;
 pub(super) struct Row {
     pub text: String,
     pub rank: Rank,
-    /// Whether it continues the command on the previous row, which would be wrong without it.
+    /// Whether it continues the previous row, such as a command, which is incomplete without it.
     pub continues: bool,
 }
 

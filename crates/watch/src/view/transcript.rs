@@ -108,13 +108,14 @@ fn result(session: &Session, judged: &Judged) -> Vec<String> {
     if session.is_not_started() {
         return message("Not started.");
     }
-    let viewport = Viewport {
-        width: output::columns(),
-        height: Some(usize::MAX),
-        more: "use the run command with --all to see everything",
-    };
     let mut verdict = judged.verdict.clone();
     verdict.notes = verdict.notes.iter().map(|it| qualify_keys(it)).collect();
+    let width = output::columns();
+    let viewport = Viewport {
+        width,
+        height: Some(verdict::scrolling_height(&verdict, width, output::rows())),
+        more: "use the run command with --all to see everything",
+    };
     let mut lines = verdict::lines(&verdict, viewport, &session.style);
     if let Some(next) = session.passed.as_ref().and_then(|it| it.next) {
         let name = &session.items[next].name;

@@ -420,3 +420,23 @@ fn the_first_difference_stays_wherever_it_is() {
         }
     }
 }
+
+#[test]
+fn a_line_that_introduces_others_is_never_shown_without_the_first_of_them() {
+    let mut verdict = verdict(VerdictKind::TestsFailed);
+    verdict.failures = vec![failure("no_update_is_lost")];
+    verdict.failures[0].details = "Schedule 3 failed.\nIt switched to another goroutine here:\n  \
+                                   a.go:1\n  a.go:2\n  a.go:3\n\nTo reproduce it, run the test again.".into();
+    for height in 1..20 {
+        let shown = plain(&verdict, viewport(80, height));
+        assert_eq!(shown.contains("here:"), shown.contains("a.go:1"), "{shown}");
+    }
+}
+
+#[test]
+fn output_that_scrolls_uses_a_tall_window_and_never_cuts_a_compiler_error() {
+    let height = |kind, rows| scrolling_height(&verdict(kind), Some(80), rows);
+    let heights = [None, Some(10), Some(60)].map(|it| height(VerdictKind::TestsFailed, it));
+    assert_eq!(heights, [20, 20, 54]);
+    assert_eq!(height(VerdictKind::CompileFailed, Some(10)), usize::MAX);
+}
