@@ -70,7 +70,7 @@ pub fn due<'d, 'c>(deck: &'d [Card<'c>], today: Date) -> Vec<&'d Card<'c>> {
 /// questions instead wait until the learner has read it or started one of its exercises.
 ///
 /// Topics and kinds of cards take turns. Cards from chapters that the learner hasn't reached come
-/// last.
+/// last, starting with their interview questions.
 pub fn new_cards<'d, 'c>(
     course: &Course,
     deck: &'d [Card<'c>],
@@ -91,7 +91,7 @@ pub fn new_cards<'d, 'c>(
         let (topic, kind) = (card.content.topic, card.content.kind);
         let is_foreign = |section| teaches_other_language(course, progress, section);
         let section = card.content.section;
-        let is_ahead = kind != FlashcardKind::Question && !section.is_none_or(is_reached);
+        let is_ahead = !section.is_none_or(is_reached);
         let is_studied = match kind {
             FlashcardKind::Review => !is_ahead,
             FlashcardKind::Question | FlashcardKind::Term => topic.exercises.iter().any(is_started),
@@ -103,7 +103,8 @@ pub fn new_cards<'d, 'c>(
         let turn = turns.entry((&topic.id, kind, is_ahead)).or_insert(0_usize);
         *turn += 1;
         if card.schedule.is_none() {
-            new.push(((is_ahead, *turn), card));
+            let needs_chapter = is_ahead && kind != FlashcardKind::Question;
+            new.push(((is_ahead, needs_chapter, *turn), card));
         }
     }
     new.sort_by_key(|(order, _)| *order);

@@ -146,7 +146,7 @@ fn read_rating() -> anyhow::Result<Option<Rating>> {
             reply if is_undo(reply) => {
                 output::lines(["To undo your last rating, quit and run `backlings quiz --undo`."])?;
             }
-            _ => {}
+            _ => output::lines(["Type a number from 1 to 4, or q, and press Enter."])?,
         }
     }
     Ok(None)

@@ -99,6 +99,20 @@ fn cards_come_from_interview_questions_and_terms() {
 }
 
 #[test]
+fn the_questions_of_an_unread_overview_come_last() {
+    let project = project("# Caching\n\nA **cache** keeps copies of data close by.\n");
+    let (info, dir) = (
+        project.course_dir().join("info.toml"),
+        project.course_dir().join("exercises/01_basics"),
+    );
+    let section = "[[topic.section]]\nid = 'overview'\ntitle = 'Overview'\nminutes = 1\n";
+    write(&info, &(fs::read_to_string(&info).unwrap() + section));
+    write(&dir.join("overview.md"), CHAPTER);
+    project.mark_done("one");
+    assert_eq!(session(&project, &[]), json!([CACHE, TTL, EVICT]));
+}
+
+#[test]
 fn a_course_without_cards_says_so() {
     let output = TestProject::new(&[Exercise::answer("one")]).run(&["quiz"]);
     assert_eq!(output.status.code(), Some(2));

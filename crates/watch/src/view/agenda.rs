@@ -109,7 +109,7 @@ fn review(agenda: &Agenda) -> Option<String> {
 
 fn flashcards(due: usize) -> String {
     match due {
-        0 => "Learn new flashcards on what you have studied".into(),
+        0 => "Learn new flashcards on the topics you have started".into(),
         due => format!("{} due", count(due, "flashcard")),
     }
 }
