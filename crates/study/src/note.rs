@@ -52,13 +52,7 @@ pub enum Note {
     Filtered { exercise: String },
     /// A result doesn't count, because the randomized tests only ran with this seed.
     Seeded(u64),
-    /// The roadmap's next exercise needs software that this machine lacks.
-    SkippedLab {
-        kind: &'static str,
-        exercise: String,
-        error: EnvironmentError,
-    },
-    /// The roadmap's previous exercise needs software that this machine lacks.
+    /// The roadmap leaves out an exercise here, because it needs software that this machine lacks.
     PassedOver {
         exercise: String,
         error: EnvironmentError,

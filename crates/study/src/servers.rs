@@ -1,7 +1,7 @@
 //! Says which servers and programs a learner's roadmap is waiting for, and how much depends on them.
 
 use backlings_base::text::count;
-use backlings_course::{Course, Exercise, ExerciseKind, FULL_ROADMAP};
+use backlings_course::{Course, Exercise, FULL_ROADMAP};
 use backlings_judge::EnvironmentError;
 use backlings_judge::needs::{missing_products, missing_software};
 use backlings_progress::Progress;
@@ -99,9 +99,11 @@ pub fn waiting<'c>(course: &'c Course, progress: &Progress) -> Option<Waiting<'c
 }
 
 /// Returns a short reminder for the start of watch mode. The whole course has optional labs for
-/// every server, so it only gets a note when the learner reaches one.
+/// every server, so it only gets a note when the learner reaches one. Someone who hasn't passed
+/// anything yet has just been told by `init`.
 pub fn reminder(course: &Course, progress: &Progress) -> Option<String> {
-    let waiting = waiting(course, progress).filter(|_| progress.roadmap != FULL_ROADMAP)?;
+    let is_due = progress.roadmap != FULL_ROADMAP && !progress.done.is_empty();
+    let waiting = waiting(course, progress).filter(|_| is_due)?;
     Some(format!(
         "{} `backlings roadmap` shows how.",
         waiting.summary()
@@ -119,28 +121,20 @@ pub(crate) fn passed_over_note(
     let before = exercises[..position].iter().rev();
     let before = before.filter(|it| !progress.is_skipped(&it.name));
     let first = before.take_while(|it| is_waiting(progress, it)).last()?;
-    Some(Note::PassedOver {
-        exercise: first.name.clone(),
-        error: missing_software(first)?,
-        waiting: Waiting::among(progress, &exercises)?.summary(),
-    })
+    note_if_waiting(progress, first, &exercises)
 }
 
 /// Returns a note if the roadmap has a waiting exercise right after `passed`.
 pub fn skipped_lab_note(course: &Course, progress: &Progress, passed: &Exercise) -> Option<Note> {
-    let exercises = followed(course, progress).into_iter();
-    let next = exercises.skip_while(|it| it.name != passed.name).nth(1)?;
-    let error = missing_software(next).filter(|_| is_waiting(progress, next))?;
-    let kind = match next.kind {
-        _ if next.is_self_contained() => "exercise",
-        ExerciseKind::Code(_) | ExerciseKind::Files | ExerciseKind::Incident(_) => "lab",
-        ExerciseKind::Stage(_) => "project's stage",
-        ExerciseKind::Ticket(_) => "ticket",
-    };
-    let exercise = next.name.clone();
-    Some(Note::SkippedLab {
-        kind,
-        exercise,
-        error,
+    let exercises = followed(course, progress);
+    let position = exercises.iter().position(|it| it.name == passed.name)?;
+    note_if_waiting(progress, exercises.get(position + 1)?, &exercises)
+}
+
+fn note_if_waiting(progress: &Progress, exercise: &Exercise, all: &[&Exercise]) -> Option<Note> {
+    Some(Note::PassedOver {
+        exercise: exercise.name.clone(),
+        error: missing_software(exercise).filter(|_| is_waiting(progress, exercise))?,
+        waiting: Waiting::among(progress, all)?.summary(),
     })
 }

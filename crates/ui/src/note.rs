@@ -1,7 +1,6 @@
 //! Words the notes of the lower layers, with a key for watch mode and a command for everyone else.
 
 use backlings_base::text::count;
-use backlings_judge::EnvironmentError;
 use backlings_study::note::{Audience, CatchUp, ErrorHelp, JoinReason, Note, StartingCode};
 
 use crate::paths;
@@ -62,20 +61,12 @@ pub fn render(note: &Note, audience: Audience) -> String {
         Note::Seeded(seed) => {
             format!("Randomized tests ran only with seed {seed}, so this result was not recorded.")
         }
-        Note::SkippedLab {
-            kind,
-            exercise,
-            error,
-        } => {
-            let EnvironmentError { what, help } = error;
-            format!("The {kind} {exercise} is skipped: {what}. {help}")
-        }
         Note::PassedOver {
             exercise,
             error,
             waiting,
         } => format!(
-            "{exercise} would come first, but {}. {} You can also continue here. {waiting}",
+            "{exercise} is skipped for now, because {}. {} {waiting}",
             error.what, error.help
         ),
         Note::Detour { project, roadmap } => {

@@ -88,7 +88,7 @@ fn a_lab_without_its_server_is_skipped() {
     let project = project();
     project.solve("first");
     let (_, text) = run(&project, &["run", "first"]);
-    assert!(text.contains("lab cache is skipped"), "{text}");
+    assert!(text.contains("cache is skipped for now"), "{text}");
     assert!(text.contains("next: last"), "{text}");
 
     project.solve("last");
@@ -119,7 +119,7 @@ fn watch_mode_advances_past_a_lab_without_its_server() {
     let watch = Terminal::run(&project.workspace(), command(&project, &["watch"]));
     watch.wait_for_text("· first");
     project.solve("first");
-    watch.wait_for_text("cache would come first");
+    watch.wait_for_text("cache is skipped for now");
     watch.send("\r");
     watch.wait_for_text("· last");
     project.solve("last");

@@ -78,7 +78,7 @@ fn a_stage_without_its_server_is_skipped_along_with_the_later_ones() {
     }
     write(&project.own("main.sh"), &script("one"));
     let (_, output) = labs::run(&project, &["run", "one"]);
-    assert_has(&output, "The project's stage two is skipped");
+    assert_has(&output, "two is skipped for now");
     assert_has(&output, "next: plain");
     assert_has(&labs::run(&project, &["list"]).1, "2 skipped");
 }

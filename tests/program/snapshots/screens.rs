@@ -143,7 +143,6 @@ fn settled_screen(watch: &Terminal, expected: &str) -> String {
 fn watch_mode_from_the_first_screen_to_a_pass() {
     let learner = Learner::new("rust");
     let watch = Terminal::run(&learner.project.workspace(), learner.command("watch"));
-    watch.wait_for_text("until you install Redis");
     assert_screen("watch_first", &settled_screen(&watch, "Not started"));
     learner.save_add("a.abs_diff(b)");
     assert_screen("watch_failure", &settled_screen(&watch, "Likely cause"));

@@ -159,9 +159,13 @@ fn setup_and_watch_mode_say_which_server_is_missing() {
         "{doctor}"
     );
     let terminal = Terminal::run(&project.workspace(), command(&["watch"]));
-    terminal.wait_for_text(summary);
+    assert!(!terminal.wait_for_text("Not started").contains(summary));
     project.solve("one");
-    terminal.wait_for_text("lab would come first, but Redis was not found");
+    terminal.wait_for_text("lab is skipped for now, because Redis was not found");
+    crate::support::pty::eventually("the recorded pass", || project.is_done("one"));
+    drop(terminal);
+    project.save("one", "");
+    Terminal::run(&project.workspace(), command(&["watch", "one"])).wait_for_text(summary);
 }
 
 #[test]
