@@ -130,8 +130,10 @@ impl MutantRunner<'_> {
                 Ok(scored) => updated.insert(name.clone(), scored.clone()),
                 Err(_) => updated.remove(&name),
             };
-            // Save immediately, so that an interrupted run can resume.
-            let _ = serde_json::to_vec(&updated).map(|json| write_atomically(&path, &json));
+            // Save a new score immediately, so that an interrupted run can resume.
+            if updated.get(&name) != known.get(&name) {
+                let _ = serde_json::to_vec(&updated).map(|json| write_atomically(&path, &json));
+            }
             let score = result.map(|it| it.1).map_err(|error| format!("{error:#}"));
             reports.insert(index, judged(selected[index], score));
             let (done, total) = (reports.len(), selected.len());
