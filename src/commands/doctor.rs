@@ -1,6 +1,7 @@
 //! `backlings doctor`: checks the installed tools and explains how to install missing ones.
 
 use backlings_base::exit::Exit;
+use backlings_base::text::wrap;
 use backlings_ui::{Mark, Style, Tone, invocation, output};
 use serde::Serialize;
 
@@ -51,8 +52,8 @@ pub(crate) fn run(global: &Global, format: Format) -> anyhow::Result<Exit> {
 }
 
 fn lines(findings: &[Finding]) -> Vec<String> {
-    let style = Style::stdout();
-    let mut lines = Vec::new();
+    let (style, indent) = (Style::stdout(), " ".repeat(29));
+    let (mut lines, mut to_fix) = (Vec::new(), Vec::new());
     for finding in findings {
         let (mark, word) = match finding.state {
             State::Good => (Mark::Passed, "ok"),
@@ -60,19 +61,22 @@ fn lines(findings: &[Finding]) -> Vec<String> {
             State::Optional => (Mark::Pending, "optional"),
             State::Missing => (Mark::Failed, "missing"),
         };
-        lines.push(format!(
-            "{} {:<16} {word:<9} {}",
-            style.sign(mark),
-            finding.name,
-            finding.detail
-        ));
-        if let Some(remedy) = &finding.remedy {
-            lines.push(format!(
-                "{:29}{}",
-                "",
-                style.paint(Tone::Info, invocation::command(remedy))
-            ));
+        to_fix.extend(matches!(mark, Mark::Attention | Mark::Failed).then_some(finding.name));
+        let label = format!("{} {:<16} {word:<9} ", style.sign(mark), finding.name);
+        match output::columns() {
+            Some(width) => lines.extend(wrap(&finding.detail, width, &label, &indent)),
+            None => lines.push(label + &finding.detail),
         }
+        if let Some(remedy) = &finding.remedy {
+            let remedy = style.paint(Tone::Info, invocation::command(remedy));
+            lines.push(format!("{indent}{remedy}"));
+        }
+    }
+    if !to_fix.is_empty() {
+        lines.push(format!(
+            "\nNeeds attention (see above): {}",
+            to_fix.join(", ")
+        ));
     }
     lines
 }

@@ -71,6 +71,7 @@ pub(crate) fn run(global: &Global, options: &Options) -> anyhow::Result<()> {
         workspace.install_version(course, exercise)?;
         let (name, dir) = (&exercise.name, exercise.code_dir());
         let working_copy = workspace.working_copy(course, exercise);
+        let was_done = store.progress().is_done(name);
         let saved = match language {
             Some(language) => workspace
                 .project(course, exercise)
@@ -85,6 +86,11 @@ pub(crate) fn run(global: &Global, options: &Options) -> anyhow::Result<()> {
             None => format!("{name} to its starting code, with a different cause"),
         };
         let mut lines = vec![format!("Reset {what}.")];
+        if was_done && !store.progress().is_done(name) {
+            lines.push(format!(
+                "It is pending again. Run `backlings watch {name}` to work on it."
+            ));
+        }
         let map = language.and_then(|it| course.map_path(exercise, it));
         lines.extend(map.map(|_| format!("Read {dir}/{MAP} first.")));
         lines.extend(saved.describe(workspace, exercise));

@@ -69,7 +69,7 @@ impl Page<'_> {
         self.row("topic", &context.course.topic(exercise).title);
         let chapter = match context.course.section_of(exercise) {
             _ if context.spoilers(exercise).chapter => "hidden during the mock interview".into(),
-            Some(section) => format!("{} (run `backlings read`)", section.title),
+            Some(section) => format!("{} (run `backlings read {}`)", section.title, section.id),
             None => "none".into(),
         };
         self.row("chapter", &chapter);

@@ -2,6 +2,7 @@
 
 use std::io;
 
+use backlings_base::text::capitalized;
 use backlings_ui::editor::{Editor, Location};
 
 use super::Message;
@@ -19,11 +20,15 @@ impl EffectRunner {
         item: usize,
         error: Option<&str>,
     ) -> (Option<Notice>, Option<io::Result<()>>) {
+        let location = self.location(item, error);
         let editor = match Editor::find(self.options.edit_command.as_deref()) {
             Ok(editor) => editor,
-            Err(error) => return (Some(Notice::warn(error.to_string())), None),
+            Err(error) => {
+                let path = location.path.display();
+                let text = format!("{error}. Or open the file yourself: {path}");
+                return (Some(Notice::warn(capitalized(&text))), None);
+            }
         };
-        let location = self.location(item, error);
         if !editor.needs_terminal() {
             let warning = self.open_window(&editor, &location);
             return (warning.or_else(|| self.auto_open_tip()), None);

@@ -204,23 +204,23 @@ pub const OTHERS: &[(&str, &[(&str, &str)])] = &[
 ];
 
 /// Renders the help screen.
-pub fn help(style: &Style) -> Vec<String> {
+pub fn help(width: usize, style: &Style) -> Vec<String> {
     let mut lines = Vec::new();
     let line = |keys: &str, help: &str| {
         let keys = style.paint(Tone::Info, text::pad(keys, 16));
-        format!("  {keys} {help}")
+        text::wrap(help, width, &format!("  {keys} "), &" ".repeat(19))
     };
     for (title, bindings) in MAIN {
         lines.push(style.paint(Tone::Strong, title));
         for binding in *bindings {
             let names: Vec<String> = binding.keys.iter().map(|&key| name(key)).collect();
-            lines.push(line(&names.join(" "), binding.help));
+            lines.extend(line(&names.join(" "), binding.help));
         }
         lines.push(String::new());
     }
     for (title, keys) in OTHERS {
         lines.push(style.paint(Tone::Strong, title));
-        lines.extend(keys.iter().map(|(keys, help)| line(keys, help)));
+        lines.extend(keys.iter().flat_map(|(keys, help)| line(keys, help)));
         lines.push(String::new());
     }
     lines.pop();

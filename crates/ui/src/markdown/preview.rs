@@ -256,7 +256,11 @@ fn example_start(blocks: &[Block<'_>]) -> Option<usize> {
             let is_example =
                 |it: &Block<'_>| it.kind == Kind::Verbatim || it.source.contains("Example:");
             let Some(offset) = blocks[rules..].iter().position(is_example) else {
-                return blocks.iter().position(is_example);
+                // A command above the rules is an instruction, which makes no sense on its own.
+                let is_command = |it: &Block<'_>| it.source.starts_with("```sh");
+                return blocks
+                    .iter()
+                    .position(|it| is_example(it) && !is_command(it));
             };
             let start = rules + offset;
             let is_introduced = offset > 0 && blocks[start - 1].source.trim_end().ends_with(':');
@@ -344,6 +348,13 @@ mod tests {
             screen[..3],
             ["Jobs are lost.", "Write `run`.", "1. A rule."]
         );
+    }
+
+    #[test]
+    fn a_command_in_the_story_is_not_shown_without_its_explanation() {
+        let story = "This patch is optional. ".repeat(30);
+        let screen = screen(&format!("Write `run`.\n\n{story}\n\n```sh\ngit apply\n```"));
+        assert_eq!(screen[..2], ["Write `run`.", "1. A rule."]);
     }
 
     #[test]

@@ -474,7 +474,7 @@ impl Session {
     fn pager_lines(&self, source: &Source) -> Vec<String> {
         let width = self.size.width;
         let lines = match source {
-            Source::Help => crate::keybindings::help(&self.style),
+            Source::Help => crate::keybindings::help(width, &self.style),
             Source::Chapter(text)
             | Source::Map(text)
             | Source::Statement(text)

@@ -170,11 +170,7 @@ fn not_started(session: &Session, rows: usize) -> Vec<String> {
                 Some(number) => format!("stage {number} of {}", stage.total),
                 None => "a side stage".into(),
             };
-            format!(
-                "Not started. This is {which} of your own project, which is in {}. The \
-                 tests run every time you save.",
-                paths::shown(&item.path)
-            )
+            format!("Not started. This is {which}. The tests run every time you save.")
         }
         Kind::Stub | Kind::Incident if session.is_done(item) => {
             "You have passed this before. Solve it again in the file below.".into()
@@ -214,29 +210,27 @@ fn not_started(session: &Session, rows: usize) -> Vec<String> {
         let message = format!("Press t to read {which} \"{title}\" ({minutes} min).");
         parts.push(wrapped(Mark::Bullet, &message));
     }
+    let open = format!("Open {} in your editor", paths::shown(&item.path));
     let how_to_open = match item.kind {
         // In a Rust ticket, `cargo run` would start the ticket's service instead of backlings.
         Kind::Ticket if invocation::is_cargo_run() => Some(
-            "Open that directory in your editor and in a terminal. Commands that start with \
-             `cargo run --` only work in the backlings clone.",
+            " and in a terminal. Commands that start with `cargo run --` only work in the \
+             backlings clone.",
         ),
-        Kind::Ticket => Some("Open that directory in your editor and in a terminal."),
+        Kind::Ticket => Some(" and in a terminal."),
         Kind::Stage(_) if session.current.details.code_offers.start.is_some() => None,
-        Kind::Stage(_) if session.is_following_project() => {
-            Some("Open the project's directory in your editor.")
-        }
-        Kind::Stage(_) => {
-            Some("Open the project's directory in your editor, or press n to come back later.")
-        }
+        Kind::Stage(_) if session.is_following_project() => Some("."),
+        Kind::Stage(_) => Some(", or press n to come back later."),
         Kind::Stub | Kind::Incident => None,
     };
-    parts.extend(how_to_open.map(|how| wrapped(Mark::Bullet, how)));
+    parts.extend(how_to_open.map(|how| wrapped(Mark::Bullet, &(open + how))));
     if let [first, later @ ..] = &session.current.details.parts[..]
         && session.current.details.first_part.is_some()
     {
         let message = format!(
-            "Part 1 of {}: {first}. Press i for all rules.",
-            later.len() + 1
+            "Part 1 of {}: {}. Press i for all rules.",
+            later.len() + 1,
+            first.title
         );
         parts.push(wrapped(Mark::Bullet, &message));
     }

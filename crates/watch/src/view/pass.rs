@@ -30,6 +30,12 @@ pub(super) fn lines(session: &Session, pass: &Pass, rows: usize) -> Vec<String> 
         _ => Some(THE_REST),
     };
     explanation.truncate(room(unread));
+    if let Some(last) = explanation
+        .last_mut()
+        .filter(|it| unread.is_some() && !it.is_empty())
+    {
+        *last += &format!(" {}", style.mark(Mark::Cut));
+    }
     if !explanation.is_empty() {
         lines.push(String::new());
         lines.extend(explanation);
