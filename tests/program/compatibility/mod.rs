@@ -2,3 +2,4 @@
 
 mod first_workspace;
 mod scripts;
+mod workspace_0_13;

@@ -122,6 +122,20 @@ fn the_stub_is_neutral_during_the_interview_and_counts_as_untouched() {
 }
 
 #[test]
+fn run_does_not_describe_the_steps_during_the_interview() {
+    let project = project(&[("first", "easy", 5, "a")]);
+    let guided = fs::read_to_string(project.file("first")).unwrap();
+    project.stdout_of(&["mock", "coding"]);
+    // An editor that had the file open may write the steps back.
+    write(&project.file("first"), &guided);
+    let output = project.fail(1, &["run", "first"]);
+    assert!(
+        output.contains("TODO") && !output.contains("give the answer"),
+        "{output}"
+    );
+}
+
+#[test]
 fn without_a_terminal_help_is_shown_and_recorded() {
     let project = project(&[("first", "easy", 5, "numbers")]);
     project.stdout_of(&["mock", "coding"]);

@@ -110,3 +110,17 @@ fn watch_mode_follows_an_edit_or_explains_why_it_does_not() {
     write(&project.folder("both").join("python/both.py"), "x = 1\n");
     terminal.wait_for_text("The tests use python/both.py, not both.rs");
 }
+
+#[cfg(unix)]
+#[test]
+fn the_notice_after_tab_survives_a_switch_to_the_edited_version() {
+    let project = workspace_with(&["--language", "python"]);
+    project.succeed(&["roadmap", "--project-first"]);
+    edit(&project, 7);
+    let watch = crate::support::pty::Terminal::spawn(&project.workspace(), &[]);
+    watch.wait_for_text("This is stage 1 of 1");
+    watch.send("\t");
+    watch.wait_for("the notice and the Rust version", |screen| {
+        screen.contains("back in the roadmap's order") && screen.contains("both/both.rs")
+    });
+}

@@ -267,3 +267,13 @@ fn placement_outside_a_workspace_creates_one() {
     terminal.wait_for_text("1 + 1?");
     assert!(project.path().join("my-backlings/.backlings").is_dir());
 }
+
+#[test]
+fn an_empty_sequence_offers_the_exercises_as_extras() {
+    let project = TestProject::with_two_exercises();
+    project.succeed(&["skip", "first", "second"]);
+    let watch = Terminal::spawn(&project.workspace(), &[]);
+    watch.wait_for_text("(extra)");
+    watch.send("l");
+    watch.wait_for_text("The title of second");
+}
