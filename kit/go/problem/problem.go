@@ -94,7 +94,7 @@ func (c Call) returnsUnordered(expected any, levels int, note string) {
 	actual := c.run(description)
 	if !slices.Equal(sortedKeys(actual, levels), sortedKeys(expected, levels)) {
 		// The answer's order may come from a map, and a message must be the same on every run.
-		c.fail(description, show(sorted(actual, levels))+" in some order")
+		c.fail(description, show(sorted(actual, levels))+" in some order"+unorderedDifference(actual, expected, levels))
 	}
 }
 

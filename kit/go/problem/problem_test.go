@@ -70,6 +70,18 @@ func TestUnorderedResults(t *testing.T) {
 	})
 }
 
+func TestLongUnorderedSlicesShowWhatDiffers(t *testing.T) {
+	check.Equal(t, "99 replaced by 7", unorderedDifference(append(Range(0, 99), 7), Range(0, 100), 1),
+		"\nmissing:  99\nextra:    another copy of 7")
+	check.Equal(t, "one more group", unorderedDifference(append(Repeat(50, []int{2, 1}), []int{3}), Repeat(50, []int{1, 2}), 2),
+		"\nextra:    [3]")
+}
+
+func TestDotsInAStringAreNotAnEllipsis(t *testing.T) {
+	board := Repeat(7, "...Q...")
+	check.Equal(t, "the board", show(board), check.Show(board))
+}
+
 func TestTolerance(t *testing.T) {
 	identity.Call(t, 0.333333).ReturnsAbout(1.0 / 3)
 	failsWith(t, "f(0.5001)\nexpected: 0.5 (within 0.00001)\nactual:   0.5001", func(t testing.TB) {
@@ -145,8 +157,9 @@ func TestASequenceShowsItsHistory(t *testing.T) {
 }
 
 func TestOnlyTheAnswersLinesAreQuoted(t *testing.T) {
-	stack := "slices.Max(...)\n\t/go/sort.go:1\n" + strings.Repeat("exercises/a/go.f(0x1)\n\tC:/my work/a.go:7 +0x1d\n", 2) +
-		"exercises/a/go_test.g()\n\tC:/my work/a_test.go:9 +0x2\n"
+	stack := "slices.Max(...)\n\t/go/sort.go:1\n" + strings.Repeat("exercises/a/go.f(0x1)\n\tC:/my work/go/a.go:7 +0x1d\n", 2) +
+		"exercises/a/go.f.Backward[...].func1(...)\n\t/go/src/slices/iter.go:29\n" +
+		"exercises/a/go_test.g()\n\tC:/my work/go/a_test.go:9 +0x2\n"
 	check.Equal(t, "answerLines", answerLines(stack), "\na.go:7")
 }
 

@@ -3,6 +3,7 @@ package problem
 import (
 	"fmt"
 	"reflect"
+	"regexp"
 	"strconv"
 	"strings"
 
@@ -17,10 +18,17 @@ type prose string
 
 // show formats a value. It shortens a large one, and adds its size.
 func show(value any) string {
-	if text := showWithin(value, fullWidth); !strings.Contains(text, "...") {
+	if text := showWithin(value, fullWidth); !isShortened(text) {
 		return text
 	}
 	return showWithin(value, shortWidth)
+}
+
+var quotedString = regexp.MustCompile(`"(?:[^"\\]|\\.)*"`)
+
+// isShortened ignores the dots inside strings, such as the empty squares of a board.
+func isShortened(shown string) bool {
+	return strings.Contains(quotedString.ReplaceAllString(shown, ""), "...")
 }
 
 func showWithin(value any, width int) string {
@@ -68,7 +76,7 @@ func firstDifference(actual, expected any) string {
 	if reflect.TypeOf(actual) != reflect.TypeOf(expected) {
 		return fmt.Sprintf(" (of type %T instead of %T)", actual, expected)
 	}
-	if !strings.Contains(show(actual)+show(expected), "...") {
+	if !isShortened(show(actual) + show(expected)) {
 		return ""
 	}
 	if head, ok := actual.(*ListNode); ok {
@@ -83,6 +91,34 @@ func firstDifference(actual, expected any) string {
 			line := fmt.Sprintf("\nat index %s: expected %s, actual %s", withCommas(i), show(want[i]), show(got[i]))
 			return line + firstDifference(got[i], want[i])
 		}
+	}
+	return ""
+}
+
+// unorderedDifference names a missing and an extra element of slices that are too long to be shown in full.
+func unorderedDifference(actual, expected any, levels int) string {
+	actual, expected = sorted(actual, levels), sorted(expected, levels)
+	if !isShortened(show(actual) + show(expected)) {
+		return ""
+	}
+	return surplus("missing:  ", expected, actual) + surplus("extra:    ", actual, expected)
+}
+
+// surplus returns a line with the first element that occurs more often in slice than in other.
+func surplus(label string, slice, other any) string {
+	unmatched := map[string]int{}
+	for _, k := range keys(other, 0) {
+		unmatched[k]++
+	}
+	for _, element := range elements(slice) {
+		k := key(element, 0)
+		switch count, occurs := unmatched[k]; {
+		case !occurs:
+			return "\n" + label + show(element)
+		case count == 0:
+			return "\n" + label + "another copy of " + show(element)
+		}
+		unmatched[k]--
 	}
 	return ""
 }

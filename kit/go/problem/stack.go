@@ -62,7 +62,7 @@ func answerLines(stack string) string {
 		}
 		place, _, _ = strings.Cut(place, " +0x")
 		file, number, isGo := strings.Cut(place, ".go:")
-		if isGo && strings.HasPrefix(function, answerModule) && !strings.HasSuffix(file, "_test") {
+		if isGo && isInAnswer(function, file) {
 			quoted := "\n" + path.Base(place) + sourceLine(file+".go", number)
 			if len(lines) < maxFrames && !slices.Contains(lines, quoted) {
 				lines = append(lines, quoted)
@@ -70,6 +70,11 @@ func answerLines(stack string) string {
 		}
 	}
 	return strings.Join(lines, "")
+}
+
+// isInAnswer checks the file's directory too, because an inlined iterator is named after its caller.
+func isInAnswer(function, file string) bool {
+	return strings.HasPrefix(function, answerModule) && path.Base(path.Dir(file)) == "go" && !strings.HasSuffix(file, "_test")
 }
 
 // answerModule starts the import path of every exercise.
