@@ -94,8 +94,17 @@ impl Context {
                 }
             })?;
         }
+        let before = Vec::from_iter(self.course.exercises().iter().map(Exercise::language));
         self.select_languages();
-        self.install_versions()
+        self.install_versions()?;
+
+        // A minimal workspace has no directory for an exercise that had no version for the learner.
+        let (course, languages) = (&self.course, &self.store.progress().languages);
+        let gained = (course.exercises().iter().zip(before))
+            .filter(|(it, before)| it.language() != *before && languages.accepts(it.language()))
+            .map(|(it, _)| it)
+            .filter(|it| self.workspace.can_install(course, it));
+        self.workspace.install(course, &Vec::from_iter(gained))
     }
 
     fn select_languages(&mut self) {

@@ -154,3 +154,21 @@ fn an_earlier_go_learner_is_offered_the_switch_and_keeps_started_work() {
         assert!(!project.unwrapped(&["update"]).contains("switch"));
     }
 }
+
+#[test]
+fn the_switch_installs_an_exercise_that_a_minimal_workspace_never_had() {
+    let project = workspace(&["--minimal", "--language=go", "--problem-language=go"]);
+    let path = project.workspace().join(".backlings/progress.toml");
+    let progress = fs::read_to_string(&path).unwrap();
+    write(&path, &progress.replace("go_problems = true\n", ""));
+    for root in [".", ".backlings/laid"] {
+        let root = project.workspace().join(root);
+        fs::remove_dir_all(root.join("exercises/01_basics/count")).unwrap();
+    }
+    assert_says(&project.unwrapped(&["update"]), "switch");
+    assert!(!own_file(&project).exists());
+
+    project.unwrapped(&["roadmap", "--language=go", "--problem-language=go"]);
+    assert!(own_file(&project).is_file());
+    assert_says(&project.unwrapped(&["update"]), "up to date");
+}
