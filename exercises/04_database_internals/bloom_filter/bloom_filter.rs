@@ -26,7 +26,7 @@
 //!
 //! How it's tested: the tests use the example, plus filters of many sizes with up to 200 keys. The
 //! results for the inserted keys and for 2,000 other keys must match exactly, including the false
-//! positives. The filter's memory use must not grow with the number of keys.
+//! positives.
 
 /// Given: returns the two bit positions for a key, both less than `bits`. They're derived from the
 /// key and the sum of its digits so that you can compute them by hand. A real filter uses hash

@@ -6,16 +6,11 @@ use prodsim::{OnCall, Trace};
 include!("scenarios.rs");
 
 fn on_call() -> OnCall {
-    OnCall::new(incident(), rust_evidence, learner_files::read_bytes).with_symptoms(is_symptom)
+    OnCall::new(incident(), rust_evidence, learner_files::read_bytes)
 }
 
 fn is_harmed(trace: &Trace) -> bool {
     trace.is_slower_than(500) && !trace.mentions("/internal/")
-}
-
-/// A read that waits behind the job's queries looks the same as one on a slow replica.
-fn is_symptom(trace: &Trace, _: &[Trace]) -> bool {
-    cause() == Cause::BatchJob && !trace.mentions("/averages")
 }
 
 fn replicas(trace: &Trace) -> Vec<String> {
