@@ -50,7 +50,7 @@ fn dev(project: &TestProject, args: &[&str]) {
     assert!(output.status.success(), "{output:?}");
 }
 
-fn workspace(args: &[&str]) -> TestProject {
+fn course() -> TestProject {
     let toml = "title = 'Count'\ndifficulty = 'easy'\nminutes = 5\n".into();
     let project = TestProject::course(&[Exercise {
         toml,
@@ -78,6 +78,11 @@ fn workspace(args: &[&str]) -> TestProject {
     );
     write(&solution.join("count.go"), &answer("return n"));
     write(&solution.join("wrong/squares.diff"), SQUARES);
+    project
+}
+
+fn workspace(args: &[&str]) -> TestProject {
+    let project = course();
     let output = project.init(args);
     assert!(output.status.success(), "{}", stderr(&output));
     project
@@ -157,7 +162,10 @@ fn an_earlier_go_learner_is_offered_the_switch_and_keeps_started_work() {
 
 #[test]
 fn the_switch_installs_an_exercise_that_a_minimal_workspace_never_had() {
-    let project = workspace(&["--minimal", "--language=go", "--problem-language=go"]);
+    let project = course();
+    dev(&project, &["new", "basics", "python_only", "--kind=python"]);
+    let output = project.init(&["--minimal", "--language=go,python"]);
+    assert!(output.status.success(), "{}", stderr(&output));
     let path = project.workspace().join(".backlings/progress.toml");
     let progress = fs::read_to_string(&path).unwrap();
     write(&path, &progress.replace("go_problems = true\n", ""));
@@ -168,7 +176,7 @@ fn the_switch_installs_an_exercise_that_a_minimal_workspace_never_had() {
     assert_says(&project.unwrapped(&["update"]), "switch");
     assert!(!own_file(&project).exists());
 
-    project.unwrapped(&["roadmap", "--language=go", "--problem-language=go"]);
+    project.unwrapped(&["roadmap", "--language=go,python"]);
     assert!(own_file(&project).is_file());
     assert_says(&project.unwrapped(&["update"]), "up to date");
 }
