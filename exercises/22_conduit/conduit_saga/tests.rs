@@ -188,6 +188,35 @@ fn deleting_an_account_removes_everything_but_its_tips() {
 }
 
 #[test]
+fn deleting_an_account_leaves_unrelated_articles_in_the_cache() {
+    let (proxy, site) = Site::start_proxied(|launch| launch);
+    let api = &site.api;
+    let discussed = create_article(api, &site.bob, "Discussed", &[]);
+    let path = format!("/api/articles/{}", site.slug);
+    let read = || api.get(&path).send().expect_status(200);
+    // There are a few attempts, in case a connection pool runs a statement in the background.
+    let stays_cached = ["carol", "dave", "erin"].into_iter().any(|name| {
+        api.checkpoint();
+        let user = register(api, name);
+        create_article(api, &user, name, &[]);
+        create_comment(api, &user, &discussed, "Nice post");
+        // Two reads put an article in the cache.
+        read();
+        read();
+        delete_user(api, &user);
+        proxy.take_statements();
+        read();
+        proxy.take_statements().is_empty()
+    });
+    if !stays_cached {
+        api.fail(
+            "after an unrelated user deleted their account: \
+             expected Alice's article to stay in the cache, but reading it ran SQL",
+        );
+    }
+}
+
+#[test]
 fn an_account_is_deleted_atomically() {
     let outside = Outside::start();
     let (proxy, site) = Site::start_proxied(|launch| launch);
@@ -734,7 +763,7 @@ fn the_balance_is_unavailable_without_the_payments_service() {
     let payments = Fake::start("payments", |_| Reply::status(401));
     let launch = conduit_system::replica(&site.database, "API")
         .env("PAYMENTS_URL", payments.url(""))
-        .env("PAYMENTS_TIMEOUT_MS", "100")
+        .env("PAYMENTS_TIMEOUT_MS", "250")
         .env("SERVICE_TOKEN", SERVICE_TOKEN);
     site.api.restart_with(launch);
     let account = |balance: i64| json!({"account": {"id": "alice", "balance": balance}});
@@ -746,6 +775,9 @@ fn the_balance_is_unavailable_without_the_payments_service() {
             .expect_status(200)
             .expect_json("/balance", expected);
     }
+    payments.set_trickling(true);
+    expect_503("while the payments service's body trickles in for longer than PAYMENTS_TIMEOUT_MS");
+    payments.set_trickling(false);
     for (reply, behavior) in [
         (Reply::status(401), "responds with 401"),
         (Reply::Hold, "doesn't respond"),
