@@ -477,7 +477,8 @@ fn an_incomplete_list_is_an_error() {
     shop.expect_chargebacks(&["tip-2"], "after reconciliations with an incomplete list");
 
     let malformed = Fake::start("provider", |_| Reply::Close);
-    service.restart_with(payments(&shop.database, provider).env("PROVIDER_URL", malformed.url("")));
+    let launch = impatient_payments(&shop.database, provider);
+    service.restart_with(launch.env("PROVIDER_URL", malformed.url("")));
     for (page, about) in [
         (
             json!({"data": [provider.books()[0].to_json()]}),
@@ -491,6 +492,12 @@ fn an_incomplete_list_is_an_error() {
             .send()
             .expect_error(502, "provider");
     }
+    malformed.always(Reply::json(200, json!({"data": [], "hasMore": false})));
+    malformed.set_trickling(true);
+    reconciliation(service)
+        .about("when a page trickles in for longer than PROVIDER_TIMEOUT_MS")
+        .send()
+        .expect_error(502, "provider");
 }
 
 #[test]
