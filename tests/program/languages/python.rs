@@ -303,6 +303,9 @@ fn deep_python_passes_only_if_the_courses_tests_report_it() {
 #[ignore = "deep tier"]
 fn deep_python_ignores_the_learners_environment_and_never_asks_for_rust() {
     let project = workspace();
+    // The fixture has filled this cache, to spare other tests the lookup.
+    let toolchain = ".backlings/cache/toolchain.json";
+    fs::remove_file(project.workspace().join(toolchain)).unwrap();
     let custom = project.path().join("custom");
     for module in ["sitecustomize.py", "unittest.py"] {
         write(&custom.join(module), "raise SystemExit(1)\n");
@@ -324,10 +327,7 @@ fn deep_python_ignores_the_learners_environment_and_never_asks_for_rust() {
             stderr(&output)
         );
     }
-    for path in [
-        &format!("{DIR}/__pycache__"),
-        ".backlings/cache/toolchain.json",
-    ] {
+    for path in [&format!("{DIR}/__pycache__"), toolchain] {
         assert!(!project.workspace().join(path).exists(), "{path}");
     }
     let solution = project.workspace().join(SOLUTION_DIR).join("double.py");
