@@ -1,8 +1,6 @@
 mod site;
 
 use std::collections::BTreeSet;
-use std::io::{self, Read, Write};
-use std::net::TcpListener;
 use std::thread;
 use std::time::{Duration, Instant};
 
@@ -229,32 +227,6 @@ fn every_check_has_its_own_key() {
     }
 }
 
-/// Starts a vendor that allows one comment, but takes five seconds to send the response's body,
-/// one byte at a time. Returns its URL.
-fn start_trickling_vendor() -> String {
-    let listener = TcpListener::bind("127.0.0.1:0").expect("127.0.0.1 should have a free port");
-    let address = listener.local_addr().expect("a listener has an address");
-    thread::spawn(move || -> io::Result<u64> {
-        let (mut connection, _) = listener.accept()?;
-        connection.set_nodelay(true)?;
-        connection.read_exact(&mut [0])?;
-        let body = format!("{:>500}", r#"{"allowed": true}"#);
-        let head = format!(
-            "HTTP/1.1 200 OK\r\nContent-Type: application/json\r\n\
-             Content-Length: {}\r\nConnection: close\r\n\r\n",
-            body.len()
-        );
-        connection.write_all(head.as_bytes())?;
-        for byte in body.bytes() {
-            thread::sleep(Duration::from_millis(10));
-            connection.write_all(&[byte])?;
-        }
-        // Closing a socket with unread data would reset the connection.
-        io::copy(&mut connection, &mut io::sink())
-    });
-    format!("http://{address}/v1/checks")
-}
-
 #[test]
 fn an_attempt_times_out() {
     let site = Site::start(&[
@@ -285,8 +257,9 @@ fn an_attempt_times_out() {
         }
     }
 
+    site.vendor.always(verdict(true));
+    site.vendor.set_trickling(true);
     let trickling = launch(&site.database, &site.vendor)
-        .env("MODERATION_URL", start_trickling_vendor())
         .env("MODERATION_TIMEOUT_MS", "200")
         .env("MODERATION_ATTEMPTS", "1");
     site.service.restart_with(trickling);
