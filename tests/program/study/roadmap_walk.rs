@@ -189,10 +189,10 @@ impl Learner<'_> {
         let roadmap = self.json(&["roadmap"]);
         let all = blocks(&roadmap).flat_map(|block| names(&block["exercises"]));
         let all = Vec::from_iter(all.map(|name| self.course.exercise(name).unwrap()));
-        let mut postponed = 0;
+        let mut postponed = Vec::new();
         for exercise in &all {
             if !self.has_servers && !exercise.needs().servers.is_empty() {
-                postponed += 1;
+                postponed.push(&exercise.name);
                 continue;
             }
             let shown = self.json(&["show"])["exercise"].take();
@@ -204,6 +204,8 @@ impl Learner<'_> {
                 // Another language's version doesn't build on an exercise that is only in Rust.
                 let progress = self.store.progress();
                 let is_met = progress.is_done(needed)
+                    // A lab has to come first, but a missing server only holds back the lab itself.
+                    || postponed.contains(&needed)
                     || backlings_study::is_optional(
                         progress,
                         self.course.exercise(needed).unwrap(),
@@ -226,8 +228,8 @@ impl Learner<'_> {
             self.store.update(|it| it.current = None).unwrap();
         }
         let roadmap = self.json(&["roadmap"]);
-        assert_eq!(roadmap["skipped"], postponed);
-        assert_eq!(roadmap["done"], all.len() - postponed);
+        assert_eq!(roadmap["skipped"], postponed.len());
+        assert_eq!(roadmap["done"], all.len() - postponed.len());
         for block in blocks(&roadmap).filter(|block| block["weeks"] != "") {
             assert_ne!(block["done"], 0, "weeks {} are empty", block["weeks"]);
             for goal in block["practice"].as_array().unwrap() {
