@@ -122,3 +122,32 @@ fn slow_a_project_benchmark_ignores_the_toolchain_file_of_a_dependency() {
     let text = stdout(&output) + &stderr(&output);
     assert_has(&text, "one, later than cargo build");
 }
+
+#[test]
+#[ignore = "slow tier"]
+fn slow_a_project_benchmark_handles_a_part_that_passes_without_the_service() {
+    let parts = "[[part]]\ntitle = \"Files\"\nminutes = 2\ntests = [\"has_a_manifest\"]\n\
+        [[part]]\ntitle = \"Service\"\nminutes = 3\ntests = [\"*\"]\n";
+    let test = r#"
+#[test]
+fn has_a_manifest() {
+    let dir = std::env::var("BACKLINGS_PROJECT_DIR").unwrap();
+    assert!(std::path::Path::new(&dir).join("Cargo.toml").exists());
+}
+"#;
+    let project = TestProject::course(&[]);
+    project.write_project_course();
+    for (name, addition) in [("exercise.toml", parts), ("tests.rs", test)] {
+        let path = project
+            .course_dir()
+            .join("exercises/01_basics/one")
+            .join(name);
+        write(&path, &(std::fs::read_to_string(&path).unwrap() + addition));
+    }
+
+    let mut bench = project.command(&["--track", "track", "dev", "bench", "--quick"]);
+    bench.args(["--project", "counter", "--stages", "one"]);
+    let output = bench.output().unwrap();
+    let text = stdout(&output) + &stderr(&output);
+    assert_has(&text, "one, later than cargo build");
+}

@@ -29,6 +29,9 @@ const FIRST_BUILD: Duration = Duration::from_secs(30 * 60);
 const MAIN: &str = "src/main.rs";
 /// Shown only while the regression tests run.
 const STAGE_PASSED: &str = "This stage passes";
+/// One of these is shown when a stage fails. If a part passes without the service, the screen
+/// announces the next part instead of its failures.
+const STAGE_FAILED: [&str; 3] = ["tests failed", "1 test failed", "Next is part"];
 /// How long a save may take to be judged, with its regression tests.
 const VERDICT: Duration = Duration::from_secs(5 * 60);
 
@@ -150,7 +153,7 @@ fn time_saves(
         &["watch", &stage.name, "--no-advance"],
     )?;
     // A failure is only recorded after a save, so the history doesn't show this one.
-    terminal.wait_for_within(&["tests failed", "1 test failed"], FIRST_BUILD)?;
+    terminal.wait_for_within(&STAGE_FAILED, FIRST_BUILD)?;
 
     let mut times = Times::default();
     for run in 0..runs {
