@@ -22,7 +22,7 @@ from pathlib import Path
 from typing import Any
 
 ROOT = Path(__file__).resolve().parents[2]
-# The last stage of Conduit's first part, the first of its second, and each other project's last.
+# Conduit's deployment stage, its first stage with a server, and each other project's last.
 STAGES = (
     *("conduit_deploy", "conduit_postgres"),
     *("chat_slow_clients", "httpd_limits", "respd_cluster", "raftkv_snapshots"),
