@@ -48,14 +48,16 @@ pub fn headline(verdict: &Verdict, style: &Style) -> Vec<String> {
                 format!("The run stopped at the first timeout, so {unfinished} didn't finish.")
             }),
         ),
-VerdictKind::CompileFailed => {
-let what = match (verdict.runner, errors(verdict)) {
-(Runner::Python, _) => "Python can't load your code".into(),
-(Runner::Rust | Runner::Go, 0) => "Compilation failed".into(),
-(Runner::Rust | Runner::Go, errors) => format!("Compilation failed: {}", count(errors, "error")),
-};
-(Mark::Failed, what, None)
-}
+        VerdictKind::CompileFailed => {
+            let what = match (verdict.runner, errors(verdict)) {
+                (Runner::Python, _) => "Python can't load your code".into(),
+                (Runner::Rust | Runner::Go, 0) => "Compilation failed".into(),
+                (Runner::Rust | Runner::Go, errors) => {
+                    format!("Compilation failed: {}", count(errors, "error"))
+                }
+            };
+            (Mark::Failed, what, None)
+        }
         VerdictKind::TimedOut { after, time, test } => {
             let (measured, advice) = match time {
                 TimeLimit::Cpu if verdict.of_project => (
@@ -100,8 +102,16 @@ let what = match (verdict.runner, errors(verdict)) {
         ),
         VerdictKind::OutOfMemory { limit, test } => (
             Mark::Failed,
-            format!("Out of memory: more than {} MiB{}", limit >> 20, in_test(test)),
-            Some("Look for a collection that grows without bound or a miscalculated allocation size.".to_string()),
+            format!(
+                "Out of memory: more than {} MiB{}",
+                limit >> 20,
+                in_test(test)
+            ),
+            Some(
+                "Look for a collection that grows without bound or a miscalculated \
+                 allocation size."
+                    .to_string(),
+            ),
         ),
         VerdictKind::TooMuchOutput { test } => (
             Mark::Failed,
