@@ -92,11 +92,8 @@ fn deep_server_stages_pass_in_go() {
 #[ignore = "deep tier"]
 fn deep_production_stages_pass_on_real_servers() {
     let course = Course::official().unwrap();
-    let last = course
-        .exercises()
-        .iter()
-        .rfind(|it| it.edits_project())
-        .unwrap();
+    let last = course.stages("conduit").pop().unwrap();
+    assert!(!last.needs().servers.is_empty(), "{}", last.name);
     let project = TestProject::course(&[]);
     project.succeed(&["init", "workspace", "--no-git", "--roadmap=mid"]);
     project.succeed(&["solution", &last.name, "--spoil", "--take"]);
