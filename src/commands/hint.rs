@@ -1,11 +1,11 @@
 //! `backlings hint`: reveals an exercise's hints one at a time.
 
 use backlings_base::text;
-use backlings_course::Exercise;
+use backlings_course::{Exercise, hints};
 use backlings_study::interview::Help;
 use backlings_ui::status_line::StepLine;
 use backlings_ui::{Style, Tone, markdown, output};
-use backlings_workspace::{Context, HintAdvice, next_hint};
+use backlings_workspace::{Context, next_hint};
 
 use super::shared::options::Global;
 use super::shared::{interview_help, open};
@@ -16,94 +16,138 @@ const COLUMNS: usize = 80;
 pub(crate) fn run(global: &Global, word: Option<&str>, again: bool) -> anyhow::Result<()> {
     let context = &mut *open::for_editing(global)?;
     let exercise = context.working_version(context.exercise(word)?);
-    let working_copy = context.working_copy(&exercise);
-    let style = Style::stdout();
-    let footer = |text: &str| [String::new(), style.paint(Tone::Dim, text)];
-    let known = working_copy.known_mistake(false);
-    if let Some(known) = known.filter(|_| !again) {
-        if !interview_help::allow(context, &exercise, Help::KnownMistake)? {
-            return Ok(());
-        }
-        // Mark the hint as shown.
-        working_copy.known_mistake(true);
-        let name = &exercise.name;
-        let title = format!("{name}: these test failures match a known mistake");
-        let mut lines = vec![style.strong(Tone::Info, title)];
-        lines.extend(markdown::lines(known.hint.trim(), COLUMNS, &style));
-        lines.extend(footer(
-            "Run `backlings hint` again for the exercise's general hints.",
-        ));
-        return output::lines(lines);
+
+    if again {
+        return show_again(context, &exercise);
     }
-    let all = exercise.hints.len();
-    let mut seen = working_copy.seen_hints(&context.store);
-    let shows_a_hint = if again { !seen.is_empty() } else { all > 0 };
-    if shows_a_hint && !interview_help::allow(context, &exercise, Help::Hint)? {
+    if let Some(known) = context.working_copy(&exercise).known_mistake(false) {
+        return show_known_mistake(context, &exercise, &known.hint);
+    }
+    show_next(context, &exercise)
+}
+
+fn show_known_mistake(context: &Context, exercise: &Exercise, hint: &str) -> anyhow::Result<()> {
+    if !interview_help::allow(context, exercise, Help::KnownMistake)? {
         return Ok(());
     }
-    let advice = if again {
-        HintAdvice::default()
-    } else {
-        let line = StepLine::stderr().announcing_builds(true);
-        context.hint_advice(&exercise, &seen, &mut |step| line.show(&step))?
-    };
-    let unseen_for_error = advice.for_error.filter(|index| !seen.contains(index));
-    let next = unseen_for_error.or_else(|| next_hint(all, &seen, &advice.finished));
-    let next = next.filter(|_| !again);
-    let skipped = !advice.finished.is_empty() && next != next_hint(all, &seen, &[]);
-    if let Some(index) = next {
-        context
-            .workspace
-            .working_copy(&context.course, &exercise)
-            .record_hint(index, &mut context.store)?;
-        seen.push(index);
+    // Mark the hint as shown.
+    context.working_copy(exercise).known_mistake(true);
+
+    let title = format!(
+        "{}: these test failures match a known mistake",
+        exercise.name
+    );
+    let mut lines = titled(title, hint);
+    lines.extend(footer(
+        "Run `backlings hint` again for the exercise's general hints.",
+    ));
+    output::lines(lines)
+}
+
+fn show_again(context: &Context, exercise: &Exercise) -> anyhow::Result<()> {
+    let seen = context.working_copy(exercise).seen_hints(&context.store);
+    if !seen.is_empty() && !interview_help::allow(context, exercise, Help::Hint)? {
+        return Ok(());
     }
-    let mut shown = Vec::from_iter(advice.for_error.into_iter().chain(next));
-    shown.dedup();
-    if again {
-        shown.clone_from(&seen);
-    } else if shown.is_empty() {
-        shown.extend(seen.last());
-    }
+
     let mut lines = Vec::new();
-    for index in shown {
-        let mut title = format!("{}, hint {} of {all}", exercise.name, index + 1);
-        if advice.for_error == Some(index) {
-            title += " (about your compiler error)";
-        }
-        lines.push(style.strong(Tone::Info, title));
-        let hint = exercise.hints[index].trim();
-        lines.extend(markdown::lines(hint, COLUMNS, &style));
+    for &index in &seen {
+        lines.extend(hint_lines(context, exercise, index, ""));
     }
-    let left = text::count(all - seen.len(), "hint");
-    match next {
-        _ if all == 0 => lines.push(format!("{} has no hints.", exercise.name)),
-        _ if seen.is_empty() => lines.push(format!(
+    if exercise.hints.is_empty() {
+        lines.push(format!("{} has no hints.", exercise.name));
+    } else if seen.is_empty() {
+        lines.push(format!(
             "You haven't seen any hints for {} yet. Run `backlings hint` to see the first one.",
             exercise.name
-        )),
-        Some(_) if skipped => lines.extend(footer(&format!(
-            "{left} left. Hints for the steps that you have finished come last."
-        ))),
-        Some(_) if seen.len() < all => lines.extend(footer(&format!("{left} left"))),
-        _ if !again => lines.extend(footer(
-            "That was the last hint. Use `--again` to see them all.",
-        )),
-        _ => {}
+        ));
     }
-    if seen.len() == all {
-        let offer = solution_offer(context, &exercise);
-        lines.extend(offer.iter().flat_map(|offer| output::paragraph(offer)));
+
+    let offered = hints::offered(&exercise.hints, context.open_part(exercise));
+    if next_hint(&offered, &seen, &[]).is_none() {
+        lines.extend(solution_offer(context, exercise));
     }
     output::lines(lines)
 }
 
-/// Says how to see the solution, unless the exercise is done or a mock interview is in progress.
-fn solution_offer(context: &Context, exercise: &Exercise) -> Option<String> {
-    let (name, mock) = (&exercise.name, context.mocks().live_coding());
-    if mock.is_some() || context.store.progress().is_done(name) {
-        return None;
+fn show_next(context: &mut Context, exercise: &Exercise) -> anyhow::Result<()> {
+    if exercise.hints.is_empty() {
+        return show_again(context, exercise);
     }
+    if !interview_help::allow(context, exercise, Help::Hint)? {
+        return Ok(());
+    }
+
+    let offered = hints::offered(&exercise.hints, context.open_part(exercise));
+    let mut seen = context.working_copy(exercise).seen_hints(&context.store);
+    let line = StepLine::stderr().announcing_builds(true);
+    let advice = context.hint_advice(exercise, &seen, &mut |step| line.show(&step))?;
+    drop(line);
+
+    let unseen_for_error = advice.for_error.filter(|index| !seen.contains(index));
+    let next = unseen_for_error.or_else(|| next_hint(&offered, &seen, &advice.finished));
+    let has_skipped = !advice.finished.is_empty() && next != next_hint(&offered, &seen, &[]);
+    if let Some(index) = next {
+        let working_copy = context.workspace.working_copy(&context.course, exercise);
+        working_copy.record_hint(index, &mut context.store)?;
+        seen.push(index);
+    }
+
+    let mut lines = Vec::new();
+    if let Some(index) = advice.for_error {
+        lines = hint_lines(context, exercise, index, " (about your compiler error)");
+    }
+    let latest = seen.iter().copied().rfind(|index| offered.contains(index));
+    let wants_latest = advice.for_error.is_none() || (next.is_some() && next != advice.for_error);
+    if wants_latest && let Some(index) = latest {
+        lines.extend(hint_lines(context, exercise, index, ""));
+    }
+
+    let left = offered.iter().filter(|it| !seen.contains(it)).count();
+    let is_for_part = offered.len() < exercise.hints.len();
+    lines.extend(footer(&remaining(left, is_for_part, has_skipped)));
+    if left == 0 {
+        lines.extend(solution_offer(context, exercise));
+    }
+    output::lines(lines)
+}
+
+fn remaining(left: usize, is_for_part: bool, has_skipped: bool) -> String {
+    let scope = if is_for_part { " for this part" } else { "" };
+    let hints = text::count(left, "hint");
+    if has_skipped {
+        format!("{hints} left{scope}. Hints for the steps that you have finished come last.")
+    } else if left > 0 {
+        format!("{hints} left{scope}")
+    } else {
+        format!("That was the last hint{scope}. Use `--again` to see them all.")
+    }
+}
+
+fn hint_lines(context: &Context, exercise: &Exercise, index: usize, remark: &str) -> Vec<String> {
+    let label = hints::label(&exercise.hints, index, context.open_part(exercise));
+    let text = exercise.hints[index].text_in(context.workspace.language_of(exercise));
+    titled(format!("{}, {label}{remark}", exercise.name), &text)
+}
+
+fn titled(title: String, hint: &str) -> Vec<String> {
+    let style = Style::stdout();
+    let mut lines = vec![style.strong(Tone::Info, title)];
+    lines.extend(markdown::lines(hint.trim(), COLUMNS, &style));
+    lines
+}
+
+fn footer(text: &str) -> [String; 2] {
+    [String::new(), Style::stdout().paint(Tone::Dim, text)]
+}
+
+/// Says how to see the solution, unless the exercise is done or a mock interview is in progress.
+fn solution_offer(context: &Context, exercise: &Exercise) -> Vec<String> {
+    let name = &exercise.name;
+    if context.mocks().live_coding().is_some() || context.store.progress().is_done(name) {
+        return Vec::new();
+    }
+
     let mut offer = format!(
         "If you are still stuck, run `backlings solution {name} --spoil`. Your progress will show \
          that you used the solution."
@@ -112,5 +156,5 @@ fn solution_offer(context: &Context, exercise: &Exercise) -> Option<String> {
     if let Some(command) = context.project(exercise).take_command(progress) {
         offer += &format!(" To continue from its code, run `{command}`.");
     }
-    Some(offer)
+    output::paragraph(&offer)
 }

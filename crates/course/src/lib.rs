@@ -49,8 +49,9 @@ pub use exercise::test_names::apparent_tests;
 pub(crate) use exercise::wrong_answer::NamedWrongAnswer;
 pub use exercise::wrong_answer::{WrongAnswer, WrongAnswerError};
 pub use exercise::{
-    Difficulty, Exercise, ExerciseKind, ExerciseLimits, Needs, Part, Parts, ProjectTests, Runner,
-    Stage, Ticket, Utility, causes, go, hint_steps, incident, problem_text, python, steps,
+    Difficulty, Exercise, ExerciseKind, ExerciseLimits, Hint, Needs, Part, Parts, ProjectTests,
+    Runner, Stage, Ticket, Utility, causes, go, hint_steps, hints, incident, problem_text, python,
+    steps,
 };
 pub use figure::Figure;
 pub use filter::{COMPANIES, Filter, FilterError, Status, no_match};
@@ -300,7 +301,11 @@ impl Course {
         let read = |name: &str| self.own_file(exercise, &exercise.dir(), name);
         let own = exercise.files.iter().map(|name| read(name));
         let given = exercise.given.iter().map(|name| self.given(exercise, name));
-        own.chain(given).chain([self.tests(exercise)]).collect()
+        let mut files: Vec<File> = own.chain(given).collect::<Result<_, _>>()?;
+        files.iter_mut().for_each(|file| exercise.add_outline(file));
+
+        files.push(self.tests(exercise)?);
+        Ok(files)
     }
 
     /// Reads the file that holds an exercise's tests.
@@ -316,7 +321,9 @@ impl Course {
             return self.reference_before(exercise, project.language_of(exercise));
         }
         let read = |name: &String| self.own_file(exercise, &exercise.dir(), name);
-        exercise.files.iter().map(read).collect()
+        let mut files: Vec<File> = exercise.files.iter().map(read).collect::<Result<_, _>>()?;
+        files.iter_mut().for_each(|file| exercise.add_outline(file));
+        Ok(files)
     }
 
     /// Returns an exercise's test names in source order, for display only. The judge gets the
@@ -346,7 +353,8 @@ impl Course {
         let mut files: Vec<File> = files
             .map(|name| self.own_file(exercise, &self.solution_dir_of(exercise, name), name))
             .collect::<Result<_, _>>()?;
-        let stub = self.bundle.file(&exercise.dir(), &exercise.files[0])?;
+        let mut stub = self.bundle.file(&exercise.dir(), &exercise.files[0])?;
+        exercise.add_outline(&mut stub);
         problem_text::copy_header(&stub, &mut files[0]);
         Ok(files)
     }

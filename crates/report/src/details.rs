@@ -54,7 +54,7 @@ impl Page<'_> {
         if let Some(part) = exercise.parts.get(number - 1)
             && !context.unsolved_problems().contains(&exercise.name)
             && let statement = context.working_copy(exercise).problem()?
-            && let Some((rules, _)) = exercise.rules_of_part(&statement, number)
+            && let Some(rules) = exercise.text_of_part(&statement, number)
         {
             let text = format!("## Part {number}: {part}\n\n{rules}");
             self.lines

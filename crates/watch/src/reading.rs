@@ -53,6 +53,7 @@ impl EffectRunner {
         Event::Details(Box::new(Details {
             reading: reading.collect(),
             builds_on_reading,
+            language: self.workspace.language_of(exercise),
             in_review: progress.in_review(&exercise.name),
             code_offers: self.code_offers(item),
             ..self.statement(problem.unwrap_or_else(|it| it.to_string()))
@@ -62,14 +63,16 @@ impl EffectRunner {
     /// Divides the current item's statement by part, and adds their outline or the revealed ones.
     fn statement(&self, mut statement: String) -> Details {
         let exercise = self.exercise(self.current);
-        let of = |number| exercise.rules_of_part(&statement, number);
         let parts = exercise.parts.clone();
-        let mut rules = Vec::from_iter((1..=parts.len()).map(|it| of(it).unwrap_or_default().0));
-        let first_part = of(1).map(|(own, introduction)| [introduction, own.as_str()].concat());
+        let mut rules: Vec<String> = (1..=parts.len())
+            .map(|number| exercise.text_of_part(&statement, number))
+            .map(Option::unwrap_or_default)
+            .collect();
+        let first_part = exercise.text_up_to_first_part(&statement);
         if !parts.is_empty() && !exercise.is_practical() {
-            let before_rules = statement.find("\n## ").unwrap_or(statement.len());
-            statement.insert_str(before_rules, &exercise.parts.outline());
+            statement = exercise.with_outline(&statement);
         }
+
         // The judge needs the same file, and reports it if it is unreadable.
         let revealed = revealed_parts(self.course(), exercise, &self.store).unwrap_or_default();
         for (rules, text) in rules.iter_mut().skip(1).zip(revealed) {

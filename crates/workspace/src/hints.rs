@@ -8,7 +8,7 @@ use std::iter;
 use std::ops::Range;
 
 use backlings_base::supervise::Cancel;
-use backlings_course::{Course, Exercise, Language, hint_steps};
+use backlings_course::{Course, Exercise, Language, hint_steps, hints};
 use backlings_judge::{Failure, JudgeStep, Sources, TestPlan, Verdict, VerdictKind};
 use backlings_progress::{StateData, StateError, StateFile, Store};
 use jiff::Timestamp;
@@ -67,9 +67,9 @@ fn first_shown(order: &HintOrder, exercise: &Exercise, count: u32) -> Vec<usize>
     seen
 }
 
-/// Returns the first of `total` hints that isn't in `seen`. Hints in `skip` come after all others.
-pub fn next_hint(total: usize, seen: &[usize], skip: &[usize]) -> Option<usize> {
-    let unseen = (0..total).filter(|index| !seen.contains(index));
+/// Returns the first `offered` hint that isn't in `seen`. Hints in `skip` come after all others.
+pub fn next_hint(offered: &[usize], seen: &[usize], skip: &[usize]) -> Option<usize> {
+    let unseen = offered.iter().copied().filter(|it| !seen.contains(it));
     unseen.min_by_key(|index| skip.contains(index))
 }
 
@@ -183,9 +183,9 @@ impl Context {
             return Ok(HintAdvice::default());
         };
         let finished = implemented_hints(course, exercise, &sources);
-        let all = exercise.hints.len();
-        let may_skip =
-            exercise.is_practical() || next_hint(all, seen, &finished) != next_hint(all, seen, &[]);
+        let offered = hints::offered(&exercise.hints, self.open_part(exercise));
+        let may_skip = exercise.is_practical()
+            || next_hint(&offered, seen, &finished) != next_hint(&offered, seen, &[]);
         let may_match = exercise.has_hints_for_errors()
             && !workspace
                 .working_copy(course, exercise)

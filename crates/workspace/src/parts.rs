@@ -30,4 +30,10 @@ impl Context {
     pub fn passed_parts(&self, exercise: &Exercise) -> usize {
         passed_parts(exercise, &self.store)
     }
+
+    /// Returns the number of the part to work on, unless the exercise has none or is done.
+    pub fn open_part(&self, exercise: &Exercise) -> Option<usize> {
+        let passed = self.passed_parts(exercise);
+        (passed < exercise.parts.len()).then_some(passed + 1)
+    }
 }

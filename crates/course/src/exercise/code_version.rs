@@ -3,7 +3,7 @@
 use serde::Deserialize;
 
 use super::spec::{hint_steps_error, limits_error};
-use super::{Exercise, ExerciseKind, ExerciseLimits, Parts, Runner, python, steps};
+use super::{Exercise, ExerciseKind, ExerciseLimits, Hint, Parts, Runner, hints, python, steps};
 use crate::{Bundle, Complexity, CourseError, names};
 
 /// The contents of `LANGUAGE/exercise.toml`. Everything else is shared with the other versions.
@@ -19,7 +19,7 @@ struct Spec {
     #[serde(default)]
     given: Vec<String>,
     #[serde(default)]
-    hints: Vec<String>,
+    hints: Vec<Hint>,
     #[serde(default)]
     hint_steps: Vec<Vec<u32>>,
     part: Option<Parts>,
@@ -70,6 +70,7 @@ pub(super) fn version(
     };
     if let Some(what) = limits_error(version.minutes, version.limits)
         .or_else(|| hint_steps_error(&version.hints, &version.hint_steps))
+        .or_else(|| hints::error(&version.hints, version.parts.len(), false))
         .or_else(|| given_error(&version))
     {
         return Err(bundle.wrong(&path, what));

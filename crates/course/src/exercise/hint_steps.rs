@@ -4,7 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use backlings_base::text::is_word_break;
 
-use super::{Exercise, steps};
+use super::{Exercise, Hint, steps};
 use crate::File;
 
 /// The unimplemented steps in some files, each with the name of the function that contains it.
@@ -58,16 +58,16 @@ fn function_at(source: &str, line: usize) -> Option<String> {
 
 /// Infers the steps that each hint is about from the step numbers and functions that it mentions.
 /// A hint without a step number also continues the subject of the last hint that had one.
-fn infer(hints: &[String], steps: &OpenSteps) -> Vec<Vec<u32>> {
+fn infer(hints: &[Hint], steps: &OpenSteps) -> Vec<Vec<u32>> {
     let mut subject = BTreeSet::new();
-    let about = |hint: &String| {
-        let numbered = numbered_steps(hint);
+    let about = |hint: &Hint| {
+        let numbered = numbered_steps(&hint.text);
         if !numbered.is_empty() {
             subject = numbered;
         }
         let named = steps.iter().filter(|(_, function)| {
             let function = function.as_deref();
-            function.is_some_and(|name| hint.contains(&format!("`{name}`")))
+            function.is_some_and(|name| hint.text.contains(&format!("`{name}`")))
         });
         let named = named.map(|(number, _)| *number);
         subject.iter().copied().chain(named).collect()
@@ -122,7 +122,7 @@ mod tests {
         let steps = OpenSteps::from([(1, Some("get".into())), (2, Some("put".into()))]);
         let hints = ["Draw it.", "Call `put`.", "In step 1, loop.", "Stop early."];
         assert_eq!(
-            infer(&hints.map(String::from), &steps),
+            infer(&hints.map(Hint::from), &steps),
             [vec![], vec![2], vec![1], vec![1]]
         );
     }

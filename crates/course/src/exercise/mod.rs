@@ -9,6 +9,7 @@ mod files_version;
 pub mod go;
 mod hint_conditions;
 pub mod hint_steps;
+pub mod hints;
 pub mod incident;
 mod includes;
 mod kind;
@@ -16,6 +17,7 @@ pub(super) mod lab;
 mod limits;
 pub(super) mod load;
 mod needs;
+mod part_outline;
 mod part_rules;
 mod parts;
 mod paths;
@@ -37,6 +39,7 @@ use std::collections::BTreeMap;
 use serde::Deserialize;
 
 pub use difficulty::Difficulty;
+pub use hints::Hint;
 pub use kind::{ExerciseKind, ProjectTests, Stage, Ticket};
 pub use limits::ExerciseLimits;
 pub use needs::{Needs, Utility};
@@ -92,7 +95,7 @@ pub struct Exercise {
     /// The cargo features it is compiled with.
     pub features: Vec<String>,
     /// The hints, from least to most explicit.
-    pub hints: Vec<String>,
+    pub hints: Vec<Hint>,
     /// For each hint, the steps that it is about. If empty, they are inferred from the hints' text.
     pub hint_steps: Vec<Vec<u32>>,
     /// The numbers of the statement's rules that each test checks.
@@ -138,8 +141,8 @@ pub struct Exercise {
 impl Exercise {
     /// Returns whether any hint mentions one of rustc's error codes.
     pub fn has_hints_for_errors(&self) -> bool {
-        let hints = self.hints.iter();
-        let mut words = hints.flat_map(|hint| hint.split(|each: char| !each.is_alphanumeric()));
+        let texts = self.hints.iter().map(|hint| &hint.text);
+        let mut words = texts.flat_map(|text| text.split(|each: char| !each.is_alphanumeric()));
         words.any(is_error_code)
     }
 }

@@ -1,7 +1,10 @@
-//! Finds the numbered rules of a problem statement that belong to one part.
+//! Finds what belongs to one part in a problem statement: its numbered rules, and the sections that
+//! they rely on.
 
+use std::collections::BTreeSet;
 use std::ops::Range;
 
+use backlings_base::text;
 use pulldown_cmark::{Event, Parser, Tag};
 
 use crate::Exercise;
@@ -10,17 +13,135 @@ use crate::Exercise;
 const LIST_BREAK: &str = "\n[//]: #\n\n";
 
 impl Exercise {
-    /// Returns the Markdown of a part's rules, and the text before the statement's first rule.
-    /// The part's title names its rules. Otherwise, they are the ones that its tests check.
-    pub fn rules_of_part<'s>(&self, statement: &'s str, part: usize) -> Option<(String, &'s str)> {
-        let named = named_rules(&self.parts.get(part - 1)?.title);
-        let wanted = named.unwrap_or_else(|| {
-            let tests = self.rules.iter();
-            let own = tests.filter(|(test, _)| self.parts.of_test(test) == Some(part));
-            own.flat_map(|(_, rules)| rules).copied().collect()
-        });
-        excerpt(statement, &wanted)
+    /// Returns the Markdown that a learner needs for one part: its goal, its rules and its sections.
+    pub fn text_of_part(&self, statement: &str, number: usize) -> Option<String> {
+        let part = self.parts.get(number - 1)?;
+        let mut text = String::new();
+        if let Some(goal) = &part.goal {
+            text += &format!("{goal}\n\n");
+        }
+        if let Some((rules, _)) = excerpt(statement, &self.rules_of_part(number)) {
+            text += &rules;
+        }
+        for section in part.sections.iter().filter_map(|it| section(statement, it)) {
+            text += &format!("{section}\n\n");
+        }
+        (!text.is_empty()).then_some(text)
     }
+
+    /// Returns the statement's introduction, followed by the text of the first part, provided that
+    /// the part has rules of its own.
+    pub fn text_up_to_first_part(&self, statement: &str) -> Option<String> {
+        let (_, introduction) = excerpt(statement, &self.rules_of_part(1))?;
+        Some(format!(
+            "{introduction}{}",
+            self.text_of_part(statement, 1)?
+        ))
+    }
+
+    /// Says which of the rules and sections that the parts name are missing from the statement.
+    pub fn part_text_errors(&self, statement: &str) -> Vec<String> {
+        let mut errors = Vec::new();
+        for (part, number) in self.parts.iter().zip(1..) {
+            let missing = part.sections.iter();
+            for title in missing.filter(|it| section(statement, it).is_none()) {
+                errors.push(format!(
+                    "part {number} has \"{title}\" in `sections`, but no heading or paragraph of the \
+                     statement starts with that"
+                ));
+            }
+            if part.goal.is_none() {
+                continue;
+            }
+
+            for rule in named_rules(&part.title).unwrap_or_default() {
+                if excerpt(statement, &[rule]).is_none() {
+                    errors.push(format!(
+                        "the title of part {number} names rule {rule}, but the statement has no such rule"
+                    ));
+                }
+            }
+            let (rules, _) = excerpt(statement, &self.rules_of_part(number)).unwrap_or_default();
+            if part.sections.is_empty() && text::one_line(&rules).contains("the example") {
+                errors.push(format!(
+                    "the rules of part {number} refer to an example, so add it to the part's `sections`"
+                ));
+            }
+        }
+        errors
+    }
+
+    /// Returns the numbers of a part's rules. Its title names them, or else they are the ones that
+    /// its tests check.
+    fn rules_of_part(&self, number: usize) -> Vec<u32> {
+        let Some(part) = self.parts.get(number - 1) else {
+            return Vec::new();
+        };
+        if let Some(named) = named_rules(&part.title) {
+            return named;
+        }
+
+        let tested: BTreeSet<u32> = self
+            .rules
+            .iter()
+            .filter(|(test, _)| self.parts.of_test(test) == Some(number))
+            .flat_map(|(_, rules)| rules.iter().copied())
+            .collect();
+        tested.into_iter().collect()
+    }
+
+    /// Lists a part's rules, as in "rules 1, 3", unless its title already does.
+    pub(super) fn unnamed_rules(&self, number: usize) -> Option<String> {
+        if named_rules(&self.parts.get(number - 1)?.title).is_some() {
+            return None;
+        }
+
+        let rules = self.rules_of_part(number);
+        let numbers: Vec<String> = rules.iter().map(u32::to_string).collect();
+        match numbers.len() {
+            0 => None,
+            1 => Some(format!("rule {}", numbers[0])),
+            _ => Some(format!("rules {}", numbers.join(", "))),
+        }
+    }
+}
+
+/// Returns the section with the heading `## TITLE`, or else the paragraph that starts with the title
+/// and the code blocks and tables that follow it.
+fn section<'s>(statement: &'s str, title: &str) -> Option<&'s str> {
+    let blocks = top_level_blocks(statement);
+    let source = |block: &Range<usize>| statement[block.clone()].trim();
+
+    let heading = format!("## {title}");
+    let (first, length) = if let Some(first) = blocks.iter().position(|it| source(it) == heading) {
+        let body = blocks[first + 1..].iter();
+        (
+            first,
+            body.take_while(|it| !source(it).starts_with("## ")).count(),
+        )
+    } else {
+        let first = blocks.iter().position(|it| source(it).starts_with(title))?;
+        let is_attached = |block: &&Range<usize>| {
+            let line_start = statement[..block.start].trim_end_matches(' ').len();
+            let text = &statement[line_start..];
+            text.starts_with(['|', ' ']) || text.starts_with("```")
+        };
+        (
+            first,
+            blocks[first + 1..].iter().take_while(is_attached).count(),
+        )
+    };
+    Some(statement[blocks[first].start..blocks[first + length].end].trim_end())
+}
+
+fn top_level_blocks(markdown: &str) -> Vec<Range<usize>> {
+    let mut blocks: Vec<Range<usize>> = Vec::new();
+    for (_, range) in Parser::new(markdown).into_offset_iter() {
+        if blocks.last().is_none_or(|last| range.start >= last.end) {
+            blocks.push(range);
+        }
+    }
+    blocks
 }
 
 /// Parses the end of a title such as "Retries (rules 1 to 3, 6 and 8)".
@@ -80,6 +201,17 @@ mod tests {
         );
         assert_eq!(named_rules("A (steps 1 and 2)"), None);
         assert_eq!(named_rules("A (rules of thumb)"), None);
+    }
+
+    #[test]
+    fn a_section_is_found_by_its_heading_or_its_first_words() {
+        let example = "## Example\n\nText.\n\n```\n## Not a heading\n```";
+        let call = "A call:\n\n    f(1)";
+        let statement = format!("{call}\n\n`f` is next.\n\n{example}\n\n## Rules\n");
+
+        assert_eq!(section(&statement, "Example"), Some(example));
+        assert_eq!(section(&statement, "A call"), Some(call));
+        assert_eq!(section(&statement, "Missing"), None);
     }
 
     #[test]

@@ -8,13 +8,18 @@ use serde::Deserialize;
 use crate::names;
 
 /// A `[[part]]` table in `exercise.toml`.
-#[derive(Clone, Debug, Deserialize)]
+#[derive(Clone, Debug, PartialEq, Eq, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Part {
     /// What the learner builds in this part.
     pub title: String,
     /// Its share of the exercise's estimate.
     pub minutes: Option<u32>,
+    /// One sentence that says what works once the part passes.
+    pub goal: Option<String>,
+    /// The titles of the statement's sections that its rules rely on, such as "Example".
+    #[serde(default)]
+    pub sections: Vec<String>,
     /// The names of its tests, where a final `*` matches any ending. A stage's last part may have
     /// none, and then consists of the earlier stages' tests.
     #[serde(default)]
@@ -22,7 +27,7 @@ pub struct Part {
 }
 
 /// An exercise's parts, which are numbered from 1. Most exercises have none.
-#[derive(Clone, Debug, Default, Deserialize)]
+#[derive(Clone, Debug, Default, PartialEq, Eq, Deserialize)]
 #[serde(transparent)]
 pub struct Parts(pub(super) Vec<Part>);
 
@@ -45,9 +50,6 @@ impl Deref for Parts {
 }
 
 impl Parts {
-    /// The paragraph that introduces the [outline](Self::outline).
-    pub const INTRODUCTION: &str = "The tests take you through these parts, in order:";
-
     /// Whether each part is a step of its own. Without their minutes, the exercise is one step.
     pub fn are_steps(&self) -> bool {
         !self.is_empty() && self.iter().all(|it| it.minutes.is_some())
@@ -61,15 +63,6 @@ impl Parts {
     /// Returns the number of the part that consists of the earlier stages' tests.
     pub fn of_regression_tests(&self) -> Option<usize> {
         self.last()?.tests.is_empty().then_some(self.len())
-    }
-
-    /// Lists the parts as Markdown, for the problem statement.
-    pub fn outline(&self) -> String {
-        let mut text = format!("\n\n{}\n\n", Self::INTRODUCTION);
-        for (part, number) in self.iter().zip(1..) {
-            text += &format!("{number}. {part}\n");
-        }
-        text
     }
 
     /// Returns each pattern with the number of its part.

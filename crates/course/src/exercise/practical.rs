@@ -52,6 +52,8 @@ pub(super) fn parts(bundle: &Bundle, exercise: &Exercise) -> Result<Parts, Cours
         Part {
             title: title.unwrap_or(&exercise.title).into(),
             minutes: None,
+            goal: None,
+            sections: Vec::new(),
             tests: vec![match number {
                 1 => "*".into(),
                 _ => format!("part_{number}_*"),

@@ -1,6 +1,8 @@
 //! The problem statement, which is the leading comment of an exercise's main file. Only the stub
 //! needs to contain it.
 
+use backlings_base::text;
+
 use crate::File;
 
 /// Returns the line comment markers for a file, based on its extension.
@@ -41,6 +43,35 @@ pub fn header<'t>(file: &str, source: &'t str) -> &'t str {
         .map(str::len)
         .sum();
     &source[..length]
+}
+
+/// Adds paragraphs to the end of a file's leading comment or docstring, if it has one.
+pub(super) fn extend_header(
+    file: &str,
+    source: &str,
+    paragraphs: &[String],
+    columns: usize,
+) -> String {
+    if let Some(old) = docstring(file, source) {
+        let mut new = format!("{}\n", old.trim_end());
+        for paragraph in paragraphs {
+            let escaped = paragraph.replace('\\', r"\\").replace(QUOTES, r#"\"\"\""#);
+            new += &format!("\n{}\n", text::wrap(&escaped, columns, "", "").join("\n"));
+        }
+        return format!("{QUOTES}{new}{}", &source[QUOTES.len() + old.len()..]);
+    }
+
+    let Some(marker) = markers(file).iter().find(|it| source.starts_with(**it)) else {
+        return source.into();
+    };
+    let (old, code) = source.split_at(header(file, source).len());
+    let prefix = format!("{marker} ");
+    let mut new = format!("{}\n", old.trim_end());
+    for paragraph in paragraphs {
+        let lines = text::wrap(paragraph, columns, &prefix, &prefix);
+        new += &format!("{marker}\n{}\n", lines.join("\n"));
+    }
+    new + code
 }
 
 /// Copies the stub's problem statement into a solution that has no leading comment.
@@ -85,6 +116,21 @@ mod tests {
         assert_eq!(header("Dockerfile", ""), "");
         let docstring = "\"\"\"A\n\n# B\n\"\"\"\r\n";
         assert_eq!(header("a.py", &format!("{docstring}\nx = 1\n")), docstring);
+    }
+
+    #[test]
+    fn added_paragraphs_stay_inside_the_comment_or_docstring() {
+        let extend = |file, source| extend_header(file, source, &[r"one \n two".into()], 10);
+
+        assert_eq!(
+            extend("a.rs", "//! A\n\nuse x;\n"),
+            "//! A\n//!\n//! one \\n\n//! two\n\nuse x;\n"
+        );
+        assert_eq!(
+            extend("a.py", "\"\"\"A\"\"\"\nx = 1\n"),
+            "\"\"\"A\n\none \\\\n\ntwo\n\"\"\"\nx = 1\n"
+        );
+        assert_eq!(extend("a.json", "{}\n"), "{}\n");
     }
 
     #[test]

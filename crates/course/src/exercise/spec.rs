@@ -6,8 +6,8 @@ use serde::Deserialize;
 
 use super::causes::{self, Causes};
 use super::{
-    Difficulty, EquivalentMutant, Exercise, ExerciseKind, ExerciseLimits, Parts, ProjectTests,
-    Runner, Stage, Ticket, Utility, is_error_code,
+    Difficulty, EquivalentMutant, Exercise, ExerciseKind, ExerciseLimits, Hint, Parts,
+    ProjectTests, Runner, Stage, Ticket, Utility, hints, is_error_code,
 };
 use crate::manifest::Manifest;
 use crate::project::STATEMENT;
@@ -55,7 +55,7 @@ pub(super) struct Spec {
     features: Vec<String>,
     group: Option<String>,
     #[serde(default)]
-    hints: Vec<String>,
+    hints: Vec<Hint>,
     #[serde(default)]
     hint_steps: Vec<Vec<u32>>,
     #[serde(default)]
@@ -315,6 +315,7 @@ impl Spec {
         }
         limits_error(self.minutes, self.limits)
             .or_else(|| hint_steps_error(&self.hints, &self.hint_steps))
+            .or_else(|| hints::error(&self.hints, self.part.len(), self.kind == KindKey::Stage))
             .map_or(Ok(()), Err)
     }
 }
@@ -334,7 +335,7 @@ pub(super) fn limits_error(minutes: u32, limits: ExerciseLimits) -> Option<Strin
         .then(|| "`minutes`, `limits.seconds` and `limits.memory_mb` must be greater than 0".into())
 }
 
-pub(super) fn hint_steps_error(hints: &[String], steps: &[Vec<u32>]) -> Option<String> {
+pub(super) fn hint_steps_error(hints: &[Hint], steps: &[Vec<u32>]) -> Option<String> {
     (!steps.is_empty() && steps.len() != hints.len())
         .then(|| "`hint_steps` must have one list of step numbers for each hint".into())
 }

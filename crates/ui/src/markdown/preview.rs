@@ -2,7 +2,6 @@
 //! then the story if there is room, and then the other rules.
 
 use backlings_base::text::count;
-use backlings_course::Parts;
 use pulldown_cmark::{Event, Options, Parser, Tag};
 
 use crate::style::{Mark, Style, Tone};
@@ -184,8 +183,7 @@ fn blocks(markdown: &str) -> Vec<Block<'_>> {
         let (kind, role) = match event {
             _ if range.start < end => continue,
             Event::Start(Tag::List(first)) => {
-                let is_outline = |it: &Block<'_>| it.source.trim() == Parts::INTRODUCTION;
-                is_rule = first.is_some() && !blocks.last().is_some_and(is_outline);
+                is_rule = first.is_some();
                 numbers = first.map(|first| first..);
                 continue;
             }

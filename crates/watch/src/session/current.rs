@@ -2,7 +2,7 @@
 
 use std::sync::Arc;
 
-use backlings_course::Parts;
+use backlings_course::{Language, Parts};
 
 use super::{Chapter, CodeOffers, Judged};
 
@@ -43,8 +43,10 @@ pub struct Details {
     /// Its introduction, followed by the first part's rules.
     pub first_part: Option<String>,
     pub parts: Parts,
-    /// The Markdown of each part's rules, which may be empty.
+    /// The Markdown of each part's goal and rules, which may be empty.
     pub rules: Vec<String>,
+    /// The language of the learner's code, which a project may not name.
+    pub language: Option<Language>,
     /// The unread chapters that come before the exercise, each with its section's id.
     pub reading: Vec<(String, Chapter)>,
     /// Whether the exercise builds on all of those chapters, as opposed to merely following them.

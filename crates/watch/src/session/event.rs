@@ -54,7 +54,7 @@ pub struct Item {
     /// How it is presented.
     pub kind: Kind,
     /// Its hints.
-    pub hints: Vec<String>,
+    pub hints: Vec<backlings_course::Hint>,
 }
 
 /// The kinds of exercises that watch mode presents differently.

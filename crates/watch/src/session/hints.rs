@@ -1,5 +1,8 @@
 //! Helps a learner who is stuck: shows hints, and offers the solution after the last one.
 
+use backlings_base::text::capitalized;
+use backlings_course::hints;
+use backlings_ui::{Tone, markdown};
 use backlings_workspace::{hint_for_error, next_hint};
 
 use super::{Effect, Notice, Overlay, Question, Session};
@@ -10,58 +13,96 @@ impl Session {
     /// of preference.
     pub(super) fn next_hint(&mut self) -> Vec<Effect> {
         let dismissed = std::mem::take(&mut self.current.hint_dismissed);
-        let (hints, judged) = (&self.item().hints, self.current.verdict.as_ref());
-        let for_error = judged.and_then(|judged| hint_for_error(hints, &judged.verdict));
-        if let Some(index) =
-            for_error.filter(|index| dismissed || !self.current.hints.contains(index))
-        {
+        let judged = self.current.verdict.as_ref();
+        let seen = &self.current.hints;
+
+        let for_error = judged.and_then(|it| hint_for_error(&self.item().hints, &it.verdict));
+        if let Some(index) = for_error.filter(|index| dismissed || !seen.contains(index)) {
             return self.show_hint(index);
         }
-        if dismissed && !self.current.hints.is_empty() {
+        if dismissed && self.latest_hint().is_some() {
             return Vec::new();
         }
-        let total = hints.len();
+
+        let offered = self.offered_hints();
         let finished = judged.map_or(&[][..], |judged| &judged.finished_hints);
-        if let Some(index) = next_hint(total, &self.current.hints, finished) {
-            if Some(index) != next_hint(total, &self.current.hints, &[]) {
+        if let Some(index) = next_hint(&offered, seen, finished) {
+            if Some(index) != next_hint(&offered, seen, &[]) {
                 self.notice = Some(Notice::info(
                     "Hints for the steps that you have finished come last.",
                 ));
             }
             return self.show_hint(index);
         }
+
         if self.offers_solution() {
             self.overlay = Some(Overlay::Confirm(Question::ShowSolution));
-            return Vec::new();
+        } else if offered.is_empty() {
+            self.notice = Some(Notice::info("There are no hints for this exercise."));
+        } else {
+            self.notice = Some(Notice::info(
+                "That was the last hint. Press a to see them all.",
+            ));
         }
-        self.notice = Some(Notice::info(match total {
-            0 => "There are no hints for this exercise.",
-            _ => "That was the last hint. Press a to see them all.",
-        }));
         Vec::new()
+    }
+
+    fn offered_hints(&self) -> Vec<usize> {
+        hints::offered(&self.item().hints, self.open_part())
+    }
+
+    /// Returns the hint that was shown last, leaving out those for other parts.
+    pub(crate) fn latest_hint(&self) -> Option<usize> {
+        let offered = self.offered_hints();
+        let seen = self.current.hints.iter();
+        seen.copied().rfind(|index| offered.contains(index))
+    }
+
+    /// Renders the hint with this index.
+    pub(crate) fn hint(&self, index: usize, width: usize) -> Vec<String> {
+        let all = &self.item().hints;
+        let Some(hint) = all.get(index) else {
+            return Vec::new();
+        };
+
+        let title = capitalized(&hints::label(all, index, self.open_part()));
+        let text = hint.text_in(self.current.details.language);
+        let mut lines = vec![self.style.strong(Tone::Info, title)];
+        lines.extend(markdown::lines(&text, width, &self.style));
+        lines
+    }
+
+    /// Renders the hints shown so far, oldest first.
+    pub(super) fn hint_lines(&self, width: usize) -> Vec<String> {
+        let mut lines = Vec::new();
+        for &index in &self.current.hints {
+            lines.extend(self.hint(index, width));
+            lines.push(String::new());
+        }
+        lines
     }
 
     fn show_hint(&mut self, index: usize) -> Vec<Effect> {
         self.current.hints.retain(|&shown| shown != index);
         self.current.hints.push(index);
         if self.offers_solution() {
-            self.notice = Some(Notice::info(
-                "There are no more hints. If you are still stuck, press s for the solution.",
-            ));
+            let is_for_part = self.offered_hints().len() < self.item().hints.len();
+            let scope = if is_for_part { " for this part" } else { "" };
+            self.notice = Some(Notice::info(format!(
+                "There are no more hints{scope}. If you are still stuck, press s for the solution."
+            )));
         }
         vec![Effect::ShowHint(self.current.item, index)]
     }
 
     /// Whether the latest hint is on screen.
     pub(crate) fn is_hint_shown(&self) -> bool {
-        !self.current.hints.is_empty() && !self.current.hint_dismissed && self.passed.is_none()
+        self.latest_hint().is_some() && !self.current.hint_dismissed && self.passed.is_none()
     }
 
     fn offers_solution(&self) -> bool {
-        let item = self.item();
-        !self.is_disabled(Action::Solution)
-            && !self.is_done(item)
-            && self.current.hints.len() == item.hints.len()
+        let next = next_hint(&self.offered_hints(), &self.current.hints, &[]);
+        next.is_none() && !self.is_disabled(Action::Solution) && !self.is_done(self.item())
     }
 
     /// Shows the solution to a completed exercise, or offers it once the hints have run out.

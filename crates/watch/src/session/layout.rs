@@ -51,11 +51,7 @@ impl Session {
 
     /// Whether the latest hint can be shown without cutting off the first failure.
     pub(super) fn hint_fits(&self) -> bool {
-        let hint = self
-            .current
-            .hints
-            .last()
-            .map(|&it| self.hint(it, self.size.width));
+        let hint = self.latest_hint().map(|it| self.hint(it, self.size.width));
         hint.is_some_and(|hint| self.fits_below_failure(&hint))
     }
 

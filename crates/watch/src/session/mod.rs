@@ -561,28 +561,4 @@ impl Session {
         }
         lines
     }
-
-    /// Renders the hints shown so far, oldest first.
-    fn hint_lines(&self, width: usize) -> Vec<String> {
-        let hints = self.current.hints.iter().flat_map(|&index| {
-            let mut lines = self.hint(index, width);
-            lines.push(String::new());
-            lines
-        });
-        hints.collect()
-    }
-
-    /// Renders the hint with this index.
-    pub(super) fn hint(&self, index: usize, width: usize) -> Vec<String> {
-        let hints = &self.item().hints;
-        let title = format!("Hint {} of {}", index + 1, hints.len());
-        let text = hints.get(index);
-        let mut lines = vec![self.style.strong(Tone::Info, title)];
-        lines.extend(markdown::lines(
-            text.map_or("", String::as_str),
-            width,
-            &self.style,
-        ));
-        lines
-    }
 }

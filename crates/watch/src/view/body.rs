@@ -123,7 +123,7 @@ fn bottom(session: &Session, rows: usize) -> Vec<String> {
     let mut lines = Vec::new();
     if room > 0
         && session.is_hint_shown()
-        && let Some(&latest) = session.current.hints.last()
+        && let Some(latest) = session.latest_hint()
     {
         let mut hint = session.hint(latest, width);
         if let Some(title) = hint.first_mut() {

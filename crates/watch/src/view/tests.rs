@@ -186,7 +186,7 @@ fn long_messages_are_wrapped_instead_of_truncated() {
     shows_the_fix(play.screen());
 
     let mut play = failed();
-    play.session.items[1].hints = vec!["A long hint. ".repeat(50)];
+    play.session.items[1].hints = vec!["A long hint. ".repeat(50).as_str().into()];
     play.keys("h");
     play.event(Event::Notice(Notice::warn(message)));
     shows_the_fix(sized(&mut play, 40, 12));

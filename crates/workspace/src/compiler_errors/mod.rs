@@ -7,7 +7,7 @@ mod service;
 
 use std::cmp::Reverse;
 
-use backlings_course::{Course, Exercise};
+use backlings_course::{Course, Exercise, Hint};
 use backlings_judge::{Diagnostic, Level, Sources, Verdict, VerdictKind};
 use backlings_study::note::{ErrorHelp, Note};
 
@@ -24,15 +24,16 @@ fn errors(verdict: &Verdict) -> impl Iterator<Item = &Diagnostic> {
 }
 
 /// Returns the index of the hint for the first error that a hint is about.
-pub fn hint_for_error(hints: &[String], verdict: &Verdict) -> Option<usize> {
+pub fn hint_for_error(hints: &[Hint], verdict: &Verdict) -> Option<usize> {
     errors(verdict).find_map(|error| best_hint(hints, error))
 }
 
 /// Among the hints that mention the error's code, returns the one that quotes the most from it.
-fn best_hint(hints: &[String], error: &Diagnostic) -> Option<usize> {
+fn best_hint(hints: &[Hint], error: &Diagnostic) -> Option<usize> {
     let code = error.code()?;
     let is_broad = BROAD_CODES.contains(&code.as_str());
     let candidates = hints.iter().enumerate().filter_map(|(index, hint)| {
+        let hint = &hint.text;
         let quoted = hint.split('"').skip(1).step_by(2);
         let matches = quoted
             .filter(|it| rule::mentions(&error.rendered, it))
@@ -99,7 +100,7 @@ fn service_advice(error: &Diagnostic, sources: &Sources, verdict: &Verdict) -> O
 fn lesson(course: &Course, current: &Exercise, error: &Diagnostic) -> Option<ErrorHelp> {
     let code = error.code()?;
     let teaches = |exercise: &&Exercise| {
-        let has_hints = exercise.hints.iter().any(|hint| hint.contains(&code));
+        let has_hints = exercise.hints.iter().any(|hint| hint.text.contains(&code));
         exercise.teaches_errors.contains(&code)
             && (!has_hints || best_hint(&exercise.hints, error).is_some())
     };

@@ -72,6 +72,7 @@ fn parts_and_rules(course: &Course, exercise: &Exercise) -> Vec<String> {
     let mut errors = exercise.parts.errors(&tests, has_regression_tests);
     errors.extend(exercise.parts.minutes_error(exercise.minutes));
     let statement = course.problem_markdown(exercise).unwrap_or_default();
+    errors.extend(exercise.part_text_errors(&statement));
     let is_missing = |rule: &&u32| !statement.contains(&format!("\n{rule}. "));
     for (test, rules) in &exercise.rules {
         if !tests.contains(test) {
@@ -126,11 +127,18 @@ fn hints(exercise: &Exercise) -> Vec<String> {
         (2, 4)
     };
     let hints = exercise.hints.len();
+    let are_by_part = exercise.hints.iter().any(|hint| !hint.parts.is_empty());
+    let most = if are_by_part {
+        most * exercise.parts.len()
+    } else {
+        most
+    };
     if !(fewest..=most).contains(&hints) {
         errors.push(format!("expected {fewest} to {most} hints, found {hints}"));
     }
+
     for (hint, number) in exercise.hints.iter().zip(1..) {
-        let word_count = word_count(hint);
+        let word_count = word_count(&hint.text_in(None));
         if word_count < MIN_HINT_WORDS {
             errors.push(
                 format!(
