@@ -3,9 +3,12 @@
 mod help;
 mod rustlings;
 
+use std::path::Path;
 use std::process::ExitCode;
 
+use anyhow::Context as _;
 use backlings_base::exit::Exit;
+use backlings_base::logging;
 use backlings_base::supervise::reaper;
 use clap::builder::{PossibleValuesParser, Styles};
 use clap::{CommandFactory, FromArgMatches, Parser, Subcommand};
@@ -187,7 +190,25 @@ pub fn main() -> ExitCode {
     }
 }
 
+/// Starts the diagnostic log, if the user has asked for one.
+fn start_log() -> anyhow::Result<()> {
+    let Some(path) = std::env::var_os(logging::VARIABLE).filter(|it| !it.is_empty()) else {
+        return Ok(());
+    };
+
+    let path = Path::new(&path);
+    logging::start(path).with_context(|| {
+        format!(
+            "cannot write the log to {}; set {} to a writable file, or unset it",
+            path.display(),
+            logging::VARIABLE
+        )
+    })
+}
+
 fn run(cli: Cli) -> anyhow::Result<Exit> {
+    start_log()?;
+
     let global = &cli.global;
     let Some(command) = cli.command else {
         return commands::default::run(global);

@@ -7,6 +7,7 @@ pub mod file_manager;
 pub mod fs_util;
 pub mod installation;
 pub mod invisible;
+pub mod logging;
 pub mod pinned_dir;
 pub mod punctuation;
 pub mod supervise;

@@ -28,6 +28,12 @@ pub(super) struct Terminal {
 
 impl Terminal {
     pub(super) fn spawn(program: &Path, dir: &Path, args: &[&str]) -> anyhow::Result<Self> {
+        let mut command = Command::new(program);
+        command.args(args).current_dir(dir);
+        Self::run(command)
+    }
+
+    pub(super) fn run(mut command: Command) -> anyhow::Result<Self> {
         // The child must not inherit the master side, or the terminal would never close. On systems
         // where `openpt` has no CLOEXEC flag, a process spawned at the same moment can still
         // inherit it.
@@ -50,15 +56,13 @@ impl Terminal {
             name.to_str()
                 .context("the terminal's name is not valid UTF-8")?,
         )?;
-        let child = Command::new(program)
-            .args(args)
-            .current_dir(dir)
+        let child = command
             .env("TERM", "xterm-256color")
             .stdin(slave.try_clone()?)
             .stdout(slave.try_clone()?)
             .stderr(slave)
             .spawn()
-            .with_context(|| format!("cannot start {}", program.display()))?;
+            .with_context(|| format!("cannot start {}", command.get_program().display()))?;
         let master = File::from(master);
         let (to, chunks) = mpsc::channel();
         let mut from = master.try_clone()?;

@@ -19,6 +19,7 @@ pub mod line_buffer;
 mod lookup;
 mod mistakes;
 pub mod needs;
+mod part_order;
 mod parts;
 mod pass_cache;
 pub mod prebuilt;
@@ -138,6 +139,9 @@ pub enum JudgeStep {
     },
     /// A test failed while others may still be running. Only interactive runs report this.
     Failed(Failure),
+    /// The tests of a part and of the earlier ones have passed, and those of the next part are about
+    /// to run. This is the verdict so far. Only a plan with an open part reports this.
+    PartPassed(Box<Verdict>),
 }
 
 /// Judges exercises. It can be shared between threads to judge several at once.

@@ -3,6 +3,7 @@
 use crate::compile;
 use crate::labs::with_servers;
 use crate::needs::unsupported;
+use crate::part_order::test_in_order;
 use crate::runner::binary;
 use crate::{JudgeError, Request, Verdict, mistakes};
 
@@ -22,10 +23,15 @@ pub(crate) fn attempt(
     let Some(built) = compile::build(request, verdict)? else {
         return Ok(None);
     };
+
+    let test = |request: &Request<'_>, verdict: &mut Verdict| {
+        binary::test(request, &built.binary, Some(&built), verdict)
+    };
     let run = |_| {
         let mut verdict = verdict.clone();
-        let test = |verdict: &mut _| binary::test(request, &built.binary, Some(&built), verdict);
-        with_servers(request, &mut leases, &mut verdict, test)?;
+        with_servers(request, &mut leases, &mut verdict, |verdict| {
+            test_in_order(request, verdict, &test)
+        })?;
         verdict.known_mistake = mistakes::recognize_mistake(request, &verdict);
         Ok(Some(verdict))
     };

@@ -13,7 +13,7 @@ use super::{Sources, TestFilter};
 pub const TODO_PREFIX: &str = "not yet implemented";
 
 /// The result of judging one set of sources.
-#[derive(Clone, Debug, Default)]
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Verdict {
     /// The exercise's name.
     pub exercise: String,

@@ -38,6 +38,8 @@ pub enum OperationKind {
     Join,
     /// Took a stage's reference.
     Take,
+    /// Applied a stage's patch.
+    Patch,
     /// An operation that a newer release has added.
     #[serde(other)]
     Unknown,

@@ -73,6 +73,8 @@ pub enum Note {
     SkipAhead { stage: String },
     /// The learner lacks the code that a stage builds on.
     StartingCode(StartingCode),
+    /// A patch does some of a stage's work.
+    Patch(PatchOffer),
     /// The reference uses this framework, and the learner's project doesn't.
     Framework(String),
     /// A reset left the files that the learner added to this directory.
@@ -101,6 +103,19 @@ pub struct StartingCode {
     /// Whether the project has changed since it was created.
     pub replaces_work: bool,
     pub reason: JoinReason,
+}
+
+/// The offer of a stage's patch.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct PatchOffer {
+    pub stage: String,
+    pub language: Language,
+    /// The words that follow "a patch that".
+    pub does: String,
+    /// The diff's path in the workspace.
+    pub path: String,
+    /// Whether it applies to the learner's code.
+    pub applies: bool,
 }
 
 /// Why the learner needs a stage's starting code.

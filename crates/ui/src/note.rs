@@ -1,7 +1,9 @@
 //! Words the notes of the lower layers, with a key for watch mode and a command for everyone else.
 
 use backlings_base::text::count;
-use backlings_study::note::{Audience, CatchUp, ErrorHelp, JoinReason, Note, StartingCode};
+use backlings_study::note::{
+    Audience, CatchUp, ErrorHelp, JoinReason, Note, PatchOffer, StartingCode,
+};
 
 use crate::paths;
 
@@ -103,6 +105,7 @@ pub fn render(note: &Note, audience: Audience) -> String {
             format!("Stuck? `backlings run {stage}` shows how to skip ahead to it.")
         }
         Note::StartingCode(offer) => starting_code(offer, audience),
+        Note::Patch(offer) => patch(offer),
         Note::Framework(framework) => format!(
             "The reference uses {framework}, unlike your code. You don't have to switch, because \
              the tests accept any framework or none."
@@ -112,6 +115,21 @@ pub fn render(note: &Note, audience: Audience) -> String {
             format!("The files that you added were kept, so the tests still can't run: {error}.")
         }
     }
+}
+
+/// Only watch mode offers a patch.
+fn patch(offer: &PatchOffer) -> String {
+    let does = &offer.does;
+    if offer.applies {
+        return format!("Before you edit anything, press j to apply a patch that {does}.");
+    }
+    format!(
+        "A patch {does}, but it doesn't apply to your code. Copy what you need from {}, or get the \
+         code that it's written for with `backlings reset {} --language {}`.",
+        paths::shown(&offer.path),
+        offer.stage,
+        offer.language.name()
+    )
 }
 
 /// Starts a sentence that asks for a key in watch mode, and for a subcommand elsewhere.

@@ -84,7 +84,7 @@ impl StepLine {
             .get()
             .is_none_or(|(last, at)| last != kind || now - at >= Self::INTERVAL);
         let line = match step {
-            JudgeStep::Failed(_) => return None,
+            JudgeStep::Failed(_) | JudgeStep::PartPassed(_) => return None,
             JudgeStep::Dependencies { group, .. } if self.announces_builds => building(group),
             _ if self.announces_steps => describe(step),
             _ => return None,
@@ -134,6 +134,7 @@ pub fn describe(step: &JudgeStep) -> String {
             format!("its own tests passed; running the regression tests: {done} of {total} stages")
         }
         JudgeStep::Soak { .. } => "running the random tests for longer".into(),
+        JudgeStep::PartPassed(_) => "testing the next part".into(),
         JudgeStep::Failed(_) => "testing: a test failed".into(),
     }
 }

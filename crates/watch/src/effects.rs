@@ -185,6 +185,7 @@ impl EffectRunner {
             }
             Effect::Reset(item, size) => return self.reset(item, size),
             Effect::Join { item, is_confirmed } => events = self.join(item, is_confirmed),
+            Effect::ApplyPatch(item) => events = self.apply_patch(item),
             Effect::Undo { is_confirmed } => return self.undo(is_confirmed),
             // The event loop handles these, because they affect the screen.
             Effect::Open(..)

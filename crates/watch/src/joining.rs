@@ -1,7 +1,9 @@
-//! Gives the starting code to a learner who joins a project midway, or skips ahead in it.
+//! Gives the starting code to a learner who joins a project midway, or skips ahead in it, and applies
+//! a stage's patch.
 
 use backlings_progress::OperationKind;
 use backlings_study::catch_up::stage_ahead;
+use backlings_study::note::Note;
 use backlings_workspace::MAP;
 
 use super::effects::EffectRunner;
@@ -17,6 +19,7 @@ impl EffectRunner {
             .filter(|it| !progress.is_done(&it.name));
         CodeOffers {
             start: workspace.project(course, stage).starting_code(progress),
+            patch: workspace.project(course, stage).patch_offer(progress),
             take: take(stage),
             take_previous: previous.and_then(take),
         }
@@ -67,6 +70,26 @@ impl EffectRunner {
             events.extend([map, Event::DeferredNotice(notice)]);
         }
         self.after_replacement(events)
+    }
+
+    pub(super) fn apply_patch(&mut self, item: usize) -> Vec<Event> {
+        let stage = self.exercise_list.exercise(item);
+        let project = self.workspace.project(self.exercise_list.course(), stage);
+
+        match project.apply_patch(&mut self.store) {
+            Ok(Some(_)) => {
+                let dir = stage.code_dir();
+                let text = format!("Applied the patch to {dir}. Press u to undo that.");
+                self.after_replacement(vec![Event::Replaced(Notice::good(text))])
+            }
+            // The learner has edited the code since the offer was shown.
+            Ok(None) => {
+                let offer = project.patch_offer(self.store.progress());
+                let notice = offer.map(|it| Event::Notice(Notice::note(&Note::Patch(it))));
+                notice.into_iter().chain([self.details()]).collect()
+            }
+            Err(error) => vec![Event::warning(error)],
+        }
     }
 
     /// Reports that the learner's files were replaced. If that changed which stages they bypass, the

@@ -130,7 +130,7 @@ const MAIN: &[(&str, &[Binding])] = &[
     ]),
     ("Other keys", &[
         binding(&[Key::Tab], Action::Project, "put your project first, or go back to the roadmap's order"),
-        binding(&[Key::Char('j')], Action::Join, "join a project or skip ahead: get the starting code"),
+        binding(&[Key::Char('j')], Action::Join, "get a stage's starting code or its patch, or skip ahead"),
         binding(&[Key::Char('g')], Action::GoToSaved, "switch to the other exercise you just saved"),
         binding(&[Key::Char('c')], Action::Check, "check that all completed exercises still pass"),
         binding(&[Key::Ctrl('l')], Action::Redraw, "redraw the screen"),

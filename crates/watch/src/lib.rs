@@ -52,6 +52,7 @@ use update_notice::Installation;
 use watcher::{Change, FileWatcher, FsEvent};
 use worker::Worker;
 
+use backlings_base::logging::Milestone;
 use backlings_ui::editor::Editor;
 use backlings_ui::keyboard::{Input, Key};
 use backlings_ui::terminal::Terminal;
@@ -74,6 +75,8 @@ enum Message {
     Event(Event),
     /// An event about the work on an item, which means nothing once the list has been replaced.
     Work(Event),
+    /// A part has passed in the run with this ID, which continues.
+    PartPassed(u64, Arc<Judged>),
     Judged(u64, Option<Arc<Judged>>),
     Broken,
 }
@@ -231,7 +234,12 @@ impl Watch {
         let shown = self.session.item().name.clone();
         let listing = self.runner.reload(reason, shown, reopen)?;
         let mut waiting = Vec::from_iter(self.messages.try_iter());
-        waiting.retain(|it| !matches!(it, Message::Work(_) | Message::Judged(..)));
+        waiting.retain(|it| {
+            !matches!(
+                it,
+                Message::Work(_) | Message::PartPassed(..) | Message::Judged(..)
+            )
+        });
         self.event(Event::Listed(Box::new(listing)));
         self.screen.forget();
         self.begin();
@@ -356,6 +364,12 @@ impl Watch {
                 let changes = self.runner.files.handle_event(fs_event, Instant::now());
                 self.changed(changes);
             }
+            Message::PartPassed(id, judged) => {
+                // If the code has changed since, the run is about to be repeated.
+                if self.runner.files.on_disk() == Some(judged.verdict.hash) {
+                    self.event(Event::PartPassed(id, judged));
+                }
+            }
             Message::Judged(id, judged) => {
                 let verdict = judged.as_ref().map(|it| &it.verdict);
                 self.events(verdict.and_then(|it| self.runner.join_group(it)));
@@ -422,7 +436,16 @@ impl Watch {
     }
 
     fn event(&mut self, event: Event) {
+        let milestone = event.milestone();
+        let showed_part_pass = self.session.is_part_pass_shown();
         let effects = self.session.update(event, self.started.elapsed());
+
+        if self.session.is_part_pass_shown() && !showed_part_pass {
+            Milestone::PartPassed.log();
+        }
+        if let Some(milestone) = milestone {
+            milestone.log();
+        }
         self.perform(effects);
     }
 

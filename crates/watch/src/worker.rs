@@ -175,6 +175,10 @@ impl WorkerThread {
         let copy = self.shared.workspace.working_copy(course, exercise);
         let mut last: Option<JudgeStep> = None;
         let mut on = |mut step: JudgeStep| {
+            if let JudgeStep::PartPassed(verdict) = step {
+                let judged = Judged::so_far(*verdict, sources.clone());
+                return self.shared.send(Message::PartPassed(id, Arc::new(judged)));
+            }
             if let JudgeStep::Failed(failure) = &mut step {
                 copy.relocate(sources, failure);
             }

@@ -175,16 +175,18 @@ impl Context {
 
     /// Creates a judge for this workspace.
     pub fn judge(&self) -> anyhow::Result<Judge> {
-        let state = self.workspace.build_dir(&self.course);
-        let judge = Judge::new(
-            Supervisor::from_current_exe()?,
-            self.workspace.root(),
-            &state,
-        );
-        let judge = judge
+        let supervisor = Supervisor::from_current_exe()?;
+        let judge = self.workspace.judge(&self.course, supervisor);
+        Ok(judge.with_invocation(self.invocation.clone()))
+    }
+}
+
+impl Workspace {
+    /// Creates a judge that builds the learner's projects in their own directories.
+    pub fn judge(&self, course: &Course, supervisor: Supervisor) -> Judge {
+        Judge::new(supervisor, self.root(), &self.build_dir(course))
             .with_prebuilt_tests()
-            .with_invocation(self.invocation.clone());
-        Ok(judge.with_own_projects(self.workspace.starts().path))
+            .with_own_projects(self.starts().path)
     }
 }
 

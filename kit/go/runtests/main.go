@@ -29,6 +29,7 @@ var (
 	noRace    = flag.String("no-race", "", "why the race detector can't be used, if it can't")
 	contains  = flag.String("contains", "", "run only the tests whose names contain this")
 	exact     = flag.String("exact", "", "run only this test")
+	except    = flag.String("except", "", "leave out these tests, which are separated by commas and lack the prefix Test")
 	reproduce = flag.String("reproduce", "", "the command that runs one test, without its name")
 )
 

@@ -17,11 +17,21 @@ import (
 // rerunBudget limits the time for finding out which failures depend on the yields.
 const rerunBudget = time.Second
 
+// isLeftOut reports whether the flags exclude a test.
+func isLeftOut(name string) bool {
+	short := strings.TrimPrefix(name, "Test")
+	if *exact != "" && name != *exact && short != *exact {
+		return true
+	}
+	if *except != "" && slices.Contains(strings.Split(*except, ","), short) {
+		return true
+	}
+	return !strings.Contains(name, *contains)
+}
+
 // run gives each test a process of its own, because a panic in any goroutine ends the process.
 func (e *exercise) run() error {
-	selected := slices.DeleteFunc(slices.Clone(e.tests), func(name string) bool {
-		return !strings.Contains(name, *contains) || *exact != "" && name != *exact && name != "Test"+*exact
-	})
+	selected := slices.DeleteFunc(slices.Clone(e.tests), isLeftOut)
 	send("ready", fields{})
 	if e.concurrent && *noRace != "" {
 		send("notes", fields{"notes": []string{"Data races weren't checked, because " + *noRace + "."}})

@@ -6,6 +6,7 @@
 use super::causes::Causes;
 use super::{Exercise, Runner};
 use crate::Language;
+use crate::project::Shortcut;
 
 /// What the learner works on.
 #[derive(Clone, Debug)]
@@ -30,6 +31,8 @@ pub struct Stage {
     pub side: bool,
     /// Whether this side stage is left out of the later references and, until it passes, of progress.
     pub optional: bool,
+    /// The patch that watch mode offers for routine work.
+    pub shortcut: Option<Shortcut>,
 }
 
 /// What is specific to a ticket.

@@ -10,7 +10,7 @@ use super::{
     ProjectTests, Runner, Stage, Ticket, Utility, hints, is_error_code,
 };
 use crate::manifest::Manifest;
-use crate::project::STATEMENT;
+use crate::project::{STATEMENT, Shortcut};
 use crate::{Bundle, Complexity, LabServer, Language, RealCheck, names};
 
 const PROJECT: &str = "`kind = \"stage\"` and `project` must be used together";
@@ -86,6 +86,7 @@ pub(super) struct Spec {
     side: bool,
     #[serde(default)]
     optional: bool,
+    patch: Option<Shortcut>,
     after: Option<String>,
     #[serde(default)]
     learner_tests: bool,
@@ -161,12 +162,16 @@ impl Spec {
         const AFTER: &str = "`kind = \"ticket\"` and `after` must be used together";
         let kind = match (self.kind, &self.after) {
             _ if self.optional && !self.side => return Err("`optional` needs `side = true`".into()),
+            _ if self.patch.is_some() && self.kind != KindKey::Stage => {
+                return Err("only a stage can have `patch`".into());
+            }
             (KindKey::Ticket, Some(after)) => ExerciseKind::Ticket(self.ticket(manifest, after)?),
             (KindKey::Ticket, None) | (_, Some(_)) => return Err(AFTER.into()),
             (KindKey::Stage, None) => ExerciseKind::Stage(Stage {
                 tests: self.project_tests(manifest)?,
                 side: self.side,
                 optional: self.optional,
+                shortcut: self.patch.clone(),
             }),
             _ if self.project.is_some() => return Err(PROJECT.into()),
             _ if self.previous_version || self.side || self.learner_tests => {

@@ -13,12 +13,15 @@ pub mod history;
 pub mod patch;
 mod reference;
 pub mod serving;
+mod shortcut;
 pub(crate) mod stages;
 pub mod ticket;
 
 use std::collections::BTreeMap;
 
 use serde::Deserialize;
+
+pub use shortcut::Shortcut;
 
 use super::{Course, CourseError, Exercise, Language};
 

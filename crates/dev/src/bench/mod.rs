@@ -15,11 +15,15 @@ mod stats;
 #[cfg(unix)]
 mod baseline;
 #[cfg(unix)]
+pub mod parts;
+#[cfg(unix)]
 pub mod project;
 #[cfg(unix)]
 mod rustlings;
 #[cfg(unix)]
 mod watch;
+#[cfg(unix)]
+mod watched_stage;
 
 use std::path::Path;
 

@@ -7,6 +7,7 @@ use std::time::{Duration, Instant};
 
 use anyhow::{Context as _, ensure};
 use backlings_base::fs_util;
+use backlings_base::logging::Milestone;
 use backlings_course::{Course, Exercise};
 use backlings_judge::{Toolchain, unavailable};
 use backlings_progress::Store;
@@ -15,25 +16,16 @@ use backlings_workspace::Workspace;
 use super::Row;
 use super::stats::{Samples, millis};
 use super::watch::settle;
+use super::watched_stage::{PATIENCE, WatchedStage};
 use crate::command::stdout;
-use crate::pty::Terminal;
 
 /// The target for how much later than a plain build the median stage's result appears, in
 /// milliseconds.
 const MAX_DELAY_MS: f64 = 750.0;
 /// The same target for the stages that have servers.
 const MAX_DELAY_WITH_SERVERS_MS: f64 = 3000.0;
-/// How long the dependencies may take to build.
-const FIRST_BUILD: Duration = Duration::from_secs(30 * 60);
 /// The file to edit.
 const MAIN: &str = "src/main.rs";
-/// Shown only while the regression tests run.
-const STAGE_PASSED: &str = "This stage passes";
-/// One of these is shown when a stage fails. If a part passes without the service, the screen
-/// announces the next part instead of its failures.
-const STAGE_FAILED: [&str; 3] = ["tests failed", "1 test failed", "Next is part"];
-/// How long a save may take to be judged, with its regression tests.
-const VERDICT: Duration = Duration::from_secs(5 * 60);
 
 /// The times of one stage's saves, in milliseconds.
 #[derive(Default)]
@@ -55,11 +47,8 @@ pub fn measure(
     on: &mut dyn FnMut(&str),
 ) -> anyhow::Result<Vec<Row>> {
     let temp_dir = tempfile::TempDir::with_prefix("backlings-bench-")?;
-    let workspace = super::fixture::workspace(&temp_dir.path().join("workspace"), course)?;
+    let workspace = super::fixture::stage_workspace(&temp_dir.path().join("workspace"), course)?;
     let (mut store, _) = Store::open(&workspace.state())?;
-    // Otherwise, watch mode would build the next exercises' dependencies during the measurement.
-    let others = course.exercises().iter().filter(|it| !it.is_stage());
-    store.update(|progress| others.for_each(|it| progress.set_skipped(&it.name, true)))?;
 
     let mut measured = Vec::new();
     for stage in stages {
@@ -147,36 +136,28 @@ fn time_saves(
     plain_build(&warm_up)?;
     fs::write(&own, warm_up)?;
     let (store, _) = Store::open(&workspace.state())?;
-    let mut terminal = Terminal::spawn(
-        program,
-        workspace.root(),
-        &["watch", &stage.name, "--no-advance"],
-    )?;
-    // A failure is only recorded after a save, so the history doesn't show this one.
-    terminal.wait_for_within(&STAGE_FAILED, FIRST_BUILD)?;
+    let mut watched = WatchedStage::start(program, workspace, stage)?;
 
     let mut times = Times::default();
     for run in 0..runs {
         let edited = edit(&format!("let _edit = {run};"))?;
         // A stage's servers keep running, so they aren't background work that will end.
         let patience = if stage.needs().servers.is_empty() {
-            FIRST_BUILD
+            PATIENCE
         } else {
             Duration::from_secs(2)
         };
-        settle(&terminal, patience);
+        settle(&watched.terminal, patience);
         times.cargo.push_time(plain_build(&edited)?);
 
         let known = attempts(&store)?.len();
-        terminal.clear();
-        let start = Instant::now();
-        fs::write(&own, edited)?;
-        if course.earlier_stages(stage).is_empty() {
-            wait_for_attempt(&store, known)?;
+        let own_result = if course.earlier_stages(stage).is_empty() {
+            Milestone::Verdict
         } else {
-            terminal.wait_for(&[STAGE_PASSED])?;
-        }
-        let stage_time = millis(start.elapsed());
+            Milestone::OwnTestsPassed
+        };
+        let start = Instant::now();
+        let stage_time = millis(watched.time(own_result, || fs::write(&own, edited))?);
         let build_time = wait_for_attempt(&store, known)?
             .with_context(|| format!("the reference for {} doesn't pass", stage.name))?;
         times.regressions.push_time(start.elapsed());
@@ -187,7 +168,7 @@ fn time_saves(
         );
         times.stage.push(stage_time);
     }
-    terminal.send("q")?;
+    watched.terminal.send("q")?;
     Ok(times)
 }
 
@@ -202,15 +183,14 @@ fn attempts(store: &Store) -> anyhow::Result<Vec<Option<u64>>> {
     Ok(attempts)
 }
 
-/// Waits for the attempt after the `known` ones, and returns it. The screen can't tell when it
-/// ends, because the previous result stays visible in the meantime.
+/// Waits for the attempt after the `known` ones, and returns it.
 fn wait_for_attempt(store: &Store, known: usize) -> anyhow::Result<Option<u64>> {
     let start = Instant::now();
     loop {
         if let Some(attempt) = attempts(store)?.get(known) {
             return Ok(*attempt);
         }
-        ensure!(start.elapsed() < VERDICT, "watch mode recorded no result");
+        ensure!(start.elapsed() < PATIENCE, "watch mode recorded no result");
         std::thread::sleep(Duration::from_millis(10));
     }
 }

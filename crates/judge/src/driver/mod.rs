@@ -12,6 +12,7 @@ use backlings_base::supervise::{Cancelled, Job, Outcome, Stream, Supervisor, Ter
 
 use crate::environment_error::remedy;
 use crate::line_buffer::LineBuffer;
+use crate::part_order::test_in_order;
 use crate::runner::{self, Results, failure};
 use crate::toolchain::Overrides;
 use crate::{EnvironmentError, JudgeError, JudgeStep, Request, Verdict, mistakes};
@@ -28,11 +29,15 @@ pub(crate) fn verdicts(
     run: fn(&Request<'_>) -> Run,
     times: u32,
 ) -> Result<Vec<Verdict>, Cancelled> {
+    let test = |request: &Request<'_>, verdict: &mut Verdict| {
+        let (report, outcome) = run(request)?;
+        fill(request, verdict, report, &outcome);
+        Ok(())
+    };
     let judge = |_| {
         let mut verdict = request.new_verdict();
-        if let Some((report, outcome)) = verdict.catch(run(request))? {
-            fill(request, &mut verdict, report, &outcome);
-        }
+        let tested = test_in_order(request, &mut verdict, &test);
+        verdict.catch(tested)?;
         verdict.known_mistake = mistakes::recognize_mistake(request, &verdict);
         Ok(verdict)
     };

@@ -56,6 +56,7 @@ pub(crate) fn run(request: &Request<'_>) -> driver::Run {
     match &judge.plan.filter {
         Some(TestFilter::Contains(part)) => options.push(("-contains", part.into())),
         Some(TestFilter::Exact(name)) => options.push(("-exact", name.into())),
+        Some(TestFilter::Except(names)) => options.push(("-except", names.join(",").into())),
         Some(TestFilter::AnyOf(_) | TestFilter::Lacks { .. }) | None => {}
     }
     let job = |command: &str| {

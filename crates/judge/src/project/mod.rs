@@ -49,6 +49,7 @@ use backlings_course::project::config::ProjectConfig;
 
 use super::labs::with_servers;
 use super::needs::missing_software;
+use super::part_order::test_in_order;
 use super::{Diagnostic, Judge, JudgeError, Sources, Verdict, mistakes, needed_servers};
 use build::Build;
 use build_lock::BuildLock;
@@ -89,7 +90,9 @@ pub(crate) fn attempt(
             if has_two_steps {
                 ticket::test(request, &mut service, verdict)?;
             } else {
-                test_service(request, &service, verdict)?;
+                test_in_order(request, verdict, &|selected, verdict| {
+                    test_service(&selected.for_stage(*stage), &service, verdict)
+                })?;
                 soak::test(request, &service, verdict)?;
             }
             verdict.known_mistake = symptoms::recognize(course, stage, &service.build, verdict)

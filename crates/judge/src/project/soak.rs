@@ -25,7 +25,6 @@ pub(super) fn test(
     let passed = verdict.passed.len();
     request.report(JudgeStep::Soak { passed });
     let mut judge = request.judge.clone();
-    judge.plan.first.clear();
     judge.plan.filter = Some(TestFilter::AnyOf(tests));
     let quiet = judge.request(course, &stage, request.sources, request.cancel);
     let (mut result, quiet) = (quiet.new_verdict(), quiet.for_stage(stage));

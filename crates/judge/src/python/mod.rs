@@ -35,6 +35,7 @@ pub(crate) fn run(request: &Request<'_>) -> driver::Run {
     match &judge.plan.filter {
         Some(TestFilter::Contains(part)) => args.extend(["contains".into(), part.into()]),
         Some(TestFilter::Exact(name)) => args.extend(["exact".into(), name.into()]),
+        Some(TestFilter::Except(names)) => args.extend(["except".into(), names.join(",").into()]),
         Some(TestFilter::AnyOf(_) | TestFilter::Lacks { .. }) | None => {}
     }
     let job = driver::job(request, &python.path, args, Python::env())?;

@@ -1,7 +1,7 @@
 """Runs one unittest file and reports each step to the judge as a line of JSON.
 
-Arguments: the exercise's directory, the learner's file, the test file and, optionally, `contains`
-or `exact` followed by a filter. `events.rs` reads the events.
+Arguments: the exercise's directory, the learner's file, the test file and, optionally, `contains`,
+`exact` or `except` followed by a filter. `events.rs` reads the events.
 """
 
 from __future__ import annotations
@@ -261,6 +261,8 @@ def load_tests() -> dict[str, unittest.TestCase]:
 def is_selected(name: str) -> bool:
     if FILTER[:1] == ["exact"]:
         return FILTER[1] in (name, name.removeprefix("test_"))
+    if FILTER[:1] == ["except"]:
+        return name.removeprefix("test_") not in FILTER[1].split(",")
     return not FILTER or FILTER[1] in name
 
 

@@ -1,8 +1,7 @@
 //! Starts the tests that failed last time before the others.
 //!
 //! libtest always runs tests in alphabetical order, so those tests get their own process. The rest
-//! run concurrently in a second process, which keeps the whole run from taking longer. A stage's
-//! processes take turns instead, because each one starts the service and uses its servers.
+//! run concurrently in a second process, which keeps the whole run from taking longer.
 
 use std::sync::mpsc;
 use std::thread;
@@ -28,9 +27,7 @@ impl TestRunner<'_> {
             only.push(name);
             skip.extend(["--skip", name]);
         }
-        if self.exercise.edits_project() {
-            return self.start_in_turn(&only, &skip, budget, on);
-        }
+
         thread::scope(|scope| {
             let (tx, steps) = mpsc::channel();
             let spawn = |index: usize, args, tx: mpsc::Sender<_>| {
@@ -67,32 +64,6 @@ impl TestRunner<'_> {
             }
             Ok(run)
         })
-    }
-
-    /// Runs two selections of tests, one after the other. Each gets the whole time limit, because
-    /// the time that the service took to start doesn't count.
-    fn start_in_turn(
-        &self,
-        first: &[&str],
-        rest: &[&str],
-        budget: &Budget,
-        on: &mut dyn FnMut(JudgeStep),
-    ) -> Result<Run, JudgeError> {
-        let first = self.start(first, budget, on)?;
-        if !self.is_normal(&first) {
-            return Ok(first);
-        }
-        let earlier = first.report.tests.len();
-        let budget = Budget::new(self.exercise.limits, 1);
-        let mut rest = self.start(rest, &budget, &mut |mut step| {
-            if let JudgeStep::Testing { done, total } = &mut step {
-                *done += earlier;
-                *total += earlier;
-            }
-            on(step);
-        })?;
-        rest.outcome.wall += first.outcome.wall;
-        Ok(self.merge(first, rest))
     }
 
     fn is_normal(&self, run: &Run) -> bool {

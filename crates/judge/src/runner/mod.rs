@@ -208,9 +208,7 @@ impl<'a> TestRunner<'a> {
                     self.start(&args, budget, on)
                 }
                 // A lab's tests take turns with their server, which only works within a process.
-                None if self.plan.first.is_empty()
-                    || (self.exercise.lab_server().is_some() && !self.exercise.edits_project()) =>
-                {
+                None if self.plan.first.is_empty() || self.exercise.lab_server().is_some() => {
                     self.start(&[], budget, on)
                 }
                 None => self.start_failed_first(budget, on),

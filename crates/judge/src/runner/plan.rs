@@ -9,8 +9,6 @@ use crate::{Verdict, VerdictKind};
 /// Starting the failed tests first takes a second process, which only pays off if a run takes at
 /// least this long.
 const SLOW_RUN: Duration = Duration::from_millis(200);
-/// The same for a stage, where that process has to start the service again.
-const SLOW_STAGE_RUN: Duration = Duration::from_secs(5);
 
 /// Selects some of an exercise's tests.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -21,6 +19,8 @@ pub enum TestFilter {
     Exact(String),
     /// The Rust tests with these names.
     AnyOf(Vec<String>),
+    /// All tests but those with these names.
+    Except(Vec<String>),
     /// The Rust tests whose names don't contain `part`, among those that another filter selects.
     Lacks {
         part: String,
@@ -40,6 +40,7 @@ impl TestFilter {
             Self::AnyOf(tests) => tests
                 .iter()
                 .any(|test| libtest_names(test, prefix).contains(&name.into())),
+            Self::Except(tests) => !tests.iter().any(|test| format!("{prefix}{test}") == name),
         }
     }
 
@@ -48,7 +49,7 @@ impl TestFilter {
         Some(match self {
             Self::Contains(part) => Self::Contains(part.strip_prefix(prefix)?.into()),
             Self::Exact(test) => Self::Exact(test.strip_prefix(prefix)?.into()),
-            Self::AnyOf(_) | Self::Lacks { .. } => return None,
+            Self::AnyOf(_) | Self::Except(_) | Self::Lacks { .. } => return None,
         })
     }
 
@@ -66,6 +67,13 @@ impl TestFilter {
             Self::AnyOf(tests) => {
                 let mut arguments = vec!["--exact".into()];
                 arguments.extend(tests.iter().flat_map(|test| libtest_names(test, prefix)));
+                arguments
+            }
+            Self::Except(tests) => {
+                let mut arguments = vec!["--exact".into()];
+                for test in tests {
+                    arguments.extend(["--skip".into(), format!("{prefix}{test}")]);
+                }
                 arguments
             }
         }
@@ -88,6 +96,8 @@ pub struct TestPlan {
     pub filter: Option<TestFilter>,
     /// The tests to start before all others.
     pub first: Vec<String>,
+    /// The part that the learner is working on. If set, the run ends with the first part that fails.
+    pub open_part: Option<usize>,
     /// Whether to collect the output of passing tests.
     pub show_output: bool,
 }
@@ -97,6 +107,7 @@ pub(crate) static COMPLETE: TestPlan = TestPlan {
     interactive: false,
     filter: None,
     first: Vec::new(),
+    open_part: None,
     show_output: false,
 };
 
@@ -107,18 +118,18 @@ impl TestPlan {
             interactive: true,
             filter,
             first: Vec::new(),
+            open_part: None,
             show_output,
         }
     }
 
     /// Returns the tests that are worth starting first in the run after `previous`.
     pub fn failed_first(previous: &Verdict) -> Vec<String> {
+        // Two processes can't share a stage's servers.
         if previous.of_project {
-            // This only helps if the tests of later parts would delay those of the current one.
-            let current = Vec::from_iter(previous.current_failures().map(|it| it.test.clone()));
-            let helps = current.len() < previous.failures.len() && previous.run >= SLOW_STAGE_RUN;
-            return if helps { current } else { Vec::new() };
+            return Vec::new();
         }
+
         let mixed = previous.kind == VerdictKind::TestsFailed && !previous.passed.is_empty();
         // After an infinite loop, more concurrent tests would only delay the first deadline.
         if !mixed || previous.unfinished > 0 || previous.run < SLOW_RUN {
@@ -141,37 +152,5 @@ impl TestPlan {
     pub(super) fn starts_first(&self, name: &str, prefix: &str) -> bool {
         let name = name.strip_prefix(prefix).unwrap_or(name);
         self.first.iter().any(|test| test == name)
-    }
-}
-
-#[cfg(test)]
-mod tests {
-    use backlings_course::ContentHash;
-    use serde_json::json;
-
-    use super::*;
-    use crate::Failure;
-
-    #[test]
-    fn a_slow_stage_starts_with_its_current_part_if_later_ones_fail_too() {
-        let parts = json!([{"title": "A", "tests": ["now"]}, {"title": "B", "tests": ["later"]}]);
-        let first = |failed: &[&str], run| {
-            let failure = |test: &&str| Failure {
-                test: test.to_string(),
-                ..Failure::default()
-            };
-            TestPlan::failed_first(&Verdict {
-                kind: VerdictKind::TestsFailed,
-                of_project: true,
-                parts: serde_json::from_value(parts.clone()).unwrap(),
-                expected: vec!["later".into(), "now".into()],
-                failures: failed.iter().map(failure).collect(),
-                run,
-                ..Verdict::empty("stage", ContentHash::default())
-            })
-        };
-        assert_eq!(first(&["later", "now"], SLOW_STAGE_RUN), ["now"]);
-        assert!(first(&["later", "now"], SLOW_RUN).is_empty());
-        assert!(first(&["now"], SLOW_STAGE_RUN).is_empty());
     }
 }

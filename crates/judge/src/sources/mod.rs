@@ -12,7 +12,7 @@ use std::path::{Path, PathBuf};
 use backlings_course::{ContentHash, Exercise, File, Runner};
 
 /// The learner's code for one exercise.
-#[derive(Clone, Debug)]
+#[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Sources {
     /// The exercise's editable files, plus any that the learner added to its directory. In Python,
     /// only those that the answer uses count. Names are relative paths with `/` separators. Files

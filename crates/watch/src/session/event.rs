@@ -3,7 +3,8 @@
 use std::sync::Arc;
 use std::time::Duration;
 
-use backlings_course::{ContentHash, Difficulty, Language};
+use backlings_base::logging::Milestone;
+use backlings_course::{ContentHash, Difficulty, Hint, Language};
 use backlings_judge::{JudgeStep, Sources, TestPlan, Verdict};
 use backlings_ops::real_tools::Report;
 use backlings_study::Sequence;
@@ -54,7 +55,7 @@ pub struct Item {
     /// How it is presented.
     pub kind: Kind,
     /// Its hints.
-    pub hints: Vec<backlings_course::Hint>,
+    pub hints: Vec<Hint>,
 }
 
 /// The kinds of exercises that watch mode presents differently.
@@ -152,6 +153,18 @@ pub struct Judged {
     pub after: String,
 }
 
+impl Judged {
+    /// Wraps the verdict of a run that isn't over, which has no failures to explain yet.
+    pub(crate) fn so_far(verdict: Verdict, sources: Sources) -> Self {
+        Self {
+            verdict,
+            sources,
+            finished_hints: Vec::new(),
+            after: String::new(),
+        }
+    }
+}
+
 /// An input to the session.
 #[derive(Clone, Debug)]
 pub enum Event {
@@ -181,6 +194,8 @@ pub enum Event {
     Ask(super::Question),
     /// A run made progress.
     Step(u64, JudgeStep),
+    /// A part has passed in the run with this ID, which continues with the next part.
+    PartPassed(u64, Arc<Judged>),
     /// A run finished.
     Judged {
         /// The run's ID.
@@ -251,6 +266,18 @@ pub enum Event {
 }
 
 impl Event {
+    pub(crate) fn milestone(&self) -> Option<Milestone> {
+        match self {
+            Self::Judged {
+                judged: Some(_), ..
+            } => Some(Milestone::Verdict),
+            Self::Step(_, JudgeStep::Regressions { done: 0, .. }) => {
+                Some(Milestone::OwnTestsPassed)
+            }
+            _ => None,
+        }
+    }
+
     /// Creates the event that shows a warning immediately.
     pub fn warning(text: impl ToString) -> Self {
         Self::Notice(Notice::warn(text.to_string()))
@@ -313,6 +340,8 @@ pub enum Effect {
     Record(usize, Arc<Judged>, Occasion),
     /// Mark these items as pending, because they no longer pass.
     SetPending(Vec<usize>),
+    /// Apply the patch of this item's stage.
+    ApplyPatch(usize),
     /// Record that this item's hint with this index was shown.
     ShowHint(usize, usize),
     /// Record that this tip was shown.

@@ -10,6 +10,7 @@ impl Session {
         let filter = self.current.focus.clone().map(TestFilter::Exact);
         TestPlan {
             first: self.current.failed_first.clone(),
+            open_part: self.part_to_test(),
             ..TestPlan::interactive(filter, self.show_output)
         }
     }

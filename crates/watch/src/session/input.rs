@@ -163,7 +163,7 @@ impl Session {
             Action::RealCheck => effects.push(Effect::RealCheck(self.shown_item())),
             Action::Inspect => effects.extend(self.inspect()),
             Action::Reset => self.overlay = Some(Overlay::Confirm(Question::Reset)),
-            Action::Join => effects.push(self.join(false)),
+            Action::Join => effects.push(self.take_offered_code()),
             Action::Agenda => effects.push(Effect::LoadAgenda(Purpose::Show)),
             Action::Review => effects.push(Effect::LoadAgenda(Purpose::Review)),
             Action::PlanTask => effects.push(Effect::LoadAgenda(Purpose::PlanTask)),

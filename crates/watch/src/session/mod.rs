@@ -64,6 +64,8 @@ pub(super) enum Work {
         step: Option<JudgeStep>,
         /// The first failure of this run, not counting unimplemented steps.
         failure: Option<Box<Failure>>,
+        /// A part that has passed in this run, but hasn't been announced yet.
+        early_pass: Option<parts::EarlyPass>,
     },
     Checking {
         id: u64,
@@ -276,6 +278,7 @@ impl Session {
             Event::Ask(question) => self.overlay = Some(Overlay::Confirm(question)),
             Event::Show(source, title) => self.open_pager(source, title),
             Event::Step(id, step) => self.step(id, step),
+            Event::PartPassed(id, judged) => self.hold_early_pass(id, judged),
             Event::Judged {
                 id,
                 judged,
@@ -321,7 +324,7 @@ impl Session {
                     return self.go_on();
                 }
             }
-            Event::Tick => {}
+            Event::Tick => return self.announce_early_pass(),
             Event::Signal(Signal::End(number)) => return vec![Effect::Quit(End::Signal(number))],
             Event::Signal(Signal::Stop) => return vec![Effect::Suspend],
             Event::Signal(Signal::Continue) => return vec![Effect::Redraw],
@@ -436,6 +439,7 @@ impl Session {
             since: self.now,
             step: None,
             failure: None,
+            early_pass: None,
         };
         vec![Effect::Judge(
             self.last_id,

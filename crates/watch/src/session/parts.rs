@@ -1,9 +1,24 @@
 //! Keeps the screen on the part of a long exercise that the learner has reached.
 
-use backlings_judge::{Failure, Verdict};
-use backlings_ui::markdown;
+use std::sync::Arc;
+use std::time::Duration;
 
-use super::{Overlay, Session};
+use backlings_judge::Verdict;
+use backlings_ui::markdown;
+use backlings_workspace::Occasion;
+
+use super::{Effect, Judged, Overlay, Session, Work};
+
+/// How long a part's pass waits for the run to end. Otherwise, a complete answer to a fast exercise would
+/// flash a screen for each part, and count as several attempts.
+const GRACE_PERIOD: Duration = Duration::from_millis(300);
+
+/// A part's pass that arrived while the later parts were still being tested.
+#[derive(Clone, Debug)]
+pub(crate) struct EarlyPass {
+    judged: Arc<Judged>,
+    announce_at: Duration,
+}
 
 impl Session {
     fn current_part(&self) -> Option<usize> {
@@ -18,13 +33,55 @@ impl Session {
         item.files.contains(title).then(|| format!("{dir}/{title}"))
     }
 
-    /// Whether a failure is in a part that the learner hasn't reached.
-    pub(super) fn is_in_later_part(&self, failure: &Failure) -> bool {
-        let part = match &self.current.verdict {
-            Some(previous) => previous.verdict.part_of(&failure.test),
-            None => self.current.details.parts.of_test(&failure.test),
+    /// Returns the last part whose tests the next run starts with. In an exercise that is done, all
+    /// tests run at once until one fails.
+    pub(super) fn part_to_test(&self) -> Option<usize> {
+        if self.open_part().is_some() {
+            Some(self.parts_passed() + 1)
+        } else {
+            self.current_part()
+        }
+    }
+
+    pub(super) fn hold_early_pass(&mut self, id: u64, judged: Arc<Judged>) {
+        let is_bypassed = self.item().stage().is_some_and(|it| it.is_bypassed);
+        if is_bypassed || !self.passes_new_part(&judged.verdict) {
+            return;
+        }
+
+        if let Work::Judging {
+            id: running,
+            early_pass,
+            ..
+        } = &mut self.work
+            && *running == id
+        {
+            let earlier = early_pass.as_ref().map(|it| it.announce_at);
+            *early_pass = Some(EarlyPass {
+                judged,
+                announce_at: earlier.unwrap_or(self.now + GRACE_PERIOD),
+            });
+        }
+    }
+
+    /// Shows and records the pass that is being held, once its grace period is over.
+    pub(super) fn announce_early_pass(&mut self) -> Vec<Effect> {
+        let Work::Judging { early_pass, .. } = &mut self.work else {
+            return Vec::new();
         };
-        part > self.current_part().or(self.open_part()).or(Some(1))
+        let Some(EarlyPass { judged, .. }) = early_pass.take_if(|it| it.announce_at <= self.now)
+        else {
+            return Vec::new();
+        };
+
+        self.pass_parts(&judged.verdict);
+        // The earlier failure has been fixed, and the next part has no result yet.
+        self.current.verdict = None;
+        self.refresh_pager();
+
+        // The save counts once, so the run's verdict is only recorded if it passes more.
+        self.current.has_new_save = false;
+        vec![Effect::Record(self.current.item, judged, Occasion::Looking)]
     }
 
     pub(super) fn parts_passed(&self) -> usize {
@@ -46,14 +103,17 @@ impl Session {
 
     /// Opens the pass screen if a verdict passes a part for the first time.
     pub(super) fn pass_parts(&mut self, verdict: &Verdict) {
-        let passed = verdict.passed_parts().unwrap_or(0);
-        let is_new =
-            passed > self.parts_passed() && self.open_part().is_some() && !self.current.untouched;
-        if is_new {
+        if self.passes_new_part(verdict) {
+            let passed = verdict.passed_parts().unwrap_or(0);
             self.sequence.parts.insert(self.item().name.clone(), passed);
             self.current.passed_part = Some(passed);
             self.current.hint_dismissed = true;
         }
+    }
+
+    fn passes_new_part(&self, verdict: &Verdict) -> bool {
+        let is_new = verdict.passed_parts().unwrap_or(0) > self.parts_passed();
+        is_new && self.open_part().is_some() && !self.current.untouched
     }
 
     pub(crate) fn is_part_pass_shown(&self) -> bool {

@@ -1,6 +1,6 @@
 //! Handles what is specific to the stages of a project.
 
-use backlings_study::note::StartingCode;
+use backlings_study::note::{PatchOffer, StartingCode};
 
 use super::{Effect, Session};
 
@@ -26,6 +26,8 @@ pub struct Stage {
 pub struct CodeOffers {
     /// The code to join the project with.
     pub start: Option<StartingCode>,
+    /// The patch that does some of the stage's work.
+    pub patch: Option<PatchOffer>,
     /// The command that takes this stage's reference.
     pub take: Option<String>,
     /// The command that takes the previous stage's reference, while that stage is pending.
@@ -33,6 +35,14 @@ pub struct CodeOffers {
 }
 
 impl Session {
+    /// Takes the code that is on offer: the stage's patch, or else starting code.
+    pub(super) fn take_offered_code(&self) -> Effect {
+        match &self.current.details.code_offers.patch {
+            Some(offer) if offer.applies => Effect::ApplyPatch(self.current.item),
+            _ => self.join(false),
+        }
+    }
+
     pub(super) fn join(&self, is_confirmed: bool) -> Effect {
         Effect::Join {
             item: self.current.item,

@@ -86,9 +86,6 @@ impl Session {
     }
 
     pub(super) fn step(&mut self, id: u64, new: JudgeStep) {
-        if matches!(&new, JudgeStep::Failed(failure) if self.is_in_later_part(failure)) {
-            return;
-        }
         if let Work::Judging {
             id: running,
             step,
@@ -182,6 +179,7 @@ impl Session {
     fn pass(&mut self, item: usize, judged: Arc<Judged>) -> Vec<Effect> {
         let first_time = self.sequence.done.insert(self.items[item].name.clone());
         self.current.details.in_review = false;
+        self.current.passed_part = None;
         if self.interview.is_some() {
             // The debrief replaces the pass screen, whose explanation would reveal the complexity.
             self.current.verdict = Some(judged);

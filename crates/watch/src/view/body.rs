@@ -179,6 +179,7 @@ fn not_started(session: &Session, rows: usize) -> Vec<String> {
     };
     let mut parts = vec![wrapped(Mark::Current, &introduction)];
     parts.extend(starting_code_offer(session).or_else(|| previous_stage_warning(session)));
+    parts.extend(patch_offer(session));
     if let Some((_, Chapter { title, minutes })) = session.current.details.reading.first() {
         let details = &session.current.details;
         let which = match (details.reading.len(), details.builds_on_reading) {
@@ -259,6 +260,11 @@ fn statement(session: &Session, rows: usize) -> Vec<String> {
 
 fn starting_code_offer(session: &Session) -> Option<Vec<String>> {
     let note = Note::StartingCode(session.current.details.code_offers.start.clone()?);
+    Some(Notice::note(&note).lines(session.size.width, &session.style))
+}
+
+fn patch_offer(session: &Session) -> Option<Vec<String>> {
+    let note = Note::Patch(session.current.details.code_offers.patch.clone()?);
     Some(Notice::note(&note).lines(session.size.width, &session.style))
 }
 

@@ -8,6 +8,7 @@ pub(crate) mod joining;
 mod journal;
 pub(crate) mod provenance;
 pub(crate) mod replace;
+mod shortcut;
 mod side_stage;
 pub(crate) mod snapshot;
 pub(crate) mod starts;

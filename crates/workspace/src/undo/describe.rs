@@ -25,6 +25,7 @@ pub fn describe_operation(operation: &Operation) -> String {
         OperationKind::Unskip => format!("unskipping {subject}"),
         OperationKind::Join => format!("the switch to the starting code for {subject}"),
         OperationKind::Take => format!("taking the reference for {subject}"),
+        OperationKind::Patch => format!("applying the patch of {subject}"),
         OperationKind::Unknown => "the last operation".into(),
     }
 }

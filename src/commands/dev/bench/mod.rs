@@ -27,6 +27,9 @@ pub struct Options {
     /// Only time the project's stages that match this filter, such as `roadmap=senior`
     #[arg(long, value_name = "FILTER", requires = "project")]
     stages: Vec<String>,
+    /// Time the pass of each stage's first part instead, next to that part's tests alone
+    #[arg(long, requires = "project")]
+    parts: bool,
     #[command(flatten)]
     sample: sample::SampleOptions,
     #[command(flatten)]
@@ -103,6 +106,9 @@ fn measure_project(
         bail_usage!("no stage matches {terms}");
     }
     let runs = if options.quick { 1 } else { 3 };
+    if options.parts {
+        return bench::parts::measure(program, &course, &stages, runs, on);
+    }
     bench::project::measure(program, &course, &stages, runs, on)
 }
 

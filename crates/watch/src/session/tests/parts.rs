@@ -1,5 +1,6 @@
 //! Tests for exercises whose parts are steps.
 
+use backlings_course::Hint;
 use backlings_study::{Step, StepPart};
 
 use super::*;
@@ -84,9 +85,77 @@ fn untouched_code_passes_no_part() {
     assert!(play.screen().contains("0/2 done"));
 }
 
+/// Reports that the first part has passed, while the second one's tests are still running.
+fn pass_early(play: &mut TestSession, mut verdict: Verdict) {
+    verdict.failures.clear();
+    let judged = Judged::so_far(verdict, sources("v"));
+    play.event(Event::PartPassed(play.running(), Arc::new(judged)));
+}
+
+fn tick(play: &mut TestSession, after: Duration) -> Vec<Effect> {
+    play.now += after;
+    play.session.update(Event::Tick, play.now)
+}
+
 #[test]
-fn a_later_parts_failure_is_not_shown_during_the_first_run() {
-    let (mut play, _) = halfway();
-    play.event(Event::Step(play.running(), JudgeStep::Failed(failure())));
-    assert!(!play.screen().contains("3 were removed"));
+fn a_part_passes_while_a_later_one_is_still_being_tested() {
+    let (mut play, verdict) = halfway();
+    play.event(Event::Saved);
+    assert_eq!(play.session.test_plan().open_part, Some(1));
+
+    pass_early(&mut play, verdict.clone());
+    let effects = tick(&mut play, Duration::from_secs(1));
+    assert!(matches!(effects[..], [Effect::Record(0, ..)]));
+    assert!(play.session.is_part_pass_shown() && play.session.is_busy());
+
+    assert_eq!(
+        play.judgement(Some(verdict), None),
+        ["Record(0, tests_failed, Looking)"]
+    );
+    assert!(play.session.is_part_pass_shown());
+    assert_eq!(play.session.test_plan().open_part, Some(2));
+}
+
+#[test]
+fn a_run_that_ends_right_after_a_part_has_passed_is_one_attempt() {
+    let (mut play, verdict) = halfway();
+    play.event(Event::Saved);
+
+    pass_early(&mut play, verdict.clone());
+    assert!(tick(&mut play, Duration::from_millis(10)).is_empty());
+    assert_eq!(
+        play.judgement(Some(verdict), None),
+        ["Record(0, tests_failed, Attempt)"]
+    );
+    assert!(tick(&mut play, Duration::from_secs(1)).is_empty());
+}
+
+#[test]
+fn a_save_discards_the_pass_of_the_code_before_it() {
+    let (mut play, verdict) = halfway();
+    pass_early(&mut play, verdict);
+    play.event(Event::Saved);
+
+    assert!(tick(&mut play, Duration::from_secs(1)).is_empty());
+    assert!(!play.session.is_part_pass_shown());
+}
+
+#[test]
+fn hints_and_the_solution_follow_the_open_part() {
+    let (mut play, verdict) = halfway();
+    let hint = |text: &str, part| Hint {
+        parts: vec![part],
+        ..text.into()
+    };
+    play.session.items[0].hints = vec![hint("Keep a list.", 2), hint("Use a map.", 1)];
+
+    assert_eq!(play.keys("h"), ["ShowHint(0, 1)"]);
+    assert!(play.screen().contains("Hint 1 of 1 for part 1"));
+    assert!(play.keys("h").is_empty());
+    assert!(play.screen().contains("Show the solution"));
+    play.keys("n");
+
+    play.judgement(Some(verdict), None);
+    assert_eq!(play.keys("nh"), ["ShowHint(0, 0)"]);
+    assert!(!play.screen().contains("Use a map."));
 }
