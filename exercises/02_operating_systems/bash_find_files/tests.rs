@@ -124,10 +124,11 @@ const FILES: [File; 16] = [
     file("my files/total", 3000, 2 * HOUR, "disk"),
     file("my files/unused.log", 0, 10_000 * HOUR, ""),
     file("my files/.cache/.a.log", 70, 9000 * HOUR, "subtotals"),
+    // This is 40 years old, so its Unix time has only nine digits, and comes last when sorted as text.
     file(
         "my files/a/b/c/d/two  spaces.log",
         100_000,
-        20_000 * HOUR,
+        350_000 * HOUR,
         "disk [sda]",
     ),
     file("my files/Zoë's 100%: final", 95, 800 * HOUR, "total"),
@@ -178,7 +179,7 @@ fn paths(files: &[File]) -> impl Iterator<Item = &str> {
 
 /// Calls `test` with each directory and its files.
 fn check(script: &str, test: impl Fn(&mut Shell, &str, Vec<File>)) {
-    let mut shell = Shell::new(script);
+    let mut shell = Shell::with_spaces(script);
     create_files(&shell);
     for dir in ["data", "my files", "empty"] {
         shell.describe("To explore these files, run `backlings serve bash_find_files`.");

@@ -7,6 +7,10 @@ use shellbed::Shell;
 
 const FILE: &str = "all pods.jsonl";
 const ODD_ID: &str = r#"job\t "7".*"#;
+/// These are in order, but their minutes and their seconds aren't.
+const SECONDS: [&str; 7] = [
+    "09:14:58", "09:14:59", "09:15:00", "09:59:30", "10:00:02", "10:14:01", "23:08:09",
+];
 
 #[test]
 fn error_messages_are_plain_text() {
@@ -120,7 +124,7 @@ fn random_entry(rng: &mut Rng, index: usize) -> String {
     let mut fields = vec![
         (
             "ts",
-            json!(format!("09:14:{:02}.{:03}", index / 9, index % 9 * 111)),
+            json!(format!("{}.{:03}", SECONDS[index / 9], index % 9 * 111)),
         ),
         (
             "level",

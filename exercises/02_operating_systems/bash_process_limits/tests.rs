@@ -81,6 +81,9 @@ fn explain_exit_describes_each_status() {
     for (status, line) in [
         (0, "ok"),
         (1, "failed with 1"),
+        // As text, 13 is between 128 and 192, and 2 comes after both.
+        (2, "failed with 2"),
+        (13, "failed with 13"),
         (125, "failed with 125"),
         (126, "not executable"),
         (127, "not found"),

@@ -6,7 +6,7 @@ const FILE: &str = "my site/prices.txt";
 
 #[test]
 fn backup_copies_files_with_any_name() {
-    let shell = Shell::new("backup.sh");
+    let shell = Shell::with_spaces("backup.sh");
     for names in [
         ["a.txt", "b.txt"],
         ["my dir/May  report", "*.txt"],
@@ -29,7 +29,7 @@ fn backup_copies_files_with_any_name() {
 
 #[test]
 fn backup_replaces_an_existing_copy() {
-    let mut shell = Shell::new("backup.sh");
+    let mut shell = Shell::with_spaces("backup.sh");
     shell.describe("a.txt.bak already exists, and was modified more recently than a.txt.");
     for text in ["this", ""] {
         shell.write("a.txt", text);
@@ -43,7 +43,7 @@ fn backup_replaces_an_existing_copy() {
 
 #[test]
 fn backup_continues_after_a_failure_and_reports_it() {
-    let shell = Shell::new("backup.sh");
+    let shell = Shell::with_spaces("backup.sh");
     shell.write("last", "text");
     let run = shell.run(&["missing", "also-missing", "last"]);
     run.expect("didn't copy the last file", "text", shell.read("last.bak"))
@@ -52,7 +52,7 @@ fn backup_continues_after_a_failure_and_reports_it() {
 
 #[test]
 fn backup_notices_that_it_cannot_write_a_copy() {
-    let mut shell = Shell::new("backup.sh");
+    let mut shell = Shell::with_spaces("backup.sh");
     let name = "x".repeat(253);
     shell.write(&name, "text");
     shell.describe("The file exists, but its name is too long once .bak is added.");
@@ -192,8 +192,9 @@ fn publish_notices_a_failed_rename() {
 fn publish_renames_a_file_from_the_same_directory() {
     let shell = with_commands("publish.sh");
     shell.write(FILE, "old\n");
-    // Like a reader's open descriptor, a hard link keeps referring to the old file.
-    fs::hard_link(shell.path(FILE), shell.path("reader")).unwrap();
+    // Like a reader's open descriptor, a hard link keeps referring to the old file. It's in the
+    // same directory, because Landlock's first version denies links between directories.
+    fs::hard_link(shell.path(FILE), shell.path("my site/reader")).unwrap();
     let (dir, listing) = (shell.quoted_path("my site"), shell.quoted_path("listing"));
     shell.program(
         "mv",
@@ -204,7 +205,7 @@ fn publish_renames_a_file_from_the_same_directory() {
     run.expect("wrote the wrong contents", "new\n", shell.read(FILE))
         .exits_with(0);
     run.require(
-        shell.read("reader") == "old\n",
+        shell.read("my site/reader") == "old\n",
         "overwrote the file while a reader had it open",
     );
     let (before, after) = (
@@ -238,7 +239,7 @@ fn check_single_attempt(shell: &Shell, file: &str) {
 }
 
 fn with_commands(script: &str) -> Shell {
-    let shell = Shell::new(script);
+    let shell = Shell::with_spaces(script);
     shell.program("report", "echo report >>calls");
     shell.program("fail_halfway", "echo 'the first half'; exit 3");
     shell

@@ -27,6 +27,7 @@ const ERRORS: &[(&str, &str)] = &[
     ("/files/home", HOME),
 ];
 const HOME: &str = "In the tests, HOME is an empty temporary directory. Keep the files that the script needs next to it.";
+const SPLIT_PATH: &str = "The paths of the test's directories have a space, so put a variable or `$(...)` that holds one in double quotes.";
 const UNKNOWN_OPTIONS: &str = "illegal option|invalid option --|unrecognized option|unknown primary|unknown predicate|find: unrecognized";
 
 impl Run<'_> {
@@ -155,6 +156,9 @@ impl Run<'_> {
     }
 
     fn explain_error(&self, code: &str) -> Option<String> {
+        if self.shell.shows_split_path(&self.stderr) {
+            return Some(SPLIT_PATH.into());
+        }
         if let Some((_, meaning)) = ERRORS.iter().find(|it| self.reports(it.0)) {
             return Some(meaning.to_string());
         }

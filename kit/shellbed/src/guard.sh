@@ -25,6 +25,9 @@ is_temporary() {
 
 check_path() {
     local directory=$1
+    if [[ $SHELLBED_ROOT == "$1 "* ]]; then
+        refuse "it got a path that was split at a space"$'\n'"Put the variable or \$(...) that holds the path in double quotes."
+    fi
     [[ $directory == /* ]] || directory=./$directory
     # rm deletes a symbolic link itself, but mv can move files into the directory that it points to.
     if [[ $name == rm && -L $directory ]]; then

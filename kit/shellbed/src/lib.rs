@@ -16,6 +16,9 @@
 //! standard input. It inherits the search paths and the user's name, but no proxy settings. The files
 //! next to it that it uses are copied too, and a failure gets a note if one of these differences explains it.
 //!
+//! If a statement asks for quoting, use [`Shell::with_spaces`], whose directories always have a space
+//! in their paths. Otherwise, `TMPDIR` has none, even if the workspace's path does.
+//!
 //! `rm`, `mv` and `kill` refuse files and processes that don't belong to the test, even through
 //! `xargs` or `find -exec`. `pkill` and `killall` always refuse. A refusal fails the test.
 //!
@@ -36,6 +39,7 @@ mod run;
 mod shell;
 mod shims;
 mod source;
+mod spaces;
 mod syntax;
 mod system;
 #[cfg(all(test, unix))]

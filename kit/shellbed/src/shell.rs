@@ -9,6 +9,7 @@ use std::{env, fs, thread};
 use subprocess::{TempDir, lock};
 
 use crate::group::{Group, SPAWNING};
+use crate::spaces::{NAME_WITH_SPACE, PlainTempDir};
 use crate::{source, system};
 
 const GUARDED: [&str; 5] = ["rm", "mv", "kill", "pkill", "killall"];
@@ -23,6 +24,7 @@ pub struct Shell {
     pub(crate) situation: String,
     pub(crate) labels: BTreeMap<String, String>,
     pub(crate) processes: Vec<Group>,
+    pub(crate) plain_tmpdir: Option<PlainTempDir>,
     _dir: TempDir,
 }
 
@@ -33,34 +35,52 @@ impl Shell {
     /// Panics if the script has no commands yet, or has a syntax error.
     #[track_caller]
     pub fn new(script: &str) -> Self {
-        let shell = Self::with_source(script, learner_files::read_bytes(script));
+        Self::without_script().with_learners_script(script)
+    }
+
+    /// Like [`Self::new`], but the paths of the working directory, `HOME` and `TMPDIR` have a space,
+    /// so the script has to quote them.
+    #[track_caller]
+    pub fn with_spaces(script: &str) -> Self {
+        Self::create(NAME_WITH_SPACE).with_learners_script(script)
+    }
+
+    #[track_caller]
+    fn with_learners_script(self, script: &str) -> Self {
+        let shell = self.with_source(script, learner_files::read_bytes(script));
         shell.copy_neighbors(&learner_files::directory());
         shell
     }
 
     #[track_caller]
-    pub(crate) fn with_source(script: &str, bytes: &[u8]) -> Self {
+    pub(crate) fn with_source(mut self, script: &str, bytes: &[u8]) -> Self {
         let text = source::decode(script, bytes);
         source::require_commands(script, &text);
-        let mut shell = Self::without_script();
-        shell.script = script.into();
-        write_program(&shell.path(script), &text);
-        shell.text = text;
+        self.script = script.into();
+        write_program(&self.path(script), &text);
+        self.text = text;
         // A script can enable extglob, but `-n` doesn't run the command that does so.
-        let parsed = shell.execute(&["-n", "-O", "extglob", script], None);
+        let parsed = self.execute(&["-n", "-O", "extglob", script], None);
         if parsed.status != 0 {
             let errors = parsed.stderr.trim_end();
             parsed.fail(&format!(
                 "{script} has a syntax error, so none of it was run\n{errors}"
             ));
         }
-        shell
+        self
     }
 
     /// Creates only the directories, for a test that [serves](Self::serve) sample data.
     pub fn without_script() -> Self {
+        let mut shell = Self::create("shell");
+        shell.avoid_spaces_in_tmpdir();
+        shell
+    }
+
+    pub(crate) fn create(root_name: &str) -> Self {
         let dir = TempDir::create();
-        let root = dir.path().canonicalize().expect("the directory exists");
+        let parent = dir.path().canonicalize().expect("the directory exists");
+        let root = parent.join(root_name);
         for name in ["files/work", "files/home", "files/tmp"] {
             fs::create_dir_all(root.join(name)).expect("the tests can create a directory");
         }
@@ -82,6 +102,7 @@ impl Shell {
             situation: String::new(),
             labels: BTreeMap::new(),
             processes: Vec::new(),
+            plain_tmpdir: None,
             _dir: dir,
         }
     }
@@ -160,7 +181,7 @@ impl Shell {
             .env("HOME", self.root.join("files/home"))
             // This applies even if curl is a shim, which gets the user's home.
             .env("CURL_HOME", self.root.join("files/home"))
-            .env("TMPDIR", self.root.join("files/tmp"))
+            .env("TMPDIR", self.tmpdir())
             .env("SHELLBED_ROOT", &self.root)
             // bash expands this value, so it can't contain an arbitrary path.
             .env("BASH_ENV", "$SHELLBED_ROOT/prelude.sh")

@@ -4,10 +4,15 @@ use std::panic::{AssertUnwindSafe, catch_unwind};
 
 use subprocess::{PATIENCE, poll};
 
+use crate::spaces::NAME_WITH_SPACE;
 use crate::{Reply, Shell};
 
 fn script(code: &str) -> Shell {
-    Shell::with_source("test.sh", code.as_bytes())
+    Shell::without_script().with_source("test.sh", code.as_bytes())
+}
+
+fn script_with_spaces(code: &str) -> Shell {
+    Shell::create(NAME_WITH_SPACE).with_source("test.sh", code.as_bytes())
 }
 
 fn failure<T>(test: impl FnOnce() -> T) -> String {
@@ -178,6 +183,31 @@ fn a_script_can_remove_what_mktemp_created_elsewhere_and_nothing_else() {
         assert!(failure(|| run(code)).contains("$(mktemp)"), "{code}");
         assert_eq!(decoy.read("decoy/file"), "intact", "{code}");
     }
+}
+
+#[test]
+fn with_spaces_a_temporary_file_has_to_be_quoted() {
+    script_with_spaces(r#"set -e; f=$(mktemp); cat "$f"; rm "$f""#)
+        .run(&[])
+        .exits_with(0);
+
+    let shell = script_with_spaces("f=$(mktemp); cat $f");
+    let advice = shell.run(&[]).fails().advice().unwrap();
+    assert!(advice.contains("double quotes"), "{advice}");
+
+    let message = failure(|| script_with_spaces("f=$(mktemp); rm $f").run(&[]).status);
+    assert!(message.contains("double quotes"), "{message}");
+}
+
+#[test]
+fn otherwise_a_space_in_the_workspace_does_not_reach_tmpdir() {
+    let mut shell = script_with_spaces("set -e; touch $TMPDIR/a; rm $(mktemp) $TMPDIR/a");
+    shell.avoid_spaces_in_tmpdir();
+    shell.run(&[]).exits_with(0);
+
+    let tmpdir = shell.tmpdir();
+    drop(shell);
+    assert!(!tmpdir.exists());
 }
 
 #[test]
