@@ -54,11 +54,44 @@ fn first_failing_part(exercise: &Exercise, failure: &ExpectedFailure) -> Option<
 }
 
 #[test]
+fn every_part_of_a_required_exercise_has_enough_hints_of_its_own() {
+    let course = Course::official().unwrap();
+    let mut lacking = Vec::new();
+    for exercise in course
+        .exercises()
+        .iter()
+        .filter(|it| is_listed(&course, it))
+    {
+        for version in exercise.separate_versions() {
+            for (part, number) in version.parts.iter().zip(1..) {
+                let needed = match part.minutes.unwrap_or(0) {
+                    0..20 => 0,
+                    20..60 => 1,
+                    _ => 2,
+                };
+                let own = version.hints.iter().filter(|it| it.parts.contains(&number));
+                if own.count() < needed {
+                    lacking.push(format!("part {number} of {}", version.dir()));
+                }
+            }
+        }
+    }
+    assert_eq!(lacking, [""; 0]);
+}
+
+/// Returns whether one of the roadmaps lists the exercise as a step.
+fn is_listed(course: &Course, exercise: &Exercise) -> bool {
+    let phases = course.roadmaps.iter().flat_map(|it| &it.phases);
+    let mut blocks = phases.flat_map(|it| &it.blocks);
+    blocks.any(|block| block.steps.contains(&exercise.name))
+}
+
+#[test]
 fn the_ports_to_postgres_apply_to_the_starting_code() {
     let course = Course::official().unwrap();
     let stage = course.exercise("conduit_postgres").unwrap();
     for &language in &course.project_of(stage).unwrap().languages {
-        let name = format!("port_{}.diff", language.name());
+        let (_, name) = stage.shortcut(language).unwrap();
         let port = course.given(stage, &name).unwrap();
         let mut files = course.reference_before(stage, language).unwrap();
         let applied = patch::apply(str::from_utf8(&port.bytes).unwrap(), &mut files);

@@ -84,6 +84,47 @@ fn one_key_gets_the_starting_code_and_its_map() {
     terminal.wait_for_text("no starting code");
 }
 
+/// Gives the stage `two` a patch that adds the file `name`, and joins the project there.
+fn joined_with_patch(name: &str) -> TestProject {
+    let project = late_roadmap();
+    let stage = project.course_dir().join("exercises/01_basics/two");
+    let diff = format!("--- /dev/null\n+++ b/{name}\n@@ -0,0 +1 @@\n+patched\n");
+    write(&stage.join("head_start_sh.diff"), &diff);
+
+    let keys = "given = ['head_start_sh.diff']\npatch = { name = 'head_start', does = 'helps' }\n";
+    let settings = fs::read_to_string(stage.join("exercise.toml")).unwrap();
+    write(&stage.join("exercise.toml"), &format!("{keys}{settings}"));
+
+    project.succeed(&["reset", "two", "--language", "sh"]);
+    project
+}
+
+#[test]
+fn one_key_applies_a_stages_patch_and_another_undoes_it() {
+    let project = joined_with_patch("added.txt");
+    let terminal = Terminal::run(&project.workspace(), project.command(&["watch", "two"]));
+
+    terminal.wait_for_text("a patch that helps");
+    terminal.send("j");
+    terminal.wait_for_text("Applied the patch");
+    assert_eq!(project.read_own("added.txt"), "patched\n");
+    assert_eq!(project.read_own("main.sh"), script("one"));
+
+    terminal.send("u");
+    terminal.wait_for_text("a patch that helps");
+    assert!(!project.own("added.txt").exists());
+}
+
+#[test]
+fn a_patch_that_does_not_apply_is_named_along_with_the_way_to_its_code() {
+    let project = joined_with_patch("main.sh");
+    let terminal = Terminal::run(&project.workspace(), project.command(&["watch", "two"]));
+
+    let screen = terminal.wait_for_text("head_start_sh.diff");
+    assert_has(&screen, "--language sh");
+    assert!(!screen.contains("press j"), "{screen}");
+}
+
 #[test]
 fn catching_up_starts_where_the_roadmap_joins_the_project() {
     let project = late_roadmap();

@@ -10,6 +10,7 @@ mod focus;
 mod moved_workspace;
 mod new_learner;
 mod opening;
+mod parts;
 mod pasting;
 mod plain;
 mod real_editors;

@@ -187,3 +187,25 @@ fn slow_go_is_checked_watched_exported_and_graded() {
     assert_says(&report, "\"verdict\":\"passed\"");
     assert_says(&report, "\"verdict\":\"tests_failed\"");
 }
+
+#[test]
+#[ignore = "slow tier"]
+fn slow_go_watch_mode_ends_a_run_with_the_first_part_that_fails() {
+    let Some((project, _)) = learner() else {
+        return;
+    };
+    let parts = "part = [{ title = 'A', tests = ['One'] }, { title = 'B', tests = ['Many'] }]";
+    write(&project.course_dir().join(DIR).join("exercise.toml"), parts);
+    // This fills Go's cache.
+    project.fail(1, &["run", "count"]);
+
+    let marker = project.path().join("many_ran");
+    let body = format!("if n > 1 {{ os.Create({marker:?}) }}; return 7");
+    write(&own_file(&project), &answer(&body));
+    let terminal = Terminal::run(&project.workspace(), project.command(&["watch", "count"]));
+    terminal.wait_for_text("1 of 1 test failed");
+    assert!(!marker.exists());
+
+    write(&own_file(&project), &answer("return 1"));
+    terminal.wait_for_text("Part 1 passed");
+}

@@ -1,12 +1,15 @@
 //! Tests that an answer is judged as ordinary Python code, on any supported interpreter.
 
 use std::fs;
-use std::path::PathBuf;
+use std::path::{Path, PathBuf};
 use std::process::Command;
+
+use backlings_judge::Python;
 
 use super::{DIR, answer, judge, own_file, workspace};
 use crate::support::installers::install;
-use crate::support::{TestProject, assert_has_all, stderr, stdout, write};
+use crate::support::pty::Terminal;
+use crate::support::{TestProject, assert_has_all, skip, stderr, stdout, write};
 
 /// A linear solution that recurses through `@cache` once for each of 16,000 values.
 const MEMOIZED: &str = "@cache
@@ -270,4 +273,28 @@ if True:
         "double.py:4 defines `double` again, which replaces the one on line 3.",
     ]);
     assert_eq!((code, &verdict["messages"]), (0, &notes), "{verdict}");
+}
+
+#[test]
+#[ignore = "slow tier"]
+fn slow_python_watch_mode_ends_a_run_with_the_first_part_that_fails() {
+    if let Err(error) = Python::find(Path::new(".")) {
+        return skip("a Python test", error.what);
+    }
+    let project = workspace();
+    let parts = "part = [{ title = 'A', tests = ['large'] }, { title = 'B', tests = ['small'] }]";
+    write(&project.course_dir().join(DIR).join("exercise.toml"), parts);
+
+    let marker = project.path().join("small_ran");
+    let body = format!("if n < 50:\n    open({marker:?}, 'w')\nreturn 7");
+    write(&own_file(&project), &answer(&body));
+    let command = project.command(&["watch"]);
+    let terminal = Terminal::run(&project.workspace(), command);
+    terminal.wait_for_text("1 of 1 test failed");
+    assert!(!marker.exists());
+
+    write(&own_file(&project), &answer("return 100"));
+    terminal.wait_for_text("Part 1 passed");
+    write(&own_file(&project), &answer("return 2 * n"));
+    terminal.wait_for_text("Passed: 2 tests");
 }
