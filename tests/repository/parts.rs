@@ -81,9 +81,9 @@ fn every_part_of_a_required_exercise_has_enough_hints_of_its_own() {
 
 /// Returns whether one of the roadmaps lists the exercise as a step.
 fn is_listed(course: &Course, exercise: &Exercise) -> bool {
-    let phases = course.roadmaps.iter().flat_map(|it| &it.phases);
-    let mut blocks = phases.flat_map(|it| &it.blocks);
-    blocks.any(|block| block.steps.contains(&exercise.name))
+    let phases = course.roadmaps().iter().flat_map(|it| &it.phases);
+    let mut steps = phases.flat_map(|it| &it.blocks).flat_map(|it| &it.steps);
+    steps.any(|step| step.exercise() == Some(&exercise.name))
 }
 
 #[test]
