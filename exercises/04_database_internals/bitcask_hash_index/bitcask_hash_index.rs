@@ -26,8 +26,8 @@
 //! Example: `put("a", "1")`, `put("a", "2")` and `delete("b")` leave two records in the log. The
 //! index maps `a` to the value in the second record, at byte 27 of `segment-000001`.
 //!
-//! The disk is a `crashdisk::Disk`, which has a single directory of files. All methods take
-//! `&self`:
+//! Disk API: the disk is a `crashdisk::Disk`, which has a single directory of files. All methods
+//! take `&self`.
 //!
 //! ```text
 //! Disk    exists(name) -> io::Result<bool>    create(name), open(name) -> io::Result<File>

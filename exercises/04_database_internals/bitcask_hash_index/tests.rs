@@ -382,8 +382,11 @@ fn keeps_appending_to_newest_segment_after_restart() {
         2,
         "nine records of 32 bytes, each put after a restart: the number of segments"
     );
-    // The same when a crash has left a torn record in it.
-    let (disk, _) = self::store(&[("a", "1")]);
+}
+
+#[test]
+fn keeps_appending_to_newest_segment_after_a_torn_record() {
+    let (disk, _) = store(&[("a", "1")]);
     let file = disk.open(&segment_name(1)).expect("the first segment");
     file.append(&encode(b"b", Some(b"torn"))[..5])
         .expect("append");

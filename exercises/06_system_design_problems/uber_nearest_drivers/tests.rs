@@ -26,26 +26,17 @@ fn geohash_matches_known_values() {
 
 #[test]
 fn a_driver_in_the_next_cell_can_be_nearer() {
-    search(&[at(0.005, 0.001), at(0.005, 0.011)], &[at(0.005, 0.009)]);
+    near_a_cell_edge(search);
 }
 
 #[test]
 fn radius_is_3000_meters_and_ties_go_to_lower_id() {
-    search(
-        &[0.026984, -0.026984, 0.026993].map(|lon| at(0.0, lon)),
-        &[at(0.0, 0.0), at(5.0, 5.0)],
-    );
-    search(
-        &[-0.000001, 0.000001].map(|lon| at(0.0, lon)),
-        &[at(0.0, 0.0)],
-    );
+    at_equal_distances(search);
 }
 
 #[test]
 fn the_search_crosses_the_180th_meridian_both_ways() {
-    let places = [at(-16.8, 179.995), at(-16.8, -179.995)];
-    search(&places, &places);
-    search(&[at(79.9, -179.9)], &[at(79.9, 179.95)]);
+    on_the_180th_meridian(search);
 }
 
 #[test]
@@ -59,6 +50,14 @@ fn a_driver_who_moves_leaves_the_old_cell() {
         got == [vec![], vec![1]],
         "drivers in the old and new cells: expected [[], [1]], got {got:?}"
     );
+}
+
+#[test]
+fn search_uses_the_last_reported_location() {
+    let mut dispatch = Dispatch::default();
+    for lon in [0.005, 0.015, 0.016] {
+        dispatch.update(1, at(0.0, lon), 0);
+    }
     let got = dispatch.nearest(at(0.0, 0.016), 2, 0);
     assert!(
         got == [(1, 0)],
@@ -93,21 +92,20 @@ fn busy_driver_is_still_tracked_in_grid() {
 
 #[test]
 fn search_visits_only_nearby_cells() {
-    let mut rng = seeded::Rng::new(1);
-    for (lat, lon) in [(0.0, 0.0), (70.0, 20.0), (-16.8, 180.0)] {
-        for count in [60, 2000] {
-            let mut near = || {
-                at(
-                    lat + rng.unit() * 0.2 - 0.1,
-                    (lon + rng.unit() * 0.2 + 179.9) % 360.0 - 180.0,
-                )
-            };
-            let drivers: Vec<_> = (0..count).map(|_| near()).collect();
-            let mut places: Vec<_> = (0..20).map(|_| near()).collect();
-            places.push(at(lat, lon));
-            search(&drivers, &places);
-        }
-    }
+    in_a_crowd(search);
+}
+
+#[test]
+fn search_skips_stale_drivers() {
+    play(&[Update(1), Wait(29), Wait(1), Update(1)]);
+}
+
+#[test]
+fn an_offer_goes_to_the_nearest_driver() {
+    near_a_cell_edge(offer);
+    at_equal_distances(offer);
+    on_the_180th_meridian(offer);
+    in_a_crowd(offer);
 }
 
 #[test]
@@ -195,24 +193,80 @@ fn at(lat: f64, lon: f64) -> Place {
     Place { lat, lon }
 }
 
-#[track_caller]
-fn search(drivers: &[Place], places: &[Place]) {
+/// Takes the locations of the drivers, and those of the riders.
+type Check = fn(&[Place], &[Place]);
+
+fn near_a_cell_edge(check: Check) {
+    check(&[at(0.005, 0.001), at(0.005, 0.011)], &[at(0.005, 0.009)]);
+}
+
+fn at_equal_distances(check: Check) {
+    check(
+        &[0.026984, -0.026984, 0.026993].map(|lon| at(0.0, lon)),
+        &[at(0.0, 0.0), at(5.0, 5.0)],
+    );
+    check(
+        &[-0.000001, 0.000001].map(|lon| at(0.0, lon)),
+        &[at(0.0, 0.0)],
+    );
+}
+
+fn on_the_180th_meridian(check: Check) {
+    let places = [at(-16.8, 179.995), at(-16.8, -179.995)];
+    check(&places, &places);
+    check(&[at(79.9, -179.9)], &[at(79.9, 179.95)]);
+}
+
+fn in_a_crowd(check: Check) {
+    let mut rng = seeded::Rng::new(1);
+    for (lat, lon) in [(0.0, 0.0), (70.0, 20.0), (-16.8, 180.0)] {
+        for count in [60, 2000] {
+            let mut near = || {
+                at(
+                    lat + rng.unit() * 0.2 - 0.1,
+                    (lon + rng.unit() * 0.2 + 179.9) % 360.0 - 180.0,
+                )
+            };
+            let drivers: Vec<_> = (0..count).map(|_| near()).collect();
+            let mut places: Vec<_> = (0..20).map(|_| near()).collect();
+            places.push(at(lat, lon));
+            // Nobody is within reach of this place.
+            places.push(at(lat + 1.0, lon));
+            check(&drivers, &places);
+        }
+    }
+}
+
+fn dispatch_with(drivers: &[Place]) -> Dispatch {
     let mut dispatch = Dispatch::default();
     for (driver, &place) in (0..).zip(drivers) {
         dispatch.update(driver, place, 0);
     }
+    dispatch
+}
+
+/// Returns the drivers within reach and their distances, nearest first.
+fn full_scan(drivers: &[Place], place: Place) -> Vec<(u32, u32)> {
+    let mut all: Vec<(u32, u32)> = (0..)
+        .zip(drivers.iter().map(|&other| meters(place, other)))
+        .filter(|found| found.1 <= 3000)
+        .collect();
+    all.sort_by_key(|found| found.1);
+    all
+}
+
+// An answer may take `&mut self` in `nearest`.
+#[allow(unused_mut)]
+fn search(drivers: &[Place], places: &[Place]) {
+    let mut dispatch = dispatch_with(drivers);
     let mut positions = String::new();
     if drivers.len() <= 5 {
         for (driver, place) in drivers.iter().enumerate() {
             positions += &format!("\ndriver {driver} is at {place:?}");
         }
     }
-    for (trip, &place) in (0..).zip(places) {
-        let mut all: Vec<(u32, u32)> = (0..)
-            .zip(drivers.iter().map(|&other| meters(place, other)))
-            .filter(|found| found.1 <= 3000)
-            .collect();
-        all.sort_by_key(|found| found.1);
+    for &place in places {
+        let all = full_scan(drivers, place);
         for k in [1, 5, usize::MAX] {
             if k > 5 && drivers.len() > 5 {
                 continue;
@@ -237,10 +291,14 @@ fn search(drivers: &[Place], places: &[Place]) {
                  calculations, got {cells} and {distances}"
             );
         }
-        let (expected, got) = (
-            all.first().map(|found| found.0),
-            dispatch.offer(trip, place, 0),
-        );
+    }
+}
+
+fn offer(drivers: &[Place], places: &[Place]) {
+    let mut dispatch = dispatch_with(drivers);
+    for (trip, &place) in (0..).zip(places) {
+        let expected = full_scan(drivers, place).first().map(|found| found.0);
+        let got = dispatch.offer(trip, place, 0);
         expect!(
             got,
             expected,

@@ -19,6 +19,7 @@ fn duplicates_are_detected_by_sender_and_local_id() {
             (0, send(1, "ok")),
         ],
     );
+    serve(12, false, &[(1, send(11, "ok")), (11, send(1, "ok"))]);
 }
 
 #[test]

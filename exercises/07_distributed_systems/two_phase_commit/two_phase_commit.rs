@@ -5,11 +5,12 @@
 //! executed in order. A crash can interrupt that list and lose any record that wasn't synced.
 //! Messages can be lost, delayed or duplicated.
 //!
-//! Implement both roles so that every transaction commits either everywhere or nowhere. The rules
-//! define the messages and the log records, and a handler has no other effects except `Sync`.
-//! Ignore any message that no rule covers. You decide the order of the effects and where to sync.
-//! Syncing is slow, so the tests allow it only for a new record whose loss could break that
-//! guarantee.
+//! Implement both roles so that every transaction commits either everywhere or nowhere.
+//!
+//! Effects: the rules define the messages and the log records, and a handler has no other effects
+//! except `Sync`. Ignore any message that no rule covers. You decide the order of the effects and
+//! where to sync. Syncing is slow, so the tests allow it only for a new record whose loss could let
+//! two nodes reach different outcomes.
 //!
 //! The coordinator:
 //!

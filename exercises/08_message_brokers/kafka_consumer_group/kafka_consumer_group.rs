@@ -25,8 +25,8 @@
 //!    blocking it: those that haven't joined during `Preparing`, or the leader during `Completing`.
 //!    During `Preparing`, it never removes a member that has joined.
 //!
-//! A member counts as seen when it joins and when it passes the first two checks in rule 3. All
-//! members count as seen when `Preparing` ends.
+//! Last seen: a member counts as seen when it joins and when it passes the first two checks in
+//! rule 3. All members count as seen when `Preparing` ends.
 //!
 //! Example: member a joins (generation 1) and syncs. Then b joins, so a's next heartbeat returns
 //! `RebalanceInProgress`. Member a commits and rejoins (generation 2). From then on, commits for

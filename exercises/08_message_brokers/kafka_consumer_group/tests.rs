@@ -261,6 +261,19 @@ fn unchanged_follower_does_not_trigger_a_rebalance() {
 }
 
 #[test]
+fn leaving_starts_or_completes_a_rebalance() {
+    check(&[
+        Syncs('a', 2),
+        Commit('a', 2),
+        Leave('b'),
+        Leave('b'),
+        Leave('a'),
+        Join('b', "t"),
+    ]);
+    check(&[Join('a', "t"), Leave('b')]);
+}
+
+#[test]
 fn removes_members_that_leave_or_time_out() {
     check(&[
         Wait(9),

@@ -113,6 +113,9 @@ struct Run {
     asked: BTreeMap<String, Vec<u64>>,
     seconds: u64,
     chunks: usize,
+    /// The most requests that were in flight at once, in total and to one host.
+    most: usize,
+    most_for_a_host: usize,
 }
 
 impl Run {
@@ -161,23 +164,13 @@ fn run_from(seed: &str, config: Config, site: &[(&str, Answer)]) -> Run {
                 script.requests.len()
             )
         };
-        assert!(
-            script.most <= config.total,
-            "{scenario}\nexpected at most {} requests in flight, got {}",
-            config.total,
-            script.most
-        );
-        assert!(
-            script.most_for_a_host <= config.per_host,
-            "{scenario}\nexpected at most {} requests in flight to a host, got {}",
-            config.per_host,
-            script.most_for_a_host
-        );
         let mut run = Run {
             report: BTreeMap::new(),
             asked: BTreeMap::new(),
             seconds: start.elapsed().as_secs(),
             chunks: script.chunks,
+            most: script.most,
+            most_for_a_host: script.most_for_a_host,
         };
         for (url, page) in report {
             run.report.insert(short(&url), page);
@@ -199,6 +192,25 @@ fn run_from(seed: &str, config: Config, site: &[(&str, Answer)]) -> Run {
 
 fn run(config: Config, site: &[(&str, Answer)]) -> Run {
     run_from("/", config, site)
+}
+
+/// Also checks rule 3, which the first part doesn't require yet.
+fn run_within_limits(config: Config, site: &[(&str, Answer)]) -> Run {
+    let run = run(config.clone(), site);
+    let scenario = describe_crawl("/", &config, site);
+    assert!(
+        run.most <= config.total,
+        "{scenario}\nexpected at most {} requests in flight, got {}",
+        config.total,
+        run.most
+    );
+    assert!(
+        run.most_for_a_host <= config.per_host,
+        "{scenario}\nexpected at most {} requests in flight to a host, got {}",
+        config.per_host,
+        run.most_for_a_host
+    );
+    run
 }
 
 #[test]
@@ -414,7 +426,7 @@ fn fully_uses_both_concurrency_limits() {
                      //b.test/1 //b.test/2 //b.test/3 //b.test/4";
         let mut site = vec![("/", page(links))];
         site.extend(links.split(' ').map(|link| (link, page("/ / / /"))));
-        let run = run(config(total, per_host), &site);
+        let run = run_within_limits(config(total, per_host), &site);
         same(
             &format!(
                 "concurrent requests for 2 hosts with 4 links each, total {total}, per_host \
@@ -427,8 +439,40 @@ fn fully_uses_both_concurrency_limits() {
 }
 
 #[test]
+fn limits_apply_to_every_kind_of_response() {
+    let cut_off = Answer {
+        cut_off: true,
+        ..page("x")
+    };
+    let oversized = Answer {
+        body: " ".repeat(2000),
+        ..page("")
+    };
+    let answers = [
+        page("x y"),
+        moved(302, "x"),
+        moved(302, "//b.test/"),
+        Answer::new(404),
+        Answer::new(0),
+        cut_off,
+        oversized,
+    ];
+
+    for answer in answers {
+        let site = [
+            ("/", page("a b c //b.test/a")),
+            ("/a", answer.clone()),
+            ("/b", answer),
+        ];
+        for (total, per_host) in [(1, 1), (2, 2), (3, 1)] {
+            run_within_limits(config(total, per_host), &site);
+        }
+    }
+}
+
+#[test]
 fn slow_page_is_awaited_without_blocking_others() {
-    let run = run(
+    let run = run_within_limits(
         config(2, 2),
         &[
             ("/", page("slow a")),
@@ -461,7 +505,7 @@ fn a_503_is_retried_with_backoff() {
         (4, vec![0, 11, 32, 73]),
         (9, vec![0, 11, 32, 73, 154, 315, 636, 1277, 2558]),
     ] {
-        let run = run(
+        let run = run_within_limits(
             Config {
                 attempts,
                 ..config(1, 1)
@@ -492,7 +536,7 @@ fn retry_after_overrides_one_delay() {
         body: page("x").body,
         ..moved(503, "y")
     };
-    let late = run(config(1, 1), &[("/", Answer::new(503)), ("/", later)]);
+    let late = run_within_limits(config(1, 1), &[("/", Answer::new(503)), ("/", later)]);
     let what = "attempts is 4, backoff is 10 s, and each response takes 1 s\n\
                 / responds with a plain 503\n\
                 its later 503s have retry_after 3 s, a link to /x and the location /y";
@@ -512,7 +556,7 @@ fn retry_after_overrides_one_delay() {
             retry_after: Some(Duration::from_secs(after)),
             ..Answer::new(503)
         };
-        let run = run(
+        let run = run_within_limits(
             config(1, 1),
             &[("/", first), ("/", Answer::new(503)), ("/", page("a"))],
         );
@@ -545,7 +589,7 @@ fn retry_after_overrides_one_delay() {
             "max_pages is 2\n/ responds with 503 twice, then with {}",
             describe(&last)
         );
-        let run = run(
+        let run = run_within_limits(
             config.clone(),
             &[("/", first.clone()), ("/", Answer::new(503)), ("/", last)],
         );
@@ -571,7 +615,7 @@ fn two_retries(config: Config) {
         seconds: 5,
         ..page("")
     };
-    let run = run(
+    let run = run_within_limits(
         config,
         &[
             ("/", page("a b")),

@@ -121,6 +121,21 @@ fn idle_input_does_not_block_the_others() {
             same("values forwarded", rest(output).len(), 2 * count);
         });
     }
+}
+
+#[test]
+fn fan_in_of_no_inputs_closes_its_output() {
+    explore(2, "nothing to do", || {
+        same(
+            "values from fan_in of no inputs",
+            rest(fan_in(Vec::new())).len(),
+            0,
+        );
+    });
+}
+
+#[test]
+fn ordered_map_delivers_while_its_input_is_idle() {
     explore(2, "ordered_map of an input that goes idle", || {
         let (tx, input) = channel(1);
         let output = ordered_map(input, 2, 3, tenfold(&Log::default(), 0));
@@ -139,11 +154,6 @@ fn idle_input_does_not_block_the_others() {
 #[test]
 fn output_closes_when_the_input_is_empty() {
     explore(2, "nothing to do", || {
-        same(
-            "values from fan_in of no inputs",
-            rest(fan_in(Vec::new())).len(),
-            0,
-        );
         same(
             "values from ordered_map of an empty input",
             rest(ordered_map(source(0).0, 2, 2, tenfold(&Log::default(), 0))).len(),

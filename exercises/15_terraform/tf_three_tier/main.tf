@@ -4,6 +4,8 @@
 # represents a module directory: `vpc.tf` is "./modules/vpc", `tier.tf` is "./modules/tier", and
 # `data.tf`, which you write, is "./modules/data". Delete each TODO line when you finish its step.
 #
+# Diagram: each arrow is a connection, and ALB stands for Application Load Balancer.
+#
 #     internet --443--> web ALB -> web servers --8080--> app ALB -> app servers --5432--> database
 #
 # 1. Call the tier module twice, as `web` and `app`, each with its own image. Only the web tier's

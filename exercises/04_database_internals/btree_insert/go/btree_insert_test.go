@@ -25,8 +25,12 @@ var comparisons int
 
 func compare(a, b int) int {
 	comparisons++
-	return 7 * cmp.Compare(a, b)
+	return cmp.Compare(a, b)
 }
+
+const ifScaled = ", if Compare returns -7, 0 or 7 instead of -1, 0 or 1"
+
+func scaledCompare(a, b int) int { return 7 * cmp.Compare(a, b) }
 
 // build returns a full tree with the keys 0, 2, 4 and so on. Each value is ten times its key.
 func build(maxKeys, levels int) (*tree, int) {
@@ -127,7 +131,11 @@ func inspect(t *testing.T, what string, tr *tree, model map[int]int) (nodes int)
 		require(last == nil || last.Next == n, "each leaf's Next is the leaf on its right")
 		for i, key := range n.Keys {
 			value, ok := model[key]
-			require(ok && n.Values[i] == value, "each key has the value that was last inserted for it")
+			require(ok, "every key in a leaf was inserted")
+			if n.Values[i] != value {
+				where := fmt.Sprintf("%s\nthe value of the key %d in the leaf %v", what, key, n.Keys)
+				check.Fail(t, where, fmt.Sprint(value, ", which was last inserted for it"), fmt.Sprint(n.Values[i]))
+			}
 		}
 		last, leafDepth, entries = n, depth, entries+len(n.Keys)
 	}
@@ -153,9 +161,14 @@ func growth(tr *tree, key int) int {
 }
 
 func insertAll(t *testing.T, maxKeys int, keys ...int) {
-	tr, model, nodes := &tree{Root: &node{}, MaxKeys: maxKeys, Compare: compare}, map[int]int{}, 1
+	insertInto(t, &tree{Root: &node{}, MaxKeys: maxKeys, Compare: compare}, "", keys)
+}
+
+// insertInto starts with an empty tree. A failure adds the note to the tree's description.
+func insertInto(t *testing.T, tr *tree, note string, keys []int) {
+	model, nodes := map[int]int{}, 1
 	var history check.History
-	history.Add("an empty tree with MaxKeys %d", maxKeys)
+	history.Add("an empty tree with MaxKeys %d%s", tr.MaxKeys, note)
 	defer history.ReportPanic(t)
 	for i, key := range keys {
 		if _, ok := model[key]; !ok {
@@ -209,6 +222,21 @@ func TestScanYieldsAHalfOpenRange(t *testing.T) {
 	}
 }
 
+func TestGetAndScanUseOnlyTheSignOfCompare(t *testing.T) {
+	tr, end := build(3, 2)
+	tr.Compare = scaledCompare
+	where := " in " + draw(tr.Root, 0) + ifScaled
+	for key := 0; key < end; key += 2 {
+		check.Equal(t, fmt.Sprintf("Get(%d)%s", key, where), get(tr, key), lookup{10 * key, true})
+		check.Equal(t, fmt.Sprintf("Get(%d)%s", key+1, where), get(tr, key+1), lookup{0, false})
+
+		for _, bounds := range [][2]int{{key - 1, key + 1}, {key, key + 2}} {
+			what := fmt.Sprintf("Scan(%d, %d)%s", bounds[0], bounds[1], where)
+			check.Equal(t, what, collect(t, tr.Scan(bounds[0], bounds[1]), 999), [][2]int{{key, 10 * key}})
+		}
+	}
+}
+
 func TestScanDescendsOnceAndStopsEarly(t *testing.T) {
 	tr, end := build(4, 6)
 	for _, to := range []int{end/2 + 10, end} {
@@ -246,6 +274,11 @@ func TestInvariantsHoldForAnyInsertionOrder(t *testing.T) {
 	}
 }
 
+func TestInsertUsesOnlyTheSignOfCompare(t *testing.T) {
+	keys := []int{5, 1, 9, 3, 7, 2, 8, 4, 6, 0, 10, 11, 12, -1, -2, 5, 3, 9}
+	insertInto(t, &tree{Root: &node{}, MaxKeys: 3, Compare: scaledCompare}, ifScaled, keys)
+}
+
 func TestOnlyCompareDecidesWhichKeysAreEqual(t *testing.T) {
 	tr := &Tree[[]byte, any]{Root: &Node[[]byte, any]{}, MaxKeys: 3,
 		Compare: func(a, b []byte) int { return bytes.Compare(bytes.ToLower(a), bytes.ToLower(b)) }}
@@ -265,9 +298,11 @@ func TestOnlyCompareDecidesWhichKeysAreEqual(t *testing.T) {
 func TestNodesAreSearchedWithBinarySearch(t *testing.T) {
 	for _, key := range []int{1, 125_251, 250_501, 375_751, 500_999} {
 		tr, _ := build(500, 2)
-		comparisons = 0
-		tr.Get(key)
-		check.AtMost(t, fmt.Sprintf("the comparisons in Get(%d)", key), comparisons, 80)
+		for _, key := range []int{key - 1, key} {
+			comparisons = 0
+			tr.Get(key)
+			check.AtMost(t, fmt.Sprintf("the comparisons in Get(%d)", key), comparisons, 80)
+		}
 		for _, key := range []int{key - 1, key, key + 2} {
 			comparisons = 0
 			tr.Insert(key, 0)

@@ -69,7 +69,7 @@ class World:
         return fresh(self.etag), content(path, self.etag)[start : start + length]
 
     def fail(self, message):
-        raise AssertionError("\n".join([*self.log, message]))
+        raise Rejected(message)
 
     def expect(self, what, actual, expected):
         if actual != expected:
@@ -110,7 +110,7 @@ def part(spec, path="/a", if_range=None):
 
 
 def schedules(count):
-    """Runs a test under `count` schedules, and adds the requests to the report of a deadlock."""
+    """Runs a test under `count` schedules, and adds the requests to the report of a failure."""
 
     def run(test):
         try:

@@ -80,8 +80,10 @@ def check(places, steps):
             to_beat = expected[-1][1] if len(expected) == args[1] else 3000
             rings = sum(nearest_possible(args[0], r) <= to_beat for r in range(99))
             for what, most in [("cells", (2 * rings + 1) ** 2), ("distances", 500)]:
-                if not 1 <= work[what] <= most:
-                    expect([f"{log[-1]} among 1,000 drivers"], work[what], f"1 to {most} {what}")
+                least = 1 if expected else 0
+                if not least <= work[what] <= most:
+                    allowed = f"{least} to {most} {what}"
+                    expect([f"{log[-1]} among 1,000 drivers"], work[what], allowed)
         if name == "update" and len(places) > 99:
             log[:] = ["1,000 drivers report their locations"]
 
@@ -116,7 +118,9 @@ class Tests(TestCase):
 
     def test_driver_who_moves_leaves_the_old_cell(self):
         check([HERE, NEAR], [("update", 0, NEAR), ALL, ("update", 0, FAR), ALL])
-        check([HERE], [("offer", 1, HERE), ("update", 0, FAR), ALL, 15, ALL])
+
+    def test_search_skips_stale_drivers(self):
+        check([HERE], [29.5, ALL, 0.5, ALL, ("update", 0, HERE), ALL])
 
     def test_search_visits_only_nearby_cells(self):
         rng = Random(1)
@@ -127,6 +131,7 @@ class Tests(TestCase):
 
         for center in [(0, 0), (70, 20), (-16, 180)]:
             searches = [("nearest", around(*center, 0.05), k) for k in (1, 1, 1, 3, 10)]
+            searches.append(("nearest", Place(center[0] + 1, center[1]), 1))  # Nobody is near.
             check([around(*center, 0.1) for _ in range(1_000)], searches)
 
     def test_stale_driver_is_excluded(self):
@@ -135,6 +140,9 @@ class Tests(TestCase):
     def test_offer_holds_a_driver_for_15_seconds(self):
         offers = [("offer", 1, HERE), ("offer", 1, HERE), 3, ("offer", 2, HERE), 11.5, ALL]
         check([FAR, NEAR, HERE], [*offers, 0.5, ALL, ("accept", 1, 2), ("accept", 2, 1)])
+
+    def test_busy_driver_who_moves_leaves_the_old_cell(self):
+        check([HERE], [("offer", 1, HERE), ("update", 0, FAR), ALL, 15, ALL])
 
     def test_fractions_of_a_second_count(self):
         start = [1_700_000_000.75, ("update", 0, HERE)]

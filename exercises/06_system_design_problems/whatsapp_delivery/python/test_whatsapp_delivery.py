@@ -111,9 +111,7 @@ class Tests(TestCase):
 
     def test_duplicates_are_detected_by_sender_and_local_id(self):
         first, second = (0, Send(0, "ok")), (0, Send(1, "ok"))
-        check_server(
-            2, [second, first, (1, Send(0, "ok")), second, (0, Ack(3, 0)), (1, Ack(3, 0)), first]
-        )
+        check_server(2, [second, first, (1, Send(0, "ok")), second, first])
         check_server(12, [(1, Send(10, "ok")), (11, Send(0, "ok"))])
 
     def test_message_is_kept_until_all_have_acknowledged_it(self):
@@ -125,6 +123,11 @@ class Tests(TestCase):
             (2, Ack(3, 0)),
         ]
         check_server(3, sends(3) + acks)
+
+    def test_duplicate_is_detected_after_its_message_has_left_the_queue(self):
+        first, second = (0, Send(0, "ok")), (0, Send(1, "ok"))
+        acks = [(0, Ack(3, 0)), (1, Ack(3, 0))]
+        check_server(2, [second, first, (1, Send(0, "ok")), second, *acks, first])
 
     def test_watermarks_advance_independently_and_never_move_backward(self):
         acks = [(1, Ack(3, 1)), (2, Ack(2, 2)), (1, Ack(2, 2)), (1, Resume(0, 0)), (2, Ack(3, 0))]

@@ -20,8 +20,8 @@ first, and the others are followers. Time never goes backward, and only `tick` e
    "completing".
 10. During "preparing", `tick` never removes a member that has joined.
 
-A member counts as seen when it calls `join` and when it passes both of the checks in rule 5. All
-members count as seen when "preparing" ends.
+Last seen: a member counts as seen when it calls `join` and when it passes both of the checks in
+rule 5. All members count as seen when "preparing" ends.
 
 The docstrings in the code specify the rest.
 

@@ -38,7 +38,6 @@ class Tests(TestCase):
         what = "/ links to a, b and a; a (slow) to b and c; b to / and a"
         expect(f"{what}: the requests", web.urls, wanted)
         expect(f"{what}: the report's keys", sorted(web.report), wanted)
-        expect(f"{what}: the times of the requests", web.times, [0, 1, 1, 6])
         site = {A: Reply(301, location=B), B: Reply(301, location=A)}
         expect("two URLs redirect to each other: the requests", crawl(site).urls, [A, B])
 
@@ -87,13 +86,18 @@ class Tests(TestCase):
         expect(f"{what}: the bytes read and the requests", (web.bytes_read, web.urls), (60, [A]))
 
     def test_visits_at_most_max_pages(self):
-        site = {A: [Reply(503), page("//c.test/", "/", "1", "2")], A + "1": page(*"3456")}
+        site = {A: page("//c.test/", "/", "1", "2"), A + "1": page(*"3456")}
         for limit, count in ((1, 1), (3, 3), (5, 5), (8, 7)):
-            web = crawl(site, max_pages=limit, attempts=2)
+            web = crawl(site, max_pages=limit)
             what = f"7 pages, max_pages={limit}: the URLs requested and the report's entries"
             expect(what, (len(set(web.urls)), len(web.report)), (count, count))
         web = crawl({A: Reply(301, location=B)}, max_pages=1)
         expect("max_pages=1, and the seed redirects: the requests", web.urls, [A])
+
+    def test_a_slow_page_does_not_delay_the_others(self):
+        site = {A: page("a", "b", "a"), A + "a": page("b", "c", seconds=5), A + "b": page("/", "a")}
+        what = "/ links to a, b and a; a (slow) to b and c; b to / and a"
+        expect(f"{what}: the times of the requests", crawl(site).times, [0, 1, 1, 6])
 
     def test_uses_both_limits_fully(self):
         links = [A + "1", "//a.test:81/", "//a.test:82/", "https://a.test/", B + "1", B + "2"]
@@ -121,6 +125,14 @@ class Tests(TestCase):
         expect(f"{what}; then a page with a link: request times", web.times, [0, 11, 16, 17, 18])
         web = crawl({A: busy}, attempts=4, backoff=0.25)
         expect("backoff=0.25, and each request takes 1 s: times", web.times, [0, 1.25, 2.75, 4.75])
+
+    def test_a_retry_does_not_count_toward_max_pages(self):
+        site = {A: [Reply(503), page("//c.test/", "/", "1", "2")], A + "1": page(*"3456")}
+        for limit, count in ((1, 1), (3, 3), (5, 5), (8, 7)):
+            web = crawl(site, max_pages=limit, attempts=2)
+            what = f"7 pages, max_pages={limit}, and the seed is retried once\n"
+            what += "the URLs requested and the report's entries"
+            expect(what, (len(set(web.urls)), len(web.report)), (count, count))
 
     def test_a_waiting_retry_holds_no_permit(self):
         site = {A: page("1", "2"), A + "1": Reply(503), A + "2": Reply(503)}

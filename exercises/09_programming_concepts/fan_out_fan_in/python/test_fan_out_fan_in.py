@@ -82,11 +82,20 @@ class Tests(TestCase):
         expect("both outputs are canceled at once: the source is canceled", source.stopped, True)
 
     @schedules(4)
+    def test_fan_in_reads_every_source(self):
+        values = collect(fan_in([Source(["first"]), Source(["second"]), Source(["third"])]))
+        what = 'three sources send "first", "second" and "third": the values that arrive, sorted'
+        arrived = sorted((value for value in values if value != "closed"), key=str)
+        expect(what, arrived, ["first", "second", "third"])
+
+    @schedules(4)
     def test_fan_in_forwards_values_as_they_arrive(self):
         idle, busy = Channel(), [Source([1, 2, 3]), Source([None, "b"])]
         output = fan_in([busy[0], idle, busy[1], Source([])])
         settle()
-        expect("the values taken before the consumer reads", [s.taken for s in busy], [1, 1])
+        what = "sources 1 and 3 of 4 have values, and the consumer isn't reading yet\n"
+        what += "the number of values taken from each of those two (rule 3)"
+        expect(what, [source.taken for source in busy], [1, 1])
         values = collect(output)
         ordered = sorted(values, key=lambda value: not isinstance(value, int))
         expect("the values by source, while one source is idle", ordered, [1, 2, 3, None, "b"])

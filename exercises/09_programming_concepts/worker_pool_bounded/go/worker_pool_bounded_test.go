@@ -188,7 +188,9 @@ func TestSubmitGivesUpWithItsContext(t *testing.T) {
 		turns.Settle()
 		cancel()
 		expect(t, "a second blocked Submit after its context is canceled", impatient, context.Canceled)
-		f.finish(0, 1, 2, 9)
+		f.gates.Open(0, 1, 2, 9)
+		expect(t, "the first blocked Submit after the jobs finish", patient, nil)
+		f.finish()
 		check.Equal(t, "the jobs that ran, if the Submit of job 9 failed", f.gates.Arrivals(), []int{0, 1, 2})
 	})
 }
@@ -223,7 +225,9 @@ func TestCancellationDoesNotLoseAFreeSlot(t *testing.T) {
 			expect(t, "a blocked Submit, after a slot became free and its rival was canceled", second, nil)
 			expected = []int{0, 1, 3}
 		}
-		f.finish(1, 2, 3)
+		f.gates.Open(1, 2, 3)
+		expect(t, "the second blocked Submit after the jobs finish", second, nil)
+		f.finish()
 		check.AnyOrder(t, "the jobs that ran", f.gates.Arrivals(), expected)
 	})
 }

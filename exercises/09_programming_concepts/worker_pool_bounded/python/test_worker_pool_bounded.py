@@ -215,6 +215,9 @@ class Tests(TestCase):
             stuck = "blocked" in results + [call.state() for call in calls]
             expect(what + "a caller or a ticket stays blocked", stuck, False)
             wanted = Report(results.count(0), 0, 0 if drain else results.count("raises Discarded"))
+            if report != wanted:
+                # The numbers depend on the schedule, so they stay out of the message.
+                print(f"The tickets add up to {wanted}, but shutdown returned {report}.")
             expect(what + "the report matches the tickets", report == wanted, True)
 
     @schedules(1)

@@ -1,9 +1,13 @@
+import thread_scheduler  # This patches `threading`, so it has to come before the answer.
+
+# isort: split
 import asyncio
 from concurrent.futures import ThreadPoolExecutor
 from contextlib import suppress
 from itertools import count, product
-from queue import Queue
+from queue import Full, Queue
 
+import obs_tracer
 from obs_tracer import Span, SpanContext, Tracer, active_span, extract, inject
 
 from practice import Rejected, TestCase, expect
@@ -140,6 +144,24 @@ class Tests(TestCase):
             )
             expect(what + "the queue", [span.name for span in service.export()], ["a", "b"])
             expect(what + "dropped", service.tracer.dropped, 2 + 2 * exports)
+
+    @thread_scheduler.explored(obs_tracer, 1)
+    def test_two_threads_race_for_the_last_slot_in_the_queue(self):
+        def trace():
+            try:
+                with service.span("request"):
+                    pass
+            except Full:
+                raise Rejected(f"{what}\nqueue.Full reaches the caller (rule 8)") from None
+            except Rejected as error:
+                raise Rejected(f"{what}\n{error} (rule 8)") from None
+
+        what = "two threads each end a span, and the queue has room for one"
+        for race in thread_scheduler.races():
+            service = Service(capacity=1)
+            race(trace, trace)
+            outcome = len(service.export()), service.tracer.dropped
+            expect(f"{what}\n(queued spans, dropped)", outcome, (1, 1))
 
     def test_each_thread_has_its_own_active_span(self):
         service = Service()
