@@ -1,7 +1,9 @@
 //! The diagnostic log, which is off unless `BACKLINGS_LOG` names a file. It never uses the terminal.
 
+use std::fmt::Display;
 use std::fs::File;
 use std::io::{self, Write};
+use std::panic::Location;
 use std::path::Path;
 use std::time::Instant;
 
@@ -25,6 +27,33 @@ pub fn start(path: &Path) -> io::Result<()> {
         log::set_max_level(LevelFilter::Debug);
     }
     Ok(())
+}
+
+/// For errors that we deliberately ignore. An error that affects the user's data is reported instead.
+pub trait LogError<T> {
+    /// Like [`Result::ok`], but logs the error with the caller's file and line. `action` says what
+    /// failed, such as "removing the stale binary".
+    #[track_caller]
+    fn log_error(self, action: impl Display) -> Option<T>;
+}
+
+impl<T, E: Display> LogError<T> for Result<T, E> {
+    #[track_caller]
+    fn log_error(self, action: impl Display) -> Option<T> {
+        match self {
+            Ok(value) => Some(value),
+            Err(error) => {
+                let caller = Location::caller();
+                log::warn!(
+                    target: "backlings",
+                    "{}:{}: {action} failed: {error:#}",
+                    caller.file(),
+                    caller.line()
+                );
+                None
+            }
+        }
+    }
 }
 
 struct FileLogger {
