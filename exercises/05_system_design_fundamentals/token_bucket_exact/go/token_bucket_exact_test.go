@@ -193,3 +193,24 @@ func TestRacingCallersCountTimeOnce(t *testing.T) {
 			describe(b.Take(501)), "1s, false")
 	})
 }
+
+func TestAnOvertakenCallerGetsAnExactWait(t *testing.T) {
+	turns.Explore(t, 100, func(t *testing.T) {
+		var seconds atomic.Int64
+		b := New(1, 1, func() time.Time {
+			defer turns.Yield()
+			return epoch.Add(time.Duration(seconds.Load()) * time.Second)
+		})
+		b.Take(1)
+
+		var results turns.Log[string]
+		take := func() { results.Add(describe(b.Take(1))) }
+		turns.Together(take, func() {
+			seconds.Store(10)
+			take()
+		})
+
+		const what = "2 racing Take(1) calls on an empty New(1, 1), while the clock moves forward by 10s"
+		check.AnyOrder(t, what, results.Events(), []string{"0s, true", "1s, false"})
+	})
+}

@@ -249,6 +249,15 @@ func TestCancellationIsNeverMissed(t *testing.T) {
 		cancelDuring("Retry with one attempt", retry(Policy{Attempts: 1, Timeout: s}), hangs)
 		cancelDuring("First", First, hangs, hangs)
 	})
+
+	// A replica that fails promptly would wake First again, and so hide a lost wakeup.
+	turns.Explore(t, 300, func(t *testing.T) {
+		turns.CancelDuring(t, "First with a replica that is slow to stop", func(ctx context.Context) error {
+			_, err := First(ctx, ignoresCancellation)
+			return err
+		}, context.Canceled)
+		time.Sleep(2 * time.Minute)
+	})
 }
 
 func TestDetachedOutlivesItsRequest(t *testing.T) {

@@ -171,17 +171,26 @@ func TestResultsAreRightWhenCallsEndTogether(t *testing.T) {
 }
 
 func TestCancellationIsNeverMissed(t *testing.T) {
+	expectCancellation(t, "hangs", 150)
+	// A call that fails promptly wakes its caller again, which would hide a lost wakeup.
+	expectCancellation(t, "ignores ctx", 300)
+}
+
+func expectCancellation(t *testing.T, behavior string, schedules int) {
 	price := func(ctx context.Context, product string) (int, error) { return 0, respond(ctx, product) }
-	fetch := func(ctx context.Context, _ int) ([]string, error) { return nil, respond(ctx, "hangs") }
-	turns.Explore(t, 150, func(t *testing.T) {
-		turns.CancelDuring(t, "Total", func(ctx context.Context) error {
-			_, err := Total(ctx, []string{"hangs", "hangs"}, price)
+	fetch := func(ctx context.Context, _ int) ([]string, error) { return nil, respond(ctx, behavior) }
+	turns.Explore(t, schedules, func(t *testing.T) {
+		turns.CancelDuring(t, "Total with a backend that "+behavior, func(ctx context.Context) error {
+			_, err := Total(ctx, []string{behavior, behavior}, price)
 			return err
 		}, context.Canceled)
-		turns.CancelDuring(t, "Find", func(ctx context.Context) error {
+		turns.CancelDuring(t, "Find with a backend that "+behavior, func(ctx context.Context) error {
 			_, err := Find(ctx, fetch, isTea)
 			return err
 		}, context.Canceled)
+		if behavior == "ignores ctx" {
+			time.Sleep(2 * time.Minute)
+		}
 	})
 }
 

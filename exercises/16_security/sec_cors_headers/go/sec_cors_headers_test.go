@@ -72,7 +72,9 @@ func newServer(t *testing.T) func(exchange) *exchange {
 			r.Header.Set("Access-Control-Request-Headers", "x-other")
 		}
 		defer check.ReportPanic(t, e.what)
-		w.Header().Set("Vary", "X-Original-Host")
+		w.Header().Add("Vary", "X-Original-Host")
+		w.Header().Add("Vary", "Accept-Encoding, Accept-Language")
+		w.Header().Add("Vary", "User-Agent")
 		handler.ServeHTTP(w, r)
 		e.response, e.body = w.Result(), w.Body.String()
 		return e
@@ -136,6 +138,9 @@ func (e *exchange) checkCommonHeaders(t *testing.T) {
 	}
 	require("Origin", "")
 	require("X-Original-Host", ", which outer middleware had added")
+	for _, name := range []string{"Accept-Encoding", "Accept-Language", "User-Agent"} {
+		require(name, ", which outer middleware had added in another Vary line")
+	}
 	if e.calls > 0 {
 		require("Cookie", ", which the handler added")
 	}

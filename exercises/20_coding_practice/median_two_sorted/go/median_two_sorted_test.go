@@ -35,5 +35,18 @@ func TestLongSlicesAreFastEnough(t *testing.T) {
 	low, high := problem.Range(0, 500_000), problem.Range(500_001, 1_000_001)
 	findMedianSortedArrays.Large(t, low, problem.Range(1, 500_001)).Times(50_000).ReturnsAbout(250_000)
 	findMedianSortedArrays.Large(t, high, low).Times(50_000).ReturnsAbout(500_000)
-	findMedianSortedArrays.Large(t, low, []int{7}).Times(50_000).ReturnsAbout(249_999)
+	findMedianSortedArrays.Large(t, low, high).Times(50_000).ReturnsAbout(500_000)
+}
+
+func TestALongAndAShortSliceAreFastEnough(t *testing.T) {
+	long := problem.Range(0, 500_000)
+	bothOrders := func(short []int, median float64) {
+		findMedianSortedArrays.Large(t, long, short).Times(50_000).ReturnsAbout(median)
+		findMedianSortedArrays.Large(t, short, long).Times(50_000).ReturnsAbout(median)
+	}
+
+	bothOrders([]int{7}, 249_999)
+	bothOrders([]int{1e6}, 250_000)
+	bothOrders([]int{-1e6, 250_000, 1e6}, 250_000)
+	bothOrders([]int{}, 249_999.5)
 }
