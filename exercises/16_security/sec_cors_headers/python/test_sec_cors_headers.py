@@ -137,7 +137,11 @@ class Tests(TestCase):
                 *actual_requests(origin),
                 Exchange("OPTIONS", origin=origin, **PREFLIGHT),
             ):
-                expect(f"{it.what}: vary lists Origin", "origin" in it.vary(), True)
+                if "origin" not in it.vary():
+                    self.fail(
+                        f"{it.what}: vary\nexpected: a list that includes Origin\n"
+                        f"actual:   {it.headers.get('vary')!r}"
+                    )
                 actual = [
                     it.headers.get("x-content-type-options"),
                     it.headers.get("content-security-policy"),
@@ -153,3 +157,9 @@ class Tests(TestCase):
             it = Exchange("GET", reply={"vary": name, "etag": "7"}, origin=origin)
             expect(f"{it.what}: vary", it.vary(), sorted([name.lower(), "origin"]))
             expect(f"{it.what}: etag", it.headers.get("etag"), "7")
+
+    def test_every_name_in_the_handlers_vary_is_kept(self):
+        for vary in ("Cookie, Accept-Encoding, User-Agent", "Cookie,Accept-Encoding,User-Agent"):
+            it = Exchange("GET", reply={"vary": vary}, origin=APP)
+            names = ["accept-encoding", "cookie", "origin", "user-agent"]
+            expect(f"{it.what}: vary", it.vary(), names)

@@ -107,6 +107,14 @@ class Tests(TestCase):
         flags.is_on("", "zoë", returns=False)
         flags.is_on("", "rules", returns=False)
 
+    def test_part_1_flag_name_can_start_with_another(self):
+        for separator in ("", ":", "/"):
+            flags = Checked()
+            flags.create("chat", False)
+            flags.create(f"chat{separator}eu", False)
+            flags.set_override("chat", f"eu{separator}gene", True)
+            flags.is_on(f"chat{separator}eu", "gene", returns=False)
+
     def test_part_1_override_outlasts_a_new_default(self):
         flags = Checked()
         flags.create("search", False)
@@ -175,6 +183,14 @@ class Tests(TestCase):
         flags.is_on("search", "beta", returns=False)
         flags.remove_member("beta", "ana")
         flags.is_on("search", "ana", returns=False)
+
+    def test_part_2_segment_name_can_start_with_another(self):
+        for separator in ("", ":", "/"):
+            flags = Checked(part=2)
+            flags.create("search", False)
+            flags.set_rules("search", [(f"beta{separator}eu", True)])
+            flags.add_member("beta", f"eu{separator}gene")
+            flags.is_on("search", "gene", returns=False)
 
     def test_part_2_includes_through_several_levels(self):
         flags = Checked(part=2)

@@ -176,6 +176,14 @@ class Tests(TestCase):
             ],
         )
 
+    def test_part_2_warehouse_name_can_start_with_another(self):
+        inventory = Checked(part=2)
+        inventory.add_stock_at("eastbay", "leaf", 1)
+        inventory.add_stock_at("east", "pen", 1)
+        inventory.available_at("east", "bayleaf", returns=0)
+        inventory.reserve("a", [("leaf", 1), ("pen", 1)], returns=True)
+        inventory.allocation("a", returns=[("east", "pen", 1), ("eastbay", "leaf", 1)])
+
     def test_part_2_lists_only_the_units_of_an_open_order(self):
         inventory = Checked(part=2)
         inventory.add_stock_at("east", "mug", 1)

@@ -115,6 +115,16 @@ class Tests(TestCase):
         billing.amount("acme", 0, returns=15_000_000_000)
         billing.amount("zeta", 0, returns=3)
 
+    def test_part_1_customer_name_can_start_with_another(self):
+        billing = Checked()
+        billing.add_plan("basic", 0, 1)
+        billing.subscribe("acme", "basic")
+        billing.subscribe("acmeco", "basic")
+        billing.record("acme", "copy", 0, 5)
+        billing.record("acmeco", "py", 0, 2, returns=True)
+        billing.amount("acme", 0, returns=5)
+        billing.amount("acmeco", 0, returns=2)
+
     def test_part_1_matches_the_model_on_random_calls(self):
         compare_with_model(part=1)
 

@@ -26,6 +26,12 @@ func TestTwoCharactersCannotShareOne(t *testing.T) {
 	isIsomorphic.Call(t, "ab", "cc").Returns(false)
 }
 
+func TestMoreThanTenDifferentCharacters(t *testing.T) {
+	// As digits without a separator, the indexes 1 and 11 look the same as 11 and 1.
+	isIsomorphic.Call(t, "abcdefghijklbl", "abcdefghijkllb").Returns(false)
+	isIsomorphic.Call(t, "abcdefghijklak", "abcdefghijklka").Returns(false)
+}
+
 func TestMatchesBruteForceOnRandomStrings(t *testing.T) {
 	for rng, size := range check.Cases(400, 7) {
 		a, b, same := problem.String(rng, size, "abA"), problem.String(rng, size, "abA"), true

@@ -18,6 +18,11 @@ class Tests(TestCase):
     def test_two_characters_cannot_share_one(self):
         check("ab", "cc", expected=False)
 
+    def test_more_than_ten_different_characters(self):
+        # As digits without a separator, the indexes 1 and 11 look the same as 11 and 1.
+        check("abcdefghijklbl", "abcdefghijkllb", expected=False)
+        check("abcdefghijklak", "abcdefghijklka", expected=False)
+
     def test_matches_brute_force_on_random_strings(self):
         for rng, size in cases(400, 7):
             s, t = ("".join(rng.choices("abA", k=size)) for _ in range(2))
