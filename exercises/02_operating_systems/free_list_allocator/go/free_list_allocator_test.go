@@ -1,7 +1,6 @@
 package allocator_test
 
 import (
-	"bytes"
 	"fmt"
 	"maps"
 	"math"
@@ -86,24 +85,29 @@ func (p *program) call(name string, kept []byte, model, answer func() (int, erro
 		pointer += min(size, len(p.heap)) + 8
 	}
 	check.Equal(p.t, "the blocks after "+what, blocks, p.blocks())
-	if err != nil && !bytes.Equal(p.heap, before) {
-		check.Fail(p.t, what, "a call that fails changes nothing (rule 9)", "the heap's bytes changed")
+	if err != nil {
+		p.expectBytes("the heap after a call that fails (rule 9): "+what, 0, before)
 	}
 	if payload := p.payloads[expected]; payload != nil {
-		if !bytes.HasPrefix(p.heap[expected:], kept) {
-			check.Fail(p.t, "the payload after "+what, "it starts with the whole old payload", "it has other bytes")
-		}
+		p.expectBytes("the old payload in its new block after "+what, expected, kept)
 		for i := range payload {
 			payload[i] = byte(p.rng.Uint32())
 		}
 		copy(p.heap[expected:], payload)
 	}
 	for _, b := range blocks {
-		if !bytes.HasPrefix(p.heap[b.pointer:], p.payloads[b.pointer]) {
-			check.Fail(p.t, fmt.Sprintf("the payload at %d after %s", b.pointer, what), "unchanged", "overwritten")
-		}
+		p.expectBytes(fmt.Sprintf("the payload at %d after %s", b.pointer, what), b.pointer, p.payloads[b.pointer])
 	}
 	return p
+}
+
+// expectBytes reports the first byte from start on that differs.
+func (p *program) expectBytes(what string, start int, expected []byte) {
+	for i, value := range expected {
+		if actual := p.heap[start+i]; actual != value {
+			check.Fail(p.t, what, fmt.Sprintf("%#02x at offset %d of the heap", value, start+i), fmt.Sprintf("%#02x", actual))
+		}
+	}
 }
 
 func (p *program) malloc(size int) *program {

@@ -72,11 +72,11 @@ class Tests(TestCase):
         settle()
         expect("3 threads were asleep before unlock: those that got the lock", section.done, 3)
         wakes = [call for call in calls if call.startswith("wake")]
-        expect(
-            "each unlock wakes at most one thread",
-            set(wakes) == {"wake(1)"} and len(wakes) <= 4,
-            True,
-        )
+        if set(wakes) != {"wake(1)"} or len(wakes) > 4:
+            self.fail(
+                "4 threads unlock in turn: the calls to wake\n"
+                f"expected: wake(1), at most 4 times\nactual:   {', '.join(wakes) or 'none'}"
+            )
         calls.clear()
         section.visit()
         expect("the system calls once the contention is over", calls, [])

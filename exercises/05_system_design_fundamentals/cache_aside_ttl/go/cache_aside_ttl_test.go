@@ -142,6 +142,7 @@ func (b *backends) checkGet(t *testing.T, key string) {
 	if filled := len(calls) == 3; filled && entry.Missing {
 		check.Equal(t, "the TTL of the negative entry from "+what, b.ttl, NegativeTTL)
 	} else if filled && (b.ttl < TTL || b.ttl > TTL+Jitter) {
+		fmt.Printf("The TTL was %v. TTL is %v, and Jitter is %v.\n", b.ttl, TTL, Jitter)
 		check.Fail(t, "the TTL from "+what, "between TTL and TTL+Jitter", "outside that range")
 	}
 }

@@ -1,6 +1,7 @@
 package heartbeat_test
 
 import (
+	"fmt"
 	"maps"
 	"slices"
 	"strings"
@@ -30,7 +31,9 @@ func TestNamesAreInAlphabeticalOrder(t *testing.T) {
 	for _, name := range strings.Fields("web db queue api search cache mail auth dbproxy orders cart feed") {
 		r.Report(name, start)
 		for range 20 {
-			if !slices.IsSorted(r.Present(start)) {
+			if names := r.Present(start); !slices.IsSorted(names) {
+				// The order may come from a map, so it stays out of the failure message.
+				fmt.Println("Present returned", check.Show(names))
 				check.Fail(t, `Present after reports from "web", "db", "queue" and so on`,
 					"the names in alphabetical order, on every call", "another order")
 			}

@@ -113,9 +113,17 @@ func TestTheCallersCellStaysIntact(t *testing.T) {
 	v := newVault(t, key)
 	cell := seal(t, v, 7, "healthy")
 	before := string(cell)
+	expectIntact := func(what, change string) {
+		if string(cell) != before {
+			// The nonce is random, so the bytes stay out of the failure message.
+			fmt.Printf("the cell before: %x\nthe cell now:    %x\n", before, cell)
+			check.Fail(t, what, "the same bytes", change)
+		}
+	}
+
 	seal(t, v, 8, "ill")
-	check.Equal(t, "whether the next Seal overwrote an earlier cell", string(cell) != before, false)
+	expectIntact("an earlier cell after the next Seal", "other bytes, so it shares its array with something that Seal writes")
 	v.Open(7, cell)
 	v.Open(8, cell)
-	check.Equal(t, "whether Open overwrote the cell that it was given", string(cell) != before, false)
+	expectIntact("the caller's cell after Open", "other bytes, so Open wrote to the cell's array")
 }

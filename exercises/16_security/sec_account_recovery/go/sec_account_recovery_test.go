@@ -106,7 +106,12 @@ func TestTheLinkIgnoresTheHostHeader(t *testing.T) {
 	for _, host := range slices.Repeat([]string{"evil.test", "shop.example.evil.test", "evilshop.example"}, 20) {
 		s := newShop(t)
 		RequestReset(s.Backend, address, host)
-		check.Equal(t, "whether the link is ResetURL and a URL-safe token, with a forged Host header", len(s.links) == 1 && safe.MatchString(s.links[0]), true)
+		check.Equal(t, "the emails sent for a request with the host "+host, len(s.links), 1)
+		if !safe.MatchString(s.links[0]) {
+			// The token is random, so the link stays out of the failure message.
+			fmt.Println("The link was", s.links[0])
+			check.Fail(t, "the link, with a forged Host header", "ResetURL and a URL-safe token", "another link")
+		}
 	}
 }
 

@@ -83,15 +83,13 @@ class Tests(TestCase):
         for host in ["evil.test", "shop.example.evil.test", "evilshop.example"] * 10:
             self.setUp()
             self.request(host=host)
-            safe = [
-                bool(re.fullmatch(re.escape(RESET_URL) + r"[\w.~=-]+", link))
-                for _, link in self.backend._outbox
-            ]
-            expect(
-                "with a forged Host header, the link is RESET_URL and a URL-safe token",
-                safe == [True],
-                True,
-            )
+            links = [link for _, link in self.backend._outbox]
+            expect(f"the emails sent for a request with the host {host}", len(links), 1)
+            if not re.fullmatch(re.escape(RESET_URL) + r"[\w.~=-]+", links[0]):
+                print(f"The link was {links[0]}")
+                self.fail(
+                    "with a forged Host header, the link must be RESET_URL and a URL-safe token"
+                )
 
     def test_tokens_are_unpredictable(self):
         for _ in range(2):

@@ -93,6 +93,10 @@ class FakeNetwork:
         expect(what, result, wanted)
 
 
+def summary(result):
+    return f"{len(result):,} bytes" if isinstance(result, (bytes, bytearray)) else result
+
+
 class Tests(TestCase):
     def test_classifies_both_ends_of_every_network(self):
         for network in INTERNAL:
@@ -158,13 +162,14 @@ class Tests(TestCase):
         full = [b"x" * 25_000] * 4
         for redirects in ({}, {f"{PICS}/": "/b"}):
             body = FakeNetwork(redirects, full).fetch(f"{PICS}/")
-            expect("a body of 100,000 bytes is returned", body == b"".join(full), True)
+            expect("the result for a body of 100,000 bytes", summary(body), "100,000 bytes")
+            expect("the distinct bytes in that result", bytes(sorted(set(body))), b"x")
             for more in (0, 50):
                 network = FakeNetwork(redirects, full + [b"x"] * (1 + more))
                 expect(
-                    "a body of over 100,000 bytes raises Blocked",
-                    network.fetch(f"{PICS}/") == BLOCKED,
-                    True,
+                    "the result for a body of over 100,000 bytes",
+                    summary(network.fetch(f"{PICS}/")),
+                    BLOCKED,
                 )
                 expect(
                     "the chunks read after the limit was exceeded",
