@@ -128,6 +128,11 @@ class Tests(TestCase):
         keys = Random(1).sample(range(10**6), 20_000)
         check([], puts(*keys[:15_000]) + gets(*keys), seconds=1)
 
+    def test_removing_missing_keys_is_fast_enough(self):
+        keys = Random(3).sample(range(10**6), 20_000)
+        removals = [("remove", key) for key in keys[15_000:]]
+        check([], puts(*keys[:15_000]) + removals + gets(*keys[:100]), seconds=1)
+
     def test_many_removals_are_fast_enough(self):
         keys = Random(2).sample(range(10**6), 8000)
         steps = [step for key in keys for step in [("put", key, 1), ("remove", key), ("get", key)]]

@@ -128,6 +128,11 @@ func TestALargeCacheTakesConstantTime(t *testing.T) {
 			check.Fail(t, "Get of a recent key in a cache of 100,000 entries", "a hit", "a miss")
 		}
 	}
+	for _, evicted := range keys[:size] {
+		if _, ok := cache.Get(evicted); ok || cache.Remove(evicted) {
+			check.Fail(t, "Get and Remove of the evicted key "+evicted+" in a cache of 100,000 entries", "a miss", "a hit")
+		}
+	}
 	for i := range size {
 		cache.Put(middle[i%len(middle)], i)
 	}

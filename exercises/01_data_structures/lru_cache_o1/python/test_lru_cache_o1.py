@@ -49,3 +49,7 @@ class Tests(TestCase):
         steps = [("put", key, key) for key in range(28_000)]
         steps += [("put", key, 0) for key in range(27_999, 16_999, -1)]
         check([20_000], steps + [("get", key) for key in range(0, 28_000, 28)], seconds=1)
+
+    def test_misses_in_a_large_cache_are_fast_enough(self):
+        steps = [("put", key, key) for key in range(20_000)]
+        check([20_000], steps + [("get", key) for key in range(20_000, 40_000)], seconds=1)

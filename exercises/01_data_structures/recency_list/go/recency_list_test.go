@@ -127,6 +127,10 @@ func TestALargeListTakesConstantTime(t *testing.T) {
 	for _, node := range nodes[:size/2] {
 		list.Remove(node)
 	}
+	for _, removed := range nodes[:size/2] {
+		list.Touch(removed)
+		list.Remove(removed)
+	}
 	for range size/2 - 1 {
 		list.PopOldest()
 	}

@@ -131,3 +131,8 @@ class Tests(TestCase):
         values = Random(1).sample(range(20_000), 12_000)
         steps = [("touch", v) for v in values[:6000]] + [("remove", v) for v in values[6000:]]
         check([*push(*range(20_000)), *steps, *[POP] * 7999, VALUES], seconds=1)
+
+    def test_removed_nodes_are_rejected_fast_enough(self):
+        removed = Random(2).sample(range(20_000), 3000)
+        steps = [(method, v) for v in removed for method in ("remove", "touch", "remove")]
+        check([*push(*range(20_000)), *steps], seconds=1)

@@ -98,3 +98,8 @@ class Tests(TestCase):
             check_successor(BALANCED, key, expected=key + 1)
         check_search(BALANCED, 256, expected=None)
         check_successor(BALANCED, 255, expected=None)
+
+    def test_a_missing_key_follows_a_single_path(self):
+        even_keys = tree([key for bit in range(8, 0, -1) for key in range(1 << bit, 512, 2 << bit)])
+        for key in (1, 171, 255, 257, 341):
+            check_search(even_keys, key, expected=None)

@@ -111,7 +111,7 @@ func (m *model) lookUp(keys int, counts ...int) {
 			clear(replicas)
 		}
 		others := slices.DeleteFunc(m.hashed, func(s string) bool { return s == key })
-		check.Equal(m.t, "the number of other strings that a lookup hashes", len(others), 0)
+		check.Equal(m.t, "the other strings that a lookup hashes", others, nil)
 	}
 }
 
@@ -176,7 +176,11 @@ func TestMatchesTheModelOnRandomChanges(t *testing.T) {
 
 func TestLookupsDoNotScanOrCopyTheRing(t *testing.T) {
 	r := New(func(s string) uint64 {
-		n, _ := strconv.ParseUint(strings.TrimPrefix(s, "a#"), 10, 64)
+		number, isPoint := strings.CutPrefix(s, "a#")
+		n, _ := strconv.ParseUint(number, 10, 64)
+		if isPoint {
+			return 2 * n
+		}
 		return n
 	})
 	r.Add("a", 2000)
@@ -185,10 +189,13 @@ func TestLookupsDoNotScanOrCopyTheRing(t *testing.T) {
 		r.Replicas(key, 1)
 	}
 	lookUp("0")
-	if check.Allocated(func() { lookUp("100000") }) > 20_000 {
+	if check.Allocated(func() { lookUp("200000") }) > 20_000 {
 		check.Fail(t, "the memory that Owner and Replicas allocate", "at most 10 kB each", "more")
 	}
-	for i := range 300_000 {
-		lookUp(strconv.Itoa(50_000 + i/3))
+	// The points are at the even positions below 400,000.
+	for i := range 100_000 {
+		lookUp(strconv.Itoa(100_000 + 2*i))
+		lookUp(strconv.Itoa(100_001 + 2*i))
+		lookUp(strconv.Itoa(400_000 + i))
 	}
 }

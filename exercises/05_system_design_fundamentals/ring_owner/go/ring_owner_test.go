@@ -65,3 +65,19 @@ func TestALookupTakesLogarithmicTime(t *testing.T) {
 		}
 	})
 }
+
+func TestExactHitsAndWrappingAroundTakeLogarithmicTime(t *testing.T) {
+	ring := problem.Slice(500_000, func(i int) Point { return Point{Position: uint64(i), Node: example[i%3].Node} })
+	problem.LargeSequence(t, "100,000 lookups at and beyond the positions of the ring [{0 A} {1 B} {2 C} {3 A} ...] of 500,000 points", func(s *problem.Steps) {
+		for hash := 0; hash < 2*len(ring); hash += 10 {
+			expected := ring[0]
+			if hash < len(ring) {
+				expected = ring[hash]
+			}
+
+			s.Call("Owner(ring, %s)", hash)
+			node, _ := Owner(ring, uint64(hash))
+			s.Equal(node, expected.Node)
+		}
+	})
+}

@@ -34,3 +34,5 @@ class Tests(TestCase):
         ring = [(10 * i, f"n{i}") for i in range(4096)]
         for i in [1, 1500, 4095]:
             check(ring, 10 * i - 5, f"n{i}", counted(ring, limit=60).build)
+        for key_hash, node in [(0, "n0"), (25_000, "n2500"), (40_950, "n4095"), (40_951, "n0")]:
+            check(ring, key_hash, node, counted(ring, limit=60).build)

@@ -35,3 +35,5 @@ class Tests(TestCase):
 
     def test_follows_a_long_chain_quickly(self):
         check(chain(30_000), [29_998], expected=[29_999])
+        forward = [[index + 1] for index in range(29_999)] + [[]]
+        check(forward, [1], expected=[0])

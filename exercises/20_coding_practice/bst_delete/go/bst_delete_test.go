@@ -42,15 +42,23 @@ func TestDeletesFromRandomTrees(t *testing.T) {
 	}
 }
 
+var deleteAll = problem.Func("deleteNode on %s, once for each key of %s", func(root *problem.TreeNode, keys []int) *problem.TreeNode {
+	for _, key := range keys {
+		root = answer.UnderTest(root, key)
+	}
+	return root
+})
+
 func TestLargeTreeIsFastEnough(t *testing.T) {
-	deleteAll := problem.Func("deleteNode on %s, once for each key of %s", func(root *problem.TreeNode, keys []int) *problem.TreeNode {
-		for _, key := range keys {
-			root = answer.UnderTest(root, key)
-		}
-		return root
-	})
 	keys := problem.Range(-80_000, 80_000)
 	order := problem.Shuffled(problem.Rand(), keys)
 	deleteAll.Large(t, problem.BalancedTree(keys), order[:10_000]).
 		Satisfies("a valid BST with the other keys", hasKeys(problem.Sorted(order[10_000:])))
+}
+
+func TestMissingKeysAreFastEnough(t *testing.T) {
+	order := problem.Shuffled(problem.Rand(), problem.Range(-85_000, 85_000))
+	missing := order[:10_000]
+	keys := problem.Sorted(order[10_000:])
+	deleteAll.Large(t, problem.BalancedTree(keys), missing).Satisfies("a valid BST with the same keys", hasKeys(keys))
 }

@@ -77,3 +77,8 @@ class Tests(TestCase):
         levels = [(2 * i + 1) << (11 - depth) for depth in range(12) for i in range(2**depth)]
         for key in (1, 2_048, 4_095):
             check(levels, key, build=counted_tree)
+
+    def test_reads_few_nodes_if_the_key_is_missing(self):
+        levels = [(2 * i + 1) << (12 - depth) for depth in range(12) for i in range(2**depth)]
+        for key in (1, 2_731, 4_097, 8_191):
+            check(levels, key, build=counted_tree)

@@ -76,3 +76,7 @@ class Tests(TestCase):
     def test_deep_tree_is_fast_enough(self):
         levels = [item for key in range(10_000) for item in (key, None)]
         check(levels, [HAS_NEXT, NEXT] * 10_000, seconds=1)
+
+    def test_deep_left_leaning_tree_is_fast_enough(self):
+        levels = [9_999] + [item for key in range(9_998, -1, -1) for item in (key, None)]
+        check(levels, [HAS_NEXT, NEXT] * 10_000, seconds=1)

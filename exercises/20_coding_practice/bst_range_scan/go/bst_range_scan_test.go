@@ -39,3 +39,11 @@ func TestSkipsSubtreesThatAreOutOfRange(t *testing.T) {
 		rangeSumBST.Large(t, root, low, low+9).Times(20_000).Returns(10*low + 45)
 	}
 }
+
+func TestSkipsSubtreesIfTheBoundsAreNotInTheTree(t *testing.T) {
+	root := problem.BalancedTree(problem.Slice(49_999, func(i int) int { return 2*i + 2 }))
+	rangeSumBST.Large(t, root, 33_331, 33_335).Times(20_000).Returns(33_332 + 33_334)
+	for _, missing := range []int{1, 66_667, 100_000} {
+		rangeSumBST.Large(t, root, missing, missing).Times(20_000).Returns(0)
+	}
+}

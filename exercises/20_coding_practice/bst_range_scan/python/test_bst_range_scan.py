@@ -60,3 +60,9 @@ class Tests(TestCase):
         values = [(2 * i + 1) << (10 - level) for level in range(11) for i in range(2**level)]
         for low in (1, 1_020, 2_038):
             check(Argument(values, counted_tree), low, low + 9, expected=10 * low + 45)
+
+    def test_skips_subtrees_if_the_bounds_are_not_in_the_tree(self):
+        values = [(2 * i + 1) << (11 - level) for level in range(11) for i in range(2**level)]
+        for low, high in [(1, 1), (1_365, 1_385), (2_731, 2_731), (5_000, 9_000)]:
+            expected = sum(value for value in values if low <= value <= high)
+            check(Argument(values, counted_tree), low, high, expected=expected)

@@ -28,3 +28,5 @@ class Tests(TestCase):
     def test_long_lists_are_fast_enough(self):
         g, s = list(range(200_000, 50_000, -1)), list(range(150_000, 0, -1))
         check(g, s, expected=100_000, seconds=1)
+        # No cookie is large enough, so a search never ends early.
+        check(list(range(50_001, 100_001)), list(range(1, 50_001)), expected=0, seconds=1)

@@ -49,3 +49,15 @@ func TestLargeKIsFastEnough(t *testing.T) {
 		}
 	})
 }
+
+func TestSmallValuesAreFastEnough(t *testing.T) {
+	nums := problem.Slice(300_000, func(i int) int { return i / 30 })
+	problem.LargeSequence(t, "120,000 calls to Add with a k of 300,000, and values that are too small to count", func(s *problem.Steps) {
+		s.Call("Constructor", len(nums), nums)
+		stream := answer.Constructor(len(nums), slices.Clone(nums))
+		for i := range 120_000 {
+			value := -1 - i%10_000
+			s.Call("Add", value).Equal(stream.Add(value), 0)
+		}
+	})
+}

@@ -37,3 +37,8 @@ class Tests(TestCase):
     def test_large_k_is_fast_enough(self):
         nums = [i // 3 for i in range(-30_000, 0)]
         check([30_000, nums], adds(i // 2 for i in range(20_000)), seconds=1)
+
+    def test_values_that_are_not_the_largest_are_fast_enough(self):
+        nums = [i // 3 for i in range(-30_000, 0)]
+        check([30_000, nums], adds(-5_000 + i % 100 for i in range(10_000)), seconds=1)
+        check([30_000, nums], adds([-10_000] * 10_000), seconds=1)

@@ -26,7 +26,8 @@ class Tests(TestCase):
 
     def test_reads_few_elements(self):
         evens = list(range(0, 40_000, 2))
-        for other in (range(1, 30_000, 2), range(50_000, 60_000), [5], []):
+        short_lists = [[5], [50_000], [-1, 20_001, 50_000], []]
+        for other in (range(1, 30_000, 2), range(50_000, 60_000), *short_lists):
             a, b = counted(evens, limit=300), counted(list(other), limit=300)
             expected = median([*evens, *other])
             check(a, b, expected=expected)

@@ -51,4 +51,5 @@ func TestLongStringsAreFastEnough(t *testing.T) {
 	minWindow.Large(t, strings.Repeat("a", 299_999)+"Z", query).Returns(query)
 	window := strings.Repeat("axy", 99_999) + "Z"
 	minWindow.Large(t, "x"+window+"x", query).Returns(window)
+	minWindow.Large(t, strings.Repeat("a", 300_000), query).Returns("")
 }

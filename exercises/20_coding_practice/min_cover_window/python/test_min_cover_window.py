@@ -29,6 +29,7 @@ class Tests(TestCase):
     def test_long_strings_are_fast_enough(self):
         s, t = "ab" * 20_000 + "c" + "x" * 9_999, "a" * 10_000 + "b" * 10_000 + "c"
         check(s, t, expected="ab" * 10_000 + "c", seconds=3)
+        check("c" + "ab" * 24_999, "ab" * 9_999 + "cc", expected="", seconds=3)
 
     def test_longest_window(self):
         s = "a" + "x" * 99_998 + "Z"

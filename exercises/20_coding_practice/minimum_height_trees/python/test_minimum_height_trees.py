@@ -33,3 +33,6 @@ class Tests(TestCase):
             expected=any_order([9_999, 10_000]),
             seconds=1,
         )
+
+    def test_node_with_many_neighbors_is_fast_enough(self):
+        check(20_000, [[0, leaf] for leaf in range(19_999, 0, -1)], expected=[0], seconds=1)

@@ -53,4 +53,5 @@ func TestManyLinesAreFastEnough(t *testing.T) {
 	rng := problem.Rand()
 	logs := problem.Sorted(problem.Slice(50_000, func(int) string { return "id1 " + problem.String(rng, 12, "abcdefgh") }))
 	reorderLogFiles.Large(t, problem.Reversed(logs)).Returns(logs)
+	reorderLogFiles.Large(t, problem.Shuffled(rng, logs)).Returns(logs)
 }

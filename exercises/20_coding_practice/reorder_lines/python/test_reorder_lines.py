@@ -1,4 +1,5 @@
 from itertools import product
+from random import Random
 
 from practice import Problem, TestCase, cases
 
@@ -31,3 +32,4 @@ class Tests(TestCase):
     def test_many_lines_are_fast_enough(self):
         logs = ["id1 " + "".join(word) for word in product("abcdefghijkl", repeat=4)][:20_000]
         check(logs[::-1], expected=logs, seconds=1)
+        check(Random(1).sample(logs, len(logs)), expected=logs, seconds=1)

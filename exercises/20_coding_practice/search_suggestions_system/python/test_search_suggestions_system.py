@@ -27,3 +27,7 @@ class Tests(TestCase):
     def test_large_catalog_is_fast_enough(self):
         products = [*map("".join, product("nmlkjihgfedcba", repeat=4)), "z" * 500]
         check(products, "z" * 4000, expected=[["z" * 500]] * 500 + [[]] * 3500, seconds=3)
+
+        # This word sorts before the rest of the catalog instead of after it.
+        products = [*map("".join, product("onmlkjihgfedcb", repeat=4)), "a" * 500]
+        check(products, "a" * 4000, expected=[["a" * 500]] * 500 + [[]] * 3500, seconds=3)

@@ -50,3 +50,7 @@ class Tests(TestCase):
         hosts = rng.sample(range(1, 10_001), 10_000)
         times = [[hosts[i], hosts[i + 1], 1] for i in rng.sample(range(9_999), 9_999)]
         check(times, 10_000, hosts[0], expected=9_999, seconds=1)
+
+    def test_host_with_many_links_is_fast_enough(self):
+        times = [[1, host, host * 37 % 101] for host in range(2, 10_001)]
+        check(times, 10_000, 1, expected=100, seconds=1)

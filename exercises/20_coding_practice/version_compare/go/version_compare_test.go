@@ -51,5 +51,7 @@ func TestMatchesTheModelOnRandomVersions(t *testing.T) {
 
 func TestLongVersionsAreFastEnough(t *testing.T) {
 	compareVersion.Large(t, strings.Repeat("1.", 299_999)+"2", strings.Repeat("01.", 299_999)+"3").Returns(-1)
-	compareVersion.Large(t, "1", "1."+strings.Repeat("0.", 299_998)+"1").Returns(-1)
+	long := "1." + strings.Repeat("0.", 299_998) + "1"
+	compareVersion.Large(t, "1", long).Returns(-1)
+	compareVersion.Large(t, long, "1").Returns(1)
 }

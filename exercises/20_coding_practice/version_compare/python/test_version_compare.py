@@ -30,3 +30,8 @@ class Tests(TestCase):
 
     def test_long_versions_are_fast_enough(self):
         check("1." * 29_999 + "2", "01." * 29_999 + "3", expected=-1, seconds=1)
+
+    def test_a_long_and_a_short_version_are_fast_enough(self):
+        long = "1." + "0." * 29_998 + "1"
+        check("1", long, expected=-1, seconds=1)
+        check(long, "1", expected=1, seconds=1)
