@@ -50,6 +50,7 @@ fn newest_version_wins_even_if_only_one_replica_has_it() {
     check(&[OLD, OLD, huge], huge);
     let highest = says(0, u64::MAX, 'A');
     check(&[says(9, u64::MAX - 1, 'Z'), highest], highest);
+    check(&[says(9, 9, 'Z'), says(1, 10, 'A')], says(1, 10, 'A'));
     // The same value was written again.
     check(&[OLD, says(10, 2, 'E'), OLD], says(10, 2, 'E'));
 }

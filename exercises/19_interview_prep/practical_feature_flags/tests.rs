@@ -119,6 +119,22 @@ fn part_1_any_string_is_a_name() {
 }
 
 #[test]
+fn part_1_flag_name_can_start_with_another() {
+    check! {
+        create("chat", false);
+        create("chateu", false);
+        set_override("chat", "eugene", true);
+        is_on("chateu", "gene") => false;
+        create("chat:eu", false);
+        set_override("chat", "eu:gene", true);
+        is_on("chat:eu", "gene") => false;
+        create("chat/eu", false);
+        set_override("chat", "eu/gene", true);
+        is_on("chat/eu", "gene") => false;
+    }
+}
+
+#[test]
 fn part_1_override_outlasts_a_new_default() {
     check! {
         create("search", false);
@@ -205,6 +221,23 @@ fn part_2_uses_the_current_members() {
         is_on("search", "beta") => false;
         remove_member("beta", "ana");
         is_on("search", "ana") => false;
+    }
+}
+
+#[test]
+fn part_2_segment_name_can_start_with_another() {
+    require_part(2);
+    check! {
+        create("search", false);
+        set_rules("search", &[("betaeu", true)]);
+        add_member("beta", "eugene");
+        is_on("search", "gene") => false;
+        set_rules("search", &[("beta:eu", true)]);
+        add_member("beta", "eu:gene");
+        is_on("search", "gene") => false;
+        set_rules("search", &[("beta/eu", true)]);
+        add_member("beta", "eu/gene");
+        is_on("search", "gene") => false;
     }
 }
 

@@ -201,6 +201,18 @@ fn part_2_splits_in_alphabetical_order() {
 }
 
 #[test]
+fn part_2_warehouse_name_can_start_with_another() {
+    require_part(2);
+    check! {
+        add_stock_at("eastbay", "leaf", 1);
+        add_stock_at("east", "pen", 1);
+        available_at("east", "bayleaf") => 0;
+        reserve("a", &[("leaf", 1), ("pen", 1)]) => true;
+        allocation("a") => [("east", "pen", 1), ("eastbay", "leaf", 1)];
+    }
+}
+
+#[test]
 fn part_2_lists_only_the_units_of_an_open_order() {
     require_part(2);
     check! {

@@ -128,6 +128,19 @@ fn part_1_keeps_customers_separate() {
 }
 
 #[test]
+fn part_1_customer_name_can_start_with_another() {
+    check! {
+        add_plan("basic", 0, 1);
+        subscribe("acme", "basic");
+        subscribe("acmeco", "basic");
+        record("acme", "copy", 0, 5);
+        record("acmeco", "py", 0, 2) => true;
+        amount("acme", 0) => Some(5);
+        amount("acmeco", 0) => Some(2);
+    }
+}
+
+#[test]
 fn part_1_matches_the_model_on_random_calls() {
     compare_with_model(1);
 }

@@ -65,6 +65,13 @@ fn the_two_sides_may_have_different_types() {
 }
 
 #[test]
+fn handles_more_than_ten_distinct_values() {
+    // As digits without a separator, the indexes 1 and 11 look the same as 11 and 1.
+    check("abcdefghijklbl", "abcdefghijkllb", false);
+    check("abcdefghijklak", "abcdefghijklka", false);
+}
+
+#[test]
 fn handles_more_than_256_distinct_values() {
     let different: Vec<u32> = (0..300).collect();
     let renamed: Vec<u32> = (0..300).map(|i| 3 * i + 7).collect();
