@@ -119,18 +119,29 @@ fn step(heap: &mut Heap, model: &mut Model, call: Call) {
     for (at, data) in &mut model.used {
         let payload = &mut heap.bytes[*at..*at + data.len()];
         if Some(*at) == result {
-            assert!(
-                old.iter().flatten().zip(&*payload).all(|(a, b)| a == b),
-                "{what}\nexpected the old contents at {at}, got other bytes"
-            );
+            if let Some(old) = &old {
+                expect_bytes(
+                    payload,
+                    old,
+                    format_args!("{what}\nthe old contents at {at}"),
+                );
+            }
             *data = (0..data.len())
                 .map(|i| ((*at * 7 + i) % 251) as u8)
                 .collect();
             payload.copy_from_slice(data);
         }
+        expect_bytes(payload, data, format_args!("{what}\nthe payload at {at}"));
+    }
+}
+
+/// Reports the first byte that differs.
+#[track_caller]
+fn expect_bytes(actual: &[u8], expected: &[u8], what: std::fmt::Arguments) {
+    for (i, (actual, expected)) in actual.iter().zip(expected).enumerate() {
         assert!(
-            payload == data,
-            "{what}\nexpected the payload at {at} to be preserved, but it changed"
+            actual == expected,
+            "{what} must be preserved\nexpected: {expected:#04x} in byte {i}\nactual:   {actual:#04x}"
         );
     }
 }

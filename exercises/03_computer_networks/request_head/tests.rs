@@ -105,10 +105,13 @@ fn check(text: &str, (method, path, fields): Parts) {
 #[track_caller]
 fn refused(text: &str, why: &str) {
     let head = no_panic!(parse_head(text), "parse_head({text:?})");
-    assert!(
-        head.is_none(),
-        "parse_head({text:?})\nexpected: None, because {why}\nactual:   Some(..)"
-    );
+    if let Some(head) = head {
+        panic!(
+            "parse_head({text:?})\nexpected: None, because {why}\n\
+             actual:   the method {:?}, the path {:?} and the headers {:?}",
+            head.method, head.path, head.fields
+        );
+    }
 }
 
 #[test]

@@ -122,22 +122,33 @@ fn concurrent_broadcasts_reach_all_members_in_the_same_order() {
             }
         });
         let left = members.lock().expect("nobody has panicked").len();
-        assert!(
-            left == 40,
-            "40 of 80 outboxes filled up while 8 threads were sending: expected 40 members to \
-             remain, got a different number"
-        );
+        // The details depend on the threads' timing, so they stay out of the failure messages.
+        if left != 40 {
+            eprintln!("{left} members remain");
+            panic!(
+                "40 of 80 outboxes filled up while 8 threads were sending: expected 40 members to \
+                 remain, got a different number"
+            );
+        }
+
         let heard: Vec<Vec<String>> = ends.iter().map(|end| end.try_iter().collect()).collect();
-        assert!(
-            heard.iter().all(|lines| lines.len() == 1200),
-            "8 threads sent 150 lines each: expected 1,200 lines in every outbox, got a \
-             different number"
-        );
-        assert!(
-            heard.iter().all(|lines| *lines == heard[0]),
-            "8 threads sent concurrently: expected the same order in every outbox, got \
-             different orders"
-        );
+        if let Some(lines) = heard.iter().find(|lines| lines.len() != 1200) {
+            eprintln!("one outbox has {} lines", lines.len());
+            panic!(
+                "8 threads sent 150 lines each: expected 1,200 lines in every outbox, got a \
+                 different number"
+            );
+        }
+
+        let mut pairs = heard.iter().flat_map(|lines| heard[0].iter().zip(lines));
+        if let Some((first, other)) = pairs.find(|(first, other)| first != other) {
+            let [first, other] = [first, other].map(|line| line.trim_end_matches(['.', ' ']));
+            eprintln!("where one member received {first:?}, another received {other:?}");
+            panic!(
+                "8 threads sent concurrently: expected the same order in every outbox, got \
+                 different orders"
+            );
+        }
     }
 }
 

@@ -133,7 +133,11 @@ fn check(root: &mut Tree<i64>, key: i64) {
         "{what}: expected at most {levels} levels, got {}",
         height(root)
     );
-    assert!(found || show(root) == before, "{what}: expected no change");
+    assert!(
+        found || show(root) == before,
+        "{what}: expected no change, got {}",
+        show(root)
+    );
 }
 
 #[test]

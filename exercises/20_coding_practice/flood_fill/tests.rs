@@ -168,10 +168,15 @@ fn very_long_corridors_are_filled() {
                 .join()
                 .expect("fill does not panic");
         });
-        assert!(
-            filled == image(7),
-            "a corridor in a 500-by-500 grid: too few or too many cells were filled"
-        );
+        for (row, expected) in image(7).iter().enumerate() {
+            for (column, color) in expected.iter().enumerate() {
+                expect!(
+                    filled[row][column],
+                    *color,
+                    "a corridor in a 500-by-500 grid: row {row}, column {column}"
+                );
+            }
+        }
     });
 }
 

@@ -162,10 +162,7 @@ fn there_are_fewer_comparisons_than_nodes_and_no_allocations() {
         let ((merged, did), heap) =
             allocations(|| counts(|| at_most(100_000, || merge_sorted(a, b))));
         let values = values(merged);
-        assert!(
-            values.len() == 2_000 && values.is_sorted(),
-            "1,000 nodes per list, {what}: the result is unsorted or incomplete"
-        );
+        expect_sorted(&values, 2_000, &format!("1,000 nodes per list, {what}"));
         assert!(
             did.comparisons <= allowed,
             "1,000 nodes in each list, {what}: {} comparisons, but the limit is {allowed}",
@@ -210,9 +207,19 @@ fn long_lists_do_not_overflow_the_stack() {
     for (x, y) in [(0, 1), (1, 0), (0, 0)] {
         let (a, b) = (chain(vec![x; 2_500]), chain(vec![y; 2_500]));
         let merged = values(small_stack(64, || merge_sorted(a, b)));
+        let what = format!("2,500 copies of {x} and 2,500 copies of {y}");
+        expect_sorted(&merged, 5_000, &what);
+    }
+}
+
+/// Checks a long result, and reports only the first two values that are out of order.
+#[track_caller]
+fn expect_sorted<T: PartialOrd + std::fmt::Debug>(values: &[T], len: usize, what: &str) {
+    expect!(values.len(), len, "{what}: the length of the result");
+    for (i, pair) in values.windows(2).enumerate() {
         assert!(
-            merged.len() == 5_000 && merged.is_sorted(),
-            "2,500 copies of {x} and 2,500 copies of {y} were not merged correctly"
+            pair[0] <= pair[1],
+            "{what}: expected ascending values, got {pair:?} at index {i}"
         );
     }
 }
