@@ -107,14 +107,8 @@ enum Command {
     Skip(commands::skip::Options),
     /// Take a 30-minute placement test that suggests what to skip
     Placement(commands::placement::Options),
-    /// Show interview preparation checklists and your progress on them
-    Checklist {
-        /// Checklist to show [default: all]
-        #[arg(value_name = "NAME", add = ArgValueCandidates::new(candidates::checklists))]
-        name: Option<String>,
-        #[command(flatten)]
-        format: FormatOption,
-    },
+    /// Show your skills, and your progress on the interview checklists
+    Checklist(commands::checklist::Options),
     /// Read the chapter for an exercise, section or term
     Read(commands::read::Options),
     /// Open the course as a website, or write the website to a directory
@@ -236,9 +230,7 @@ fn run(cli: Cli) -> anyhow::Result<Exit> {
         Command::Roadmap(options) => commands::roadmap::run(global, &options)?,
         Command::Plan(options) => commands::plan::run(global, &options)?,
         Command::Skip(options) => commands::skip::run(global, &options)?,
-        Command::Checklist { name, format } => {
-            commands::checklist::run(global, name.as_deref(), format.format)?
-        }
+        Command::Checklist(options) => commands::checklist::run(global, &options)?,
         Command::Read(options) => commands::read::run(global, &options)?,
         Command::Book(options) => commands::book::run(global, &options)?,
         Command::Glossary { term, format } => {

@@ -62,7 +62,9 @@ pub(crate) fn run(global: &Global, options: &Options) -> anyhow::Result<()> {
         });
     }
     let lines = match (skip, changed.len()) {
-        (true, _) if options.what.is_empty() => list(&context, &skipped),
+        (true, _) if options.what.is_empty() => {
+            [list(&context, &skipped), bypassed_note(&context)].concat()
+        }
         (true, 0) => vec!["Nothing changed: those exercises are already done or skipped.".into()],
         (false, 0) => vec!["Nothing changed: those exercises aren't skipped.".into()],
         (true, _) => confirmation(&context, &changed),
@@ -167,6 +169,19 @@ pub(super) fn confirmation(context: &Context, changed: &[String]) -> Vec<String>
         ));
     }
     lines
+}
+
+/// Mentions the stages that the learner went past, which other screens count apart from these skips.
+fn bypassed_note(context: &Context) -> Vec<String> {
+    let progress = context.store.progress();
+    let bypassed = progress.bypassed.iter();
+    match bypassed.filter(|it| progress.is_bypassed(it)).count() {
+        0 => Vec::new(),
+        stages => output::paragraph(&format!(
+            "Separately, the starting code that you took covers {}.",
+            count(stages, "project stage")
+        )),
+    }
 }
 
 /// Lists the skipped exercises by section.

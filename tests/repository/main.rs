@@ -26,6 +26,7 @@ mod reference;
 mod respd;
 #[cfg(unix)]
 mod samples;
+mod skills;
 #[cfg(unix)]
 #[path = "../support/skip.rs"]
 mod skip;

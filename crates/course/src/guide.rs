@@ -1,4 +1,4 @@
-//! `guide.toml`, the study material that accompanies the exercises: companies, checklists,
+//! `guide.toml`, the study material that accompanies the exercises: companies, checklists, skills,
 //! readiness metrics, mock interviews and the glossary.
 
 use std::collections::BTreeMap;
@@ -19,10 +19,12 @@ pub struct Guide {
     /// Interview profiles of companies.
     #[serde(rename = "company")]
     pub companies: Vec<Company>,
-    /// Skill checklists.
+    /// Checklists for the whole course.
     #[serde(rename = "checklist")]
     pub checklists: Vec<Checklist>,
-    /// Metrics for interview readiness.
+    /// The skills of each roadmap that has any, keyed by its name.
+    pub skills: BTreeMap<String, super::SkillSet>,
+    /// Metrics for interview readiness, which cover the whole course.
     #[serde(rename = "metric")]
     pub metrics: Vec<Metric>,
     /// What to do in the days leading up to an interview.
@@ -80,6 +82,8 @@ pub struct Checklist {
 pub struct Metric {
     /// The skill that the metric measures.
     pub line: String,
+    /// The subject, in about 20 characters at most, if `line` is too long for a table.
+    pub title: Option<String>,
     /// An exercise counts if it matches any of these filters.
     pub filters: Vec<String>,
     /// The names of the exercises and project stages that must be among those that are done.
@@ -89,6 +93,10 @@ pub struct Metric {
     /// the learner has passed the substitute.
     #[serde(default)]
     pub substitutes: BTreeMap<String, String>,
+    /// The exercises that count as a required one once they have passed. Unlike a substitute, an
+    /// equivalent only becomes required if the learner has bypassed the stage that it replaces.
+    #[serde(default)]
+    pub equivalents: BTreeMap<String, Vec<String>>,
     /// The fraction that must be done, from 0 to 1.
     pub share: f64,
 }
@@ -218,6 +226,7 @@ impl Course {
             Err(error) => return vec![error.to_string()],
         };
         let mut errors = self.plan_guide_errors(&guide);
+        errors.extend(self.skill_errors(&guide));
         for Company { name, topics, .. } in &guide.companies {
             let place = format!("company \"{name}\"");
             let unknown = topics.iter().filter(|id| self.topic_of_id(id).is_none());
@@ -240,7 +249,9 @@ impl Course {
             errors.extend(self.filter_errors(&place, &metric.filters));
             let is_unknown = |name: &&String| self.exercise(name).is_none();
             let substitutes = metric.substitutes.iter().flat_map(|(from, to)| [from, to]);
-            let names = metric.requires.iter().chain(substitutes);
+            let equivalents = metric.equivalents.values().flatten();
+            let equivalents = metric.equivalents.keys().chain(equivalents);
+            let names = metric.requires.iter().chain(substitutes).chain(equivalents);
             errors.extend(names.filter(is_unknown).map(|name| {
                 format!("{place} requires the exercise \"{name}\", which does not exist")
             }));
@@ -291,9 +302,11 @@ mod tests {
     fn required_count_is_rounded_up() {
         let metric = |share| Metric {
             line: String::new(),
+            title: None,
             filters: Vec::new(),
             requires: Vec::new(),
             substitutes: BTreeMap::new(),
+            equivalents: BTreeMap::new(),
             share,
         };
         assert_eq!(metric(0.8).needed(100), 80);

@@ -27,6 +27,7 @@ pub mod questions;
 mod record;
 mod roadmap;
 mod section;
+mod skills;
 mod term_search;
 mod toml_reader;
 mod topic;
@@ -69,6 +70,7 @@ pub use record::{LEGACY_RECORD_FILES, RECORD_FILE, Record};
 pub use roadmap::former::FormerRoadmaps;
 pub use roadmap::steps::BlockStep;
 pub use roadmap::{Block, BlockExercises, Phase, Practice, Roadmap};
+pub use skills::{Skill, SkillSet};
 pub use topic::{Section, Topic};
 pub use verdict_name::VerdictName;
 

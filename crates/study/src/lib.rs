@@ -17,6 +17,7 @@ pub mod plan;
 pub mod practice;
 mod project;
 pub mod quiz;
+pub mod readiness;
 pub mod reading;
 mod review_questions;
 pub mod reviews;
@@ -25,6 +26,7 @@ pub mod roadmap_migration;
 mod schedule;
 mod sequence;
 pub mod servers;
+pub mod skills;
 mod step;
 pub mod week;
 

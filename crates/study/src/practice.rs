@@ -11,6 +11,8 @@ pub struct Alternative<'c> {
     pub exercises: Vec<&'c Exercise>,
     /// How many of them are required.
     pub needed: usize,
+    /// Whether the goal asks for more, but these are all that the learner's languages have.
+    pub is_capped: bool,
 }
 
 impl Alternative<'_> {
@@ -39,21 +41,42 @@ pub fn best_alternative<'c>(
     progress: &Progress,
     practice: &Practice,
 ) -> Alternative<'c> {
-    let mut exercises = course.practice(practice);
-    // A filter selects whatever the course has on a subject, so any part of that will do.
-    let is_kept =
-        |it: &&Exercise| practice.exercises.contains(&it.name) || !is_optional(progress, it);
-    let kept = Vec::from_iter(exercises.iter().copied().filter(is_kept));
-    if kept.len() >= practice.count.unwrap_or(1) {
-        exercises = kept;
-    }
-    let needed = practice.count.unwrap_or(exercises.len());
-    let mut alternatives = vec![Alternative { exercises, needed }];
+    let mut alternatives = vec![own_exercises(course, progress, practice)];
     alternatives.extend(practice.alternatives.iter().map(|names| Alternative {
         exercises: names.iter().filter_map(|it| course.exercise(it)).collect(),
         needed: names.len(),
+        is_capped: false,
     }));
     let complete = alternatives.iter().position(|it| it.is_complete(progress));
     let open = || alternatives.iter().position(|it| it.is_open(progress));
     alternatives.swap_remove(complete.or_else(open).unwrap_or(0))
+}
+
+/// Returns the exercises that a goal itself selects. A filter selects whatever the course has on a
+/// subject, so the part of that which the learner can pass will do.
+fn own_exercises<'c>(course: &'c Course, progress: &Progress, goal: &Practice) -> Alternative<'c> {
+    let all = course.practice(goal);
+    let can_pass = |it: &Exercise| !is_optional(progress, it) && !progress.is_bypassed(&it.name);
+    let mut kept = all.clone();
+    kept.retain(|it| goal.exercises.contains(&it.name) || can_pass(it));
+
+    let wanted = goal.count.unwrap_or(1);
+    let offered = all
+        .iter()
+        .filter(|it| progress.languages.version_of(it).is_some());
+    let lacks_versions = (1..wanted).contains(&offered.count()) && !goal.planned;
+    if lacks_versions && (1..wanted).contains(&kept.len()) {
+        return Alternative {
+            needed: kept.len(),
+            exercises: kept,
+            is_capped: true,
+        };
+    }
+
+    let exercises = if kept.len() >= wanted { kept } else { all };
+    Alternative {
+        needed: goal.count.unwrap_or(exercises.len()),
+        exercises,
+        is_capped: false,
+    }
 }

@@ -19,6 +19,7 @@ pub mod prompt;
 pub mod real_report;
 pub mod response;
 pub mod sanitize;
+pub mod skills;
 pub mod status_line;
 pub mod style;
 pub mod table;

@@ -50,6 +50,8 @@ pub enum Mark {
     Rule,
     /// The filled part of a progress bar.
     Full,
+    /// The part of a progress bar that was done with help.
+    Half,
     /// The empty part of a progress bar.
     Empty,
 }
@@ -197,6 +199,7 @@ impl Style {
             Mark::Cut => ("…", "..."),
             Mark::Rule => ("─", "-"),
             Mark::Full => ("█", "#"),
+            Mark::Half => ("▄", "="),
             Mark::Empty => ("░", "."),
         };
         if self.unicode { unicode } else { ascii }

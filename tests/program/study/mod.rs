@@ -5,3 +5,4 @@ mod progress_html;
 mod roadmap;
 mod roadmap_changes;
 mod roadmap_walk;
+mod skills;

@@ -179,13 +179,13 @@ fn a_readiness_line_that_needs_another_language_says_so() {
     let guide = metric("'rust_only'") + &metric("'rust_only', 'both'");
     write(&project.course_dir().join("guide.toml"), &guide);
     assert!(project.init(&["--language=python"]).status.success());
-    let text = project.unwrapped(&["checklist", "readiness"]);
-    assert!(text.contains("ready can't be met without Rust"), "{text}");
+    let text = project.unwrapped(&["checklist", "readiness", "--exercises"]);
+    assert!(text.contains("ready: can't be met without Rust"), "{text}");
     assert!(text.contains("0 of 1 done, 1 more in Rust"), "{text}");
     project.unwrapped(&["roadmap", "--rust"]);
     assert!(
         !project
-            .unwrapped(&["checklist", "readiness"])
+            .unwrapped(&["checklist", "readiness", "--exercises"])
             .contains("Rust")
     );
 }
@@ -198,7 +198,7 @@ fn a_substitute_meets_a_readiness_line_in_the_learners_language() {
     write(&project.course_dir().join("guide.toml"), guide);
     assert!(project.init(&["--language=python"]).status.success());
     let assert_shows = |expected| {
-        let text = project.unwrapped(&["checklist", "readiness"]);
+        let text = project.unwrapped(&["checklist", "readiness", "--exercises"]);
         assert!(text.contains(expected), "{text}");
     };
     assert_shows("both");

@@ -38,6 +38,7 @@ pub fn page(progress: &Progress<'_>, today: Date) -> String {
         today.strftime("%B %-d, %Y")
     );
     html.push_str(&statistics(progress));
+    html.extend(progress.skills.iter().map(crate::skills::html::section));
     html.push_str(&roadmap(progress));
     let topics = progress.topics.iter().map(|it| (it.title, it.tally));
     html.push_str(&bars("topics", "Topics", topics));

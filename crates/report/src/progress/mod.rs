@@ -10,6 +10,7 @@ use backlings_progress::Activity;
 use backlings_study::agenda::Agenda;
 use backlings_study::interview::Mock;
 use backlings_study::outline::{Unit, outline};
+use backlings_study::skills::Skills;
 use backlings_study::week::next_exercises;
 use backlings_study::{Completion, Sequence, is_skipped, today};
 use backlings_workspace::Context;
@@ -136,6 +137,7 @@ pub struct Progress<'a> {
     blocks: Vec<BlockTally<'a>>,
     difficulty: BTreeMap<&'static str, Tally>,
     readiness: Vec<ItemJson<'a>>,
+    skills: Option<Skills>,
     days: Vec<DayJson>,
     exercises: Vec<EffortJson<'a>>,
     #[serde(skip)]
@@ -234,6 +236,7 @@ impl<'a> Progress<'a> {
                 .map(|level| (level.name(), of(&|exercise| exercise.difficulty == level)))
                 .collect(),
             readiness: readiness(context, guide),
+            skills: Skills::of(course, guide, progress, activity),
             days: days.collect(),
             exercises: efforts.collect(),
             agenda: context.workspace.agenda(course, &context.store)?,

@@ -45,6 +45,10 @@ pub fn lines(progress: &Progress<'_>, all: bool, exercises: bool) -> Vec<String>
         if has_weeks {
             weeks::add(&mut page, &progress.units, progress.next.as_deref());
         }
+        if !all && let Some(skills) = &progress.skills {
+            let summary = backlings_ui::skills::summary(skills, page.width, &page.style);
+            page.lines.extend(summary);
+        }
         let topics = progress.topics.iter().filter(|_| all || !has_weeks);
         add_bars(&mut page, "By topic", topics.map(|it| (it.title, it.tally)));
     }
@@ -124,6 +128,9 @@ fn mock_result(mock: &Mock) -> String {
 }
 
 fn add_readiness(page: &mut Page, progress: &Progress<'_>) {
+    if let Some(skills) = &progress.skills {
+        return crate::skills::text::add(page, skills, false);
+    }
     let goals = Vec::from_iter(progress.readiness.iter().filter(|line| !line.planned));
     if !goals.is_empty() {
         page.heading("Interview readiness");

@@ -270,12 +270,14 @@ metric = [{ line = "ship", filters = ["topic=basics"], requires = ["fourth"], sh
     let project = workspace_with("guide.toml", &format!("{metric}{GUIDE}"));
     assert!(
         project
-            .stdout_of(&["checklist"])
+            .stdout_of(&["checklist", "--exercises"])
             .contains("of fourth (fourth)")
     );
     for (name, state) in [("first", "0 of 1 done"), ("fourth", "2 of 1 done")] {
         project.mark_done(name);
-        let shown = project.stdout_of(&["checklist", "readiness"]);
+        let shown = project.stdout_of(&["checklist", "readiness", "--exercises"]);
         assert!(shown.contains(state), "{shown}");
+        let short = project.stdout_of(&["checklist", "readiness"]);
+        assert!(!short.contains("Requires"), "{short}");
     }
 }

@@ -1,0 +1,152 @@
+//! The `[skills]` table of `guide.toml`, which groups each roadmap's exercises by the skill that they
+//! practice.
+
+use std::collections::HashSet;
+
+use serde::Deserialize;
+
+use super::{Course, Exercise, Guide};
+use crate::filter::matches_any;
+use crate::names::dangling;
+
+/// The skills of one roadmap.
+#[derive(Clone, Debug, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct SkillSet {
+    /// The level of the roles that call for these skills, such as "entry-level".
+    pub level: String,
+    /// The skills, in the order in which they are shown.
+    #[serde(rename = "skill")]
+    pub skills: Vec<Skill>,
+}
+
+/// A skill. It only selects among the exercises that its roadmap requires of the learner, so it asks
+/// for nothing else, whatever their language.
+#[derive(Clone, Debug, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct Skill {
+    /// The name used in JSON.
+    pub name: String,
+    /// The subject, in about 20 characters at most.
+    pub title: String,
+    /// What someone with the skill can do.
+    pub goal: String,
+    /// An exercise belongs to the first skill that has a matching filter.
+    #[serde(default)]
+    pub filters: Vec<String>,
+    /// The names of exercises that belong to this skill, even if another skill's filter matches them.
+    #[serde(default)]
+    pub exercises: Vec<String>,
+}
+
+impl SkillSet {
+    /// Divides `exercises` among the skills, keeping their order. Each one goes to one skill at most.
+    pub fn divide<'c>(
+        &self,
+        course: &Course,
+        exercises: &[&'c Exercise],
+    ) -> Vec<(&Skill, Vec<&'c Exercise>)> {
+        let skills = || self.skills.iter();
+        let filters = Vec::from_iter(skills().map(|skill| course.valid_filters(&skill.filters)));
+        let mut groups = Vec::from_iter(skills().map(|skill| (skill, Vec::new())));
+
+        for &exercise in exercises {
+            let by_name = skills().position(|skill| skill.exercises.contains(&exercise.name));
+            let by_filter = || filters.iter().position(|it| matches_any(it, exercise));
+            if let Some(index) = by_name.or_else(by_filter) {
+                groups[index].1.push(exercise);
+            }
+        }
+        groups
+    }
+}
+
+impl Course {
+    /// Returns a message for each error in `[skills]`.
+    pub(super) fn skill_errors(&self, guide: &Guide) -> Vec<String> {
+        let mut errors = Vec::new();
+        for (roadmap, set) in &guide.skills {
+            if self.roadmap(roadmap).is_some() {
+                errors.extend(self.skill_set_errors(roadmap, set));
+            } else {
+                errors.push(dangling("`skills`", "roadmap", roadmap));
+            }
+        }
+        errors
+    }
+
+    fn skill_set_errors(&self, roadmap: &str, set: &SkillSet) -> Vec<String> {
+        let blocks = self.all_exercises_by_block(roadmap).into_iter();
+        let on_roadmap = Vec::from_iter(blocks.flat_map(|block| block.exercises));
+
+        let mut errors = Vec::new();
+        let mut names = HashSet::new();
+        for (skill, exercises) in set.divide(self, &on_roadmap) {
+            let place = format!("skill \"{}\" of roadmap \"{roadmap}\"", skill.name);
+            errors.extend(self.filter_errors(&place, &skill.filters));
+
+            for name in &skill.exercises {
+                if self.exercise(name).is_none_or(|it| it.name != *name) {
+                    errors.push(dangling(&place, "exercise", name));
+                }
+            }
+            if !names.insert(&skill.name) {
+                errors.push(format!("{place} is defined twice; rename one"));
+            }
+            if exercises.is_empty() {
+                errors.push(format!(
+                    "{place} gets none of the roadmap's exercises; change its `filters` or `exercises`"
+                ));
+            }
+        }
+        errors
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    fn guide(roadmap: &str, skills: &[&str]) -> Guide {
+        let skill = |keys: &&str| format!("{{ title = '', goal = '', {keys} }}");
+        let skills = Vec::from_iter(skills.iter().map(skill)).join(", ");
+        toml::from_str(&format!(
+            "[skills.{roadmap}]\nlevel = ''\nskill = [{skills}]"
+        ))
+        .unwrap()
+    }
+
+    #[test]
+    fn a_name_takes_precedence_over_filters_and_otherwise_the_first_filter_wins() {
+        let course = Course::in_repository();
+        let guide = guide(
+            "junior",
+            &[
+                "name = 'a', filters = ['topic=data_structures']",
+                "name = 'b', filters = ['topic=data_structures'], exercises = ['kadane']",
+            ],
+        );
+        let exercises = ["kadane", "two_sum", "ttl_cache"].map(|it| course.exercise(it).unwrap());
+
+        let groups = guide.skills["junior"].divide(&course, &exercises);
+        let names = |index: usize| Vec::from_iter(groups[index].1.iter().map(|it| &it.name));
+        assert_eq!(names(0), ["two_sum"]);
+        assert_eq!(names(1), ["kadane"]);
+    }
+
+    #[test]
+    fn mistakes_in_a_skill_are_reported() {
+        let course = Course::in_repository();
+        let valid = "name = 'a', exercises = ['two_sum']";
+        for (roadmap, second, expected) in [
+            ("intern", "name = 'b'", "intern"),
+            ("junior", "name = 'b'", "none of the roadmap's"),
+            ("junior", "name = 'a', exercises = ['kadane']", "twice"),
+            ("junior", "name = 'b', exercises = ['typo']", "typo"),
+            ("junior", "name = 'b', filters = ['topic=typo']", "typo"),
+        ] {
+            let errors = course.skill_errors(&guide(roadmap, &[valid, second]));
+            assert!(errors[0].contains(expected), "{errors:?}");
+        }
+    }
+}

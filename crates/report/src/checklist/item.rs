@@ -1,0 +1,184 @@
+//! The learner's progress on one line of a checklist, a practice goal or a readiness metric.
+
+use backlings_base::text;
+use backlings_course::{Exercise, Practice};
+use backlings_study::skills::{Counts, Next, Outcome};
+use backlings_study::{is_for_other_learners, is_optional, practice};
+use backlings_ui::{Mark, Style, Tone, invocation, skills};
+use backlings_workspace::Context;
+use serde::Serialize;
+
+use crate::language::offered_in;
+
+/// A checklist item and the learner's progress on its exercises.
+#[derive(Default, Serialize)]
+pub(crate) struct ItemJson<'a> {
+    pub(crate) line: &'a str,
+    pub(crate) done: usize,
+    /// The number of exercises that are skipped for any reason, which don't count as done.
+    pub(super) skipped: usize,
+    /// The outcomes of the exercises that aren't done, which tell those reasons apart.
+    #[serde(skip)]
+    pub(super) unsolved: Counts,
+    /// The number of exercises required to complete the item.
+    pub(crate) needed: usize,
+    /// Whether some of the item's exercises have yet to be written.
+    pub(crate) planned: bool,
+    /// Whether the item can't be met in the learner's languages.
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    pub(super) optional: bool,
+    /// Whether `needed` is lower than the line says, because the learner's languages have no more.
+    #[serde(skip)]
+    pub(super) is_capped: bool,
+    /// The item's required exercises that have no version in those languages.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    pub(super) in_other_languages: Vec<&'a str>,
+    /// The names of the languages that those exercises are in.
+    #[serde(skip)]
+    pub(super) other_languages: String,
+    /// Whether the item only counts the exercises in the learner's interview plan.
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    pub(super) in_plan: bool,
+    pub(crate) exercises: Vec<&'a str>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub(super) mocks: Option<MocksJson<'a>>,
+    /// The exercises and project stages that no others can substitute for.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    pub(super) requires: Vec<RequiredJson<'a>>,
+    /// A readiness metric's short title.
+    #[serde(skip)]
+    pub(super) title: &'a str,
+    /// The next thing to do for a readiness metric that isn't met.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub(super) next: Option<Next>,
+}
+
+/// An exercise or a project stage that a readiness metric requires.
+#[derive(Serialize)]
+pub(super) struct RequiredJson<'a> {
+    pub(super) exercise: &'a str,
+    pub(super) title: &'a str,
+    pub(super) stage: bool,
+    pub(super) done: bool,
+}
+
+/// The learner's progress on the mock design interviews that an item requires.
+#[derive(Serialize)]
+pub(super) struct MocksJson<'a> {
+    pub(super) design: &'a str,
+    done: usize,
+    needed: usize,
+}
+
+impl<'a> ItemJson<'a> {
+    pub(crate) fn new(context: &'a Context, practice: &'a Practice) -> Self {
+        let progress = context.store.progress();
+        let best = practice::best_alternative(&context.course, progress, practice);
+        let mocks = practice.mock.as_ref().map(|goal| MocksJson {
+            design: &goal.design,
+            done: context.mocks().design_attempts(&goal.design),
+            needed: goal.attempts,
+        });
+
+        // If no exercise about a design is in the learner's languages, its mock interviews are enough.
+        let is_open = best.is_open(progress);
+        let is_mock_only = !is_open && mocks.is_some();
+        let counted = if is_mock_only {
+            &[][..]
+        } else {
+            &best.exercises
+        };
+
+        Self {
+            mocks,
+            optional: !is_open && !is_mock_only,
+            is_capped: best.is_capped,
+            line: &practice.line,
+            needed: if is_mock_only { 0 } else { best.needed },
+            planned: practice.planned,
+            ..Self::counting(context, counted, &best.exercises)
+        }
+    }
+
+    /// Counts the learner's progress on `found`, and notes which of the `required` exercises aren't
+    /// in their languages.
+    pub(super) fn counting(
+        context: &Context,
+        found: &[&'a Exercise],
+        required: &[&'a Exercise],
+    ) -> Self {
+        let progress = context.store.progress();
+        let mut lacking = required.to_vec();
+        lacking.retain(|it| is_optional(progress, it) && !is_for_other_learners(progress, it));
+
+        let unsolved = found.iter().filter(|it| !progress.is_done(&it.name));
+        let unsolved = Counts::from_iter(unsolved.map(|it| Outcome::without_pass(progress, it)));
+        Self {
+            done: found.len() - unsolved.total,
+            skipped: unsolved.total - unsolved.pending,
+            unsolved,
+            exercises: found.iter().map(|it| it.name.as_str()).collect(),
+            in_other_languages: lacking.iter().map(|it| it.name.as_str()).collect(),
+            other_languages: offered_in(&lacking),
+            ..Self::default()
+        }
+    }
+
+    /// Describes how far the learner is.
+    pub(crate) fn state(&self) -> String {
+        let (done, needed, written) = (self.done, self.needed, self.exercises.len());
+        let mut state = match &self.mocks {
+            _ if self.planned && written == 0 => "not available yet".to_string(),
+            _ if self.planned => format!("{done} of {needed} done, {written} available so far"),
+            Some(mocks) if needed == 0 => format!(
+                "{} of {}",
+                mocks.done,
+                text::count(mocks.needed, "mock interview")
+            ),
+            Some(mocks) => format!(
+                "{} of {}, {done} of {}",
+                mocks.done,
+                text::count(mocks.needed, "mock interview"),
+                text::count(needed, "exercise")
+            ),
+            None => format!("{done} of {needed} done"),
+        };
+        if self.in_plan {
+            state += " in your plan";
+        }
+        if self.is_capped {
+            state += " in your language";
+        }
+        if self.optional {
+            return format!("can't be met without {}", self.other_languages);
+        }
+        if let lacking @ 1.. = self.in_other_languages.len()
+            && needed > 0
+        {
+            state += &format!(", {lacking} more in {}", self.other_languages);
+        }
+        for exception in skills::exceptions(&self.unsolved) {
+            state += &format!(", {exception}");
+        }
+        state
+    }
+
+    pub(super) fn is_met(&self) -> bool {
+        let has_mocks = self.mocks.iter().all(|mocks| mocks.done >= mocks.needed);
+        !self.planned && has_mocks && self.done >= self.needed
+    }
+
+    /// Returns the command that starts the mock interview that the item still requires, if any.
+    pub(crate) fn mock_command(&self) -> Option<String> {
+        let mocks = self.mocks.as_ref().filter(|it| it.done < it.needed)?;
+        let command = format!("backlings mock design {}", mocks.design);
+        Some(invocation::command(&command).into_owned())
+    }
+
+    /// Formats the item with its status mark and counts.
+    pub(crate) fn text(&self, style: &Style) -> String {
+        let sign = style.sign(Mark::done_if(self.is_met()));
+        let state = style.paint(Tone::Dim, self.state());
+        format!("{sign} {}  {state}", self.line)
+    }
+}

@@ -1,0 +1,139 @@
+//! Draws skills and readiness metrics as a table, with a bar and the next step in each row.
+
+use backlings_base::text;
+use backlings_study::skills::{Counts, Next, Outcome};
+use backlings_ui::{Mark, Style, Tone, skills as words};
+
+use crate::page::Page;
+
+/// A page that is narrower than this gets shorter bars, and no counts.
+const MIN_WIDE_PAGE: usize = 70;
+const WIDE_BAR: usize = 10;
+const NARROW_BAR: usize = 5;
+/// The next step gets a line of its own instead of being cut to fewer columns than this.
+const MIN_NEXT_WIDTH: usize = 20;
+
+pub(crate) struct Row<'a> {
+    pub(crate) title: &'a str,
+    pub(crate) is_met: bool,
+    /// The bar and the count show how many of these were solved alone.
+    pub(crate) counts: Counts,
+    pub(crate) next: Option<&'a Next>,
+    /// What to show if there is no next step.
+    pub(crate) remark: String,
+}
+
+impl Row<'_> {
+    fn count(&self) -> String {
+        format!("{}/{}", self.counts.alone, self.counts.total)
+    }
+}
+
+/// The columns' widths.
+pub(crate) struct GoalTable {
+    is_wide: bool,
+    title_width: usize,
+    count_width: usize,
+}
+
+impl GoalTable {
+    pub(crate) fn new(page: &Page, rows: &[Row<'_>]) -> Self {
+        let titles = rows.iter().map(|row| text::width(row.title));
+        let counts = rows.iter().map(|row| row.count().len());
+        Self {
+            is_wide: page.width >= MIN_WIDE_PAGE,
+            title_width: titles.max().unwrap_or(0).min(page.width / 2),
+            count_width: counts.max().unwrap_or(0),
+        }
+    }
+
+    pub(crate) fn add_row(&self, page: &mut Page, row: &Row<'_>) {
+        let style = &page.style;
+        let sign = style.sign(Mark::done_if(row.is_met));
+        let title = text::pad(&style.cut(row.title, self.title_width), self.title_width);
+
+        let start = if self.is_wide {
+            let bar = bar(&row.counts, WIDE_BAR, style);
+            let count = text::pad_left(&row.count(), self.count_width);
+            format!("  {sign} {title}  {bar} {count}  ")
+        } else {
+            format!("{sign} {title} {} ", bar(&row.counts, NARROW_BAR, style))
+        };
+
+        let end = match row.next {
+            Some(next) if self.is_wide => format!("next: {}", words::next(next)),
+            Some(next) => words::next(next),
+            None => row.remark.clone(),
+        };
+        let room = page.width.saturating_sub(text::width(&start));
+        let may_be_cut = row.next.is_some() && room >= MIN_NEXT_WIDTH;
+        if may_be_cut || text::width(&end) <= room {
+            let line = start + &style.paint(Tone::Dim, style.cut(&end, room));
+            page.lines.push(line);
+        } else {
+            page.lines.push(start.trim_end().into());
+            page.painted(Tone::Dim, &end, self.indent());
+        }
+    }
+
+    /// Returns the indentation of the details below a row.
+    pub(crate) fn indent(&self) -> &'static str {
+        if self.is_wide { "      " } else { "    " }
+    }
+}
+
+/// Returns `cells` cells of a bar in the pattern of an outcome.
+pub(crate) fn pattern(outcome: Outcome, cells: usize, style: &Style) -> String {
+    let (mark, tone) = match outcome {
+        Outcome::Alone => (Mark::Full, Tone::Good),
+        Outcome::AfterSolution => (Mark::Half, Tone::Warn),
+        Outcome::Skipped | Outcome::Bypassed | Outcome::Unavailable => (Mark::Rule, Tone::Dim),
+        Outcome::Pending => (Mark::Empty, Tone::Dim),
+    };
+    style.paint(tone, style.mark(mark).repeat(cells))
+}
+
+fn bar(counts: &Counts, width: usize, style: &Style) -> String {
+    let left_out = counts.skipped + counts.bypassed + counts.unavailable;
+    let pending = if counts.total == 0 { 1 } else { counts.pending };
+    let segments = [
+        (Outcome::Alone, counts.alone),
+        (Outcome::AfterSolution, counts.after_solution),
+        (Outcome::Skipped, left_out),
+        (Outcome::Pending, pending),
+    ];
+
+    let cells = apportion(segments.map(|(_, count)| count), width);
+    let segments = segments.into_iter().zip(cells);
+    segments
+        .map(|((outcome, _), cells)| pattern(outcome, cells, style))
+        .collect()
+}
+
+/// Divides `width` cells in proportion to `counts`. A count above zero gets at least one, so that the
+/// bar hides nothing.
+fn apportion(counts: [usize; 4], width: usize) -> [usize; 4] {
+    let total: usize = counts.iter().sum();
+    let mut cells = counts.map(|count| usize::from(count > 0));
+
+    for _ in cells.iter().sum()..width {
+        let shortfall =
+            |index: &usize| (counts[*index] * width).saturating_sub(cells[*index] * total);
+        if let Some(index) = (0..counts.len()).max_by_key(shortfall) {
+            cells[index] += 1;
+        }
+    }
+    cells
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_bar_is_proportional_and_shows_even_a_single_exercise() {
+        assert_eq!(apportion([0, 0, 0, 7], 10), [0, 0, 0, 10]);
+        assert_eq!(apportion([6, 2, 0, 12], 10), [3, 1, 0, 6]);
+        assert_eq!(apportion([97, 1, 1, 1], 5), [2, 1, 1, 1]);
+    }
+}

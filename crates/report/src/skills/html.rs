@@ -1,0 +1,47 @@
+//! Renders the skills as a section of the progress page, whose style sheet it uses.
+
+use backlings_study::skills::{SkillProgress, Skills};
+use backlings_ui::html::escape;
+use backlings_ui::skills as words;
+
+use super::{heading, rule};
+
+pub(crate) fn section(skills: &Skills) -> String {
+    let heading = escape(&heading(skills));
+    let items: String = skills.items.iter().map(item).collect();
+    format!(
+        "<section aria-labelledby=\"skills\">\n<h2 id=\"skills\">{heading}</h2>\n\
+         <p><em>{}</em></p>\n{items}</section>\n",
+        escape(&rule())
+    )
+}
+
+fn item(skill: &SkillProgress) -> String {
+    let title = escape(&skill.title);
+    let alone = skill.counts.alone;
+    let total = skill.counts.total;
+    let state = match &skill.next {
+        Some(next) => format!("Next: <code>{}</code>", escape(&next.command)),
+        None => "Met.".into(),
+    };
+
+    let mut counts = Vec::new();
+    let mut lists = String::new();
+    for (outcome, count) in words::breakdown(&skill.counts) {
+        let exercises = skill.exercises.iter().filter(|it| it.outcome == outcome);
+        let names = Vec::from_iter(exercises.map(|it| escape(&it.exercise)));
+        lists += &format!("<li>{count}: {}</li>\n", names.join(", "));
+        counts.push(count);
+    }
+
+    format!(
+        "<div class=\"bar\"><strong class=\"name\">{title}</strong> \
+         <span class=\"count\">{alone} of {total}</span>\
+         <progress value=\"{alone}\" max=\"{total}\" \
+         aria-label=\"{title}: {alone} of {total} solved on your own\"></progress></div>\n\
+         <div>{} {state}</div>\n\
+         <details><summary><em>{}</em></summary>\n<ul>\n{lists}</ul></details>\n",
+        escape(&skill.goal),
+        counts.join(", ")
+    )
+}

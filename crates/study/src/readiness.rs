@@ -1,0 +1,86 @@
+//! Decides which exercises the guide's readiness metrics require of a learner.
+
+use backlings_course::{Course, Exercise, Metric};
+use backlings_progress::Progress;
+
+use super::is_optional;
+
+/// Returns the exercises that a metric requires, each one replaced by the substitute or the equivalent
+/// that applies to the learner. Those that remain outside their languages are included.
+pub fn requirements<'c>(
+    course: &'c Course,
+    progress: &Progress,
+    metric: &Metric,
+) -> Vec<&'c Exercise> {
+    let mut required: Vec<&Exercise> = Vec::new();
+    for name in &metric.requires {
+        // One exercise may stand in for several.
+        if let Some(exercise) = requirement(course, progress, metric, name)
+            && required.iter().all(|other| other.name != exercise.name)
+        {
+            required.push(exercise);
+        }
+    }
+    required
+}
+
+fn requirement<'c>(
+    course: &'c Course,
+    progress: &Progress,
+    metric: &Metric,
+    name: &str,
+) -> Option<&'c Exercise> {
+    let required = course.exercise(name)?;
+    let substitute = metric.substitutes.get(name);
+    let substitute = substitute.and_then(|name| course.exercise(name));
+    let equivalents = metric.equivalents.get(name).into_iter().flatten();
+    let equivalents = Vec::from_iter(equivalents.filter_map(|name| course.exercise(name)));
+
+    let own = [required].into_iter().chain(substitute);
+    let mut accepted = own.chain(equivalents.iter().copied());
+    if let Some(passed) = accepted.find(|it| progress.is_done(&it.name)) {
+        return Some(passed);
+    }
+
+    let chosen = match substitute {
+        Some(substitute) if is_optional(progress, required) => substitute,
+        _ => required,
+    };
+    if !progress.is_bypassed(&chosen.name) {
+        return Some(chosen);
+    }
+
+    let is_open = |it: &&Exercise| !is_optional(progress, it) && !progress.is_bypassed(&it.name);
+    equivalents.into_iter().find(is_open).or(Some(chosen))
+}
+
+#[cfg(test)]
+mod tests {
+    use backlings_course::Language;
+    use jiff::Timestamp;
+
+    use super::*;
+    use crate::fixture;
+
+    fn required(progress: &Progress, keys: &str) -> Vec<&'static str> {
+        let metric = toml::from_str(&format!("line = ''\nfilters = []\nshare = 1\n{keys}"));
+        let exercises = requirements(fixture::course(), progress, &metric.unwrap());
+        exercises.iter().map(|it| it.name.as_str()).collect()
+    }
+
+    #[test]
+    fn an_equivalent_replaces_a_stage_that_is_bypassed_or_once_it_has_passed() {
+        let keys = "requires = ['conduit_tokens']\n\
+                    equivalents.conduit_tokens = ['conduit_login', 'jwt_hs256']";
+        let mut progress = fixture::learner(&[Language::Rust]);
+        assert_eq!(required(&progress, keys), ["conduit_tokens"]);
+
+        let bypassed = ["conduit_login", "conduit_tokens"];
+        progress.bypassed.extend(bypassed.map(String::from));
+        assert_eq!(required(&progress, keys), ["jwt_hs256"]);
+
+        progress.bypassed.clear();
+        progress.pass("jwt_hs256", Timestamp::now(), "1");
+        assert_eq!(required(&progress, keys), ["jwt_hs256"]);
+    }
+}

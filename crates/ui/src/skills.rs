@@ -1,0 +1,80 @@
+//! Words for the learner's progress on their roadmap's skills, which reports and watch mode share.
+
+use backlings_base::text;
+use backlings_study::skills::{Action, Counts, Next, Outcome, Skills};
+
+use super::style::{Mark, Style};
+
+/// Returns one or two lines: how many skills are met, and the weakest one with its next step. Once all
+/// are met, it says what the learner didn't solve alone instead.
+pub fn summary(skills: &Skills, columns: usize, style: &Style) -> Vec<String> {
+    let met = format!("Skills: {} of {} met", skills.met, skills.total);
+    let mut parts = vec![met];
+
+    if let Some(weakest) = skills.weakest() {
+        let is_started = weakest.counts.pending < weakest.counts.total;
+        let label = if is_started { "weakest" } else { "not started" };
+        parts.push(format!("{label}: {}", weakest.title));
+        parts.extend(weakest.next.iter().map(|it| format!("next: {}", next(it))));
+    } else {
+        parts.extend(exceptions(&skills.counts()));
+    }
+
+    let separator = format!(" {} ", style.mark(Mark::Dot));
+    let joined = |count: usize| parts[..count].join(&separator);
+    let fitting = (1..=parts.len()).rfind(|count| text::width(&joined(*count)) <= columns);
+    let fitting = fitting.unwrap_or(1);
+
+    let mut lines = vec![joined(fitting)];
+    if fitting < parts.len() {
+        lines.push(format!("  {}", parts[fitting..].join(&separator)));
+    }
+    let cut = |line: &String| style.cut(line, columns).into_owned();
+    lines.iter().map(cut).collect()
+}
+
+/// Names the next step in a few words.
+pub fn next(next: &Next) -> String {
+    let exercise = &next.exercise;
+    match next.action {
+        Action::Solve => exercise.clone(),
+        Action::SolveSkipped => format!("{exercise} (skipped)"),
+        Action::Review => format!("review {exercise}"),
+        Action::Redo => format!("redo {exercise}"),
+        Action::Install => "install what is missing".into(),
+    }
+}
+
+/// Describes an outcome, in words that can follow a number.
+pub fn outcome(outcome: Outcome) -> &'static str {
+    match outcome {
+        Outcome::Alone => "solved on your own",
+        Outcome::AfterSolution => "solved after seeing the solution",
+        Outcome::Skipped => "skipped",
+        Outcome::Bypassed => "covered by starting code",
+        Outcome::Unavailable => "waiting for a server or a tool",
+        Outcome::Pending => "to do",
+    }
+}
+
+/// Returns the outcomes that occur, each with its count, as in "3 skipped".
+pub fn breakdown(counts: &Counts) -> Vec<(Outcome, String)> {
+    let all = [
+        (Outcome::Alone, counts.alone),
+        (Outcome::AfterSolution, counts.after_solution),
+        (Outcome::Skipped, counts.skipped),
+        (Outcome::Bypassed, counts.bypassed),
+        (Outcome::Unavailable, counts.unavailable),
+        (Outcome::Pending, counts.pending),
+    ];
+    let occurring = all.into_iter().filter(|(_, count)| *count > 0);
+    let described = occurring.map(|(kind, count)| (kind, format!("{count} {}", outcome(kind))));
+    described.collect()
+}
+
+/// Returns the [`breakdown`] of the exercises that are neither solved alone nor pending.
+pub fn exceptions(counts: &Counts) -> Vec<String> {
+    let mut parts = breakdown(counts);
+    parts.retain(|(outcome, _)| !matches!(outcome, Outcome::Alone | Outcome::Pending));
+    parts.into_iter().map(|(_, words)| words).collect()
+}
