@@ -36,7 +36,7 @@ pub fn left_out<'c>(
     plan: &InterviewPlan,
     guide: &Guide,
 ) -> Vec<LeftOut<'c>> {
-    let ranking = Ranking::of_plan(course, guide, plan, &progress.languages);
+    let ranking = Ranking::of_plan(course, guide, plan, progress);
     let mut rest: Vec<&Exercise> = course.exercises().iter().collect();
     rest.retain(|exercise| {
         let name = &exercise.name;

@@ -2,9 +2,9 @@
 //!
 //! [`rank`] orders the exercises by their value for the interview, [`select`] takes as many as fit
 //! the time and mixes them with mock interviews, [`order`] puts the basics first, and [`layout`]
-//! assigns them to days. The ranking doesn't depend on the learner's progress, so rebuilding a plan
-//! only changes its least valuable part. [`retry`] adds the problems that were failed in mock
-//! interviews.
+//! assigns them to days. The ranking starts with what the readiness metrics require, and otherwise
+//! doesn't depend on the learner's progress, so rebuilding a plan only changes its least valuable
+//! part. [`retry`] adds the problems that were failed in mock interviews.
 
 mod layout;
 mod left_out;

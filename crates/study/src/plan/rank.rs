@@ -9,10 +9,12 @@ use std::collections::{HashMap, HashSet};
 use backlings_course::{
     Course, Difficulty, Exercise, Guide, Language, Level, PlanGuide, Section, Syllabus,
 };
-use backlings_progress::{InterviewPlan, Languages, TaskKind};
+use backlings_progress::{InterviewPlan, Languages, Progress, TaskKind};
 
 use crate::inclusion::{is_chapter_for, teaches_its_language};
 use crate::problem_language;
+use crate::readiness::requirements;
+
 /// The factor for essential sections and exercises.
 const ESSENTIAL: f64 = 4.0;
 /// The factor for the last of the classics. It rises to twice that for the first one.
@@ -35,7 +37,7 @@ pub struct Ranking<'c> {
     /// The SQL exercises, in teaching order.
     pub sql: Vec<&'c Exercise>,
     pub behavioral: Vec<&'c Exercise>,
-    /// The sections whose chapters are read on their own, because no ranked exercise leads to them.
+    /// The essential sections, whose chapters are read even if there is no time for their exercises.
     pub reading: Vec<&'c Section>,
     /// The chapters that aren't essential, for a plan with time to spare.
     pub further_reading: Vec<&'c Section>,
@@ -44,16 +46,43 @@ pub struct Ranking<'c> {
 }
 
 impl<'c> Ranking<'c> {
-    /// Ranks the exercises for a learner's plan.
+    /// Ranks the exercises for a learner's plan. The [required](required_exercises) ones come first.
     pub(super) fn of_plan(
         course: &'c Course,
         guide: &Guide,
         plan: &InterviewPlan,
-        learner: &Languages,
+        progress: &Progress,
     ) -> Self {
-        let (company, languages) = (plan.company.as_deref(), learner.for_interviews());
-        rank(course, guide, plan.level, company, learner, languages)
+        let company = plan.company.as_deref();
+        let learner = &progress.languages;
+        let languages = learner.for_interviews();
+        let mut ranking = rank(course, guide, plan.level, company, learner, languages);
+
+        let required = required_exercises(course, guide, plan.level, progress);
+        for list in [
+            &mut ranking.coding,
+            &mut ranking.design,
+            &mut ranking.sql,
+            &mut ranking.behavioral,
+        ] {
+            list.sort_by_key(|exercise| !required.contains(exercise.name.as_str()));
+        }
+        ranking
     }
+}
+
+/// Returns the names of the exercises that the readiness metrics require of the learner, except those
+/// whose subject is first taught above `level`.
+pub(super) fn required_exercises<'c>(
+    course: &'c Course,
+    guide: &Guide,
+    level: Level,
+    progress: &Progress,
+) -> HashSet<&'c str> {
+    let metrics = guide.metrics.iter();
+    let required = metrics.flat_map(|metric| requirements(course, progress, metric));
+    let at_level = required.filter(|exercise| !is_advanced(course, exercise, level));
+    at_level.map(|exercise| exercise.name.as_str()).collect()
 }
 
 struct Candidate<'c> {
@@ -133,10 +162,9 @@ pub fn rank<'c>(
         coding_fit(level, exercise.difficulty) * factor(is_second, SECOND_LANGUAGE)
     });
     let design_candidates = candidates(&design, &|exercise| {
-        let is_advanced = first_taught(course, exercise).is_some_and(|taught| taught > level);
         let is_emphasized = company_topics.contains(&course.topic(exercise).id);
         design_fit(exercise.difficulty)
-            * factor(is_advanced, ADVANCED)
+            * factor(is_advanced(course, exercise, level), ADVANCED)
             * factor(is_emphasized, EMPHASIZED)
             * factor(!is_essential(course, &design, exercise), SUPPLEMENTARY)
     });
@@ -161,10 +189,7 @@ pub fn rank<'c>(
     }
     let essential = design.sections.iter().filter_map(|id| course.section(id));
     let mut sections: Vec<&Section> = essential.map(|(_, section)| section).collect();
-    if has_design_exercises {
-        let is_ranked = |name: &String| ranking.design.iter().any(|it| it.name == *name);
-        sections.retain(|section| !section.exercises().any(is_ranked));
-    } else {
+    if !has_design_exercises {
         sections.extend(ranking.design.iter().filter_map(|it| course.section_of(it)));
         sections.retain(|section| is_chapter_for(section, languages));
     }
@@ -301,6 +326,10 @@ fn design_fit(difficulty: Difficulty) -> f64 {
         Difficulty::Medium => 0.7,
         Difficulty::Hard => 0.6,
     }
+}
+
+fn is_advanced(course: &Course, exercise: &Exercise, level: Level) -> bool {
+    first_taught(course, exercise).is_some_and(|taught| taught > level)
 }
 
 /// Returns the lowest level whose roadmap includes the exercise's section.

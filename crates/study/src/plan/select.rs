@@ -9,6 +9,7 @@ use backlings_course::{Exercise, Level};
 use backlings_progress::{InterviewPlan, Task, TaskKind};
 
 use super::order::teaching_order;
+use super::rank::required_exercises;
 use super::{Planner, Ranking};
 use crate::problem_language;
 
@@ -22,6 +23,8 @@ const SHEET_MINUTES: u32 = 30;
 /// the rest.
 const SHEET_PERCENT: u32 = 20;
 const EXERCISE_PERCENT: u32 = 40;
+/// The share of the free design time that required exercises get ahead of chapters and capacity sheets.
+const REQUIRED_PERCENT: u32 = 50;
 /// The largest share of the plan for behavioral stories.
 const MAX_BEHAVIORAL_PERCENT: u32 = 25;
 /// The largest share of the plan for the rounds besides coding and system design, such as API design.
@@ -52,7 +55,7 @@ pub(super) fn select(
 ) -> Vec<Task> {
     let Planner { course, guide, .. } = planner;
     let language = planner.progress.languages.base();
-    let ranking = Ranking::of_plan(course, guide, plan, &planner.progress.languages);
+    let ranking = Ranking::of_plan(course, guide, plan, planner.progress);
     let exercises = course.exercises().iter();
     let started = exercises.filter(|exercise| planner.progress.is_done(&exercise.name));
     let sections = started.filter_map(|exercise| course.section_of(exercise));
@@ -99,16 +102,22 @@ pub(super) fn select(
     let design = shared * (100 - selection.coding_percent()) / 100;
     let (exercises, mut sheets) = (names(&ranking.design), Vec::new());
     let sections = ranking.reading.iter().chain(&ranking.further_reading);
-    let chapters = Vec::from_iter(sections.map(|section| section.id.as_str()));
+    let mut chapters = Vec::from_iter(sections.map(|section| section.id.as_str()));
     let essential = &chapters[..ranking.reading.len()];
-    let mut for_reading = design;
+
+    let required = required_exercises(course, guide, plan.level, planner.progress);
+    let required = Vec::from_iter(exercises.iter().copied().filter(|it| required.contains(it)));
+    let free = design.saturating_sub(selection.spent_on_design());
+    let for_required = selection.spent(TaskKind::Design) + free * REQUIRED_PERCENT / 100;
+    selection.fill(TaskKind::Design, &required, for_required);
+
     if !language.has_design_exercises() {
         sheets = sheet_order(planner, plan);
         let share = |percent: u32| design * percent / 100;
         selection.fill(TaskKind::CapacitySheet, &sheets, share(SHEET_PERCENT));
         selection.fill(TaskKind::Design, &exercises, share(EXERCISE_PERCENT));
-        for_reading = selection.design_limit(TaskKind::Reading, design);
     }
+    let for_reading = selection.design_limit(TaskKind::Reading, design);
     selection.fill(TaskKind::Reading, essential, for_reading);
     let for_exercises = selection.design_limit(TaskKind::Design, design);
     selection.fill(TaskKind::Design, &exercises, for_exercises);
@@ -129,12 +138,12 @@ pub(super) fn select(
     placed.extend(selection.place(TaskKind::Coding, &practical, (0.3, 1.0)));
     placed.extend(selection.place(TaskKind::Design, &ranking.design, (0.0, 0.95)));
     placed.extend(selection.spread(TaskKind::Design, &sql, (0.25, 0.9)));
-    // Design exercises teach the basics, so the few other chapters can wait.
-    let reading_from = if language.has_design_exercises() {
-        0.5
-    } else {
-        0.0
-    };
+    // Design exercises bring their own chapters and teach the basics, so the other chapters can wait.
+    let mut reading_from = 0.0;
+    if language.has_design_exercises() {
+        reading_from = 0.3;
+        chapters.retain(|id| !selection.has_exercise_in(id));
+    }
     placed.extend(selection.spread(TaskKind::Reading, &chapters, (reading_from, 0.9)));
     placed.extend(selection.spread(TaskKind::CapacitySheet, &sheets, (0.2, 0.9)));
     // Stories come early, which leaves time to rehearse them.
@@ -225,6 +234,13 @@ impl Selection<'_> {
     fn spent(&self, kind: TaskKind) -> u32 {
         let tasks = self.all().filter(|task| task.kind == kind);
         tasks.map(|task| task.minutes).sum()
+    }
+
+    fn has_exercise_in(&self, section: &str) -> bool {
+        let course = self.planner.course;
+        let names = self.tasks.iter().filter_map(Task::exercise);
+        let mut sections = names.filter_map(|name| course.section_of(course.exercise(name)?));
+        sections.any(|it| it.id == section)
     }
 
     fn spent_on_design(&self) -> u32 {

@@ -8,7 +8,8 @@ use jiff::ToSpan;
 use jiff::civil::{Date, date};
 use jiff::tz::TimeZone;
 
-use super::Planner;
+use super::rank::required_exercises;
+use super::{Planner, Reason, left_out};
 use crate::fixture::{self, GUIDE};
 
 const START: Date = date(2026, 3, 2);
@@ -325,6 +326,51 @@ fn a_plan_has_coding_mocks_only_if_the_learner_has_coding_problems() {
         assert_eq!(plan.includes("island_count"), has_problems);
         for exercise in plan.exercises().filter_map(|it| course.exercise(it)) {
             assert!(exercise.pick_version(&[Language::Go]).is_some());
+        }
+    }
+}
+
+#[test]
+fn a_plan_drops_no_required_exercise_in_favor_of_one_that_is_not() {
+    let guide = GUIDE.plan.as_ref().unwrap();
+    // SQL and the other rounds have their own shares of the time.
+    let own_share = Vec::from_iter(guide.sql.values().chain(&guide.design.rounds).flatten());
+
+    for language in Language::FOR_EXERCISES {
+        let learner = Learner::writing(language);
+        let Learner { course, progress } = &learner;
+        for level in Level::ALL {
+            let required = required_exercises(course, &GUIDE, level, progress);
+            for days in [14, 56] {
+                let plan = learner.plan(days, 10, level, "google");
+                let mut groups = left_out(course, progress, &plan, &GUIDE);
+                groups.retain(|group| group.reason == Reason::NoTime);
+                let mut dropped = groups.iter().flat_map(|group| &group.exercises);
+                let dropped = dropped.find(|it| required.contains(it.name.as_str()));
+
+                let design = plan.tasks.iter().filter(|it| it.kind == TaskKind::Design);
+                let mut design = design.filter_map(|task| task.name.as_ref());
+                let other = design.find(|it| !required.contains(&***it) && !own_share.contains(it));
+
+                let both = dropped.map(|it| &it.name).zip(other);
+                assert_eq!(both, None, "{language}, {level:?}, {days} days");
+            }
+        }
+    }
+}
+
+#[test]
+fn eight_weeks_have_the_required_design_exercises_and_every_essential_chapter() {
+    let guide = GUIDE.plan.as_ref().unwrap();
+    for language in Language::FOR_EXERCISES {
+        let plan = Learner::writing(language).plan(56, 10, Level::Mid, "meta");
+        for name in ["cache_aside_ttl", "hash_ring_virtual_nodes"] {
+            assert!(plan.includes(name), "{language}: {name}");
+        }
+
+        let read = Vec::from_iter(plan.tasks.iter().flat_map(|task| &task.chapters));
+        for section in &guide.design.sections {
+            assert!(read.contains(&section), "{language}: {section}");
         }
     }
 }
