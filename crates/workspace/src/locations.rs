@@ -110,7 +110,7 @@ fn is_unnumbered_step(line: &str) -> bool {
 }
 
 /// Returns the `path:line` of the learner's function that a test called with `input`. That is the
-/// last one that `input` names, or else the only one that the stub left to write.
+/// only one that the stub left to write, or else the one that `input` names.
 fn called_function(
     course: &Course,
     exercise: &Exercise,
@@ -133,13 +133,32 @@ fn called_function(
     functions.dedup();
     let function = match functions[..] {
         [only] => only,
-        _ => input
-            .rsplit(is_word_break)
-            .find(|word| functions.contains(word))?,
+        _ => named_function(input, &functions)?,
     };
-    let answer = answer.text();
-    let line = find_line(&answer, |line| defined_function(line) == Some(function))?;
+
+    let line = only_definition(&answer.text(), function)?;
     Some(format!("{path}:{line}"))
+}
+
+/// Returns the last of `functions` that `input` calls, or else the last one that it mentions. An
+/// argument's type can have a function's name, as in `Handle(Send{})`.
+fn named_function<'f>(input: &str, functions: &[&'f str]) -> Option<&'f str> {
+    let find = |word: &str| functions.iter().copied().find(|name| *name == word);
+
+    let mut before_parentheses = input.rsplit('(').skip(1);
+    let called = before_parentheses.find_map(|text| find(text.rsplit(is_word_break).next()?));
+    called.or_else(|| input.rsplit(is_word_break).find_map(find))
+}
+
+/// Returns the line that defines a function, unless several types have a method of that name.
+fn only_definition(code: &str, function: &str) -> Option<usize> {
+    let mut definitions = code
+        .lines()
+        .zip(1..)
+        .filter(|(line, _)| defined_function(line) == Some(function));
+
+    let (_, number) = definitions.next()?;
+    definitions.next().is_none().then_some(number)
 }
 
 /// Returns the name of the function whose definition starts on this line.
@@ -157,4 +176,27 @@ fn defined_function(line: &str) -> Option<&str> {
 
 fn find_line(text: &str, matches: impl Fn(&str) -> bool) -> Option<usize> {
     text.lines().position(matches).map(|index| index + 1)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_call_takes_precedence_over_a_type_of_the_same_name() {
+        let named = |input| named_function(input, &["Handle", "Send"]);
+
+        assert_eq!(named("from Handle(0, Send{ID:0})"), Some("Handle"));
+        assert_eq!(named("Handle(0), then Send(1)"), Some("Send"));
+        assert_eq!(named("after Send"), Some("Send"));
+    }
+
+    #[test]
+    fn a_method_that_two_types_have_gets_no_location() {
+        let code =
+            "func (s *Server) Handle() {}\nfunc (p *Phone) Send() {}\nfunc (p *Phone) Handle() {}";
+
+        assert_eq!(only_definition(code, "Send"), Some(2));
+        assert_eq!(only_definition(code, "Handle"), None);
+    }
 }

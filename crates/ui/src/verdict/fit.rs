@@ -106,18 +106,25 @@ pub(super) fn first_block_rows(verdict: &Verdict, format: Format<'_>) -> (usize,
 
 /// Counts the blocks that didn't fit.
 fn describe(blocks: &[Block<'_>]) -> impl Iterator<Item = String> {
-    let (mut errors, mut tests, mut warnings, mut output) = (0, 0, 0, None);
+    let mut errors = 0;
+    let mut tests = 0;
+    let mut blocked_tests = 0;
+    let mut warnings = 0;
+    let mut output = None;
     for block in blocks {
         match block {
             Block::Error(_) => errors += 1,
+            Block::Failures(group) if group[0].is_todo() => blocked_tests += group.len(),
             Block::Failures(group) => tests += group.len(),
             Block::Warning(_) => warnings += 1,
             Block::Printed(_) | Block::Output => output = Some("test output".into()),
         }
     }
+
     let counts = [
         (errors, "more error"),
         (tests, "more failed test"),
+        (blocked_tests, "blocked test"),
         (warnings, "more warning"),
     ];
     let counts = counts.into_iter().filter(|(number, _)| *number > 0);
