@@ -277,7 +277,7 @@ fn an_unimplemented_step_is_shown_once_with_its_tests() {
     ");
     let whole = plain(&verdict, Viewport::UNBOUNDED);
     assert!(whole.contains("b_comes_then"), "{whole}");
-    assert!(plain(&verdict, viewport(50, 9)).contains("3 more failed tests"));
+    assert!(plain(&verdict, viewport(50, 9)).contains("3 blocked tests"));
 }
 
 #[test]
