@@ -79,8 +79,12 @@ pub fn critique(problem: &DesignProblem, dir: &Path) -> anyhow::Result<String> {
         sheet => Some(sheet.with_context(|| format!("cannot read {SHEET}"))?),
     };
     if let Some(sheet) = sheet {
+        // The learner's own comments stay, because they may explain the numbers.
+        let blank = problem.blank_sheet().unwrap_or_default();
+        let is_instruction =
+            |line: &str| line.starts_with('#') && blank.lines().any(|it| it == line);
         let entries = sheet.trim_start_matches('\u{feff}').lines();
-        let entries = entries.filter(|line| !line.starts_with('#') && !line.trim().is_empty());
+        let entries = entries.filter(|line| !is_instruction(line) && !line.trim().is_empty());
         let entries: Vec<&str> = entries.collect();
         text += &format!("\n## Capacity sheet\n\n{}", quoted(&entries.join("\n")));
     }

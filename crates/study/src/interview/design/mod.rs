@@ -1,5 +1,6 @@
 //! The material for a mock design interview: its prompts, workload, rubric and model answer.
 
+mod calculation;
 mod check;
 mod component;
 pub mod documents;

@@ -12,6 +12,9 @@ const STOP_WORDS: &str = "the and for that this with from into than then when wh
     where whether how why its are can not don doesn has have each one two more they their them \
     you your use uses says notes describes defines explains way but all any also only";
 
+/// The last line of a step's template.
+pub(super) const ANSWER_HEADING: &str = "## Your answer";
+
 /// What the learner wrote in one step.
 pub struct Answer {
     /// The title of the step.
@@ -20,22 +23,18 @@ pub struct Answer {
 }
 
 impl Answer {
-    /// Keeps the lines of `file` that aren't in `template`.
+    /// Keeps the lines of `file` that aren't in `template`, and everything below the
+    /// [`ANSWER_HEADING`], where the learner may repeat a question.
     pub fn new(step: &str, file: &str, template: &str) -> Self {
         let given: HashSet<&str> = template.lines().map(str::trim).collect();
-        let lines = file
-            .trim_start_matches('\u{feff}')
-            .lines()
-            .map(str::trim_end);
-        let mut lines: Vec<&str> = lines
-            .map(|line| {
-                if given.contains(line.trim()) {
-                    ""
-                } else {
-                    line
-                }
-            })
-            .collect();
+        let mut lines = Vec::new();
+        let mut is_below_heading = false;
+        for line in file.trim_start_matches('\u{feff}').lines() {
+            let is_own = is_below_heading || !given.contains(line.trim());
+            lines.push(if is_own { line.trim_end() } else { "" });
+            is_below_heading |= line.trim() == ANSWER_HEADING;
+        }
+
         lines.dedup_by(|one, two| one.is_empty() && two.is_empty());
         Self {
             step: step.into(),

@@ -7,6 +7,7 @@ use std::path::Path;
 use backlings_base::text;
 use backlings_course::{Course, Design, Scope, Step, unknown};
 
+use super::passages::ANSWER_HEADING;
 use crate::interview::{Answer, Material, SHEET};
 
 /// The width of the text in generated Markdown files.
@@ -65,19 +66,21 @@ impl DesignProblem {
         let steps = steps
             .enumerate()
             .map(|(index, step)| (step_file(index, step), self.template(step)));
-        let sheet = self.material.iter().filter(|_| has_sheet).map(|material| {
-            let workload = &material.workload;
-            (
-                SHEET.into(),
-                workload.blank_sheet(&self.design.title, "backlings mock check"),
-            )
-        });
-        steps.chain(sheet).collect()
+        let mut files: Vec<_> = steps.collect();
+        if has_sheet {
+            files.extend(self.blank_sheet().map(|sheet| (SHEET.into(), sheet)));
+        }
+        files
+    }
+
+    pub(super) fn blank_sheet(&self) -> Option<String> {
+        let workload = &self.material.as_ref()?.workload;
+        Some(workload.blank_sheet(&self.design.title, "backlings mock check"))
     }
 
     fn template(&self, step: &Step) -> String {
         format!(
-            "# {}: {}\n\n{}\n\nYou have {}.{}\n\n{}\n## Your answer\n\n",
+            "# {}: {}\n\n{}\n\nYou have {}.{}\n\n{}\n{ANSWER_HEADING}\n\n",
             self.design.title,
             step.title,
             self.task(),

@@ -2,14 +2,20 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use backlings_base::text::first_few;
 use backlings_course::{did_you_mean, escape_controls};
 
+use super::calculation::evaluate;
 use super::component::Component;
 use super::units::Measure;
 use super::workload::Workload;
 
 /// The words that may start a path without being components.
 const CLIENTS: [&str; 5] = ["client", "clients", "user", "users", "browser"];
+/// The number of invalid flows to report. Each one is compared with every component for a suggestion.
+const MAX_INVALID_FLOWS: usize = 20;
+/// The number of components that an error lists in full.
+const MAX_LISTED: usize = 30;
 
 /// A section of the sheet.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -60,7 +66,14 @@ impl Sheet {
             .filter(|entry| entry.section == Section::Components)
             .map(|entry| entry.name.as_str())
             .collect();
+        let mut invalid_flows = 0;
         for entry in &entries {
+            if invalid_flows == MAX_INVALID_FLOWS {
+                let message = "too many flows are invalid, so the rest weren't read";
+                sheet.report(entry.line, Some(entry.section), message);
+                break;
+            }
+
             let added = match entry.section {
                 Section::Estimates => sheet.add_estimate(entry, workload),
                 Section::Components => Component::parse(&entry.name, &entry.value.to_lowercase())
@@ -69,11 +82,12 @@ impl Sheet {
             };
             if let Err(message) = added {
                 sheet.report(entry.line, Some(entry.section), &message);
+                invalid_flows += usize::from(entry.section == Section::Flows);
             }
         }
         for entry in &entries {
             if let Some(note) = sheet.ignored_part(entry, workload) {
-                sheet.notes.push(format!("Line {}: {note}", entry.line));
+                sheet.note(entry.line, &note);
             }
         }
         sheet.errors.sort_by_key(|error| error.line);
@@ -102,6 +116,11 @@ impl Sheet {
         }
     }
 
+    fn note(&mut self, line: usize, note: &str) {
+        let note = escape_controls(note);
+        self.notes.push(format!("Line {line}: {note}"));
+    }
+
     fn report(&mut self, line: usize, section: Option<Section>, message: &str) {
         self.errors.push(LineError {
             line,
@@ -116,7 +135,17 @@ impl Sheet {
         let mut seen = BTreeSet::new();
         let mut current = None;
         for (content, line) in text.trim_start_matches('\u{feff}').lines().zip(1..) {
-            let content = content.split(['#', ';']).next().unwrap_or_default().trim();
+            let (content, comment) =
+                content.split_at(content.find(['#', ';']).unwrap_or(content.len()));
+            if may_continue_entry(content, comment) {
+                let comment = comment.trim_end();
+                self.note(
+                    line,
+                    &format!("`{comment:.60}` is a comment, so it doesn't count."),
+                );
+            }
+
+            let content = content.trim();
             match content.to_lowercase().as_str() {
                 "" => {}
                 "[estimates]" => current = Some(Section::Estimates),
@@ -140,17 +169,35 @@ impl Sheet {
 
     fn add_estimate(&mut self, entry: &Entry<'_>, workload: &Workload) -> Result<(), String> {
         let estimates = workload.estimates();
-        let Some(estimate) = estimates.iter().find(|each| each.name == entry.name) else {
-            let rate = Measure::Qps.parse(entry.value);
-            let rate = rate.filter(|_| entry.name.ends_with("_qps"));
-            self.estimates.insert(entry.name.clone(), rate);
-            return Ok(());
+        let asked = estimates.iter().find(|each| each.name == entry.name);
+        self.estimates.insert(entry.name.clone(), None);
+        let measure = match asked {
+            Some(estimate) => estimate.measure,
+            None if entry.name.ends_with("_qps") => Measure::Qps,
+            None => return Ok(()),
         };
-        let measure = estimate.measure;
-        let value = measure.parse(entry.value);
-        self.estimates.insert(entry.name.clone(), value);
-        let error = || format!("expected {}, found `{}`", measure.expected(), entry.value);
-        value.map(drop).ok_or_else(error)
+
+        match evaluate(entry.value, measure) {
+            Ok(evaluated) => {
+                self.estimates
+                    .insert(entry.name.clone(), Some(evaluated.value));
+                for note in evaluated.notes {
+                    self.note(entry.line, &note);
+                }
+            }
+            Err(cause) if asked.is_some() => {
+                let expected = measure.expected();
+                return Err(format!(
+                    "expected {expected}, found `{:.60}`: {cause}",
+                    entry.value
+                ));
+            }
+            Err(cause) => self.note(
+                entry.line,
+                &format!("`{}` has no value, because {cause}.", entry.name),
+            ),
+        }
+        Ok(())
     }
 
     fn add_path(&mut self, entry: &Entry<'_>, components: &[&str]) -> Result<(), String> {
@@ -162,7 +209,13 @@ impl Sheet {
             .skip_while(|name| CLIENTS.contains(name) && !components.contains(name))
             .map(|name| position(name, components))
             .collect::<Result<Vec<_>, _>>()?;
-        if !path.is_empty() {
+        if path.is_empty() {
+            let note = format!(
+                "`{}` is ignored, because its path has no component.",
+                entry.name
+            );
+            self.note(entry.line, &note);
+        } else {
             self.paths.insert(entry.name.clone(), path);
         }
         Ok(())
@@ -189,12 +242,35 @@ impl<'a> Entry<'a> {
     }
 }
 
+/// Returns whether a comment may have been meant as part of the entry before it, as in
+/// `shards=4; replicas=3` or `db#2`.
+fn may_continue_entry(entry: &str, comment: &str) -> bool {
+    if !entry.contains('=') {
+        return false;
+    }
+
+    match comment.strip_prefix(';') {
+        Some(text) => {
+            let is_attached = !entry.ends_with(char::is_whitespace) && !text.trim().is_empty();
+            is_attached || text.contains(['=', '>', '→', '*'])
+        }
+        None => !comment.is_empty() && !entry.ends_with(char::is_whitespace),
+    }
+}
+
 /// Finds a component by name, or suggests what the learner may have meant.
 fn position(name: &str, known: &[&str]) -> Result<usize, String> {
     let found = known.iter().position(|each| *each == name);
     found.ok_or_else(|| match did_you_mean(name, known.iter().copied()) {
         Some(similar) => format!("unknown component `{name}`; did you mean `{similar}`?"),
         None if known.is_empty() => format!("unknown component `{name}`; none are defined"),
+        None if known.len() > MAX_LISTED => {
+            let names = Vec::from_iter(known.iter().map(ToString::to_string));
+            format!(
+                "unknown component `{name}`; use one of {}",
+                first_few(&names)
+            )
+        }
         None => format!(
             "unknown component `{name}`; use one of {}",
             known.join(", ")

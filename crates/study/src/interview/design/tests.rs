@@ -5,7 +5,7 @@ use std::path::Path;
 
 use backlings_course::Scope;
 
-use super::{Material, Report, Workload};
+use super::{Answer, DesignProblem, Material, Report, SHEET, Workload, documents};
 use crate::fixture::{GUIDE, course};
 
 /// At peak, there are 2,000 writes and 20,000 reads per second. The notes take 3 TB.
@@ -141,6 +141,8 @@ fn a_sheet_can_be_written_in_many_ways() {
         GOOD.replace("2k", "~2,400/s").replace("2 MB/s", "16Mbps"),
         GOOD.replace("3 TB", "3e3gb").replace("80%", "0.8"),
         GOOD.replace("2k", "2k requests/s"),
+        GOOD.replace("2k", "20 (writes) * 100"),
+        GOOD.replace("2k", "0.17B / (24 * 3600)"),
         GOOD.replace("2k", "20*100")
             .replace("= database", "= Postgres")
             .replace("= lb", "= client -> lb"),
@@ -149,6 +151,53 @@ fn a_sheet_can_be_written_in_many_ways() {
     ] {
         assert_passes(&check(&text), &text);
     }
+}
+
+#[test]
+fn whatever_has_no_effect_gets_a_note() {
+    assert_eq!(check(GOOD).notes, [""; 0]);
+    for (from, to, expected) in [
+        ("2k", "20 (x 100)", "Line 2: `(x 100)`"),
+        (
+            "shards=2 replicas=2",
+            "shards=2; replicas=2",
+            "`; replicas=2`",
+        ),
+        ("hot -> db", "hot -> db#2", "`#2`"),
+        ("[flows]", "[flows]\nstats = client", "`stats` is ignored"),
+        ("3 TB", "3 TB\nstats_qps = 5k/day", "`k/day`"),
+    ] {
+        let notes = check(&GOOD.replacen(from, to, 1)).notes.concat();
+        assert!(notes.contains(expected), "{to}: {notes}");
+    }
+}
+
+#[test]
+fn thousands_of_invalid_flows_make_a_short_report() {
+    let components = String::from_iter((0..2000).map(|it| format!("c{it} = db\n")));
+    let flows = String::from_iter((0..2000).map(|it| format!("f{it} = unknown\n")));
+    let report = check(&format!("[components]\n{components}[flows]\n{flows}"));
+    assert_finds(&report, "too many flows");
+    assert!(findings(&report).len() < 5000);
+}
+
+#[test]
+fn an_answer_may_repeat_a_question() {
+    let template = "# Title\n\n- Why?\n\n## Your answer\n\n";
+    let answer = Answer::new("Step", &format!("{template}- Why?\n  Because.\n"), template);
+    assert_eq!(answer.text, "- Why?\n  Because.");
+}
+
+#[test]
+fn an_answer_to_critique_keeps_the_learners_comments() {
+    let problem = DesignProblem::load(course(), "url_shortener").unwrap();
+    let dir = tempfile::tempdir().unwrap();
+    let sheet = problem.blank_sheet().unwrap() + "# Reads dominate.\n";
+    fs::write(dir.path().join(SHEET), sheet).unwrap();
+
+    let critique = documents::critique(&problem, dir.path()).unwrap();
+    assert!(critique.contains("# Reads dominate."), "{critique}");
+    assert!(!critique.contains("# One line per component"), "{critique}");
 }
 
 #[test]

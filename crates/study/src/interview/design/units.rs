@@ -1,4 +1,4 @@
-//! Parses and formats request rates, sizes and bandwidths.
+//! Parses and formats the numbers and units of request rates, sizes and bandwidths.
 
 use serde::Deserialize;
 
@@ -18,11 +18,13 @@ const FILLERS: [&str; 8] = [
 ];
 /// The ways to write "per second", without spaces.
 const PER_SECOND: [&str; 6] = ["/s", "/sec", "/second", "persec", "persecond", "ps"];
+/// The symbols for powers of 1,024, from 1,024 upward.
+const BINARY_MULTIPLES: [&str; 6] = ["ki", "mi", "gi", "ti", "pi", "ei"];
 /// The words for powers of 1,000, from 1,000 upward.
 const MULTIPLES: [&[&str]; 6] = [
     &["k", "kilo", "thousand"],
     &["m", "mega", "million"],
-    &["g", "giga", "billion"],
+    &["g", "giga", "billion", "bn"],
     &["t", "tera", "trillion"],
     &["p", "peta"],
     &["e", "exa"],
@@ -49,77 +51,13 @@ impl Measure {
         }
     }
 
-    /// Describes the values that [`Self::parse`] accepts.
+    /// Describes the values that an estimate can have.
     pub(super) fn expected(self) -> &'static str {
         match self {
             Self::Qps => "a number such as 800, 12k or 1.5M requests/s",
             Self::Storage => "a size with a unit, such as 40 GB or 2.5 PB",
             Self::Bandwidth => "a rate with a unit, such as 300 MB/s or 8 Gbps",
         }
-    }
-
-    /// Parses an estimate into requests per second, bytes, or bytes per second.
-    pub(super) fn parse(self, text: &str) -> Option<f64> {
-        // Only the result of a calculation counts, and not a remark after it.
-        let text = text.rsplit(['=', '≈']).next()?.split('(').next()?;
-        self.parse_quantity(text)
-            .or_else(|| self.parse_product(text))
-    }
-
-    /// Evaluates a calculation such as "2M * 3 / 86,400" or "500 bytes * 1B". One factor has the unit.
-    fn parse_product(self, text: &str) -> Option<f64> {
-        const MAX_LENGTH: usize = 200;
-        if text.len() > MAX_LENGTH {
-            return None;
-        }
-        let text = text.replace('×', "*").replace(" x ", "*");
-        // The slash in "MB/s" isn't a division.
-        let starts_number = |rest: &str| {
-            rest.trim_start()
-                .starts_with(|it: char| it.is_ascii_digit())
-        };
-        let mut operators = text.rmatch_indices(['*', '/']);
-        let (at, operator) = operators.find(|(at, _)| starts_number(&text[at + 1..]))?;
-        let (left, right) = (&text[..at], &text[at + 1..]);
-        let number = Self::Qps.parse_quantity(right);
-        let value = match (operator, self.parse(left).zip(number)) {
-            ("/", operands) => operands.map(|(left, right)| left / right)?,
-            (_, Some((left, right))) => left * right,
-            (_, None) if self == Self::Qps => return None,
-            (_, None) => self.parse_quantity(right)? * Self::Qps.parse(left)?,
-        };
-        value.is_finite().then_some(value)
-    }
-
-    fn parse_quantity(self, text: &str) -> Option<f64> {
-        let words = text.split_whitespace();
-        let words = words.filter(|word| !FILLERS.contains(&word.to_lowercase().as_str()));
-        let (number, unit) = split_number(&words.collect::<String>())?;
-        let lower = unit.to_lowercase();
-        let per_second = PER_SECOND.iter().find_map(|end| lower.strip_suffix(end));
-        let factor = match self {
-            Self::Qps => requests(per_second.unwrap_or(&lower))?,
-            Self::Storage => bytes(&lower)?,
-            Self::Bandwidth => {
-                let amount = per_second?;
-                // "Gb/s" means gigabits, but "gb/s" is someone typing in a hurry. "GBPS" and
-                // "gbps" mean gigabits too, and only "GBps" means gigabytes.
-                let is_bits = if lower.ends_with("bps") {
-                    !unit.ends_with("Bps")
-                } else {
-                    unit != lower && unit.get(..amount.len())?.ends_with('b')
-                };
-                match ["bits", "bit"]
-                    .iter()
-                    .find_map(|end| amount.strip_suffix(end))
-                {
-                    Some(prefix) => scale(prefix)? / 8.0,
-                    None if is_bits => bytes(amount)? / 8.0,
-                    None => bytes(amount)?,
-                }
-            }
-        };
-        Some(number * factor)
     }
 
     pub(super) fn format(self, value: f64) -> String {
@@ -131,36 +69,134 @@ impl Measure {
     }
 }
 
-/// Splits text such as "~1,200 GB" into its number and its unit.
-fn split_number(text: &str) -> Option<(f64, String)> {
+/// What a number counts.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) enum Dimension {
+    Count,
+    Bytes,
+    /// The number has the suffix "B". It counts as billions, unless it turns out to be a size.
+    BytesOrBillions,
+}
+
+/// A number and its unit.
+#[derive(Clone, Copy, Debug)]
+pub(super) struct Quantity {
+    pub(super) value: f64,
+    pub(super) dimension: Dimension,
+    /// Whether it is written as "per second".
+    pub(super) is_rate: bool,
+}
+
+impl Quantity {
+    pub(super) fn count(value: f64) -> Self {
+        Self {
+            value,
+            dimension: Dimension::Count,
+            is_rate: false,
+        }
+    }
+
+    /// Returns the value of a quantity that is known to be a size.
+    pub(super) fn in_bytes(self) -> f64 {
+        match self.dimension {
+            Dimension::BytesOrBillions => self.value / 1e9,
+            Dimension::Bytes | Dimension::Count => self.value,
+        }
+    }
+}
+
+pub(super) fn is_filler(word: &str) -> bool {
+    FILLERS.iter().any(|it| it.eq_ignore_ascii_case(word))
+}
+
+/// Returns the value of a unit such as "k requests/s" or "Gbps".
+pub(super) fn unit(text: &str, measure: Measure) -> Option<Quantity> {
     const MAX_LENGTH: usize = 60;
-    if text.len() > MAX_LENGTH {
+    let words = text.split(|next: char| next.is_whitespace() || next == '~');
+    let written: String = words.filter(|word| !is_filler(word)).collect();
+    if written.len() > MAX_LENGTH {
         return None;
     }
-    // A comma is only a thousands separator, so that "1,5" is rejected instead of read as 15.
-    let digits = |group: &str| group.chars().take_while(char::is_ascii_digit).count();
-    if text.split(',').skip(1).any(|group| digits(group) != 3) {
-        return None;
+
+    // "Gb/s" means gigabits, but "gb/s" is someone typing in a hurry. "GBPS" and "gbps" mean
+    // gigabits too, and only "GBps" means gigabytes.
+    let lower = written.to_ascii_lowercase();
+    let is_bits = |amount: &str| {
+        if lower.ends_with("bps") {
+            return !written.ends_with("Bps");
+        }
+        written != lower && written[..amount.len()].ends_with('b')
+    };
+
+    let mut amounts = PER_SECOND.iter().filter_map(|end| lower.strip_suffix(end));
+    let rate = amounts.find_map(|amount| match amount {
+        // In "tps", the letter stands for transactions.
+        "t" => Some(Quantity::count(1.0)),
+        _ => amount_in(amount, is_bits(amount)),
+    });
+    if let Some(rate) = rate {
+        return Some(Quantity {
+            is_rate: true,
+            ..rate
+        });
     }
-    let text = text.replace([',', '_', '~'], "");
-    let text = text.replace(['×', '*'], "x").replace("x10^", "e");
-    (1..=text.len()).rev().find_map(|end| {
-        let (number, unit) = text.split_at_checked(end)?;
-        let number: f64 = number.parse().ok()?;
-        (number.is_finite() && number >= 0.0).then(|| (number, unit.to_string()))
+    amount_in(&lower, measure == Measure::Bandwidth && is_bits(&lower))
+}
+
+/// Returns the value of a lowercase unit that isn't a rate. `is_bits` says what a final "b" means.
+fn amount_in(unit: &str, is_bits: bool) -> Option<Quantity> {
+    let (value, dimension) = match unit {
+        "%" => (0.01, Dimension::Count),
+        "b" if !is_bits => (1e9, Dimension::BytesOrBillions),
+        _ => match bytes(unit, is_bits) {
+            Some(bytes) => (bytes, Dimension::Bytes),
+            None => (requests(unit)?, Dimension::Count),
+        },
+    };
+    Some(Quantity {
+        value,
+        dimension,
+        is_rate: false,
     })
+}
+
+/// Splits text such as "1,200 GB" into its number and the rest. A comma or a space is only a
+/// thousands separator, so that "1,5" isn't read as 15.
+pub(super) fn split_number(text: &str) -> Option<(f64, &str)> {
+    let digits = |text: &str| text.bytes().take_while(u8::is_ascii_digit).count();
+    let is_numeric = |next: char| next.is_ascii_digit() || "._".contains(next);
+    let is_separator = |next: char| next == ',' || next.is_whitespace();
+
+    let mut rest = text.trim_start_matches(is_numeric);
+    while let Some(group) = rest.strip_prefix(is_separator)
+        && digits(group) == 3
+    {
+        rest = group.trim_start_matches(is_numeric);
+    }
+
+    if let Some(signed) = rest.strip_prefix(['e', 'E']) {
+        let exponent = signed.strip_prefix(['+', '-']).unwrap_or(signed);
+        if digits(exponent) > 0 {
+            rest = &exponent[digits(exponent)..];
+        }
+    }
+
+    let written = &text[..text.len() - rest.len()];
+    let number = written.replace(|next| next == '_' || is_separator(next), "");
+    Some((number.parse().ok()?, rest))
 }
 
 /// Parses a whole number such as "12", "1,900" or "2k".
 pub(super) fn integer(text: &str) -> Option<f64> {
-    let (number, unit) = split_number(text)?;
-    let value = number * scale(&unit)?;
+    let (number, unit) = split_number(text.trim_start_matches(['~', '+']))?;
+    let value = number * scale(unit)?;
     ((value - value.round()).abs() < 1e-6).then(|| value.round())
 }
 
 /// Returns the value of a unit such as "k", "kq" (from "k QPS") or "millionwrites".
 fn requests(unit: &str) -> Option<f64> {
-    (0..=unit.len()).find_map(|end| {
+    // The longest prefix comes first, so that "t" is a trillion.
+    (0..=unit.len()).rev().find_map(|end| {
         let (prefix, noun) = unit.split_at_checked(end)?;
         let factor = if prefix == "b" { 1e9 } else { scale(prefix)? };
         (noun.is_empty() || is_request(noun)).then_some(factor)
@@ -178,10 +214,24 @@ fn is_request(word: &str) -> bool {
         .any(|noun| noun == word || noun == singular)
 }
 
-/// Returns the value of a unit such as "gb", "tib" or "terabytes".
-fn bytes(unit: &str) -> Option<f64> {
-    let mut suffixes = ["bytes", "byte", "ib", "b"].iter();
-    scale(suffixes.find_map(|end| unit.strip_suffix(end))?)
+/// Returns the number of bytes in a unit such as "gb", "tib" or "terabytes".
+fn bytes(unit: &str, is_bits: bool) -> Option<f64> {
+    let letter = if is_bits { 0.125 } else { 1.0 };
+    let endings = [
+        ("bytes", 1.0),
+        ("byte", 1.0),
+        ("bits", 0.125),
+        ("bit", 0.125),
+        ("b", letter),
+    ];
+    let mut endings = endings.into_iter();
+    let (prefix, size) = endings.find_map(|(end, size)| Some((unit.strip_suffix(end)?, size)))?;
+
+    let mut binary = BINARY_MULTIPLES.iter().zip(1..);
+    match binary.find(|(symbol, _)| **symbol == prefix) {
+        Some((_, power)) => Some(size * 1024f64.powi(power)),
+        None => Some(size * scale(prefix)?),
+    }
 }
 
 fn scale(prefix: &str) -> Option<f64> {
@@ -224,40 +274,5 @@ pub(super) fn factor(value: f64) -> String {
         value.to_string()
     } else {
         count(value)
-    }
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn estimates_are_read_as_people_write_them() {
-        let rates = "35k requests/s|35,000 req/sec|35K QPS|0.035 million writes per second|\
-            about 35 thousand rps at peak|35000 messages/s|35k msgs/s|3.5 x 10^4|35000 tps|\
-            1e9 / 86400 * 3 = 35k (peak)|≈35k/s|350*100|1,008M / 86,400 x 3";
-        let sizes =
-            "2 TB|2 terabytes|2,000 GiB|2e12 bytes|2 trillion bytes|2 KB * 1B|1B * 2 KB|1M*1k*2KB";
-        let bandwidths = "1 GB/s|1 GBps|8 Gbps|8 Gb/s|8 gigabits per second|1 gb/s|1000 MiB/sec";
-        for (measure, texts, exact) in [
-            (Measure::Qps, rates, 35e3),
-            (Measure::Storage, sizes, 2e12),
-            (Measure::Bandwidth, bandwidths, 1e9),
-        ] {
-            for text in texts.split('|') {
-                assert_eq!(measure.parse(text).map(f64::round), Some(exact), "{text}");
-            }
-        }
-        for text in [
-            "35k requests/day",
-            "35k per minute",
-            "35 MB/s",
-            "35 ms",
-            "many",
-            "5 / 0",
-            "5 * 7 MB",
-        ] {
-            assert_eq!(Measure::Qps.parse(text), None, "{text}");
-        }
     }
 }
