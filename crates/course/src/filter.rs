@@ -326,7 +326,7 @@ fn require_match(
 ) -> Result<Condition, FilterError> {
     let exercises = course.exercises();
     let matches = |exercise| condition.matches(exercise, Status::Pending);
-    if !word.is_empty() && exercises.iter().any(matches) {
+    if (1..=names::MAX_SEARCH_BYTES).contains(&word.len()) && exercises.iter().any(matches) {
         return Ok(condition);
     }
     let hint = names::hint(word, course.exercise_names());

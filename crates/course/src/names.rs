@@ -4,6 +4,9 @@ use backlings_base::exit::UsageError;
 
 use crate::Course;
 
+/// No name, title or term has this many bytes, so longer input isn't compared with any of them.
+pub(crate) const MAX_SEARCH_BYTES: usize = 200;
+
 /// Returns whether `name` is valid for an exercise, topic or group: `[a-z][a-z0-9_]*`, at most 48
 /// characters.
 pub fn is_name(name: &str) -> bool {
@@ -26,6 +29,10 @@ pub(super) fn is_file_name(name: &str) -> bool {
 /// Returns the known name that is most similar to the input, if any is close enough.
 pub fn did_you_mean<'a>(input: &str, known: impl IntoIterator<Item = &'a str>) -> Option<&'a str> {
     const MIN_SIMILARITY: f64 = 0.75;
+    if input.len() > MAX_SEARCH_BYTES {
+        return None;
+    }
+
     known
         .into_iter()
         .map(|name| {
@@ -110,5 +117,11 @@ mod tests {
         assert_eq!(did_you_mean("cache", known), Some("lru_cache_o1"));
         assert_eq!(did_you_mean("zzz", known), None);
         assert_eq!(did_you_mean("", known), None);
+    }
+
+    #[test]
+    fn very_long_input_is_not_compared_with_any_name() {
+        let known = std::iter::from_fn(|| panic!("a name was read"));
+        assert_eq!(did_you_mean(&"a".repeat(10_000), known), None);
     }
 }

@@ -1,5 +1,6 @@
 //! Searches the glossary by whole words, best match first.
 
+use super::names::MAX_SEARCH_BYTES;
 use super::{Course, Exercise, Term, bare_term};
 
 /// The minimum query length for prefix matching.
@@ -42,6 +43,9 @@ impl Course {
         let query = query.trim();
         if query.is_empty() {
             return terms.iter().collect();
+        }
+        if query.len() > MAX_SEARCH_BYTES {
+            return Vec::new();
         }
         for group in GROUPS {
             let rank = |term| group.iter().find(|kind| kind.matches(self, term, query));

@@ -21,7 +21,7 @@ use pulldown_cmark::{Event, Options, Parser, Tag, TagEnd, html};
 
 use blocks::Cell;
 use terms::{Definition, Scope, Terms, singulars};
-use words::slug;
+use words::{Ids, slug};
 
 /// The styles that rendered code blocks and tables need.
 pub(crate) const BLOCKS_CSS: &str = include_str!("blocks.css");
@@ -126,7 +126,7 @@ struct Page<'p> {
     unanchored: Vec<&'p Definition<'p>>,
     /// The anchors of the terms that need no further link. Only the first mention is linked.
     linked: HashSet<String>,
-    heading_ids: HashSet<String>,
+    heading_ids: Ids,
 }
 
 impl<'p> Page<'p> {
@@ -136,7 +136,7 @@ impl<'p> Page<'p> {
             scope,
             unanchored: Vec::new(),
             linked: HashSet::new(),
-            heading_ids: HashSet::new(),
+            heading_ids: Ids::default(),
         }
     }
 

@@ -10,7 +10,7 @@ use std::ops::Range;
 use backlings_base::text::capitalized;
 use backlings_course::{Course, Exercise, Section, Topic, bare_term};
 
-use super::words::{Word, slug, words};
+use super::words::{Ids, Word, slug, words};
 
 /// The maximum number of words in a term.
 const MAX_WORDS: usize = 6;
@@ -92,7 +92,7 @@ impl<'c> Terms<'c> {
     pub fn new(course: &'c Course) -> Self {
         let mut definitions = Vec::new();
         let mut names: HashMap<String, Vec<Name<'c>>> = HashMap::new();
-        let mut anchors = HashSet::new();
+        let mut anchors = Ids::default();
         for (topic, section) in course.sections() {
             for term in &section.explains {
                 let own = (bare_term(term), Some(Kind::of(term)));

@@ -1,6 +1,6 @@
 //! Splits prose into words, and turns words into HTML IDs.
 
-use std::collections::HashSet;
+use std::collections::HashMap;
 use std::ops::Range;
 
 /// A word without the punctuation around it. "HTTP/1.1" and "read-only" are single words.
@@ -36,19 +36,47 @@ pub(super) fn words(text: &str) -> Vec<Word<'_>> {
     words
 }
 
+/// The IDs of one page. Each has the last number that was appended to it for a duplicate.
+#[derive(Default)]
+pub(crate) struct Ids(HashMap<String, usize>);
+
 /// Returns an ID for `text` that isn't in `used`, and adds it to `used`.
-pub(crate) fn slug(text: &str, used: &mut HashSet<String>) -> String {
+pub(crate) fn slug(text: &str, Ids(used): &mut Ids) -> String {
     let text = text.to_lowercase();
     let parts = text.split(|each: char| !each.is_alphanumeric());
-    let base = parts
-        .filter(|part| !part.is_empty())
-        .collect::<Vec<_>>()
-        .join("-");
+    let base = Vec::from_iter(parts.filter(|part| !part.is_empty())).join("-");
+
     let mut id = base.clone();
-    let mut number = 1;
-    while id.is_empty() || !used.insert(id.clone()) {
+    let mut number = used.get(&base).copied().unwrap_or(1);
+    while id.is_empty() || used.contains_key(&id) {
         number += 1;
         id = format!("{base}-{number}");
     }
+
+    used.insert(id.clone(), 1);
+    used.insert(base, number);
     id
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn duplicates_are_numbered_around_the_ids_in_use() {
+        let mut used = Ids::default();
+        let ids = ["A", "a 3", "a", "a", "a 2", "?", "!"].map(|text| slug(text, &mut used));
+        assert_eq!(ids, ["a", "a-3", "a-2", "a-4", "a-2-2", "-2", "-3"]);
+    }
+
+    #[test]
+    fn numbering_resumes_after_the_last_duplicate() {
+        let mut used = Ids::default();
+        slug("a", &mut used);
+        slug("a", &mut used);
+
+        // A search that started over would find this gap.
+        used.0.remove("a-2");
+        assert_eq!(slug("a", &mut used), "a-3");
+    }
 }

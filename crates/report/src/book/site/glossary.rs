@@ -1,13 +1,13 @@
 //! The website's glossary, which has a page for each initial letter.
 
-use std::collections::{BTreeMap, HashSet};
+use std::collections::BTreeMap;
 
 use backlings_base::text::{count, one_line};
 use backlings_course::{Course, CourseError, Term};
 use backlings_ui::html::escape;
 
 use super::pages::{Page, Site, url};
-use crate::book::html::words::slug;
+use crate::book::html::words::{Ids, slug};
 use crate::book::html::{Layout, Renderer, link};
 
 /// Returns the glossary's index page and its letter pages, or `None` if the course has no terms.
@@ -33,7 +33,9 @@ pub(super) fn pages(
         let title = letter.map_or_else(|| "Symbols".into(), String::from);
         let path = format!("glossary/{}", title.to_lowercase());
         links.push(link(&url(&path), &title));
-        let mut ids = HashSet::from(["title".to_string()]);
+        let mut ids = Ids::default();
+        // The page's own heading has this ID.
+        slug("title", &mut ids);
         let entries = terms.iter().map(|term| entry(renderer, term, &mut ids));
         let body = format!(
             "<div class=\"glossary\">{}</div>",
@@ -52,7 +54,7 @@ pub(super) fn pages(
     )))
 }
 
-fn entry(renderer: &Renderer<'_>, term: &Term, ids: &mut HashSet<String>) -> String {
+fn entry(renderer: &Renderer<'_>, term: &Term, ids: &mut Ids) -> String {
     let mut notes = Vec::new();
     if !term.aliases.is_empty() {
         notes.push(format!("Also called {}.", escape(&term.aliases.join(", "))));

@@ -1,7 +1,5 @@
 //! The website's pages for the course, its topics, its chapters and its exercises.
 
-use std::collections::HashSet;
-
 use backlings_base::text::count;
 use backlings_course::{
     Course, CourseError, Exercise, ExerciseKind, FULL_ROADMAP, Roadmap, Section, Topic,
@@ -12,7 +10,7 @@ use backlings_ui::markdown::without_title;
 
 use super::starter_code;
 use crate::book::html::terms::{Definition, Scope};
-use crate::book::html::words::slug;
+use crate::book::html::words::{Ids, slug};
 use crate::book::html::{Layout, Renderer, effort, link};
 
 /// A page of the website.
@@ -322,7 +320,7 @@ fn list(title: &str, items: impl Iterator<Item = String>) -> String {
     }
     // The prefix keeps the ID apart from those of the text's own headings, and keeps the list out
     // of the search index.
-    let id = format!("list_{}", slug(title, &mut HashSet::new()));
+    let id = format!("list_{}", slug(title, &mut Ids::default()));
     let heading = Site.heading(2, &id, &escape(title));
     format!(
         "{heading}<ul>\n<li>{}</li>\n</ul>\n",
