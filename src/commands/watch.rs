@@ -117,7 +117,7 @@ fn start(global: &Global, options: &Options, presentation: Presentation) -> anyh
     if let Some(reason) = unsupported {
         bail_usage!("{reason}, so watch mode cannot start; {WITHOUT_TERMINAL}");
     }
-    let (settings, ignored_setting) = context.workspace.settings();
+    let (settings, ignored_settings) = context.workspace.settings();
     let mut session = backlings_watch::Options {
         presentation,
         start,
@@ -131,8 +131,9 @@ fn start(global: &Global, options: &Options, presentation: Presentation) -> anyh
         session.notice = Some("Resumed your mock interview. Press q to leave or end it.".into());
         return run_session(global, context, session);
     }
-    let ignored_setting = ignored_setting.map(|problem| problem.to_string());
-    session.notice = end_expired_interview(&context).or(ignored_setting);
+    let mut notices = Vec::from_iter(end_expired_interview(&context));
+    notices.extend(ignored_settings.iter().map(ToString::to_string));
+    session.notice = (!notices.is_empty()).then(|| notices.join(" "));
     if session.notice.is_none() && presentation == Presentation::FullScreen {
         session.notice = git_repository::offer(&context)?;
     }

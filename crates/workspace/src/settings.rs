@@ -62,8 +62,8 @@ pub enum SettingsError {
 }
 
 impl Settings {
-    /// Returns the settings that are valid, and the first problem with the others.
-    fn parse(text: &str) -> (Self, Option<SettingsError>) {
+    /// Returns the settings that are valid, and the problems with the others.
+    fn parse(text: &str) -> (Self, Vec<SettingsError>) {
         let mut settings = Self::default();
         let text = text.trim_start_matches('\u{feff}');
         let table = match text.parse::<toml::Table>() {
@@ -71,16 +71,15 @@ impl Settings {
             Err(error) => {
                 let offset = error.span().map_or(0, |span| span.start);
                 let line = 1 + text.bytes().take(offset).filter(|it| *it == b'\n').count();
-                return (settings, Some(SettingsError::Syntax(line)));
+                return (settings, vec![SettingsError::Syntax(line)]);
             }
         };
 
-        let mut problem = None;
+        let mut problems = Vec::new();
         for (name, value) in &table {
-            let result = settings.set(name, value);
-            problem = problem.or(result.err());
+            problems.extend(settings.set(name, value).err());
         }
-        (settings, problem)
+        (settings, problems)
     }
 
     fn set(&mut self, name: &str, value: &Value) -> Result<(), SettingsError> {
@@ -106,12 +105,12 @@ impl Settings {
 
 impl Workspace {
     /// Returns the learner's settings, and why any of them were ignored.
-    pub fn settings(&self) -> (Settings, Option<SettingsError>) {
+    pub fn settings(&self) -> (Settings, Vec<SettingsError>) {
         let contents = Contents::of(&self.root.join(FILE));
         match (&contents, contents.text()) {
-            (Contents::Missing, _) => (Settings::default(), None),
+            (Contents::Missing, _) => (Settings::default(), Vec::new()),
             (_, Some(text)) if !text.contains('\0') => Settings::parse(&text),
-            _ => (Settings::default(), Some(SettingsError::Unreadable)),
+            _ => (Settings::default(), vec![SettingsError::Unreadable]),
         }
     }
 
@@ -128,7 +127,7 @@ impl Workspace {
 mod tests {
     use super::*;
 
-    fn read(bytes: &[u8]) -> (Settings, Option<SettingsError>) {
+    fn read(bytes: &[u8]) -> (Settings, Vec<SettingsError>) {
         let root = tempfile::tempdir().unwrap();
         write(&root.path().join(FILE), bytes).unwrap();
         Workspace::at(root.path()).settings()
@@ -138,14 +137,14 @@ mod tests {
     fn only_a_new_workspace_opens_files_by_default() {
         let root = tempfile::tempdir().unwrap();
         let workspace = Workspace::at(root.path());
-        assert_eq!(workspace.settings(), (Settings::default(), None));
+        assert_eq!(workspace.settings(), (Settings::default(), Vec::new()));
 
         workspace.create_settings().unwrap();
         let expected = Settings {
             auto_open: AutoOpen::InEditor,
             ..Settings::default()
         };
-        assert_eq!(workspace.settings(), (expected, None));
+        assert_eq!(workspace.settings(), (expected, Vec::new()));
     }
 
     #[test]
@@ -156,23 +155,25 @@ mod tests {
             advance: false,
             poll: true,
         };
-        assert_eq!(read(text.as_bytes()), (expected, None));
+        assert_eq!(read(text.as_bytes()), (expected, Vec::new()));
     }
 
     #[test]
     fn a_bad_setting_is_named_and_the_others_still_apply() {
-        let (settings, problem) = read(b"edit_cmd = 'rm'\npoll = true");
+        let (settings, problems) = read(b"edit_cmd = 'rm'\npoll = true");
         assert!(settings.poll);
-        assert_eq!(problem, Some(SettingsError::Unknown("edit_cmd".into())));
+        assert_eq!(problems, [SettingsError::Unknown("edit_cmd".into())]);
 
-        let (settings, problem) = read(b"advance = 'no'\npoll = true");
+        let (settings, problems) = read(b"advance = 'no'\npoll = true");
         assert!(settings.advance && settings.poll);
-        assert!(problem.unwrap().to_string().contains("`advance`"));
+        assert!(problems[0].to_string().contains("`advance`"));
+
+        assert_eq!(read(b"advance = 'no'\npol = true").1.len(), 2);
     }
 
     #[test]
     fn a_file_that_is_not_toml_is_reported() {
-        assert_eq!(read(b"\npoll = yes").1, Some(SettingsError::Syntax(2)));
-        assert_eq!(read(b"\xff\xfep\0").1, Some(SettingsError::Unreadable));
+        assert_eq!(read(b"\npoll = yes").1, [SettingsError::Syntax(2)]);
+        assert_eq!(read(b"\xff\xfep\0").1, [SettingsError::Unreadable]);
     }
 }
