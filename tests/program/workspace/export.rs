@@ -105,3 +105,14 @@ fn a_third_party_course_exports_its_own_license() {
     assert_eq!(fs::read(dir.join("License.md")).unwrap(), b"For students.");
     assert!(!dir.join("LICENSE-MIT").exists());
 }
+
+#[test]
+fn a_title_is_text_in_the_readme() {
+    let mut exercise = Exercise::answer("first");
+    exercise.toml = exercise.toml.replace("The title of first", "Arc<Mutex>");
+    let project = TestProject::new(&[exercise]);
+    project.succeed(&["export", "first", "../out"]);
+
+    let readme = fs::read_to_string(project.path().join("out/README.md")).unwrap();
+    assert_eq!(readme.lines().next(), Some(r"# Arc\<Mutex>"));
+}

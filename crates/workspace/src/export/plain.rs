@@ -1,5 +1,6 @@
 //! An exported Python or Go version, whose files stay in one directory.
 
+use backlings_base::text::escape_markdown;
 use backlings_course::{Course, Exercise, File};
 
 use super::Project;
@@ -32,7 +33,8 @@ pub(super) fn project(
     code: Vec<File>,
     licenses: Vec<File>,
 ) -> Project {
-    let Exercise { name, title, .. } = exercise;
+    let name = &exercise.name;
+    let title = escape_markdown(&exercise.title);
     let main = exercise.main_file();
     let provided = exercise
         .given
@@ -45,7 +47,7 @@ pub(super) fn project(
          The course provided the starter code and `{}`.\n\n\
          ## Usage\n\nYou need {} or newer. To run the tests:\n\n\
          ```sh\n{}\n```\n{}",
-        course.name(),
+        escape_markdown(course.name()),
         Vec::from_iter(provided).join("` and `"),
         usage.needs,
         usage.command,

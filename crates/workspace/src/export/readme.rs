@@ -2,6 +2,7 @@
 
 use std::fmt::Write as _;
 
+use backlings_base::text::escape_markdown;
 use backlings_course::incident::{EVIDENCE_TEST, EVIDENCE_VARIABLE};
 use backlings_course::{Course, Exercise, File, PORT_VARIABLE};
 
@@ -13,14 +14,15 @@ pub(super) fn render(
     has_kit: bool,
     licenses: &[File],
 ) -> String {
-    let Exercise { name, title, .. } = exercise;
+    let name = &exercise.name;
+    let title = escape_markdown(&exercise.title);
     let main = &exercise.files[0];
     let mut text = format!(
         "# {title}\n\nThis is my solution to the `{name}` exercise from the {} course.\n\
          The requirements are at the top of [`src/{main}`](src/{main}).\n\n\
          ## Usage\n\nYou need [Rust](https://rustup.rs) {} or newer. To run the tests:\n\n\
          ```sh\ncargo test\n```\n\n",
-        course.name(),
+        escape_markdown(course.name()),
         env!("CARGO_PKG_RUST_VERSION"),
     );
     if let Some(server) = exercise.lab_server() {
