@@ -11,7 +11,7 @@ jobs:
       - uses: actions/checkout@v5
         with: { submodules: true }
       - run: cargo install --locked --profile optimised --path backlings --root tool
-      - uses: actions/upload-artifact@v4
+      - uses: actions/upload-artifact@v7
         with: { name: tool, path: tool/bin/backlings }
   grade:
     needs: build
@@ -23,7 +23,7 @@ jobs:
     steps:
       - uses: actions/checkout@v5
         with: { persist-credentials: false }
-      - uses: actions/download-artifact@v5
+      - uses: actions/download-artifact@v8
         with: { name: tool, path: tool }
       # AppArmor restricts the user namespaces that network isolation needs. Lift the
       # restriction, and fail the job if they still don't work.
@@ -35,7 +35,7 @@ jobs:
       - run: |
           chmod +x tool/backlings
           tool/backlings --track course grade class --partition ${{ matrix.part }}/${{ strategy.job-total }} > part.txt || [ $? = 1 ]
-      - uses: actions/upload-artifact@v4
+      - uses: actions/upload-artifact@v7
         if: ${{ !cancelled() }}
         with: { name: "part-${{ matrix.part }}", path: "grades-*.jsonl", overwrite: true }
   merge:
@@ -43,10 +43,10 @@ jobs:
     if: ${{ !cancelled() }}
     runs-on: ubuntu-24.04
     steps:
-      - uses: actions/download-artifact@v5
+      - uses: actions/download-artifact@v8
         with: { merge-multiple: true }
       - run: |
           chmod +x backlings
           ./backlings grade --merge grades-*.jsonl --format csv > grades.csv || [ $? = 1 ]
-      - uses: actions/upload-artifact@v4
+      - uses: actions/upload-artifact@v7
         with: { name: grades, path: grades.csv }

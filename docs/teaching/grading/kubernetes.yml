@@ -1,6 +1,7 @@
 # Grades a class in 16 partitions. The image must include Rust and backlings, and all pods share one volume.
 # Job completion indexes start at 0, so the command adds 1. If `grade` notes that it can't block network
-# access, deny the pods' egress with a NetworkPolicy.
+# access, deny the pods' egress with a NetworkPolicy. Submissions run as the pod's user, so it isn't root.
+# That user must be able to run the image's Rust, and to write to its CARGO_HOME and to the volume.
 apiVersion: batch/v1
 kind: Job
 metadata: { name: grade }
@@ -11,10 +12,13 @@ spec:
   template:
     spec:
       restartPolicy: Never
+      automountServiceAccountToken: false
+      securityContext: { runAsNonRoot: true, runAsUser: 1000, runAsGroup: 1000, fsGroup: 1000 }
       volumes: [{ name: school, persistentVolumeClaim: { claimName: school } }]
       containers:
         - name: grade
           image: YOUR_IMAGE
+          securityContext: { allowPrivilegeEscalation: false, capabilities: { drop: [ALL] } }
           workingDir: /school
           volumeMounts: [{ name: school, mountPath: /school }]
           command: [sh, -c, 'backlings --track course grade class --cache /tmp/cache --partition $((JOB_COMPLETION_INDEX + 1))/16 || [ $? = 1 ]']
