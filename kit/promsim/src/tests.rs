@@ -94,6 +94,8 @@ fn invalid_queries_are_distinguished_from_unsupported_ones() {
         "rat(c[1m])",
         "rate by (a) (c[1m])",
         "c[five]",
+        "rate(c[inf])",
+        "c offset nan",
         "c == '1'",
         "-'1'",
         "c{a=~'*x'}",
@@ -115,6 +117,52 @@ fn invalid_queries_are_distinguished_from_unsupported_ones() {
             "{query}"
         );
     }
+}
+
+#[test]
+fn every_operator_counts_toward_the_size_of_a_query() {
+    let mut store = Store::default();
+    store.load("c", MINUTE, "1");
+    for operator in "or AND unless atan2 % == != > <= + ^".split(' ') {
+        let chain = |length| vec!["c"; length].join(&format!(" {operator} "));
+        assert!(store.query(&chain(161), 0).is_ok(), "{operator}");
+        for length in [162, 20_000] {
+            let error = Query::parse(&chain(length)).unwrap_err().to_string();
+            assert!(error.contains("queries this large"), "{operator}");
+        }
+    }
+
+    let nested = format!("{}c{}", "sum(".repeat(160), ")".repeat(160));
+    assert!(store.query(&nested, 0).is_ok());
+    let quoted = format!("c{{a!='{0}'}} # {0}", "/-".repeat(200));
+    assert!(store.query(&quoted, 0).is_ok());
+}
+
+#[test]
+fn the_steps_of_all_subqueries_are_limited_together() {
+    let graph = |text| {
+        let query = Query::parse(text).unwrap();
+        query.eval_range(&Store::default(), 100 * MINUTE..=102 * MINUTE, 2000)
+    };
+    assert!(graph("max_over_time(avg_over_time(c[5m:])[1h:])").is_ok());
+    for text in [
+        "max_over_time(c[20s:1ms])",
+        "max_over_time(c[10s:1ms])",
+        "max_over_time(max_over_time(c[10s:1ms])[10s:1ms])",
+        "max_over_time(max_over_time(c[2h:1s])[2h:1s])",
+    ] {
+        assert!(matches!(graph(text), Err(Error::Unsupported(_))), "{text}");
+    }
+}
+
+#[test]
+fn a_label_value_cannot_double_without_limit() {
+    let mut query = "label_replace(vector(1), 'a', 'x', '', '')".to_string();
+    for _ in 0..60 {
+        query = format!("label_join({query}, 'a', '', 'a', 'a')");
+    }
+    let result = Store::default().query(&query, 0);
+    assert!(matches!(result, Err(Error::Unsupported(_))));
 }
 
 #[test]

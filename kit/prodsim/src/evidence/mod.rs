@@ -123,11 +123,17 @@ impl Evidence {
     }
 }
 
+/// The simulator's messages are written for a rule file.
 fn describe(error: promsim::Error) -> String {
-    match error {
-        promsim::Error::Invalid(why) => why,
-        promsim::Error::Unsupported(what) => {
-            format!("the simulator does not support {what}, although Prometheus may")
-        }
+    error.to_string().replace("your file", "your query")
+}
+
+#[cfg(test)]
+mod tests {
+    #[test]
+    fn an_unsupported_query_is_explained_once() {
+        let message = super::describe(promsim::Query::parse("year()").unwrap_err());
+        assert_eq!(message.matches("does not support").count(), 1, "{message}");
+        assert!(message.contains("your query may be valid"), "{message}");
     }
 }

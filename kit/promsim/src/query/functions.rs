@@ -116,7 +116,7 @@ impl Call {
             "label_replace" => relabel::replace(arg(0)?, [1, 2, 3, 4].map(|i| self.text(i)))?,
             "label_join" => {
                 let sources: Vec<_> = (3..self.args.len()).map(|i| self.text(i)).collect();
-                relabel::join(arg(0)?, self.text(1), self.text(2), &sources)
+                relabel::join(arg(0)?, self.text(1), self.text(2), &sources)?
             }
             "histogram_quantile" => quantile::of_each(arg(0)?[0].1, arg(1)?),
             "absent" => self.absent(&arg(0)?),

@@ -5,6 +5,7 @@ mod binary;
 pub(crate) mod duration;
 mod explain;
 mod functions;
+mod limits;
 mod math;
 mod parse;
 mod pattern;
@@ -37,7 +38,9 @@ impl Query {
     /// Evaluates the query at a point in time and sorts the result by labels, unless the query
     /// sorts it by value. A scalar is returned as a series with no labels.
     pub fn eval(&self, store: &Store, at: u64) -> Result<Vector> {
-        self.0.eval(&Scope::instant(store, at), at)
+        let scope = Scope::instant(store, at);
+        limits::check_subqueries(&self.0, &scope)?;
+        self.0.eval(&scope, at)
     }
 
     /// Evaluates the query at every `step` of a period, as a graph does. The step is also the default
@@ -49,13 +52,18 @@ impl Query {
         step: u64,
     ) -> Result<Vec<Vector>> {
         let scope = Scope::range(store, period.clone(), step);
+        limits::check_subqueries(&self.0, &scope)?;
         let times = period.step_by(step as usize);
         times.map(|at| self.0.eval(&scope, at)).collect()
     }
 
     /// Explains why [`Self::eval_range`] returned no series for the same arguments.
     pub fn why_empty(&self, store: &Store, period: RangeInclusive<u64>, step: u64) -> String {
-        explain::why_empty(&self.0, &Scope::range(store, period, step))
+        let scope = Scope::range(store, period, step);
+        match limits::check_subqueries(&self.0, &scope) {
+            Ok(()) => explain::why_empty(&self.0, &scope),
+            Err(error) => error.to_string(),
+        }
     }
 
     /// Returns whether the query reads a range of samples from a series with this metric name.

@@ -6,7 +6,7 @@ use super::functions::Call;
 use super::selector::Selector;
 use super::shift::{Anchor, Shift};
 use super::subquery::Subquery;
-use super::{Expr, Type, duration};
+use super::{Expr, Type, duration, limits};
 use crate::cursor::Cursor;
 use crate::error::{Result, invalid, unsupported};
 
@@ -20,16 +20,9 @@ const OPERATORS: [&[&str]; 6] = [
     &["^"],
 ];
 const POWER: usize = 5;
-/// Limits the depth of the syntax tree, to prevent a stack overflow.
-const MOST_SIGNS: usize = 150;
 
 pub(super) fn whole(text: &str) -> Result<Expr> {
-    if text.matches(['(', '-', '+', '^', '*', '/']).count() > MOST_SIGNS {
-        return unsupported(
-            "queries this large",
-            "Move parts of the query into recording rules.",
-        );
-    }
+    limits::check_size(text)?;
     let mut cursor = Cursor::of_query(text);
     let expr = expression(&mut cursor, 0)?;
     if !cursor.rest().is_empty() {
@@ -237,6 +230,10 @@ fn length(cursor: &mut Cursor) -> Result<u64> {
     let starts = ["(", "+", "step(", "range(", "min(", "max("];
     if starts.iter().any(|start| cursor.rest().starts_with(start)) {
         return duration_expression();
+    }
+    if !at_number(cursor) {
+        // This reports the word, which would otherwise be a number if it is `inf` or `nan`.
+        return duration::parse(cursor.take(|c| c.is_ascii_alphanumeric() || c == '_'));
     }
     Ok((number(cursor)? * 1000.0).round() as u64)
 }

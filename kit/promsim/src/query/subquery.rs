@@ -7,9 +7,7 @@ use super::scope::Scope;
 use super::shift::Shift;
 use super::window::Window;
 use crate::Labels;
-use crate::error::{Result, unsupported};
-
-const MAX_STEPS: u64 = 11_000;
+use crate::error::Result;
 
 #[derive(Clone, Debug)]
 pub(super) struct Subquery {
@@ -23,12 +21,6 @@ impl Subquery {
     /// Evaluates the inner expression at every multiple of the step within the range.
     pub(super) fn windows(&self, scope: &Scope, at: u64) -> Result<Vec<(Labels, Window)>> {
         let step = self.step.unwrap_or(scope.step);
-        if self.range / step > MAX_STEPS {
-            return unsupported(
-                format!("subqueries with more than {MAX_STEPS} steps"),
-                "Use a longer step or a shorter range.",
-            );
-        }
         let Some(end) = self.shift.apply(scope, at) else {
             return Ok(Vec::new());
         };
