@@ -11,6 +11,8 @@ const SHORTEST_ID: usize = 6;
 const SHORTEST_MESSAGE: usize = 6;
 /// Later citations are ignored, so that pasting all of the evidence doesn't work.
 const MAX_CITATIONS: usize = 3;
+/// How many words that look like IDs are looked up to find those citations.
+const MAX_LOOKUPS: usize = 100;
 
 /// How good a citation is.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
@@ -67,7 +69,8 @@ pub(super) fn check(
             },
         )
     };
-    let mut cited = Vec::from_iter(ids(text).filter_map(rate).take(MAX_CITATIONS));
+    let traces = ids(text).take(MAX_LOOKUPS).filter_map(rate);
+    let mut cited = Vec::from_iter(traces.take(MAX_CITATIONS));
 
     let stamps = Vec::from_iter(times(text).take(MAX_CITATIONS).map(|it| format!("T{it}Z")));
     let written = words(text);

@@ -9,6 +9,10 @@ const FIELDS: [&str; 5] = ["cause", "affected", "began", "trigger", "evidence"];
 const NOTES: &str = "notes note";
 /// The labels that continue a value instead of starting an unknown field.
 const CONTINUATIONS: &str = "also and node partition partitions pod pods replica route routes";
+/// The longest value of a field other than `evidence`, which may have pasted logs.
+const MAX_VALUE_CHARS: usize = 2000;
+/// The number of [`Handover::ungraded`] lines that a message names.
+const MAX_UNGRADED: usize = 10;
 
 /// The learner's findings.
 pub(crate) struct Handover {
@@ -26,14 +30,27 @@ pub(crate) struct Handover {
 
 impl Handover {
     pub(crate) fn parse(text: &str) -> Result<Self, String> {
-        let (values, ungraded) = fields(text)?;
+        let (values, mut ungraded) = fields(text)?;
+        ungraded.truncate(MAX_UNGRADED);
+        Self::from_values(values, ungraded.clone()).map_err(|error| with_remarks(error, &ungraded))
+    }
+
+    fn from_values(values: [String; 5], ungraded: Vec<String>) -> Result<Self, String> {
+        for (name, value) in FIELDS.iter().zip(&values) {
+            if *name != "evidence" && value.chars().count() > MAX_VALUE_CHARS {
+                return Err(format!(
+                    "{FILE}: `{name}` and the lines that continue it have more than \
+                     {MAX_VALUE_CHARS} characters; move the explanation to `notes`"
+                ));
+            }
+        }
+
         let empty = FIELDS.iter().zip(&values).filter(|(_, it)| it.is_empty());
         let empty = Vec::from_iter(empty.map(|(name, _)| format!("`{name}`")));
         if !empty.is_empty() {
             let empty = empty.join(", ");
             return Err(format!(
-                "{FILE} is incomplete: fill in {empty}, as HANDOVER.md describes{}",
-                String::from_iter(ungraded.iter().map(|it| format!("\n{it}")))
+                "{FILE} is incomplete: fill in {empty}, as HANDOVER.md describes"
             ));
         }
         let bytes = values.iter().flat_map(|it| it.bytes());
@@ -51,6 +68,15 @@ impl Handover {
             hash,
         })
     }
+}
+
+/// Adds each remark to a message, on a line of its own.
+pub(super) fn with_remarks(mut message: String, remarks: &[String]) -> String {
+    for remark in remarks {
+        message.push('\n');
+        message.push_str(remark);
+    }
+    message
 }
 
 /// Returns the value of each of the [`FIELDS`], and [`Handover::ungraded`]. A value can continue on
@@ -93,7 +119,7 @@ fn fields(text: &str) -> Result<([String; 5], Vec<String>), String> {
             None => {}
         }
         match current {
-            Some(index) => values[index] = format!("{} {line}", values[index]).trim().into(),
+            Some(index) => append(&mut values[index], line),
             None if in_prose => {}
             None => {
                 return Err(format!(
@@ -106,14 +132,25 @@ fn fields(text: &str) -> Result<([String; 5], Vec<String>), String> {
     Ok((values, ungraded))
 }
 
+fn append(value: &mut String, line: &str) {
+    if value.is_empty() {
+        value.push_str(line.trim_start());
+    } else {
+        value.push(' ');
+        value.push_str(line);
+    }
+}
+
 /// Trims a line and removes its comment. The `#` in `revision #212` or `trace #da6ae5c5` starts none.
 fn without_comment(line: &str) -> &str {
     let line = line.trim();
     let start = line.match_indices('#').find(|&(at, _)| {
+        if !line[..at].ends_with(char::is_whitespace) {
+            return at == 0;
+        }
         let rest = &line[at + 1..];
-        let word = rest.split(' ').next().unwrap_or_default();
-        let is_number = word.contains(char::is_numeric) || rest.trim().parse::<u32>().is_ok();
-        at == 0 || line[..at].ends_with(char::is_whitespace) && !is_number
+        let word = rest.split(char::is_whitespace).next().unwrap_or_default();
+        !word.contains(char::is_numeric) && rest.trim().parse::<u32>().is_err()
     });
     start.map_or(line, |(at, _)| line[..at].trim_end())
 }

@@ -87,6 +87,17 @@ impl Findings {
         outage: &Recording,
         mitigated: impl FnOnce() -> Option<Recording>,
     ) -> Result<(), String> {
+        let result = self.compare(handover, is_symptom, outage, mitigated);
+        result.map_err(|message| file::with_remarks(message, &handover.ungraded))
+    }
+
+    fn compare(
+        &self,
+        handover: &Handover,
+        is_symptom: IsSymptom,
+        outage: &Recording,
+        mitigated: impl FnOnce() -> Option<Recording>,
+    ) -> Result<(), String> {
         let mut citation = citation::check(&handover.evidence, self, is_symptom, outage);
         if citation != Citation::ShowsFault
             && let Some(mitigated) = mitigated()
@@ -98,12 +109,14 @@ impl Findings {
                 &mitigated,
             ));
         }
+        let remark = citation::remark(&handover.evidence);
         if citation == Citation::NotFound {
-            return Err(format!(
+            let message = format!(
                 "{FILE}: the replay has no such trace or log line, so the findings weren't \
                  checked. Copy a trace ID or a whole log line, including its timestamp, from \
                  `backlings inspect` without `--do` or `--scenario`."
-            ));
+            );
+            return Err(file::with_remarks(message, remark.as_slice()));
         }
         let triggers = trigger::named(&handover.trigger, &outage.changes)?;
         let is_trigger = |summary: &&str| self.triggers.iter().any(|it| summary.contains(it));
@@ -144,15 +157,11 @@ impl Findings {
         let (_, advice) = seeded::Rng::new(handover.hash).pick(&wrong);
         let (cause, began) = (handover.cause.name(), handover.began);
         let (began, triggers) = (time::show(began), triggers.join("; "));
-        let mut message = format!(
+        let message = format!(
             "the replay contradicts at least one of your findings. {advice}\n\
              Your findings were read as:\n  cause: {cause}\n  began: {began}\n  trigger: {triggers}"
         );
-        let remarks = citation::remark(&handover.evidence).into_iter();
-        for remark in remarks.chain(handover.ungraded.iter().cloned()) {
-            message += &format!("\n{remark}");
-        }
-        Err(message)
+        Err(file::with_remarks(message, remark.as_slice()))
     }
 
     fn began_at(&self, second: i64, outage: &Recording) -> bool {

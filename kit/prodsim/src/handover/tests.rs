@@ -361,3 +361,32 @@ fn a_rejection_can_name_any_of_the_wrong_findings() {
     assert_eq!(rejections.len(), 3);
     assert!(!rejections.iter().any(|it| it.contains(char::is_numeric)));
 }
+
+#[test]
+fn only_the_evidence_can_be_very_long() {
+    let logs = format!("\n{LOG_LINE}").repeat(10_000);
+    assert_eq!(review(&findings(), &[("evidence", &logs)]), Ok(()));
+
+    // Each exclusion is a level of recursion.
+    let exclusions = "not api-1; ".repeat(10_000);
+    for field in ["cause", "affected", "began", "trigger"] {
+        let error = review(&findings(), &[(field, &exclusions)]).unwrap_err();
+        assert!(error.contains("more than 2000 characters"), "{error}");
+    }
+}
+
+#[test]
+fn every_rejection_names_what_was_not_read() {
+    for edit in [
+        ("cause", "unclear\nkind: bad pod"),
+        ("affected", "customers\nkind: api-2"),
+        ("trigger", "gremlins\nkind: log-shipper"),
+    ] {
+        let error = review(&findings(), &[edit]).unwrap_err();
+        assert!(error.contains("`kind` isn't a field"), "{error}");
+    }
+
+    let fourth = format!("14:00:01.000 14:00:02.000 14:00:03.000 {LOG_LINE}");
+    let error = review(&findings(), &[("evidence", &fourth)]).unwrap_err();
+    assert!(error.contains("Only the first 3"), "{error}");
+}
