@@ -62,12 +62,28 @@ fn parse(timestamp: &str) -> Option<SystemTime> {
     let [year, month, day, hour, minute, second] = numbers[..] else {
         return None;
     };
+    // The 60th second is a leap second.
+    if !(1..=days_in(year, month)).contains(&day) || hour > 23 || minute > 59 || second > 60 {
+        return None;
+    }
     // Counting from March puts the leap day at the end of the year.
     let months = (year * 12 + month).checked_sub(3)?;
     let (year, month) = (months / 12, months % 12);
     let days = year * 365 + year / 4 - year / 100 + year / 400 + (153 * month + 2) / 5 + day;
     let seconds = days.checked_sub(719_469)? * 86_400 + hour * 3600 + minute * 60 + second;
     Some(UNIX_EPOCH + Duration::new(seconds, nanoseconds))
+}
+
+/// Returns 0 for a month that doesn't exist.
+fn days_in(year: u64, month: u64) -> u64 {
+    let is_leap_year =
+        year.is_multiple_of(4) && (!year.is_multiple_of(100) || year.is_multiple_of(400));
+    match month {
+        2 => 28 + u64::from(is_leap_year),
+        4 | 6 | 9 | 11 => 30,
+        1..=12 => 31,
+        _ => 0,
+    }
 }
 
 #[cfg(test)]
@@ -81,5 +97,13 @@ mod tests {
         assert_eq!(parse("2001-09-09T01:46:40.500000+00:00"), Some(time));
         assert_eq!(parse("2001-09-09T01:46:40.500"), None);
         assert_eq!(parse("2001-09-09 01:46:40.500Z"), None);
+        assert!(parse("2028-02-29T23:59:59Z").is_some());
+        for invalid in [
+            "2026-13-01T00:00:00Z",
+            "2026-02-29T00:00:00Z",
+            "2026-01-01T24:00:00Z",
+        ] {
+            assert_eq!(parse(invalid), None, "{invalid}");
+        }
     }
 }

@@ -11,7 +11,9 @@ use blackbox::Service;
 const FILE_HEADER: usize = 100;
 const WAL_HEADER: usize = 32;
 const FRAME_HEADER: usize = 24;
+const INDEX_INTERIOR: u8 = 2;
 const TABLE_INTERIOR: u8 = 5;
+const INDEX_LEAF: u8 = 10;
 const TABLE_LEAF: u8 = 13;
 
 /// A table, an index, a view or a trigger.
@@ -19,7 +21,7 @@ const TABLE_LEAF: u8 = 13;
 pub struct SchemaObject {
     /// The statement that defines it. One of about 4,000 bytes or more is cut short.
     pub sql: String,
-    /// The number of rows, if it is a table with row IDs.
+    /// The number of rows, if it is a table.
     pub rows: Option<usize>,
 }
 
@@ -60,19 +62,25 @@ impl<'a> Pages<'a> {
 
     fn schema(&self) -> Option<BTreeMap<String, SchemaObject>> {
         let object = |row| {
-            let [_, name, _, root, sql] = columns(row)?[..] else {
+            let [kind, name, _, root, sql] = columns(row)?[..] else {
                 return None;
+            };
+            let rows = if kind == b"table" {
+                self.rows(integer(root))
+            } else {
+                None
             };
             let object = SchemaObject {
                 sql: String::from_utf8_lossy(sql).into(),
-                rows: self.rows(integer(root)).map(|rows| rows.len()),
+                rows: rows.map(|rows| rows.len()),
             };
             Some((String::from_utf8_lossy(name).into(), object))
         };
         self.rows(1)?.into_iter().map(object).collect()
     }
 
-    /// Returns the leaf cells of the table whose B-tree starts at this page.
+    /// Returns the cells with the rows of the table whose B-tree starts at this page. A `WITHOUT
+    /// ROWID` table is stored like an index, which also has rows in its interior pages.
     fn rows(&self, number: usize) -> Option<Vec<&'a [u8]>> {
         let page = *self.0.get(&number)?;
         let header = &page[if number == 1 { FILE_HEADER } else { 0 }..];
@@ -81,11 +89,16 @@ impl<'a> Pages<'a> {
             offsets.map(|offset| &page[integer(offset)..])
         };
         match header[0] {
-            TABLE_LEAF => Some(cells(8).collect()),
-            TABLE_INTERIOR => {
-                let children = cells(12).chain([&header[8..]]);
-                let rows = children.map(|cell| self.rows(integer(&cell[..4])));
-                Some(rows.collect::<Option<Vec<_>>>()?.concat())
+            TABLE_LEAF | INDEX_LEAF => Some(cells(8).collect()),
+            kind @ (TABLE_INTERIOR | INDEX_INTERIOR) => {
+                let mut rows = Vec::new();
+                for child in cells(12).chain([&header[8..]]) {
+                    rows.extend(self.rows(integer(&child[..4]))?);
+                }
+                if kind == INDEX_INTERIOR {
+                    rows.extend(cells(12));
+                }
+                Some(rows)
             }
             _ => None,
         }
@@ -121,6 +134,29 @@ fn varint(bytes: &mut &[u8]) -> Option<usize> {
         value = value << 7 | usize::from(byte & 0x7f);
         if byte < 0x80 {
             return Some(value);
+        }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_table_without_row_ids_also_has_rows_in_its_interior_pages() {
+        for (interior, leaf, expected) in [
+            (TABLE_INTERIOR, TABLE_LEAF, 4),
+            (INDEX_INTERIOR, INDEX_LEAF, 5),
+        ] {
+            // The root's rightmost child is page 4, and its one cell, at offset 14, points to page 3.
+            let root = [interior, 0, 0, 0, 1, 0, 0, 0, 0, 0, 0, 4, 0, 14, 0, 0, 0, 3];
+            let two_rows = [leaf, 0, 0, 0, 2, 0, 0, 0, 0, 12, 0, 13, 0, 0];
+            let pages = Pages(HashMap::from([
+                (2, &root[..]),
+                (3, &two_rows),
+                (4, &two_rows),
+            ]));
+            assert_eq!(pages.rows(2).map(|rows| rows.len()), Some(expected));
         }
     }
 }
