@@ -6,10 +6,10 @@ use backlings_judge::{Sources, Verdict};
 use backlings_study::note::{Audience, Note};
 
 use super::Workspace;
-use super::compiler_errors::compiler_error_note;
+use super::compiler_errors::{compiler_error_note, relocate_errors};
 
 /// Points a verdict's failures to the learner's code, and returns the notes to show with it. A
-/// script keeps the original locations, and gets no suggestions.
+/// script keeps the original locations of failed tests, and gets no suggestions.
 pub fn annotate(
     workspace: &Workspace,
     course: &Course,
@@ -23,6 +23,7 @@ pub fn annotate(
             .working_copy(course, exercise)
             .stray_copy_note(sources),
     );
+    relocate_errors(course, exercise, sources, verdict);
     if audience == Audience::Script {
         return notes;
     }

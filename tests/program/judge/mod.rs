@@ -4,6 +4,7 @@ mod cache;
 mod debugging;
 #[cfg(unix)]
 mod environment;
+mod error_locations;
 #[cfg(unix)]
 mod misbehaving_code;
 mod pass_cache;

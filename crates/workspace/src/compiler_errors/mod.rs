@@ -2,6 +2,7 @@
 
 mod handler;
 mod language;
+mod relocate;
 mod rule;
 mod service;
 
@@ -11,6 +12,7 @@ use backlings_course::{Course, Exercise};
 use backlings_judge::{Diagnostic, Level, Sources, Verdict, VerdictKind};
 use backlings_study::note::{ErrorHelp, Note};
 
+pub(super) use relocate::relocate_errors;
 use rule::Advice;
 
 /// Each of these codes covers many unrelated mistakes.
