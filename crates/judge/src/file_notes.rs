@@ -11,7 +11,7 @@ use backlings_base::{invisible, punctuation};
 use backlings_course::project::config::{CONFIG, ProjectConfig};
 use backlings_course::{Exercise, ExerciseKind, File, Language, did_you_mean, problem_text};
 
-use crate::{Sources, Verdict, VerdictKind};
+use crate::{Sources, Verdict, VerdictKind, left_out};
 
 const MAX_NOTES: usize = 4;
 /// The formats that are checked wherever they appear. A project may also have documents and data.
@@ -30,6 +30,7 @@ pub(crate) fn add(workspace: &Path, exercise: &Exercise, sources: &Sources, verd
     }
     let mut notes = Vec::from_iter(misspelled_language(&sources.files));
     let dir = workspace.join(exercise.dir());
+    notes.extend(left_out::notes(&dir, exercise, sources, verdict));
     let mut unread = Vec::from_iter(HIDDEN.into_iter().filter(|name| {
         let mut known = exercise.files.iter().chain(&exercise.given);
         dir.join(name).exists() && !known.any(|it| Path::new(it).starts_with(name))

@@ -15,6 +15,7 @@ pub mod fingerprint;
 mod first_builds;
 mod go;
 pub mod labs;
+mod left_out;
 pub mod line_buffer;
 mod lookup;
 mod mistakes;
@@ -55,8 +56,8 @@ pub use runner::test_limits;
 pub use server::ServerBuild;
 pub use sources::project::tree::ProjectTree;
 pub use sources::project::{
-    Listing as ProjectListing, PROJECT_JOURNAL, PROJECT_STAGING, editor_files, gitignore,
-    list as list_project, read as read_project,
+    Listing as ProjectListing, PROJECT_JOURNAL, PROJECT_STAGING, config as project_config,
+    editor_files, gitignore, list as list_project, read as read_project,
 };
 pub use sources::ticket::TicketDirs;
 pub use sources::walk::all_files;

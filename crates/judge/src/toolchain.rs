@@ -7,7 +7,7 @@ use std::path::{Path, PathBuf};
 use std::process::Command;
 use std::time::UNIX_EPOCH;
 
-use backlings_base::supervise::output;
+use backlings_base::supervise::{is_timeout, probe};
 use serde::{Deserialize, Serialize};
 
 use super::EnvironmentError;
@@ -163,11 +163,14 @@ fn run_rustc(rustc: &Path, args: &[&str], dir: &Path) -> Result<String, Environm
     command.args(args).current_dir(dir);
     // Don't let rustup download a toolchain just because a config file names it.
     command.env("RUSTUP_AUTO_INSTALL", "0");
-    let output = output(&mut command).map_err(|error| {
-        EnvironmentError::new(
-            format!("cannot run {}: {error}", rustc.display()),
-            "reinstall Rust from https://rustup.rs",
-        )
+    let output = probe(&mut command).map_err(|error| {
+        let what = format!("cannot run {}: {error}", rustc.display());
+        let help = if is_timeout(&error) {
+            "run `rustc -vV` in this directory to see what it is waiting for"
+        } else {
+            "reinstall Rust from https://rustup.rs"
+        };
+        EnvironmentError::new(what, help)
     })?;
     if output.status.success() {
         return Ok(String::from_utf8_lossy(&output.stdout).into_owned());

@@ -67,7 +67,7 @@ impl Workspace {
     /// Runs `git init`.
     pub fn create_repository(&self) -> anyhow::Result<()> {
         // Unlike `git::run`, this leaves it to Git to detect what the file system supports.
-        let output = supervise::output(&mut git::command(&self.root, &["init", "--quiet"]))
+        let output = supervise::probe(&mut git::command(&self.root, &["init", "--quiet"]))
             .context("cannot run git; is it installed?")?;
         anyhow::ensure!(
             output.status.success(),
@@ -126,7 +126,7 @@ impl Workspace {
     /// none. If Git can't tell, it may have them.
     fn is_ignored(&self) -> bool {
         let query = |args: &[&str]| {
-            let output = supervise::output(&mut git::command(&self.root, args)).ok()?;
+            let output = supervise::probe(&mut git::command(&self.root, args)).ok()?;
             output.status.success().then_some(output.stdout)
         };
 

@@ -43,7 +43,7 @@ impl SourceClone {
 
     pub(super) fn read(dir: PathBuf) -> Self {
         let args = ["--no-optional-locks", "status", "-z", "--no-renames"];
-        let status = git::run(&dir, &[&args[..], &COURSE].concat()).ok();
+        let status = git::query(&dir, &[&args[..], &COURSE].concat()).ok();
         let changes = status.map(|status| {
             let status = String::from_utf8_lossy(&status);
             let paths = status.split('\0').filter_map(|entry| entry.get(3..));
@@ -79,7 +79,7 @@ impl SourceClone {
         let (clone, mut originals) = (Self::read(dir), BTreeMap::new());
         for version in course.exercises().iter().flat_map(Exercise::versions) {
             for (name, path) in stubs(version).filter(|it| clone.is_edited(version, &it.1)) {
-                let committed = git::run(&clone.dir, &["show", &format!("HEAD:{path}")]).ok();
+                let committed = git::query(&clone.dir, &["show", &format!("HEAD:{path}")]).ok();
                 let original = committed.or_else(|| workspace.base_copy(version, name));
                 originals.extend(original.map(|bytes| (path, bytes)));
             }

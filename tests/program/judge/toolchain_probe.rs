@@ -1,10 +1,10 @@
-//! Tests watch mode with a `rustc` that hangs or fails when backlings asks about it.
+//! Tests a `rustc` that hangs or fails when backlings asks about it.
 
 use std::fs;
 
 use crate::support::pty::{Terminal, eventually};
 use crate::support::scripts::{path_with, write_script};
-use crate::support::{Exercise, TestProject};
+use crate::support::{Exercise, TestProject, assert_has, one_line, stderr, stdout};
 
 /// Starts watch mode with a `rustc` that adds a line to the file `probes`, and then runs `script`.
 fn watch_with_rustc(script: &str) -> (TestProject, Terminal) {
@@ -44,4 +44,19 @@ fn a_failed_probe_is_repeated_once_for_each_save() {
     );
     project.solve("first");
     terminal.wait_for_text("incomplete");
+}
+
+#[test]
+#[ignore = "slow tier"]
+fn slow_a_probe_that_hangs_is_an_environment_error() {
+    let project = TestProject::new(&[Exercise::answer("first")]);
+    let bin = project.path().join("bin");
+    write_script(&bin.join("rustc"), "sleep 1000");
+    project.solve("first");
+
+    let mut command = project.command(&["run", "first"]);
+    let output = command.env("PATH", path_with(&bin)).output().unwrap();
+    let text = one_line(&(stdout(&output) + &stderr(&output)));
+    assert_has(&text, "didn't finish within");
+    assert_eq!(output.status.code(), Some(3));
 }

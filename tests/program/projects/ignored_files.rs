@@ -65,6 +65,41 @@ fn ignored_files_are_never_saved_exported_or_deleted() {
 }
 
 #[test]
+fn a_file_that_looks_generated_is_named_and_can_be_included() {
+    let project = TestProject::with_script_project();
+    create(&project, "Dockerfile.db dist/app.js scripts/replay-wal", "");
+    let printed = project.unwrapped(&["export", "one", "../out"]);
+    assert_has(
+        &printed,
+        "`!NAME`: Dockerfile.db, dist/, scripts/replay-wal",
+    );
+
+    create(
+        &project,
+        "tests/access.log tests/a.pyc node_modules/a.js .git/HEAD app.db",
+        "",
+    );
+    let rules = "!*/\n!.git\n!Dockerfile.db\n!dist/\n!*-wal\n!tests/**\n";
+    write(&project.own(".gitignore"), rules);
+    assert_exports(
+        &project,
+        ".gitignore Dockerfile.db backlings.toml dist/app.js main.sh scripts/replay-wal tests/access.log",
+    );
+}
+
+#[test]
+fn a_configuration_that_cannot_be_read_is_not_called_missing() {
+    let project = TestProject::with_script_project();
+    let config = project.own("backlings.toml");
+    fs::File::create(&config).unwrap().set_len(9 << 20).unwrap();
+    assert_has(&project.fail(1, &["run", "one"]), "limit of 4 MiB");
+
+    fs::remove_file(&config).unwrap();
+    fs::create_dir(&config).unwrap();
+    assert_has(&project.fail(1, &["run", "one"]), "is not a file");
+}
+
+#[test]
 fn an_ignored_file_is_not_replaced_by_new_code() {
     let project = TestProject::with_script_project();
     write(&project.own(".gitignore"), "Cargo.toml\nsrc\n");
@@ -139,7 +174,7 @@ fn slow_random_rules_ignore_the_same_files_as_git() {
     const NAMES: [&str; 12] = [
         "c", "ab", "B", "a.c", ".a", "a ", "#a", "!", "]", "-", "*", "7",
     ];
-    const PARTS: &str = r"a|b|c|a|b|.|/|/|/|*|*|?|/**/|/**|[a-c]|[!a]|[^b]|[]a]|[a-]|[\!7]|[[:upper:]]|\*|\ | |#|\#|\!";
+    const PARTS: &str = r"a|b|c|a|b|.|/|/|/|*|*|?|/**/|/**|[a-c]|[!a]|[^b]|[]a]|[a-]|[\!7]|[[:upper:]]|[[:punct:]]|[^/]|[]-a]|\*|\ | |#|\#|\!";
     let parts = Vec::from_iter(PARTS.split('|'));
     let project = TestProject::with_script_project();
     git(&project.workspace(), &["init"]);

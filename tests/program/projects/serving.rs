@@ -85,6 +85,22 @@ fn serve_looks_for_the_service_on_host() {
 }
 
 #[test]
+fn serve_says_where_a_relative_path_starts() {
+    let project = project_with("");
+    write(&project.own("own.json"), "my settings\n");
+    write(
+        &project.own("main.sh"),
+        "#!/bin/sh\ncat \"$STORE_CONFIG\"\n",
+    );
+
+    let mut command = labs::command(&project, &["serve", "one", "--port=0"]);
+    command.env("STORE_CONFIG", "own.json");
+    let terminal = Terminal::run(&project.workspace(), command);
+    terminal.wait_for_text("starts from projects/counter");
+    terminal.wait_for_text("my settings");
+}
+
+#[test]
 fn serve_does_not_announce_another_program_that_took_the_port() {
     let project = project_with("");
     let (terminal, _other_program) = serve(&project, "one");

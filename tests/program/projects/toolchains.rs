@@ -91,6 +91,33 @@ echo "go.mod:3: invalid go version '1.24.0': must match format 1.23"; exit 1"#;
 }
 
 #[test]
+#[ignore = "slow tier"]
+fn slow_a_go_that_hangs_is_an_environment_error() {
+    let project = go_project();
+    let path = mock(&project, "go", "sleep 1000");
+    assert_has(&run_with(&project, &[("PATH", &path)], 3), "`go version`");
+}
+
+#[test]
+#[ignore = "slow tier"]
+fn slow_go_flags_do_not_turn_errors_into_json() {
+    if let Err(error) = backlings_judge::GoToolchain::find(Path::new(".")) {
+        return crate::support::skip("a Go test", error.what);
+    }
+    let project = go_project();
+    let env = [("GOFLAGS", "-json"), ("GOOS", "plan9")];
+    run_with(&project, &env, 0);
+
+    write(
+        &project.own("main.go"),
+        "package main\nfunc main() { missing() }\n",
+    );
+    let shown = run_with(&project, &env, 1);
+    assert_has(&shown, "undefined: missing");
+    assert!(!shown.contains("ImportPath"), "{shown}");
+}
+
+#[test]
 fn doctor_starts_with_the_learners_language_and_knows_what_their_roadmap_needs() {
     let project = TestProject::official(&["--minimal", "--language=go", "--roadmap=mid"]);
     let doctor = || {

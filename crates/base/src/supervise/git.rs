@@ -1,10 +1,16 @@
 //! Runs Git without the learner's hooks, and without the variables that would redirect it.
 
-use std::io::{Seek as _, Write as _};
+use std::io::{self, Seek as _, Write as _};
 use std::path::Path;
-use std::process::{Command, Stdio};
+use std::process::{Command, Output, Stdio};
+use std::time::Duration;
 
 use anyhow::{Context as _, ensure};
+
+use super::probe::{is_timeout, output_within, probe};
+
+/// The timeout of a command that may have to write a whole repository.
+const TIMEOUT: Duration = Duration::from_secs(120);
 
 /// The `GIT_` variables that only say who the learner is and where their settings are.
 const INHERITED: [&str; 8] = [
@@ -45,6 +51,11 @@ pub fn run(dir: &Path, args: &[&str]) -> anyhow::Result<Vec<u8>> {
     execute(dir, args, Stdio::null())
 }
 
+/// Like [`run`], for a command that only reads, which has a shorter timeout.
+pub fn query(dir: &Path, args: &[&str]) -> anyhow::Result<Vec<u8>> {
+    stdout(dir, probe(&mut in_repository(dir, args)))
+}
+
 /// Like [`run`], with `input` on standard input.
 pub fn run_with_input(dir: &Path, args: &[&str], input: &[u8]) -> anyhow::Result<Vec<u8>> {
     let mut file = tempfile::tempfile_in(dir)?;
@@ -54,16 +65,24 @@ pub fn run_with_input(dir: &Path, args: &[&str], input: &[u8]) -> anyhow::Result
 }
 
 fn execute(dir: &Path, args: &[&str], input: Stdio) -> anyhow::Result<Vec<u8>> {
+    let output = output_within(in_repository(dir, args).stdin(input), TIMEOUT);
+    stdout(dir, output)
+}
+
+fn in_repository(dir: &Path, args: &[&str]) -> Command {
     let mut command = command(dir, args);
     // Without this, Git would use an enclosing repository, such as the course's.
     command.env("GIT_DIR", ".git");
     command
-        .stdin(input)
-        .stdout(Stdio::piped())
-        .stderr(Stdio::piped());
-    let output = super::start(&mut command)
-        .and_then(|child| child.wait_with_output())
-        .with_context(|| format!("cannot run git in {}; is it installed?", dir.display()))?;
+}
+
+fn stdout(dir: &Path, output: io::Result<Output>) -> anyhow::Result<Vec<u8>> {
+    let advice = match &output {
+        Err(error) if is_timeout(error) => "check that `git status` works there",
+        _ => "is it installed?",
+    };
+    let output =
+        output.with_context(|| format!("cannot run git in {}; {advice}", dir.display()))?;
     ensure!(
         output.status.success(),
         "git failed in {}: {}",

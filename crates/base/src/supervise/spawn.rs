@@ -19,7 +19,8 @@ pub fn start(command: &mut Command) -> io::Result<Child> {
     command.spawn()
 }
 
-/// Runs a process with no input and returns its output.
+/// Runs a process with no input and returns its output. It may take any time, unlike a
+/// [`probe`](super::probe()).
 ///
 /// # Errors
 /// See [`Command::output`].

@@ -1,5 +1,7 @@
 //! The conventions of Go versions, and their kit.
 
+use backlings_base::text::is_word_break;
+
 use crate::{Bundle, CourseError, Exercise, File};
 
 /// The course directory with the module `kit`: the test helpers and the program that runs the tests.
@@ -51,10 +53,30 @@ fn module(name: &str, path: &str, kit: &str) -> File {
 
 /// Returns the name in a file's package clause.
 pub fn package(source: &str) -> Option<&str> {
-    source.lines().find_map(|line| {
-        let mut words = line.split([';', '/']).next()?.split_whitespace();
-        words.next().filter(|it| *it == "package").and(words.next())
-    })
+    let mut rest = source;
+    loop {
+        rest = skip_comments(rest);
+        if let Some(after) = rest.strip_prefix("package")
+            && after.starts_with(is_word_break)
+        {
+            return skip_comments(after).split(is_word_break).next();
+        }
+        // This line is a syntax error, which the compiler reports.
+        (_, rest) = rest.split_once('\n')?;
+    }
+}
+
+/// Returns the code after any whitespace and comments.
+fn skip_comments(mut code: &str) -> &str {
+    loop {
+        code = code.trim_start();
+        let end = match code.get(..2) {
+            Some("//") => "\n",
+            Some("/*") => "*/",
+            _ => return code,
+        };
+        code = code[2..].split_once(end).unwrap_or_default().1;
+    }
 }
 
 /// Returns the names of the tests in a file, without `Test`, for display only.
@@ -62,4 +84,22 @@ pub(crate) fn apparent_tests(source: &str) -> Vec<String> {
     let lines = source.lines().filter(|line| line.contains("*testing.T"));
     let names = lines.filter_map(|line| line.strip_prefix("func Test")?.split_once('('));
     names.map(|(name, _)| name.into()).collect()
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn comments_neither_hide_nor_imitate_the_package_clause() {
+        for source in [
+            "/* Counts. */ package count",
+            "/*\npackage docs are here\n*/\npackage count\n",
+            "// package main\npackage /* ours */\n\tcount; import \"os\"",
+            "// A long\ncomment\npackage count",
+        ] {
+            assert_eq!(package(source), Some("count"), "{source}");
+        }
+        assert_eq!(package("/* package count"), None);
+    }
 }

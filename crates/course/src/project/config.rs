@@ -37,6 +37,12 @@ fn unless_empty<'de, D: Deserializer<'de>>(deserializer: D) -> Result<Option<Lan
 pub enum ConfigError {
     #[error("{CONFIG} is missing")]
     Missing,
+    #[error(
+        "{CONFIG} is larger than the limit of {mebibytes} MiB for a project's file; shorten it"
+    )]
+    TooLarge { mebibytes: u64 },
+    #[error("{CONFIG} is not a file, or is a link to a file that doesn't exist")]
+    NotAFile,
     #[error("{CONFIG} is not UTF-8; save it with that encoding")]
     NotUtf8,
     #[error("{CONFIG} is invalid: {0}")]

@@ -39,13 +39,13 @@ impl GoToolchain {
     pub fn find(dir: &Path) -> Result<Self, EnvironmentError> {
         let go = Go::find(dir, &[])?;
         let query = |setting| go.query(&["env", "GOROOT", "GOVERSION", "GOCACHE", "CC"], setting);
-        let settings = [OFFLINE, LOCAL]
-            .into_iter()
-            .find_map(query)
-            .unwrap_or_default();
-        let [root, version, cache, compiler] = Vec::from_iter(settings.lines())[..] else {
+        let broken = |cause: String| {
             let help = format!("run it to see which setting is wrong, or {INSTALL}");
-            return Err(EnvironmentError::new("`go env` fails", help));
+            EnvironmentError::new(format!("`go env` fails: {cause}"), help)
+        };
+        let settings = query(OFFLINE).or_else(|_| query(LOCAL)).map_err(broken)?;
+        let [root, version, cache, compiler] = Vec::from_iter(settings.lines())[..] else {
+            return Err(broken(format!("its output is unexpected: {settings:.200}")));
         };
         let Some(version) = Version::find(version).filter(|it| *it >= MINIMUM) else {
             let what =

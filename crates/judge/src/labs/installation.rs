@@ -170,7 +170,7 @@ fn version(program: &Program, user: Option<User>) -> Result<Option<Version>, Str
         user.apply(&mut command);
     }
     let path = program.path.display();
-    match supervise::output(&mut command) {
+    match supervise::probe(&mut command) {
         Ok(output) if output.status.success() => {
             Ok(Version::find(&String::from_utf8_lossy(&output.stdout)))
         }

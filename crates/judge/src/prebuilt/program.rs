@@ -7,7 +7,7 @@ use std::process::Command;
 use std::sync::OnceLock;
 
 use backlings_base::installation;
-use backlings_base::supervise::output;
+use backlings_base::supervise::probe;
 
 use crate::{EnvironmentError, clean_env};
 
@@ -98,7 +98,7 @@ pub(super) fn query(path: &Path, args: &[&str]) -> Result<String, Unavailable> {
     for (name, _) in clean_env() {
         command.env_remove(name);
     }
-    let cause = match output(command.args(args)) {
+    let cause = match probe(command.args(args)) {
         Ok(done) if done.status.success() => {
             return Ok(String::from_utf8_lossy(&done.stdout).into());
         }

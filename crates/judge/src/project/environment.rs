@@ -1,6 +1,7 @@
 //! Decides which environment variables a project's service gets.
 
 use std::env;
+use std::path::Path;
 
 use backlings_course::{Course, Exercise};
 
@@ -111,6 +112,19 @@ pub fn overridden_variables(course: &Course, stage: &Exercise) -> Vec<String> {
     names.retain(|name| {
         let in_tests = course.project_of(stage).and_then(|it| it.env.get(name));
         in_tests.is_none_or(|value| env::var(name).as_ref() != Ok(value))
+    });
+    names
+}
+
+/// Returns those of the [`overridden_variables`] that hold a relative path, which the service
+/// resolves in the project's directory. `serve` resolves `DATA_DIR` itself.
+pub fn relative_path_variables(course: &Course, stage: &Exercise) -> Vec<String> {
+    const PATH_SUFFIXES: [&str; 5] = ["_CONFIG", "_DIR", "_FILE", "_PATH", "_ROOT"];
+    let mut names = overridden_variables(course, stage);
+    names.retain(|name| {
+        let is_path = PATH_SUFFIXES.iter().any(|suffix| name.ends_with(suffix));
+        let value = env::var_os(name).unwrap_or_default();
+        is_path && name != "DATA_DIR" && !value.is_empty() && Path::new(&value).is_relative()
     });
     names
 }

@@ -3,9 +3,10 @@
 //! The settings that decide *what* is built are overridden. Those for caches, proxies and the C
 //! compiler still apply, because the machine may need them. See `go help environment`.
 
+use std::collections::HashMap;
 use std::io::Read as _;
 use std::path::{Path, PathBuf};
-use std::process::{Command, Stdio};
+use std::process::Command;
 
 use backlings_base::fs_util;
 use backlings_base::supervise::{self, Cancel, Supervisor};
@@ -20,8 +21,21 @@ use crate::{EnvironmentError, INSTALL_C_TOOLCHAIN, JudgeError, set_env};
 pub(crate) const INSTALL: &str = "install Go from https://go.dev/dl, and put it first on your PATH";
 /// The first release with all the flags that are used here.
 const OLDEST: Version = Version(1, 20, 0);
-/// Flags in `GOFLAGS` with which Go doesn't build the project's executable or run all of its tests.
-const DROPPED_FLAGS: [&str; 7] = ["n", "o", "buildmode", "modfile", "list", "run", "skip"];
+/// Flags in `GOFLAGS` with which Go doesn't build the project's executable, run all of its tests or
+/// report errors as text.
+const DROPPED_FLAGS: [&str; 8] = [
+    "n",
+    "o",
+    "buildmode",
+    "modfile",
+    "list",
+    "run",
+    "skip",
+    "json",
+];
+/// Keeps flags such as `-json` from changing a query's output. An empty value wouldn't override
+/// `go env -w`.
+const NO_FLAGS: (&str, &str) = ("GOFLAGS", " ");
 /// The imports that only work with cgo.
 const CGO_IMPORTS: [&str; 2] = ["import \"C\"", "\"github.com/mattn/go-sqlite3\""];
 /// Keeps a query from switching to another toolchain.
@@ -58,6 +72,7 @@ impl<'a> Go<'a> {
     /// # Errors
     /// Fails if it can't build the project.
     pub fn check(&self, supervisor: &Supervisor) -> Result<String, EnvironmentError> {
+        self.check_responds()?;
         self.check_requirements()?;
         if let Err(JudgeError::Environment(error)) = self.run_sample(supervisor, &Cancel::new()) {
             return Err(error);
@@ -71,16 +86,9 @@ impl<'a> Go<'a> {
     /// unset or empty doesn't override `go env -w`.
     pub(super) fn overrides(&self) -> Overrides {
         let mut env = Overrides::new();
-        let args = [
-            "env",
-            "GOHOSTOS",
-            "GOHOSTARCH",
-            "GOFLAGS",
-            "GOWORK",
-            "GOVERSION",
-        ];
+        let args = ["env", "GOHOSTOS", "GOHOSTARCH", "GOWORK", "GOVERSION"];
         let settings = self.query(&args, LOCAL).unwrap_or_default();
-        let [os, arch, flags, workspace, version] = Vec::from_iter(settings.lines())[..] else {
+        let [os, arch, workspace, version] = Vec::from_iter(settings.lines())[..] else {
             return env;
         };
         set_env(&mut env, "GOOS", os);
@@ -89,6 +97,7 @@ impl<'a> Go<'a> {
             return env;
         }
         set_env(&mut env, "GO111MODULE", "on");
+        let flags = self.flags().unwrap_or_default();
         let mut flags = Vec::from_iter(flags.split_whitespace().filter(|it| self.keeps(it)));
         // Stamping fails in a repository that is damaged or belongs to another user.
         flags.push("-buildvcs=false");
@@ -101,6 +110,15 @@ impl<'a> Go<'a> {
             set_env(&mut env, "GOWORK", "off");
         }
         env
+    }
+
+    /// Returns the learner's `GOFLAGS`. They also apply to this query, so it overrides those that
+    /// would change its output.
+    fn flags(&self) -> Option<String> {
+        let args = ["env", "-json", "-w=false", "-u=false", "GOFLAGS"];
+        let output = supervise::probe(&mut self.command(&args, LOCAL)).ok()?;
+        let mut settings: HashMap<String, String> = serde_json::from_slice(&output.stdout).ok()?;
+        settings.remove("GOFLAGS")
     }
 
     fn keeps(&self, flag: &str) -> bool {
@@ -123,10 +141,21 @@ impl<'a> Go<'a> {
     fn builds_in_workspace(&self) -> bool {
         let modules = self.query(&["list", "-m", "-f={{.Dir}}"], OFFLINE);
         let own = self.dir.canonicalize().ok();
-        modules.is_some_and(|all| {
+        modules.is_ok_and(|all| {
             all.lines()
                 .any(|it| Path::new(it).canonicalize().ok() == own)
         })
+    }
+
+    /// Fails if `go` hangs, which a build would only find out after its much longer timeout.
+    pub(super) fn check_responds(&self) -> Result<(), EnvironmentError> {
+        match supervise::probe(&mut self.command(&["version"], LOCAL)) {
+            Err(error) if supervise::is_timeout(&error) => Err(EnvironmentError::new(
+                format!("cannot run {}: {error}", self.program.display()),
+                "run `go version` in the project's directory to see what it is waiting for",
+            )),
+            _ => Ok(()),
+        }
     }
 
     /// Checks that Go is as new as `go.mod` asks for, and that cgo is enabled if the code needs it.
@@ -148,7 +177,7 @@ impl<'a> Go<'a> {
         let is_direct = ProjectConfig::among(self.files).is_ok_and(|it| named_in(&it).is_some());
         if self.imports(&CGO_IMPORTS)
             && (is_direct || !texts.any(|it| it.contains("CGO_ENABLED=1")))
-            && self.query(&["env", "CGO_ENABLED"], LOCAL).as_deref() == Some("0\n")
+            && self.query(&["env", "CGO_ENABLED"], LOCAL).as_deref() == Ok("0\n")
         {
             return Err(EnvironmentError::new(
                 "the project uses C code, such as SQLite, but cgo is disabled (CGO_ENABLED=0)",
@@ -210,16 +239,27 @@ impl<'a> Go<'a> {
     }
 
     fn version(&self, setting: (&str, &str)) -> Option<Version> {
-        Version::find(&self.query(&["version"], setting)?)
+        Version::find(&self.query(&["version"], setting).ok()?)
     }
 
-    /// Returns the output of a quick command, if it succeeds.
-    pub(crate) fn query(&self, args: &[&str], setting: (&str, &str)) -> Option<String> {
+    /// Returns the output of a quick command, or why it failed.
+    pub(crate) fn query(&self, args: &[&str], setting: (&str, &str)) -> Result<String, String> {
+        let mut go = self.command(args, setting);
+        let output = supervise::probe(go.envs([NO_FLAGS])).map_err(|error| error.to_string())?;
+        if output.status.success() {
+            return Ok(String::from_utf8_lossy(&output.stdout).into());
+        }
+
+        let errors = String::from_utf8_lossy(&output.stderr);
+        let cause = errors.trim().lines().next();
+        Err(cause.map_or_else(|| output.status.to_string(), String::from))
+    }
+
+    fn command(&self, args: &[&str], setting: (&str, &str)) -> Command {
         let mut go = Command::new(&self.program);
-        go.args(args).current_dir(self.dir).stdin(Stdio::null());
-        let output = supervise::output(go.envs([setting, ("GO111MODULE", "on")])).ok()?;
-        let text = String::from_utf8_lossy(&output.stdout);
-        output.status.success().then(|| text.into())
+        go.args(args).current_dir(self.dir);
+        go.envs([setting, ("GO111MODULE", "on")]);
+        go
     }
 
     fn text(&self, name: &str) -> Option<&str> {

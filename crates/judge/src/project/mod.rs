@@ -37,7 +37,7 @@ mod triage;
 pub use cache::project_cache;
 pub use changes::{Cause, cause_of_change, changed_data_file, only_tests_changed};
 pub(crate) use environment::from_shell;
-pub use environment::overridden_variables;
+pub use environment::{overridden_variables, relative_path_variables};
 pub use exercise::ProjectExercise;
 pub use go::Go;
 pub use lock_files::is_lock_file;

@@ -3,7 +3,7 @@
 use std::path::PathBuf;
 use std::time::Instant;
 
-use backlings_course::project::config::{CONFIG, ProjectConfig};
+use backlings_course::project::config::CONFIG;
 
 use super::build::{self, Build, Progress};
 use super::build_lock::BuildLock;
@@ -12,7 +12,7 @@ use super::command::Command;
 use super::exercise::StageRequest;
 use super::{go, triage};
 use crate::needs::unsupported;
-use crate::{EnvironmentError, JudgeError, JudgeStep, Verdict, VerdictKind};
+use crate::{EnvironmentError, JudgeError, JudgeStep, Verdict, VerdictKind, project_config};
 
 /// A project that has been built. Until it is dropped, nobody else can build the project.
 pub struct Service {
@@ -54,7 +54,8 @@ impl Service {
             return Err(error.into());
         }
         let config_error = |text| build::error(text, Some(&stage.code_dir()));
-        let config = match ProjectConfig::among(&request.sources.files) {
+        let dir = judge.dir.join(stage.code_dir());
+        let config = match project_config(&dir, &request.sources.files) {
             Ok(config) => config,
             Err(error) => {
                 let example = "language = \"rust\"\nbuild = [\"cargo\", \"build\"]\n\
@@ -82,6 +83,11 @@ impl Service {
         }
 
         let build = Build::new(judge, stage, request.sources, config)?;
+        if build.uses_go()
+            && let Ok(go) = go::Go::find(&build.dir, &build.files)
+        {
+            go.check_responds()?;
+        }
         judge
             .first_builds
             .wait(&build, &stage.tests.project, request)?;

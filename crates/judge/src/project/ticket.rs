@@ -38,7 +38,7 @@ pub(super) fn repository_note(judge: &Judge, exercise: &Exercise) -> Option<Stri
 /// Returns whether `HEAD` names a commit instead of a branch. This has to ask Git, because with the
 /// reftable format, `.git/HEAD` is only a placeholder.
 fn is_detached(repository: &Path) -> bool {
-    let name = git::run(repository, &["rev-parse", "--symbolic-full-name", "HEAD"]);
+    let name = git::query(repository, &["rev-parse", "--symbolic-full-name", "HEAD"]);
     name.is_ok_and(|name| name.trim_ascii() == b"HEAD")
 }
 

@@ -3,7 +3,7 @@
 use std::env;
 use std::ffi::OsString;
 use std::path::{Path, PathBuf};
-use std::process::{Command, Stdio};
+use std::process::Command;
 use std::time::{SystemTime, UNIX_EPOCH};
 
 use backlings_base::{fs_util, installation, supervise};
@@ -106,7 +106,7 @@ impl Python {
     fn probe(program: &Path, dir: &Path) -> Result<Self, Option<EnvironmentError>> {
         let mut command = Command::new(program);
         command.args(["-S", "-c", PROBE]);
-        command.current_dir(dir).stdin(Stdio::null());
+        command.current_dir(dir);
         for (name, value) in Self::env() {
             match value {
                 Some(value) => command.env(name, value),
@@ -118,7 +118,7 @@ impl Python {
             let fix = format!("repair it, select another version in its manager, or {INSTALL}");
             EnvironmentError::new(what, fix)
         };
-        let output = supervise::output(&mut command).map_err(|it| broken(&it.to_string()))?;
+        let output = supervise::probe(&mut command).map_err(|it| broken(&it.to_string()))?;
         let text = String::from_utf8_lossy(&output.stdout);
         match Vec::from_iter(text.lines())[..] {
             [.., version, prefix, path]

@@ -3,6 +3,7 @@
 //! `run_tests.py` loads the staged test file with `unittest` and reports each result as an event.
 //! The time limit of each call is in the kit, so that it also applies without backlings.
 
+mod imports;
 mod interpreter;
 mod used_files;
 

@@ -3,10 +3,13 @@
 //! People keep scratch files, notes and virtual environments there. Only the modules that the answer
 //! imports and the files that it names in a string count, so nothing else can affect a verdict.
 
-use std::collections::BTreeSet;
+use std::cell::OnceCell;
+use std::collections::{BTreeMap, HashSet};
 
 use backlings_base::text::is_word_break;
 use backlings_course::{Exercise, File};
+
+use super::imports::{Modules, imports};
 
 /// An export includes the learner's own README.
 const README: &str = "README.md";
@@ -23,68 +26,118 @@ pub fn used_files<E>(
     own: &[File],
     read: impl Fn(&dyn Fn(&str) -> bool) -> Result<Vec<File>, E>,
 ) -> Result<Vec<File>, E> {
-    let mut names = BTreeSet::from([README.to_string()]);
-    names.extend(own.iter().flat_map(references));
+    let mut code = BTreeMap::new();
+    add_code(&mut code, own);
     // A directory named `practice` isn't what `import practice` refers to.
-    let is_course_module = |name: &str| {
+    let is_course_module = |entry: &str| {
         let mut files = exercise.files.iter().chain(&exercise.given);
-        files.any(|file| file.strip_suffix(".py") == Some(name))
+        files.any(|file| file == entry || file.strip_suffix(".py") == Some(entry))
     };
+    let tests = exercise.tests_file();
+
     loop {
         let files = read(&|path| {
             let entry = path.split('/').next().unwrap_or(path);
-            let module = entry.strip_suffix(".py").unwrap_or(entry);
-            is_course_module(entry) || !(names.contains(entry) || names.contains(module))
+            if is_course_module(entry) || entry == tests {
+                return true;
+            }
+            entry != README && !code.values().any(|file| file.uses(entry))
         })?;
-        let known = names.len();
-        names.extend(files.iter().flat_map(references));
-        if names.len() == known {
+
+        let known = code.len();
+        add_code(&mut code, &files);
+        if code.len() == known {
             return Ok(files);
         }
     }
 }
 
-/// Returns the top-level modules that a Python file imports, and the path components in its
-/// strings. The result may contain other text too.
-fn references(file: &File) -> Vec<String> {
-    if !file.name.ends_with(".py") {
-        return Vec::new();
+/// Adds the Python files that `code` doesn't have yet, by name.
+fn add_code(code: &mut BTreeMap<String, Code>, files: &[File]) {
+    for file in files.iter().filter(|file| file.name.ends_with(".py")) {
+        code.entry(file.name.clone())
+            .or_insert_with(|| Code::new(file));
     }
-    let code = file.text();
-    let statements = code.split(['\n', '\r', ';', ':', '\u{feff}']);
-    let modules = statements.flat_map(|statement| {
-        let statement = statement.trim_start();
-        let list = match statement
-            .strip_prefix("lazy")
-            .unwrap_or(statement)
-            .trim_start()
-            .split_once(char::is_whitespace)
-        {
-            Some(("import", list)) => list,
-            Some(("from", rest)) => rest.split(',').next().unwrap_or_default(),
-            _ => "",
-        };
-        let modules = list.split(',').map(str::trim_start);
-        modules.filter_map(|it| it.split(is_word_break).next())
-    });
-    let components = code.split(['"', '\'', '/', '\\']);
-    let names = modules.chain(components.filter(|it| !it.contains('\n')));
-    names
-        .filter(|it| !it.is_empty())
-        .map(String::from)
-        .collect()
+}
+
+/// A Python file that is part of the answer.
+struct Code {
+    source: Vec<u8>,
+    words: HashSet<String>,
+    /// The path components in its strings. This may contain other text too.
+    quoted: HashSet<String>,
+    /// The result of [`imports`], once it is needed.
+    imports: OnceCell<Option<Modules>>,
+}
+
+impl Code {
+    fn new(file: &File) -> Self {
+        let text = file.text();
+        let components = text.split(['"', '\'', '/', '\\']);
+        let components = components.filter(|it| !it.contains('\n'));
+        Self {
+            source: file.bytes.clone(),
+            words: text.split(is_word_break).map(String::from).collect(),
+            quoted: components.map(String::from).collect(),
+            imports: OnceCell::new(),
+        }
+    }
+
+    /// Returns whether the file imports or names an entry of the exercise's directory.
+    fn uses(&self, entry: &str) -> bool {
+        let module = entry.strip_suffix(".py").unwrap_or(entry);
+        if self.quoted.contains(entry) || self.quoted.contains(module) {
+            return true;
+        }
+        // Most answers have no such word, so reading them doesn't start Python.
+        if !self.words.contains(module) {
+            return false;
+        }
+
+        // If the file can't be parsed, the word may be an import, so a snapshot must have its module.
+        let imports = self.imports.get_or_init(|| imports(&self.source));
+        imports
+            .as_ref()
+            .is_none_or(|modules| modules.contains(module))
+    }
 }
 
 #[cfg(test)]
 mod tests {
+    use std::path::Path;
+
     use super::*;
+    use crate::Python;
+
+    fn uses_helper(source: &str) -> bool {
+        Code::new(&File::new("answer.py", source)).uses("helper.py")
+    }
 
     #[test]
-    fn a_lazy_import_refers_to_its_module() {
-        let names = references(&File {
-            name: "answer.py".into(),
-            bytes: b"lazy import one, two\nlazy\tfrom three import four\n".into(),
-        });
-        assert_eq!(names, ["one", "two", "three"]);
+    fn every_form_of_import_uses_its_module() {
+        for source in [
+            "import heapq, \\\n    helper\n",
+            "from \\\n  helper import (\n  one,\n)\n",
+            "\u{feff}import os.path as path, helper.inner\r\n",
+            "def load():\n    if True: from helper import *\n",
+            "lazy import one, helper\n",
+            "__import__('helper')\n",
+            "importlib.import_module('helper.inner')\n",
+            "import helper\ndef unfinished(",
+        ] {
+            assert!(uses_helper(source), "{source}");
+        }
+    }
+
+    #[test]
+    fn a_mention_is_not_an_import() {
+        let has_parser = Python::find(Path::new(".")).is_ok();
+        for source in [
+            "# import helper\n",
+            "\"\"\"\nimport helper\n\"\"\"\n",
+            "from os import path as helper\n",
+        ] {
+            assert_eq!(uses_helper(source), !has_parser, "{source}");
+        }
     }
 }

@@ -43,10 +43,9 @@ fn describe(pid: u32) -> Option<(u32, PathBuf)> {
 /// Returns a process's parent and executable. On macOS, `comm` is the whole path.
 #[cfg(all(unix, not(target_os = "linux")))]
 fn describe(pid: u32) -> Option<(u32, PathBuf)> {
-    let output = std::process::Command::new("/bin/ps")
-        .args(["-ww", "-o", "ppid=", "-o", "comm=", "-p", &pid.to_string()])
-        .output()
-        .ok()?;
+    let mut ps = std::process::Command::new("/bin/ps");
+    ps.args(["-ww", "-o", "ppid=", "-o", "comm=", "-p", &pid.to_string()]);
+    let output = backlings_base::supervise::probe(&mut ps).ok()?;
     let line = String::from_utf8(output.stdout).ok()?;
     let (parent, executable) = line.trim().split_once(' ')?;
     Some((parent.parse().ok()?, executable.trim().into()))

@@ -255,6 +255,14 @@ impl Session {
             }
             self.status(Mark::Attention, &message);
         }
+        for name in project::relative_path_variables(&self.course, &self.exercise) {
+            let dir = self.workspace.root().join(self.exercise.code_dir());
+            let message = format!(
+                "{name} is a relative path, so it starts from {}, where your service runs.",
+                self.workspace.display_path(&dir)
+            );
+            self.status(Mark::Attention, &message);
+        }
         if let Some(port) = invalid_port() {
             let message = format!(
                 "PORT={port} is not a port from 1 to 65535, so your service should reject it. To \

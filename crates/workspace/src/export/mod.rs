@@ -120,7 +120,7 @@ impl Project {
         let mut cargo = toolchain.cargo_command();
         cargo.args(["update", "--workspace", "--offline"]);
         cargo.current_dir(dir);
-        backlings_base::supervise::output(&mut cargo).is_ok_and(|output| output.status.success())
+        backlings_base::supervise::probe(&mut cargo).is_ok_and(|output| output.status.success())
     }
 }
 

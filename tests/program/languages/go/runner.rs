@@ -92,6 +92,35 @@ fn slow_go_failures_show_the_learners_lines() {
 
 #[test]
 #[ignore = "slow tier"]
+fn slow_go_errors_name_the_learners_file_that_causes_them() {
+    let Some((project, _)) = learner() else {
+        return;
+    };
+    let own = own_file(&project);
+    write(
+        &own.with_file_name("helper.go"),
+        "package main\nfunc same(n int) int { return n }",
+    );
+    let cases: [(String, &[&str]); 3] = [
+        (
+            answer("return n") + "func TestOne() {}\n",
+            &["go/count.go:7", "Delete your declaration"],
+        ),
+        (
+            answer("return 1").replace("n int", "n string"),
+            &["go/count.go:4"],
+        ),
+        (answer("return same(n)"), &["don't use your helper.go"]),
+    ];
+    for (code, parts) in cases {
+        write(&own, &code);
+        let shown = project.fail(1, &["run", "count"]);
+        parts.iter().for_each(|part| assert_says(&shown, part));
+    }
+}
+
+#[test]
+#[ignore = "slow tier"]
 fn slow_go_settings_and_stray_files_do_not_affect_a_correct_answer() {
     let Some((project, _)) = learner() else {
         return;
@@ -115,7 +144,7 @@ fn slow_go_settings_and_stray_files_do_not_affect_a_correct_answer() {
     let mut command = project.command(&["run", "count"]);
     let output = command
         .envs([
-            ("GOFLAGS", "-mod=vendor"),
+            ("GOFLAGS", "-mod=vendor -json -changed"),
             ("GOOS", "plan9"),
             ("CGO_ENABLED", "0"),
         ])

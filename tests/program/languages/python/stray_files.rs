@@ -89,10 +89,23 @@ fn a_new_import_in_the_stub_updates_only_untouched_answers() {
 fn deep_python_ignores_stray_files_or_names_them() {
     let project = super::workspace();
     add_files(&project);
-    for body in ["import random\nreturn random.choice([2]) * n", USES_FILES] {
+    for body in [
+        "import random\nreturn random.choice([2]) * n",
+        "import heapq, \\\n  parse\nreturn parse.factor('') * n",
+        USES_FILES,
+    ] {
         assert_eq!(judge(&project, body)["verdict"], "passed", "{body}");
     }
     project.succeed(&["check", "double"]);
+
+    write(
+        &own_file(&project),
+        &answer("return int(open('fac' + 'tor.txt').read())"),
+    );
+    assert_has_all(
+        &project.fail(1, &["run", "double"]),
+        &["don't use your factor.txt"],
+    );
 
     write(&project.workspace().join(DIR).join("queue.py"), "");
     write(&own_file(&project), &answer("import queue\nqueue.Queue()"));

@@ -8,7 +8,7 @@ pub(super) mod handle;
 #[cfg(target_os = "macos")]
 mod libproc;
 #[cfg(target_os = "linux")]
-mod procfs;
+pub(super) mod procfs;
 pub(super) mod protocol;
 pub(super) mod tree;
 

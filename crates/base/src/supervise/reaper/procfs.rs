@@ -19,7 +19,15 @@ pub fn children() -> Option<Vec<Pid>> {
 
 /// Returns all of our descendants. A process that is just being spawned or orphaned may be missing.
 pub(crate) fn descendants() -> Vec<Pid> {
-    let mut found = children().unwrap_or_default();
+    with_descendants(children().unwrap_or_default())
+}
+
+/// Like [`descendants`], for another process.
+pub(crate) fn descendants_of(process: Pid) -> Vec<Pid> {
+    with_descendants(vec![process]).split_off(1)
+}
+
+fn with_descendants(mut found: Vec<Pid>) -> Vec<Pid> {
     let scanned = match fs::exists("/proc/thread-self/children") {
         Ok(true) => None,
         _ => scan(),

@@ -18,7 +18,7 @@ pub(super) fn can_isolate() -> bool {
         let mut probe = Command::new("/proc/self/exe");
         // SAFETY: the closure only makes system calls, and exits before the program is started.
         unsafe { probe.pre_exec(move || libc::_exit(isolation.enter().is_err().into())) };
-        crate::supervise::output(&mut probe).is_ok_and(|output| output.status.success())
+        crate::supervise::probe(&mut probe).is_ok_and(|output| output.status.success())
     });
     *WORKS
 }

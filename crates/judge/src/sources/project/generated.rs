@@ -1,15 +1,14 @@
-//! Recognizes what never belongs to a project, whatever its `.gitignore` says.
+//! Recognizes what doesn't belong to a project, even if its `.gitignore` doesn't mention it.
 
 use std::path::Path;
 
 use crate::sources::walk::is_editor_temp_file;
 
+const VERSION_CONTROL: [&str; 2] = [".git", ".jj"];
 /// The directories of tools and of installed packages.
-const TOOL_DIRS: [&str; 11] = [
-    ".git",
+const TOOL_DIRS: [&str; 9] = [
     ".gradle",
     ".idea",
-    ".jj",
     ".mypy_cache",
     ".pytest_cache",
     ".ruff_cache",
@@ -29,41 +28,56 @@ const MANIFESTS: [&str; 5] = [
     "package.json",
     "pom.xml",
 ];
-/// The endings of what a build, a running service, an editor or the system writes.
-const ENDINGS: [&str; 13] = [
-    ".db",
-    ".sqlite",
-    ".sqlite3",
-    "-journal",
-    "-shm",
-    "-wal",
-    ".log",
-    ".pid",
-    ".pyc",
-    ".tsbuildinfo",
-    ".swp",
-    ".swx",
-    ".DS_Store",
+/// The endings of what a running service writes.
+const DATA_ENDINGS: [&str; 8] = [
+    ".db", ".sqlite", ".sqlite3", "-journal", "-shm", "-wal", ".log", ".pid",
 ];
+/// The endings of what a compiler, an editor or the system writes.
+const TOOL_ENDINGS: [&str; 5] = [".pyc", ".tsbuildinfo", ".swp", ".swx", ".DS_Store"];
 
-/// Returns whether a tool wrote the entry at `path`, which is relative to `project`.
-pub(super) fn is_generated(project: &Path, path: &str) -> bool {
-    let (dir, name) = path.rsplit_once('/').unwrap_or(("", path));
-    let has_any = |dir: &str, names: &[&str]| {
-        names
-            .iter()
-            .any(|name| project.join(dir).join(name).exists())
-    };
-    if TOOL_DIRS.contains(&name) || super::editor_files::contains(project, path) {
-        true
-    } else if project.join(path).is_dir() {
-        name.ends_with(".egg-info")
-            || has_any(path, &MARKERS)
-            || (OUTPUT_DIRS.contains(&name) && (dir.is_empty() || has_any(dir, &MANIFESTS)))
-    } else {
+/// A kind of entry that a program writes.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) enum Generated {
+    /// A repository, or a file that backlings writes for the editor.
+    Private,
+    /// A cache, installed packages or a temporary file.
+    ByTool,
+    /// A directory with the usual name of build output.
+    OutputDir,
+    /// A file that is named like a database or a log, as `Dockerfile.db` happens to be.
+    DataFile,
+}
+
+impl Generated {
+    /// Classifies the entry at `path`, which is relative to `project`.
+    pub(super) fn of(project: &Path, path: &str) -> Option<Self> {
+        let (dir, name) = path.rsplit_once('/').unwrap_or(("", path));
+        if VERSION_CONTROL.contains(&name) || super::editor_files::contains(project, path) {
+            return Some(Self::Private);
+        }
+        if TOOL_DIRS.contains(&name) {
+            return Some(Self::ByTool);
+        }
+
+        if project.join(path).is_dir() {
+            let has_any = |dir: &str, names: &[&str]| {
+                names
+                    .iter()
+                    .any(|name| project.join(dir).join(name).exists())
+            };
+            if name.ends_with(".egg-info") || has_any(path, &MARKERS) {
+                return Some(Self::ByTool);
+            }
+            let is_output =
+                OUTPUT_DIRS.contains(&name) && (dir.is_empty() || has_any(dir, &MANIFESTS));
+            return is_output.then_some(Self::OutputDir);
+        }
+
+        let ends_with_any = |endings: &[&str]| endings.iter().any(|ending| name.ends_with(ending));
         // Emacs locks a file with a symbolic link named `.#FILE`.
-        name.starts_with(".#")
-            || is_editor_temp_file(name)
-            || ENDINGS.iter().any(|ending| name.ends_with(ending))
+        if name.starts_with(".#") || is_editor_temp_file(name) || ends_with_any(&TOOL_ENDINGS) {
+            return Some(Self::ByTool);
+        }
+        ends_with_any(&DATA_ENDINGS).then_some(Self::DataFile)
     }
 }

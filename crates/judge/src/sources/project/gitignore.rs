@@ -82,11 +82,29 @@ impl Rules {
 
     /// Like [`Self::ignores`], for a path whose directory is known not to be ignored.
     pub(super) fn matches(&self, path: &str) -> bool {
-        let rule = self.own_match(path).map(|(_, rule)| rule).or_else(|| {
+        let rule = self.deciding_rule(path);
+        rule.is_some_and(|rule| !rule.is_negated) && ![CONFIG, GITIGNORE].contains(&path)
+    }
+
+    /// Returns whether a `!` rule includes `path`.
+    pub(super) fn includes(&self, path: &str) -> bool {
+        self.deciding_rule(path).is_some_and(|rule| rule.is_negated)
+    }
+
+    /// Like [`Self::includes`], but a rule that matches every name, such as `!*/` or `!src/**`,
+    /// doesn't count.
+    pub(super) fn includes_by_name(&self, path: &str) -> bool {
+        self.deciding_rule(path).is_some_and(|rule| {
+            let name = rule.line.trim_end_matches('/').rsplit('/').next();
+            rule.is_negated && name.is_some_and(|it| it.contains(char::is_alphanumeric))
+        })
+    }
+
+    fn deciding_rule(&self, path: &str) -> Option<&Rule> {
+        self.own_match(path).map(|(_, rule)| rule).or_else(|| {
             let mut outer = self.outer.iter();
             outer.find_map(|(prefix, rules)| last_match(rules, &format!("{prefix}{path}")))
-        });
-        rule.is_some_and(|rule| !rule.is_negated) && ![CONFIG, GITIGNORE].contains(&path)
+        })
     }
 
     /// Returns the project's rule that ignores `path`, as a line for the file in `dir`.
@@ -147,4 +165,32 @@ fn last_match<'r>(rules: &'r [Rule], path: &str) -> Option<&'r Rule> {
         let subject = if rule.is_anchored { path } else { name };
         (is_dir || !rule.only_dirs) && rule.pattern.matches(subject)
     })
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    /// The expected results are those of `git check-ignore`.
+    #[test]
+    fn bracket_expressions_match_as_in_git() {
+        for (line, ignored, kept) in [
+            ("secret[[:punct:]]key", "secret.key", "secretskey"),
+            ("a[[:punct:]]", "a]", "a1"),
+            ("a[[:graph:]]", "a~", "a "),
+            ("a[[:print:]]", "a ", "a\t"),
+            ("a[[:cntrl:]]", "a\t", "a "),
+            ("a[![:punct:]]", "ab", "a!"),
+            ("[^/]*.key", "a.key", "b/a.key"),
+            ("a[A-\\]]", "a]", "a^"),
+            ("a[]-a]", "a_", "ab"),
+            ("a[[:x]", "a:", "ab"),
+            ("a\\/b", "a/b", "ab"),
+        ] {
+            let mut rules = Rules::default();
+            rules.add("", line.as_bytes());
+            assert!(rules.ignores(ignored), "{line}");
+            assert!(!rules.ignores(kept), "{line}");
+        }
+    }
 }

@@ -16,9 +16,10 @@ use std::{fs, io};
 use backlings_base::attributes::{Attributes, mode};
 use backlings_course::File;
 use backlings_course::project::PROJECTS;
+use backlings_course::project::config::{CONFIG, ConfigError, ProjectConfig};
 
 use crate::Unreadable;
-use generated::is_generated;
+use generated::Generated;
 use gitignore::{GITIGNORE, Rules, parents};
 
 /// Top-level names with this prefix belong to backlings.
@@ -48,6 +49,10 @@ pub struct Listing {
     pub ignored: Vec<String>,
     /// The files that are only left out because of their size.
     pub too_large: Vec<String>,
+    /// The entries that are only left out because a build or a service usually writes such files.
+    pub presumed_output: Vec<String>,
+    /// The entries that are left out because their names aren't UTF-8.
+    pub misnamed: Vec<String>,
     bytes: u64,
 }
 
@@ -79,12 +84,42 @@ pub fn read(dir: &Path) -> Result<Vec<File>, Unreadable> {
     list(dir)?.read()
 }
 
+/// Parses the `backlings.toml` among the `files` of the project in `dir`. If the file exists but
+/// wasn't read, the error says why.
+pub fn config(dir: &Path, files: &[File]) -> Result<ProjectConfig, ConfigError> {
+    let path = dir.join(CONFIG);
+    match ProjectConfig::among(files) {
+        Err(ConfigError::Missing) if path.is_symlink() || path.exists() => {
+            Err(match fs::metadata(&path) {
+                Ok(found) if found.is_file() && found.len() > MAX_FILE_BYTES => {
+                    ConfigError::TooLarge {
+                        mebibytes: MAX_FILE_BYTES >> 20,
+                    }
+                }
+                Ok(found) if found.is_file() => ConfigError::Missing,
+                _ => ConfigError::NotAFile,
+            })
+        }
+        result => result,
+    }
+}
+
 impl Listing {
     /// Returns whether a file at this relative path is, or would be, ignored or generated.
     pub fn leaves_out(&self, name: &str) -> bool {
         let mut paths = parents(name).chain([name]);
-        self.rules.ignores(name)
-            || paths.any(|path| is_generated(&self.root, path.trim_end_matches('/')))
+        self.rules.ignores(name) || paths.any(|path| self.generated(path).is_some())
+    }
+
+    /// Returns what generated an entry, unless a `!` rule includes it anyway.
+    fn generated(&self, path: &str) -> Option<Generated> {
+        let generated = Generated::of(&self.root, path.trim_end_matches('/'))?;
+        let is_included = match generated {
+            Generated::Private => false,
+            Generated::ByTool | Generated::OutputDir => self.rules.includes_by_name(path),
+            Generated::DataFile => self.rules.includes(path),
+        };
+        (!is_included).then_some(generated)
     }
 
     fn read(&self) -> Result<Vec<File>, Unreadable> {
@@ -107,18 +142,24 @@ impl Listing {
             self.rules.add(prefix, &contents);
         }
         for entry in entries.flatten() {
-            let (Ok(name), Ok(found)) = (entry.file_name().into_string(), entry.metadata()) else {
+            let Ok(found) = entry.metadata() else {
                 continue;
             };
-            let name = format!("{prefix}{name}");
+            let name = format!("{prefix}{}", entry.file_name().display());
+            if entry.file_name().to_str().is_none() {
+                self.misnamed.push(name);
+                continue;
+            }
             if name.starts_with(RESERVED_PREFIX) {
                 continue;
             }
             let path = format!("{name}{}", if found.is_dir() { "/" } else { "" });
             if self.rules.matches(&path) {
                 self.ignored.push(path);
-            } else if is_generated(&self.root, &name) {
-                continue;
+            } else if let Some(generated) = self.generated(&path) {
+                if matches!(generated, Generated::OutputDir | Generated::DataFile) {
+                    self.presumed_output.push(path);
+                }
             } else if found.is_dir() {
                 self.attributes
                     .dirs

@@ -11,13 +11,17 @@ const OPTIONS: glob::MatchOptions = glob::MatchOptions {
     require_literal_leading_dot: false,
 };
 
-/// The POSIX character classes that are useful in a file name.
-const CLASSES: [(&str, &str); 8] = [
+/// The POSIX character classes, as ranges.
+const CLASSES: [(&str, &str); 12] = [
     (":alnum:]", "0-9A-Za-z"),
     (":alpha:]", "A-Za-z"),
     (":blank:]", "\t-\t - "),
+    (":cntrl:]", "\0-\x1f\x7f-\x7f"),
     (":digit:]", "0-9"),
+    (":graph:]", "!-~"),
     (":lower:]", "a-z"),
+    (":print:]", " -~"),
+    (":punct:]", "!-/:-@[-`{-~"),
     (":space:]", "\t-\r - "),
     (":upper:]", "A-Z"),
     (":xdigit:]", "0-9A-Fa-f"),
@@ -33,8 +37,13 @@ pub(super) struct Pattern {
 impl Pattern {
     /// Returns `None` for a malformed pattern, which matches nothing in Git.
     pub(super) fn new(text: &str) -> Option<Self> {
-        let parts: Option<Vec<String>> = text.split('/').map(component).collect();
-        let mut glob = parts?.join("/");
+        let mut rest = text.chars();
+        let mut glob = component(&mut rest)?;
+        while skip(&mut rest, "/") || skip(&mut rest, "\\/") {
+            glob.push('/');
+            glob += &component(&mut rest)?;
+        }
+
         if glob.ends_with("**") {
             glob.push_str("/*");
         }
@@ -59,41 +68,53 @@ pub(super) fn escape(path: &str) -> String {
     escaped.collect()
 }
 
-fn component(text: &str) -> Option<String> {
-    if text.is_empty() {
-        return None;
-    }
-    if text.len() > 1 && text.bytes().all(|byte| byte == b'*') {
+/// Translates the text up to the next slash that isn't in a bracket expression.
+fn component(rest: &mut Chars<'_>) -> Option<String> {
+    let is_end = |text: &str| text.is_empty() || text.starts_with('/') || text.starts_with("\\/");
+    let after_stars = rest.as_str().trim_start_matches('*');
+    if rest.as_str().starts_with("**") && is_end(after_stars) {
+        *rest = after_stars.chars();
         return Some("**".into());
     }
-    let (mut glob, mut rest) = (String::new(), text.chars());
-    while let Some(next) = rest.next() {
-        match next {
+
+    let mut glob = String::new();
+    while !is_end(rest.as_str()) {
+        match rest.next()? {
             '\\' => glob += &glob::Pattern::escape(&rest.next()?.to_string()),
-            '[' => glob += &bracket_expression(&mut rest)?,
+            '[' => glob += &bracket_expression(rest)?,
             '*' if glob.ends_with('*') => {}
-            _ => glob.push(next),
+            other => glob.push(other),
         }
     }
-    Some(glob)
+    (!glob.is_empty()).then_some(glob)
 }
 
 /// Translates what follows a `[`. `glob` has no escapes there, so each member becomes a range.
 fn bracket_expression(rest: &mut Chars<'_>) -> Option<String> {
     let is_negated = skip(rest, "!") || skip(rest, "^");
-    let (mut bracket, mut ranges) = ("", String::new());
+    let mut bracket = "";
+    let mut ranges = String::new();
     loop {
-        if rest.as_str().starts_with("[:") {
+        if starts_with_class(rest.as_str()) {
             rest.next();
             ranges += CLASSES.iter().find(|(name, _)| skip(rest, name))?.1;
         } else {
             let first = unescaped(rest)?;
-            if !rest.as_str().starts_with("-]") && skip(rest, "-") {
-                ranges.extend([first, '-', unescaped(rest)?.max(first)]);
-            } else if first == ']' {
-                bracket = "]";
+            let is_range = !rest.as_str().starts_with("-]") && skip(rest, "-");
+            let last = if is_range {
+                unescaped(rest)?.max(first)
             } else {
-                ranges.extend([first, '-', first]);
+                first
+            };
+
+            // A `]` can only come first, so it can't start or end a range.
+            if first == ']' || last == ']' {
+                bracket = "]";
+            }
+            let first = if first == ']' { '^' } else { first };
+            let last = if last == ']' { '\\' } else { last };
+            if first <= last {
+                ranges.extend([first, '-', last]);
             }
         }
         if skip(rest, "]") {
@@ -102,6 +123,12 @@ fn bracket_expression(rest: &mut Chars<'_>) -> Option<String> {
             return Some(format!("[{not}{bracket}/-/{ranges}]"));
         }
     }
+}
+
+/// Without a closing `:]`, the characters of `[:` are ordinary members.
+fn starts_with_class(text: &str) -> bool {
+    let name = text.strip_prefix("[:").and_then(|it| it.split_once(']'));
+    name.is_some_and(|(name, _)| name.ends_with(':'))
 }
 
 fn unescaped(rest: &mut Chars<'_>) -> Option<char> {

@@ -1,9 +1,11 @@
 //! Runs Git for an export.
 
+use std::io;
 use std::path::{Path, PathBuf};
-use std::process::Command;
+use std::process::{Command, Output};
 
 use anyhow::{Context as _, ensure};
+use backlings_base::supervise;
 
 /// Git in a working directory.
 #[derive(Clone, Copy)]
@@ -11,11 +13,17 @@ pub(super) struct Git<'a>(pub(super) &'a Path);
 
 impl Git<'_> {
     pub(super) fn command(self, args: &[&str]) -> Command {
-        backlings_base::supervise::git::command(self.0, args)
+        supervise::git::command(self.0, args)
     }
 
     pub(super) fn run(self, args: &[&str]) -> anyhow::Result<String> {
         output(&mut self.command(args))
+    }
+
+    /// Fails if Git is missing or hangs. Other commands have no timeout, because signing a commit
+    /// may wait for a passphrase.
+    pub(super) fn check(self) -> anyhow::Result<()> {
+        checked_output(&mut self.command(&["--version"]), supervise::probe).map(drop)
     }
 
     /// Returns whether the directory is the top of a repository, a worktree or a submodule.
@@ -49,8 +57,15 @@ impl Git<'_> {
 
 /// Runs a Git command that must succeed, and returns what it printed.
 pub(super) fn output(command: &mut Command) -> anyhow::Result<String> {
-    let output = backlings_base::supervise::output(command)
-        .context("cannot run git; install Git, or export without `--history`")?;
+    checked_output(command, supervise::output)
+}
+
+fn checked_output(
+    command: &mut Command,
+    run: fn(&mut Command) -> io::Result<Output>,
+) -> anyhow::Result<String> {
+    let output =
+        run(command).context("cannot run git; install Git, or export without `--history`")?;
     ensure!(
         output.status.success(),
         "git failed in {}: {}; fix that, or export without `--history`",

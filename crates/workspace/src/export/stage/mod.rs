@@ -14,8 +14,7 @@ use std::path::Path;
 use backlings_base::exit::bail_usage;
 use backlings_base::text::first_few;
 use backlings_course::Exercise;
-use backlings_course::project::config::ProjectConfig;
-use backlings_judge::{ProjectListing, ProjectTree, Sources, list_project};
+use backlings_judge::{ProjectListing, ProjectTree, Sources, list_project, project_config};
 
 use crate::Context;
 use crate::project::provenance::Provided;
@@ -32,7 +31,7 @@ impl Context {
         with_history: bool,
     ) -> anyhow::Result<Vec<String>> {
         let listing = list_project(&self.workspace.project_dir(stage))?;
-        let config = ProjectConfig::among(&sources.files);
+        let config = project_config(&listing.root, &sources.files);
         let mut tree = ProjectTree::new(sources.files, listing.attributes.clone());
         let archive = Archive {
             context: self,
@@ -69,7 +68,7 @@ fn write_history(
     dir: &Path,
 ) -> anyhow::Result<Vec<String>> {
     let (project, export) = (Git(&archive.listing.root), Git(dir));
-    project.run(&["--version"])?;
+    project.check()?;
     if export.has_commits()? {
         bail_usage!(
             "the repository in {} already has commits; choose a new or empty directory",
@@ -119,6 +118,14 @@ fn omissions(listing: ProjectListing, dir: &Path) -> io::Result<Vec<String>> {
     let lacking = [
         ("Left out because of .gitignore", listing.ignored),
         ("Left out because of their size", listing.too_large),
+        (
+            "Left out as build output or data, unless .gitignore includes them with `!NAME`",
+            listing.presumed_output,
+        ),
+        (
+            "Left out because their names aren't UTF-8",
+            listing.misnamed,
+        ),
         ("Links whose targets aren't in the copy", links),
     ];
     let notes = lacking.into_iter().filter_map(|(what, mut names)| {
