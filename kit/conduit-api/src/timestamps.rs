@@ -1,7 +1,7 @@
 //! Timestamps in responses.
 
 use std::thread;
-use std::time::{Duration, SystemTime, UNIX_EPOCH};
+use std::time::{Duration, SystemTime};
 
 use blackbox::Response;
 
@@ -49,29 +49,22 @@ fn name(pointer: &str) -> &str {
 }
 
 fn parse(timestamp: &str) -> Option<SystemTime> {
-    let text = timestamp
+    let without_offset = timestamp
         .strip_suffix('Z')
         .or(timestamp.strip_suffix("+00:00"))?;
-    let (text, fraction) = text.split_once('.').unwrap_or((text, "0"));
-    fraction.parse::<u64>().ok()?;
-    let nanoseconds = format!("{fraction:0<9.9}").parse().ok()?;
-    if text.replace(|c: char| c.is_ascii_digit(), "0") != "0000-00-00T00:00:00" {
+
+    // humantime overlooks an empty fraction, and text after a `Z`.
+    if without_offset.ends_with('.') || without_offset.contains('Z') {
         return None;
     }
-    let numbers: Vec<u64> = text.split(['-', 'T', ':']).flat_map(str::parse).collect();
-    let [year, month, day, hour, minute, second] = numbers[..] else {
-        return None;
-    };
-    // Counting from March puts the leap day at the end of the year.
-    let months = (year * 12 + month).checked_sub(3)?;
-    let (year, month) = (months / 12, months % 12);
-    let days = year * 365 + year / 4 - year / 100 + year / 400 + (153 * month + 2) / 5 + day;
-    let seconds = days.checked_sub(719_469)? * 86_400 + hour * 3600 + minute * 60 + second;
-    Some(UNIX_EPOCH + Duration::new(seconds, nanoseconds))
+
+    humantime::parse_rfc3339(timestamp).ok()
 }
 
 #[cfg(test)]
 mod tests {
+    use std::time::UNIX_EPOCH;
+
     use super::*;
 
     #[test]
@@ -81,5 +74,29 @@ mod tests {
         assert_eq!(parse("2001-09-09T01:46:40.500000+00:00"), Some(time));
         assert_eq!(parse("2001-09-09T01:46:40.500"), None);
         assert_eq!(parse("2001-09-09 01:46:40.500Z"), None);
+    }
+
+    #[test]
+    fn the_fraction_may_have_any_length() {
+        let time = UNIX_EPOCH + Duration::from_secs(1_000_000_000);
+        for ending in ["Z", "+00:00", ".0Z", ".000000000001Z", ".000+00:00"] {
+            let text = format!("2001-09-09T01:46:40{ending}");
+            assert_eq!(parse(&text), Some(time), "{text}");
+        }
+    }
+
+    #[test]
+    fn malformed_and_impossible_times_are_rejected() {
+        for text in [
+            "2001-13-09T01:46:40Z",
+            "2001-02-29T01:46:40Z",
+            "2001-09-09T24:46:40Z",
+            "2001-09-09T01:46:40.Z",
+            "2001-09-09T01:46:40ZZ",
+            "2001-09-09T01:46:40.5Z+00:00",
+            "2001-09-09T01:46:40+01:00",
+        ] {
+            assert_eq!(parse(text), None, "{text}");
+        }
     }
 }
