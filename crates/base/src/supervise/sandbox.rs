@@ -44,9 +44,9 @@ impl Sandbox {
 
 #[cfg(target_os = "linux")]
 mod linux {
-    use std::path::Path;
+    use std::path::{Path, PathBuf};
 
-    use super::landlock::{self, READ, WRITE};
+    use super::landlock;
     use super::network::{Isolation, can_isolate};
 
     /// The paths that compilers, linkers and tests need. Landlock hides other processes' private
@@ -75,21 +75,30 @@ mod linux {
     impl super::Sandbox {
         /// Describes what the sandbox cannot prevent on this system.
         pub fn gap() -> Option<&'static str> {
-            if landlock::version() < 3 {
+            if !landlock::protects_files() {
                 return Some(
                     "a submission can damage your files on this system: the sandbox requires \
                      Linux 6.2 with Landlock",
                 );
             }
-            (landlock::version() < 6).then_some(
-                "a submission can send signals to your processes on this system: blocking them \
-                 requires Linux 6.12",
-            )
+
+            if !landlock::blocks_signals() {
+                return Some(
+                    "a submission can send signals to your processes on this system: blocking \
+                     them requires Linux 6.12",
+                );
+            }
+
+            None
         }
 
         /// Explains why programs can't be cut off from the network on this system, if they can't.
         pub fn network_gap() -> Option<&'static str> {
-            (!can_isolate()).then_some(
+            if can_isolate() {
+                return None;
+            }
+
+            Some(
                 "a submission can use the network on this system: blocking it requires permission \
                  to create user and network namespaces",
             )
@@ -102,11 +111,14 @@ mod linux {
             if self.offline {
                 Isolation::new().enter()?;
             }
-            let system = SYSTEM.iter().map(|path| (Path::new(path), READ));
-            let read = self.read.iter().map(|path| (path.as_path(), READ));
-            let write = self.write.iter().map(|path| (path.as_path(), WRITE));
-            let null = [(Path::new("/dev/null"), WRITE)];
-            landlock::restrict(system.chain(read).chain(null).chain(write))
+
+            let mut readable = Vec::from(SYSTEM.map(Path::new));
+            readable.extend(self.read.iter().map(PathBuf::as_path));
+
+            let mut writable = vec![Path::new("/dev/null")];
+            writable.extend(self.write.iter().map(PathBuf::as_path));
+
+            landlock::restrict(&readable, &writable).map_err(std::io::Error::other)
         }
     }
 }

@@ -78,7 +78,7 @@ fn bring_up_loopback() -> io::Result<()> {
 }
 
 /// Converts the return value of a system call.
-pub(super) fn check(result: libc::c_int) -> io::Result<libc::c_int> {
+fn check(result: libc::c_int) -> io::Result<libc::c_int> {
     match result {
         -1 => Err(io::Error::last_os_error()),
         _ => Ok(result),
