@@ -1,8 +1,8 @@
 //! Runs `terraform validate` and `terraform plan` without a backend, a network or an AWS account.
 
 mod offline;
-mod outline;
 pub(super) mod provider;
+mod syntax;
 
 use std::collections::BTreeMap;
 

@@ -3,7 +3,10 @@
 
 use std::ops::Range;
 
-use super::outline::{Item, Kind, outline};
+use hcl_edit::Span as _;
+use hcl_edit::structure::{Block, Body, Structure};
+
+use super::syntax;
 
 /// The data sources that the AWS provider computes without calling an API.
 const LOCAL_DATA_SOURCES: [&str; 6] = [
@@ -31,7 +34,7 @@ enum Rule {
     Remove,
     RemoveForPlanning,
     NeedsAccount,
-    Reject(String),
+    Reject(&'static str),
 }
 
 impl OfflineFile {
@@ -43,27 +46,34 @@ impl OfflineFile {
                 "{name} has a format that backlings can't screen for network access"
             ));
         }
+
         if !name.ends_with(".tf") {
             return Ok(None);
         }
-        let items = outline(text).ok_or_else(|| {
-            format!("{name} uses syntax that backlings can't screen for network access")
-        })?;
-        let (mut backends, mut providers, mut needs_account) = (Vec::new(), Vec::new(), None);
-        for item in &items {
-            let describe = || {
-                let line = text[..item.span.start].matches('\n').count() + 1;
-                let header = text[item.span.start..].split(['{', '\n']).next();
-                format!("{name}:{line}: `{}`", header.unwrap_or_default().trim())
+
+        let body = syntax::parse(text).map_err(|why| unscreenable(name, &why))?;
+
+        let mut backends = Vec::new();
+        let mut providers = Vec::new();
+        let mut needs_account = None;
+        for (item, rule) in rules(&body, modules) {
+            let Some(span) = item.span() else {
+                return Err(unscreenable(name, "an item has no position"));
             };
-            match rule(item, item.parent.map(|index| &items[index]), modules) {
+
+            match rule {
                 Rule::Keep => {}
-                Rule::Remove => backends.push(item.span.clone()),
-                Rule::RemoveForPlanning => providers.push(item.span.clone()),
-                Rule::NeedsAccount => needs_account = needs_account.or_else(|| Some(describe())),
-                Rule::Reject(why) => return Err(format!("{} {why}", describe())),
+                Rule::Remove => backends.push(span),
+                Rule::RemoveForPlanning => providers.push(span),
+                Rule::NeedsAccount => {
+                    needs_account.get_or_insert_with(|| describe(name, text, span.start));
+                }
+                Rule::Reject(why) => {
+                    return Err(format!("{} {why}", describe(name, text, span.start)));
+                }
             }
         }
+
         let for_validation = blank(text, &backends);
         Ok(Some(Self {
             for_planning: blank(&for_validation, &providers),
@@ -71,6 +81,18 @@ impl OfflineFile {
             needs_account,
         }))
     }
+}
+
+fn unscreenable(name: &str, why: &str) -> String {
+    format!("{name} uses syntax that backlings can't screen for network access ({why})")
+}
+
+/// Returns the location and the first line of the item at the offset `start`.
+fn describe(name: &str, text: &str, start: usize) -> String {
+    let line = text[..start].matches('\n').count() + 1;
+    let header = text[start..].split(['{', '\n']).next().unwrap_or_default();
+
+    format!("{name}:{line}: `{}`", header.trim())
 }
 
 /// Returns whether Terraform or OpenTofu would load a file that isn't a `.tf` file or variables,
@@ -84,49 +106,79 @@ fn is_other_format(name: &str) -> bool {
     }
 }
 
-fn rule(item: &Item<'_>, parent: Option<&Item<'_>>, modules: &[&str]) -> Rule {
-    let unknown = || Rule::Reject("could reach a server or start a program".into());
-    let section = match parent {
-        None => None,
-        Some(parent) if parent.parent.is_none() => Some(parent.name),
-        Some(_) => return Rule::Keep,
-    };
-    match (section, item.name, &item.kind) {
-        (None, "terraform" | "variable" | "locals" | "output" | "module", _) => Rule::Keep,
-        (None, "moved" | "removed" | "check", _) => Rule::Keep,
-        (None, "provider", _) => Rule::RemoveForPlanning,
-        (None, "import", _) => Rule::NeedsAccount,
-        (None, "resource" | "data" | "ephemeral", Kind::Block(labels))
-        | (Some("check"), "data", Kind::Block(labels)) => {
-            match (item.name, labels.first().copied().unwrap_or_default()) {
-                ("resource", "terraform_data") => Rule::Keep,
-                (_, kind) if !kind.starts_with("aws_") => {
-                    Rule::Reject("doesn't belong to the AWS provider".into())
-                }
-                ("resource", _) => Rule::Keep,
-                ("data", kind) if LOCAL_DATA_SOURCES.contains(&kind) => Rule::Keep,
-                _ => Rule::NeedsAccount,
+/// Returns the rule for each top-level item and each of its direct children, in source order.
+/// Anything deeper is kept.
+fn rules<'a>(body: &'a Body, modules: &[&str]) -> Vec<(&'a Structure, Rule)> {
+    let mut rules = Vec::new();
+    for item in body {
+        rules.push((item, top_level_rule(item)));
+
+        if let Structure::Block(block) = item {
+            for child in &block.body {
+                rules.push((child, nested_rule(block.ident.as_str(), child, modules)));
             }
         }
+    }
+
+    rules
+}
+
+fn top_level_rule(item: &Structure) -> Rule {
+    match (name_of(item), item) {
+        ("terraform" | "variable" | "locals" | "output" | "module", _) => Rule::Keep,
+        ("moved" | "removed" | "check", _) => Rule::Keep,
+        ("provider", _) => Rule::RemoveForPlanning,
+        ("import", _) => Rule::NeedsAccount,
+        ("resource" | "data" | "ephemeral", Structure::Block(block)) => resource_rule(block),
         // Terraform reports a top-level attribute itself.
-        (None, _, Kind::Attribute(_)) => Rule::Keep,
-        (None, ..) => Rule::Reject("is not a block type that backlings knows".into()),
-        (Some("terraform"), "backend" | "cloud", Kind::Block(_)) => Rule::Remove,
-        (Some("terraform"), "required_version" | "required_providers", _) => Rule::Keep,
-        (Some("terraform"), ..) => unknown(),
-        (Some("provider"), "alias", _) => Rule::NeedsAccount,
-        (Some("module"), "source", kind) => {
-            let dir = match kind {
-                Kind::Attribute(source) => source.and_then(|source| source.strip_prefix("./")),
-                Kind::Block(_) => None,
-            };
-            if dir.is_some_and(|dir| modules.contains(&dir.trim_end_matches('/'))) {
-                Rule::Keep
-            } else {
-                Rule::Reject("is not one of this exercise's local modules".into())
-            }
-        }
+        (_, Structure::Attribute(_)) => Rule::Keep,
+        (_, Structure::Block(_)) => Rule::Reject("is not a block type that backlings knows"),
+    }
+}
+
+/// Returns the rule for an item in a top-level block of the type `parent`.
+fn nested_rule(parent: &str, item: &Structure, modules: &[&str]) -> Rule {
+    match (parent, name_of(item), item) {
+        ("check", "data", Structure::Block(block)) => resource_rule(block),
+        ("terraform", "backend" | "cloud", Structure::Block(_)) => Rule::Remove,
+        ("terraform", "required_version" | "required_providers", _) => Rule::Keep,
+        ("terraform", ..) => Rule::Reject("could reach a server or start a program"),
+        ("provider", "alias", _) => Rule::NeedsAccount,
+        ("module", "source", _) => match local_module_dir(item) {
+            Some(dir) if modules.contains(&dir) => Rule::Keep,
+            _ => Rule::Reject("is not one of this exercise's local modules"),
+        },
         _ => Rule::Keep,
+    }
+}
+
+/// Returns the rule for a `resource`, `data` or `ephemeral` block.
+fn resource_rule(block: &Block) -> Rule {
+    let resource_type = block.labels.first().map_or("", |label| label.as_str());
+
+    match block.ident.as_str() {
+        "resource" if resource_type == "terraform_data" => Rule::Keep,
+        _ if !resource_type.starts_with("aws_") => {
+            Rule::Reject("doesn't belong to the AWS provider")
+        }
+        "resource" => Rule::Keep,
+        "data" if LOCAL_DATA_SOURCES.contains(&resource_type) => Rule::Keep,
+        _ => Rule::NeedsAccount,
+    }
+}
+
+/// Returns the directory in an attribute such as `source = "./network"`.
+fn local_module_dir(source: &Structure) -> Option<&str> {
+    let path = source.as_attribute()?.value.as_str()?;
+
+    Some(path.strip_prefix("./")?.trim_end_matches('/'))
+}
+
+/// Returns a block's type or an attribute's name.
+fn name_of(item: &Structure) -> &str {
+    match item {
+        Structure::Block(block) => block.ident.as_str(),
+        Structure::Attribute(attribute) => attribute.key.as_str(),
     }
 }
 
@@ -163,5 +215,17 @@ mod tests {
             assert_eq!(screen(name), Ok(false), "{name}");
         }
         assert_eq!(screen("main.tf"), Ok(true));
+    }
+
+    #[test]
+    fn removed_blocks_leave_the_rest_of_the_file_in_place() {
+        let text = "\u{feff}terraform {\n  cloud { a = \"é\" } # b\n}\nprovider aws {\n}\n\
+                    module c { source = \"./d/\" }\n";
+        let file = OfflineFile::new("main.tf", text, &["d"]).unwrap().unwrap();
+
+        let lines: Vec<&str> = file.for_planning.lines().map(str::trim).collect();
+        let module = "module c { source = \"./d/\" }";
+        assert_eq!(lines, ["\u{feff}terraform {", "# b", "}", "", "", module]);
+        assert!(file.for_validation.contains("provider aws {\n}\n"));
     }
 }
