@@ -1,10 +1,15 @@
 //! Reads students' names and IDs from the files that platforms add to an export.
 
 use std::collections::HashMap;
-use std::io::{BufRead as _, BufReader, Read as _};
+use std::io::Read as _;
 
-use anyhow::Result;
+use anyhow::{Result, ensure};
+use backlings_base::logging::LogError as _;
 use jiff::Timestamp;
+use jiff::civil::DateTime;
+use jiff::tz::Offset;
+use serde::Deserialize;
+use yaml_serde::Value;
 
 use crate::record::Student;
 use crate::source::Source;
@@ -12,84 +17,165 @@ use crate::source::Source;
 pub(super) const GRADESCOPE_FILE: &str = "submission_metadata.yml";
 
 /// Gradescope's metadata for one submission.
-#[derive(Default)]
 pub(super) struct Metadata {
     pub(super) students: Vec<Student>,
     pub(super) submitted: Option<Timestamp>,
 }
 
-/// Reads Gradescope's metadata, keyed by directory name. The file also holds the autograder output
-/// of every submission, so it is scanned line by line instead of being loaded as a YAML document.
-pub(super) fn gradescope(file: &Source) -> Result<HashMap<String, Metadata>> {
-    const MAX_BYTES: u64 = 1 << 30;
-    let mut all: Vec<(String, Metadata)> = Vec::new();
-    let mut in_submitters = false;
-    for line in BufReader::new(file.open()?.take(MAX_BYTES)).split(b'\n') {
-        let line = line?;
-        let line = String::from_utf8_lossy(&line);
-        let line = line.trim_start_matches('\u{feff}').trim_end();
-        if let Some(name) = line
-            .strip_suffix(':')
-            .filter(|it| it.starts_with("submission_"))
-        {
-            all.push((name.into(), Metadata::default()));
-        }
-        let Some((_, metadata)) = all.last_mut() else {
-            continue;
-        };
-        if let Some(field) = line.strip_prefix("  :") {
-            in_submitters = field == "submitters:";
-            if let Some(time) = field.strip_prefix("created_at: ") {
-                // `2030-01-02 12:00:00.000000000 -08:00`
-                let time = scalar(time).replacen(' ', "T", 1).replace(' ', "");
-                metadata.submitted = time.parse().ok();
-            }
-        } else if in_submitters {
-            if line.starts_with("  - ") {
-                metadata.students.push(Student::default());
-            }
-            let field = line.trim_start_matches([' ', '-']).split_once(": ");
-            match (metadata.students.last_mut(), field) {
-                (Some(student), Some((":name", name))) => student.name = scalar(name),
-                (Some(student), Some((":sid", id))) if !scalar(id).is_empty() => {
-                    student.id = scalar(id)
-                }
-                (Some(student), Some((":email", email))) if student.id.is_empty() => {
-                    student.id = scalar(email)
-                }
-                _ => {}
-            }
-        }
-    }
-    Ok(all.into_iter().collect())
+/// A submission in Gradescope's file, whose keys are Ruby symbols.
+#[derive(Deserialize)]
+struct GradescopeEntry {
+    #[serde(rename = ":submitters")]
+    submitters: Option<Vec<Submitter>>,
+    #[serde(rename = ":created_at", default)]
+    created_at: Value,
 }
 
-/// Removes the quotes from a single-line YAML scalar.
-fn scalar(text: &str) -> String {
-    let between = |quote| text.strip_prefix(quote)?.strip_suffix(quote);
-    match (between('\''), between('"')) {
-        (Some(inner), _) => inner.replace("''", "'"),
-        (_, Some(inner)) => serde_json::from_str(text).unwrap_or_else(|_| inner.into()),
-        _ => text.into(),
+#[derive(Deserialize)]
+struct Submitter {
+    #[serde(rename = ":name")]
+    name: Option<String>,
+    #[serde(rename = ":sid")]
+    student_id: Option<String>,
+    #[serde(rename = ":email")]
+    email: Option<String>,
+}
+
+impl From<GradescopeEntry> for Metadata {
+    fn from(entry: GradescopeEntry) -> Self {
+        let submitters = entry.submitters.unwrap_or_default();
+        // Rails can write a time as an object, which has it in UTC and in the local zone.
+        let time = entry.created_at.get("utc").unwrap_or(&entry.created_at);
+
+        Self {
+            students: submitters.into_iter().map(Student::from).collect(),
+            submitted: time.as_str().and_then(parse_time),
+        }
     }
+}
+
+impl From<Submitter> for Student {
+    fn from(submitter: Submitter) -> Self {
+        let student_id = submitter.student_id.filter(|id| !id.is_empty());
+
+        Self {
+            name: submitter.name.unwrap_or_default(),
+            id: student_id.or(submitter.email).unwrap_or_default(),
+        }
+    }
+}
+
+/// Reads Gradescope's metadata, keyed by directory name.
+pub(super) fn gradescope(file: &Source) -> Result<HashMap<String, Metadata>> {
+    // The file also holds the autograder output of every submission.
+    const MAX_BYTES: u64 = 1 << 30;
+
+    let bytes = read_start(file, MAX_BYTES + 1)?;
+    ensure!(
+        bytes.len() as u64 <= MAX_BYTES,
+        "the file is larger than 1 GiB"
+    );
+
+    parse_gradescope(&String::from_utf8_lossy(&bytes))
+}
+
+fn parse_gradescope(text: &str) -> Result<HashMap<String, Metadata>> {
+    let entries: HashMap<String, GradescopeEntry> =
+        yaml_serde::from_str(text.trim_start_matches('\u{feff}'))?;
+
+    Ok(entries
+        .into_iter()
+        .map(|(name, entry)| (name, entry.into()))
+        .collect())
+}
+
+/// Parses a YAML timestamp, such as `2030-01-02 12:00:00.000000000 -08:00`. Without a zone, it is in
+/// UTC.
+fn parse_time(text: &str) -> Option<Timestamp> {
+    let text = text.replacen(' ', "T", 1).replace(' ', "");
+    if let Ok(time) = text.parse() {
+        return Some(time);
+    }
+
+    let zoneless: DateTime = text.parse().log_error("parsing a submission time")?;
+    Offset::UTC.to_timestamp(zoneless).ok()
 }
 
 /// Reads the first line of a Blackboard receipt, such as `Name: Ana Ruiz (aruiz)`, in any language.
 pub(super) fn blackboard(receipt: &Source) -> Option<Student> {
-    let mut start = Vec::new();
-    receipt
-        .open()
-        .ok()?
-        .take(512)
-        .read_to_end(&mut start)
-        .ok()?;
+    let start = read_start(receipt, 512).log_error("reading a Blackboard receipt")?;
     let start = String::from_utf8_lossy(&start);
+
     // Chinese and Japanese use full-width punctuation.
     let (_, student) = start.lines().next()?.split_once([':', '：'])?;
     let student = student.trim_end().strip_suffix([')', '）'])?;
     let (name, id) = student.rsplit_once(['(', '（'])?;
+
     Some(Student {
         name: name.trim().into(),
         id: id.into(),
     })
+}
+
+fn read_start(file: &Source, max_bytes: u64) -> Result<Vec<u8>> {
+    let mut bytes = Vec::new();
+    file.open()?.take(max_bytes).read_to_end(&mut bytes)?;
+
+    Ok(bytes)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn every_form_of_a_submission_time_is_read() {
+        let text = "\u{feff}---
+submission_1:
+  :created_at: &1 2030-01-02 09:00:00.000000000 -08:00
+submission_2:
+  :created_at: *1
+submission_3:
+  :created_at: 2030-01-02 17:00:00
+submission_4:
+  :created_at: '2030-01-02T17:00:00Z'
+submission_5:
+  :created_at: !ruby/object:ActiveSupport::TimeWithZone
+    utc: &2 2030-01-02 17:00:00.000000000 Z
+    time: *2
+";
+        let all = parse_gradescope(text).unwrap();
+
+        assert_eq!(all.len(), 5);
+        for (name, metadata) in all {
+            assert_eq!(
+                metadata.submitted,
+                "2030-01-02T17:00:00Z".parse().ok(),
+                "{name}"
+            );
+        }
+    }
+
+    #[test]
+    fn ids_stay_text_and_the_autograder_output_is_skipped() {
+        let text = "submission_1:
+  :results:
+    binary: !binary /w==
+    output: 'submission_2:
+
+'
+  :submitters:
+  - :name: Ana
+    :sid: 0070
+    :email: ana@example.com
+  - :name: \"B\\xE9n\"
+    :sid:
+    :email: ben@example.com
+";
+        let all = parse_gradescope(text).unwrap();
+
+        let students = all["submission_1"].students.iter();
+        let students: Vec<_> = students.map(|it| (&*it.name, &*it.id)).collect();
+        assert_eq!(students, [("Ana", "0070"), ("Bén", "ben@example.com")]);
+    }
 }
