@@ -31,7 +31,13 @@ pub fn mode(_metadata: &fs::Metadata) -> Option<u32> {
 #[cfg(unix)]
 pub fn set_mode(path: &Path, mode: u32) {
     use std::os::unix::fs::PermissionsExt;
-    let _ = fs::set_permissions(path, fs::Permissions::from_mode(mode & 0o777));
+
+    use crate::logging::LogError as _;
+
+    fs::set_permissions(path, fs::Permissions::from_mode(mode & 0o777)).log_error(format_args!(
+        "setting the permissions of {}",
+        path.display()
+    ));
 }
 
 /// Does nothing, because this platform has no permission bits.

@@ -9,6 +9,7 @@ use serde::Serialize;
 use serde::de::DeserializeOwned;
 use walkdir::{DirEntry, WalkDir};
 
+use crate::logging::LogError as _;
 use crate::pinned_dir;
 
 /// Like [`fs::create_dir_all`], but fails inside a [pinned directory](pinned_dir) that is gone.
@@ -52,25 +53,37 @@ pub fn count_entries(dir: &Path) -> usize {
 /// Lists the files under `dir` as relative paths with `/` separators, except in the subdirectories
 /// whose names `skip` matches. A symbolic link counts as a file.
 pub fn list_files(dir: &Path, skip: fn(&str) -> bool) -> io::Result<Vec<String>> {
-    let keep = |it: &DirEntry| !it.file_type().is_dir() || !skip(&it.file_name().to_string_lossy());
-    let mut files = Vec::new();
+    let is_wanted = |entry: &DirEntry| {
+        !entry.file_type().is_dir() || !skip(&entry.file_name().to_string_lossy())
+    };
     let entries = WalkDir::new(dir).min_depth(1).into_iter();
-    for entry in entries.filter_entry(keep) {
+
+    let mut files = Vec::new();
+    for entry in entries.filter_entry(is_wanted) {
         let entry = entry?;
         let path = entry.path().strip_prefix(dir).map_err(io::Error::other)?;
         if !entry.file_type().is_dir() {
             files.push(path.to_string_lossy().replace(MAIN_SEPARATOR, "/"));
         }
     }
+
     Ok(files)
 }
 
 /// Reads a JSON file that can be rebuilt. Returns `None` if it is missing or invalid.
 pub fn read_cache<T: DeserializeOwned>(path: &Path) -> Option<T> {
-    serde_json::from_slice(&fs::read(path).ok()?).ok()
+    let json = match fs::read(path) {
+        Err(error) if error.kind() == io::ErrorKind::NotFound => return None,
+        result => result.log_error(format_args!("reading {}", path.display()))?,
+    };
+
+    serde_json::from_slice(&json).log_error(format_args!("parsing {}", path.display()))
 }
 
-/// Writes a JSON file that can be rebuilt. A failure is ignored, because it only costs time later.
+/// Writes a JSON file that can be rebuilt. A failure is only logged, because it just costs time later.
 pub fn write_cache(path: &Path, value: &impl Serialize) {
-    let _ = serde_json::to_vec(value).map(|json| write(path, json));
+    serde_json::to_vec(value)
+        .map_err(io::Error::from)
+        .and_then(|json| write(path, json))
+        .log_error(format_args!("writing {}", path.display()));
 }

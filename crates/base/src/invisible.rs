@@ -2,39 +2,73 @@
 //! arrive with text that was pasted from a web page or a word processor.
 
 use std::collections::BTreeMap;
+use std::fmt;
 
 /// The most kinds of characters, and the most lines for each, that are listed for one file.
 const MAX_LISTED: usize = 3;
 
+/// A position in a file. Both numbers start at 1.
+struct Place {
+    line: usize,
+    column: usize,
+}
+
+impl fmt::Display for Place {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        write!(f, "{}:{}", self.line, self.column)
+    }
+}
+
 /// Returns one message for each kind of invisible character in the text of `file`.
 pub fn describe(file: &str, text: &str) -> Vec<String> {
-    let mut found = BTreeMap::<_, Vec<(usize, usize)>>::new();
-    for (line, number) in text.trim_start_matches('\u{feff}').lines().zip(1..) {
+    let mut messages = Vec::new();
+    for ((character, name), places) in find(text).into_iter().take(MAX_LISTED) {
+        let code = u32::from(character);
+        let first = &places[0];
+        let fix = fix(character);
+        let others = other_places(&places[1..]);
+
+        messages.push(format!(
+            "{file}:{first} has an invisible {name} (U+{code:04X}). {fix}.{others}"
+        ));
+    }
+
+    messages
+}
+
+/// Returns the places of each invisible character, keyed by the character and its name.
+fn find(text: &str) -> BTreeMap<(char, &'static str), Vec<Place>> {
+    let mut found = BTreeMap::<_, Vec<Place>>::new();
+    for (content, line) in text.trim_start_matches('\u{feff}').lines().zip(1..) {
         let mut previous = ' ';
-        for (character, column) in line.chars().zip(1..) {
+        for (character, column) in content.chars().zip(1..) {
             if let Some(name) = name(character, previous) {
                 let places = found.entry((character, name)).or_default();
-                places.push((number, column));
+                places.push(Place { line, column });
             }
             previous = character;
         }
     }
-    let messages = found.into_iter().map(|((character, name), places)| {
-        let (code, (line, column)) = (u32::from(character), places[0]);
-        let fix = match character {
-            '\r' | '\u{85}' | '\u{2028}' | '\u{2029}' => "Replace it with an ordinary line break",
-            _ if character.is_whitespace() => "Replace it with an ordinary space",
-            _ => "Delete it",
-        };
-        let others = other_places(&places[1..]);
-        format!("{file}:{line}:{column} has an invisible {name} (U+{code:04X}). {fix}.{others}")
-    });
-    messages.take(MAX_LISTED).collect()
+
+    found
 }
 
-fn other_places(places: &[(usize, usize)]) -> String {
-    let listed = places.iter().take(MAX_LISTED);
-    let listed = Vec::from_iter(listed.map(|(line, column)| format!("{line}:{column}"))).join(", ");
+fn fix(character: char) -> &'static str {
+    match character {
+        '\r' | '\u{85}' | '\u{2028}' | '\u{2029}' => "Replace it with an ordinary line break",
+        _ if character.is_whitespace() => "Replace it with an ordinary space",
+        _ => "Delete it",
+    }
+}
+
+fn other_places(places: &[Place]) -> String {
+    let listed: Vec<String> = places
+        .iter()
+        .take(MAX_LISTED)
+        .map(Place::to_string)
+        .collect();
+    let listed = listed.join(", ");
+
     match places.len() {
         0 => String::new(),
         1..=MAX_LISTED => format!(" It is also at {listed}."),

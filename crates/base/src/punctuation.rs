@@ -1,63 +1,98 @@
 //! Finds the typographic punctuation that a web page or a word processor puts into pasted code.
 
+/// A typographic character, and what to type instead.
+struct Typographic {
+    character: char,
+    name: &'static str,
+    replacement: String,
+}
+
 /// Describes the first such character in a file's code, which starts after `header` lines. Comments,
 /// strings and the punctuation of ordinary prose don't count.
 pub fn describe(file: &str, text: &str, header: usize) -> Option<String> {
     // In a script, single quotes usually hold more code, for awk or jq.
     let quotes = if file.ends_with(".sh") { "\"" } else { "\"'`" };
+
     let mut in_long_string = false;
-    let mut lines = text.lines().zip(1..).skip(header);
-    lines.find_map(|(line, number)| {
-        in_long_string ^= line.matches("\"\"\"").count() % 2 == 1;
-        let (found, name, plain) = find(line, quotes).filter(|_| !in_long_string)?;
-        let code = u32::from(found);
-        Some(format!(
-            "{file}:{number} has {name}, {found} (U+{code:04X}), which usually comes from pasting. \
-             Type {plain} instead, wherever it is part of the code."
-        ))
-    })
+    for (line, number) in text.lines().zip(1..).skip(header) {
+        if line.matches("\"\"\"").count() % 2 == 1 {
+            in_long_string = !in_long_string;
+        }
+
+        if !in_long_string && let Some(found) = find(line, quotes) {
+            let Typographic {
+                character,
+                name,
+                replacement,
+            } = found;
+            let code = u32::from(character);
+            return Some(format!(
+                "{file}:{number} has {name}, {character} (U+{code:04X}), which usually comes from \
+                 pasting. Type {replacement} instead, wherever it is part of the code."
+            ));
+        }
+    }
+
+    None
 }
 
-/// Returns the first such character in a line, its name and its replacement.
-fn find(line: &str, quotes: &str) -> Option<(char, &'static str, String)> {
-    let mut quote = None;
+/// Returns the first such character in a line, outside of its strings and its comment.
+fn find(line: &str, quotes: &str) -> Option<Typographic> {
+    let mut open_quote = None;
     for (at, character) in line.char_indices() {
-        let (before, after) = (&line[..at], &line[at + character.len_utf8()..]);
-        let starts_word = !before.ends_with(char::is_alphanumeric);
-        let joins_next = after.starts_with(char::is_alphanumeric);
-        let is_comment = || {
-            ["# ", "//", "-- ", "/*"]
-                .iter()
-                .any(|it| line[at..].starts_with(it))
-        };
-        let (name, plain) = match character {
-            _ if quote.is_some() => {
-                quote.take_if(|it| *it == character && !before.ends_with('\\'));
-                continue;
+        let before = &line[..at];
+        let after = &line[at + character.len_utf8()..];
+
+        if let Some(quote) = open_quote {
+            if character == quote && !before.ends_with('\\') {
+                open_quote = None;
             }
-            _ if quotes.contains(character) && after.contains(character) => {
-                quote = Some(character);
-                continue;
-            }
-            _ if is_comment() && !before.ends_with(':') => return None,
-            '‘' | '’' if starts_word || !joins_next => ("a curly quote", "'".into()),
-            '“' | '”' | '„' => ("a curly quote", "\"".into()),
-            '–' | '—' | '−' | '‑' if starts_word => {
-                ("a typographic dash", "- or --".into())
-            }
-            '≤' => ("a mathematical symbol", "<=".into()),
-            '≥' => ("a mathematical symbol", ">=".into()),
-            '≠' => ("a mathematical symbol", "!=".into()),
-            '×' => ("a mathematical symbol", "*".into()),
-            '！'..='～' => {
-                let ascii = char::from_u32(u32::from(character) - 0xfee0)?;
-                ("a full-width character", ascii.into())
-            }
-            _ => continue,
-        };
-        return Some((character, name, plain));
+        } else if quotes.contains(character) && after.contains(character) {
+            open_quote = Some(character);
+        } else if starts_comment(&line[at..]) && !before.ends_with(':') {
+            return None;
+        } else if let Some(found) = classify(before, character, after) {
+            return Some(found);
+        }
     }
+
     None
+}
+
+fn starts_comment(text: &str) -> bool {
+    ["# ", "//", "-- ", "/*"]
+        .iter()
+        .any(|it| text.starts_with(it))
+}
+
+/// Recognizes a typographic character. An apostrophe or a dash inside a word is ordinary prose.
+fn classify(before: &str, character: char, after: &str) -> Option<Typographic> {
+    /// The distance between an ASCII character and its full-width form.
+    const FULL_WIDTH_OFFSET: u32 = 0xfee0;
+
+    let starts_word = !before.ends_with(char::is_alphanumeric);
+    let ends_word = !after.starts_with(char::is_alphanumeric);
+
+    let (name, replacement) = match character {
+        '‘' | '’' if starts_word || ends_word => ("a curly quote", "'".into()),
+        '“' | '”' | '„' => ("a curly quote", "\"".into()),
+        '–' | '—' | '−' | '‑' if starts_word => ("a typographic dash", "- or --".into()),
+        '≤' => ("a mathematical symbol", "<=".into()),
+        '≥' => ("a mathematical symbol", ">=".into()),
+        '≠' => ("a mathematical symbol", "!=".into()),
+        '×' => ("a mathematical symbol", "*".into()),
+        '！'..='～' => {
+            let ascii = char::from_u32(u32::from(character) - FULL_WIDTH_OFFSET)?;
+            ("a full-width character", ascii.into())
+        }
+        _ => return None,
+    };
+
+    Some(Typographic {
+        character,
+        name,
+        replacement,
+    })
 }
 
 #[cfg(test)]

@@ -2,7 +2,16 @@
 
 use std::collections::VecDeque;
 
-use super::Captured;
+/// The retained part of an output stream.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct Captured {
+    /// The start of the output, or all of it if nothing was dropped.
+    pub head: Vec<u8>,
+    /// The end of the output, if the middle was dropped.
+    pub tail: Vec<u8>,
+    /// The number of bytes dropped between `head` and `tail`.
+    pub dropped: u64,
+}
 
 /// Retains the start and the end of a stream.
 #[derive(Debug)]
@@ -30,6 +39,7 @@ impl HeadTailBuffer {
     pub(super) fn push(&mut self, chunk: &[u8]) {
         let (start, rest) = chunk.split_at(chunk.len().min(self.head_limit - self.head.len()));
         self.head.extend_from_slice(start);
+
         let skipped = rest.len().saturating_sub(self.tail_limit);
         let excess = (self.tail.len() + rest.len() - skipped).saturating_sub(self.tail_limit);
         self.tail.drain(..excess);
@@ -57,11 +67,13 @@ impl Captured {
         if self.dropped == 0 {
             return String::from_utf8_lossy(&self.head).into_owned();
         }
+
         // If the gap splits a character, drop the whole character.
         let head = &self.head[..complete_len(&self.head)];
         let tail = &self.tail[first_char_start(&self.tail)..];
-        let cut =
-            self.dropped + (self.head.len() - head.len() + self.tail.len() - tail.len()) as u64;
+        let partial_bytes = (self.head.len() - head.len()) + (self.tail.len() - tail.len());
+        let cut = self.dropped + partial_bytes as u64;
+
         let mut text = String::from_utf8_lossy(head).into_owned();
         if !text.is_empty() && !text.ends_with('\n') {
             text.push('\n');

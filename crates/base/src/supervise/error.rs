@@ -56,22 +56,25 @@ impl SuperviseError {
     /// Explains why `program` could not be started in `dir`.
     pub(super) fn starting(program: &Path, dir: &Path, source: io::Error) -> Self {
         let name = program.display();
-        let why = match source.kind() {
-            ErrorKind::NotFound | ErrorKind::NotADirectory if !dir.is_dir() => {
-                let dir = dir.display();
-                return Self::io(
-                    format!(
-                        "cannot start `{name}`: the working directory `{dir}` does not exist; \
-                         create it"
-                    ),
-                    source,
+        if matches!(
+            source.kind(),
+            ErrorKind::NotFound | ErrorKind::NotADirectory
+        ) {
+            if !dir.is_dir() {
+                let what = format!(
+                    "cannot start `{name}`: the working directory `{}` does not exist; create it",
+                    dir.display()
                 );
+                return Self::io(what, source);
             }
-            ErrorKind::NotFound | ErrorKind::NotADirectory if !program.exists() => {
+            if !program.exists() {
                 return Self::NotFound {
                     program: program.to_owned(),
                 };
             }
+        }
+
+        let why = match source.kind() {
             ErrorKind::NotFound => {
                 "the interpreter or dynamic loader it needs is missing; install it".to_owned()
             }
@@ -99,10 +102,12 @@ fn exhausted_resource(error: &io::Error) -> Option<(&'static str, &'static str)>
     );
     const MEMORY: (&str, &str) = ("memory", "close other programs");
     const DISK: (&str, &str) = ("disk space", "delete files you no longer need");
+
     #[cfg(unix)]
     if let Some(libc::EMFILE | libc::ENFILE) = error.raw_os_error() {
         return Some(("open files", "raise the limit with `ulimit -n`"));
     }
+
     match error.kind() {
         ErrorKind::WouldBlock => Some(PROCESSES),
         ErrorKind::OutOfMemory => Some(MEMORY),

@@ -6,6 +6,8 @@ use std::process::{Command, Stdio};
 
 use anyhow::{Context as _, ensure};
 
+use super::spawn::output_with_input;
+
 /// The `GIT_` variables that only say who the learner is and where their settings are.
 const INHERITED: [&str; 8] = [
     "GIT_AUTHOR_EMAIL",
@@ -35,6 +37,7 @@ pub fn command(dir: &Path, args: &[&str]) -> Command {
             command.env_remove(name);
         }
     }
+
     command.args(SETTINGS.iter().flat_map(|setting| ["-c", setting]));
     command.args(args).current_dir(dir);
     command
@@ -57,12 +60,8 @@ fn execute(dir: &Path, args: &[&str], input: Stdio) -> anyhow::Result<Vec<u8>> {
     let mut command = command(dir, args);
     // Without this, Git would use an enclosing repository, such as the course's.
     command.env("GIT_DIR", ".git");
-    command
-        .stdin(input)
-        .stdout(Stdio::piped())
-        .stderr(Stdio::piped());
-    let output = super::start(&mut command)
-        .and_then(|child| child.wait_with_output())
+
+    let output = output_with_input(&mut command, input)
         .with_context(|| format!("cannot run git in {}; is it installed?", dir.display()))?;
     ensure!(
         output.status.success(),
@@ -70,5 +69,6 @@ fn execute(dir: &Path, args: &[&str], input: Stdio) -> anyhow::Result<Vec<u8>> {
         dir.display(),
         String::from_utf8_lossy(&output.stderr).trim()
     );
+
     Ok(output.stdout)
 }

@@ -24,13 +24,17 @@ impl User {
     /// Returns the user `nobody` if we are root, and `None` otherwise.
     #[cfg(unix)]
     pub fn instead_of_root() -> Option<Self> {
+        const USUAL_NOBODY_ID: u32 = 65_534;
         static NOBODY: std::sync::LazyLock<User> = std::sync::LazyLock::new(|| {
             // SAFETY: this is the only call of `getpwnam`, and it runs once, so nothing overwrites
             // the entry while it is read.
             let entry = unsafe { libc::getpwnam(c"nobody".as_ptr()).as_ref() };
-            let (uid, gid) = entry.map_or((65_534, 65_534), |it| (it.pw_uid, it.pw_gid));
-            User { uid, gid }
+            User {
+                uid: entry.map_or(USUAL_NOBODY_ID, |entry| entry.pw_uid),
+                gid: entry.map_or(USUAL_NOBODY_ID, |entry| entry.pw_gid),
+            }
         });
+
         rustix::process::geteuid().is_root().then(|| *NOBODY)
     }
 

@@ -3,7 +3,7 @@
 
 use std::time::{Duration, Instant};
 
-use super::LimitExceeded;
+use super::outcome::LimitExceeded;
 
 /// An upper bound on how fast a machine can fill memory, in bytes per second. It determines when
 /// the next sample is due.
@@ -91,6 +91,7 @@ impl UsageMonitor {
         if self.next.is_none_or(|next| start < next) {
             return None;
         }
+
         let used = job.usage();
         let mut headroom = u64::MAX;
         if let Some(limit) = self.memory {
@@ -105,6 +106,7 @@ impl UsageMonitor {
             }
             headroom = (limit - memory).min(available.saturating_sub(MEMORY_RESERVE));
         }
+
         let now = Instant::now();
         self.next = Some(now + interval(headroom, now - start));
         self.check_cpu(now, used.cpu, job)
@@ -117,18 +119,20 @@ impl UsageMonitor {
         job: &impl UsageSource,
     ) -> Option<LimitExceeded> {
         let limit = self.cpu?;
-        let (since, before) = self.last_progress;
         if cpu_used >= limit {
             let counted = cpu_used.saturating_sub(job.free_cpu());
             if counted >= limit {
                 return Some(LimitExceeded::Cpu(counted));
             }
         }
+
+        let (since, before) = self.last_progress;
         if cpu_used >= before + limit / IDLE_DIVISOR {
             self.last_progress = (now, cpu_used);
         } else if now - since >= limit {
             return Some(LimitExceeded::Idle(now - since));
         }
+
         None
     }
 }

@@ -20,21 +20,28 @@ pub fn run_parallel<'i, T: Sync, R: Send>(
     on: &mut dyn FnMut(usize, R),
 ) {
     let next = &AtomicUsize::new(0);
-    let (tx, results) = mpsc::channel();
+    let (sender, results) = mpsc::channel();
+
     std::thread::scope(|scope| {
         for worker in 0..workers.max(1).min(items.len()) {
-            let tx = tx.clone();
+            let sender = sender.clone();
             scope.spawn(move || {
                 loop {
                     let index = next.fetch_add(1, Ordering::Relaxed);
-                    let result = items.get(index).and_then(|item| work(worker, item));
-                    if result.is_none_or(|result| tx.send((index, result)).is_err()) {
-                        break next.store(items.len(), Ordering::Relaxed);
+                    let Some(result) = items.get(index).and_then(|item| work(worker, item)) else {
+                        break;
+                    };
+                    if sender.send((index, result)).is_err() {
+                        break;
                     }
                 }
+
+                // This stops the other workers too.
+                next.store(items.len(), Ordering::Relaxed);
             });
         }
-        drop(tx);
+        drop(sender);
+
         for (index, result) in results {
             on(index, result);
         }

@@ -4,6 +4,8 @@ use std::hash::{BuildHasher, RandomState};
 use std::path::{Path, PathBuf};
 use std::{fs, io};
 
+use crate::logging::LogError as _;
+
 /// The environment variables that point to the temporary directory.
 pub(super) const VARIABLES: [&str; 3] = ["TMPDIR", "TMP", "TEMP"];
 
@@ -27,14 +29,25 @@ pub(super) fn create(path: &Path) -> io::Result<()> {
 /// Removes a directory recursively. Anything that can't be removed is left in place, which is
 /// harmless because it is never used again.
 pub fn remove(path: &Path) {
-    match fs::remove_dir_all(path) {
-        Err(error) if error.kind() == io::ErrorKind::PermissionDenied => {
-            // The program may have made a directory inaccessible.
-            #[cfg(unix)]
-            restore_permissions(path);
-            let _ = fs::remove_dir_all(path);
-        }
-        _ => {}
+    try_remove(path).log_error(format_args!("removing {}", path.display()));
+}
+
+/// Removes a directory recursively, if it exists.
+pub(super) fn try_remove(path: &Path) -> io::Result<()> {
+    let mut result = fs::remove_dir_all(path);
+    if result
+        .as_ref()
+        .is_err_and(|error| error.kind() == io::ErrorKind::PermissionDenied)
+    {
+        // The program may have made a directory inaccessible.
+        #[cfg(unix)]
+        restore_permissions(path);
+        result = fs::remove_dir_all(path);
+    }
+
+    match result {
+        Err(error) if error.kind() == io::ErrorKind::NotFound => Ok(()),
+        result => result,
     }
 }
 

@@ -2,7 +2,8 @@
 
 use std::sync::{Condvar, LazyLock, Mutex};
 
-use super::{Cancel, KILL_TIMEOUT};
+use super::cancel::Cancel;
+use super::job::KILL_TIMEOUT;
 use crate::sync::lock;
 
 static SHUTDOWN: LazyLock<Cancel> = LazyLock::new(Cancel::new);

@@ -8,13 +8,28 @@ use std::io;
 use std::process::{Child, Command, Output, Stdio};
 use std::sync::{PoisonError, RwLock};
 
+use super::process_log::LoggedProcess;
+
 static SPAWN_LOCK: RwLock<()> = RwLock::new(());
 
-/// Spawns a process.
+/// Spawns a process, and logs its PID. Logging its end is up to the caller.
 ///
 /// # Errors
 /// See [`Command::spawn`].
 pub fn start(command: &mut Command) -> io::Result<Child> {
+    let logged = LoggedProcess::command(command);
+    let child = start_unlogged(command);
+
+    match &child {
+        Ok(child) => logged.result(format_args!("running as PID {}", child.id())),
+        Err(error) => logged.result(format_args!("failed ({error})")),
+    }
+
+    child
+}
+
+/// Spawns the process of a job, which the supervisor logs itself.
+pub(super) fn start_unlogged(command: &mut Command) -> io::Result<Child> {
     let _shared = SPAWN_LOCK.read().unwrap_or_else(PoisonError::into_inner);
     command.spawn()
 }
@@ -24,11 +39,24 @@ pub fn start(command: &mut Command) -> io::Result<Child> {
 /// # Errors
 /// See [`Command::output`].
 pub fn output(command: &mut Command) -> io::Result<Output> {
+    output_with_input(command, Stdio::null())
+}
+
+pub(super) fn output_with_input(command: &mut Command, input: Stdio) -> io::Result<Output> {
     command
-        .stdin(Stdio::null())
+        .stdin(input)
         .stdout(Stdio::piped())
         .stderr(Stdio::piped());
-    start(command)?.wait_with_output()
+
+    let logged = LoggedProcess::command(command);
+    let output = start_unlogged(command).and_then(Child::wait_with_output);
+
+    match &output {
+        Ok(output) => logged.result(output.status),
+        Err(error) => logged.result(format_args!("failed ({error})")),
+    }
+
+    output
 }
 
 /// Runs `work` while no process is being spawned.

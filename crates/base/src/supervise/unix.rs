@@ -6,17 +6,20 @@ use std::os::fd::OwnedFd;
 use std::path::Path;
 use std::time::{Duration, Instant};
 
-use rustix::event::{PollFd, PollFlags, Timespec, poll};
+use rustix::event::{PollFd, PollFlags, poll};
 use rustix::io::Errno;
 
+use super::cancel::Cancel;
 use super::capture::HeadTailBuffer;
+use super::error::SuperviseError;
+use super::job::{GRACE_PERIOD, Job, KILL_TIMEOUT};
+use super::launch::Launch;
+use super::outcome::{ExitKind, LimitExceeded, Outcome, Stream, Termination};
+use super::poll_timeout::time_until;
 use super::reaper::handle::{ControlSocket, Reaper};
 use super::reaper::protocol::ReaperMessage;
 use super::reaper::tree::MEASURABLE;
-use super::{
-    Cancel, ExitKind, GRACE_PERIOD, Job, KILL_TIMEOUT, Launch, LimitExceeded, Outcome, Sandbox,
-    Stream, SuperviseError, Termination,
-};
+use super::sandbox::Sandbox;
 
 /// The size of one read, which matches a pipe's capacity.
 const CHUNK_SIZE: usize = 64 << 10;
@@ -32,35 +35,22 @@ pub(super) fn run(
 ) -> Result<Outcome, SuperviseError> {
     let start = Instant::now();
     let (mut reaper, pipes) = Reaper::start(reaper, sandbox, launch, job)?;
-    let control = reaper.control().clone();
+
     // Closing the socket is enough to end a job, so cancellation doesn't have to wait for this
     // thread to wake up.
+    let control = reaper.control().clone();
     let registration = cancel.on_cancel(move || control.close());
-    let mut watch = RunningJob {
-        job,
-        start,
-        sink,
-        outputs: pipes.map(|(stream, pipe)| OutputPipe {
-            stream,
-            pipe: Some(pipe),
-            kept: HeadTailBuffer::new(job.limits.kept_output),
-        }),
-        buffer: vec![0; CHUNK_SIZE],
-        written: 0,
-        exit: None,
-        reason: None,
-        left_behind: None,
-        processor: Duration::ZERO,
-        phase: Phase::Running,
-        deadline: start.checked_add(job.limits.wall),
-    };
-    let watched = watch.watch(&mut reaper);
+
+    let mut running = RunningJob::new(job, start, pipes, sink);
+    let watched = running.watch(&mut reaper);
+
     // The order matters: the waker signals the reaper by PID, and that PID may be reused once the
     // reaper has been waited for.
     drop(registration);
     drop(reaper);
+
     watched?;
-    Ok(watch.outcome())
+    Ok(running.outcome())
 }
 
 /// The program's stdout or stderr.
@@ -96,19 +86,49 @@ struct RunningJob<'a> {
     reason: Option<Termination>,
     /// The number of leftover processes, set once all processes are gone.
     left_behind: Option<usize>,
-    processor: Duration,
+    cpu: Duration,
     phase: Phase,
     /// The deadline of the current phase, if it has one.
     deadline: Option<Instant>,
 }
 
-impl RunningJob<'_> {
+impl<'a> RunningJob<'a> {
+    fn new(
+        job: &'a Job,
+        start: Instant,
+        pipes: [(Stream, OwnedFd); 2],
+        sink: &'a mut dyn FnMut(Stream, &[u8]),
+    ) -> Self {
+        let outputs = pipes.map(|(stream, pipe)| OutputPipe {
+            stream,
+            pipe: Some(pipe),
+            kept: HeadTailBuffer::new(job.limits.kept_output),
+        });
+
+        Self {
+            job,
+            start,
+            sink,
+            outputs,
+            buffer: vec![0; CHUNK_SIZE],
+            written: 0,
+            exit: None,
+            reason: None,
+            left_behind: None,
+            cpu: Duration::ZERO,
+            phase: Phase::Running,
+            deadline: start.checked_add(job.limits.wall),
+        }
+    }
+
     /// Monitors the job until all of its processes are gone.
     fn watch(&mut self, reaper: &mut Reaper) -> Result<(), SuperviseError> {
         let read_error =
             |source| SuperviseError::io("cannot read the output of a program; try again", source);
+
         loop {
             let [control, out, err] = self.wait(reaper.control()).map_err(read_error)?;
+
             // Read messages first, so that a program that exited in time isn't reported as timed
             // out just because we were slow.
             if control {
@@ -117,6 +137,7 @@ impl RunningJob<'_> {
             if self.left_behind.is_some() {
                 break;
             }
+
             for (output, ready) in [out, err].into_iter().enumerate() {
                 if ready {
                     self.read(output).map_err(read_error)?;
@@ -124,6 +145,7 @@ impl RunningJob<'_> {
             }
             self.advance_phase(reaper)?;
         }
+
         // All writers are gone, so drain the pipes.
         for output in 0..self.outputs.len() {
             while self.read(output).map_err(read_error)? {}
@@ -157,6 +179,7 @@ impl RunningJob<'_> {
                 source,
             )
         })?;
+
         for message in messages {
             match message {
                 ReaperMessage::ScratchFailed(errno) => {
@@ -183,7 +206,7 @@ impl RunningJob<'_> {
                     self.reason = Some(Termination::Exceeded(exceeded));
                     self.enter(Phase::Closed, KILL_TIMEOUT);
                 }
-                ReaperMessage::CpuTime(time) => self.processor = time,
+                ReaperMessage::CpuTime(time) => self.cpu = time,
                 ReaperMessage::Finished(left_behind) => {
                     self.left_behind = Some(usize::try_from(left_behind).unwrap_or(0))
                 }
@@ -198,6 +221,7 @@ impl RunningJob<'_> {
         let Some(pipe) = &output.pipe else {
             return Ok(false);
         };
+
         match rustix::io::read(pipe, &mut self.buffer[..]) {
             Ok(0) => {
                 output.pipe = None;
@@ -224,9 +248,11 @@ impl RunningJob<'_> {
                 .start
                 .checked_add(self.job.limits.wall + reaper.free_time());
         }
+
         let late = self.deadline.is_some_and(is_past);
         let flooded = self.written > self.job.limits.max_output;
         let all_closed = self.outputs.iter().all(|output| output.pipe.is_none());
+
         match self.phase {
             Phase::Running if flooded => self.reason = Some(Termination::TooMuchOutput),
             Phase::Running if late => self.reason = Some(Termination::TimedOut),
@@ -241,6 +267,7 @@ impl RunningJob<'_> {
             }
             _ => return Ok(()),
         }
+
         reaper.control().close();
         self.enter(Phase::Closed, KILL_TIMEOUT);
         Ok(())
@@ -252,31 +279,27 @@ impl RunningJob<'_> {
     }
 
     fn outcome(self) -> Outcome {
-        let ended = match self.exit {
+        let termination = match self.exit {
             // This takes priority, so that the result doesn't depend on the race between the last
             // write and the exit.
             _ if self.written > self.job.limits.max_output => Termination::TooMuchOutput,
             // Where the reaper can't enforce the CPU limit, the kernel does it with this signal.
             Some(ExitKind::Signal(libc::SIGXCPU)) if !MEASURABLE => {
-                Termination::Exceeded(LimitExceeded::Cpu(self.processor))
+                Termination::Exceeded(LimitExceeded::Cpu(self.cpu))
             }
             Some(exit) => Termination::Exited(exit),
             // Only `Cancel` closes the socket without recording a reason.
             None => self.reason.unwrap_or(Termination::Cancelled),
         };
+
         let [stdout, stderr] = self.outputs.map(|output| output.kept.finish());
         Outcome {
-            termination: ended,
+            termination,
             stdout,
             stderr,
             wall: self.start.elapsed(),
-            cpu: self.processor,
+            cpu: self.cpu,
             left_behind: self.left_behind.unwrap_or(0),
         }
     }
-}
-
-/// Returns the timeout that makes `poll` wait until `deadline`.
-pub(super) fn time_until(deadline: Instant) -> Option<Timespec> {
-    Timespec::try_from(deadline.saturating_duration_since(Instant::now())).ok()
 }

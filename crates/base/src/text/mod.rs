@@ -2,55 +2,26 @@
 //! and durations.
 
 pub mod shell;
+mod spacing;
 mod wrapping;
 
+pub use spacing::{one_line, pad, pad_left, skip_printable_ascii, width};
 pub use wrapping::{fold, fold_at_spaces, fold_hanging, words, wrap};
-
-/// Returns the display width of `text` in terminal columns.
-pub fn width(text: &str) -> usize {
-    if skip_printable_ascii(text.as_bytes()).is_empty() {
-        text.len()
-    } else {
-        console::measure_text_width(text)
-    }
-}
-
-/// Returns what follows the printable ASCII at the start. Nearly every string has nothing else, so
-/// this is a fast path, and it uses a loop that is also fast in an unoptimized build.
-pub fn skip_printable_ascii(mut rest: &[u8]) -> &[u8] {
-    while let [b' '..=b'~', others @ ..] = rest {
-        rest = others;
-    }
-    rest
-}
-
-/// Pads `text` on the right to at least `columns` columns.
-pub fn pad(text: &str, columns: usize) -> String {
-    let missing = columns.saturating_sub(width(text));
-    format!("{text}{:missing$}", "")
-}
-
-/// Pads `text` on the left to at least `columns` columns.
-pub fn pad_left(text: &str, columns: usize) -> String {
-    let missing = columns.saturating_sub(width(text));
-    format!("{:missing$}{text}", "")
-}
 
 /// Escapes plain text, such as `Option<T>`, for use within one line of Markdown.
 pub fn escape_markdown(text: &str) -> String {
     let mut escaped = String::new();
-    for each in text.chars() {
-        if "\\`*_~[]<&#".contains(each) {
+    for character in text.chars() {
+        if "\\`*_~[]<&#".contains(character) {
             escaped.push('\\');
         }
-        escaped.push(if each.is_control() { ' ' } else { each });
+        escaped.push(if character.is_control() {
+            ' '
+        } else {
+            character
+        });
     }
     escaped
-}
-
-/// Replaces each run of whitespace with one space, and trims both ends.
-pub fn one_line(text: &str) -> String {
-    text.split_whitespace().collect::<Vec<_>>().join(" ")
 }
 
 /// Formats a count with a noun: "1 test", "2 tests".

@@ -1,6 +1,6 @@
 //! Wraps shell commands with backslashes, so that they still work when they are copied.
 
-use super::{width, wrap};
+use super::spacing::width;
 
 /// The programs that messages and chapters ask the learner to run.
 const PROGRAMS: &[&str] = &[
@@ -56,6 +56,13 @@ enum Quoting {
     Dollar,
 }
 
+/// An offset at which a line can be broken, and the quoting that applies there.
+#[derive(Clone, Copy)]
+struct Break {
+    at: usize,
+    quoting: Quoting,
+}
+
 /// Follows the quoting of a script from one line to the next.
 #[derive(Default)]
 pub struct Script {
@@ -70,36 +77,48 @@ impl Script {
         self.ends_with_backslash || !self.open.is_empty()
     }
 
-    /// Wraps the script's next line, between its words if possible.
-    pub fn fold(&mut self, line: &str, columns: usize) -> Vec<String> {
+    /// Implements [`Script::fold`]. `wrap_comment` receives the comment and the prefix of its rows.
+    pub(super) fn fold_with(
+        &mut self,
+        line: &str,
+        columns: usize,
+        wrap_comment: impl Fn(&str, &str) -> Vec<String>,
+    ) -> Vec<String> {
         let (breaks, comment) = self.scan(line);
         if width(line.trim_end()) <= columns {
             return vec![line.trim_end().into()];
         }
+
         let indent = &line[..line.len() - line.trim_start().len()];
         let code = line[..line.len() - comment.len()].trim_end();
+
         let mut rows = Vec::new();
-        if let Some(comment) = comment.strip_prefix('#') {
-            let prefix = format!("{indent}# ");
-            rows = wrap(comment, columns, &prefix, &prefix);
-        }
         if !code.is_empty() {
-            rows.splice(..0, fold_code(code, indent, &breaks, columns));
+            rows.extend(fold_code(code, indent, &breaks, columns));
         }
+        if let Some(comment) = comment.strip_prefix('#') {
+            rows.extend(wrap_comment(comment, &format!("{indent}# ")));
+        }
+
         rows
     }
 
-    /// Returns the offsets at which a line can be broken, and its comment.
-    fn scan<'l>(&mut self, line: &'l str) -> (Vec<(usize, Quoting)>, &'l str) {
+    /// Returns the places at which a line can be broken, and its comment.
+    fn scan<'l>(&mut self, line: &'l str) -> (Vec<Break>, &'l str) {
         use Quoting::{Bare, Dollar, Double, Single};
-        let (mut breaks, mut previous, mut unbreakable_until) = (Vec::new(), ' ', 0);
+
+        let mut breaks = Vec::new();
+        let mut previous = ' ';
+        let mut unbreakable_until = 0;
         self.ends_with_backslash = false;
+
         let mut characters = line.char_indices();
         while let Some((at, character)) = characters.next() {
             let quoting = self.open.last().copied().unwrap_or(Bare);
             if at >= unbreakable_until && previous != '$' {
-                breaks.push((at, quoting));
+                breaks.push(Break { at, quoting });
             }
+
             match (quoting, previous, character) {
                 (Bare | Double | Dollar, _, '\\') => {
                     self.ends_with_backslash = characters.next().is_none();
@@ -119,35 +138,54 @@ impl Script {
             }
             previous = character;
         }
+
         (breaks, "")
     }
 }
 
-fn fold_code(code: &str, indent: &str, breaks: &[(usize, Quoting)], columns: usize) -> Vec<String> {
-    let (mut rows, mut prefix, mut start) = (Vec::new(), indent.to_string(), indent.len());
+fn fold_code(code: &str, indent: &str, breaks: &[Break], columns: usize) -> Vec<String> {
+    let mut rows = Vec::new();
+    let mut prefix = indent.to_string();
+    let mut start = indent.len();
+
     while width(&prefix) + width(&code[start..]) > columns {
         let room = columns.saturating_sub(width(&prefix) + r" \".len());
-        let later = breaks
-            .iter()
-            .filter(|(at, _)| (start + 1..code.len()).contains(at));
-        let fitting = later.take_while(|(at, _)| width(&code[start..*at]) <= room);
-        let is_space = |at: usize| code[at..].starts_with(' ');
-        let best = fitting.max_by_key(|(at, it)| is_space(*at).then_some(*it == Quoting::Bare));
-        let Some(&(at, quoting)) = best else {
+        let Some(Break { at, quoting }) = best_break(code, start, breaks, room) else {
             break;
         };
+
         // An indentation in the middle of a word would become part of it, or end it.
-        let (ending, next, skipped) = match quoting {
-            Quoting::Bare if is_space(at) => (r" \", format!("{indent}  "), 1),
-            Quoting::Bare | Quoting::Double => (r"\", String::new(), 0),
-            Quoting::Single => (r"'\", "'".into(), 0),
-            Quoting::Dollar => (r"'\", "$'".into(), 0),
+        let between_words = quoting == Quoting::Bare && code[at..].starts_with(' ');
+        let (ending, next_prefix) = match quoting {
+            _ if between_words => (r" \", format!("{indent}  ")),
+            Quoting::Bare | Quoting::Double => (r"\", String::new()),
+            Quoting::Single => (r"'\", "'".into()),
+            Quoting::Dollar => (r"'\", "$'".into()),
         };
         rows.push(format!("{prefix}{}{ending}", &code[start..at]));
-        (prefix, start) = (next, at + skipped);
+
+        prefix = next_prefix;
+        start = if between_words { at + 1 } else { at };
     }
+
     rows.push(prefix + &code[start..]);
     rows
+}
+
+/// Returns the last break within `room` columns after `start`. It prefers a space between words,
+/// and then a space in a string.
+fn best_break(code: &str, start: usize, breaks: &[Break], room: usize) -> Option<Break> {
+    let preference = |candidate: &Break| {
+        let is_space = code[candidate.at..].starts_with(' ');
+        (is_space, is_space && candidate.quoting == Quoting::Bare)
+    };
+
+    breaks
+        .iter()
+        .copied()
+        .filter(|it| (start + 1..code.len()).contains(&it.at))
+        .take_while(|it| width(&code[start..it.at]) <= room)
+        .max_by_key(preference)
 }
 
 #[cfg(all(test, unix))]

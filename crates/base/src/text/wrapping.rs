@@ -4,7 +4,8 @@ use std::{iter, mem};
 
 use console::{AnsiCodeIterator, strip_ansi_codes};
 
-use super::{one_line, pad_left, shell, width};
+use super::shell::{self, Script};
+use super::spacing::{one_line, pad_left, width};
 
 const RESET: &str = "\x1b[0m";
 /// What sets code apart in a sentence: backticks, or the color that replaces them in a terminal.
@@ -27,19 +28,26 @@ pub fn fold_hanging(line: &str, columns: usize) -> Vec<String> {
     if width(line) <= columns {
         return vec![line.into()];
     }
+
     let plain = strip_ansi_codes(line);
-    let indent = plain.len() - plain.trim_start_matches(' ').len();
-    flow(
-        line,
-        columns,
-        "",
-        &" ".repeat(indent.max(2).min(columns / 2)),
-    )
+    let own_indent = plain.len() - plain.trim_start_matches(' ').len();
+    let indent = " ".repeat(own_indent.max(2).min(columns / 2));
+
+    flow(line, columns, "", &indent)
 }
 
 /// Hard-wraps a line at `columns` columns.
 pub fn fold(line: &str, columns: usize) -> Vec<String> {
     carry_colors(split(line, columns))
+}
+
+impl Script {
+    /// Wraps the script's next line, between its words if possible. Its comment is wrapped as prose.
+    pub fn fold(&mut self, line: &str, columns: usize) -> Vec<String> {
+        self.fold_with(line, columns, |comment, prefix| {
+            wrap(comment, columns, prefix, prefix)
+        })
+    }
 }
 
 /// Splits text after each space, except inside a command.
@@ -69,8 +77,21 @@ fn flow(text: &str, columns: usize, first: &str, rest: &str) -> Vec<String> {
     if width(first) + width(text) <= columns {
         return vec![format!("{first}{text}")];
     }
-    let (mut rows, mut row) = (Vec::new(), first.to_string());
-    let (mut used, mut has_words) = (width(first), false);
+
+    let mut rows = break_between_words(text, columns, first, rest);
+    for row in &mut rows {
+        row.truncate(row.trim_end().len());
+    }
+
+    carry_colors(rows.iter().flat_map(|row| split(row, columns)).collect())
+}
+
+fn break_between_words(text: &str, columns: usize, first: &str, rest: &str) -> Vec<String> {
+    let mut rows = Vec::new();
+    let mut row = first.to_string();
+    let mut used = width(first);
+    let mut has_words = false;
+
     for spaced in words(text) {
         let word = spaced.trim_end_matches(' ');
         let needed = width(word);
@@ -78,6 +99,7 @@ fn flow(text: &str, columns: usize, first: &str, rest: &str) -> Vec<String> {
             rows.push(mem::replace(&mut row, rest.into()));
             used = width(rest);
         }
+
         if needed > 0 && used + needed > columns {
             rows.extend(long_word(&row, word, columns));
             row = rows.pop().unwrap_or_default();
@@ -87,17 +109,18 @@ fn flow(text: &str, columns: usize, first: &str, rest: &str) -> Vec<String> {
             used += needed;
         }
         has_words |= needed > 0;
+
         if word.len() < spaced.len() {
             // A space beyond the edge couldn't be trimmed if a color code followed it.
-            row.extend((used < columns).then_some(' '));
+            if used < columns {
+                row.push(' ');
+            }
             used += 1;
         }
     }
+
     rows.push(row);
-    for row in &mut rows {
-        row.truncate(row.trim_end().len());
-    }
-    carry_colors(rows.iter().flat_map(|row| split(row, columns)).collect())
+    rows
 }
 
 /// Lays out a word or a command that doesn't fit after `prefix`. An indentation gives way first.
@@ -106,7 +129,7 @@ fn long_word(prefix: &str, word: &str, columns: usize) -> Vec<String> {
     if prefix.trim().is_empty() && width(word) <= columns {
         vec![pad_left(word, columns)]
     } else if word.contains(' ') {
-        shell::Script::default().fold(&strip_ansi_codes(&line), columns)
+        Script::default().fold(&strip_ansi_codes(&line), columns)
     } else {
         split(&line, columns)
     }
@@ -116,12 +139,16 @@ fn split(line: &str, columns: usize) -> Vec<String> {
     if width(line) <= columns {
         return vec![line.into()];
     }
-    let (mut rows, mut row, mut used) = (Vec::new(), String::new(), 0);
+
+    let mut rows = Vec::new();
+    let mut row = String::new();
+    let mut used = 0;
     for (piece, is_code) in AnsiCodeIterator::new(line) {
         if is_code {
             row += piece;
             continue;
         }
+
         for character in piece.chars() {
             let needed = width(character.encode_utf8(&mut [0; 4]));
             if used > 0 && used + needed > columns {
@@ -132,6 +159,7 @@ fn split(line: &str, columns: usize) -> Vec<String> {
             used += needed;
         }
     }
+
     rows.push(row);
     rows
 }
@@ -144,6 +172,7 @@ fn carry_colors(mut rows: Vec<String>) -> Vec<String> {
         if !row.contains('\x1b') {
             continue;
         }
+
         for (code, _) in AnsiCodeIterator::new(row).filter(|(_, is_code)| *is_code) {
             if code == RESET || code == "\x1b[m" {
                 colors.clear();
@@ -151,6 +180,7 @@ fn carry_colors(mut rows: Vec<String>) -> Vec<String> {
                 colors += code;
             }
         }
+
         if !colors.is_empty() {
             *row += RESET;
         }

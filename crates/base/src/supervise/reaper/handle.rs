@@ -14,11 +14,17 @@ use std::time::Duration;
 use rustix::fs::{OFlags, fcntl_getfl, fcntl_setfl};
 use rustix::process::{Pid, Signal, kill_process, kill_process_group};
 
-use super::protocol::ReaperMessage;
-use super::{ReaperArgs, protocol};
-use crate::supervise::spawn::start;
+use super::args::ReaperArgs;
+use super::protocol::{self, ReaperMessage};
+use crate::logging::LogError as _;
+use crate::supervise::error::SuperviseError;
+use crate::supervise::job::Job;
+use crate::supervise::launch::Launch;
+use crate::supervise::outcome::Stream;
+use crate::supervise::sandbox::Sandbox;
+use crate::supervise::scratch;
+use crate::supervise::spawn::start_unlogged;
 use crate::supervise::startups::{self, Startups};
-use crate::supervise::{Job, Launch, Sandbox, Stream, SuperviseError, scratch};
 
 /// The parent's end of the control socket.
 #[derive(Clone)]
@@ -35,7 +41,7 @@ impl AsFd for ControlSocket {
 }
 
 impl ControlSocket {
-    /// Asks the reaper to kill the job.
+    /// Asks the reaper to kill the job. Errors are ignored, because they mean that it has exited.
     pub fn close(&self) {
         let _ = self.socket.shutdown(Shutdown::Write);
         // The program may have suspended the reaper.
@@ -65,45 +71,17 @@ impl Reaper {
         launch: Launch,
         job: &Job,
     ) -> Result<(Self, [(Stream, OwnedFd); 2]), SuperviseError> {
-        let pipe_error = |source| {
-            SuperviseError::io("cannot create pipes for a child process; try again", source)
-        };
         let (ours, theirs) = UnixStream::pair().map_err(pipe_error)?;
         ours.set_nonblocking(true).map_err(pipe_error)?;
+
         // The path must be absolute because the reaper has a different working directory.
-        let parent = job
-            .scratch
-            .as_deref()
-            .map(std::path::absolute)
-            .transpose()
-            .map_err(pipe_error)?;
+        let parent = job.scratch.as_deref().map(std::path::absolute);
+        let parent = parent.transpose().map_err(pipe_error)?;
         let scratch = parent.as_deref().map(scratch::name_in);
-        let mut command = Command::new(program);
-        command
-            .arg0("backlings")
-            .args(ReaperArgs::encode(job, scratch.clone(), sandbox, launch))
-            .current_dir(&job.dir)
-            .stdin(OwnedFd::from(theirs))
-            .stdout(Stdio::piped())
-            .stderr(Stdio::piped())
-            .process_group(0);
-        if sandbox.is_some() {
-            command
-                .env_clear()
-                .envs(std::env::var_os("PATH").map(|path| ("PATH", path)));
-        }
-        if let Some(path) = &scratch {
-            command.envs(scratch::VARIABLES.map(|name| (name, path)));
-        }
-        let startup_log = startups::log(launch, scratch.as_deref());
-        command.envs(startup_log.iter().map(|log| (startups::VARIABLE, log)));
-        for (name, value) in &job.env {
-            match value {
-                Some(value) => command.env(name, value),
-                None => command.env_remove(name),
-            };
-        }
-        let mut process = start(&mut command).map_err(|source| {
+
+        let mut command = reaper_command(program, sandbox, launch, job, scratch.as_deref());
+        command.stdin(OwnedFd::from(theirs));
+        let process = start_unlogged(&mut command).map_err(|source| {
             let blamed = if job.dir.is_dir() {
                 program
             } else {
@@ -111,27 +89,21 @@ impl Reaper {
             };
             SuperviseError::starting(blamed, &job.dir, source)
         })?;
-        let pipes = (process.stdout.take(), process.stderr.take());
-        let control = ControlSocket {
-            socket: Arc::new(ours),
-            reaper: Pid::from_child(&process),
-        };
-        let reaper = Self {
+
+        let mut reaper = Self {
+            control: ControlSocket {
+                socket: Arc::new(ours),
+                reaper: Pid::from_child(&process),
+            },
             process,
-            control,
             program: None,
+            startup_log: startups::log(launch, scratch.as_deref()),
             scratch,
-            startup_log,
             pending: Vec::new(),
             abandoned: false,
         };
-        let (Some(out), Some(err)) = pipes else {
-            return Err(pipe_error(io::ErrorKind::BrokenPipe.into()));
-        };
-        let pipes = [(Stream::Out, out.into()), (Stream::Err, err.into())];
-        for (_, pipe) in &pipes {
-            set_nonblocking(pipe).map_err(pipe_error)?;
-        }
+        let pipes = take_pipes(&mut reaper.process).map_err(pipe_error)?;
+
         Ok((reaper, pipes))
     }
 
@@ -154,6 +126,7 @@ impl Reaper {
             Err(error) if error.kind() == io::ErrorKind::Interrupted => {}
             Err(error) => return Err(error),
         }
+
         let mut messages = Vec::new();
         while let Some(&bytes) = self.pending.first_chunk() {
             self.pending.drain(..protocol::SIZE);
@@ -189,7 +162,8 @@ impl Drop for Reaper {
         if self.abandoned {
             return;
         }
-        let _ = self.process.wait();
+
+        self.process.wait().log_error("waiting for a reaper");
         // The reaper has already removed it, unless the reaper was killed.
         if let Some(path) = &self.scratch {
             scratch::remove(path);
@@ -197,7 +171,58 @@ impl Drop for Reaper {
     }
 }
 
-fn set_nonblocking(pipe: &OwnedFd) -> io::Result<()> {
-    fcntl_setfl(pipe, fcntl_getfl(pipe)? | OFlags::NONBLOCK)?;
-    Ok(())
+/// Returns the command that starts a reaper, whose directory and environment the job inherits.
+fn reaper_command(
+    program: &Path,
+    sandbox: Option<&Sandbox>,
+    launch: Launch,
+    job: &Job,
+    scratch: Option<&Path>,
+) -> Command {
+    let mut command = Command::new(program);
+    command
+        .arg0("backlings")
+        .args(ReaperArgs::encode(
+            job,
+            scratch.map(Into::into),
+            sandbox,
+            launch,
+        ))
+        .current_dir(&job.dir)
+        .stdout(Stdio::piped())
+        .stderr(Stdio::piped())
+        .process_group(0);
+
+    if sandbox.is_some() {
+        command.env_clear();
+        if let Some(path) = std::env::var_os("PATH") {
+            command.env("PATH", path);
+        }
+    }
+    if let Some(path) = scratch {
+        command.envs(scratch::VARIABLES.map(|name| (name, path)));
+    }
+    if let Some(log) = startups::log(launch, scratch) {
+        command.env(startups::VARIABLE, log);
+    }
+    job.apply_env(&mut command);
+
+    command
+}
+
+/// Takes a process's stdout and stderr, and makes them nonblocking.
+fn take_pipes(process: &mut Child) -> io::Result<[(Stream, OwnedFd); 2]> {
+    let stdout = process.stdout.take().ok_or(io::ErrorKind::BrokenPipe)?;
+    let stderr = process.stderr.take().ok_or(io::ErrorKind::BrokenPipe)?;
+
+    let pipes = [(Stream::Out, stdout.into()), (Stream::Err, stderr.into())];
+    for (_, pipe) in &pipes {
+        fcntl_setfl(pipe, fcntl_getfl(pipe)? | OFlags::NONBLOCK)?;
+    }
+
+    Ok(pipes)
+}
+
+fn pipe_error(source: io::Error) -> SuperviseError {
+    SuperviseError::io("cannot create pipes for a child process; try again", source)
 }

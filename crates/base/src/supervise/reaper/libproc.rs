@@ -14,7 +14,8 @@ const MAX_PROCESSES: usize = 1024;
 /// Returns the combined usage of the processes in `group`, including the CPU time of their
 /// terminated children.
 pub fn usage(group: Pid) -> Usage {
-    let (mut memory, mut ticks) = (0, 0);
+    let mut memory = 0;
+    let mut ticks = 0;
     for process in members(group).filter_map(resource_usage) {
         // Unlike the resident size, the footprint includes memory that macOS has compressed.
         memory += process.ri_phys_footprint;

@@ -24,6 +24,7 @@ pub(crate) fn descendants() -> Vec<Pid> {
         Ok(true) => None,
         _ => scan(),
     };
+
     let mut next = 0;
     while let Some(&pid) = found.get(next) {
         match &scanned {
@@ -72,17 +73,20 @@ pub(crate) fn exact_memory(processes: &[Pid]) -> u64 {
 /// Returns how many bytes the machine can still allocate without swapping.
 pub(crate) fn available_memory() -> Option<u64> {
     let text = fs::read_to_string("/proc/meminfo").ok()?;
-    text.contains("MemAvailable:")
-        .then(|| kilobytes(&text, &["MemAvailable:"]) << 10)
+    if !text.contains("MemAvailable:") {
+        return None;
+    }
+
+    Some(kilobytes(&text, &["MemAvailable:"]) << 10)
 }
 
 /// Sums the named fields in a list of `Name:   123 kB` lines.
 fn kilobytes(list: &str, names: &[&str]) -> u64 {
-    let of = |line: &str| {
+    let field_value = |line: &str| {
         let value = names.iter().find_map(|name| line.strip_prefix(name))?;
         value.split_whitespace().next()?.parse::<u64>().ok()
     };
-    list.lines().filter_map(of).sum()
+    list.lines().filter_map(field_value).sum()
 }
 
 /// Parses the CPU time of a process and its terminated children from `/proc/PID/stat`.
@@ -109,13 +113,17 @@ fn scan() -> Option<Vec<(Pid, Pid)>> {
     if fs::read_link("/proc/self").ok()?.to_str().and_then(pid) != Some(process::getpid()) {
         return None;
     }
-    let all = fs::read_dir("/proc").ok()?.flatten();
-    let numbered = all.filter_map(|entry| Some((pid(entry.file_name().to_str()?)?, entry.path())));
-    Some(
-        numbered
-            .filter_map(|(pid, dir)| Some((pid, parent(&dir)?)))
-            .collect(),
-    )
+
+    let mut processes = Vec::new();
+    for entry in fs::read_dir("/proc").ok()?.flatten() {
+        if let Some(process) = entry.file_name().to_str().and_then(pid)
+            && let Some(parent) = parent(&entry.path())
+        {
+            processes.push((process, parent));
+        }
+    }
+
+    Some(processes)
 }
 
 fn children_in(parent: Pid, all: &[(Pid, Pid)]) -> Vec<Pid> {
@@ -125,7 +133,8 @@ fn children_in(parent: Pid, all: &[(Pid, Pid)]) -> Vec<Pid> {
 
 /// Returns the parent of the process that a `/proc/PID` directory describes.
 fn parent(dir: &Path) -> Option<Pid> {
-    pid(fields(&fs::read_to_string(dir.join("stat")).ok()?).nth(1)?)
+    let stat = fs::read_to_string(dir.join("stat")).ok()?;
+    pid(fields(&stat).nth(1)?)
 }
 
 fn pids(list: &str) -> impl Iterator<Item = Pid> {

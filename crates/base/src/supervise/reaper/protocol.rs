@@ -2,7 +2,7 @@
 
 use std::time::Duration;
 
-use crate::supervise::{ExitKind, LimitExceeded};
+use crate::supervise::outcome::{ExitKind, LimitExceeded};
 
 /// A message from the reaper. A normal run sends `Started`, then `Exited` or `Exceeded` (neither if
 /// the parent stops the job), then `CpuTime` and `Finished`. A failed start ends with

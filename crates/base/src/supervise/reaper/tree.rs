@@ -4,13 +4,12 @@ use std::mem::MaybeUninit;
 use std::path::PathBuf;
 use std::time::Duration;
 
-use rustix::io::Errno;
 use rustix::process::{self, Pid, Signal, WaitOptions, WaitStatus};
 
 #[cfg(target_os = "linux")]
 use super::procfs;
-use crate::supervise::ExitKind;
 use crate::supervise::monitor::{Usage, UsageSource};
+use crate::supervise::outcome::ExitKind;
 use crate::supervise::startups::Startups;
 
 /// Whether this system can report the resource usage of running processes.
@@ -75,6 +74,7 @@ impl Tree {
                 return self.kill_group();
             };
             linux::kill(&children);
+
             // An orphan may have been reparented to us after the list was read. It hasn't been
             // killed, so reread the list instead of blocking on it.
             let mut options = if children.is_empty() {
@@ -86,6 +86,7 @@ impl Tree {
                 killed += usize::from(status.terminating_signal() == Some(Signal::KILL.as_raw()));
                 options = WaitOptions::NOHANG;
             }
+
             if self.childless {
                 return killed;
             }
@@ -110,21 +111,18 @@ impl Tree {
 
     /// Reaps one child. Returns `None` if no child has exited or there are no children.
     fn reap_one(&mut self, options: WaitOptions) -> Option<WaitStatus> {
-        loop {
-            return match process::wait(options) {
-                Ok(Some((pid, status))) => {
-                    if pid == self.program {
-                        self.exit = exit(status);
-                    }
-                    Some(status)
+        match rustix::io::retry_on_intr(|| process::wait(options)) {
+            Ok(Some((pid, status))) => {
+                if pid == self.program {
+                    self.exit = exit(status);
                 }
-                Ok(None) => None,
-                Err(Errno::INTR) => continue,
-                Err(_) => {
-                    self.childless = true;
-                    None
-                }
-            };
+                Some(status)
+            }
+            Ok(None) => None,
+            Err(_) => {
+                self.childless = true;
+                None
+            }
         }
     }
 }

@@ -10,6 +10,8 @@ use std::sync::LazyLock;
 use rustix::fs::{Mode, OFlags};
 use rustix::process::{getegid, geteuid};
 
+use crate::supervise::spawn;
+
 /// Returns whether [`Isolation::enter`] works on this system. It is tried in a child process,
 /// because it can fail halfway: AppArmor may allow a namespace but not configuring it.
 pub(super) fn can_isolate() -> bool {
@@ -18,7 +20,7 @@ pub(super) fn can_isolate() -> bool {
         let mut probe = Command::new("/proc/self/exe");
         // SAFETY: the closure only makes system calls, and exits before the program is started.
         unsafe { probe.pre_exec(move || libc::_exit(isolation.enter().is_err().into())) };
-        crate::supervise::output(&mut probe).is_ok_and(|output| output.status.success())
+        spawn::output(&mut probe).is_ok_and(|output| output.status.success())
     });
     *WORKS
 }

@@ -54,6 +54,7 @@ impl JobObject {
         let handle =
             unsafe { HandleOrNull::from_raw_handle(CreateJobObjectW(ptr::null(), ptr::null())) };
         let job = Self(handle.try_into().map_err(|_| io::Error::last_os_error())?);
+
         let mut limits = JOBOBJECT_EXTENDED_LIMIT_INFORMATION::default();
         // The second flag stops a crash from opening an error dialog.
         limits.BasicLimitInformation.LimitFlags =
@@ -64,6 +65,7 @@ impl JobObject {
             limits.BasicLimitInformation.LimitFlags |= JOB_OBJECT_LIMIT_JOB_MEMORY;
             limits.JobMemoryLimit = bytes;
         }
+
         // SAFETY: the pointer and the size describe the structure that this class expects.
         check(unsafe {
             SetInformationJobObject(
@@ -115,6 +117,7 @@ impl JobObject {
                 ptr::null_mut(),
             );
         }
+
         let listed = list.ids.iter().take(list.listed as usize);
         listed.filter_map(|&id| id.try_into().ok()).collect()
     }

@@ -13,12 +13,15 @@ use std::time::{Duration, Instant};
 
 use windows_sys::Win32::System::Threading::{CREATE_NEW_PROCESS_GROUP, CREATE_SUSPENDED};
 
+use super::cancel::Cancel;
 use super::capture::HeadTailBuffer;
+use super::error::SuperviseError;
+use super::job::{GRACE_PERIOD, Job, KILL_TIMEOUT};
+use super::launch::Launch;
 use super::monitor::UsageMonitor;
-use super::{
-    Cancel, ExitKind, GRACE_PERIOD, Job, KILL_TIMEOUT, Outcome, Stream, SuperviseError,
-    Termination, scratch, spawn,
-};
+use super::outcome::{ExitKind, Outcome, Stream, Termination};
+use super::sandbox::Sandbox;
+use super::{scratch, spawn};
 use job_object::JobObject;
 
 /// How often to check whether the program has exited. There is no way to wait for the exit and for
@@ -47,8 +50,8 @@ enum Event {
 /// Runs `job` without a reaper. See [`super::Supervisor::run`].
 pub(super) fn run(
     _reaper: &Path,
-    _sandbox: Option<&super::Sandbox>,
-    _launch: super::Launch,
+    _sandbox: Option<&Sandbox>,
+    _launch: Launch,
     job: &Job,
     cancel: &Cancel,
     sink: &mut dyn FnMut(Stream, &[u8]),
@@ -56,11 +59,13 @@ pub(super) fn run(
     let start = Instant::now();
     let (send, events) = sync_channel(QUEUE_CAPACITY);
     let running = Running::start(job, &send)?;
+
     // If the queue is full, the loop wakes up anyway.
     let waker = send.clone();
     let _registration = cancel.on_cancel(move || {
         let _ = waker.try_send(Event::Cancelled);
     });
+
     RunningJob {
         job,
         running,
@@ -110,6 +115,7 @@ impl Running {
             .env(PDB_SERVER_VARIABLE, scratch::name_in(Path::new("")))
             // In its own process group, the program doesn't receive Ctrl-C.
             .creation_flags(CREATE_SUSPENDED | CREATE_NEW_PROCESS_GROUP);
+
         let scratch = job.scratch.as_deref().map(make_scratch).transpose()?;
         if let Some(Scratch(path)) = &scratch {
             command.envs(scratch::VARIABLES.map(|name| (name, path)));
@@ -117,20 +123,17 @@ impl Running {
                 command.current_dir(path);
             }
         }
-        for (name, value) in &job.env {
-            match value {
-                Some(value) => command.env(name, value),
-                None => command.env_remove(name),
-            };
-        }
+        job.apply_env(&mut command);
+
         let job_object_error = |source| {
             let program = job.program.display();
             let what = format!("cannot put `{program}` in a Windows job object; try again");
             SuperviseError::io(what, source)
         };
         let job_object = JobObject::new(job.limits.memory).map_err(job_object_error)?;
-        let child = spawn::start(&mut command)
+        let child = spawn::start_unlogged(&mut command)
             .map_err(|source| SuperviseError::starting(&job.program, &job.dir, source))?;
+
         let mut running = Self {
             child,
             job_object,
@@ -140,7 +143,9 @@ impl Running {
             .job_object
             .add_and_resume(&running.child)
             .map_err(job_object_error)?;
-        let (out, err) = (running.child.stdout.take(), running.child.stderr.take());
+
+        let out = running.child.stdout.take();
+        let err = running.child.stderr.take();
         for (stream, pipe) in [
             (
                 Stream::Out,
@@ -163,6 +168,7 @@ impl Running {
                     )
                 })?;
         }
+
         Ok(running)
     }
 }
@@ -210,6 +216,7 @@ impl RunningJob<'_> {
             self.read_until(GRACE_PERIOD, |job| job.flooded() || job.is_empty());
             left_behind = self.running.job_object.processes().len();
         }
+
         self.running.job_object.kill();
         if !self.read_until(KILL_TIMEOUT, Self::is_empty) {
             let what = format!(
@@ -219,11 +226,13 @@ impl RunningJob<'_> {
             );
             return Err(SuperviseError::io(what, io::ErrorKind::TimedOut.into()));
         }
+
         // All writers are gone, so drain the pipes.
         self.read_until(KILL_TIMEOUT, |job| job.open == 0);
         if self.flooded() {
             termination = Termination::TooMuchOutput;
         }
+
         let cpu = self.running.job_object.cpu_time();
         drop(self.running);
         let [stdout, stderr] = self.kept.map(HeadTailBuffer::finish);
@@ -250,6 +259,7 @@ impl RunningJob<'_> {
                 next.saturating_duration_since(Instant::now())
             });
             self.handle_next_event(until_sample.min(POLL_INTERVAL));
+
             return Ok(if let Some(exit) = self.exit()? {
                 Termination::Exited(exit)
             } else if cancel.is_cancelled() {
