@@ -66,6 +66,7 @@ pub fn start_alertmanager(
         },
         "receivers": [{"name": "terminal", "webhook_configs": [webhook]}],
     });
+
     let script = Script {
         name,
         text: ALERTMANAGER_SCRIPT,
@@ -78,6 +79,7 @@ pub fn start_alertmanager(
         ready: "TLS is disabled",
         launch: Launch::default(),
     };
+
     let mut daemon = script.spawn(judge.supervisor())?;
     daemon.wait_until_ready(cancel)?;
     Ok(daemon)
@@ -120,6 +122,7 @@ impl Prometheus<'_> {
         } else {
             Rules::Missing
         };
+
         let mut daemon = self.spawn(judge, None)?;
         daemon.wait_until_ready(cancel)?;
         Ok((daemon, rules))
@@ -128,7 +131,7 @@ impl Prometheus<'_> {
     fn spawn(&self, judge: &Judge, rule_file: Option<&str>) -> Result<Daemon, JudgeError> {
         let name = "Prometheus";
         let targets = |ports: &[u16]| {
-            let addresses = Vec::from_iter(ports.iter().copied().map(address));
+            let addresses: Vec<String> = ports.iter().copied().map(address).collect();
             json!([{"targets": addresses}])
         };
         let alertmanager = json!({"static_configs": targets(self.alertmanager_port.as_slice())});
@@ -142,6 +145,7 @@ impl Prometheus<'_> {
                 "static_configs": targets(&self.target_ports),
             }],
         });
+
         let script = Script {
             name,
             text: PROMETHEUS_SCRIPT,

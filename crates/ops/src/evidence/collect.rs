@@ -1,18 +1,19 @@
 //! Compiles the learner's code, runs the evidence test and reads the files that it wrote.
 
-use std::fmt::Display;
 use std::fs;
 use std::path::Path;
 
 use backlings_base::supervise::{Cancel, Cancelled, ExitKind, LimitExceeded, Outcome, Termination};
-use backlings_course::incident::{
-    ACTIONS_VARIABLE, EVIDENCE_TEST, QUERY_VARIABLE, SCENARIO_VARIABLE,
-};
+use backlings_course::incident::{ACTIONS_VARIABLE, QUERY_VARIABLE, SCENARIO_VARIABLE};
 use backlings_course::{Course, Exercise};
-use backlings_judge::{BACKTRACE_NOTE, Judge, JudgeError, JudgeStep, Sources, Verdict, server};
+use backlings_judge::{BACKTRACE_NOTE, Judge, JudgeStep, Sources, server};
 
+use super::dashboard::Dashboard;
+use super::error::CollectError;
+use super::files::{DASHBOARD, Evidence, LOGS, METRICS, RESPONSE, TRACES};
+use super::response::Response;
 use super::run::{self, MAX_EVIDENCE_SIZE};
-use super::{DASHBOARD, Dashboard, Evidence, LOGS, METRICS, RESPONSE, Response, TRACES, Text};
+use super::text::Text;
 
 /// How many lines of the program's output an error includes.
 const OUTPUT_LINES: usize = 12;
@@ -30,57 +31,6 @@ pub struct Request<'a> {
     pub actions: &'a [String],
 }
 
-/// Why there is no evidence.
-#[derive(Debug, thiserror::Error)]
-pub enum CollectError {
-    /// The code couldn't be compiled, for the reason in the verdict.
-    #[error("the service could not be compiled")]
-    Build(Box<Verdict>),
-    /// The service crashed or exceeded a limit.
-    #[error(
-        "no evidence was collected because the service {what}; undo your last change, or run \
-         `backlings run {exercise}` for details{output}"
-    )]
-    Stopped {
-        exercise: String,
-        what: String,
-        /// The end of the standard error stream, with a newline before each line.
-        output: String,
-    },
-    /// The incident doesn't have the scenario, or can't take one of the actions.
-    #[error("{0}")]
-    Rejected(String),
-    /// A file is missing or malformed.
-    #[error(
-        "the `{EVIDENCE_TEST}` test {0}; if this also happens with the original code, report it \
-         to the course's author"
-    )]
-    Unusable(String),
-    #[error("{what}; {help}")]
-    Environment { what: String, help: String },
-    #[error("the run was canceled")]
-    Cancelled,
-}
-
-impl CollectError {
-    pub(super) fn invalid(file: &str, why: impl Display) -> Self {
-        let why = Text::from(why.to_string());
-        Self::Unusable(format!("wrote an invalid {file} ({why})"))
-    }
-}
-
-impl From<JudgeError> for CollectError {
-    fn from(error: JudgeError) -> Self {
-        match error {
-            JudgeError::Cancelled => Self::Cancelled,
-            JudgeError::Environment(error) => Self::Environment {
-                what: error.what,
-                help: error.help,
-            },
-        }
-    }
-}
-
 impl Request<'_> {
     /// Runs the incident's workload against the learner's code.
     pub fn collect(
@@ -93,6 +43,7 @@ impl Request<'_> {
         let build = server::build(&request.reporting(&mut *on))
             .map_err(|Cancelled| CollectError::Cancelled)?
             .map_err(|verdict| CollectError::Build(Box::new(verdict)))?;
+
         on(JudgeStep::Testing { done: 0, total: 0 });
         let temporary = run::evidence_dir(judge)?;
         let dir = temporary.path();
@@ -103,7 +54,14 @@ impl Request<'_> {
             (ACTIONS_VARIABLE, actions.as_deref()),
         ];
         let outcome = run::run_evidence_test(judge, self.exercise, build, dir, &variables, cancel)?;
+
         // Reaching the file size limit looks like a crash, so check for it first.
+        self.check_sizes(dir)?;
+        self.check(&outcome)?;
+        self.read_evidence(dir)
+    }
+
+    fn check_sizes(&self, dir: &Path) -> Result<(), CollectError> {
         for name in [LOGS, TRACES, METRICS, DASHBOARD, RESPONSE] {
             if fs::metadata(dir.join(name)).is_ok_and(|file| file.len() > MAX_EVIDENCE_SIZE) {
                 let limit = MAX_EVIDENCE_SIZE >> 20;
@@ -111,9 +69,14 @@ impl Request<'_> {
                 return Err(self.stopped(what, String::new()));
             }
         }
-        self.check(&outcome)?;
+
+        Ok(())
+    }
+
+    fn read_evidence(&self, dir: &Path) -> Result<Evidence, CollectError> {
         let response = self.response(dir)?;
         let dashboard_json = read(dir, DASHBOARD)?;
+
         Ok(Evidence {
             response,
             dashboard: Dashboard::parse(&dashboard_json)
@@ -136,6 +99,7 @@ impl Request<'_> {
                 "{name} has no scenarios or actions; run it without `--scenario` and `--do`"
             )));
         }
+
         let response = Response::parse(&read(dir, RESPONSE)?)
             .map_err(|why| CollectError::invalid(RESPONSE, why))?;
         match &response.error {
@@ -149,6 +113,7 @@ impl Request<'_> {
         let limits = self.exercise.limits;
         let seconds = limits.seconds;
         let stderr = outcome.stderr.text();
+
         let what = match outcome.termination {
             Termination::Exited(ExitKind::Code(0)) => return Ok(()),
             Termination::Cancelled => return Err(CollectError::Cancelled),
@@ -169,13 +134,8 @@ impl Request<'_> {
             }
             Termination::TooMuchOutput => "printed too much output".into(),
         };
-        let lines: Vec<&str> = stderr
-            .lines()
-            .filter(|line| !line.is_empty() && !line.starts_with(BACKTRACE_NOTE))
-            .collect();
-        let last = &lines[lines.len().saturating_sub(OUTPUT_LINES)..];
-        let indented = |line: &&str| format!("\n  {}", Text::from(line.to_string()));
-        Err(self.stopped(what, last.iter().map(indented).collect()))
+
+        Err(self.stopped(what, last_lines(&stderr)))
     }
 
     fn stopped(&self, what: String, output: String) -> CollectError {
@@ -185,6 +145,19 @@ impl Request<'_> {
             output,
         }
     }
+}
+
+/// Returns the end of the output, with each line indented after a newline.
+fn last_lines(stderr: &str) -> String {
+    let lines: Vec<&str> = stderr
+        .lines()
+        .filter(|line| !line.is_empty() && !line.starts_with(BACKTRACE_NOTE))
+        .collect();
+    let last = &lines[lines.len().saturating_sub(OUTPUT_LINES)..];
+
+    last.iter()
+        .map(|line| format!("\n  {}", Text::from(line.to_string())))
+        .collect()
 }
 
 fn read(dir: &Path, name: &str) -> Result<Vec<u8>, CollectError> {

@@ -3,7 +3,7 @@
 use jiff::Timestamp;
 use serde::{Deserialize, Serialize};
 
-use super::Text;
+use super::text::Text;
 
 const FORMAT_VERSION: u32 = 1;
 /// The most panels, objectives or changes that a dashboard may have, and details per change.
@@ -117,6 +117,7 @@ impl Dashboard {
         if dashboard.format_version != FORMAT_VERSION {
             return Err(format!("`format_version` must be {FORMAT_VERSION}"));
         }
+
         if !(0.001..=MAX_STEP).contains(&dashboard.step_seconds) {
             return Err(format!("`step_seconds` must be from 0.001 to {MAX_STEP}"));
         }
@@ -126,6 +127,7 @@ impl Dashboard {
         if dashboard.points() > MAX_POINTS {
             return Err(format!("a series may have at most {MAX_POINTS} values"));
         }
+
         let details = dashboard.changes.iter().map(|change| change.details.len());
         for (name, count) in [
             ("panels", dashboard.panels.len()),
@@ -137,6 +139,7 @@ impl Dashboard {
                 return Err(format!("`{name}` may have at most {MAX_ITEMS} entries"));
             }
         }
+
         dashboard.changes.sort_by(|a, b| a.at.total_cmp(&b.at));
         Ok(dashboard)
     }
@@ -178,12 +181,16 @@ impl Panel {
     /// Describes the series that [`Self::top_series`] leaves out, if there are any.
     pub fn omitted(&self, count: usize) -> Option<String> {
         let more = self.series.len().saturating_sub(count);
+        if more == 0 {
+            return None;
+        }
+
         let which = if self.sorted {
             ""
         } else {
             " with lower or equal peaks"
         };
-        (more > 0).then(|| format!("and {more} more series{which}"))
+        Some(format!("and {more} more series{which}"))
     }
 
     pub fn has_data(&self) -> bool {

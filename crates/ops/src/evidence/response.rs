@@ -3,7 +3,7 @@
 
 use serde::{Deserialize, Serialize};
 
-use super::Text;
+use super::text::Text;
 
 /// The most entries that each list may have.
 const MAX_ITEMS: usize = 100;
@@ -67,13 +67,19 @@ pub struct Measurement {
 impl Response {
     /// Parses the file, and checks that it is small enough to display.
     pub(super) fn parse(json: &[u8]) -> Result<Self, String> {
-        let it: Self = serde_json::from_slice(json).map_err(|error| error.to_string())?;
-        let (scenarios, available) = (it.scenarios.len(), it.available_actions.len());
-        let lengths = [scenarios, available, it.actions.len(), it.effects.len()];
+        let response: Self = serde_json::from_slice(json).map_err(|error| error.to_string())?;
+
+        let lengths = [
+            response.scenarios.len(),
+            response.available_actions.len(),
+            response.actions.len(),
+            response.effects.len(),
+        ];
         if lengths.iter().any(|length| *length > MAX_ITEMS) {
             return Err(format!("a list may have at most {MAX_ITEMS} entries"));
         }
-        Ok(it)
+
+        Ok(response)
     }
 
     /// Returns the scenario that was replayed, unless it is the default.

@@ -36,6 +36,7 @@ pub(super) fn run_evidence_test(
     if let Some(data) = &data {
         set_env(&mut env, "CARGO_MANIFEST_DIR", data);
     }
+
     let test = format!("{}{EVIDENCE_TEST}", exercise.test_prefix());
     let scratch = judge.cache_dir("tmp")?;
     let mut job = Job {
@@ -53,6 +54,7 @@ pub(super) fn run_evidence_test(
             ..test_limits(exercise)
         },
     };
+
     let _leases = judge.servers().connect(&build.servers, &mut job, cancel)?;
     let outcome = prebuilt::run_tests(judge.supervisor(), &job, cancel, &mut |_, _| {})?;
     Ok(outcome)

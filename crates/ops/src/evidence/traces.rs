@@ -5,7 +5,7 @@ use std::collections::{BTreeMap, HashMap, HashSet};
 
 use serde::{Deserialize, Serialize};
 
-use super::Text;
+use super::text::Text;
 
 /// One timed operation.
 #[derive(Clone, Debug, Deserialize, Serialize)]
@@ -46,15 +46,19 @@ impl Trace {
             let parent = span.parent_id.as_ref().filter(|id| ids.contains(id));
             children.entry(parent).or_default().push(index);
         }
+
+        // The spans that no root leads to are in cycles, so every span gets a turn after the roots.
         let roots = children.remove(&None).unwrap_or_default();
         let starts = roots.into_iter().chain(0..spans.len());
         let mut stack: Vec<(usize, usize)> = starts.rev().map(|index| (index, 0)).collect();
+
         let mut visited = vec![false; spans.len()];
         let mut ordered = Vec::with_capacity(spans.len());
         while let Some((index, depth)) = stack.pop() {
             if std::mem::replace(&mut visited[index], true) {
                 continue;
             }
+
             let span = &spans[index];
             let below = children.remove(&Some(&span.span_id)).unwrap_or_default();
             stack.extend(below.into_iter().rev().map(|child| (child, depth + 1)));
@@ -63,6 +67,7 @@ impl Trace {
                 ..span.clone()
             });
         }
+
         Self { spans: ordered }
     }
 
@@ -94,6 +99,7 @@ impl Trace {
         let ends = traces.iter().flat_map(Self::spans);
         let ends = ends.map(|span| span.start_ms + span.duration_ms.unwrap_or(0.0));
         let end = ends.fold(0.0, f64::max);
+
         let duration = |trace: &Self| {
             let root = trace.root();
             root.duration_ms.unwrap_or(end - root.start_ms)

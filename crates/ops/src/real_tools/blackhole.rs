@@ -21,6 +21,7 @@ impl Blackhole {
     pub(super) fn start() -> io::Result<Self> {
         let listener = TcpListener::bind((Ipv4Addr::LOCALHOST, 0))?;
         let address = listener.local_addr()?;
+
         let closed = Arc::new(AtomicBool::new(false));
         let stop = Arc::clone(&closed);
         backlings_base::sync::spawn("blackhole", move || {
@@ -33,6 +34,7 @@ impl Blackhole {
                 let _ = stream.write_all(RESPONSE);
             }
         })?;
+
         Ok(Self { address, closed })
     }
 }

@@ -9,8 +9,9 @@ use backlings_judge::external::secret;
 use serde_json::json;
 
 use super::server::{Server, free_ports};
-use super::session::{Command, Session, Stop};
-use super::tool;
+use super::session::{Command, Session};
+use super::stop::Stop;
+use super::tool::{self, Program};
 
 /// Like [`check`], but only adds a note if a tool is missing.
 pub(super) fn check_if_installed(session: &mut Session<'_>, file: &File) -> Result<(), Stop> {
@@ -33,10 +34,27 @@ pub(super) fn check(session: &mut Session<'_>, file: &File) -> Result<(), Stop> 
     session.stage_file(file)?;
 
     let [client_port, peer_port, api_port] = free_ports()?;
-    let [client_url, peer_url] =
-        [client_port, peer_port].map(|port| format!("http://127.0.0.1:{port}"));
-    let etcd = Server {
-        command: Command::new(&etcd, &["--data-dir=data"])
+    let token = secret();
+    let etcd = etcd_server(&etcd, client_port, peer_port);
+    let apiserver = api_server(session, &apiserver, api_port, client_port, &token)?;
+
+    let kubeconfig = session.configure("kubeconfig", &kubeconfig(api_port, &token))?;
+    let kubectl = |args: &[&str]| Command::new(&kubectl, args).env("KUBECONFIG", &kubeconfig);
+
+    etcd.run(session, |session| {
+        apiserver.run(session, |session| {
+            wait_until_ready(session, &kubectl(&["get", "--raw=/readyz"]))?;
+            submit(session, &kubectl, file)
+        })
+    })
+}
+
+fn etcd_server(etcd: &Program, client_port: u16, peer_port: u16) -> Server<'_> {
+    let client_url = format!("http://127.0.0.1:{client_port}");
+    let peer_url = format!("http://127.0.0.1:{peer_port}");
+
+    Server {
+        command: Command::new(etcd, &["--data-dir=data"])
             .arg(format!("--listen-client-urls={client_url}"))
             .arg(format!("--advertise-client-urls={client_url}"))
             .arg(format!("--listen-peer-urls={peer_url}"))
@@ -45,13 +63,22 @@ pub(super) fn check(session: &mut Session<'_>, file: &File) -> Result<(), Stop> 
             // etcd 3.4 doesn't start on 64-bit ARM without this. It has no effect elsewhere.
             .env("ETCD_UNSUPPORTED_ARCH", "arm64"),
         ready: "ready to serve client requests",
-    };
+    }
+}
 
-    let token = secret();
+/// Prepares a server on `port` that lets the bearer of `token` do anything.
+fn api_server<'p>(
+    session: &Session<'_>,
+    apiserver: &'p Program,
+    port: u16,
+    etcd_port: u16,
+    token: &str,
+) -> Result<Server<'p>, Stop> {
     let tokens = session.configure("tokens.csv", &format!("{token},learner,1,system:masters\n"))?;
     // The server generates its certificate and key here. The key also signs service account tokens.
     let certificates = session.home().join("certificates");
     let key = certificates.join("apiserver.key");
+
     let args = [
         "--bind-address=127.0.0.1",
         "--advertise-address=127.0.0.1",
@@ -64,10 +91,11 @@ pub(super) fn check(session: &mut Session<'_>, file: &File) -> Result<(), Stop> 
         // These plugins look up namespaces and service accounts, which a dry run doesn't create.
         "--disable-admission-plugins=NamespaceLifecycle,ServiceAccount",
     ];
-    let apiserver = Server {
-        command: Command::new(&apiserver, &args)
-            .arg(format!("--secure-port={api_port}"))
-            .arg(format!("--etcd-servers={client_url}"))
+
+    Ok(Server {
+        command: Command::new(apiserver, &args)
+            .arg(format!("--secure-port={port}"))
+            .arg(format!("--etcd-servers=http://127.0.0.1:{etcd_port}"))
             .arg(format!("--token-auth-file={}", tokens.display()))
             .arg(format!("--cert-dir={}", certificates.display()))
             .arg(format!("--service-account-key-file={}", key.display()))
@@ -76,8 +104,10 @@ pub(super) fn check(session: &mut Session<'_>, file: &File) -> Result<(), Stop> 
                 key.display()
             )),
         ready: "Serving securely on",
-    };
+    })
+}
 
+fn kubeconfig(api_port: u16, token: &str) -> String {
     let kubeconfig = json!({
         "apiVersion": "v1",
         "kind": "Config",
@@ -89,30 +119,34 @@ pub(super) fn check(session: &mut Session<'_>, file: &File) -> Result<(), Stop> 
             "certificate-authority": "certificates/apiserver.crt",
         }}],
     });
-    let kubeconfig = session.configure("kubeconfig", &kubeconfig.to_string())?;
-    let kubectl = |args: &[&str]| Command::new(&kubectl, args).env("KUBECONFIG", &kubeconfig);
 
-    etcd.run(session, |session| {
-        apiserver.run(session, |session| {
-            wait_until_ready(session, &kubectl(&["get", "--raw=/readyz"]))?;
-            // A dry run stores nothing, so a manifest can't register a webhook that the server
-            // would then call.
-            let mut step =
-                session.run(&kubectl(&["apply", "--dry-run=server", "-f", &file.name]))?;
-            if !step.passed {
-                let served = session.run(&kubectl(&["api-versions"]))?;
-                let kinds = only_custom_resources(&step.output, &served.output);
-                if let Some(kinds) = kinds.filter(|_| served.passed) {
-                    step.passed = true;
-                    session.report().notes.push(format!(
-                        "Not checked, because this server has no custom resource definitions: {}.",
-                        kinds.join(", ")
-                    ));
-                }
-            }
-            session.record(step)
-        })
-    })
+    kubeconfig.to_string()
+}
+
+/// Submits a manifest, and records whether the server accepts it.
+fn submit<'p>(
+    session: &mut Session<'_>,
+    kubectl: &dyn Fn(&[&str]) -> Command<'p>,
+    file: &File,
+) -> Result<(), Stop> {
+    // A dry run stores nothing, so a manifest can't register a webhook that the server would then
+    // call.
+    let mut step = session.run(&kubectl(&["apply", "--dry-run=server", "-f", &file.name]))?;
+
+    if !step.passed {
+        let served = session.run(&kubectl(&["api-versions"]))?;
+        if served.passed
+            && let Some(kinds) = only_custom_resources(&step.output, &served.output)
+        {
+            step.passed = true;
+            session.report().notes.push(format!(
+                "Not checked, because this server has no custom resource definitions: {}.",
+                kinds.join(", ")
+            ));
+        }
+    }
+
+    session.record(step)
 }
 
 /// Returns the kinds of the custom resources that kubectl couldn't find, unless it reported any
@@ -122,6 +156,7 @@ fn only_custom_resources(output: &str, served: &str) -> Option<Vec<String>> {
         let mut versions = served.lines().filter_map(|line| line.split_once('/'));
         versions.any(|(known, _)| known == group)
     };
+
     let mut kinds = Vec::new();
     for line in output.lines() {
         if line.ends_with("(server dry run)")
@@ -130,6 +165,7 @@ fn only_custom_resources(output: &str, served: &str) -> Option<Vec<String>> {
         {
             continue;
         }
+
         let (_, unknown) = line.split_once("no matches for kind \"")?;
         let (kind, version) = unknown.split_once("\" in version \"")?;
         let (group, _) = version.split_once('/')?;
@@ -139,6 +175,7 @@ fn only_custom_resources(output: &str, served: &str) -> Option<Vec<String>> {
         }
         kinds.push(kind.to_string());
     }
+
     kinds.sort();
     kinds.dedup();
     (!kinds.is_empty()).then_some(kinds)

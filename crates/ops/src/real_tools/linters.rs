@@ -5,7 +5,8 @@ use std::collections::BTreeMap;
 use backlings_course::File;
 use backlings_judge::external::tool::Version;
 
-use super::session::{Command, Session, Stop};
+use super::session::{Command, Session};
+use super::stop::Stop;
 use super::tool;
 
 pub(super) fn github_actions(session: &mut Session<'_>, files: &[File]) -> Result<(), Stop> {
@@ -13,12 +14,14 @@ pub(super) fn github_actions(session: &mut Session<'_>, files: &[File]) -> Resul
     // actionlint reads the configuration of the closest repository, so it gets an empty one.
     session.stage(".git/HEAD", "")?;
     session.stage(".github/workflows/.keep", "")?;
+
     // These plugins are disabled so that the result doesn't depend on whether they're installed.
     let mut command = Command::new(&actionlint, &["-shellcheck=", "-pyflakes="]);
     for file in files {
         session.stage_file(file)?;
         command = command.arg(&file.name);
     }
+
     let step = session.run(&command)?;
     let knows_anchors = actionlint.version.is_none_or(|it| it >= Version(1, 7, 10));
     if !step.passed && !knows_anchors && step.output.contains("alias node") {

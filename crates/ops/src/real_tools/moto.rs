@@ -2,16 +2,18 @@
 
 use std::path::Path;
 
-use super::Request;
+use super::request::Request;
 use super::rust_tests::RustTests;
 use super::server::{Server, free_ports};
-use super::session::{Command, Session, Stop};
+use super::session::{Command, Session};
+use super::stop::Stop;
 use super::tool::{self, Program, Version};
 
 pub(super) fn check(session: &mut Session<'_>, request: &Request<'_>) -> Result<(), Stop> {
     let moto = find(session)?;
     session.report().tools.push(moto.clone());
     let tests = RustTests::compile(session, request)?;
+
     let [port] = free_ports()?;
     let server = Server {
         command: Command::new(&moto, &["--host=127.0.0.1"]).arg(format!("--port={port}")),

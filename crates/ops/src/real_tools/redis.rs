@@ -3,9 +3,10 @@
 use backlings_course::LabServer;
 use backlings_judge::labs::{Servers, find_server};
 
-use super::Request;
+use super::request::Request;
 use super::rust_tests::RustTests;
-use super::session::{Session, Stop};
+use super::session::Session;
+use super::stop::Stop;
 
 pub(super) fn check(session: &mut Session<'_>, request: &Request<'_>) -> Result<(), Stop> {
     let program = find_server(LabServer::Redis)?;
@@ -18,6 +19,7 @@ pub(super) fn check(session: &mut Session<'_>, request: &Request<'_>) -> Result<
     let servers = Servers::new(session.supervisor.clone());
     let mut lease = servers.lease(LabServer::Redis)?;
     let endpoint = lease.ready(session.cancel, &mut |_| {})?.remove(0);
+
     let result = tests.run(session, endpoint.variable, &endpoint.url);
     if matches!(result, Err(Stop::Rejected)) {
         // Tests that lost their server say nothing about the learner's code.

@@ -3,7 +3,7 @@
 use backlings_base::supervise::Cancelled;
 use backlings_judge::EnvironmentError;
 
-use super::session::Stop;
+use super::stop::Stop;
 use super::tool::Program;
 
 /// What the tools said about the learner's files.

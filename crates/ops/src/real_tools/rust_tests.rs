@@ -5,9 +5,10 @@ use std::time::Duration;
 use backlings_base::supervise::{ExitKind, Termination};
 use backlings_judge::{BACKTRACE_NOTE, EnvironmentError, Overrides, VerdictKind, prebuilt, server};
 
-use super::Request;
 use super::report::Step;
-use super::session::{Command, Session, Stop};
+use super::request::Request;
+use super::session::{Command, Session};
+use super::stop::Stop;
 use super::tool::Program;
 
 /// The start of the name of every test that needs the server.
@@ -27,17 +28,21 @@ pub(super) struct RustTests {
 
 impl RustTests {
     pub(super) fn compile(session: &Session<'_>, request: &Request<'_>) -> Result<Self, Stop> {
-        let (judge, exercise) = (request.judge, request.exercise);
+        let judge = request.judge;
+        let exercise = request.exercise;
+
         (session.on_step)("compiling the tests");
         let request = judge.request(request.course, exercise, request.sources, session.cancel);
         let build = server::build(&request)?.map_err(|verdict| match verdict.kind {
             VerdictKind::Environment { what, help } => EnvironmentError::new(what, help).into(),
             _ => Stop::CompileFailed,
         })?;
+
         let path = session.home().join("tests");
         let path = path.with_extension(std::env::consts::EXE_EXTENSION);
         let env = build.env.clone();
         build.copy_to(&path).map_err(EnvironmentError::from)?;
+
         Ok(Self {
             program: Program {
                 name: "tests",
@@ -62,9 +67,11 @@ impl RustTests {
         job.env.extend_from_slice(&self.env);
         job.limits.wall = TIMEOUT;
         job.limits.memory = Some(self.memory);
+
         (session.on_step)(&self.command);
         let outcome =
             prebuilt::run_tests(&session.supervisor, &job, session.cancel, &mut |_, _| {})?;
+
         let mut output = tidy(&(outcome.stdout.text() + &outcome.stderr.text()));
         // Unlike a tool's crash, these endings are caused by the learner's code.
         output += match outcome.termination {
@@ -75,12 +82,14 @@ impl RustTests {
             Termination::Exceeded(_) => "The tests ran out of memory.",
             Termination::TooMuchOutput => "The tests printed too much output.",
         };
+
         if output.contains("test result: ok. 0 passed") {
             return Err(Stop::Environment(EnvironmentError::new(
                 format!("the exercise has no ignored test whose name starts with `{PREFIX}`"),
                 "check that your file still declares `mod tests;`",
             )));
         }
+
         let passed = outcome.termination == Termination::Exited(ExitKind::Code(0))
             && output.contains("test result: ok.");
         session.record(Step::new(self.command.clone(), passed, output))
@@ -89,12 +98,17 @@ impl RustTests {
 
 /// Removes the parts of libtest's output that only repeat the test names.
 fn tidy(output: &str) -> String {
+    let mut kept = String::new();
     let mut in_list = false;
-    let is_useful = |line: &&str| {
-        let is_heading = matches!(*line, "successes:" | "failures:");
+    for line in output.lines() {
+        let is_heading = matches!(line, "successes:" | "failures:");
         in_list = is_heading || (in_list && line.starts_with("    "));
-        !in_list && !line.is_empty() && !line.starts_with(BACKTRACE_NOTE)
-    };
-    let lines = output.lines().filter(is_useful);
-    lines.flat_map(|line| [line, "\n"]).collect()
+
+        if !in_list && !line.is_empty() && !line.starts_with(BACKTRACE_NOTE) {
+            kept += line;
+            kept.push('\n');
+        }
+    }
+
+    kept
 }

@@ -4,7 +4,8 @@ pub(super) use backlings_judge::external::free_ports;
 
 use backlings_judge::external::daemon::Daemon;
 
-use super::session::{Command, Session, Stop};
+use super::session::{Command, Session};
+use super::stop::Stop;
 
 /// A server to start. Its arguments must bind every port to loopback.
 pub(super) struct Server<'a> {
@@ -29,6 +30,7 @@ impl Server<'_> {
         job.dir = job.scratch.clone().unwrap_or(job.dir);
         let mut daemon = Daemon::spawn(session.supervisor.clone(), name, job, self.ready)?;
         daemon.wait_until_ready(session.cancel)?;
+
         let result = work(session);
         if session.cancel.is_cancelled() {
             return Err(Stop::Cancelled);

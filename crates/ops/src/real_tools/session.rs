@@ -7,13 +7,15 @@ use std::path::{Path, PathBuf};
 use std::time::Duration;
 
 use backlings_base::fs_util::{self, create_parent};
+use backlings_base::logging::LogError as _;
 use backlings_base::supervise::{self, Cancel, ExitKind, Job, Limits, Supervisor, Termination};
 use backlings_course::File;
+use backlings_judge::EnvironmentError;
 use backlings_judge::external::{cannot_listen, empty_env};
-use backlings_judge::{EnvironmentError, JudgeError};
 
 use super::blackhole::Blackhole;
 use super::report::{Report, Step};
+use super::stop::Stop;
 use super::tool::{Program, Tool, Version};
 
 /// There is no CPU limit, because it would also kill a server for being idle.
@@ -25,28 +27,6 @@ const LIMITS: Limits = Limits {
     kept_output: 128 << 10,
     max_output: 64 << 20,
 };
-
-/// The reason that a check ended early.
-#[derive(Debug)]
-pub(super) enum Stop {
-    /// A tool rejected the files.
-    Rejected,
-    /// The files can't be checked in isolation.
-    Unsupported(String),
-    /// The learner's Rust code doesn't compile.
-    CompileFailed,
-    Environment(EnvironmentError),
-    Cancelled,
-}
-
-impl<E: Into<JudgeError>> From<E> for Stop {
-    fn from(error: E) -> Self {
-        match error.into() {
-            JudgeError::Cancelled => Self::Cancelled,
-            JudgeError::Environment(error) => Self::Environment(error),
-        }
-    }
-}
 
 /// A command to run in the staging directory.
 pub(super) struct Command<'a> {
@@ -99,25 +79,13 @@ impl<'a> Session<'a> {
         on_step: &'a dyn Fn(&str),
     ) -> Result<Self, Stop> {
         let dir = std::path::absolute(&dir).map_err(|error| cannot_write(&dir, &error))?;
-        let lock_path = dir.with_extension("lock");
-        let lock = create_parent(&lock_path)
-            .and_then(|()| fs::File::create(&lock_path))
-            .map_err(|error| cannot_write(&lock_path, &error))?;
-        if let Err(TryLockError::WouldBlock) = lock.try_lock() {
-            return Err(Stop::Environment(EnvironmentError::new(
-                "another backlings process is checking this exercise with the real tool",
-                "wait for it to finish, then try again",
-            )));
-        }
+        let lock = lock_file(&dir.with_extension("lock"))?;
+
         supervise::remove_dir(&dir);
-        let mut builder = fs::DirBuilder::new();
         // The directory holds the credentials of the throwaway servers.
-        #[cfg(unix)]
-        std::os::unix::fs::DirBuilderExt::mode(&mut builder, 0o700);
-        for path in [dir.join("home"), dir.join("files")] {
-            let created = builder.recursive(true).create(&path);
-            created.map_err(|error| cannot_write(&path, &error))?;
-        }
+        create_private_dir(&dir.join("home"))?;
+        create_private_dir(&dir.join("files"))?;
+
         Ok(Self {
             supervisor: Supervisor::from_current_exe()?,
             cancel,
@@ -168,10 +136,12 @@ impl<'a> Session<'a> {
                 result => return result,
             }
         }
-        Err(Stop::Environment(first_problem.unwrap_or_else(|| {
+
+        let problem = first_problem.unwrap_or_else(|| {
             let names = tool.executables.join(" or ");
             tool.problem(format!("{names} was not found on the PATH"))
-        })))
+        });
+        Err(Stop::Environment(problem))
     }
 
     fn probe(&self, tool: &Tool, program: Program) -> Result<Program, Stop> {
@@ -201,7 +171,8 @@ impl<'a> Session<'a> {
     pub(super) fn record(&mut self, step: Step) -> Result<(), Stop> {
         let passed = step.passed;
         self.report.steps.push(step);
-        passed.then_some(()).ok_or(Stop::Rejected)
+
+        if passed { Ok(()) } else { Err(Stop::Rejected) }
     }
 
     /// Runs a command without recording it.
@@ -210,6 +181,7 @@ impl<'a> Session<'a> {
         (self.on_step)(&line);
         let job = self.job(command);
         let outcome = self.supervisor.run(&job, self.cancel, &mut |_, _| {})?;
+
         let why = match outcome.termination {
             Termination::Exited(ExitKind::Code(code)) => {
                 let output = outcome.stdout.text() + &outcome.stderr.text();
@@ -224,6 +196,7 @@ impl<'a> Session<'a> {
             Termination::Exceeded(_) => "ran out of memory".into(),
             Termination::TooMuchOutput => "printed too much output".into(),
         };
+
         Err(Stop::Environment(EnvironmentError::new(
             format!("`{line}` {why}"),
             "try again, and reinstall the tool if this keeps happening",
@@ -238,6 +211,7 @@ impl<'a> Session<'a> {
         for name in ["HOME", "USERPROFILE", "APPDATA"] {
             set(name, self.home().into());
         }
+
         let address = self.blackhole.address;
         for name in [
             "HTTP_PROXY",
@@ -249,6 +223,7 @@ impl<'a> Session<'a> {
             set(name, format!("http://{address}").into());
         }
         set("DOCKER_HOST", format!("tcp://{address}").into());
+
         for (name, value) in [
             ("AWS_ACCESS_KEY_ID", "test"),
             ("AWS_SECRET_ACCESS_KEY", "test"),
@@ -260,9 +235,11 @@ impl<'a> Session<'a> {
         ] {
             set(name, value.into());
         }
+
         for (name, value) in &command.env {
             set(name, value.clone());
         }
+
         Job {
             program: command.program.path.clone(),
             args: command.args.iter().map(OsString::from).collect(),
@@ -279,6 +256,35 @@ impl Drop for Session<'_> {
     fn drop(&mut self) {
         supervise::remove_dir(&self.dir);
     }
+}
+
+fn lock_file(path: &Path) -> Result<fs::File, Stop> {
+    let file = create_parent(path)
+        .and_then(|()| fs::File::create(path))
+        .map_err(|error| cannot_write(path, &error))?;
+
+    let locked = file.try_lock();
+    if let Err(TryLockError::WouldBlock) = locked {
+        return Err(Stop::Environment(EnvironmentError::new(
+            "another backlings process is checking this exercise with the real tool",
+            "wait for it to finish, then try again",
+        )));
+    }
+    // Some file systems have no locks.
+    locked.log_error(format_args!("locking {}", path.display()));
+
+    Ok(file)
+}
+
+fn create_private_dir(path: &Path) -> Result<(), Stop> {
+    let mut builder = fs::DirBuilder::new();
+    builder.recursive(true);
+    #[cfg(unix)]
+    std::os::unix::fs::DirBuilderExt::mode(&mut builder, 0o700);
+
+    builder
+        .create(path)
+        .map_err(|error| cannot_write(path, &error))
 }
 
 fn write(path: &Path, contents: &[u8]) -> Result<(), Stop> {

@@ -1,17 +1,18 @@
 //! Runs a learner's project.
 
+use std::env;
 use std::net::IpAddr;
 use std::path::PathBuf;
-use std::{env, fs};
 
 use backlings_base::fs_util;
-use backlings_base::supervise::{Cancel, Termination};
+use backlings_base::logging::LogError as _;
+use backlings_base::supervise::{self, Cancel, Termination};
 use backlings_course::{Course, Exercise};
 use backlings_judge::line_buffer::by_line;
 use backlings_judge::project::project_cache;
 use backlings_judge::{Judge, JudgeError, Service, Sources, needed_servers, set_env};
 
-use super::server_limits;
+use super::limits::server_limits;
 
 /// The environment variable that tells a service which address to listen on.
 const HOST_VARIABLE: &str = "HOST";
@@ -36,7 +37,11 @@ pub fn own_port() -> Option<u16> {
 /// Returns the value of `PORT` in the learner's environment if it isn't a port to listen on. The
 /// service gets it anyway, so that the learner can reproduce the test of an invalid port.
 pub fn invalid_port() -> Option<String> {
-    let value = env::var_os(PORT_VARIABLE).filter(|_| own_port().is_none())?;
+    if own_port().is_some() {
+        return None;
+    }
+
+    let value = env::var_os(PORT_VARIABLE)?;
     Some(value.to_string_lossy().into())
 }
 
@@ -55,21 +60,33 @@ pub fn system_stage<'c>(
     sources: &Sources,
 ) -> Option<&'c Exercise> {
     let has_servers = !needed_servers(stage, sources).is_empty();
-    let next = |it: &&'c Exercise| {
-        if it.is_side_stage() {
-            course.previous_stage(it)
+
+    let mut candidate = stage;
+    while !course
+        .is_server(candidate)
+        .log_error("looking for a server test")
+        .unwrap_or(false)
+    {
+        candidate = if candidate.is_side_stage() {
+            course.previous_stage(candidate)?
+        } else if has_servers {
+            course.next_stage(candidate)?
         } else {
-            course.next_stage(it).filter(|_| has_servers)
-        }
-    };
-    std::iter::successors(Some(stage), next).find(|it| course.is_server(it).unwrap_or(false))
+            return None;
+        };
+    }
+
+    Some(candidate)
 }
 
 /// Returns the data directory that is emptied each time the service starts, or `None` if the
 /// learner has chosen a directory of their own.
 pub fn temporary_data_dir(judge: &Judge, stage: &Exercise, port: u16) -> Option<PathBuf> {
-    let dir = project_cache(judge, stage).join(format!("data-{port}"));
-    env::var_os(DATA_VARIABLE).is_none().then_some(dir)
+    if env::var_os(DATA_VARIABLE).is_some() {
+        return None;
+    }
+
+    Some(project_cache(judge, stage).join(format!("data-{port}")))
 }
 
 /// Runs a service until it exits or is canceled, and passes each line that it prints to
@@ -88,15 +105,17 @@ pub fn run_service(
     if invalid_port().is_none() {
         set_env(&mut job.env, PORT_VARIABLE, port.to_string());
     }
+
     let data = match temporary_data_dir(judge, stage, port) {
         Some(dir) => {
-            let _ = fs::remove_dir_all(&dir);
+            supervise::remove_dir(&dir);
             fs_util::create_dir_all(&dir)?;
             dir
         }
         None => own_data_dir().unwrap_or_default(),
     };
     set_env(&mut job.env, DATA_VARIABLE, data);
+
     let forward = |_, line: &str| print(line);
     let outcome = by_line(forward, |sink| judge.supervisor().run(&job, cancel, sink));
     Ok(outcome?.termination)

@@ -3,6 +3,7 @@
 use std::fs;
 use std::path::PathBuf;
 
+use backlings_base::logging::LogError as _;
 use backlings_base::supervise::{Cancel, Job, Stream, Termination};
 use backlings_course::{Exercise, PORT_VARIABLE, ServerTest};
 use backlings_judge::line_buffer::by_line;
@@ -10,7 +11,7 @@ use backlings_judge::{
     BACKTRACE_NOTE, Judge, JudgeError, ServerBuild, clean_env, prebuilt, set_env,
 };
 
-use super::server_limits;
+use super::limits::server_limits;
 
 /// Names the file in which a stage's system can list the ports for Prometheus to scrape.
 const SCRAPE_PORTS_VARIABLE: &str = "BACKLINGS_SCRAPE_PORTS";
@@ -25,17 +26,20 @@ pub fn run_server_test(
     cancel: &Cancel,
     print: &mut dyn FnMut(&str),
 ) -> Result<Termination, JudgeError> {
-    let program = judge.cache_dir("serve")?.join(format!("server-{port}"));
-    let (data, servers) = (build.data.clone(), build.servers.clone());
-    let mut env = clean_env();
+    let data = build.data.clone();
+    let servers = build.servers.clone();
     let configuration = [&build.env[..], &build.shell_env].concat();
+    let program = judge.cache_dir("serve")?.join(format!("server-{port}"));
     build.copy_to(&program)?;
+
+    let mut env = clean_env();
     set_env(&mut env, PORT_VARIABLE, port.to_string());
     let scrape_ports = scrape_ports_file(judge, port)?;
     set_env(&mut env, SCRAPE_PORTS_VARIABLE, &scrape_ports);
     if let Some(data) = &data {
         set_env(&mut env, "CARGO_MANIFEST_DIR", data);
     }
+
     let path = test.path();
     // With a single thread, libtest doesn't warn about a test that runs for a long time.
     let args = [
@@ -56,12 +60,17 @@ pub fn run_server_test(
     };
     let _leases = judge.servers().connect(&servers, &mut job, cancel)?;
     job.env.extend(configuration);
+
     let has_learner_code = !exercise.edits_project() && exercise.needs().writes.is_some();
     let outcome = by_line(without_libtest(&path, has_learner_code, print), |sink| {
         prebuilt::run_tests(judge.supervisor(), &job, cancel, sink)
     });
-    let _ = fs::remove_file(&job.program);
-    let _ = fs::remove_file(scrape_ports);
+
+    fs::remove_file(&job.program).log_error("removing the server's binary");
+    if scrape_ports.exists() {
+        fs::remove_file(scrape_ports).log_error("removing the list of ports to scrape");
+    }
+
     Ok(outcome?.termination)
 }
 
@@ -94,8 +103,10 @@ fn without_libtest(
     has_learner_code: bool,
     print: &mut dyn FnMut(&str),
 ) -> impl FnMut(Stream, &str) {
-    let (mut phase, failed) = (Phase::LibtestHeader, format!("{test} --- FAILED"));
+    let mut phase = Phase::LibtestHeader;
+    let failed = format!("{test} --- FAILED");
     let thread = format!("thread '{test}'");
+
     move |stream, text| match (stream, phase) {
         // The binary has no debug info, so a backtrace would not help.
         (Stream::Err, _) if text.starts_with(BACKTRACE_NOTE) => {}

@@ -52,22 +52,33 @@ enum Phase {
 /// Returns what the machine failed to do, if it is at fault. `output` is the build's whole output,
 /// and `end` is the part that is shown.
 pub(super) fn machine_problem(output: &str, end: &str) -> Option<&'static str> {
-    let (output, end) = (output.to_lowercase(), end.to_lowercase());
-    let mut lines = output.lines().rev();
-    let error = lines.clone().find(|it| it.starts_with("error"));
-    let error = error.or(lines.clone().next()).unwrap_or_default();
-    let has = |text: &str, signs: &[&str]| signs.iter().any(|it| text.contains(it));
-    let phase = match lines.find_map(step).map_or(Phase::Other, phase_of) {
-        Phase::Other if has(error, &PULLING) => Phase::Pull,
+    let output = output.to_lowercase();
+    let end = end.to_lowercase();
+
+    let last_error = output.lines().rfind(|line| line.starts_with("error"));
+    let error = last_error
+        .or(output.lines().next_back())
+        .unwrap_or_default();
+
+    let last_step = output.lines().rev().find_map(step);
+    let phase = match last_step.map_or(Phase::Other, phase_of) {
+        Phase::Other if has_any(error, &PULLING) => Phase::Pull,
         phase => phase,
     };
+
     match phase {
-        Phase::Pull if has(error, &UNKNOWN_IMAGE) => None,
+        Phase::Pull if has_any(error, &UNKNOWN_IMAGE) => None,
         Phase::Pull => Some("the build couldn't pull an image that it needs"),
         Phase::Engine => Some("the container engine couldn't start or finish the build"),
-        Phase::Run | Phase::Other => has(&end, &MACHINE_PROBLEMS)
-            .then_some("the build couldn't download or store something that it needs"),
+        Phase::Run | Phase::Other if has_any(&end, &MACHINE_PROBLEMS) => {
+            Some("the build couldn't download or store something that it needs")
+        }
+        Phase::Run | Phase::Other => None,
     }
+}
+
+fn has_any(text: &str, signs: &[&str]) -> bool {
+    signs.iter().any(|sign| text.contains(sign))
 }
 
 /// Returns the step that a lowercase line names. BuildKit repeats the failed step at the end, as in
@@ -77,6 +88,7 @@ fn step(line: &str) -> Option<&str> {
     if let Some(step) = repeated.and_then(|it| it.strip_suffix(':')) {
         return Some(without_label(step));
     }
+
     let (number, step) = without_label(line).strip_prefix("step ")?.split_once(':')?;
     let is_number = |it: char| it.is_ascii_digit() || "/ ".contains(it);
     number.chars().all(is_number).then(|| step.trim())
@@ -88,7 +100,7 @@ fn without_label(text: &str) -> &str {
 }
 
 fn phase_of(step: &str) -> Phase {
-    let words = Vec::from_iter(step.split_whitespace());
+    let words: Vec<&str> = step.split_whitespace().collect();
     match words[..] {
         ["from", ..] | ["load", "metadata", ..] | ["resolve", "image", ..] => Phase::Pull,
         [image, ..] if image.starts_with("docker-image://") => Phase::Pull,

@@ -6,15 +6,15 @@
 use std::fs::File;
 use std::io::{self, Read as _, Seek as _, SeekFrom};
 use std::path::Path;
-use std::process::{Command, ExitStatus, Stdio};
-use std::time::Duration;
+use std::process::{Child, Command, ExitStatus, Stdio};
+use std::time::{Duration, Instant};
 
 use backlings_base::supervise::{self, Cancel};
 use backlings_judge::EnvironmentError;
 
-use super::poll;
+use super::poll::poll;
 use crate::real_tools::report::Step;
-use crate::real_tools::session::Stop;
+use crate::real_tools::stop::Stop;
 use crate::real_tools::tool::{self, Program};
 
 /// The variables that an engine needs to find its images and to pull others, in either case. None
@@ -83,7 +83,8 @@ impl Client {
     /// Returns the standard output of a short command that only fails if the engine has a problem.
     pub(super) fn query(&self, args: &[&str]) -> Result<String, Stop> {
         let run = || -> io::Result<String> {
-            let (out, err) = (tempfile::tempfile()?, tempfile::tempfile()?);
+            let out = tempfile::tempfile()?;
+            let err = tempfile::tempfile()?;
             let status = execute(&mut self.command(args), &out, &err, TIMEOUT, &Cancel::new())?;
             if status.success() {
                 read_end(&out)
@@ -117,6 +118,7 @@ impl Client {
         let mut command = Command::new(&self.program.path);
         command.args(args).stdin(Stdio::null());
         command.env_clear().envs(inherited).envs(self.env.clone());
+
         // Ctrl-C only reaches backlings, so pressing it again doesn't interrupt the cleanup.
         #[cfg(unix)]
         std::os::unix::process::CommandExt::process_group(&mut command, 0);
@@ -144,15 +146,34 @@ fn execute(
     timeout: Duration,
     cancel: &Cancel,
 ) -> io::Result<ExitStatus> {
-    let mut child = supervise::start(command.stdout(out.try_clone()?).stderr(err.try_clone()?))?;
+    command.stdout(out.try_clone()?).stderr(err.try_clone()?);
+    let started = Instant::now();
+    let mut child = supervise::start(command)?;
+
+    let status = wait(&mut child, timeout, cancel);
+
+    let seconds = started.elapsed().as_secs_f64();
+    match &status {
+        Ok(status) => log::info!("PID {}: {status} after {seconds:.3} s", child.id()),
+        Err(error) => log::info!("PID {}: {error} after {seconds:.3} s", child.id()),
+    }
+
+    status
+}
+
+/// Waits for a child. After a timeout or a cancellation, it is interrupted and then killed.
+fn wait(child: &mut Child, timeout: Duration, cancel: &Cancel) -> io::Result<ExitStatus> {
     if let Ok(Some(status)) = poll(timeout, cancel, || Ok(child.try_wait().transpose())) {
         return status;
     }
+
+    // Whether or not the child exits in time, the result is a timeout.
     let _ = poll(INTERRUPT_TIMEOUT, &Cancel::new(), || {
         #[cfg(unix)]
-        hang_up(&child);
+        hang_up(child);
         Ok(child.try_wait().transpose())
     });
+
     child.kill()?;
     child.wait()?;
     Err(io::ErrorKind::TimedOut.into())
@@ -161,7 +182,7 @@ fn execute(
 /// Sends SIGHUP, which makes Podman end a `RUN` command and remove the build's containers. After
 /// SIGINT or SIGTERM, it leaves them behind.
 #[cfg(unix)]
-fn hang_up(child: &std::process::Child) {
+fn hang_up(child: &Child) {
     // SAFETY: `killpg` takes no pointers. The child hasn't been reaped, so the group is still its own.
     unsafe { libc::killpg(child.id().cast_signed(), libc::SIGHUP) };
 }

@@ -1,10 +1,12 @@
 //! Finds a container engine on this machine, and rules out remote ones without connecting to them.
 
+use backlings_base::logging::LogError as _;
 use backlings_judge::EnvironmentError;
 use serde::Deserialize;
 
 use super::client::Client;
-use crate::real_tools::session::{Session, Stop};
+use crate::real_tools::session::Session;
+use crate::real_tools::stop::Stop;
 use crate::real_tools::tool::{self, Program};
 
 /// Returns a client for Docker or, if that can't be used, for Podman.
@@ -34,9 +36,11 @@ pub(in crate::real_tools) fn first_usable<T>(
             result => return result,
         }
     }
-    Err(Stop::Environment(first_problem.unwrap_or_else(|| {
+
+    let problem = first_problem.unwrap_or_else(|| {
         tool::DOCKER.problem("neither docker nor podman was found on the PATH".into())
-    })))
+    });
+    Err(Stop::Environment(problem))
 }
 
 fn local_docker(client: Client) -> Result<Client, Stop> {
@@ -50,6 +54,7 @@ fn local_docker(client: Client) -> Result<Client, Stop> {
             client.query(&args)?
         }
     };
+
     // Even a TCP port on loopback is often a tunnel to another machine.
     if !host.starts_with("unix://") {
         return Err(Stop::Environment(EnvironmentError::new(
@@ -58,6 +63,7 @@ fn local_docker(client: Client) -> Result<Client, Stop> {
              use`",
         )));
     }
+
     // These override the current context and the selected builder, which can be remote too.
     Ok(client
         .env("DOCKER_HOST", &host)
@@ -83,12 +89,17 @@ fn local_podman(client: Client) -> Result<Client, Stop> {
     if client.query(&["--help"])?.contains("--runtime-flag") {
         return Ok(client);
     }
+
     let listed = client.query(&["system", "connection", "list", "--format=json"])?;
-    let connections: Vec<Connection> = serde_json::from_str(&listed).unwrap_or_default();
-    let is_local = |it: &&Connection| it.is_machine && it.uri.contains("@127.0.0.1:");
-    match connections.iter().find(|it| it.default).filter(is_local) {
-        Some(machine) => Ok(client.env("CONTAINER_CONNECTION", &machine.name)),
-        None => Err(Stop::Environment(EnvironmentError::new(
+    let connections: Vec<Connection> = serde_json::from_str(&listed)
+        .log_error("parsing Podman's connections")
+        .unwrap_or_default();
+
+    match connections.iter().find(|connection| connection.default) {
+        Some(default) if default.is_machine && default.uri.contains("@127.0.0.1:") => {
+            Ok(client.env("CONTAINER_CONNECTION", &default.name))
+        }
+        _ => Err(Stop::Environment(EnvironmentError::new(
             "Podman is set to use a remote service, but this check only uses a local engine",
             "remove `remote = true` from containers.conf or, on macOS, select your Podman machine \
              with `podman system connection default`",

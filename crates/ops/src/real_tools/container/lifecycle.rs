@@ -2,6 +2,7 @@
 
 use std::path::Path;
 
+use backlings_base::logging::LogError as _;
 use backlings_course::{ContainerCheck, ContentHash};
 use backlings_judge::EnvironmentError;
 use backlings_judge::external::free_ports;
@@ -9,7 +10,9 @@ use backlings_judge::external::free_ports;
 use super::build_failure::machine_problem;
 use super::client::Client;
 use super::stop_signal::StopSignal;
-use crate::real_tools::session::{Session, Stop};
+use crate::real_tools::report::Step;
+use crate::real_tools::session::Session;
+use crate::real_tools::stop::Stop;
 
 /// How many lines to show from the end of a failed build or of the container's log.
 const SHOWN_LINES: usize = 30;
@@ -35,29 +38,36 @@ impl<'a> Container<'a> {
 
     pub(super) fn build(&self, session: &mut Session<'_>) -> Result<(), Stop> {
         // Without the label, the result could be an image that the learner already has.
-        let (name, label) = (&self.name, format!("--label={}", self.name));
+        let label = format!("--label={}", self.name);
         let mut args = vec![
             "build",
             "-f",
             "Dockerfile",
             "-t",
-            name,
+            &self.name,
             &label,
             "--force-rm",
         ];
-        // Podman would keep each layer as an image of its own.
-        args.extend(self.client.is_podman().then_some("--layers=false"));
+        if self.client.is_podman() {
+            // Podman would keep each layer as an image of its own.
+            args.push("--layers=false");
+        }
         args.push(".");
+
         (session.on_step)("building the image, which can take several minutes");
         let mut step = self.client.build(&args, self.project, session.cancel)?;
         if step.passed {
             step.summary = Some("Built the image.".into());
             return session.record(step);
         }
+
         let lines: Vec<&str> = step.output.lines().collect();
         let end = lines[lines.len().saturating_sub(SHOWN_LINES)..].join("\n");
         let problem = machine_problem(&step.output, &end);
-        step.summary = (lines.len() > SHOWN_LINES).then_some(end);
+        if lines.len() > SHOWN_LINES {
+            step.summary = Some(end);
+        }
+
         let rejected = session.record(step);
         if let Some(problem) = problem {
             return Err(Stop::Environment(EnvironmentError::new(
@@ -75,20 +85,18 @@ impl<'a> Container<'a> {
         check: &ContainerCheck,
     ) -> Result<u16, Stop> {
         (session.on_step)("starting the container");
-        let ([published], port) = (free_ports()?, self.exposed_port()?.unwrap_or(check.port));
-        let mut options = vec![
-            format!("--publish=127.0.0.1:{published}:{port}"),
-            format!("--env=PORT={port}"),
-        ];
-        let (env, tmpfs) = (check.env.iter(), check.tmpfs.iter());
-        options.extend(env.map(|(name, value)| format!("--env={name}={value}")));
-        options.extend(tmpfs.map(|dir| format!("--tmpfs={dir}:mode=1777")));
+        let [published] = free_ports()?;
+        let port = self.exposed_port()?.unwrap_or(check.port);
+        let options = run_options(check, published, port);
+
         let mut args = vec!["run", "--detach", "--pull=never", "--name", &self.name];
-        args.extend(options.iter().chain([&self.name]).map(String::as_str));
+        args.extend(options.iter().map(String::as_str));
+        args.push(&self.name);
         let mut step = self.client.run(&args)?;
         if step.passed {
             step.output.clear();
         }
+
         let is_machine_problem = !step.passed && !is_about_the_image(&step.output);
         let recorded = session.record(step);
         if is_machine_problem {
@@ -98,15 +106,22 @@ impl<'a> Container<'a> {
                 format!("check that `{engine} run` works with another image"),
             )));
         }
+
         recorded.map(|()| published)
     }
 
     /// Returns the port in the image's `EXPOSE`, if there is exactly one.
     fn exposed_port(&self) -> Result<Option<u16>, Stop> {
         let config = self.image_config()?;
-        let ports = config["ExposedPorts"].as_object();
-        let only = ports.filter(|it| it.len() == 1);
-        Ok(only.and_then(|it| it.keys().next()?.strip_suffix("/tcp")?.parse().ok()))
+        let Some(ports) = config["ExposedPorts"].as_object() else {
+            return Ok(None);
+        };
+
+        let ports: Vec<&String> = ports.keys().collect();
+        Ok(match ports[..] {
+            [only] => only.strip_suffix("/tcp").and_then(|port| port.parse().ok()),
+            _ => None,
+        })
     }
 
     pub(super) fn stop_signal(&self) -> Result<StopSignal, Stop> {
@@ -116,7 +131,8 @@ impl<'a> Container<'a> {
 
     fn image_config(&self) -> Result<serde_json::Value, Stop> {
         let config = self.inspect("image", "{{json .Config}}")?;
-        Ok(serde_json::from_str(&config).unwrap_or_default())
+        let config = serde_json::from_str(&config).log_error("parsing an image's configuration");
+        Ok(config.unwrap_or_default())
     }
 
     /// Returns the container's exit status, or `None` while it is running.
@@ -146,22 +162,51 @@ impl<'a> Container<'a> {
     /// that may be left.
     pub(super) fn remove(&self) -> Vec<String> {
         let mut container = vec!["container", "rm", "--force", "--volumes"];
-        container.extend(self.client.is_podman().then_some("--time=0"));
+        if self.client.is_podman() {
+            container.push("--time=0");
+        }
+        let image = vec!["image", "rm", "--no-prune"];
+
         let mut notes = Vec::new();
-        for mut args in [container, vec!["image", "rm", "--no-prune"]] {
+        for mut args in [container, image] {
             args.push(&self.name);
-            let is_gone = self.client.run(&args).is_ok_and(|step| {
-                let output = step.output.to_lowercase();
-                let missing = ["no such container", "no such image", "image not known"];
-                step.passed || missing.iter().any(|it| output.contains(it))
-            });
-            if !is_gone {
-                let (kind, command) = (args[0], self.client.line(&args));
+            if !self
+                .client
+                .run(&args)
+                .is_ok_and(|step| is_gone_after(&step))
+            {
+                let kind = args[0];
+                let command = self.client.line(&args);
                 notes.push(format!("The {kind} couldn't be removed. Run `{command}`."));
             }
         }
+
         notes
     }
+}
+
+/// Returns the options of `run` that publish the container's `port` and set up its environment.
+fn run_options(check: &ContainerCheck, published: u16, port: u16) -> Vec<String> {
+    let mut options = vec![
+        format!("--publish=127.0.0.1:{published}:{port}"),
+        format!("--env=PORT={port}"),
+    ];
+    for (name, value) in &check.env {
+        options.push(format!("--env={name}={value}"));
+    }
+    for dir in &check.tmpfs {
+        options.push(format!("--tmpfs={dir}:mode=1777"));
+    }
+
+    options
+}
+
+/// Returns whether a removal succeeded, or had nothing to remove.
+fn is_gone_after(removal: &Step) -> bool {
+    const MISSING: [&str; 3] = ["no such container", "no such image", "image not known"];
+
+    let output = removal.output.to_lowercase();
+    removal.passed || MISSING.iter().any(|it| output.contains(it))
 }
 
 /// Returns whether a container failed to start because of its `CMD`, `ENTRYPOINT` or `USER`.

@@ -4,18 +4,21 @@ mod build_failure;
 mod client;
 pub(super) mod engine;
 mod lifecycle;
+mod poll;
 mod requests;
 mod stop_signal;
 
 use std::path::Path;
-use std::time::{Duration, Instant};
+use std::time::Duration;
 
 use backlings_base::supervise::Cancel;
 use backlings_course::{ContainerCheck, HttpCheck, LabServer};
 
 use super::report::Step;
-use super::session::{Session, Stop};
+use super::session::Session;
+use super::stop::Stop;
 use lifecycle::Container;
+use poll::poll;
 use requests::Api;
 use stop_signal::StopSignal;
 
@@ -32,25 +35,39 @@ pub(super) fn check(
 ) -> Result<(), Stop> {
     let client = engine::connect(session)?;
     session.report().tools.push(client.program.clone());
+
+    // An interrupted check may have left them behind.
     let container = Container::of(&client, dir);
     container.remove();
-    let result = container.build(session).and_then(|()| {
-        let Some(server) = servers.first() else {
-            return check_service(session, &container, check);
-        };
-        session.report().notes.push(format!(
-            "The image was built but not started, because your service now needs {}, and a \
-             container can't reach the one that backlings runs.",
-            server.product()
-        ));
-        Ok(())
-    });
+
+    let result = build_and_check(session, &container, servers, check);
+
     (session.on_step)("removing the container and the image");
     session.report().notes.extend(container.remove());
     if session.cancel.is_cancelled() {
         return Err(Stop::Cancelled);
     }
     result
+}
+
+fn build_and_check(
+    session: &mut Session<'_>,
+    container: &Container<'_>,
+    servers: &[LabServer],
+    check: &ContainerCheck,
+) -> Result<(), Stop> {
+    container.build(session)?;
+
+    if let Some(server) = servers.first() {
+        session.report().notes.push(format!(
+            "The image was built but not started, because your service now needs {}, and a \
+             container can't reach the one that backlings runs.",
+            server.product()
+        ));
+        return Ok(());
+    }
+
+    check_service(session, container, check)
 }
 
 /// Why the service didn't pass a step.
@@ -72,31 +89,54 @@ fn check_service(
     check: &ContainerCheck,
 ) -> Result<(), Stop> {
     let mut api = Api::new(container.start(session, check)?);
-    let (cancel, on_step) = (session.cancel, session.on_step);
-    let mut record = |command: String, result: Result<String, Failure>| {
-        let passed = result.is_ok();
-        let output = match result {
-            Ok(output) => output,
-            Err(Failure::Service(what)) => match container.log()?.as_str() {
-                "" => format!("{what}\nThe container printed nothing."),
-                log => format!("{what}\nThe container's log ends with:\n{log}"),
-            },
-            Err(Failure::Stopped(stop)) => return Err(stop),
-        };
-        session.record(Step::new(command, passed, output))
-    };
-    if let Err(failure) = wait_until_up(container, &api, &check.health, cancel) {
-        return record(api.describe(&check.health), Err(failure));
+    if let Err(failure) = wait_until_up(container, &api, &check.health, session.cancel) {
+        return record(
+            session,
+            container,
+            api.describe(&check.health),
+            Err(failure),
+        );
     }
-    on_step("sending requests");
+
+    (session.on_step)("sending requests");
     for request in [&check.health].into_iter().chain(&check.requests) {
-        let result = api.check(request).map(|()| request.status.to_string());
-        record(api.describe(request), result.map_err(Failure::Service))?;
+        let result = match api.check(request) {
+            Ok(()) => Ok(request.status.to_string()),
+            Err(what) => Err(Failure::Service(what)),
+        };
+        record(session, container, api.describe(request), result)?;
     }
-    on_step("stopping the container");
+
+    (session.on_step)("stopping the container");
     let signal = container.stop_signal()?;
     let command = format!("{signal} during {}", api.describe(&check.in_flight));
-    record(command, shut_down(container, &signal, &api, check, cancel))
+    let result = shut_down(container, &signal, &api, check, session.cancel);
+    record(session, container, command, result)
+}
+
+/// Records a step. If the service failed it, the output ends with the container's log.
+fn record(
+    session: &mut Session<'_>,
+    container: &Container<'_>,
+    command: String,
+    result: Result<String, Failure>,
+) -> Result<(), Stop> {
+    let passed = result.is_ok();
+    let output = match result {
+        Ok(output) => output,
+        Err(Failure::Service(what)) => match container.log()?.as_str() {
+            "" => format!("{what}\nThe container printed nothing."),
+            log => format!("{what}\nThe container's log ends with:\n{log}"),
+        },
+        Err(Failure::Stopped(stop)) => return Err(stop),
+    };
+
+    session.record(Step::new(command, passed, output))
+}
+
+enum Startup {
+    Responding,
+    Exited(i32),
 }
 
 fn wait_until_up(
@@ -107,13 +147,15 @@ fn wait_until_up(
 ) -> Result<(), Failure> {
     let outcome = poll(STARTUP_TIMEOUT, cancel, || {
         Ok(match container.exit_status()? {
-            Some(status) => Some(Err(status)),
-            None => api.responds(health).then_some(Ok(())),
+            Some(status) => Some(Startup::Exited(status)),
+            None if api.responds(health) => Some(Startup::Responding),
+            None => None,
         })
     })?;
+
     Err(Failure::Service(match outcome {
-        Some(Ok(())) => return Ok(()),
-        Some(Err(status)) => {
+        Some(Startup::Responding) => return Ok(()),
+        Some(Startup::Exited(status)) => {
             format!("The container exited with status {status} before it responded.")
         }
         None => format!(
@@ -132,10 +174,15 @@ fn shut_down(
     cancel: &Cancel,
 ) -> Result<String, Failure> {
     let fail = |what: &str| Err(Failure::Service(what.into()));
+
     // The second request gives the service time to read the first one's headers.
-    let (Ok(in_flight), true) = (api.begin(&check.in_flight), api.responds(&check.health)) else {
-        return fail("The service stopped responding before the signal was sent.");
+    let in_flight = api.begin(&check.in_flight);
+    let is_responding = api.responds(&check.health);
+    let in_flight = match in_flight {
+        Ok(in_flight) if is_responding => in_flight,
+        _ => return fail("The service stopped responding before the signal was sent."),
     };
+
     container.send(signal)?;
     let has_closed = || Ok((!api.responds(&check.health)).then_some(()));
     if poll(SHUTDOWN_TIMEOUT, cancel, has_closed)?.is_none() {
@@ -144,12 +191,14 @@ fn shut_down(
              the signal, so a script must start the service with `exec`.",
         );
     }
+
     let expected = check.in_flight.status;
     match in_flight.finish() {
         Some(status) if status == expected => {}
         Some(status) => return fail(&format!("Expected status {expected}, but got {status}.")),
         None => return fail("The request in flight got no response."),
     }
+
     match poll(SHUTDOWN_TIMEOUT, cancel, || container.exit_status())? {
         Some(status) if signal.is_clean_exit(status) => Ok(format!(
             "{expected}, and then the container exited with status {status}"
@@ -159,22 +208,4 @@ fn shut_down(
         )),
         None => fail("The container kept running after its last request."),
     }
-}
-
-/// Repeats `attempt` until it has a result. Returns `None` after `timeout`.
-fn poll<T>(
-    timeout: Duration,
-    cancel: &Cancel,
-    mut attempt: impl FnMut() -> Result<Option<T>, Stop>,
-) -> Result<Option<T>, Stop> {
-    const MAX_PAUSE: Duration = Duration::from_millis(250);
-    let start = Instant::now();
-    while !cancel.is_cancelled() {
-        let result = attempt()?;
-        if result.is_some() || start.elapsed() > timeout {
-            return Ok(result);
-        }
-        std::thread::sleep((start.elapsed() / 4).min(MAX_PAUSE));
-    }
-    Err(Stop::Cancelled)
 }

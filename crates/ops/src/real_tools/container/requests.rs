@@ -40,14 +40,18 @@ impl Api {
     pub(super) fn check(&mut self, check: &HttpCheck) -> Result<(), String> {
         let response = self.request(check, TIMEOUT).send_lazy();
         let response = response.map_err(|error| format!("There was no response: {error}."))?;
-        let (status, mut body) = (response.status_code, Vec::new());
+        let status = response.status_code;
+
+        let mut body = Vec::new();
         let read = io::Read::take(response, MAX_BODY_BYTES).read_to_end(&mut body);
         read.map_err(|error| format!("The response was cut off: {error}."))?;
         let body = String::from_utf8_lossy(&body);
+
         let expected = |what: String| format!("Expected {what}, but got {status} {body}");
         if status != check.status {
             return Err(expected(format!("status {}", check.status)));
         }
+
         let json: Value = serde_json::from_str(&body).unwrap_or_default();
         let field = |pointer: &str| json.pointer(pointer).and_then(Value::as_str);
         for (pointer, value) in &check.expect {
@@ -55,25 +59,31 @@ impl Api {
                 return Err(expected(format!("{value:?} at {pointer}")));
             }
         }
+
         for (name, pointer) in &check.save {
             let value = field(pointer).ok_or_else(|| expected(format!("a string at {pointer}")))?;
             self.saved.insert(name.clone(), value.into());
         }
+
         Ok(())
     }
 
     /// Sends a request's headers and the first half of its body.
     pub(super) fn begin<'c>(&self, check: &'c HttpCheck) -> io::Result<InFlight<'c>> {
-        let (line, port, length) = (self.describe(check), self.port, check.body.len());
+        let line = self.describe(check);
+        let port = self.port;
+        let length = check.body.len();
         let mut head =
             format!("{line} HTTP/1.1\r\nHost: 127.0.0.1:{port}\r\nContent-Length: {length}\r\n");
         for (name, value) in self.headers(check) {
             head += &format!("{name}: {value}\r\n");
         }
+
         let (first, rest) = check.body.as_bytes().split_at(length / 2);
         let mut stream = TcpStream::connect((Ipv4Addr::LOCALHOST, port))?;
         stream.set_read_timeout(Some(TIMEOUT))?;
         stream.write_all(&[head.as_bytes(), b"\r\n", first].concat())?;
+
         Ok(InFlight { stream, rest })
     }
 

@@ -18,12 +18,15 @@ impl StopSignal {
     /// Reads the value of an image's `STOPSIGNAL`, which is empty by default.
     pub(super) fn new(value: &str) -> Self {
         let value = value.to_uppercase();
-        let numbered = NUMBERS.iter().find(|it| value.parse() == Ok(it.1));
-        Self(match (numbered, value.trim_start_matches("SIG")) {
-            (Some((name, _)), _) => (*name).into(),
-            (None, "") => "TERM".into(),
-            (None, name) => name.into(),
-        })
+        let numbered = NUMBERS
+            .iter()
+            .find(|(_, number)| value.parse() == Ok(*number));
+
+        let name = match numbered {
+            Some((name, _)) => name,
+            None => value.trim_start_matches("SIG"),
+        };
+        Self(if name.is_empty() { "TERM" } else { name }.into())
     }
 
     pub(super) fn option(&self) -> String {

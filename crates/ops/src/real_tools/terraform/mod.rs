@@ -5,11 +5,13 @@ pub(super) mod provider;
 mod syntax;
 
 use std::collections::BTreeMap;
+use std::path::PathBuf;
 
 use backlings_course::{File, TerraformPlan};
 
 use super::report::Step;
-use super::session::{Command, Session, Stop};
+use super::session::{Command, Session};
+use super::stop::Stop;
 use super::tool::{self, Program};
 use offline::OfflineFile;
 
@@ -24,27 +26,40 @@ const PROVIDER: &str = r#"provider "aws" {
 }
 "#;
 
+/// The `terraform` program, set up to use the local provider.
+struct Terraform {
+    program: Program,
+    settings: PathBuf,
+}
+
+impl Terraform {
+    fn find(session: &mut Session<'_>) -> Result<Self, Stop> {
+        let program = session.require(&tool::TERRAFORM)?;
+        let provider = provider::find(Some(&program))?;
+        let settings = session.configure("terraform.rc", &cli_settings(&provider))?;
+        session.report().tools.push(provider);
+
+        Ok(Self { program, settings })
+    }
+
+    fn command(&self, args: &[&str]) -> Command<'_> {
+        Command::new(&self.program, args).env("TF_CLI_CONFIG_FILE", &self.settings)
+    }
+}
+
+/// Checks `files`. `modules` maps the name of each file of a local module to its directory.
 pub(super) fn check(
     session: &mut Session<'_>,
     files: &[File],
     modules: &BTreeMap<String, String>,
     plans: &[TerraformPlan],
 ) -> Result<(), Stop> {
-    let program = session.require(&tool::TERRAFORM)?;
-    let provider = provider::find(Some(&program))?;
-    let settings = session.configure("terraform.rc", &cli_settings(&provider))?;
-    session.report().tools.push(provider);
-    let terraform =
-        |args: &[&str]| Command::new(&program, args).env("TF_CLI_CONFIG_FILE", &settings);
+    let terraform = Terraform::find(session)?;
 
-    let path = |file: &File| match modules.get(&file.name) {
-        Some(dir) => format!("{dir}/{}", file.name),
-        None => file.name.clone(),
-    };
-    for file in files {
-        session.stage(&path(file), &file.bytes)?;
-    }
     // `fmt` only parses, so it can report syntax errors before the files have been screened.
+    for file in files {
+        session.stage(&staged_path(file, modules), &file.bytes)?;
+    }
     let syntax = [
         "fmt",
         "-no-color",
@@ -52,22 +67,14 @@ pub(super) fn check(
         "-list=false",
         "-recursive",
     ];
-    prepare(session, &terraform(&syntax))?;
+    prepare(session, &terraform.command(&syntax))?;
 
-    let module_dirs: Vec<&str> = modules.values().map(String::as_str).collect();
-    let mut screened = Vec::new();
-    for file in files {
-        let is_root = !modules.contains_key(&file.name);
-        let callable: &[&str] = if is_root { &module_dirs } else { &[] };
-        let text = file.text();
-        let offline = OfflineFile::new(&file.name, &text, callable).map_err(Stop::Unsupported)?;
-        if let Some(offline) = offline {
-            session.stage(&path(file), &offline.for_validation)?;
-            screened.push((path(file), offline));
-        }
+    let screened = screen(files, modules)?;
+    for (path, file) in &screened {
+        session.stage(path, &file.for_validation)?;
     }
-    prepare(session, &terraform(&["get", "-no-color"]))?;
-    let validate = run(session, &terraform(&["validate", "-no-color"]))?;
+    prepare(session, &terraform.command(&["get", "-no-color"]))?;
+    let validate = run(session, &terraform.command(&["validate", "-no-color"]))?;
     session.record(validate)?;
 
     for (path, file) in &screened {
@@ -79,30 +86,73 @@ pub(super) fn check(
         session.stage(path, &file.for_planning)?;
     }
     session.stage("backlings_provider.tf", PROVIDER)?;
+    run_plans(session, &terraform, plans)
+}
+
+fn staged_path(file: &File, modules: &BTreeMap<String, String>) -> String {
+    match modules.get(&file.name) {
+        Some(dir) => format!("{dir}/{}", file.name),
+        None => file.name.clone(),
+    }
+}
+
+/// Screens every configuration file, and returns the results by their staged paths.
+fn screen(
+    files: &[File],
+    modules: &BTreeMap<String, String>,
+) -> Result<Vec<(String, OfflineFile)>, Stop> {
+    let module_dirs: Vec<&str> = modules.values().map(String::as_str).collect();
+
+    let mut screened = Vec::new();
+    for file in files {
+        let is_root = !modules.contains_key(&file.name);
+        let callable: &[&str] = if is_root { &module_dirs } else { &[] };
+
+        let offline =
+            OfflineFile::new(&file.name, &file.text(), callable).map_err(Stop::Unsupported)?;
+        if let Some(offline) = offline {
+            screened.push((staged_path(file, modules), offline));
+        }
+    }
+
+    Ok(screened)
+}
+
+fn run_plans(
+    session: &mut Session<'_>,
+    terraform: &Terraform,
+    plans: &[TerraformPlan],
+) -> Result<(), Stop> {
     for plan in plans {
-        let command = terraform(&["plan", "-no-color", "-input=false"]);
+        let command = terraform.command(&["plan", "-no-color", "-input=false"]);
         let mut step = run(session, &with_inputs(command, plan))?;
         if let Some(workspace) = &plan.workspace {
             step.command = format!("TF_WORKSPACE={workspace} {}", step.command);
         }
+
         if !step.passed && step.output.contains("StatusCode: 403") {
             let note = "The provider tried to call AWS, so the plan couldn't finish offline.";
             session.report().notes.push(note.into());
             return Ok(());
         }
+
         step.summary = summary(&step);
         session.record(step)?;
     }
+
     Ok(())
 }
 
 /// Returns a plan's output without the list of resources, or `None` if it has no such list.
 fn summary(plan: &Step) -> Option<String> {
     let (_, rest) = plan.output.split_once("\nPlan: ")?;
-    Some(match rest.find("Error: ").filter(|_| !plan.passed) {
-        Some(error) => rest[error..].into(),
-        None => format!("Plan: {}", rest.lines().next()?),
-    })
+    if !plan.passed
+        && let Some(error) = rest.find("Error: ")
+    {
+        return Some(rest[error..].into());
+    }
+
+    Some(format!("Plan: {}", rest.lines().next()?))
 }
 
 /// Returns the CLI configuration. With no installation method, Terraform can't download a provider.

@@ -1,6 +1,6 @@
 //! Finds a copy of the AWS provider that is already on this machine.
 
-use std::path::PathBuf;
+use std::path::{Path, PathBuf};
 
 use backlings_base::fs_util::entries;
 use backlings_judge::EnvironmentError;
@@ -16,10 +16,28 @@ const MINIMUM: &str = "6.0.0";
 pub(in crate::real_tools) fn find(
     terraform: Option<&Program>,
 ) -> Result<Program, EnvironmentError> {
+    // The layout is HOST/NAMESPACE/TYPE/VERSION/PLATFORM.
+    let newest = plugin_dirs(terraform)
+        .iter()
+        .flat_map(|dir| entries(dir))
+        .flat_map(|host| entries(&host.join("hashicorp/aws")))
+        .filter_map(|dir| usable_provider(&dir))
+        .max_by_key(|provider| provider.version);
+
+    newest.ok_or_else(|| {
+        EnvironmentError::new(
+            format!("Terraform's AWS provider {MINIMUM} or later was not found"),
+            "micromamba install -c conda-forge terraform-provider-aws",
+        )
+    })
+}
+
+fn plugin_dirs(terraform: Option<&Program>) -> Vec<PathBuf> {
     let variable = |name| std::env::var_os(name).map(PathBuf::from);
     let home = |dir| Some(std::env::home_dir()?.join(".terraform.d").join(dir));
     let prefix = terraform.and_then(|terraform| terraform.path.parent()?.parent());
-    let mirrors = [
+
+    let dirs = [
         // conda installs providers under the environment's prefix.
         prefix.map(|prefix| prefix.join("plugins")),
         variable("CONDA_PREFIX").map(|prefix| prefix.join("plugins")),
@@ -27,26 +45,22 @@ pub(in crate::real_tools) fn find(
         home("plugins"),
         home("plugin-cache"),
     ];
-    // The layout is HOST/NAMESPACE/TYPE/VERSION/PLATFORM.
-    let hosts = mirrors.iter().flatten().flat_map(|dir| entries(dir));
-    hosts
-        .flat_map(|host| entries(&host.join("hashicorp/aws")))
-        .filter_map(|dir| {
-            Some(Program {
-                name: NAME,
-                version: Version::find(dir.file_name()?.to_str()?),
-                path: std::path::absolute(dir.join(platform())).ok()?,
-            })
-        })
-        .filter(|provider| provider.version >= Version::find(MINIMUM))
-        .filter(|provider| !entries(&provider.path).is_empty())
-        .max_by_key(|provider| provider.version)
-        .ok_or_else(|| {
-            EnvironmentError::new(
-                format!("Terraform's AWS provider {MINIMUM} or later was not found"),
-                "micromamba install -c conda-forge terraform-provider-aws",
-            )
-        })
+    dirs.into_iter().flatten().collect()
+}
+
+/// Returns the provider in a version's directory, if it is recent enough and built for this platform.
+fn usable_provider(dir: &Path) -> Option<Program> {
+    let version = Version::find(dir.file_name()?.to_str()?);
+    let path = std::path::absolute(dir.join(platform())).ok()?;
+    if version < Version::find(MINIMUM) || entries(&path).is_empty() {
+        return None;
+    }
+
+    Some(Program {
+        name: NAME,
+        version,
+        path,
+    })
 }
 
 /// Returns Go's name for this platform.

@@ -1,0 +1,53 @@
+//! Lists the installed tools for `doctor`.
+
+use backlings_base::logging::LogError as _;
+use backlings_base::supervise::Cancel;
+use backlings_judge::EnvironmentError;
+
+use super::session::Session;
+use super::stop::Stop;
+use super::tool::{self, Program};
+use super::{container, moto, terraform};
+
+/// Looks for every tool that a check may need, other than the labs' servers. Returns each tool's
+/// name, and either where it is installed or why it can't be used.
+pub fn inventory() -> Vec<(&'static str, Result<String, EnvironmentError>)> {
+    let Some(dir) = tempfile::tempdir().log_error("creating a directory to run tools in") else {
+        return Vec::new();
+    };
+    let cancel = Cancel::new();
+    let session = Session::open(dir.path().join("tools"), &cancel, &|_| {});
+    let session = session.map_err(|stop| format!("{stop:?}"));
+    let Some(session) = session.log_error("preparing to run tools") else {
+        return Vec::new();
+    };
+
+    let mut entries = Vec::new();
+    for (name, found) in find_all(&session) {
+        match found {
+            Ok(program) => entries.push((name, Ok(program.describe()))),
+            Err(Stop::Environment(error)) => entries.push((name, Err(error))),
+            Err(_) => {}
+        }
+    }
+
+    entries
+}
+
+fn find_all(session: &Session<'_>) -> Vec<(&'static str, Result<Program, Stop>)> {
+    let mut found = Vec::from(tool::ALL.map(|tool| (tool.name(), session.find(tool))));
+
+    let terraform = found
+        .iter()
+        .find(|(name, _)| *name == tool::TERRAFORM.name())
+        .and_then(|(_, program)| program.as_ref().ok());
+    let provider = terraform::provider::find(terraform).map_err(Stop::from);
+    let engine = container::engine::first_usable(session, Ok);
+
+    found.extend([
+        (terraform::provider::NAME, provider),
+        (tool::MOTO.name(), moto::find(session)),
+        ("docker or podman", engine),
+    ]);
+    found
+}
