@@ -5,15 +5,16 @@ use std::sync::atomic::{AtomicUsize, Ordering};
 use std::sync::{Mutex, OnceLock};
 
 use anyhow::Result;
+use backlings_base::logging::LogError as _;
 use backlings_base::supervise::run_parallel;
 use backlings_base::sync::lock;
-use backlings_course::{ContentHash, Course, Exercise};
-use backlings_judge::{Confirmed, Fingerprints, Judge, Sources, fingerprint, untrusted};
+use backlings_course::{ContentHash, Course, Exercise, Language};
+use backlings_judge::{Confirmed, Fingerprints, Judge, Sources, Verdict, fingerprint, untrusted};
 
 use super::answer::equivalents;
 use super::journal::Header;
 use super::verdict::GradeVerdict;
-use super::{Class, Finder, Finding, Grade, Journal, Record, Submission};
+use super::{Class, Finder, Grade, Journal, Record, Submission};
 
 /// The version of the protections against faked results. Incrementing it regrades every journal
 /// without invalidating learners' caches.
@@ -52,6 +53,24 @@ struct Control {
     confirmed: Option<Confirmed>,
 }
 
+impl Task<'_> {
+    /// Returns the task for the version that an answer was written for.
+    fn version(&self, language: Language) -> &Self {
+        let mut equivalents = self.equivalents.iter();
+        equivalents
+            .find(|it| it.exercise.language() == language)
+            .unwrap_or(self)
+    }
+}
+
+/// What the workers of one run share.
+struct Run<'a> {
+    tasks: &'a [Task<'a>],
+    journal: Mutex<&'a mut Journal>,
+    /// The number of solutions that have been judged.
+    judged: AtomicUsize,
+}
+
 impl Grader<'_> {
     /// Grades a class, writes the results to `journal`, and calls `on` after each submission.
     /// Returns the number of solutions that had to be judged.
@@ -61,52 +80,40 @@ impl Grader<'_> {
         mut journal: Journal,
         on: &(dyn Fn(&str) + Sync),
     ) -> Result<usize> {
-        let tasks = &self.tasks(self.exercises.to_vec())?;
-        // The hash excludes the compiler version, so that partitions graded on different machines
-        // can be merged.
-        let course = tasks
-            .iter()
-            .map(|task| (task.exercise.name.clone(), task.fingerprint.to_string()));
-        let course = fingerprint::hash(env!("CARGO_PKG_VERSION"), course);
-        let header = Header::new(course, class);
+        let tasks = self.tasks(self.exercises.to_vec())?;
+        let header = Header::new(course_hash(&tasks), class);
         journal.begin(&header)?;
+
         // Runs with different journals may share a cache, so each gets its own worker names.
         let journal_id =
             ContentHash::of([("", journal.path.as_os_str().as_encoded_bytes())]).to_small_int();
-        let shared = Mutex::new(&mut journal);
-        let lock_journal = || lock(&shared);
-        let (judged, failed) = (AtomicUsize::new(0), OnceLock::new());
-        let grade = |worker: usize, submission: &Submission| -> Result<()> {
-            let worker = format!("{journal_id}-{worker}");
-            let before = lock_journal()
-                .get(&submission.name)?
-                .filter(|_| !self.force);
-            let results = self.submission(submission, tasks, before.as_ref(), &worker, &judged);
-            let record = Record {
-                submission: submission.name.clone(),
-                students: submission.students.clone(),
-                late: submission.late,
-                results,
-            };
-            if before.as_ref() != Some(&record) {
-                lock_journal().add(&record)?;
-            }
-            Ok(())
+        let run = Run {
+            tasks: &tasks,
+            journal: Mutex::new(&mut journal),
+            judged: AtomicUsize::new(0),
         };
+
+        let first_error = OnceLock::new();
         run_parallel(
             &class.submissions,
             self.jobs,
             &|worker, submission| {
-                let graded = grade(worker, submission).map_err(|error| failed.set(error));
-                graded.is_ok().then_some(&submission.name)
+                let worker = format!("{journal_id}-{worker}");
+                if let Err(error) = self.update_record(&run, submission, &worker) {
+                    first_error.get_or_init(|| error);
+                    return None;
+                }
+                Some(&submission.name)
             },
             &mut |_, name| on(name),
         );
-        if let Some(error) = failed.into_inner() {
+        if let Some(error) = first_error.into_inner() {
             return Err(error);
         }
+
+        let judged = run.judged.into_inner();
         journal.finish(header, class)?;
-        Ok(judged.into_inner())
+        Ok(judged)
     }
 
     fn tasks<'e>(&self, exercises: Vec<&'e Exercise>) -> Result<Vec<Task<'e>>> {
@@ -116,78 +123,89 @@ impl Grader<'_> {
                 exercise,
                 fingerprint: fingerprint::hash(&format!("{fingerprint} {PROTECTION_VERSION}"), []),
                 control: OnceLock::new(),
-                equivalents: self.tasks(equivalents(exercise).collect())?,
+                equivalents: self.tasks(equivalents(exercise))?,
             })
         });
         tasks.collect()
     }
 
-    fn submission(
+    /// Grades a submission, and adds its record to the journal if that has changed.
+    fn update_record(&self, run: &Run<'_>, submission: &Submission, worker: &str) -> Result<()> {
+        let stored = lock(&run.journal).get(&submission.name)?;
+        let before = if self.force { None } else { stored };
+
+        let record = Record {
+            submission: submission.name.clone(),
+            students: submission.students.clone(),
+            late: submission.late,
+            results: self.grades(run, submission, before.as_ref(), worker),
+        };
+        if before.as_ref() != Some(&record) {
+            lock(&run.journal).add(&record)?;
+        }
+
+        Ok(())
+    }
+
+    /// Returns a grade for each task. An answer that is unchanged since `before` isn't judged again.
+    fn grades(
         &self,
+        run: &Run<'_>,
         submission: &Submission,
-        tasks: &[Task<'_>],
         before: Option<&Record>,
         worker: &str,
-        judged: &AtomicUsize,
     ) -> Vec<Grade> {
         let known = before.into_iter().flat_map(|record| &record.results);
         let known: HashMap<_, _> = known.map(|grade| (&grade.key, grade)).collect();
-        let judge = |task: &Task<'_>, sources: &Sources| {
+
+        let reuse_or_judge = |task: &Task<'_>, sources: &Sources| {
+            let name = &task.exercise.name;
             let key = Fingerprints::verdict(task.fingerprint, sources, &self.compiler);
             if let Some(&grade) = known.get(&key) {
+                log::debug!(
+                    "{}: reusing the journal's grade for {name}",
+                    submission.name
+                );
                 return grade.clone();
             }
-            judged.fetch_add(1, Ordering::Relaxed);
-            match self.answer(task, sources, worker) {
-                grade if grade.is_environment_error() => grade,
-                grade => Grade { key, ..grade },
+
+            log::debug!("{}: judging {name}", submission.name);
+            run.judged.fetch_add(1, Ordering::Relaxed);
+            let mut grade = self.grade_answer(task, sources, worker);
+            if !grade.is_environment_error() {
+                grade.key = key;
             }
+            grade
         };
-        let grade = |(task, finding): (&Task<'_>, Finding)| {
+
+        let mut grades = Vec::new();
+        for (task, finding) in run.tasks.iter().zip(self.finder.find(submission)) {
             let grade = match &finding.answer {
-                Ok(answer) => {
-                    let mut others = task.equivalents.iter();
-                    let other = others.find(|it| it.exercise.language() == answer.version);
-                    judge(other.unwrap_or(task), &answer.sources)
-                }
+                Ok(answer) => reuse_or_judge(task.version(answer.version), &answer.sources),
                 Err((verdict, reason)) => Grade::new(task.exercise, *verdict, reason),
             };
-            grade.annotated(&finding.notes, finding.flag)
-        };
-        let findings = self.finder.find(submission);
-        tasks.iter().zip(findings).map(grade).collect()
+            grades.push(grade.annotated(&finding.notes, finding.flag));
+        }
+
+        grades
     }
 
-    fn answer(&self, task: &Task<'_>, sources: &Sources, worker: &str) -> Grade {
-        let (course, exercise) = (self.course, task.exercise);
-        let judge = |sources: &Sources| {
-            untrusted::judge(
-                self.judge,
-                course,
-                exercise,
-                sources,
-                worker,
-                self.sandboxed,
-            )
-            .map_err(|error| Grade::new(exercise, GradeVerdict::ENVIRONMENT, &error.to_string()))
-        };
-        let judge_solution = || {
-            let solution = Sources::from_files(course.solution(exercise).ok()?);
-            let (grade, confirmed) = match judge(&solution) {
-                Ok((verdict, confirmed)) => (Grade::of(exercise, &verdict), Some(confirmed)),
-                Err(grade) => (grade, None),
-            };
-            let confirmed = confirmed.filter(|_| grade.is_pass());
-            Some(Control { grade, confirmed })
-        };
-        let control = || task.control.get_or_init(judge_solution).as_ref();
+    fn grade_answer(&self, task: &Task<'_>, sources: &Sources, worker: &str) -> Grade {
         // If the dependencies failed to build, don't retry for every student.
         if let Some(Some(control)) = task.control.get()
             && control.grade.is_environment_error()
         {
             return control.grade.clone();
         }
-        let grade = match judge(sources) {
+
+        let exercise = task.exercise;
+        let control = || {
+            task.control
+                .get_or_init(|| self.judge_solution(exercise, worker))
+                .as_ref()
+        };
+
+        let grade = match self.judge_sources(exercise, sources, worker) {
             Ok((mut verdict, confirmed)) => {
                 if !confirmed.is_complete {
                     let reference = control().and_then(|control| control.confirmed.as_ref());
@@ -195,26 +213,85 @@ impl Grader<'_> {
                 }
                 Grade::of(exercise, &verdict)
             }
-            Err(grade) => grade,
+            Err(reason) => Grade::new(exercise, GradeVerdict::ENVIRONMENT, &reason),
         };
-        if grade.is_pass() {
-            return grade;
+
+        if !grade.is_pass()
+            && let Some(control) = control()
+        {
+            return control.assess_failure(exercise, grade);
         }
-        match control().map(|control| &control.grade) {
-            None => grade,
-            Some(control) if control.is_pass() => Grade {
-                tests: control.tests,
-                ..grade
-            },
-            Some(control) if control.is_environment_error() => control.clone(),
-            Some(control) => {
-                let reason = format!(
-                    "the reference solution fails on this machine; run `backlings dev check`, \
-                     or try --no-fence\n{}",
-                    control.reason
-                );
-                Grade::new(exercise, GradeVerdict::ENVIRONMENT, &reason)
-            }
-        }
+        grade
     }
+
+    /// Judges the reference solution, if the course has one.
+    fn judge_solution(&self, exercise: &Exercise, worker: &str) -> Option<Control> {
+        let files = self.course.solution(exercise);
+        let solution = Sources::from_files(files.log_error("reading a reference solution")?);
+
+        Some(match self.judge_sources(exercise, &solution, worker) {
+            Ok((verdict, confirmed)) => {
+                let grade = Grade::of(exercise, &verdict);
+                Control {
+                    confirmed: grade.is_pass().then_some(confirmed),
+                    grade,
+                }
+            }
+            Err(reason) => Control {
+                grade: Grade::new(exercise, GradeVerdict::ENVIRONMENT, &reason),
+                confirmed: None,
+            },
+        })
+    }
+
+    /// Runs the judge. The error describes a problem with this machine.
+    fn judge_sources(
+        &self,
+        exercise: &Exercise,
+        sources: &Sources,
+        worker: &str,
+    ) -> Result<(Verdict, Confirmed), String> {
+        untrusted::judge(
+            self.judge,
+            self.course,
+            exercise,
+            sources,
+            worker,
+            self.sandboxed,
+        )
+        .map_err(|error| error.to_string())
+    }
+}
+
+impl Control {
+    /// Returns the final grade of an answer that didn't pass. The student is only blamed if the
+    /// reference solution passes.
+    fn assess_failure(&self, exercise: &Exercise, failure: Grade) -> Grade {
+        if self.grade.is_pass() {
+            return Grade {
+                tests: self.grade.tests,
+                ..failure
+            };
+        }
+        if self.grade.is_environment_error() {
+            return self.grade.clone();
+        }
+
+        let reason = format!(
+            "the reference solution fails on this machine; run `backlings dev check`, or try \
+             --no-fence\n{}",
+            self.grade.reason
+        );
+        Grade::new(exercise, GradeVerdict::ENVIRONMENT, &reason)
+    }
+}
+
+/// Hashes the assigned exercises. The compiler version is left out, so that partitions graded on
+/// different machines can be merged.
+fn course_hash(tasks: &[Task<'_>]) -> ContentHash {
+    let exercises = tasks
+        .iter()
+        .map(|task| (task.exercise.name.clone(), task.fingerprint.to_string()));
+
+    fingerprint::hash(env!("CARGO_PKG_VERSION"), exercises)
 }

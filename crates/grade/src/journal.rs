@@ -11,6 +11,7 @@ use std::io::{BufRead as _, BufReader, BufWriter, Seek as _, SeekFrom, Write};
 use std::path::{Path, PathBuf};
 
 use anyhow::{Context as _, Result, bail, ensure};
+use backlings_base::logging::LogError as _;
 use backlings_course::ContentHash;
 use serde::{Deserialize, Serialize};
 
@@ -62,27 +63,40 @@ pub(super) struct Index {
 
 impl Index {
     pub(super) fn read(file: &File) -> Result<Self> {
-        let (mut reader, mut line, mut index) = (BufReader::new(file), Vec::new(), Self::default());
+        let mut reader = BufReader::new(file);
         let start = reader.fill_buf()?;
         ensure!(
             start.is_empty() || start.starts_with(HEADER_PREFIX),
             "the file is not a grading journal"
         );
+
+        let mut index = Self::default();
+        let mut line = Vec::new();
         while reader.read_until(b'\n', &mut line)? > 0 && line.ends_with(b"\n") {
-            if let Some(rest) = line.strip_prefix(HEADER_PREFIX) {
-                let known = rest.starts_with(format!("{VERSION},").as_bytes());
-                ensure!(
-                    known,
-                    "the file was written by a newer release of backlings"
-                );
-                index.header = serde_json::from_slice(&line).ok();
-            } else if let Ok(record) = serde_json::from_slice::<Record>(&line) {
-                index.lines.insert(record.submission, index.end);
-            }
-            index.end += line.len() as u64;
+            index.add_line(&line)?;
             line.clear();
         }
+
         Ok(index)
+    }
+
+    /// Indexes the next line. A damaged one is skipped, so its submission is graded again.
+    fn add_line(&mut self, line: &[u8]) -> Result<()> {
+        if let Some(rest) = line.strip_prefix(HEADER_PREFIX) {
+            let is_known_version = rest.starts_with(format!("{VERSION},").as_bytes());
+            ensure!(
+                is_known_version,
+                "the file was written by a newer release of backlings"
+            );
+            self.header = serde_json::from_slice(line).log_error("parsing a journal's header");
+        } else if let Some(record) =
+            serde_json::from_slice::<Record>(line).log_error("parsing a journal's record")
+        {
+            self.lines.insert(record.submission, self.end);
+        }
+
+        self.end += line.len() as u64;
+        Ok(())
     }
 
     /// Returns whether the run finished and all of its records are still present.
@@ -116,15 +130,21 @@ impl Journal {
             path.is_file() || !path.exists(),
             "the path is not a regular file"
         );
+
         let file = File::options()
             .create(true)
             .truncate(false)
             .read(true)
             .write(true)
             .open(&path)?;
-        if let Err(TryLockError::WouldBlock) = file.try_lock() {
+
+        let locked = file.try_lock();
+        if let Err(TryLockError::WouldBlock) = locked {
             bail!("another `backlings grade` process is writing to the file");
         }
+        // Some file systems have no locks.
+        locked.log_error("locking the journal");
+
         let index = Index::read(&file)?;
         file.set_len(index.end)?;
         Ok(Self { path, file, index })
@@ -155,20 +175,26 @@ impl Journal {
 
     pub(super) fn finish(self, mut header: Header, class: &Class) -> Result<()> {
         header.finished = true;
-        let replace = || -> Result<()> {
-            let new = tempfile::NamedTempFile::new_in(self.path.parent().unwrap_or(&self.path))?;
-            let mut out = BufWriter::new(new.as_file());
-            out.write_all(&line(&header)?)?;
-            for submission in &class.submissions {
-                out.write_all(&line(&self.get(&submission.name)?)?)?;
-            }
-            let file = out.into_inner().map_err(|error| error.into_error())?;
-            file.set_permissions(self.file.metadata()?.permissions())?;
-            file.sync_all()?;
-            new.persist(&self.path)?;
-            Ok(())
-        };
-        replace().with_context(|| self.unwritable())
+        self.replace(&header, class)
+            .with_context(|| self.unwritable())
+    }
+
+    /// Atomically replaces the file with one that has only the latest record of each submission.
+    fn replace(&self, header: &Header, class: &Class) -> Result<()> {
+        let new = tempfile::NamedTempFile::new_in(self.path.parent().unwrap_or(&self.path))?;
+
+        let mut out = BufWriter::new(new.as_file());
+        out.write_all(&line(header)?)?;
+        for submission in &class.submissions {
+            let record = self.get(&submission.name)?;
+            out.write_all(&line(&record)?)?;
+        }
+
+        let file = out.into_inner().map_err(|error| error.into_error())?;
+        file.set_permissions(self.file.metadata()?.permissions())?;
+        file.sync_all()?;
+        new.persist(&self.path)?;
+        Ok(())
     }
 
     fn unwritable(&self) -> String {

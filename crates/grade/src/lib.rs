@@ -9,16 +9,20 @@ mod journal;
 mod merge;
 mod record;
 pub mod report;
+mod review_flag;
 mod source;
+mod submission;
 #[cfg(test)]
 mod tests;
 mod verdict;
 mod zip_path;
 
-pub use answer::{Finder, Finding, ReviewFlag};
-pub use class::{Class, Layout, Partition, Submission};
+pub use answer::{Finder, Finding};
+pub use class::{Class, Layout, Partition};
 pub use grader::Grader;
 pub use journal::Journal;
 pub use merge::Results;
 pub use record::{Grade, Record, Student};
+pub use review_flag::ReviewFlag;
+pub use submission::Submission;
 pub use verdict::GradeVerdict;

@@ -18,6 +18,14 @@ pub struct Results<'a> {
     pub layout: Option<Layout>,
 }
 
+/// A journal that is being merged.
+struct JournalInfo {
+    /// The path, for messages.
+    file: String,
+    header: Header,
+    is_complete: bool,
+}
+
 impl<'a> Results<'a> {
     /// Loads the results of a single partition.
     pub fn of_partition(path: &'a Path) -> Result<Self> {
@@ -31,22 +39,26 @@ impl<'a> Results<'a> {
     pub fn merge(paths: &'a [PathBuf]) -> Result<Self> {
         let mut paths: Vec<&PathBuf> = paths.iter().collect();
         paths.sort();
-        let (mut results, mut partitions, mut errors) = (Self::default(), Vec::new(), Vec::new());
+
+        let mut results = Self::default();
+        let mut journals = Vec::new();
+        let mut errors = Vec::new();
         for path in paths {
-            let shown = path.display().to_string();
             match results.add(path) {
-                Ok((header, true)) => partitions.push((header, shown)),
-                Ok((header, false)) => {
-                    errors.push(format!(
-                        "partition {} is unfinished ({shown}); grade it again",
-                        header.partition
-                    ));
-                    partitions.push((header, shown));
+                Ok(journal) => {
+                    if !journal.is_complete {
+                        errors.push(format!(
+                            "partition {} is unfinished ({}); grade it again",
+                            journal.header.partition, journal.file
+                        ));
+                    }
+                    journals.push(journal);
                 }
-                Err(error) => errors.push(format!("{shown}: {error}")),
+                Err(error) => errors.push(format!("{}: {error}", path.display())),
             }
         }
-        errors.extend(partition_errors(&partitions));
+
+        errors.extend(partition_errors(&journals));
         ensure!(
             errors.is_empty(),
             "cannot merge the journals:\n  {}",
@@ -55,19 +67,24 @@ impl<'a> Results<'a> {
         Ok(results)
     }
 
-    /// Adds a journal's records, and returns its header and whether it is complete.
-    fn add(&mut self, path: &'a Path) -> Result<(Header, bool)> {
+    /// Adds a journal's records.
+    fn add(&mut self, path: &'a Path) -> Result<JournalInfo> {
         let index = Index::read(&File::open(path)?)?;
-        let complete = index.is_complete();
-        self.layout = index.header.as_ref().and_then(|header| header.layout);
-        self.records
-            .extend(index.lines.into_iter().map(|(name, at)| (name, (path, at))));
-        Ok((
-            index
-                .header
-                .context("the journal is empty; grade its partition again")?,
-            complete,
-        ))
+        let is_complete = index.is_complete();
+        let header = index
+            .header
+            .context("the journal is empty; grade its partition again")?;
+
+        self.layout = header.layout;
+        for (name, at) in index.lines {
+            self.records.insert(name, (path, at));
+        }
+
+        Ok(JournalInfo {
+            file: path.display().to_string(),
+            header,
+            is_complete,
+        })
     }
 
     pub fn names(&self) -> impl ExactSizeIterator<Item = &String> {
@@ -84,19 +101,15 @@ impl<'a> Results<'a> {
 
 /// Reports partitions that are missing, duplicated, or from a different run than most of the
 /// others.
-fn partition_errors(partitions: &[(Header, String)]) -> Vec<String> {
-    let mut runs: BTreeMap<_, usize> = BTreeMap::new();
-    for (header, _) in partitions {
-        *runs
-            .entry((header.partition.of, &header.course, &header.class))
-            .or_default() += 1;
-    }
-    let Some(((of, course, class), _)) = runs.into_iter().max_by_key(|(_, count)| *count) else {
+fn partition_errors(journals: &[JournalInfo]) -> Vec<String> {
+    let Some(run) = most_common_run(journals) else {
         return Vec::new();
     };
+    let of = run.partitions;
+
     let mut errors = Vec::new();
     let mut files: HashMap<u16, Vec<&str>> = HashMap::new();
-    for (header, file) in partitions {
+    for JournalInfo { file, header, .. } in journals {
         let part = header.partition;
         if part.of != of {
             errors.push(format!(
@@ -106,24 +119,70 @@ fn partition_errors(partitions: &[(Header, String)]) -> Vec<String> {
             continue;
         }
         files.entry(part.number).or_default().push(file);
-        let other = match (header.course == *course, header.class == *class) {
-            (false, _) => "different exercises, or a different release of the course or backlings",
-            (_, false) => "a different list of submissions",
-            _ => continue,
-        };
-        errors.push(format!(
-            "partition {part} ({file}) was graded with {other}; grade the outdated partitions again"
-        ));
+
+        if let Some(other) = run.difference(header) {
+            errors.push(format!(
+                "partition {part} ({file}) was graded with {other}; grade the outdated partitions \
+                 again"
+            ));
+        }
     }
-    errors.extend((1..=of).filter_map(|number| match files.get(&number) {
-        None => Some(format!(
-            "partition {number}/{of} is missing; grade it with `--partition {number}/{of}`"
-        )),
-        Some(files) if files.len() > 1 => Some(format!(
-            "partition {number}/{of} appears more than once ({}); pass only one of these files",
-            files.join(", ")
-        )),
-        Some(_) => None,
-    }));
+
+    errors.extend(missing_or_duplicated(of, &files));
+    errors
+}
+
+/// What the journals of one grading run have in common.
+#[derive(PartialEq, Eq, PartialOrd, Ord)]
+struct Run<'a> {
+    partitions: u16,
+    course: &'a str,
+    class: &'a str,
+}
+
+impl Run<'_> {
+    /// Describes what a journal was graded with, if that differs from this run.
+    fn difference(&self, header: &Header) -> Option<&'static str> {
+        if header.course != self.course {
+            Some("different exercises, or a different release of the course or backlings")
+        } else if header.class != self.class {
+            Some("a different list of submissions")
+        } else {
+            None
+        }
+    }
+}
+
+fn most_common_run(journals: &[JournalInfo]) -> Option<Run<'_>> {
+    let mut counts: BTreeMap<Run<'_>, usize> = BTreeMap::new();
+    for JournalInfo { header, .. } in journals {
+        let run = Run {
+            partitions: header.partition.of,
+            course: &header.course,
+            class: &header.class,
+        };
+        *counts.entry(run).or_default() += 1;
+    }
+
+    let (run, _) = counts.into_iter().max_by_key(|(_, count)| *count)?;
+    Some(run)
+}
+
+/// Reports each of the `of` partitions that doesn't have exactly one file.
+fn missing_or_duplicated(of: u16, files: &HashMap<u16, Vec<&str>>) -> Vec<String> {
+    let mut errors = Vec::new();
+    for number in 1..=of {
+        match files.get(&number) {
+            None => errors.push(format!(
+                "partition {number}/{of} is missing; grade it with `--partition {number}/{of}`"
+            )),
+            Some(files) if files.len() > 1 => errors.push(format!(
+                "partition {number}/{of} appears more than once ({}); pass only one of these files",
+                files.join(", ")
+            )),
+            Some(_) => {}
+        }
+    }
+
     errors
 }

@@ -7,7 +7,7 @@ use backlings_judge::{Verdict, VerdictKind};
 use backlings_ui::verdict;
 use serde::{Deserialize, Serialize};
 
-use super::ReviewFlag;
+use super::review_flag::ReviewFlag;
 use super::verdict::GradeVerdict;
 
 const MAX_REASON_BYTES: usize = 2_000;
@@ -36,6 +36,10 @@ impl Record {
     /// Returns whether the teacher should check any of the results.
     pub fn is_flagged(&self) -> bool {
         self.results.iter().any(|grade| grade.flagged)
+    }
+
+    pub(crate) fn count(&self, which: fn(&Grade) -> bool) -> usize {
+        self.results.iter().filter(|grade| which(grade)).count()
     }
 }
 
@@ -77,8 +81,7 @@ impl Grade {
     pub(super) fn annotated(self, notes: &[String], flag: ReviewFlag) -> Self {
         Self {
             note: printable(&notes.join("; ")),
-            flagged: flag == ReviewFlag::Always
-                || flag == ReviewFlag::UnlessPassed && !self.is_pass(),
+            flagged: flag.applies(self.is_pass()),
             ..self
         }
     }
@@ -90,6 +93,11 @@ impl Grade {
             tests: verdict.expected.len(),
             ..Self::new(exercise, judged, &reason(verdict))
         }
+    }
+
+    /// Returns the first line of the reason.
+    pub(crate) fn summary(&self) -> &str {
+        self.reason.lines().next().unwrap_or_default()
     }
 
     pub fn is_pass(&self) -> bool {

@@ -10,8 +10,11 @@ use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
 use anyhow::{Context as _, Result, bail, ensure};
+use backlings_base::logging::LogError as _;
 use flate2::read::DeflateDecoder;
-use rawzip::{CompressionMethod, FileReader, ZipArchive, ZipArchiveEntryWayfinder};
+use rawzip::{
+    CompressionMethod, FileReader, ZipArchive, ZipArchiveEntryWayfinder, ZipFileHeaderRecord,
+};
 
 use super::zip_path;
 
@@ -31,6 +34,9 @@ pub(super) struct Source {
     pub(super) kind: Kind,
     location: Location,
 }
+
+/// Receives the name of a directory's entry, and the entry.
+type Visitor<'a> = dyn FnMut(&[u8], Source) -> Result<()> + 'a;
 
 #[derive(Clone)]
 enum Location {
@@ -56,13 +62,59 @@ struct ZipEntry {
     can_open: bool,
 }
 
+impl ZipIndex {
+    fn read(file: File, max_entries: usize) -> Result<Self> {
+        let mut buffer = vec![0; rawzip::RECOMMENDED_BUFFER_SIZE];
+        let archive = ZipArchive::from_file(file, &mut buffer).context("the archive is corrupt")?;
+
+        let mut records = archive.entries(&mut buffer);
+        let mut entries = Vec::<ZipEntry>::new();
+        let mut count = 0;
+        while let Some(record) = records.next_entry().context("the archive is corrupt")? {
+            count += 1;
+            ensure!(
+                count <= max_entries,
+                "the archive has more than {max_entries} files and directories"
+            );
+
+            let entry = ZipEntry::new(&record);
+            let repeats_directory = entry.path.ends_with(b"/")
+                && entries.last().is_some_and(|last| last.path == entry.path);
+            if !repeats_directory && !entry.path.is_empty() {
+                entries.push(entry);
+            }
+        }
+
+        entries.sort_by(|one, two| one.path.cmp(&two.path));
+        Ok(Self { archive, entries })
+    }
+}
+
+impl ZipEntry {
+    fn new(record: &ZipFileHeaderRecord<'_>) -> Self {
+        const FILE_TYPE_MASK: u32 = 0o170_000;
+        const LINK: u32 = 0o120_000;
+
+        let mut path = zip_path::of(record);
+        let is_too_long = path.len() > MAX_PATH_LEN;
+        path.truncate(path.floor_char_boundary(MAX_PATH_LEN));
+        let is_link = record.mode().value() & FILE_TYPE_MASK == LINK;
+
+        Self {
+            path: path.into_bytes().into(),
+            position: record.wayfinder(),
+            method: record.compression_method(),
+            can_open: !is_too_long && !is_link,
+        }
+    }
+}
+
 impl Source {
     /// Returns the file or directory at `path`, following links.
     pub(super) fn at(path: &Path) -> Self {
-        Self::on_disk(
-            path.into(),
-            fs::metadata(path).map(|it| it.file_type()).ok(),
-        )
+        let metadata = fs::metadata(path).log_error(format_args!("reading {}", path.display()));
+
+        Self::on_disk(path.into(), metadata.map(|it| it.file_type()))
     }
 
     fn on_disk(path: PathBuf, file_type: Option<fs::FileType>) -> Self {
@@ -79,37 +131,11 @@ impl Source {
 
     /// Returns the root directory of a zip archive.
     pub(super) fn zip(file: File, max_entries: usize) -> Result<Self> {
-        const TYPE: u32 = 0o170_000;
-        const LINK: u32 = 0o120_000;
-        let mut buffer = vec![0; rawzip::RECOMMENDED_BUFFER_SIZE];
-        let archive = ZipArchive::from_file(file, &mut buffer).context("the archive is corrupt")?;
-        let (mut records, mut entries, mut count) =
-            (archive.entries(&mut buffer), Vec::<ZipEntry>::new(), 0);
-        while let Some(record) = records.next_entry().context("the archive is corrupt")? {
-            count += 1;
-            ensure!(
-                count <= max_entries,
-                "the archive has more than {max_entries} files and directories"
-            );
-            let mut path = zip_path::of(&record);
-            let fits = path.len() <= MAX_PATH_LEN;
-            path.truncate(path.floor_char_boundary(MAX_PATH_LEN));
-            let path = path.into_bytes();
-            let repeated =
-                path.ends_with(b"/") && entries.last().is_some_and(|last| *last.path == *path);
-            if !repeated && !path.is_empty() {
-                entries.push(ZipEntry {
-                    path: path.into(),
-                    position: record.wayfinder(),
-                    method: record.compression_method(),
-                    can_open: fits && record.mode().value() & TYPE != LINK,
-                });
-            }
-        }
-        entries.sort_by(|one, two| one.path.cmp(&two.path));
+        let index = ZipIndex::read(file, max_entries)?;
+
         let location = Location::Zip {
-            entries: 0..entries.len(),
-            index: Arc::new(ZipIndex { archive, entries }),
+            entries: 0..index.entries.len(),
+            index: Arc::new(index),
             prefix: 0,
         };
         Ok(Self {
@@ -127,53 +153,15 @@ impl Source {
     }
 
     /// Calls `visit` with the name of each entry in a directory, without following links.
-    pub(super) fn each_child(
-        &self,
-        visit: &mut dyn FnMut(&[u8], Self) -> Result<()>,
-    ) -> Result<()> {
-        let (index, entries, prefix) = match &self.location {
+    pub(super) fn each_child(&self, visit: &mut Visitor<'_>) -> Result<()> {
+        match &self.location {
+            Location::Disk(dir) => each_child_on_disk(dir, visit),
             Location::Zip {
                 index,
                 entries,
                 prefix,
-            } => (index, entries, *prefix),
-            Location::Disk(dir) => {
-                let name = dir.file_name().unwrap_or_default().display();
-                for entry in fs::read_dir(dir).with_context(|| format!("cannot list {name}"))? {
-                    let entry = entry?;
-                    let child = Self::on_disk(entry.path(), Some(entry.file_type()?));
-                    visit(entry.file_name().as_encoded_bytes(), child)?;
-                }
-                return Ok(());
-            }
-        };
-        let mut start = entries.start;
-        while let [first, rest @ ..] = &index.entries[start..entries.end] {
-            let path = &first.path[prefix..];
-            let (name, kind, size) = match path.iter().position(|&byte| byte == b'/') {
-                Some(end) => {
-                    let inside = |it: &ZipEntry| it.path[prefix..].starts_with(&path[..=end]);
-                    (
-                        &path[..end],
-                        Kind::Directory,
-                        1 + rest.partition_point(inside),
-                    )
-                }
-                None if !first.can_open => (path, Kind::Other, 1),
-                None => (path, Kind::File, 1),
-            };
-            // The directory's own entry has no name.
-            if !name.is_empty() {
-                let location = Location::Zip {
-                    index: Arc::clone(index),
-                    entries: start..start + size,
-                    prefix: prefix + name.len() + 1,
-                };
-                visit(name, Self { kind, location })?;
-            }
-            start += size;
+            } => each_child_in_zip(index, entries, *prefix, visit),
         }
-        Ok(())
     }
 
     /// Returns the compressed size of a file in an archive, or 0 for a file on disk.
@@ -193,6 +181,7 @@ impl Source {
             Location::Disk(path) => return Ok(Box::new(File::open(path)?)),
             Location::Zip { index, entries, .. } => (&index.archive, &index.entries[entries.start]),
         };
+
         let local = archive
             .get_entry(entry.position)
             .context("the archive is corrupt")?;
@@ -203,4 +192,54 @@ impl Source {
         };
         Ok(Box::new(local.verifying_reader(content)))
     }
+}
+
+fn each_child_on_disk(dir: &Path, visit: &mut Visitor<'_>) -> Result<()> {
+    let name = dir.file_name().unwrap_or_default().display();
+    for entry in fs::read_dir(dir).with_context(|| format!("cannot list {name}"))? {
+        let entry = entry?;
+        let child = Source::on_disk(entry.path(), Some(entry.file_type()?));
+        visit(entry.file_name().as_encoded_bytes(), child)?;
+    }
+
+    Ok(())
+}
+
+fn each_child_in_zip(
+    index: &Arc<ZipIndex>,
+    entries: &Range<usize>,
+    prefix: usize,
+    visit: &mut Visitor<'_>,
+) -> Result<()> {
+    let mut start = entries.start;
+    while let [first, rest @ ..] = &index.entries[start..entries.end] {
+        let path = &first.path[prefix..];
+        let slash = path.iter().position(|&byte| byte == b'/');
+        let name = &path[..slash.unwrap_or(path.len())];
+
+        // A subdirectory includes all the following entries that are inside it.
+        let mut end = start + 1;
+        if let Some(slash) = slash {
+            end += rest.partition_point(|entry| entry.path[prefix..].starts_with(&path[..=slash]));
+        }
+
+        // The directory's own entry has no name.
+        if !name.is_empty() {
+            let kind = match slash {
+                Some(_) => Kind::Directory,
+                None if first.can_open => Kind::File,
+                None => Kind::Other,
+            };
+            let location = Location::Zip {
+                index: Arc::clone(index),
+                entries: start..end,
+                prefix: prefix + name.len() + 1,
+            };
+            visit(name, Source { kind, location })?;
+        }
+
+        start = end;
+    }
+
+    Ok(())
 }

@@ -1,11 +1,15 @@
 //! Chooses among the files of a submission that could be the answer to an exercise.
 
+use std::collections::HashSet;
+
+use super::catalog::Catalog;
+use super::finding::{Answer, Finding};
 use super::names::{canonical, directories, extension, is_portable, split};
 use super::snapshot::{self, Reviews};
 use super::target::{Target, text, under};
 use super::text::declares_module;
-use super::{Answer, Finder, Finding, ReviewFlag};
 use crate::extract::{Contents, Found, INSIDE};
+use crate::review_flag::ReviewFlag;
 use crate::verdict::GradeVerdict;
 
 /// With more candidates than this, the choice is left to the teacher.
@@ -13,7 +17,7 @@ const MAX_CANDIDATES: usize = 32;
 
 /// The files of one attempt, sorted by the exercise they could belong to.
 pub(super) struct Attempt<'f> {
-    finder: &'f Finder<'f>,
+    catalog: &'f Catalog<'f>,
     contents: &'f Contents,
     /// The files that each assigned exercise can claim by their paths.
     claimed: Vec<Vec<&'f Found>>,
@@ -36,16 +40,28 @@ struct Candidate<'f> {
     evidence: Evidence,
 }
 
+/// The candidate that is graded, and the ones that lost to it.
+struct Choice<'c> {
+    best: Candidate<'c>,
+    /// The other edited candidates. They differ from the best one and from each other.
+    others: Vec<Candidate<'c>>,
+    /// The best candidate that is still the starting code.
+    stub: Option<Candidate<'c>>,
+    /// Whether there were too many candidates to look at them all.
+    too_many: bool,
+}
+
 impl<'f> Attempt<'f> {
-    pub(super) fn new(finder: &'f Finder<'f>, contents: &'f Contents) -> Self {
-        let mut claimed = vec![Vec::new(); finder.targets.len()];
+    pub(super) fn new(catalog: &'f Catalog<'f>, contents: &'f Contents) -> Self {
+        let mut claimed = vec![Vec::new(); catalog.targets.len()];
         let mut unclaimed = Vec::new();
+
         for found in &contents.found {
             let path = found.path.to_lowercase();
-            let owners = finder.owners(&path);
-            if owners.is_empty() && finder.is_unclaimed_source(&path) {
+            let owners = catalog.owners(&path);
+            if owners.is_empty() && catalog.is_unclaimed_source(&path) {
                 let code = text(found);
-                if !finder.provided.contains(code.as_bytes()) {
+                if !catalog.provided.contains(code.as_bytes()) {
                     unclaimed.push((found, code));
                 }
             }
@@ -53,8 +69,9 @@ impl<'f> Attempt<'f> {
                 claimed[owner].push(found);
             }
         }
+
         Self {
-            finder,
+            catalog,
             contents,
             claimed,
             unclaimed,
@@ -64,9 +81,10 @@ impl<'f> Attempt<'f> {
 
     /// Finds the answer to the assigned exercise at `index`.
     pub(super) fn find(&self, index: usize) -> Finding {
-        let target = &self.finder.targets[index];
+        let target = &self.catalog.targets[index];
         let named = self.by_name(index);
         let similar = self.by_contents(index);
+
         let mut finding = self
             .set_aside(target, &named)
             .or_else(|| self.choose(target, &named))
@@ -78,15 +96,8 @@ impl<'f> Attempt<'f> {
             })
             .or_else(|| self.choose(target, &similar))
             .unwrap_or_else(|| self.unattempted(index, &named));
-        if let Ok(answer) = &finding.answer
-            && let Some(others) = passed_over(target, answer, &similar)
-        {
-            finding.note(ReviewFlag::UnlessPassed, format!("did not use {others}"));
-        }
-        if let Ok(answer) = &finding.answer
-            && let Some(files) = self.left_out(target, answer)
-        {
-            let note = format!("skipped {files} (a colon isn't allowed in an exercise's files)");
+
+        for note in self.unused_files(target, &finding, &similar) {
             finding.note(ReviewFlag::UnlessPassed, note);
         }
         if let Some(warnings) = self.contents.describe_warnings() {
@@ -95,7 +106,32 @@ impl<'f> Attempt<'f> {
         if let Some(hidden) = self.contents.describe_hidden() {
             finding.note(ReviewFlag::Never, hidden);
         }
+
         finding
+    }
+
+    /// Returns notes about the files that might have been meant as part of the answer.
+    fn unused_files(
+        &self,
+        target: &Target<'_>,
+        finding: &Finding,
+        similar: &[Candidate<'_>],
+    ) -> Vec<String> {
+        let Ok(answer) = &finding.answer else {
+            return Vec::new();
+        };
+
+        let mut notes = Vec::new();
+        if let Some(others) = passed_over(target, answer, similar) {
+            notes.push(format!("did not use {others}"));
+        }
+        if let Some(files) = self.left_out(target, answer) {
+            notes.push(format!(
+                "skipped {files} (a colon isn't allowed in an exercise's files)"
+            ));
+        }
+
+        notes
     }
 
     /// Finds an answer to an equivalent version, which only its directory can identify.
@@ -105,7 +141,8 @@ impl<'f> Attempt<'f> {
                 && version.is_in_subdirectory(&file.path)
         });
         let evidence = Evidence::ExactName;
-        let named = Vec::from_iter(files.map(|file| Candidate { file, evidence }));
+        let named: Vec<_> = files.map(|file| Candidate { file, evidence }).collect();
+
         self.set_aside(version, &named)
             .or_else(|| self.choose(version, &named))
     }
@@ -122,51 +159,60 @@ impl<'f> Attempt<'f> {
     }
 
     fn by_name(&self, index: usize) -> Vec<Candidate<'f>> {
-        let target = &self.finder.targets[index];
+        let target = &self.catalog.targets[index];
         let mains = target.main_names();
-        let candidates = self.claimed[index].iter().filter_map(|&file| {
-            let name = split(&file.path).1;
+
+        let mut candidates = Vec::new();
+        for &file in &self.claimed[index] {
+            let (_, name) = split(&file.path);
             let evidence = if mains.iter().any(|main| main.eq_ignore_ascii_case(name)) {
                 Evidence::ExactName
             } else if mains.iter().any(|main| canonical(main) == canonical(name)) {
                 Evidence::SimilarName
             } else {
-                return None;
+                continue;
             };
-            (target.encloses(&file.path) || !self.belongs_elsewhere(target, file))
-                .then_some(Candidate { file, evidence })
-        });
-        candidates.collect()
+
+            if target.encloses(&file.path) || !self.belongs_elsewhere(target, file) {
+                candidates.push(Candidate { file, evidence });
+            }
+        }
+
+        candidates
     }
 
     /// Returns whether a file with the right name is really part of another exercise's answer.
     fn belongs_elsewhere(&self, target: &Target<'_>, file: &Found) -> bool {
+        let matches = |target: &Target<'_>| target.signature.matches(&text(file));
+
+        self.is_module_of_an_exercise(file)
+            || (self.rivals(target).any(matches) && !matches(target))
+    }
+
+    /// Returns whether a file is in an exercise's directory, whose main file declares it as a module.
+    fn is_module_of_an_exercise(&self, file: &Found) -> bool {
         let (dir, name) = split(&file.path);
         let parent = directories(&file.path).next().unwrap_or_default();
-        let module = name.trim_end_matches(".rs");
-        let is_module = self.finder.exercises.contains_key(parent)
-            && under(&self.contents.found, &format!("{dir}{parent}.rs"))
-                .first()
-                .is_some_and(|main| declares_module(&text(main), module));
-        is_module
-            || self
-                .rivals(target)
-                .any(|rival| rival.signature.matches(&text(file)))
-                && !target.signature.matches(&text(file))
+        if !self.catalog.exercises.contains_key(parent) {
+            return false;
+        }
+
+        let main = under(&self.contents.found, &format!("{dir}{parent}.rs")).first();
+        main.is_some_and(|main| declares_module(&text(main), name.trim_end_matches(".rs")))
     }
 
     /// Returns the other assigned exercises whose main file has the same name.
     fn rivals(&self, target: &Target<'_>) -> impl Iterator<Item = &Target<'f>> {
-        let indexes = self.finder.by_main.get(&canonical(target.main()));
+        let indexes = self.catalog.by_main.get(&canonical(target.main()));
         let all = indexes
             .into_iter()
             .flatten()
-            .map(|&index| &self.finder.targets[index]);
+            .map(|&index| &self.catalog.targets[index]);
         all.filter(|other| other.exercise.name != target.exercise.name)
     }
 
     fn by_contents(&self, index: usize) -> Vec<Candidate<'f>> {
-        let target = &self.finder.targets[index];
+        let target = &self.catalog.targets[index];
         let has_type = |file: &Found| {
             has_extension(file, extension(target.main())) || has_extension(file, "txt")
         };
@@ -176,6 +222,7 @@ impl<'f> Attempt<'f> {
             let mut provided = target.exercise.files.iter().chain(&target.exercise.given);
             provided.any(|it| canonical(it) == name)
         };
+
         let own = self.claimed[index].iter().copied().filter(|file| {
             target.encloses(&file.path) && !is_provided(file) && matches(file, &text(file))
         });
@@ -183,6 +230,7 @@ impl<'f> Attempt<'f> {
             .unclaimed
             .iter()
             .filter(|(file, text)| matches(file, text));
+
         let files = own.chain(others.map(|(file, _)| *file));
         files
             .map(|file| Candidate {
@@ -198,6 +246,7 @@ impl<'f> Attempt<'f> {
         if !self.reviews.contains(target, path) {
             return None;
         }
+
         let answer = snapshot::last_pass(target, path, &self.contents.found)?;
         let note = format!(
             "a review is in progress, so the saved answer {} was used",
@@ -210,132 +259,167 @@ impl<'f> Attempt<'f> {
 
     /// Chooses the best candidate that isn't the starting code.
     fn choose(&self, target: &Target<'_>, candidates: &[Candidate<'_>]) -> Option<Finding> {
-        let mut candidates = candidates.to_vec();
-        candidates.sort_by_key(|it| it.rank(target));
-        let too_many = candidates.len() > MAX_CANDIDATES;
-        candidates.truncate(MAX_CANDIDATES);
-        let mut edited: Vec<(Candidate<'_>, String)> = Vec::new();
-        let (mut best, mut stub) = (None, None);
-        for candidate in candidates {
-            let sources = target.sources(candidate.file, &self.contents.found);
-            let text = text(candidate.file);
-            if sources.as_ref().is_ok_and(|it| target.is_stub(it)) {
-                stub.get_or_insert(candidate);
-            } else if edited.iter().all(|(_, other)| *other != text) {
-                best.get_or_insert(sources);
-                edited.push((candidate, text));
-            }
-        }
-        let (sources, (first, _)) = (best?, edited.first()?);
-        let (tied, weaker): (Vec<_>, Vec<_>) = edited
-            .iter()
-            .map(|(it, _)| *it)
-            .partition(|it| it.rank(target) == first.rank(target));
+        let choice = Choice::among(candidates, target, &self.contents.found)?;
+        let best = choice.best;
+
+        let mut tied = vec![best];
+        tied.extend(
+            choice
+                .others
+                .iter()
+                .filter(|other| other.rank(target) == best.rank(target)),
+        );
         if tied.len() > 1 {
-            let reason = format!(
-                "{} differ; keep only the one to grade",
-                paths(tied.iter().map(|it| it.file))
-            );
+            let files = paths(tied.iter().map(|it| it.file));
+            let reason = format!("{files} differ; keep only the one to grade");
             return Some(Finding::unreadable(reason));
         }
-        let path = first.file.path.clone();
-        let mut finding = match sources {
-            Ok(sources) => Finding::new(Ok(Answer {
-                path: path.clone(),
-                version: target.exercise.language(),
-                sources,
-            })),
+
+        let sources = match target.sources(best.file, &self.contents.found) {
+            Ok(sources) => sources,
             Err(reason) => return Some(Finding::unreadable(reason)),
         };
-        let rival = self.rivals(target).next();
-        let (flag, remark) = if !weaker.is_empty() {
-            let others = paths(weaker.iter().map(|it| it.file));
-            (ReviewFlag::Always, format!(", which differs from {others}"))
-        } else if too_many {
-            let remark = format!(", one of more than {MAX_CANDIDATES} copies");
-            (ReviewFlag::Always, remark)
-        } else if first.evidence == Evidence::Contents {
-            let remark = " because its contents match the exercise";
-            (ReviewFlag::UnlessPassed, remark.into())
-        } else if let Some(rival) = rival.filter(|_| !target.encloses(&path)) {
-            let remark = format!(", which could also be meant for {}", rival.exercise.name);
-            (ReviewFlag::UnlessPassed, remark)
-        } else if let Some(stub) = stub.filter(|it| it.rank(target) <= first.rank(target)) {
-            let remark = format!(" instead of the starting code in {}", stub.file.path);
-            (ReviewFlag::UnlessPassed, remark)
-        } else if first.evidence == Evidence::SimilarName {
-            (ReviewFlag::Never, String::new())
-        } else {
-            return Some(finding);
-        };
-        finding.note(flag, format!("used {path}{remark}"));
+        let mut finding = Finding::new(Ok(Answer {
+            path: best.file.path.clone(),
+            version: target.exercise.language(),
+            sources,
+        }));
+
+        if let Some((flag, remark)) = self.remark(target, &choice) {
+            finding.note(flag, format!("used {}{remark}", best.file.path));
+        }
         Some(finding)
+    }
+
+    /// Says why a choice isn't obvious, in words that follow the chosen file's path.
+    fn remark(&self, target: &Target<'_>, choice: &Choice<'_>) -> Option<(ReviewFlag, String)> {
+        let best = choice.best;
+
+        if !choice.others.is_empty() {
+            let others = paths(choice.others.iter().map(|it| it.file));
+            return Some((ReviewFlag::Always, format!(", which differs from {others}")));
+        }
+        if choice.too_many {
+            let remark = format!(", one of more than {MAX_CANDIDATES} copies");
+            return Some((ReviewFlag::Always, remark));
+        }
+
+        if best.evidence == Evidence::Contents {
+            let remark = " because its contents match the exercise";
+            return Some((ReviewFlag::UnlessPassed, remark.into()));
+        }
+        if !target.encloses(&best.file.path)
+            && let Some(rival) = self.rivals(target).next()
+        {
+            let remark = format!(", which could also be meant for {}", rival.exercise.name);
+            return Some((ReviewFlag::UnlessPassed, remark));
+        }
+        if let Some(stub) = choice.stub
+            && stub.rank(target) <= best.rank(target)
+        {
+            let remark = format!(" instead of the starting code in {}", stub.file.path);
+            return Some((ReviewFlag::UnlessPassed, remark));
+        }
+
+        if best.evidence == Evidence::SimilarName {
+            return Some((ReviewFlag::Never, String::new()));
+        }
+        None
     }
 
     /// Explains why there is nothing to grade, and points out files that could be the answer.
     fn unattempted(&self, index: usize, stubs: &[Candidate<'_>]) -> Finding {
-        let target = &self.finder.targets[index];
-        let own = self.claimed[index]
-            .iter()
-            .copied()
-            .filter(|file| target.encloses(&file.path));
-        let mut finding = match (stubs.first(), own.clone().next()) {
-            (Some(_), _) => Finding::new(Err((
-                GradeVerdict::NotStarted,
-                "the starting code is unchanged".into(),
-            ))),
-            (None, Some(_)) => {
-                return Finding::unreadable(format!(
-                    "found {}, but not {}",
-                    paths(own),
-                    target.main()
-                ));
-            }
-            (None, None) => {
-                let reason = format!(
-                    "{} not found; {}",
-                    target.exercise.main_path(),
-                    self.contents.describe()
-                );
-                Finding::new(Err((GradeVerdict::Missing, reason)))
-            }
+        let target = &self.catalog.targets[index];
+        let mut own = self.claimed[index].clone();
+        own.retain(|file| target.encloses(&file.path));
+
+        let mut finding = if !stubs.is_empty() {
+            let reason = "the starting code is unchanged";
+            Finding::new(Err((GradeVerdict::NotStarted, reason.into())))
+        } else if own.is_empty() {
+            let path = target.exercise.main_path();
+            let reason = format!("{path} not found; {}", self.contents.describe());
+            Finding::new(Err((GradeVerdict::Missing, reason)))
+        } else {
+            let found = paths(own.into_iter());
+            return Finding::unreadable(format!("found {found}, but not {}", target.main()));
         };
-        let is_provided = |file: &Found| {
-            let mut provided = target.exercise.files.iter().chain(&target.exercise.given);
-            provided.any(|name| file.path.ends_with(name))
-                || !target.exercise.runner().uses_cargo()
-                    && file.path.ends_with(&target.exercise.tests_file())
-                || stubs
-                    .iter()
-                    .take(MAX_CANDIDATES)
-                    .any(|it| it.file.path == file.path)
-        };
-        let unknown: Vec<&Found> = own
-            .filter(|file| !is_provided(file))
-            .chain(self.unclaimed.iter().map(|(file, _)| *file))
-            .filter(|file| has_extension(file, extension(target.main())))
-            .collect();
+
+        let unknown = self.unrecognized(target, own, stubs);
         if !unknown.is_empty() {
-            finding.note(
-                ReviewFlag::Always,
-                format!("did not recognize {}", paths(unknown.into_iter())),
-            );
+            let note = format!("did not recognize {}", paths(unknown.into_iter()));
+            finding.note(ReviewFlag::Always, note);
         } else if !self.contents.is_empty() && self.claimed.iter().all(Vec::is_empty) {
             finding.flag = ReviewFlag::Always;
         }
-        let saved = stubs
-            .first()
-            .and_then(|it| snapshot::last_pass(target, &it.file.path, &self.contents.found));
-        if let Some(saved) = saved {
-            finding.note(
-                ReviewFlag::Always,
-                format!(
-                    "the exercise was reset; an earlier answer is in {}",
-                    saved.path
-                ),
+
+        if let Some(stub) = stubs.first()
+            && let Some(saved) = snapshot::last_pass(target, &stub.file.path, &self.contents.found)
+        {
+            let note = format!(
+                "the exercise was reset; an earlier answer is in {}",
+                saved.path
             );
+            finding.note(ReviewFlag::Always, note);
         }
+
         finding
+    }
+
+    /// Returns the student's files that have the main file's type, among those in the exercise's
+    /// directory (`own`) and those that no exercise claims.
+    fn unrecognized(
+        &self,
+        target: &Target<'_>,
+        own: Vec<&'f Found>,
+        stubs: &[Candidate<'_>],
+    ) -> Vec<&'f Found> {
+        let exercise = target.exercise;
+        let is_provided = |path: &str| {
+            let mut names = exercise.files.iter().chain(&exercise.given);
+            let mut stubs = stubs.iter().take(MAX_CANDIDATES);
+            let is_tests =
+                !exercise.runner().uses_cargo() && path.ends_with(&exercise.tests_file());
+
+            is_tests
+                || names.any(|name| path.ends_with(name))
+                || stubs.any(|stub| stub.file.path == path)
+        };
+
+        own.into_iter()
+            .filter(|file| !is_provided(&file.path))
+            .chain(self.unclaimed.iter().map(|(file, _)| *file))
+            .filter(|file| has_extension(file, extension(target.main())))
+            .collect()
+    }
+}
+
+impl<'c> Choice<'c> {
+    /// Ranks the candidates among `all` files. Returns `None` if none of them has been edited.
+    fn among(candidates: &[Candidate<'c>], target: &Target<'_>, all: &[Found]) -> Option<Self> {
+        let mut ranked = candidates.to_vec();
+        ranked.sort_by_key(|it| it.rank(target));
+        ranked.truncate(MAX_CANDIDATES);
+
+        let mut stub = None;
+        let mut edited = Vec::new();
+        let mut seen_texts = HashSet::new();
+        for candidate in ranked {
+            let sources = target.sources(candidate.file, all);
+            if sources.is_ok_and(|sources| target.is_stub(&sources)) {
+                stub.get_or_insert(candidate);
+            } else if seen_texts.insert(text(candidate.file)) {
+                edited.push(candidate);
+            }
+        }
+
+        let (&best, others) = edited.split_first()?;
+        Some(Self {
+            best,
+            others: others.to_vec(),
+            stub,
+            too_many: candidates.len() > MAX_CANDIDATES,
+        })
     }
 }
 
@@ -357,6 +441,7 @@ fn passed_over(target: &Target<'_>, answer: &Answer, similar: &[Candidate<'_>]) 
         .iter()
         .find(|it| it.name == target.main())?;
     let code = main.text();
+
     let others = similar.iter().map(|it| it.file).filter(|file| {
         let text = text(file);
         text != code
@@ -381,6 +466,7 @@ fn paths<'f>(mut files: impl Iterator<Item = &'f Found>) -> String {
         0 => {}
         more => paths.push(format!("{more} more")),
     }
+
     let last = paths.pop().unwrap_or_default();
     if paths.is_empty() {
         last

@@ -51,6 +51,7 @@ pub(super) fn canonical(name: &str) -> String {
         parts.pop_if(|last| *last == "txt");
     }
     parts.dedup();
+
     let parts = parts.into_iter().map(|part| match part {
         "yaml" => "yml".into(),
         _ => part.replace([' ', '-', '_'], ""),

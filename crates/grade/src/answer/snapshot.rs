@@ -1,11 +1,12 @@
 //! Finds the answer that `review` or `reset` set aside in a submitted workspace.
 
-use std::collections::HashMap;
+use std::collections::{BTreeMap, HashMap};
 
+use backlings_base::logging::LogError as _;
 use backlings_progress::toml_sides;
 use backlings_workspace::STATE;
 
-use super::Answer;
+use super::finding::Answer;
 use super::names::{names, split};
 use super::target::{Target, text, under};
 use super::text::normalize;
@@ -40,7 +41,11 @@ impl<'f> Reviews<'f> {
 
 /// Reads the `review` table of a progress file, which Git may have merged.
 fn reviews_in(progress: &str) -> Option<toml::Table> {
-    let merged = || toml_sides(progress)?[0].parse().ok();
+    let merged = || {
+        toml_sides(progress)?[0]
+            .parse()
+            .log_error("parsing submitted progress")
+    };
     let mut table: toml::Table = progress.parse().ok().or_else(merged)?;
     table.remove("review")?.try_into().ok()
 }
@@ -48,48 +53,81 @@ fn reviews_in(progress: &str) -> Option<toml::Table> {
 /// Returns the last passing snapshot of the exercise file at `path`, or else the one that a
 /// review replaced.
 pub(super) fn last_pass(target: &Target<'_>, path: &str, all: &[Found]) -> Option<Answer> {
-    let root = workspace(path)?;
-    let short_dir = split(path).0[root.len()..].strip_prefix("exercises/")?;
-    let own = target.exercise.subdirectory();
-    let short_dir = match own.and_then(|it| short_dir.strip_suffix(&format!("/{it}/"))) {
-        Some(shared) => target.exercise.version_key_for(shared) + "/",
-        None => short_dir.into(),
-    };
-    let snapshots = under(all, &format!("{root}{STATE}/{SNAPSHOTS}/{short_dir}"));
-    let dirs = snapshots.iter().filter_map(|found| {
-        let dir = found.path.strip_suffix(METADATA)?;
-        let metadata: toml::Table = text(found).parse().ok()?;
-        let why = metadata.get("why")?.as_str()?;
-        // A name is a timestamp, followed by a counter if the timestamp isn't unique.
-        let (time, counter) = dir.trim_end_matches('/').rsplit_once('Z')?;
-        let order = (why == "passed", time, counter.len(), counter);
-        ["passed", "review"].contains(&why).then_some((order, dir))
-    });
-    let (_, dir) = dirs.max()?;
+    let snapshots = under(all, &snapshots_dir(target, path)?);
+    let dir = best_snapshot(snapshots)?;
+
     // A snapshot leaves out the files that weren't edited.
-    let stub = target
-        .stub
-        .iter()
-        .map(|file| (file.name.clone(), file.bytes.clone()));
-    let saved = under(snapshots, dir).iter().filter_map(|found| {
-        let (name, bytes) = (&found.path[dir.len()..], found.bytes.as_ref()?);
-        let given = [METADATA, &target.exercise.tests_file()].contains(&name)
-            || target.exercise.given.iter().any(|it| it == name);
-        let is_text = name.ends_with(".rs") || target.exercise.files.iter().any(|it| it == name);
-        (!given).then(|| {
-            (
-                name.into(),
-                if is_text {
-                    normalize(bytes)
-                } else {
-                    bytes.clone()
-                },
-            )
-        })
-    });
+    let mut files = BTreeMap::new();
+    for file in &target.stub {
+        files.insert(file.name.clone(), file.bytes.clone());
+    }
+    for found in under(snapshots, dir) {
+        let name = &found.path[dir.len()..];
+        if let Some(bytes) = student_file(target, name, found) {
+            files.insert(name.into(), bytes);
+        }
+    }
+
     Some(Answer {
         path: format!("{dir}{}", target.main()),
         version: target.exercise.language(),
-        sources: target.check(stub.chain(saved).collect()).ok()?,
+        sources: target
+            .check(files)
+            .log_error("reading a submitted snapshot")?,
+    })
+}
+
+/// Returns the directory with the snapshots of the exercise file at `path`.
+fn snapshots_dir(target: &Target<'_>, path: &str) -> Option<String> {
+    let root = workspace(path)?;
+    let (dir, _) = split(path);
+    let mut exercise_dir = dir[root.len()..].strip_prefix("exercises/")?.to_string();
+
+    if let Some(subdirectory) = target.exercise.subdirectory()
+        && let Some(shared) = exercise_dir.strip_suffix(&format!("/{subdirectory}/"))
+    {
+        exercise_dir = target.exercise.version_key_for(shared) + "/";
+    }
+
+    Some(format!("{root}{STATE}/{SNAPSHOTS}/{exercise_dir}"))
+}
+
+/// Returns the directory of the latest pass, or else of the latest review.
+fn best_snapshot(snapshots: &[Found]) -> Option<&str> {
+    let ranked = snapshots.iter().filter_map(|found| {
+        let dir = found.path.strip_suffix(METADATA)?;
+        let metadata: toml::Table = text(found)
+            .parse()
+            .log_error("parsing a submitted snapshot")?;
+        let passed = match metadata.get("why")?.as_str()? {
+            "passed" => true,
+            "review" => false,
+            _ => return None,
+        };
+
+        // A name is a timestamp, followed by a counter if the timestamp isn't unique.
+        let (time, counter) = dir.trim_end_matches('/').rsplit_once('Z')?;
+        let rank = (passed, time, counter.len(), counter);
+        Some((rank, dir))
+    });
+
+    let (_, dir) = ranked.max()?;
+    Some(dir)
+}
+
+/// Returns the contents of a snapshot's file, unless it is a link or isn't the student's.
+fn student_file(target: &Target<'_>, name: &str, found: &Found) -> Option<Vec<u8>> {
+    let exercise = target.exercise;
+    let is_given = exercise.given.iter().any(|given| given == name);
+    if is_given || name == METADATA || name == exercise.tests_file() {
+        return None;
+    }
+
+    let bytes = found.bytes.as_ref()?;
+    let is_text = name.ends_with(".rs") || exercise.files.iter().any(|file| file == name);
+    Some(if is_text {
+        normalize(bytes)
+    } else {
+        bytes.clone()
     })
 }

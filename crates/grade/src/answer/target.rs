@@ -17,14 +17,26 @@ pub(super) struct Target<'a> {
     pub(super) equivalents: Vec<Self>,
 }
 
+/// The files that accompany a main file, each with the name that it gets in the answer.
+#[derive(Default)]
+struct Neighbors<'f> {
+    /// The exercise's other editable files.
+    expected: Vec<(&'f str, &'f Found)>,
+    /// Those files under a similar name, such as `schema (1).sql`.
+    renamed: Vec<(&'f str, &'f Found)>,
+    /// The files that the student created.
+    added: Vec<(&'f str, &'f Found)>,
+}
+
 /// Returns the versions that count in place of the original one, because they set the same task for
 /// another language's service. A Dockerfile for Python is an example.
-pub(crate) fn equivalents(exercise: &Exercise) -> impl Iterator<Item = &Exercise> {
+pub(crate) fn equivalents(exercise: &Exercise) -> Vec<&Exercise> {
     let has_any = exercise.subdirectory().is_none() && matches!(exercise.kind, ExerciseKind::Files);
-    exercise
-        .separate_versions()
-        .skip(1)
-        .filter(move |_| has_any)
+    if !has_any {
+        return Vec::new();
+    }
+
+    exercise.separate_versions().skip(1).collect()
 }
 
 impl<'a> Target<'a> {
@@ -34,10 +46,14 @@ impl<'a> Target<'a> {
         for file in &mut stub {
             file.bytes = normalize(&file.bytes);
         }
+
         let main = stub.iter().find(|file| file.name == exercise.files[0]);
         let main = String::from_utf8_lossy(main.map_or(&[][..], |file| &file.bytes));
         let signature = Signature::of(&exercise.files[0], &main);
-        let equivalents = equivalents(exercise).map(|it| Self::new(course, it));
+
+        let equivalents = equivalents(exercise)
+            .into_iter()
+            .map(|it| Self::new(course, it));
         Ok(Self {
             equivalents: equivalents.collect::<Result<_, _>>()?,
             exercise,
@@ -69,6 +85,7 @@ impl<'a> Target<'a> {
             let mut names = version.files.iter().chain(&version.given);
             version.subdirectory().is_none() && names.any(|it| it.eq_ignore_ascii_case(name))
         };
+
         match pairs.find(|(_, above)| self.is_named(above)) {
             Some((dir, _)) if own == Some(dir) => false,
             Some((dir, _)) if others.any(|it| it.subdirectory() == Some(dir)) => true,
@@ -131,66 +148,102 @@ impl<'a> Target<'a> {
 
     /// Collects the answer whose main file is `main` from all the files of a submission.
     pub(super) fn sources(&self, main: &Found, all: &[Found]) -> Result<Sources, String> {
-        let exercise = self.exercise;
-        let (dir, _) = split(&main.path);
         let code = normalize(contents(main)?);
         let text = String::from_utf8_lossy(&code).into_owned();
-        let modules: HashSet<&str> = modules(&text).filter(|name| *name != "tests").collect();
+        let neighbors = self.neighbors(main, &text, all);
+
         let mut files = BTreeMap::from([(self.main().to_string(), code)]);
-        let (mut renamed, mut added) = (Vec::new(), Vec::new());
-        for found in under(all, dir) {
-            let name = &found.path[dir.len()..];
-            let same = |other: &&String| other.eq_ignore_ascii_case(name);
-            if found.path == main.path
-                || name == exercise.tests_file()
-                || self.is_in_other_language(&found.path)
-                || name.contains(INSIDE)
-                || name.eq_ignore_ascii_case(self.main())
-                || exercise.given.iter().any(|given| same(&given))
-            {
-                continue;
-            }
-            let module = name.split(['/', '.']).next().unwrap_or_default();
-            let others = &exercise.files[1..];
-            if let Some(own) = others.iter().find(same) {
-                files.insert(own.clone(), normalize(contents(found)?));
-            } else if let Some(own) = others.iter().find(|own| canonical(own) == canonical(name)) {
-                renamed.push((own, found));
-            } else if exercise.runner().ignores_unused_files()
-                || self.encloses(&found.path)
-                || modules.contains(module)
-            {
-                added.push((name, found));
-            }
+        for (name, found) in neighbors.expected {
+            files.insert(name.into(), normalize(contents(found)?));
         }
-        let read = |skip: &dyn Fn(&str) -> bool| {
-            let wanted = added.iter().filter(|(name, _)| !skip(name));
-            let files = wanted.map(|&(name, found)| {
-                let bytes = contents(found)?;
-                let bytes = if extension(name) == self.source_extension() {
-                    normalize(bytes)
-                } else {
-                    bytes.into()
-                };
-                let name = name.into();
-                Ok(File { name, bytes })
-            });
-            files.collect::<Result<Vec<_>, String>>()
+
+        let main = File {
+            name: self.main().into(),
+            bytes: text.into(),
         };
-        let (name, bytes) = (self.main().into(), text.clone().into());
-        let added = added_files(exercise, &[File { name, bytes }], read)?;
-        files.extend(added.into_iter().map(|file| (file.name, file.bytes)));
-        for (own, found) in renamed {
+        let read = |skip: &dyn Fn(&str) -> bool| self.read_added(&neighbors.added, skip);
+        for file in added_files(self.exercise, &[main], read)? {
+            files.insert(file.name, file.bytes);
+        }
+
+        // A renamed file only stands in for one that is missing or unedited.
+        for (name, found) in neighbors.renamed {
             let is_stub = |bytes: &Vec<u8>| {
                 self.stub
                     .iter()
-                    .any(|file| file.name == *own && file.bytes == *bytes)
+                    .any(|file| file.name == name && file.bytes == *bytes)
             };
-            if files.get(own).is_none_or(is_stub) {
-                files.insert(own.clone(), normalize(contents(found)?));
+            if files.get(name).is_none_or(is_stub) {
+                files.insert(name.into(), normalize(contents(found)?));
             }
         }
+
         self.check(files)
+    }
+
+    /// Sorts the files in and below the directory of `main`, whose contents are `text`.
+    fn neighbors<'f>(&'f self, main: &Found, text: &str, all: &'f [Found]) -> Neighbors<'f> {
+        let (dir, _) = split(&main.path);
+        let modules: HashSet<&str> = modules(text).filter(|name| *name != "tests").collect();
+        let others = &self.exercise.files[1..];
+
+        let mut neighbors = Neighbors::default();
+        for found in under(all, dir) {
+            let name = &found.path[dir.len()..];
+            if found.path == main.path || self.excludes(name, &found.path) {
+                continue;
+            }
+
+            let module = name.split(['/', '.']).next().unwrap_or_default();
+            if let Some(own) = others.iter().find(|own| own.eq_ignore_ascii_case(name)) {
+                neighbors.expected.push((own, found));
+            } else if let Some(own) = others.iter().find(|own| canonical(own) == canonical(name)) {
+                neighbors.renamed.push((own, found));
+            } else if self.exercise.runner().ignores_unused_files()
+                || self.encloses(&found.path)
+                || modules.contains(module)
+            {
+                neighbors.added.push((name, found));
+            }
+        }
+
+        neighbors
+    }
+
+    /// Returns whether the file at `path` can't be part of an answer. `name` is its path from the
+    /// main file's directory.
+    fn excludes(&self, name: &str, path: &str) -> bool {
+        name == self.exercise.tests_file()
+            || self.is_in_other_language(path)
+            || name.contains(INSIDE)
+            || name.eq_ignore_ascii_case(self.main())
+            || self
+                .exercise
+                .given
+                .iter()
+                .any(|given| given.eq_ignore_ascii_case(name))
+    }
+
+    fn read_added(
+        &self,
+        added: &[(&str, &Found)],
+        skip: &dyn Fn(&str) -> bool,
+    ) -> Result<Vec<File>, String> {
+        let mut files = Vec::new();
+        for &(name, found) in added.iter().filter(|(name, _)| !skip(name)) {
+            let bytes = contents(found)?;
+            let is_source = extension(name) == self.source_extension();
+            files.push(File {
+                name: name.into(),
+                bytes: if is_source {
+                    normalize(bytes)
+                } else {
+                    bytes.into()
+                },
+            });
+        }
+
+        Ok(files)
     }
 
     /// Converts the files to sources, checking that none are missing and that their paths don't
@@ -208,6 +261,7 @@ impl<'a> Target<'a> {
                 self.main()
             ));
         }
+
         let all = files.keys().chain(&exercise.given).map(String::as_str);
         let tests = exercise.tests_file();
         let all: HashSet<&str> = all.chain([tests.as_str()]).collect();
@@ -217,6 +271,7 @@ impl<'a> Target<'a> {
         if let Some(both) = dirs.filter(|dir| all.contains(dir)).min() {
             return Err(format!("{both} is both a file and a directory"));
         }
+
         let files = files.into_iter().map(|(name, bytes)| File { name, bytes });
         Ok(Sources::from_files(files.collect()))
     }
@@ -245,13 +300,16 @@ fn contents(found: &Found) -> Result<&[u8], String> {
 
 /// Returns whether `file` is a Python stub from before the stubs imported the prelude.
 fn lacks_only_the_prelude(file: &File, stub: &File) -> bool {
-    let [file, stub] = [file, stub].map(|it| it.text());
+    let file = file.text();
+    let stub = stub.text();
+
     let is_header = |line: &&str| {
         ["# ruff: ", "from prelude "]
             .iter()
             .any(|it| line.starts_with(it))
     };
     let has_text = |line: &&str| !line.is_empty();
+
     let original = stub.lines().filter(|line| !is_header(line));
     stub.lines().any(|line| is_header(&line))
         && original.filter(has_text).eq(file.lines().filter(has_text))

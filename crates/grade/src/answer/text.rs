@@ -8,19 +8,16 @@ use backlings_course::problem_text;
 /// Converts text to UTF-8 with Unix line endings and no byte order mark. Anything that is neither
 /// UTF-8 nor UTF-16 is returned unchanged.
 pub(super) fn normalize(bytes: &[u8]) -> Vec<u8> {
-    let utf16 = |unit: fn([u8; 2]) -> u16| {
-        let (pairs, rest) = bytes.as_chunks();
-        let units: Vec<u16> = pairs.iter().copied().map(unit).collect();
-        String::from_utf16(&units)
-            .ok()
-            .filter(|_| rest.is_empty())
-            .map(Cow::Owned)
-    };
     let text = match bytes {
-        [0xff, 0xfe, ..] | [1..=0x7f, 0, 1..=0x7f, 0, ..] => utf16(u16::from_le_bytes),
-        [0xfe, 0xff, ..] | [0, 1..=0x7f, 0, 1..=0x7f, ..] => utf16(u16::from_be_bytes),
+        [0xff, 0xfe, ..] | [1..=0x7f, 0, 1..=0x7f, 0, ..] => {
+            decode_utf16(bytes, u16::from_le_bytes)
+        }
+        [0xfe, 0xff, ..] | [0, 1..=0x7f, 0, 1..=0x7f, ..] => {
+            decode_utf16(bytes, u16::from_be_bytes)
+        }
         _ => str::from_utf8(bytes).ok().map(Cow::Borrowed),
     };
+
     match text {
         Some(text) => text
             .trim_start_matches('\u{feff}')
@@ -28,6 +25,16 @@ pub(super) fn normalize(bytes: &[u8]) -> Vec<u8> {
             .into(),
         None => bytes.into(),
     }
+}
+
+fn decode_utf16(bytes: &[u8], to_unit: fn([u8; 2]) -> u16) -> Option<Cow<'static, str>> {
+    let (pairs, odd_byte) = bytes.as_chunks();
+    if !odd_byte.is_empty() {
+        return None;
+    }
+
+    let units: Vec<u16> = pairs.iter().copied().map(to_unit).collect();
+    String::from_utf16(&units).ok().map(Cow::Owned)
 }
 
 /// Returns whether Rust source code declares `name` as a module in another file.
@@ -54,39 +61,20 @@ pub(super) struct Signature(Vec<String>);
 
 impl Signature {
     pub(super) fn of(name: &str, stub: &str) -> Self {
-        if problem_text::docstring(name, stub).is_some() {
-            let functions = stub
-                .lines()
-                .filter_map(|line| line.trim_start().strip_prefix("def "));
-            let names = functions.map(identifier).filter(|name| *name != "__init__");
-            return Self(names.map(|name| format!("def {name}")).collect());
-        }
-        if name.ends_with(".go") {
-            let items = stub.lines().filter_map(|line| {
-                let (keyword, rest) = line.split_once(' ')?;
-                let is_item =
-                    ["package", "func", "type"].contains(&keyword) && !rest.starts_with('(');
-                is_item.then(|| format!("{keyword} {}", identifier(rest)))
-            });
-            return Self(items.collect());
-        }
-        if !name.ends_with(".rs") {
+        let lines = stub.lines();
+        let phrases = if problem_text::docstring(name, stub).is_some() {
+            lines.filter_map(python_function).collect()
+        } else if name.ends_with(".go") {
+            lines.filter_map(go_declaration).collect()
+        } else if name.ends_with(".rs") {
+            lines.filter_map(public_rust_item).collect()
+        } else {
             // A short line, such as `---` or `{`, could be in any file.
-            let line = stub.lines().map(str::trim).find(|line| line.len() >= 20);
-            return Self(Vec::from_iter(line.map(String::from)));
-        }
-        let items = stub
-            .lines()
-            .filter(|line| line.starts_with("pub "))
-            .filter_map(|line| {
-                ["fn ", "struct ", "enum ", "trait "]
-                    .into_iter()
-                    .find_map(|keyword| {
-                        let (_, rest) = line.split_once(keyword)?;
-                        Some(format!("{keyword}{}", identifier(rest)))
-                    })
-            });
-        Self(items.collect())
+            let long_lines = lines.map(str::trim).filter(|line| line.len() >= 20);
+            long_lines.take(1).map(String::from).collect()
+        };
+
+        Self(phrases)
     }
 
     /// Returns whether a file contains most of the phrases.
@@ -97,4 +85,33 @@ impl Signature {
         });
         found.count() * 2 > self.0.len()
     }
+}
+
+fn python_function(line: &str) -> Option<String> {
+    match identifier(line.trim_start().strip_prefix("def ")?) {
+        "__init__" => None,
+        name => Some(format!("def {name}")),
+    }
+}
+
+fn go_declaration(line: &str) -> Option<String> {
+    let (keyword, rest) = line.split_once(' ')?;
+    if !["package", "func", "type"].contains(&keyword) || rest.starts_with('(') {
+        return None;
+    }
+
+    Some(format!("{keyword} {}", identifier(rest)))
+}
+
+fn public_rust_item(line: &str) -> Option<String> {
+    if !line.starts_with("pub ") {
+        return None;
+    }
+
+    ["fn ", "struct ", "enum ", "trait "]
+        .into_iter()
+        .find_map(|keyword| {
+            let (_, rest) = line.split_once(keyword)?;
+            Some(format!("{keyword}{}", identifier(rest)))
+        })
 }

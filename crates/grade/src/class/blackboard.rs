@@ -14,18 +14,35 @@ const ENGLISH: &str = "attempt";
 
 /// Parses the name of each entry in `dir`.
 pub(super) fn labels(dir: &Directory) -> Vec<Option<Label<'_>>> {
+    let words = words_for_attempt(dir);
+
+    let label_of = |name| {
+        let (_, label) = readings(name).find(|(word, _)| words.contains(word))?;
+        Some(label)
+    };
+    dir.items.iter().map(|item| label_of(&item.name)).collect()
+}
+
+/// Returns the English word, the words in the receipts' names, and the most common word.
+fn words_for_attempt(dir: &Directory) -> HashSet<&str> {
     let mut words = HashSet::from([ENGLISH]);
     let mut counts: BTreeMap<&str, usize> = BTreeMap::new();
-    for (word, label) in dir.items.iter().filter_map(|it| readings(&it.name).next()) {
+    for (word, label) in dir
+        .items
+        .iter()
+        .filter_map(|item| readings(&item.name).next())
+    {
         *counts.entry(word).or_default() += 1;
-        words.extend((label.role == Role::Receipt).then_some(word));
+        if label.role == Role::Receipt {
+            words.insert(word);
+        }
     }
-    let most_common = counts.into_iter().max_by_key(|(_, count)| *count);
-    words.extend(most_common.map(|(word, _)| word));
-    let labels = dir.items.iter().map(|item| {
-        readings(&item.name).find_map(|(word, label)| words.contains(word).then_some(label))
-    });
-    labels.collect()
+
+    if let Some((most_common, _)) = counts.into_iter().max_by_key(|(_, count)| *count) {
+        words.insert(most_common);
+    }
+
+    words
 }
 
 /// Returns whether any entry has the English word, which is enough to recognize an export.
@@ -52,7 +69,12 @@ fn readings(name: &str) -> impl Iterator<Item = (&str, Label<'_>)> {
             _ => Role::File(rest.strip_prefix('_')?),
         };
         let attempt = DateTime::strptime("%Y-%m-%d-%H-%M-%S", time).ok()?;
+
         let (submission, word) = name[..at].rsplit_once('_')?;
+        if word.contains(|it: char| it.is_ascii_digit()) {
+            return None;
+        }
+
         // Both names can contain `_`, so the username in the receipt takes precedence.
         let (_, username) = submission.split_once('_')?;
         let label = Label {
@@ -63,6 +85,6 @@ fn readings(name: &str) -> impl Iterator<Item = (&str, Label<'_>)> {
             attempt: Some(attempt),
             ..Label::default()
         };
-        (!word.contains(|it: char| it.is_ascii_digit())).then_some((word, label))
+        Some((word, label))
     })
 }

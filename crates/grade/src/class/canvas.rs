@@ -24,10 +24,13 @@ pub(super) fn labels(dir: &Directory) -> Vec<Option<Label<'_>>> {
     });
     let all: Vec<Vec<Label<'_>>> = all.collect();
     let evidence = Evidence::new(&all);
+
     let chosen = all.into_iter().map(|readings| {
-        let is_group =
-            matches!(&readings[..], [student, group] if evidence.is_group(student, group));
-        readings.into_iter().nth(is_group.into())
+        let index = match &readings[..] {
+            [student, group] if evidence.is_group(student, group) => 1,
+            _ => 0,
+        };
+        readings.into_iter().nth(index)
     });
     chosen.collect()
 }
@@ -40,40 +43,62 @@ fn readings(name: &str) -> Vec<Label<'_>> {
     let Some(first) = all.next() else {
         return Vec::new();
     };
-    let second = all
-        .next()
-        .filter(|it| it.student == first.submission && first.student != ANONYMOUS);
-    [first].into_iter().chain(second).collect()
+
+    match all.next() {
+        Some(second) if second.student == first.submission && first.student != ANONYMOUS => {
+            vec![first, second]
+        }
+        _ => vec![first],
+    }
 }
 
 /// Parses a name, assuming that the user ID follows the underscore at index `at`.
 fn parse(name: &str, at: usize) -> Option<Label<'_>> {
-    let (head, (id, rest)) = (&name[..at], name[at + 1..].split_once('_')?);
-    let on_time = ["_LATE", "_late"]
-        .into_iter()
-        .find_map(|it| head.strip_suffix(it));
-    let on_time = on_time.or((head == "LATE_anon").then_some(ANONYMOUS));
-    let student = on_time.unwrap_or(head);
-    let (upload, file) = match rest {
-        "text.html" | "link.html" => (0, rest),
-        _ => {
-            let (upload, file) = rest.split_once('_')?;
-            (
-                upload.parse().ok().filter(|_| !upload.starts_with('0'))?,
-                file,
-            )
-        }
-    };
-    let is_name = !student.contains(|it: char| it.is_uppercase() || it.is_whitespace());
-    (is_name && (is_number(id) || student == ANONYMOUS)).then(|| Label {
+    let head = &name[..at];
+    let late_student = without_late_mark(head);
+    let student = late_student.unwrap_or(head);
+    if student.contains(|it: char| it.is_uppercase() || it.is_whitespace()) {
+        return None;
+    }
+
+    let (id, rest) = name[at + 1..].split_once('_')?;
+    if !is_number(id) && student != ANONYMOUS {
+        return None;
+    }
+
+    let (upload, file) = split_upload(rest)?;
+    Some(Label {
         submission: format!("{student}_{id}"),
         student,
         id,
         role: Role::File(file),
-        late: on_time.is_some(),
+        late: late_student.is_some(),
         upload,
         attempt: None,
     })
+}
+
+/// Returns the student's name if the text before the user ID marks the entry as late.
+fn without_late_mark(head: &str) -> Option<&str> {
+    if head == "LATE_anon" {
+        return Some(ANONYMOUS);
+    }
+
+    head.strip_suffix("_LATE").or(head.strip_suffix("_late"))
+}
+
+/// Splits `UPLOAD_FILE`. A text or URL entry has no upload ID, so it gets 0.
+fn split_upload(rest: &str) -> Option<(u64, &str)> {
+    if matches!(rest, "text.html" | "link.html") {
+        return Some((0, rest));
+    }
+
+    let (upload, file) = rest.split_once('_')?;
+    if upload.starts_with('0') {
+        return None;
+    }
+
+    Some((upload.parse().ok()?, file))
 }
 
 /// What the rest of an export says about its ambiguous names.
@@ -88,16 +113,20 @@ struct Evidence<'a> {
 
 impl<'a> Evidence<'a> {
     fn new(all: &[Vec<Label<'a>>]) -> Self {
-        let (mut known, mut uploads) = (HashSet::new(), Vec::new());
+        let mut known = HashSet::new();
+        let mut uploads = Vec::new();
         let mut numbers: HashMap<_, HashSet<_>> = HashMap::new();
         for readings in all {
             if let [only] = &readings[..] {
                 known.insert((only.student, only.id));
-                uploads.extend((only.upload > 0).then_some(only.upload));
+                if only.upload > 0 {
+                    uploads.push(only.upload);
+                }
             } else if let Some(first) = readings.first() {
                 numbers.entry(first.student).or_default().insert(first.id);
             }
         }
+
         uploads.sort_unstable();
         Self {
             known,
@@ -111,9 +140,10 @@ impl<'a> Evidence<'a> {
         let is_known = |label: &Label<'a>| self.known.contains(&(label.student, label.id));
         let is_typical = |label: &Label<'a>| {
             self.typical_upload
-                .is_some_and(|it| it.min(label.upload) >= it.max(label.upload) / 2)
+                .is_some_and(|typical| typical.min(label.upload) >= typical.max(label.upload) / 2)
         };
         let is_text_entry = group.upload == 0;
+
         if is_known(student) != is_known(group) {
             is_known(group)
         } else if student.id.starts_with('0') || is_text_entry {
@@ -131,13 +161,18 @@ impl<'a> Evidence<'a> {
 /// Tells Canvas's IDs from other numbers in file names, such as the year in `ana_2030_1_hw.zip`
 /// and `ben_2030_1_hw.zip`, or the section in `cs_101_1_ana.zip` and `cs_102_2_ben.zip`.
 pub(super) fn has_ids(labels: &[Label<'_>]) -> bool {
-    let mut students = HashMap::new();
-    let unique = labels
-        .iter()
-        .all(|it| *students.entry(it.id).or_insert(it.student) == it.student);
+    let mut students_by_id = HashMap::new();
+    for label in labels {
+        let student = students_by_id.entry(label.id).or_insert(label.student);
+        if *student != label.student {
+            return false;
+        }
+    }
+
+    let names: HashSet<&str> = students_by_id.into_values().collect();
     let archives = labels
         .iter()
-        .filter(|it| matches!(it.role, Role::File(name) if is_archive(name)));
-    let names: HashSet<&str> = students.into_values().collect();
-    unique && (names.len() > 1 || names.contains(ANONYMOUS) || archives.count() < 2)
+        .filter(|label| matches!(label.role, Role::File(name) if is_archive(name)));
+
+    names.len() > 1 || names.contains(ANONYMOUS) || archives.count() < 2
 }

@@ -1,6 +1,5 @@
 //! Lists the directory or zip archive that contains a class.
 
-use std::fmt::Write as _;
 use std::fs::File;
 use std::path::Path;
 
@@ -34,20 +33,20 @@ impl Directory {
     pub(super) fn open(path: &Path) -> Result<Self> {
         let real = path.canonicalize().context("cannot be read")?;
         let name = display_name(real.file_name().unwrap_or_default().as_encoded_bytes());
-        let mut dir = Item {
+        let class = Item {
             name,
             source: Source::at(path),
-        }
-        .open()?;
+        };
+
+        let mut dir = class.open()?;
         for item in &mut dir.items {
-            if let Some(path) = item
-                .source
-                .path()
-                .filter(|_| item.source.kind == Kind::Other)
+            if item.source.kind == Kind::Other
+                && let Some(link) = item.source.path()
             {
-                item.source = Source::at(path);
+                item.source = Source::at(link);
             }
         }
+
         Ok(dir)
     }
 
@@ -75,6 +74,7 @@ impl Item {
             _ if is_archive(&self.name) => bail!("is not a zip archive, so extract it first"),
             _ => bail!("is not a directory or zip archive"),
         };
+
         let mut dir = Directory {
             name: name.into(),
             items: Vec::new(),
@@ -84,8 +84,8 @@ impl Item {
         root.each_child(&mut |name, source| {
             let name = display_name(name);
             dir.is_workspace |= name == backlings_workspace::STATE;
-            let ours = name.ends_with(".jsonl") || name.ends_with(".cache");
-            if ours || name.starts_with('.') || name == "__MACOSX" {
+            let is_our_output = name.ends_with(".jsonl") || name.ends_with(".cache");
+            if is_our_output || name.starts_with('.') || name == "__MACOSX" {
                 dir.skipped.push(name);
             } else {
                 dir.items.push(Item { name, source });
@@ -93,6 +93,7 @@ impl Item {
             Ok(())
         })
         .context("cannot be read")?;
+
         dir.items.sort_by(|one, two| one.name.cmp(&two.name));
         Ok(dir)
     }
@@ -108,6 +109,7 @@ impl Item {
             "gradebook",
         ];
         const SPREADSHEETS: [&str; 5] = ["csv", "tsv", "xls", "xlsx", "ods"];
+
         let name = self.name.to_lowercase();
         let (stem, extension) = name.rsplit_once('.').unwrap_or((&name, ""));
         self.source.kind == Kind::File
@@ -121,7 +123,7 @@ fn display_name(name: &[u8]) -> String {
     let mut text = String::new();
     for chunk in name.utf8_chunks() {
         text += &escape_controls(&chunk.valid().replace('\\', "\\\\").replace('\n', "\\n"));
-        let _ = write!(text, "{}", chunk.invalid().escape_ascii());
+        text += &chunk.invalid().escape_ascii().to_string();
     }
     text
 }

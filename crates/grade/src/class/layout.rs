@@ -40,15 +40,15 @@ impl Layout {
 
     fn matches(self, dir: &Directory) -> bool {
         let labels: Vec<Label<'_>> = self.labels(dir).into_iter().flatten().collect();
-        let most = labels.len() * 2 > dir.submissions().count();
+        let most_match = labels.len() * 2 > dir.submissions().count();
         match self {
             Self::Folders | Self::Moodle => !labels.is_empty(),
             Self::Blackboard => {
-                blackboard::is_english(dir) || most && blackboard::is_plausible(&labels)
+                blackboard::is_english(dir) || (most_match && blackboard::is_plausible(&labels))
             }
             Self::Gradescope => !labels.is_empty() && dir.item(GRADESCOPE_FILE).is_some(),
-            Self::GithubClassroom => most,
-            Self::Canvas => most && canvas::has_ids(&labels),
+            Self::GithubClassroom => most_match,
+            Self::Canvas => most_match && canvas::has_ids(&labels),
         }
     }
 
@@ -100,7 +100,11 @@ fn moodle(name: &str) -> Option<Label<'_>> {
 
 /// Parses `submission_NUMBER`.
 fn gradescope(name: &str) -> Option<Label<'_>> {
-    is_number(name.strip_prefix("submission_")?).then(|| Label {
+    if !is_number(name.strip_prefix("submission_")?) {
+        return None;
+    }
+
+    Some(Label {
         submission: name.into(),
         student: name,
         ..Label::default()
@@ -111,7 +115,11 @@ fn gradescope(name: &str) -> Option<Label<'_>> {
 fn github_classroom<'a>(dir: &Directory, item: &'a Item) -> Option<Label<'a>> {
     let assignment = dir.name.strip_suffix("-submissions")?;
     let login = item.name.strip_prefix(assignment)?.strip_prefix('-')?;
-    (item.source.kind == Kind::Directory).then(|| Label {
+    if item.source.kind != Kind::Directory {
+        return None;
+    }
+
+    Some(Label {
         submission: item.name.clone(),
         student: login,
         id: login,

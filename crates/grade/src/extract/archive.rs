@@ -7,7 +7,9 @@ use std::io::{self, BufReader, Read, Seek as _, Write as _};
 use anyhow::{Context as _, Result, bail, ensure};
 use flate2::read::MultiGzDecoder;
 
-use super::{MAX_ENTRIES, Reader, is_environment_error};
+use super::archive_name::INSIDE;
+use super::error::{TempFileError, is_environment_error};
+use super::reader::{MAX_ENTRIES, Reader};
 use crate::source::Source;
 
 /// How many archives may be nested inside each other, and how many a submission may contain.
@@ -16,25 +18,8 @@ const MAX_ARCHIVES: usize = 100;
 /// The maximum number of bytes between the contents of two tar entries.
 const MAX_HEADER_BYTES: u64 = 1 << 20;
 
-/// Separates the path of an archive from the path of a file inside it.
-pub(crate) const INSIDE: &str = "!/";
-
 pub(super) const UNSUPPORTED: &str =
     "not a directory, Git repository, or zip, tar or tar.gz archive";
-
-/// A nested archive couldn't be copied to a temporary file.
-#[derive(Debug, thiserror::Error)]
-#[error("cannot write a temporary file ({0}); free some disk space or set TMPDIR")]
-pub(super) struct TempFileError(io::Error);
-
-/// Returns whether a file is named like an archive, including the formats that we can only report.
-pub(crate) fn is_archive(path: &str) -> bool {
-    const EXTENSIONS: [&str; 9] = ["zip", "tar", "gz", "tgz", "rar", "7z", "xz", "bz2", "zst"];
-    let (_, extension) = path.rsplit_once('.').unwrap_or_default();
-    EXTENSIONS
-        .iter()
-        .any(|it| it.eq_ignore_ascii_case(extension))
-}
 
 impl Reader<'_> {
     /// Reads an archive inside a submission. An archive that can't be read is only reported,
@@ -42,25 +27,30 @@ impl Reader<'_> {
     pub(super) fn nested(&mut self, path: &str, content: &mut dyn Read) -> Result<()> {
         self.depth += 1;
         self.archives += 1;
-        let mut read = || {
-            ensure!(
-                self.depth <= MAX_DEPTH,
-                "archives are nested more than {MAX_DEPTH} levels deep"
-            );
-            ensure!(
-                self.archives <= MAX_ARCHIVES,
-                "the submission has more than {MAX_ARCHIVES} archives"
-            );
-            let file = self.spool(content)?;
-            self.archive(file, &format!("{path}{INSIDE}"))
-        };
-        let result = read();
+        let result = self.read_nested(path, content);
         self.depth -= 1;
+
         match result {
-            Err(error) if !is_environment_error(&error) => self.report(path, &error),
-            result => result?,
+            Err(error) if !is_environment_error(&error) => {
+                self.report(path, &error);
+                Ok(())
+            }
+            result => result,
         }
-        Ok(())
+    }
+
+    fn read_nested(&mut self, path: &str, content: &mut dyn Read) -> Result<()> {
+        ensure!(
+            self.depth <= MAX_DEPTH,
+            "archives are nested more than {MAX_DEPTH} levels deep"
+        );
+        ensure!(
+            self.archives <= MAX_ARCHIVES,
+            "the submission has more than {MAX_ARCHIVES} archives"
+        );
+
+        let file = self.spool(content)?;
+        self.archive(file, &format!("{path}{INSIDE}"))
     }
 
     /// Copies an archive to an unnamed temporary file, because reading a zip needs random access.
@@ -85,6 +75,7 @@ impl Reader<'_> {
         file.rewind()?;
         (&file).take(262).read_to_end(&mut start)?;
         file.rewind()?;
+
         match start.as_slice() {
             [0x1f, 0x8b, ..] => self.tar(&mut MultiGzDecoder::new(file), prefix),
             [.., b'u', b's', b't', b'a', b'r'] => self.tar(&mut BufReader::new(file), prefix),
@@ -97,12 +88,14 @@ impl Reader<'_> {
         // The `tar` crate buffers long file names in memory without a size limit, so we impose one.
         let left = &Cell::new(MAX_HEADER_BYTES);
         let mut archive = tar::Archive::new(LimitedReader { stream, left });
+
         let mut position = 0;
         for entry in archive.entries()? {
             let mut entry = entry.context("the archive is corrupt")?;
             let end = entry.raw_file_position().saturating_add(entry.size());
             self.unpack(end.saturating_sub(position))?;
             position = end;
+
             let kind = entry.header().entry_type();
             left.set(entry.size() + MAX_HEADER_BYTES);
             match self.visit(prefix, &entry.path_bytes())? {
@@ -126,9 +119,11 @@ struct LimitedReader<'a> {
 impl Read for LimitedReader<'_> {
     fn read(&mut self, buffer: &mut [u8]) -> io::Result<usize> {
         let size = self.stream.read(buffer)?;
-        let left = self.left.get().checked_sub(size as u64);
-        self.left
-            .set(left.ok_or_else(|| io::Error::other("an archive entry is too large"))?);
+        let Some(left) = self.left.get().checked_sub(size as u64) else {
+            return Err(io::Error::other("an archive entry is too large"));
+        };
+
+        self.left.set(left);
         Ok(size)
     }
 }

@@ -47,12 +47,21 @@ impl Contents {
     /// Describes the files for a message.
     pub(crate) fn describe(&self) -> String {
         let paths: Vec<&str> = self.listed.iter().collect();
-        let files = match (paths.join(", "), self.count - paths.len()) {
-            _ if self.is_empty() => "the submission has no files".into(),
-            _ if paths.is_empty() => "no files were read".into(),
-            (paths, 0) => format!("the submission contains {paths}"),
-            (paths, more) => format!("the submission contains {paths} and {more} more"),
+        let unlisted = self.count - paths.len();
+
+        let files = if self.is_empty() {
+            "the submission has no files".into()
+        } else if paths.is_empty() {
+            "no files were read".into()
+        } else if unlisted == 0 {
+            format!("the submission contains {}", paths.join(", "))
+        } else {
+            format!(
+                "the submission contains {} and {unlisted} more",
+                paths.join(", ")
+            )
         };
+
         match self.routine.join(", ") {
             Some(paths) => format!("{files}; skipped {paths}"),
             None => files,
@@ -91,8 +100,14 @@ impl Listing {
     }
 
     fn join(&self, separator: &str) -> Option<String> {
-        let more = self.has_more.then_some("and more");
-        let all: Vec<&str> = self.iter().chain(more).collect();
-        (!all.is_empty()).then(|| all.join(separator))
+        if self.first.is_empty() {
+            return None;
+        }
+
+        let mut all: Vec<&str> = self.iter().collect();
+        if self.has_more {
+            all.push("and more");
+        }
+        Some(all.join(separator))
     }
 }

@@ -6,7 +6,16 @@ use std::time::Duration;
 use anyhow::{Context as _, Result, bail};
 use backlings_base::supervise::{Cancel, ExitKind, Job, Limits, Stream, Supervisor, Termination};
 
-use super::{MAX_BYTES, Reader};
+use super::reader::{MAX_BYTES, Reader};
+
+const LIMITS: Limits = Limits {
+    wall: Duration::from_secs(120),
+    cpu: Some(Duration::from_secs(10)),
+    memory: Some(1 << 30),
+    file_size: None,
+    kept_output: 1 << 10,
+    max_output: MAX_BYTES,
+};
 
 impl Reader<'_> {
     /// Reads the files of the `HEAD` commit, or of the default branch if `HEAD` has no commits.
@@ -21,6 +30,7 @@ impl Reader<'_> {
                 list(&format!("refs/heads/{branch}"))?
             }
         };
+
         for line in String::from_utf8_lossy(&tree).split_terminator('\0') {
             // `100644 blob HASH<tab>PATH`
             let (metadata, path) = line.split_once('\t').unwrap_or_default();
@@ -28,6 +38,7 @@ impl Reader<'_> {
             let Some(path) = self.visit("", path.as_bytes())? else {
                 continue;
             };
+
             if !metadata.starts_with("100") {
                 self.link(path)?;
             } else if self.lists_and_needs(&path) {
@@ -48,6 +59,7 @@ fn default_branch(dir: &Path, supervisor: &Supervisor) -> Result<Option<String>>
     let output = git(dir, &args, supervisor)?;
     let output = String::from_utf8_lossy(&output);
     let branches: Vec<&str> = output.lines().collect();
+
     let usual = ["main", "master"]
         .into_iter()
         .find(|it| branches.contains(it));
@@ -64,33 +76,28 @@ fn default_branch(dir: &Path, supervisor: &Supervisor) -> Result<Option<String>>
 /// Runs Git and returns its stdout. The repository's configuration is untrusted, so fetching is
 /// disabled, and callers must only use commands that run no filters or hooks.
 fn git(dir: &Path, args: &[&str], supervisor: &Supervisor) -> Result<Vec<u8>> {
-    let all = ["--git-dir=.", "-c", "core.fsmonitor=false"]
+    let all_args = ["--git-dir=.", "-c", "core.fsmonitor=false"]
         .iter()
         .chain(args);
     let env = [("GIT_ALLOW_PROTOCOL", "none"), ("GIT_CONFIG_NOSYSTEM", "1")];
     let job = Job {
         program: which::which("git").context("Git is not installed")?,
-        args: all.map(Into::into).collect(),
+        args: all_args.map(Into::into).collect(),
         dir: dir.into(),
         env: env
             .map(|(name, value)| (name.into(), Some(value.into())))
             .into(),
         scratch: None,
-        limits: Limits {
-            wall: Duration::from_secs(120),
-            cpu: Some(Duration::from_secs(10)),
-            memory: Some(1 << 30),
-            file_size: None,
-            kept_output: 1 << 10,
-            max_output: MAX_BYTES,
-        },
+        limits: LIMITS,
     };
+
     let mut bytes = Vec::new();
     let outcome = supervisor.run(&job, &Cancel::new(), &mut |stream, chunk| {
         if stream == Stream::Out {
             bytes.extend_from_slice(chunk);
         }
     })?;
+
     match outcome.termination {
         Termination::Exited(ExitKind::Code(0)) => Ok(bytes),
         Termination::Exited(_) => bail!("Git failed: {}", outcome.stderr.text().trim()),

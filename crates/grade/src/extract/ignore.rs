@@ -2,7 +2,9 @@
 
 use backlings_workspace::{STATE, is_clutter};
 
-use super::{PROGRESS, SNAPSHOTS};
+/// The entries of a workspace's state directory that say which answers `review` has set aside.
+pub(crate) const SNAPSHOTS: &str = "attempts";
+pub(crate) const PROGRESS: &str = "progress.toml";
 
 const MAX_PATH_LEN: usize = 512;
 
@@ -17,7 +19,9 @@ pub(super) enum Ignored<'a> {
 
 /// Returns why a `/`-separated path is ignored, if it is.
 pub(super) fn check(path: &str) -> Option<Ignored<'_>> {
-    let (mut parent, mut start) = ("", 0);
+    let mut parent = "";
+    let mut start = 0;
+
     for name in path.split('/') {
         let so_far = &path[..start + name.len()];
         if name == ".." {
@@ -31,8 +35,11 @@ pub(super) fn check(path: &str) -> Option<Ignored<'_>> {
         } else if name.starts_with('.') && name != STATE {
             return Some(Ignored::Hidden(so_far));
         }
-        (parent, start) = (name, so_far.len() + 1);
+
+        parent = name;
+        start = so_far.len() + 1;
     }
+
     None
 }
 
@@ -51,9 +58,10 @@ fn is_routine(parent: &str, name: &str) -> bool {
         ".idea",
         ".vscode",
     ];
+
     NAMES.contains(&name)
         || is_clutter(name)
-        || parent == STATE && ![SNAPSHOTS, PROGRESS].contains(&name)
+        || (parent == STATE && ![SNAPSHOTS, PROGRESS].contains(&name))
         // WSL creates this file beside each download that is copied from Windows.
         || name.ends_with(":Zone.Identifier")
 }

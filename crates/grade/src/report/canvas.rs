@@ -22,7 +22,9 @@ pub(super) fn header(record: Option<&Record>, assignment: &Assignment) -> String
 pub(super) fn rows(record: &Record, layout: Option<Layout>, assignment: &Assignment) -> String {
     let score = assignment.score(record);
     let rows = authors(record).into_iter().map(|student| {
-        let (name, id) = (&student.name, student.id.as_str());
+        let name = &student.name;
+        let id = student.id.as_str();
+
         // Any other ID could be another student's in Canvas, so it is left out. Canvas then matches
         // the name, or asks the teacher.
         let [user, sis_user, sis_login] = match layout {
@@ -31,6 +33,7 @@ pub(super) fn rows(record: &Record, layout: Option<Layout>, assignment: &Assignm
             Some(Layout::Gradescope) => ["", id, ""],
             _ => ["", "", ""],
         };
+
         let name = cell(name).replace(POINTS_ROW, &POINTS_ROW.to_lowercase());
         let ids = [user, sis_user, sis_login].map(cell).join(",");
         format!("{name},{ids},,{score}\r\n")

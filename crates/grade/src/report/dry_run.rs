@@ -7,8 +7,10 @@ use backlings_course::Exercise;
 use serde::Serialize;
 
 use super::csv::cell;
-use super::{GradeFormat, detail, tags};
-use crate::{Class, Finder, Finding, GradeVerdict, ReviewFlag, Student};
+use super::format::GradeFormat;
+use super::json;
+use super::table::{detail, tags};
+use crate::{Class, Finder, Finding, GradeVerdict, Student};
 
 #[derive(Serialize)]
 struct Plan<'a> {
@@ -37,8 +39,8 @@ impl<'a> Choice<'a> {
         };
         Self {
             exercise: &exercise.name,
-            flagged: finding.flag == ReviewFlag::Always
-                || finding.flag == ReviewFlag::UnlessPassed && file.is_none(),
+            // Nothing is judged, so any file that was found counts as passing.
+            flagged: finding.flag.applies(file.is_some()),
             file,
             verdict,
             reason,
@@ -66,24 +68,16 @@ pub(crate) fn write(
     finder: &Finder<'_>,
     format: GradeFormat,
 ) -> anyhow::Result<()> {
-    let (header, footer) = match format {
-        GradeFormat::Table => (String::new(), ""),
-        GradeFormat::Csv => (
-            "submission,exercise,file,verdict,reason,note,flagged\r\n".into(),
-            "",
-        ),
-        GradeFormat::Json => {
-            let layout = serde_json::to_string(&class.layout)?;
-            (
-                format!(r#"{{"format_version": 1, "layout": {layout}, "submissions": ["#),
-                "\n]}\n",
-            )
-        }
+    let header = match format {
+        GradeFormat::Table => String::new(),
+        GradeFormat::Csv => "submission,exercise,file,verdict,reason,note,flagged\r\n".into(),
+        GradeFormat::Json => json::header(Some(class.layout))?,
         GradeFormat::Junit | GradeFormat::Gradebook | GradeFormat::Canvas | GradeFormat::Moodle => {
             bail_usage!("--dry-run has no grades to report; use --format table, csv or json");
         }
     };
     out.write_all(header.as_bytes())?;
+
     for (at, submission) in class.submissions.iter().enumerate() {
         let findings = exercises.iter().zip(finder.find(submission));
         let plan = Plan {
@@ -91,17 +85,21 @@ pub(crate) fn write(
             students: &submission.students,
             late: submission.late,
             results: findings
-                .map(|(exercise, it)| Choice::new(exercise, it))
+                .map(|(exercise, finding)| Choice::new(exercise, finding))
                 .collect(),
         };
+
         let text = match format {
-            GradeFormat::Json => super::json_item(at, &plan)?,
+            GradeFormat::Json => json::item(at, &plan)?,
             GradeFormat::Csv => csv(&plan),
             _ => table(&plan),
         };
         out.write_all(text.as_bytes())?;
     }
-    out.write_all(footer.as_bytes())?;
+
+    if format == GradeFormat::Json {
+        out.write_all(json::FOOTER.as_bytes())?;
+    }
     Ok(())
 }
 
@@ -112,6 +110,7 @@ fn table(plan: &Plan<'_>) -> String {
         plan.submission,
         tags(plan.submission, plan.students, plan.late, flagged)
     );
+
     for choice in &plan.results {
         let outcome = match choice.verdict {
             Some(verdict) => format!("{}: {}", verdict.label(), choice.reason),

@@ -12,7 +12,7 @@ use backlings_course::{ContentHash, escape_controls};
 use backlings_ui::output;
 use backlings_workspace::nearest_existing;
 
-use super::{count_grades, moodle};
+use super::moodle;
 use crate::{Grade, Layout, Record, Results};
 
 /// Rejects a feedback directory that the next run would mistake for a submission.
@@ -35,6 +35,7 @@ pub fn write(results: &Results<'_>, dir: &Path) -> anyhow::Result<()> {
         let record = record?;
         save(&dir.join(file_name(&record.submission, &mut used)), &record)?;
     }
+
     output::note(format!(
         "wrote {} to {}",
         count(used.len(), "feedback file"),
@@ -56,6 +57,7 @@ fn write_for_moodle(results: &Results<'_>, dir: &Path) -> anyhow::Result<()> {
             paths.push(path);
         }
     }
+
     let zip = dir.with_extension("zip");
     moodle::pack(dir, &paths, &zip).with_context(|| cannot_write(&zip))?;
     output::note(format!(
@@ -90,6 +92,7 @@ fn file_name(submission: &str, used: &mut HashSet<String>) -> String {
             ContentHash::of([(submission, [].as_slice())]).to_small_int()
         );
     }
+
     used.insert(name.to_lowercase());
     name + ".txt"
 }
@@ -101,33 +104,42 @@ fn text(record: &Record) -> String {
     } else {
         names.join(", ")
     };
-    let passed = count_grades(record, Grade::is_pass);
-    let mut text = format!(
-        "Feedback for {names}\nPassed {passed} of {}.\n",
-        count(record.results.len(), "exercise")
-    );
+    let passed = record.count(Grade::is_pass);
+    let all = count(record.results.len(), "exercise");
+
+    let mut text = format!("Feedback for {names}\nPassed {passed} of {all}.\n");
     if record.late {
         text += "Submitted late.\n";
     }
     for grade in &record.results {
-        text += &format!("\n{}: ", grade.exercise);
-        if grade.is_environment_error() {
-            text += "not graded because of a problem on the grading machine\n";
-            continue;
-        }
-        text += &grade.verdict.label();
-        if grade.tests > 0 {
-            text += &format!(
-                " ({} of {} passed)",
-                grade.passed,
-                count(grade.tests, "test")
-            );
-        }
-        text.push('\n');
-        let note = Some(format!("Note: {}", grade.note)).filter(|_| !grade.note.is_empty());
-        for line in grade.reason.lines().chain(note.as_deref()) {
-            text += &format!("    {line}\n");
-        }
+        text += &format!("\n{}: {}", grade.exercise, describe(grade));
     }
+
     escape_controls(&text).into()
+}
+
+/// Returns the verdict, followed by the indented reason and note.
+fn describe(grade: &Grade) -> String {
+    if grade.is_environment_error() {
+        return "not graded because of a problem on the grading machine\n".into();
+    }
+
+    let mut text = grade.verdict.label();
+    if grade.tests > 0 {
+        text += &format!(
+            " ({} of {} passed)",
+            grade.passed,
+            count(grade.tests, "test")
+        );
+    }
+    text.push('\n');
+
+    for line in grade.reason.lines() {
+        text += &format!("    {line}\n");
+    }
+    if !grade.note.is_empty() {
+        text += &format!("    Note: {}\n", grade.note);
+    }
+
+    text
 }

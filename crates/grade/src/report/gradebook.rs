@@ -1,7 +1,6 @@
 //! Formats grades as a spreadsheet with one row per student.
 
 use super::csv::cell;
-use super::first_line;
 use crate::{Grade, Record, Student};
 
 /// Returns the header row, which takes the names of the exercises from any record. The byte order
@@ -16,22 +15,23 @@ pub(super) fn header(record: Option<&Record>) -> String {
 pub(super) fn rows(record: &Record) -> String {
     let number = |points: Option<usize>| points.map_or(String::new(), |it| it.to_string());
     let yes = |condition| if condition { "yes" } else { "" };
-    let points = record.results.iter().map(points);
     let notes: Vec<String> = record.results.iter().filter_map(note).collect();
-    let columns = format!(
-        "{}{},{},{},{},{},{}",
-        points.map(|it| number(it) + ",").collect::<String>(),
+
+    let mut columns: Vec<String> = record.results.iter().map(points).map(number).collect();
+    columns.extend([
         number(total(record)),
-        record.results.len(),
-        yes(record.late),
-        yes(record.is_flagged()),
+        record.results.len().to_string(),
+        yes(record.late).into(),
+        yes(record.is_flagged()).into(),
         cell(&record.submission),
-        cell(&notes.join(" | "))
-    );
-    let rows = authors(record)
-        .into_iter()
-        .map(|it| format!("{},{},{columns}\r\n", cell(&it.name), cell(&it.id)));
-    rows.collect()
+        cell(&notes.join(" | ")),
+    ]);
+    let columns = columns.join(",");
+
+    authors(record)
+        .iter()
+        .map(|author| format!("{},{},{columns}\r\n", cell(&author.name), cell(&author.id)))
+        .collect()
 }
 
 /// Returns a submission's authors. If the platform names none, the submission's name is used.
@@ -52,14 +52,21 @@ pub(super) fn total(record: &Record) -> Option<usize> {
 
 /// Returns the points for an exercise, or `None` if this machine couldn't grade it.
 fn points(grade: &Grade) -> Option<usize> {
-    (!grade.is_environment_error()).then(|| grade.is_pass().into())
+    if grade.is_environment_error() {
+        return None;
+    }
+
+    Some(grade.is_pass().into())
 }
 
 /// Explains a result that needs the teacher's attention.
 fn note(grade: &Grade) -> Option<String> {
+    if !grade.flagged && !grade.is_environment_error() {
+        return None;
+    }
+
     let text = match grade.note.as_str() {
-        _ if !grade.flagged && !grade.is_environment_error() => return None,
-        "" => first_line(grade),
+        "" => grade.summary(),
         note => note,
     };
     Some(format!("{}: {text}", grade.exercise))

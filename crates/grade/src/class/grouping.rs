@@ -3,7 +3,7 @@
 use std::cmp::Reverse;
 use std::collections::HashMap;
 
-use jiff::Timestamp;
+use backlings_base::logging::LogError as _;
 use jiff::tz::TimeZone;
 
 use super::directory::Item;
@@ -11,56 +11,63 @@ use super::label::{Label, Role, is_number};
 use super::metadata;
 use crate::extract::Part;
 use crate::record::Student;
+use crate::submission::Submission;
 
-/// The work of one student or group.
-pub struct Submission {
-    /// A name that is unique in the class.
-    pub name: String,
-    /// The authors according to the platform. Empty if the submission isn't from an export.
-    pub students: Vec<Student>,
-    pub late: bool,
-    /// When the latest attempt was submitted, if the export says so.
-    pub submitted: Option<Timestamp>,
-    /// The files of each attempt, newest first.
-    pub(crate) attempts: Vec<Vec<Part>>,
+/// An entry of an export, with its parsed name.
+pub(super) type Entry<'a> = (Label<'a>, &'a Item);
+
+/// Combines a student's entries into a submission.
+pub(super) fn submission(name: String, mut entries: Vec<Entry<'_>>) -> Submission {
+    entries.sort_by_key(|(label, _)| Reverse((label.attempt, label.upload)));
+    let latest = entries.first().map(|(label, _)| label);
+
+    let student = student_in_receipt(&name, &entries).or_else(|| student_in_label(latest?));
+    let submitted = latest.and_then(|label| {
+        let time = TimeZone::system().to_timestamp(label.attempt?);
+        time.log_error("converting the time of an attempt")
+    });
+
+    Submission {
+        name,
+        students: student.into_iter().collect(),
+        late: latest.is_some_and(|label| label.late),
+        submitted,
+        attempts: attempts(&entries),
+    }
 }
 
-impl Submission {
-    pub(super) fn new(name: String, mut entries: Vec<(Label<'_>, &Item)>) -> Self {
-        entries.sort_by_key(|(label, _)| Reverse((label.attempt, label.upload)));
-        let receipt = entries
-            .iter()
-            .find(|(label, _)| label.role == Role::Receipt);
-        let student = receipt
-            .and_then(|(_, item)| metadata::blackboard(&item.source))
-            .filter(|student| name.ends_with(&format!("_{}", student.id)));
-        let latest = entries.first().map(|(label, _)| label);
-        let student = student.or_else(|| {
-            let label = latest.filter(|label| !label.student.is_empty())?;
-            Some(Student {
-                name: label.student.into(),
-                id: label.id.into(),
-            })
-        });
-        let submitted =
-            latest.and_then(|label| TimeZone::system().to_timestamp(label.attempt?).ok());
-        Self {
-            name,
-            students: Vec::from_iter(student),
-            late: latest.is_some_and(|label| label.late),
-            submitted,
-            attempts: attempts(&entries),
-        }
+/// Returns the student in the latest Blackboard receipt, if they match the submission's name.
+fn student_in_receipt(submission: &str, entries: &[Entry<'_>]) -> Option<Student> {
+    let (_, receipt) = entries
+        .iter()
+        .find(|(label, _)| label.role == Role::Receipt)?;
+    let student = metadata::blackboard(&receipt.source)?;
+
+    submission
+        .ends_with(&format!("_{}", student.id))
+        .then_some(student)
+}
+
+fn student_in_label(label: &Label<'_>) -> Option<Student> {
+    if label.student.is_empty() {
+        return None;
     }
+
+    Some(Student {
+        name: label.student.into(),
+        id: label.id.into(),
+    })
 }
 
 /// Splits entries, which are sorted newest first, into attempts. Blackboard names the attempt,
 /// whereas on Canvas an upload replaces the earlier ones of the same file.
-fn attempts(entries: &[(Label<'_>, &Item)]) -> Vec<Vec<Part>> {
+fn attempts(entries: &[Entry<'_>]) -> Vec<Vec<Part>> {
     let mut attempts: Vec<Vec<Part>> = Vec::new();
     for entries in entries.chunk_by(|(one, _), (two, _)| one.attempt == two.attempt) {
         let first = attempts.len();
         attempts.push(Vec::new());
+
+        // How many later uploads have replaced each file.
         let mut ages: HashMap<String, usize> = HashMap::new();
         for (label, item) in entries {
             let (name, age) = match label.role {
@@ -72,6 +79,7 @@ fn attempts(entries: &[(Label<'_>, &Item)]) -> Vec<Vec<Part>> {
                     (Some(name.into()), *age.or_default())
                 }
             };
+
             if first + age == attempts.len() {
                 attempts.push(Vec::new());
             }
@@ -81,6 +89,7 @@ fn attempts(entries: &[(Label<'_>, &Item)]) -> Vec<Vec<Part>> {
             });
         }
     }
+
     attempts
 }
 
