@@ -244,6 +244,25 @@ fn each_failure_has_a_reason_and_does_not_affect_other_submissions() {
     );
 }
 
+#[test]
+fn the_log_has_each_process_and_its_result_but_no_environment() {
+    let class = Class::new();
+    class.submit("a", "42");
+    let path = class.0.path().join("log.txt");
+
+    let mut command = class.command(&[]);
+    command
+        .env("BACKLINGS_LOG", &path)
+        .env("GRADER_SECRET", "hunter2");
+    assert!(command.output().unwrap().status.success());
+
+    let log = fs::read_to_string(path).unwrap();
+    for expected in ["rustc", "Exited(Code(0))", "a: judging first"] {
+        assert!(log.contains(expected), "{expected} is missing from:\n{log}");
+    }
+    assert!(!log.contains("hunter2"), "{log}");
+}
+
 /// Linux systems without Landlock or namespaces skip most of the sandbox tests.
 #[cfg(target_os = "linux")]
 #[test]

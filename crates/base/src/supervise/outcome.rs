@@ -16,10 +16,10 @@ pub enum ExitKind {
 /// The limit that a job exceeded.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum LimitExceeded {
-    /// The job exceeded [`Limits::memory`](super::Limits::memory) or exhausted the machine's memory. Contains the number
+    /// The job exceeded `Limits::memory` or exhausted the machine's memory. Contains the number
     /// of bytes used.
     Memory(u64),
-    /// The job reached [`Limits::cpu`](super::Limits::cpu). Contains the CPU time used.
+    /// The job reached `Limits::cpu`. Contains the CPU time used.
     Cpu(Duration),
     /// The job hit the idle timeout. Contains how long it was idle.
     Idle(Duration),
@@ -30,13 +30,13 @@ pub enum LimitExceeded {
 pub enum Termination {
     /// The program ended on its own.
     Exited(ExitKind),
-    /// The job was killed when it reached [`Limits::wall`](super::Limits::wall).
+    /// The job was killed when it reached `Limits::wall`.
     TimedOut,
     /// The job was killed for exceeding a resource limit.
     Exceeded(LimitExceeded),
-    /// The job wrote more than [`Limits::max_output`](super::Limits::max_output), and was killed if it was still running.
+    /// The job wrote more than `Limits::max_output`, and was killed if it was still running.
     TooMuchOutput,
-    /// The job was killed by [`Cancel::cancel`](super::Cancel::cancel).
+    /// The job was killed by `Cancel::cancel`.
     Cancelled,
 }
 
@@ -49,7 +49,7 @@ pub enum Stream {
     Err,
 }
 
-/// The result of running a [`Job`](super::Job).
+/// The result of running a `Job`.
 #[derive(Clone, Debug)]
 pub struct Outcome {
     /// Why the job ended.
@@ -58,7 +58,7 @@ pub struct Outcome {
     pub stdout: Captured,
     /// Standard error.
     pub stderr: Captured,
-    /// The wall-clock time from the call to [`Supervisor::run`](super::Supervisor::run) until the last process ended.
+    /// The wall-clock time from the call to `Supervisor::run` until the last process ended.
     pub wall: Duration,
     /// The CPU time of all the job's processes. On Unix, only those that were waited for count.
     pub cpu: Duration,

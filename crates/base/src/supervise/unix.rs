@@ -181,37 +181,44 @@ impl<'a> RunningJob<'a> {
         })?;
 
         for message in messages {
-            match message {
-                ReaperMessage::ScratchFailed(errno) => {
-                    let parent = self.job.scratch.clone().unwrap_or_default();
-                    let source = io::Error::from_raw_os_error(errno);
-                    return Err(SuperviseError::no_scratch(&parent, source));
-                }
-                ReaperMessage::SpawnFailed(errno) => {
-                    let source = io::Error::from_raw_os_error(errno);
-                    return Err(SuperviseError::starting(
-                        &self.job.program,
-                        &self.job.dir,
-                        source,
-                    ));
-                }
-                ReaperMessage::Started(_) => {}
-                ReaperMessage::Exited(exit) => {
-                    self.exit = Some(exit);
-                    if self.phase == Phase::Running {
-                        self.enter(Phase::Exited, GRACE_PERIOD);
-                    }
-                }
-                ReaperMessage::Exceeded(exceeded) => {
-                    self.reason = Some(Termination::Exceeded(exceeded));
-                    self.enter(Phase::Closed, KILL_TIMEOUT);
-                }
-                ReaperMessage::CpuTime(time) => self.cpu = time,
-                ReaperMessage::Finished(left_behind) => {
-                    self.left_behind = Some(usize::try_from(left_behind).unwrap_or(0))
+            self.handle(message)?;
+        }
+
+        Ok(())
+    }
+
+    fn handle(&mut self, message: ReaperMessage) -> Result<(), SuperviseError> {
+        match message {
+            ReaperMessage::ScratchFailed(errno) => {
+                let parent = self.job.scratch.clone().unwrap_or_default();
+                let source = io::Error::from_raw_os_error(errno);
+                return Err(SuperviseError::no_scratch(&parent, source));
+            }
+            ReaperMessage::SpawnFailed(errno) => {
+                let source = io::Error::from_raw_os_error(errno);
+                return Err(SuperviseError::starting(
+                    &self.job.program,
+                    &self.job.dir,
+                    source,
+                ));
+            }
+            ReaperMessage::Started(_) => {}
+            ReaperMessage::Exited(exit) => {
+                self.exit = Some(exit);
+                if self.phase == Phase::Running {
+                    self.enter(Phase::Exited, GRACE_PERIOD);
                 }
             }
+            ReaperMessage::Exceeded(exceeded) => {
+                self.reason = Some(Termination::Exceeded(exceeded));
+                self.enter(Phase::Closed, KILL_TIMEOUT);
+            }
+            ReaperMessage::CpuTime(time) => self.cpu = time,
+            ReaperMessage::Finished(left_behind) => {
+                self.left_behind = Some(usize::try_from(left_behind).unwrap_or(0));
+            }
         }
+
         Ok(())
     }
 
