@@ -41,6 +41,7 @@ pub fn command(dir: &Path, args: &[&str]) -> Command {
             command.env_remove(name);
         }
     }
+
     command.args(SETTINGS.iter().flat_map(|setting| ["-c", setting]));
     command.args(args).current_dir(dir);
     command
@@ -89,5 +90,6 @@ fn stdout(dir: &Path, output: io::Result<Output>) -> anyhow::Result<Vec<u8>> {
         dir.display(),
         String::from_utf8_lossy(&output.stderr).trim()
     );
+
     Ok(output.stdout)
 }

@@ -59,12 +59,13 @@ pub fn is_timeout(error: &io::Error) -> bool {
 
 /// Runs a command and returns its output, or kills it after `timeout`.
 pub(super) fn output_within(command: &mut Command, timeout: Duration) -> io::Result<Output> {
-    let mut child = super::start(command.stdout(Stdio::piped()).stderr(Stdio::piped()))?;
-    let result = wait_for_output(&mut child, timeout);
-    if result.is_err() {
-        kill(&mut child);
-    }
-    result
+    super::spawn::capture(command, |mut child| {
+        let result = wait_for_output(&mut child, timeout);
+        if result.is_err() {
+            kill(&mut child);
+        }
+        result
+    })
 }
 
 fn wait_for_output(child: &mut Child, timeout: Duration) -> io::Result<Output> {

@@ -8,13 +8,28 @@ use std::io;
 use std::process::{Child, Command, Output, Stdio};
 use std::sync::{PoisonError, RwLock};
 
+use super::process_log::LoggedProcess;
+
 static SPAWN_LOCK: RwLock<()> = RwLock::new(());
 
-/// Spawns a process.
+/// Spawns a process, and logs its PID. Logging its end is up to the caller.
 ///
 /// # Errors
 /// See [`Command::spawn`].
 pub fn start(command: &mut Command) -> io::Result<Child> {
+    let logged = LoggedProcess::command(command);
+    let child = start_unlogged(command);
+
+    match &child {
+        Ok(child) => logged.result(format_args!("running as PID {}", child.id())),
+        Err(error) => logged.result(format_args!("failed ({error})")),
+    }
+
+    child
+}
+
+/// Spawns the process of a job, which the supervisor logs itself.
+pub(super) fn start_unlogged(command: &mut Command) -> io::Result<Child> {
     let _shared = SPAWN_LOCK.read().unwrap_or_else(PoisonError::into_inner);
     command.spawn()
 }
@@ -25,11 +40,25 @@ pub fn start(command: &mut Command) -> io::Result<Child> {
 /// # Errors
 /// See [`Command::output`].
 pub fn output(command: &mut Command) -> io::Result<Output> {
-    command
-        .stdin(Stdio::null())
-        .stdout(Stdio::piped())
-        .stderr(Stdio::piped());
-    start(command)?.wait_with_output()
+    capture(command.stdin(Stdio::null()), Child::wait_with_output)
+}
+
+/// Runs a process with its output in pipes, which `wait` reads, and logs its result.
+pub(super) fn capture(
+    command: &mut Command,
+    wait: impl FnOnce(Child) -> io::Result<Output>,
+) -> io::Result<Output> {
+    command.stdout(Stdio::piped()).stderr(Stdio::piped());
+
+    let logged = LoggedProcess::command(command);
+    let output = start_unlogged(command).and_then(wait);
+
+    match &output {
+        Ok(output) => logged.result(output.status),
+        Err(error) => logged.result(format_args!("failed ({error})")),
+    }
+
+    output
 }
 
 /// Runs `work` while no process is being spawned.
