@@ -132,6 +132,9 @@ enum Command {
         /// Name or path of the exercise to review
         #[arg(add = exercises())]
         exercise: Option<String>,
+        /// Queue the exercise for review tomorrow instead of starting now
+        #[arg(long, requires = "exercise")]
+        soon: bool,
         /// Include reviews that aren't due yet
         #[arg(long, conflicts_with = "exercise")]
         all: bool,
@@ -244,6 +247,11 @@ fn run(cli: Cli) -> anyhow::Result<Exit> {
         Command::Glossary { term, format } => {
             commands::glossary::run(global, &term.join(" "), format.format)?
         }
+        Command::Review {
+            exercise: Some(exercise),
+            soon: true,
+            ..
+        } => commands::review::queue(global, &exercise)?,
         Command::Review {
             exercise: Some(exercise),
             ..

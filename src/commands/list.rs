@@ -23,12 +23,15 @@ pub(crate) fn run(
     if is_bare && let Some(lines) = list::by_week(&context) {
         return output::lines(lines);
     }
-    let filter = Filter::search(filters, &context.course)?;
-    let filter = backlings_study::for_learner(filter, context.store.progress());
+
+    let filter = context.own_filter(Filter::search(filters, &context.course)?)?;
     let mut selected = context.select(&[])?;
     selected.retain(|exercise| filter.matches(exercise, context.status(exercise)));
     match format {
         Format::Json => output::json_field("exercises", &ExerciseJson::list(&context, &selected)),
+        Format::Text if filter.asks_for_weeks() || filter.asks_for_started() => {
+            output::lines(list::filtered_by_week(&context, &filter, &selected))
+        }
         Format::Text => output::lines(list::search_results(&context, filters, selected)?),
     }
 }

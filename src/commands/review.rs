@@ -1,13 +1,11 @@
-//! `backlings review`: lists and starts spaced repetition reviews.
+//! `backlings review`: lists, starts and queues spaced repetition reviews.
 
 use backlings_base::text::count;
 use backlings_progress::Due;
 use backlings_study::reviews::Reviews;
 use backlings_study::{labs, today};
-use backlings_ui::table::{Column, Table};
-use backlings_ui::{Mark, Style, Tone, output};
+use backlings_ui::{agenda, output};
 use jiff::Timestamp;
-use jiff::tz::TimeZone;
 use serde::Serialize;
 
 use super::shared::open;
@@ -22,13 +20,18 @@ struct DueJson<'a> {
     last_pass: Timestamp,
     rating: &'static str,
     repetitions: usize,
+    minutes: u32,
+    /// Whether it is among the reviews that are suggested for today.
+    suggested: bool,
+    /// Whether the learner has asked for it.
+    queued: bool,
 }
 
 /// Lists the reviews that are due, including upcoming ones if `all` is set.
 pub(crate) fn list(global: &Global, all: bool, format: Format) -> anyhow::Result<()> {
     let context = open::context(global)?;
     let activity = context.activity()?;
-    let (today, zone) = (today(), TimeZone::system());
+    let today = today();
     let progress = context.store.progress();
     let reviews = Reviews::of(&context.course, progress, &activity, today);
     let upcoming = reviews.upcoming.iter().filter(|_| all);
@@ -44,6 +47,7 @@ pub(crate) fn list(global: &Global, all: bool, format: Format) -> anyhow::Result
             exercises: Vec<DueJson<'a>>,
             quiz_cards_due: usize,
         }
+        let suggested = reviews.suggested();
         let exercises = shown.iter().map(|due| DueJson {
             exercise: due.exercise,
             due: due.at,
@@ -51,6 +55,9 @@ pub(crate) fn list(global: &Global, all: bool, format: Format) -> anyhow::Result
             last_pass: due.last,
             rating: due.rating.name(),
             repetitions: due.repetitions,
+            minutes: due.minutes,
+            suggested: suggested.contains(due),
+            queued: due.is_queued,
         });
         return output::json(&Review {
             begun: reviews.begun.iter().map(|due| due.exercise).collect(),
@@ -58,57 +65,27 @@ pub(crate) fn list(global: &Global, all: bool, format: Format) -> anyhow::Result
             quiz_cards_due,
         });
     }
-    let style = Style::stdout();
-    let mut lines = Vec::new();
-    for due in &reviews.begun {
-        let name = style.strong(Tone::Info, due.exercise);
-        lines.push(format!(
-            "{} {name}: review in progress",
-            style.sign(Mark::Current)
-        ));
-    }
-    for name in context.mocks().failed_problems(progress) {
-        let (mark, shown) = (style.sign(Mark::Failed), style.strong(Tone::Info, &name));
-        lines.push(format!("{mark} {shown}: not solved in a mock interview"));
-    }
-    let mut table = Table::new([
-        ("exercise", Column::Flexible),
-        ("due", Column::Left),
-        ("last passed", Column::Left),
-        ("rating", Column::Left),
-        ("reviews", Column::Right),
-    ]);
-    for due in &shown {
-        table.row([
-            due.exercise.to_string(),
-            due.day.to_string(),
-            zone.to_datetime(due.last).date().to_string(),
-            due.rating.name().to_string(),
-            due.repetitions.to_string(),
-        ]);
-    }
-    if !table.is_empty() {
-        lines.extend(table.lines(output::columns(), &style));
-    }
-    lines.push(String::new());
-    lines.push(match (reviews.due.len(), reviews.upcoming.first()) {
-        (0, None) => {
-            "No reviews due. Exercises come up for review a few days after you pass them.".into()
-        }
-        (0, Some(next)) => format!(
-            "No reviews due. The next one is {} on {}.",
-            next.exercise, next.day
-        ),
-        (n, _) => format!(
-            "{} due. Run `backlings review NAME` to start.",
-            count(n, "review")
-        ),
-    });
+
+    let mut lines = backlings_report::reviews::lines(&context, &reviews, all);
     if quiz_cards_due > 0 {
         let cards = count(quiz_cards_due, "quiz card");
         lines.push(format!("{cards} due. Run `backlings quiz` to start."));
     }
-    output::lines(lines.into_iter().skip_while(String::is_empty))
+    output::lines(lines)
+}
+
+/// Queues an exercise for review tomorrow.
+pub(crate) fn queue(global: &Global, word: &str) -> anyhow::Result<()> {
+    let context = &mut *open::context(global)?;
+    let exercise = context.exercise(Some(word))?.clone();
+    labs::require_server(&exercise)?;
+
+    let copy = context.workspace.working_copy(&context.course, &exercise);
+    copy.queue_review(&mut context.store)?;
+
+    let mut lines = output::paragraph(&agenda::queued(&exercise.name, exercise.minutes));
+    lines.push(super::reset::WAY_BACK.into());
+    output::lines(lines)
 }
 
 /// Starts a review and makes the exercise the current one.

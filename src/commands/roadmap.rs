@@ -4,7 +4,7 @@ use backlings_base::exit::bail_usage;
 use backlings_course::{DaysOff, Hours, Language};
 use backlings_progress::{Languages, Progress};
 use backlings_report::roadmap::{RoadmapJson, ics, text};
-use backlings_ui::{output, prompt};
+use backlings_ui::{agenda, output, prompt};
 use backlings_workspace::Context;
 use jiff::civil::Date;
 
@@ -33,6 +33,9 @@ pub struct Options {
     /// Days of the week on which you don't study, such as sat,sun, or none
     #[arg(long, value_name = "DAYS")]
     days_off: Option<DaysOff>,
+    /// Move the schedule so that it continues from today, for example after a break
+    #[arg(long, conflicts_with_all = ["name", "start", "hours", "days_off", "no_plan"])]
+    resume: bool,
     /// Clear the schedule
     #[arg(long, conflicts_with_all = ["start", "hours", "days_off"])]
     no_plan: bool,
@@ -99,7 +102,11 @@ pub(crate) fn run(global: &Global, options: &Options) -> anyhow::Result<()> {
         if is_new_list || warm_up || options.no_warm_up {
             (context.workspace).rebuild_active_plan(&context.course, &mut context.store)?;
         }
-        apply_changes(context, &name, options)?
+        if options.resume {
+            Some(resume(context)?)
+        } else {
+            apply_changes(context, &name, options)?
+        }
     };
     let all = options.all || output::columns().is_none();
     let roadmap = || RoadmapJson::new(context, &name);
@@ -130,6 +137,9 @@ fn validate(
     }
     if options.warm_up {
         super::init::require_warm_up(&context.course)?;
+    }
+    if options.resume {
+        ics::require_schedule(&context.course, name, progress.plan.as_ref())?;
     }
     if options.format == CalendarFormat::Ics {
         let mut preview = progress.clone();
@@ -174,6 +184,19 @@ fn apply_order(context: &mut Context, options: &Options, warm_up: bool) -> anyho
         store.update(|progress| backlings_study::set_warm_up(course, progress, warm_up))?;
     }
     Ok(())
+}
+
+/// Moves the schedule, and returns a confirmation message.
+fn resume(context: &mut Context) -> anyhow::Result<String> {
+    let last_day = context
+        .workspace
+        .resume_schedule(&context.course, &mut context.store)?;
+
+    let mut message = agenda::resumed(last_day);
+    if last_day.is_some() {
+        message = format!("{message} {}", super::reset::WAY_BACK);
+    }
+    Ok(message)
 }
 
 /// Applies the requested roadmap and schedule changes. Returns a confirmation message if the

@@ -81,6 +81,7 @@ pub(crate) fn run(global: &Global, options: &Options) -> anyhow::Result<Exit> {
         }
         Err(error) => return Err(error),
     };
+    let before = context.store.progress().clone();
     let (mut verdict, recorded) = judge(&mut context, &exercise, &sources, options)?;
     interview_help::screen_verdict(&context, &exercise, &mut verdict, format.audience())?;
     let check = exercise.real.as_ref().filter(|_| options.real);
@@ -101,6 +102,13 @@ pub(crate) fn run(global: &Global, options: &Options) -> anyhow::Result<Exit> {
         Format::Text => print(
             &context, &exercise, &verdict, real, &sources, &recorded, options,
         )?,
+    }
+    if format == Format::Text && context.mocks().live_coding().is_none() {
+        output::lines(backlings_report::verdict::recap(
+            &context,
+            &before,
+            &Style::stdout(),
+        )?)?;
     }
     disk_use::evict_old_builds(&context.judge()?, &Cancel::new());
     Ok(match (exit(&verdict), real.map(|real| &real.outcome)) {

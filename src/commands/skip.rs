@@ -100,7 +100,7 @@ fn select(context: &Context, words: &[String], skip: bool) -> anyhow::Result<Vec
         expanded.extend(names);
     }
     let filter = Filter::by_whole_names(&expanded, course)?;
-    let filter = backlings_study::for_learner(filter, context.store.progress());
+    let filter = context.own_filter(filter)?;
     // Someone who skips Rust means the exercises in which they would write it.
     let is_about_rust = skip && filter.asks_for_rust();
     let exercises = course.exercises().iter();

@@ -36,6 +36,15 @@ impl Calendar<'_> {
         weeks.map_or(Date::MAX, |weeks| first.saturating_add(weeks))
     }
 
+    /// Returns the date on which a calendar would have to start for this one's first study day to
+    /// have the given index.
+    pub fn start_before(self, index: usize) -> Option<Date> {
+        let earlier = self.days().next()?.series(-1.day());
+        earlier
+            .filter(|date| !self.days_off.includes(*date))
+            .nth(index)
+    }
+
     /// Returns the number of study days in a week, which is at least 1.
     pub fn days_per_week(self) -> u32 {
         7 - self.days_off.0.len() as u32

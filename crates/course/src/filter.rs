@@ -1,7 +1,8 @@
 //! Exercise filters, shared by all commands. A condition is either `key=value[,value…]` or part of
 //! a name, and an exercise must match all conditions.
 
-use std::collections::HashSet;
+use std::collections::{BTreeMap, HashSet};
+use std::ops::RangeInclusive;
 
 use backlings_base::exit::UsageError;
 
@@ -9,7 +10,7 @@ use super::{Course, Difficulty, Exercise, Language, names};
 use crate::Topic;
 
 /// The valid filter keys.
-const KEYS: [&str; 11] = [
+const KEYS: [&str; 12] = [
     "topic",
     "section",
     "difficulty",
@@ -17,6 +18,7 @@ const KEYS: [&str; 11] = [
     "company",
     "roadmap",
     "status",
+    "week",
     "kind",
     "project",
     "language",
@@ -26,6 +28,9 @@ const KEYS: [&str; 11] = [
 const KINDS: [&str; 5] = ["rust", "files", "incident", "stage", "ticket"];
 /// The companies that an exercise can be tagged with.
 pub const COMPANIES: [&str; 5] = ["google", "meta", "amazon", "apple", "netflix"];
+
+/// The value of `status=` that selects the pending exercises that the learner has worked on.
+const STARTED: &str = "started";
 
 /// Whether an exercise is done.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -73,7 +78,16 @@ enum Condition {
         names: HashSet<String>,
         without_rust: Vec<String>,
     },
-    Status(Vec<Status>),
+    Status {
+        wanted: Vec<Status>,
+        /// The exercises that also match, if `started` is wanted. [`Filter::with_started`] adds them.
+        started: Option<HashSet<String>>,
+    },
+    /// Some weeks of the learner's roadmap. [`Filter::with_weeks`] adds their exercises.
+    Week {
+        weeks: Vec<RangeInclusive<u32>>,
+        names: HashSet<String>,
+    },
     Kind(Vec<&'static str>),
     /// The exercise has a version in one of these languages, or is one of these stages.
     Language(Vec<Language>, HashSet<String>),
@@ -135,13 +149,13 @@ impl Filter {
     /// are quoted. It may refer to a concept that no exercise teaches yet.
     ///
     /// # Errors
-    /// See [`Self::parse`]. Partial names, `roadmap` and `status` are also rejected.
+    /// See [`Self::parse`]. Partial names, `roadmap`, `status` and `week` are also rejected.
     pub(crate) fn from_course_file(text: &str, course: &Course) -> Result<Self, FilterError> {
         let one = |word: &String| match word.split_once('=') {
             Some(("concept", concepts)) => Ok(Condition::Concept(
                 concepts.split(',').map(|each| each.trim().into()).collect(),
             )),
-            Some(("roadmap" | "status", _)) | None => Err(FilterError(format!(
+            Some(("roadmap" | "status" | "week", _)) | None => Err(FilterError(format!(
                 "the filter \"{word}\" can only be used on the command line"
             ))),
             Some((key, values)) => condition(key, values, course),
@@ -167,6 +181,67 @@ impl Filter {
             }
         }
         self
+    }
+
+    /// Returns whether the filter has `status=started`, which needs [`Self::with_started`].
+    pub fn asks_for_started(&self) -> bool {
+        self.conditions.iter().any(
+            |condition| matches!(condition, Condition::Status { started, .. } if started.is_some()),
+        )
+    }
+
+    /// Returns whether the filter has `week=`, which needs [`Self::with_weeks`].
+    pub fn asks_for_weeks(&self) -> bool {
+        let is_week = |condition: &Condition| matches!(condition, Condition::Week { .. });
+        self.conditions.iter().any(is_week)
+    }
+
+    /// Returns whether the filter doesn't rule out a week of the roadmap.
+    pub fn allows_week(&self, week: u32) -> bool {
+        self.conditions.iter().all(|condition| match condition {
+            Condition::Week { weeks, .. } => weeks.iter().any(|range| range.contains(&week)),
+            _ => true,
+        })
+    }
+
+    /// Makes `status=started` select these exercises.
+    #[must_use]
+    pub fn with_started(mut self, names: &[String]) -> Self {
+        for condition in &mut self.conditions {
+            if let Condition::Status {
+                started: Some(started),
+                ..
+            } = condition
+            {
+                started.extend(names.iter().cloned());
+            }
+        }
+        self
+    }
+
+    /// Makes `week=` select from the exercises of these weeks.
+    ///
+    /// # Errors
+    /// Fails if the filter names a week after the last one.
+    pub fn with_weeks(
+        mut self,
+        exercises: &BTreeMap<u32, Vec<String>>,
+    ) -> Result<Self, FilterError> {
+        let last = exercises.keys().next_back().copied().unwrap_or(0);
+        for condition in &mut self.conditions {
+            let Condition::Week { weeks, names } = condition else {
+                continue;
+            };
+
+            for range in weeks {
+                if *range.end() > last {
+                    return Err(no_such_week(*range.end(), last));
+                }
+                let in_range = exercises.range(range.clone()).flat_map(|(_, names)| names);
+                names.extend(in_range.cloned());
+            }
+        }
+        Ok(self)
     }
 
     /// Returns the matching exercises in course order, treating all of them as pending.
@@ -221,11 +296,16 @@ impl Condition {
                 .chain(&exercise.other_titles)
                 .any(|name| name.to_lowercase().contains(text)),
             Self::Topic(topics) => topics.contains(&exercise.topic_index),
-            Self::OneOf(names) | Self::Roadmap { names, .. } => names.contains(&exercise.name),
+            Self::OneOf(names) | Self::Roadmap { names, .. } | Self::Week { names, .. } => {
+                names.contains(&exercise.name)
+            }
             Self::Difficulty(levels) => levels.contains(&exercise.difficulty),
             Self::Concept(concepts) => any(concepts, &exercise.concepts),
             Self::Company(companies) => any(companies, &exercise.companies),
-            Self::Status(wanted) => wanted.contains(&status),
+            Self::Status { wanted, started } => {
+                let is_started = |names: &HashSet<String>| names.contains(&exercise.name);
+                wanted.contains(&status) || started.as_ref().is_some_and(is_started)
+            }
             Self::Kind(kinds) => kinds.contains(&exercise.kind.name()),
             Self::Version(languages) => languages.iter().any(|it| exercise.has_version(*it)),
             Self::Language(languages, stages) => {
@@ -260,9 +340,20 @@ fn condition(key: &str, list: &str, course: &Course) -> Result<Condition, Filter
             choose(key, &values, &Difficulty::ALL, |it| it.name()).map(Condition::Difficulty)
         }
         "status" => {
-            let known = [Status::Done, Status::Pending];
-            choose(key, &values, &known, |it| it.name()).map(Condition::Status)
+            let statuses = [Status::Done, Status::Pending];
+            let known = [Status::Done.name(), Status::Pending.name(), STARTED];
+            let chosen = choose(key, &values, &known, |it| it)?;
+
+            let is_chosen = |status: &Status| chosen.contains(&status.name());
+            Ok(Condition::Status {
+                wanted: statuses.into_iter().filter(is_chosen).collect(),
+                started: chosen.contains(&STARTED).then(HashSet::new),
+            })
         }
+        "week" => Ok(Condition::Week {
+            weeks: values.into_iter().map(weeks).collect::<Result<_, _>>()?,
+            names: HashSet::new(),
+        }),
         "kind" => choose(key, &values, &KINDS, |it| it).map(Condition::Kind),
         "project" => {
             let projects = choose(key, &values, course.projects(), |it| &it.name)?;
@@ -306,6 +397,24 @@ fn condition(key: &str, list: &str, course: &Course) -> Result<Condition, Filter
         }
         _ => Err(unknown("filter", key, KEYS)),
     }
+}
+
+/// Parses a week's number, or a range such as `5-6`.
+fn weeks(value: &str) -> Result<RangeInclusive<u32>, FilterError> {
+    let (first, last) = value.split_once('-').unwrap_or((value, value));
+    match (first.parse(), last.parse()) {
+        (Ok(first @ 1..), Ok(last)) if first <= last => Ok(first..=last),
+        _ => Err(FilterError(format!(
+            "there is no week \"{value}\"; give a number such as 5, or a range such as 5-6"
+        ))),
+    }
+}
+
+fn no_such_week(week: u32, last: u32) -> FilterError {
+    FilterError(match last {
+        0 => "your roadmap has no weeks; choose one that does with `backlings roadmap NAME`".into(),
+        _ => format!("there is no week {week}; your roadmap ends with week {last}"),
+    })
 }
 
 fn name_substring(word: &str, course: &Course) -> Result<Condition, FilterError> {

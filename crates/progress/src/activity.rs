@@ -22,7 +22,7 @@ use super::storage::disk::{Disk, RealDisk};
 const PAUSE: SignedDuration = SignedDuration::from_mins(20);
 
 /// The cache's format version. A cache with any other version is rebuilt.
-const VERSION: u32 = 3;
+const VERSION: u32 = 4;
 
 /// Statistics derived from the history.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
@@ -33,6 +33,9 @@ pub struct Activity {
     pub days: BTreeMap<Date, Day>,
     /// The time of the latest event.
     last: Option<Timestamp>,
+    /// The time of the latest event that doesn't depend on how often the editor saves, such as a
+    /// pass, a hint or the start of watch mode.
+    last_milestone: Option<Timestamp>,
 }
 
 /// The effort spent on one exercise.
@@ -54,6 +57,8 @@ pub struct Effort {
     open: Option<Round>,
     /// The time of the latest attempt.
     pub last: Option<Timestamp>,
+    /// Whether the learner has tested code of their own that they haven't reset since.
+    pub has_own_code: bool,
 }
 
 /// One round of work on an exercise, starting from the stub and ending with a pass.
@@ -61,11 +66,13 @@ pub struct Effort {
 pub struct Round {
     /// The time of the pass.
     pub at: Timestamp,
+    /// When the learner came to the exercise, which is the last milestone before their first attempt.
+    pub began: Option<Timestamp>,
     /// The number of attempts, including the passing one.
     pub attempts: u32,
     /// The number of hints shown during the round.
     pub hints: u32,
-    /// Whether the learner viewed the solution before passing.
+    /// Whether the learner viewed the solution, or took a stage's reference, before passing.
     pub solution: bool,
 }
 
@@ -113,6 +120,11 @@ impl Activity {
         streaks.map(|days| days.len() as u32).max().unwrap_or(0)
     }
 
+    /// Returns the last day with activity, up to `today`.
+    pub fn last_active_day(&self, today: Date) -> Option<Date> {
+        self.days.range(..=today).next_back().map(|(day, _)| *day)
+    }
+
     /// Follows a line that hides hints again, or undoes that.
     fn follow_hints(&mut self, line: &Line<'_>) {
         let changes = line.details().unwrap_or_default().changes;
@@ -132,8 +144,12 @@ impl Activity {
         self.last = Some(at);
         let name = entry.exercise.to_string();
         let effort = self.exercises.entry(name).or_default();
-        let passed = effort.apply(entry, at);
+        let passed = effort.apply(entry, at, self.last_milestone);
         let judged = entry.event.is_empty();
+        if passed || !judged {
+            self.last_milestone = Some(at);
+        }
+
         // If the clock was set back, count the gap as zero.
         let seconds = match gap {
             gap if gap > PAUSE || gap.is_negative() => 0,
@@ -155,8 +171,19 @@ impl Effort {
         self.rounds.len().saturating_sub(1)
     }
 
+    /// Returns the round in progress, if there is one.
+    pub fn open_round(&self) -> Option<&Round> {
+        self.open.as_ref()
+    }
+
     /// Applies a history entry and returns whether it completed a round.
-    fn apply(&mut self, entry: &Entry<'_>, at: Timestamp) -> bool {
+    fn apply(&mut self, entry: &Entry<'_>, at: Timestamp, milestone: Option<Timestamp>) -> bool {
+        if entry.is(Event::Reset) {
+            self.has_own_code = false;
+        } else if entry.event.is_empty() || entry.is(Event::Restore) && self.attempts > 0 {
+            self.has_own_code = true;
+        }
+
         if entry.is(Event::Review) || entry.is(Event::Reset) || entry.is(Event::Reopen) {
             self.open.get_or_insert_default();
             return false;
@@ -180,11 +207,14 @@ impl Effort {
         let Some(round) = &mut self.open else {
             return false;
         };
-        if entry.is(Event::Solution) {
+        if entry.is(Event::Solution) || entry.is(Event::Take) {
             round.solution = true;
         }
         if !entry.event.is_empty() {
             return false;
+        }
+        if round.attempts == 0 {
+            round.began = milestone;
         }
         self.last = Some(at);
         self.attempts = self.attempts.saturating_add(1);

@@ -32,6 +32,7 @@ pub(crate) enum Key {
     Hints,
     Parts,
     Review,
+    QueuedReview,
     Placement,
     CapacitySheet,
     InterviewPlan,
@@ -52,7 +53,7 @@ impl Key {
         self.is_result()
             || matches!(
                 self,
-                Self::Skipped | Self::Bypassed | Self::SwitchedLanguage
+                Self::Skipped | Self::Bypassed | Self::SwitchedLanguage | Self::QueuedReview
             )
     }
 }
@@ -102,6 +103,7 @@ pub(crate) fn diff(old: &Progress, new: &Progress) -> Vec<Change> {
         hints,
         parts,
         review,
+        queued_reviews,
         placement,
         capacity_sheets,
         interview_plan,
@@ -134,6 +136,7 @@ pub(crate) fn diff(old: &Progress, new: &Progress) -> Vec<Change> {
     diff.map(Key::Hints, hints, &new.hints);
     diff.map(Key::Parts, parts, &new.parts);
     diff.map(Key::Review, review, &new.review);
+    diff.map(Key::QueuedReview, queued_reviews, &new.queued_reviews);
     diff.map(Key::Placement, placement, &new.placement);
     diff.map(Key::CapacitySheet, capacity_sheets, &new.capacity_sheets);
     diff.value(Key::InterviewPlan, interview_plan, &new.interview_plan);
@@ -205,6 +208,7 @@ impl Progress {
             Key::Hints => json(&self.hints.get(name)),
             Key::Parts => json(&self.parts.get(name)),
             Key::Review => json(&self.review.get(name)),
+            Key::QueuedReview => json(&self.queued_reviews.get(name)),
             Key::Placement => json(&self.placement.get(name)),
             Key::CapacitySheet => json(&self.capacity_sheets.get(name)),
             Key::InterviewPlan => single(&self.interview_plan),
@@ -236,6 +240,7 @@ impl Progress {
             Key::Hints => set_entry(&mut self.hints, name, value),
             Key::Parts => set_entry(&mut self.parts, name, value),
             Key::Review => set_entry(&mut self.review, name, value),
+            Key::QueuedReview => set_entry(&mut self.queued_reviews, name, value),
             Key::Placement => set_entry(&mut self.placement, name, value),
             Key::CapacitySheet => set_entry(&mut self.capacity_sheets, name, value),
             Key::InterviewPlan => set_single(&mut self.interview_plan, value),

@@ -44,7 +44,8 @@ impl Memory {
         let growth = W[8].exp() * (11.0 - d) * s.powf(-W[9]) * (forgotten * W[10]).exp_m1();
         let lapse = W[11] * d.powf(-W[12]) * ((s + 1.0).powf(W[13]) - 1.0);
         let (d, stability) = match rating {
-            Rating::Again => (d + 2.0 * W[6], lapse * (forgotten * W[14]).exp()),
+            // Without the cap, forgetting a long-overdue item would increase its stability.
+            Rating::Again => (d + 2.0 * W[6], (lapse * (forgotten * W[14]).exp()).min(s)),
             Rating::Hard => (d + W[6], s * (1.0 + growth * W[15])),
             Rating::Good => (d, s * (1.0 + growth)),
             Rating::Easy => (d - W[6], s * (1.0 + growth * W[16])),
@@ -70,5 +71,17 @@ mod tests {
         let ratings = [Good, Good, Hard, Easy, Again, Again, Good, Easy];
         let intervals = std::array::from_fn(|n| Memory::review(&mut memory, days[n], ratings[n]));
         assert_eq!(intervals, [3, 11, 18, 120, 6, 1, 3, 19]);
+    }
+
+    #[test]
+    fn forgetting_never_lengthens_the_interval() {
+        for first in [Again, Hard, Good, Easy] {
+            for days in [0.0, 1.0, 30.0, 120.0, 180.0, 3650.0] {
+                let mut memory = None;
+                let before = Memory::review(&mut memory, 0.0, first);
+                let after = Memory::review(&mut memory, days, Again);
+                assert!(after <= before, "{first:?}, forgotten after {days} days");
+            }
+        }
     }
 }

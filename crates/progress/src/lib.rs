@@ -45,7 +45,7 @@ mod store;
 #[cfg(test)]
 mod tests;
 
-pub use activity::Activity;
+pub use activity::{Activity, Round};
 pub use error::{Notice, StateError};
 pub use history::{Entry, Event, Names};
 pub use interview_plan::{Adjustment, InterviewPlan, Task, TaskKind};

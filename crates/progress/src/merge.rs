@@ -56,6 +56,8 @@ impl Progress {
     /// A review can't outlive its pass, which another computer or a later check may have removed.
     pub(crate) fn drop_reviews_without_a_pass(&mut self) {
         self.review.retain(|name, _| self.done.contains_key(name));
+        self.queued_reviews
+            .retain(|name, _| self.done.contains_key(name));
     }
 
     /// Returns whether there is something left to do in an exercise.

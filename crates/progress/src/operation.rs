@@ -32,6 +32,10 @@ pub enum OperationKind {
     SwitchLanguage,
     Restore,
     Review,
+    /// Asked to review an exercise soon.
+    QueueReview,
+    /// Moved the schedule so that it continues from that day.
+    ResumeSchedule,
     Skip,
     Unskip,
     /// Got a stage's starting code.

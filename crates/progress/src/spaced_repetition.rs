@@ -4,6 +4,9 @@
 //! Dynamics of Memory", IEEE TKDE 2023), with its default weights and without short-term learning
 //! steps. FSRS needs a recall rating for each review. For exercises, we derive it from the
 //! history. In the quiz, the learner chooses it.
+//!
+//! A round's rating ignores its failed attempts, because an editor that saves automatically makes
+//! many more of them for the same work.
 
 use jiff::civil::{self, Date};
 use jiff::tz::TimeZone;
@@ -15,34 +18,38 @@ use super::fsrs::Memory;
 
 /// How well the learner remembered something. The variants describe how a round of work on an
 /// exercise is rated.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 #[serde(rename_all = "lowercase")]
 pub enum Rating {
     /// The learner viewed the solution.
     Again,
-    /// The learner needed at least two hints or many attempts.
+    /// The learner needed at least two hints.
     Hard,
-    /// A typical round.
+    /// The learner needed one hint, or took long.
     Good,
-    /// The learner passed within a few attempts and without hints.
+    /// The learner passed quickly and without hints.
     Easy,
 }
 
-/// A round with at least this many attempts is rated hard.
-const HARD_ATTEMPTS: u32 = 8;
-/// A round with at most this many attempts can be rated easy.
-const EASY_ATTEMPTS: u32 = 2;
+/// A round is quick if it takes at most this many times the exercise's estimate, in wall-clock time.
+/// A longer one may have included a break, so the time alone never makes a round hard.
+const QUICK_FACTOR: i64 = 2;
 
 /// How far in the future a rating may be, because two machines' clocks or time zones differ.
 const MAX_SKEW: SignedDuration = SignedDuration::from_hours(24);
 
 impl Rating {
-    /// Rates a round.
-    pub fn of(round: &Round) -> Self {
-        match (round.hints, round.attempts) {
+    /// Rates a round of an exercise that is estimated at `minutes`.
+    pub fn of(round: &Round, minutes: u32) -> Self {
+        let limit = SignedDuration::from_mins(QUICK_FACTOR * i64::from(minutes));
+        let is_quick = round
+            .began
+            .is_none_or(|began| round.at.duration_since(began) <= limit);
+
+        match round.hints {
             _ if round.solution => Self::Again,
-            (2.., _) | (_, HARD_ATTEMPTS..) => Self::Hard,
-            (0, ..=EASY_ATTEMPTS) => Self::Easy,
+            2.. => Self::Hard,
+            0 if is_quick => Self::Easy,
             _ => Self::Good,
         }
     }
@@ -73,31 +80,67 @@ pub struct Due<'a> {
     pub rating: Rating,
     /// The number of rounds completed after the first pass.
     pub repetitions: usize,
+    /// The exercise's estimate.
+    pub minutes: u32,
+    /// Whether the learner has asked for this review.
+    pub is_queued: bool,
+}
+
+impl Due<'_> {
+    /// Makes the review due by `day`, as the learner has asked, unless they have passed it since.
+    pub fn queue_for(&mut self, day: Date, zone: &TimeZone) {
+        let last = zone.to_datetime(self.last);
+        if last.date() >= day {
+            return;
+        }
+
+        self.is_queued = true;
+        if day < self.day {
+            self.day = day;
+            self.at = zone
+                .to_timestamp(day.to_datetime(last.time()))
+                .unwrap_or(self.at);
+        }
+    }
 }
 
 /// Returns the next review of every exercise that has ever passed, earliest first. Intervals are
-/// measured in calendar days in `zone`.
-pub fn due<'a>(activity: &'a Activity, zone: &TimeZone) -> Vec<Due<'a>> {
+/// measured in calendar days in `zone`. `minutes_of` returns an exercise's estimate, or `None` to
+/// leave it out.
+pub fn due<'a>(
+    activity: &'a Activity,
+    zone: &TimeZone,
+    minutes_of: impl Fn(&str) -> Option<u32>,
+) -> Vec<Due<'a>> {
     let each = activity.exercises.iter();
     let mut due: Vec<Due<'_>> = each
-        .filter_map(|(name, effort)| next_review(name, effort, zone))
+        .filter_map(|(name, effort)| next_review(name, effort, minutes_of(name)?, zone))
         .collect();
     due.sort_by_key(|due| (due.at, due.exercise));
     due
 }
 
-fn next_review<'a>(name: &'a str, effort: &Effort, zone: &TimeZone) -> Option<Due<'a>> {
+fn next_review<'a>(
+    name: &'a str,
+    effort: &Effort,
+    minutes: u32,
+    zone: &TimeZone,
+) -> Option<Due<'a>> {
     let last = effort.rounds.last()?;
     let rounds = effort.rounds.iter();
-    let ratings: Vec<_> = rounds.map(|round| (round.at, Rating::of(round))).collect();
+    let ratings: Vec<_> = rounds
+        .map(|round| (round.at, Rating::of(round, minutes)))
+        .collect();
     let at = next_due(&ratings, zone, Timestamp::now())?;
     Some(Due {
         exercise: name,
         day: at.date(),
         at: zone.to_timestamp(at).unwrap_or(last.at),
         last: last.at,
-        rating: Rating::of(last),
+        rating: Rating::of(last, minutes),
         repetitions: effort.repetitions(),
+        minutes,
+        is_queued: false,
     })
 }
 

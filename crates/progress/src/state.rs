@@ -62,6 +62,9 @@ pub struct Progress {
     /// The start time of each review in progress, keyed by exercise name.
     #[serde(skip_serializing_if = "BTreeMap::is_empty")]
     pub review: BTreeMap<String, Timestamp>,
+    /// The day by which the learner wants to review an exercise, keyed by its name.
+    #[serde(skip_serializing_if = "BTreeMap::is_empty")]
+    pub queued_reviews: BTreeMap<String, Date>,
     /// Whether each answer in the placement test was correct, keyed by subject.
     #[serde(skip_serializing_if = "BTreeMap::is_empty")]
     pub placement: BTreeMap<String, Vec<bool>>,
@@ -109,6 +112,9 @@ pub struct Plan {
     /// The days of the week that get no work.
     #[serde(default, skip_serializing_if = "DaysOff::is_empty")]
     pub days_off: DaysOff,
+    /// The day from which the schedule was last resumed. No pending step is due before it.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub resumed: Option<Date>,
 }
 
 impl Plan {
@@ -219,6 +225,10 @@ impl Progress {
     pub fn pass(&mut self, name: &str, at: Timestamp, hash: &str) {
         self.skipped.remove(name);
         let repeated = self.review.remove(name).is_some();
+        if repeated {
+            self.queued_reviews.remove(name);
+        }
+
         let done = self.done.entry(name.to_string()).or_default();
         if repeated || done.hash != hash || done.hash.is_empty() {
             done.at = at;
@@ -247,6 +257,7 @@ impl Progress {
     pub fn reopen(&mut self, name: &str) {
         self.done.remove(name);
         self.review.remove(name);
+        self.queued_reviews.remove(name);
     }
 
     /// Sets the current exercise.
@@ -281,6 +292,9 @@ impl Progress {
         }
         if let Some(since) = self.review.remove(old) {
             self.review.entry(new.to_string()).or_insert(since);
+        }
+        if let Some(day) = self.queued_reviews.remove(old) {
+            self.queued_reviews.entry(new.to_string()).or_insert(day);
         }
         if self.skipped.remove(old) {
             self.skipped.insert(new.to_string());

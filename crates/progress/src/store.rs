@@ -110,10 +110,11 @@ impl Store {
         &self.loaded.progress
     }
 
-    /// Returns a value that changes whenever the progress does, in any process.
+    /// Returns a value that changes whenever the progress or the history does, in any process.
     pub fn version(&self) -> String {
         let seen = &self.loaded.seen;
-        format!("{:?} {:?}", seen.progress, seen.browsing)
+        let history = seen.history_bytes();
+        format!("{:?} {:?} {history}", seen.progress, seen.browsing)
     }
 
     /// Returns whether the history has several branches, because nothing has changed since Git merged it.

@@ -10,6 +10,7 @@ pub mod list;
 mod page;
 pub mod plan;
 pub mod progress;
+pub mod reviews;
 pub mod roadmap;
 #[cfg(test)]
 mod tests;

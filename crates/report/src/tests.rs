@@ -131,10 +131,7 @@ fn progress_has_today_and_all_sixteen_weeks_on_one_screen() {
         let lines =
             crate::progress::text::lines(&Progress::new(context, &guide).unwrap(), false, false);
         let text = lines.join("\n");
-        assert!(
-            lines[0].contains(" of 16") && text.contains("-16  "),
-            "{text}"
-        );
+        assert!(text.contains(" of 16") && text.contains("-16  "), "{text}");
         // In a narrow terminal, the tests get narrow lines too.
         assert!(
             lines.len() < 24 || backlings_ui::output::page() < 80,
@@ -154,7 +151,7 @@ fn progress_has_today_and_all_sixteen_weeks_on_one_screen() {
                 width,
                 lines,
             };
-            crate::weeks::add(&mut page, &units, None);
+            crate::weeks::add(&mut page, &units, None, 6);
             let lines = page.lines;
             assert!(
                 lines

@@ -2,7 +2,9 @@
 
 use backlings_course::{Exercise, ExerciseKind};
 use backlings_judge::{Sources, Verdict, VerdictKind};
+use backlings_progress::Progress;
 use backlings_study::note::{Audience, Note};
+use backlings_study::recap::Recap;
 use backlings_ui::verdict::{self, Viewport};
 use backlings_ui::{Mark, Style, Tone, invocation, note, output, paths};
 use backlings_workspace::Context;
@@ -111,4 +113,20 @@ fn next_step(context: &Context, exercise: &Exercise, verdict: &Verdict) -> Optio
 fn paragraph(text: &str) -> [String; 2] {
     let text = output::wrap_message(&invocation::message(text), output::columns());
     [String::new(), text]
+}
+
+/// Sums up the week or the roadmap, if it has ended since the progress was `before`.
+pub fn recap(context: &Context, before: &Progress, style: &Style) -> anyhow::Result<Vec<String>> {
+    let course = &context.course;
+    let progress = context.store.progress();
+    if progress.done == before.done && progress.parts == before.parts {
+        return Ok(Vec::new());
+    }
+    let Some(recap) = Recap::after_pass(course, before, progress) else {
+        return Ok(Vec::new());
+    };
+
+    let agenda = context.workspace.agenda(course, &context.store)?;
+    let layout = backlings_ui::recap::layout(&recap, &agenda, backlings_ui::output::page(), style);
+    Ok([vec![String::new()], layout.fit(usize::MAX)].concat())
 }

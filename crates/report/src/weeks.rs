@@ -1,5 +1,7 @@
 //! Draws a whole roadmap in a few lines: a row for each block, with a small bar for each week.
 
+use std::ops::RangeInclusive;
+
 use backlings_base::text;
 use backlings_study::Completion;
 use backlings_study::outline::{Content, Unit};
@@ -12,59 +14,132 @@ const BAR_WIDTH: usize = 3;
 /// The bars are left out if they would make the themes narrower than this.
 const MIN_THEME_WIDTH: usize = 20;
 
-/// Adds a line for each unit, and marks the one that has the exercise `next`.
-pub(crate) fn add(page: &mut Page, units: &[Unit<'_>], next: Option<&str>) {
+/// One unit, or several adjacent ones.
+struct Row {
+    weeks: Option<RangeInclusive<u32>>,
+    label: String,
+    theme: String,
+    /// The steps of each week.
+    bars: Vec<Completion>,
+    /// What to say instead of a count if it has no steps.
+    without_steps: &'static str,
+    is_current: bool,
+}
+
+/// Adds a line for each unit, and marks the one that has the exercise `next`. To fit in `max_rows`, the
+/// blocks that are furthest from that one share a line.
+pub(crate) fn add(page: &mut Page, units: &[Unit<'_>], next: Option<&str>, max_rows: usize) {
+    let mut rows = Vec::from_iter(units.iter().map(|unit| Row::of(unit, next)));
+    while rows.len() > max_rows
+        && let Some(index) = pair_to_merge(&rows)
+    {
+        let later = rows.remove(index + 1);
+        rows[index].merge(later);
+    }
+
     let style = &page.style;
-    let widest = |cell: &dyn Fn(&Unit<'_>) -> String| {
-        let widths = units.iter().map(|it| text::width(&cell(it)));
+    let widest = |cell: &dyn Fn(&Row) -> String| {
+        let widths = rows.iter().map(|row| text::width(&cell(row)));
         widths.max().unwrap_or(0)
     };
-    let (label_width, tally_width) = (widest(&|it| it.label.clone()), widest(&tally));
+    let label_width = widest(&|row| row.label.clone());
+    let tally_width = widest(&Row::tally);
     let room = page.width.saturating_sub(label_width + tally_width + 7);
-    let bars_width = Some(widest(&|it| bars(it, style))).filter(|it| it + MIN_THEME_WIDTH <= room);
+    let bars_width = Some(widest(&|row| row.bars(style))).filter(|it| it + MIN_THEME_WIDTH <= room);
     let theme_width = room - bars_width.unwrap_or(0);
-    for unit in units {
-        let Completion { done, total } = unit.completion(None);
-        let mark = if next.is_some_and(|it| unit.contains(it)) {
-            Mark::Current
-        } else {
-            Mark::done_if(total > 0 && done == total)
-        };
+
+    for row in &rows {
         page.lines.push(format!(
             "  {} {}  {}{} {}",
-            style.sign(mark),
-            text::pad(&unit.label, label_width),
-            text::pad(&style.cut(&unit.theme, theme_width), theme_width),
-            bars_width.map_or(String::new(), |it| text::pad(&bars(unit, style), it)),
-            style.paint(Tone::Dim, text::pad_left(&tally(unit), tally_width))
+            style.sign(row.mark()),
+            text::pad(&row.label, label_width),
+            text::pad(&style.cut(&row.theme, theme_width), theme_width),
+            bars_width.map_or(String::new(), |it| text::pad(&row.bars(style), it)),
+            style.paint(Tone::Dim, text::pad_left(&row.tally(), tally_width))
         ));
     }
 }
 
-fn bars(unit: &Unit<'_>, style: &Style) -> String {
-    let weeks = unit
-        .weeks
-        .clone()
-        .map_or(vec![None], |it| it.map(Some).collect());
-    let bars = weeks.into_iter().map(|week| match unit.completion(week) {
-        Completion { total: 0, .. } => {
-            style.paint(Tone::Dim, style.mark(Mark::Rule).repeat(BAR_WIDTH))
-        }
-        Completion { done, total } => bar::cells(done, total, BAR_WIDTH, style),
-    });
-    bars.map(|it| format!(" {it}")).collect()
+/// Returns the index of the first of the two adjacent blocks that have the fewest weeks between them.
+fn pair_to_merge(rows: &[Row]) -> Option<usize> {
+    let current = rows.iter().position(|row| row.is_current);
+    let current = current.unwrap_or(rows.len());
+
+    let can_merge = |row: &Row| row.weeks.is_some() && !row.is_current;
+    let pairs = rows.windows(2).enumerate();
+    let best = pairs
+        .filter(|(_, pair)| pair.iter().all(can_merge))
+        .min_by_key(|(index, pair)| {
+            let weeks = pair[0].bars.len() + pair[1].bars.len();
+            (weeks, std::cmp::Reverse(index.abs_diff(current)))
+        });
+    best.map(|(index, _)| index)
 }
 
-/// Counts a unit's steps, or says why it has none.
-fn tally(unit: &Unit<'_>) -> String {
-    let has_steps = unit
-        .entries
-        .iter()
-        .any(|it| matches!(it.content, Content::Step(..)));
-    match unit.completion(None) {
-        Completion { total: 0, .. } if has_steps => "skipped".into(),
-        Completion { total: 0, .. } if unit.minutes() > 0 => "reading".into(),
-        Completion { total: 0, .. } => "empty".into(),
-        Completion { done, total } => format!("{done}/{total}"),
+impl Row {
+    fn of(unit: &Unit<'_>, next: Option<&str>) -> Self {
+        let bars = match unit.weeks.clone() {
+            Some(weeks) => weeks.map(|week| unit.completion(Some(week))).collect(),
+            None => vec![unit.completion(None)],
+        };
+
+        let mut contents = unit.entries.iter().map(|entry| &entry.content);
+        let without_steps = if contents.any(|it| matches!(it, Content::Step(..))) {
+            "skipped"
+        } else if unit.minutes() > 0 {
+            "reading"
+        } else {
+            "empty"
+        };
+
+        Self {
+            weeks: unit.weeks.clone(),
+            label: unit.label.clone(),
+            theme: unit.theme.clone(),
+            bars,
+            without_steps,
+            is_current: next.is_some_and(|name| unit.contains(name)),
+        }
+    }
+
+    fn merge(&mut self, later: Self) {
+        if let (Some(weeks), Some(later_weeks)) = (&mut self.weeks, later.weeks) {
+            *weeks = *weeks.start()..=*later_weeks.end();
+            self.label = format!("Weeks {}-{}", weeks.start(), weeks.end());
+        }
+        self.theme = format!("{}; {}", self.theme, later.theme);
+        self.bars.extend(later.bars);
+    }
+
+    fn completion(&self) -> Completion {
+        Completion {
+            done: self.bars.iter().map(|week| week.done).sum(),
+            total: self.bars.iter().map(|week| week.total).sum(),
+        }
+    }
+
+    fn mark(&self) -> Mark {
+        match self.completion() {
+            _ if self.is_current => Mark::Current,
+            Completion { done: 0, .. } => Mark::Pending,
+            Completion { done, total } if done < total => Mark::Started,
+            _ => Mark::Passed,
+        }
+    }
+
+    fn bars(&self, style: &Style) -> String {
+        let bars = self.bars.iter().map(|week| match week.total {
+            0 => style.paint(Tone::Dim, style.mark(Mark::Rule).repeat(BAR_WIDTH)),
+            total => bar::cells(week.done, total, BAR_WIDTH, style),
+        });
+        bars.map(|bar| format!(" {bar}")).collect()
+    }
+
+    /// Counts the steps, or says why there are none.
+    fn tally(&self) -> String {
+        match self.completion() {
+            Completion { total: 0, .. } => self.without_steps.into(),
+            Completion { done, total } => format!("{done}/{total}"),
+        }
     }
 }

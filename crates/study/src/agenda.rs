@@ -6,9 +6,14 @@ use jiff::civil::Date;
 use jiff::tz::TimeZone;
 
 use super::plan::Status;
+use super::recap::Recap;
 use super::reviews::{Reviews, reviewed_for};
+use super::unfinished::{Unfinished, unfinished};
 use super::week::Week;
 use super::{Completion, Schedule, Sequence};
+
+/// This many days without study make a break.
+const BREAK_DAYS: usize = 7;
 
 /// What to tell a learner who comes back.
 #[derive(Clone, Debug)]
@@ -18,9 +23,16 @@ pub struct Agenda {
     pub completion: Completion,
     /// The number of consecutive days of study, up to today or yesterday.
     pub streak: u32,
+    /// The number of days since the learner last studied, if that makes a break.
+    pub days_away: Option<usize>,
+    /// The exercises that they have started but not passed, most recent first.
+    pub unfinished: Vec<Unfinished>,
+    /// The number of reviews that are due, whether or not they are suggested for today.
     pub reviews_due: usize,
-    /// The first review that is due, or else one that was left unfinished.
-    pub review: Option<Review>,
+    /// The reviews to do today, most useful first.
+    pub reviews_today: Vec<Review>,
+    /// The reviews that were left unfinished.
+    pub reviews_begun: Vec<Review>,
     /// The number of days until the first review that isn't due yet.
     pub next_review_in: Option<usize>,
     /// The number of flashcards that are due, or `None` if there are none to practice.
@@ -43,22 +55,47 @@ impl Agenda {
         }
     }
 
+    /// Returns the estimate for the roadmap's overdue steps, if there are any.
+    pub fn minutes_behind(&self) -> Option<u32> {
+        match &self.focus {
+            Focus::Week(week) => week.pace?.minutes_behind(),
+            Focus::Interview { .. } | Focus::Finished { .. } => None,
+        }
+    }
+
+    /// Whether a break has put the learner behind schedule. They are then offered to move it, rather
+    /// than told how late they are.
+    pub fn is_behind_after_break(&self) -> bool {
+        self.days_away.is_some() && self.minutes_behind().is_some()
+    }
+
+    /// Returns today's first review, or else one that was left unfinished.
+    pub fn review(&self) -> Option<&Review> {
+        self.reviews_today.first().or(self.reviews_begun.first())
+    }
+
+    /// Returns the estimate for today's reviews.
+    pub fn review_minutes(&self) -> u32 {
+        self.reviews_today.iter().map(|it| it.minutes).sum()
+    }
+
     /// Whether a review, a flashcard or a task of the interview plan is waiting.
     pub fn has_work_due(&self) -> bool {
-        self.review.is_some() || self.cards_due.unwrap_or(0) + self.tasks_due > 0
+        self.review().is_some() || self.cards_due.unwrap_or(0) + self.tasks_due > 0
     }
 }
 
 /// What the learner is working through.
 #[derive(Clone, Debug)]
 pub enum Focus {
-    Week(Week),
+    Week(Box<Week>),
     Interview {
         until: Date,
         standing: String,
     },
     /// No step of their roadmap is pending.
     Finished {
+        recap: Recap,
         next_roadmap: Option<String>,
     },
 }
@@ -68,6 +105,7 @@ pub enum Focus {
 pub struct Review {
     pub name: String,
     pub title: String,
+    pub minutes: u32,
     pub days_since_pass: usize,
     /// Whether the exercise has already been reset for this review.
     pub is_begun: bool,
@@ -141,7 +179,8 @@ impl AgendaSources<'_> {
             Work::Mock(mock) => Some(mock.clone()),
             _ => None,
         });
-        let first_review = reviews.due.first().or(reviews.begun.first());
+        let suggested = reviews.suggested().into_iter();
+        let begun = reviews.begun.iter();
         let has_cards = !progress.done.is_empty() && !self.guide.terms.is_empty();
         Agenda {
             today: self.today,
@@ -149,7 +188,10 @@ impl AgendaSources<'_> {
             completion: Sequence::of(course, progress).completion(),
             streak: self.activity.streak(self.today),
             reviews_due: reviews.due.len(),
-            review: first_review.and_then(|due| self.review(due)),
+            reviews_today: suggested.filter_map(|due| self.review(due)).collect(),
+            reviews_begun: begun.filter_map(|due| self.review(due)).collect(),
+            days_away: self.days_away(),
+            unfinished: unfinished(course, progress, self.activity),
             next_review_in: reviews
                 .upcoming
                 .first()
@@ -166,6 +208,12 @@ impl AgendaSources<'_> {
         }
     }
 
+    fn days_away(&self) -> Option<usize> {
+        let last = self.activity.last_active_day(self.today)?;
+        let away = days(last, self.today);
+        (away >= BREAK_DAYS).then_some(away)
+    }
+
     fn focus(&self) -> Focus {
         let (course, progress) = (self.course, self.progress);
         if let (Some(plan), Some(status)) = (&progress.interview_plan, &self.plan) {
@@ -175,8 +223,13 @@ impl AgendaSources<'_> {
         let mut sequels = course.roadmaps().iter().filter(|it| !it.after.is_empty());
         let next = sequels.find(|it| it.after == progress.roadmap);
         let next_roadmap = next.map(|it| it.name.clone());
-        Week::of(course, progress, &self.schedule, self.today)
-            .map_or(Focus::Finished { next_roadmap }, Focus::Week)
+        match Week::of(course, progress, &self.schedule, self.today) {
+            Some(week) => Focus::Week(Box::new(week)),
+            None => Focus::Finished {
+                recap: Recap::of_roadmap(course, progress),
+                next_roadmap,
+            },
+        }
     }
 
     /// Returns the plan's pending tasks in order, with today's rehearsal at the end of the day.
@@ -278,6 +331,7 @@ impl AgendaSources<'_> {
         Some(Review {
             name: exercise.name.clone(),
             title: exercise.title.clone(),
+            minutes: exercise.minutes,
             days_since_pass: days(passed, self.today),
             is_begun: self.progress.in_review(due.exercise),
         })

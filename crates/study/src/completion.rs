@@ -8,7 +8,7 @@ use super::inclusion::is_included;
 
 /// The count that every screen shows as the learner's progress. It includes the warm-up if they
 /// chose it, but no skipped or optional exercises, labs without a server or mock interviews.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Completion {
     pub done: usize,
     pub total: usize,

@@ -18,6 +18,7 @@ pub mod practice;
 mod project;
 pub mod quiz;
 pub mod reading;
+pub mod recap;
 mod review_questions;
 pub mod reviews;
 mod roadmap;
@@ -26,6 +27,8 @@ mod schedule;
 mod sequence;
 pub mod servers;
 mod step;
+pub mod unfinished;
+pub mod weak_subjects;
 pub mod week;
 
 pub use choices::{follow_languages, set_skipped, set_warm_up, warm_up_language};

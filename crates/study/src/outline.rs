@@ -1,6 +1,6 @@
 //! A roadmap as one learner gets it: its steps and chapters in order, with their weeks and themes.
 
-use std::collections::HashSet;
+use std::collections::{BTreeMap, HashSet};
 use std::ops::RangeInclusive;
 
 use backlings_base::text::capitalized;
@@ -63,6 +63,14 @@ impl<'c> Entry<'c> {
         }
     }
 
+    /// Returns the exercise, even if it is skipped, unless this is a chapter.
+    pub fn exercise(&self) -> Option<&'c Exercise> {
+        match self.content {
+            Content::Step(exercise, _) => Some(exercise),
+            Content::Chapter(_) => None,
+        }
+    }
+
     /// Returns the step, unless this is a chapter or is skipped.
     pub fn step(&self) -> Option<&Step> {
         match &self.content {
@@ -77,6 +85,15 @@ impl Unit<'_> {
     pub fn heading(&self) -> String {
         let parts = [&*self.label, &self.theme].into_iter();
         Vec::from_iter(parts.filter(|it| !it.is_empty())).join(": ")
+    }
+
+    /// Returns the heading of one of its weeks, as in "Week 5: Databases".
+    pub fn week_heading(&self, week: u32) -> String {
+        if self.theme.is_empty() {
+            format!("Week {week}")
+        } else {
+            format!("Week {week}: {}", self.theme)
+        }
     }
 
     pub fn contains(&self, exercise: &str) -> bool {
@@ -173,6 +190,22 @@ pub fn outline<'c>(course: &'c Course, progress: &Progress) -> Vec<Unit<'c>> {
         }
     }
     builder.units
+}
+
+/// Returns the names of the exercises that have a step in each week, including the skipped ones.
+pub fn exercises_by_week(units: &[Unit<'_>]) -> BTreeMap<u32, Vec<String>> {
+    let all_weeks = units.iter().filter_map(|unit| unit.weeks.clone()).flatten();
+    let mut weeks = BTreeMap::from_iter(all_weeks.map(|week| (week, Vec::new())));
+
+    for entry in units.iter().flat_map(|unit| &unit.entries) {
+        if let (Some(week), Some(exercise)) = (entry.week, entry.exercise()) {
+            let names = weeks.entry(week).or_default();
+            if !names.contains(&exercise.name) {
+                names.push(exercise.name.clone());
+            }
+        }
+    }
+    weeks
 }
 
 struct Builder<'c, 'p> {

@@ -6,6 +6,9 @@ use backlings_progress::{Activity, Due, Progress, Task, TaskKind};
 use jiff::civil::Date;
 use jiff::tz::TimeZone;
 
+/// The most that a day's suggested reviews add up to, in estimated minutes.
+pub const DAILY_MINUTES: u32 = 45;
+
 /// The next review of every exercise that can be reviewed, earliest first.
 pub struct Reviews<'a> {
     /// The reviews that were started but haven't passed yet.
@@ -14,32 +17,78 @@ pub struct Reviews<'a> {
     pub due: Vec<Due<'a>>,
     /// The reviews that are due after today.
     pub upcoming: Vec<Due<'a>>,
+    /// The estimate for the reviews that have passed today.
+    minutes_done_today: u32,
 }
 
 impl<'a> Reviews<'a> {
     /// Leaves out the stages of projects and the labs that have no server. The warm-up is never
-    /// scheduled, but the learner can start a review of it by name.
+    /// scheduled, but the learner can start or queue a review of it by name.
     pub fn of(course: &Course, progress: &Progress, activity: &'a Activity, today: Date) -> Self {
-        let is_reviewable = |due: &Due<'_>| {
-            let exercise = course.exercise(due.exercise);
-            progress.is_done(due.exercise)
-                && exercise.is_some_and(|it| {
-                    it.can_be_reviewed()
-                        && unavailable(it).is_none()
-                        && (!course.is_warm_up(it) || progress.in_review(&it.name))
-                })
+        let zone = TimeZone::system();
+        let minutes_of = |name: &str| {
+            let exercise = course.exercise(name)?;
+            let is_wanted = progress.in_review(name) || progress.queued_reviews.contains_key(name);
+            let is_reviewable = progress.is_done(name)
+                && exercise.can_be_reviewed()
+                && unavailable(exercise).is_none()
+                && (is_wanted || !course.is_warm_up(exercise));
+            is_reviewable.then_some(exercise.minutes)
         };
-        let (begun, rest): (Vec<_>, Vec<_>) =
-            backlings_progress::due(activity, &TimeZone::system())
-                .into_iter()
-                .filter(is_reviewable)
-                .partition(|due| progress.in_review(due.exercise));
+
+        let mut all = backlings_progress::due(activity, &zone, minutes_of);
+        for due in &mut all {
+            if let Some(day) = progress.queued_reviews.get(due.exercise) {
+                due.queue_for(*day, &zone);
+            }
+        }
+        all.sort_by_key(|due| due.at);
+
+        let is_done_today =
+            |due: &&Due<'_>| due.repetitions > 0 && zone.to_datetime(due.last).date() == today;
+        let minutes_done_today = all
+            .iter()
+            .filter(is_done_today)
+            .map(|due| due.minutes)
+            .sum();
+
+        let (begun, rest): (Vec<_>, Vec<_>) = all
+            .into_iter()
+            .partition(|due| progress.in_review(due.exercise));
         let (due, upcoming) = rest.into_iter().partition(|due| due.day <= today);
         Self {
             begun,
             due,
             upcoming,
+            minutes_done_today,
         }
+    }
+
+    /// Returns the due reviews, most useful first: those that the learner asked for, then those that
+    /// took the most help, and then the most overdue.
+    pub fn by_usefulness(&self) -> Vec<&Due<'a>> {
+        let mut due = Vec::from_iter(&self.due);
+        due.sort_by_key(|due| (!due.is_queued, due.rating, due.day));
+        due
+    }
+
+    /// Returns the most useful reviews that fit in what is left of today's [`DAILY_MINUTES`], after the
+    /// reviews that have passed today or are in progress.
+    pub fn suggested(&self) -> Vec<&Due<'a>> {
+        // A long review in progress would otherwise hold up all the others.
+        let begun = self.begun.iter().map(|due| due.minutes);
+        let minutes_begun: u32 = begun.filter(|minutes| *minutes <= DAILY_MINUTES).sum();
+        let mut minutes_left =
+            DAILY_MINUTES.saturating_sub(self.minutes_done_today + minutes_begun);
+
+        let mut suggested = Vec::new();
+        for due in self.by_usefulness() {
+            if due.minutes <= minutes_left {
+                minutes_left -= due.minutes;
+                suggested.push(due);
+            }
+        }
+        suggested
     }
 
     /// Chooses the exercise for a review in the interview plan: the one that the task names, or
@@ -72,4 +121,48 @@ pub fn reviewed_for<'a>(activity: &'a Activity, task: &Task) -> Option<&'a str> 
             && reviews.any(|round| zone.to_datetime(round.at).date() == task.date)
     });
     reviewed.map(|(name, _)| name.as_str())
+}
+
+#[cfg(test)]
+mod tests {
+    use backlings_progress::Rating::{self, Again, Easy, Good, Hard};
+    use jiff::Timestamp;
+
+    use super::*;
+
+    fn due(exercise: &str, rating: Rating, minutes: u32) -> Due<'_> {
+        Due {
+            exercise,
+            day: Date::ZERO,
+            at: Timestamp::UNIX_EPOCH,
+            last: Timestamp::UNIX_EPOCH,
+            rating,
+            repetitions: 0,
+            minutes,
+            is_queued: exercise == "queued",
+        }
+    }
+
+    #[test]
+    fn the_most_useful_reviews_fill_what_is_left_of_the_day() {
+        let suggested = |minutes_done_today| {
+            let reviews = Reviews {
+                begun: Vec::new(),
+                due: vec![
+                    due("easy", Easy, 5),
+                    due("good", Good, 15),
+                    due("hard", Hard, 20),
+                    due("long", Again, 195),
+                    due("queued", Easy, 15),
+                ],
+                upcoming: Vec::new(),
+                minutes_done_today,
+            };
+            Vec::from_iter(reviews.suggested().iter().map(|due| due.exercise))
+        };
+
+        assert_eq!(suggested(0), ["queued", "hard", "easy"]);
+        assert_eq!(suggested(30), ["queued"]);
+        assert_eq!(suggested(60), [""; 0]);
+    }
 }

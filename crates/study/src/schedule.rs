@@ -72,7 +72,11 @@ impl Schedule {
                 let day =
                     (u64::from(so_far) * u64::from(length)).div_ceil(u64::from(minutes.max(1)));
                 let day = u32::try_from(day).unwrap_or(length).clamp(1, length);
-                (step, calendar.day(first + day - 1))
+                let date = calendar.day(first + day - 1);
+                match plan.resumed {
+                    Some(resumed) if !step.is_done(progress) => (step, date.max(resumed)),
+                    _ => (step, date),
+                }
             });
             let due = due.filter(|(step, _)| !progress.is_bypassed(&step.exercise));
             schedule.blocks.push(ScheduledBlock {
@@ -92,6 +96,38 @@ impl Schedule {
 
     pub(crate) fn due_date(&self, step: &Step) -> Option<Date> {
         self.steps().find(|(it, _)| it == step).map(|(_, day)| *day)
+    }
+
+    /// Returns the plan that continues from `today`, or `None` if the learner isn't behind. It starts
+    /// so much later that the work that they have done is due by today.
+    pub fn resumed_plan(&self, progress: &Progress, today: Date) -> Option<Plan> {
+        self.status(progress, today)?.minutes_behind()?;
+        let plan = progress.plan.as_ref()?;
+        let calendar_from = |start| Calendar {
+            start,
+            days_off: &plan.days_off,
+        };
+
+        let done = self.steps().filter(|(step, _)| step.is_done(progress));
+        let mut minutes_done: u32 = done.map(|(step, _)| step.minutes).sum();
+        let mut reached = plan.start;
+        for (step, day) in self.steps() {
+            if step.minutes > minutes_done {
+                break;
+            }
+            minutes_done -= step.minutes;
+            if step.is_done(progress) {
+                reached = *day;
+            }
+        }
+
+        let days_done = calendar_from(plan.start).days_before(reached).len();
+        let start = calendar_from(today).start_before(days_done)?;
+        Some(Plan {
+            start: start.max(plan.start),
+            resumed: Some(calendar_from(today).day(0)),
+            ..plan.clone()
+        })
     }
 
     /// Returns the learner's status as of `today`, or `None` if the schedule is empty.
@@ -133,6 +169,10 @@ pub fn reschedule(
 ) {
     let known = progress.plan.take();
     let hours = hours.or(known.as_ref().and_then(Plan::weekly));
+    let resumed = match start {
+        Some(_) => None,
+        None => known.as_ref().and_then(|plan| plan.resumed),
+    };
     let start = start.or(known.as_ref().map(|plan| plan.start));
     let days_off = days_off.or(known.map(|plan| plan.days_off));
     progress.plan = Some(Plan {
@@ -140,6 +180,7 @@ pub fn reschedule(
         hours: hours.map(|hours| hours.whole),
         extra_minutes: hours.map(|hours| hours.extra_minutes).filter(|it| *it > 0),
         days_off: days_off.unwrap_or_default(),
+        resumed,
     });
 }
 
@@ -167,6 +208,20 @@ pub enum ScheduleStatus {
         /// The steps that are left.
         left: Amount,
     },
+}
+
+impl ScheduleStatus {
+    /// Returns the estimate for the overdue steps, if there are any.
+    pub fn minutes_behind(self) -> Option<u32> {
+        match self {
+            Self::During {
+                pace: Pace::Behind(late),
+                ..
+            } => Some(late.minutes),
+            Self::Over { left, .. } if left.exercises > 0 => Some(left.minutes),
+            Self::Before { .. } | Self::During { .. } | Self::Over { .. } => None,
+        }
+    }
 }
 
 /// How the learner's progress compares with the schedule.
@@ -346,6 +401,34 @@ mod tests {
             on(&progress, Date::MAX),
             "the 16 weeks are over, all exercises done"
         );
+    }
+
+    #[test]
+    fn a_resumed_schedule_continues_from_today_even_with_steps_left_behind() {
+        for (hours, days_off) in [(None, "none"), (Some("8"), "none"), (Some("8"), "sat,sun")] {
+            let mut progress = junior(START, hours);
+            reschedule(&mut progress, None, None, Some(days_off.parse().unwrap()));
+            let original = schedule(&progress);
+            assert_eq!(original.resumed_plan(&progress, START), None);
+            for (step, _) in original.steps().skip(1).take(60) {
+                progress.pass(&step.exercise, Timestamp::UNIX_EPOCH, "ab");
+            }
+
+            // The second return is on a Saturday, after the schedule's end.
+            for today in [date(2026, 4, 1), date(2027, 1, 2)] {
+                progress.plan = schedule(&progress).resumed_plan(&progress, today);
+                let resumed = schedule(&progress);
+                let status = resumed.status(&progress, today).unwrap();
+                assert_eq!(status.minutes_behind(), None, "{status}");
+
+                let mut pending = resumed
+                    .steps()
+                    .skip(1)
+                    .filter(|it| !it.0.is_done(&progress));
+                let days_to_next = (pending.next().unwrap().1 - today).get_days();
+                assert!((0..7).contains(&days_to_next), "{days_to_next} days");
+            }
+        }
     }
 
     #[test]

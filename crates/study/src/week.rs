@@ -5,8 +5,9 @@ use backlings_progress::Progress;
 use jiff::civil::Date;
 
 use super::outline::{Content, Entry, State, Unit, outline};
+use super::recap::Recap;
 use super::schedule::{Schedule, ScheduleStatus};
-use super::{Sequence, Step, catch_up, current_exercise};
+use super::{Completion, Sequence, Step, catch_up, current_exercise};
 
 /// How many exercises the view looks ahead.
 const LOOKAHEAD: usize = 6;
@@ -20,6 +21,10 @@ pub struct Week {
     pub total: u32,
     pub theme: String,
     pub why: String,
+    /// The steps of the week or, without a `number`, of the theme.
+    pub steps: Completion,
+    /// The week before, if the learner has just come to its end.
+    pub previous: Option<Recap>,
     /// The estimate for the rest of the week or, without a `number`, of the theme.
     pub minutes_left: u32,
     /// The number of steps that are still pending in earlier weeks.
@@ -77,8 +82,17 @@ impl Week {
             .filter(|it| it.week.is_some() && it.week < next.week);
         let earlier = earlier.filter(|it| it.state == State::Pending && it.step().is_some());
         let last_week = |unit: &Unit<'_>| unit.weeks.as_ref().map(|it| *it.end());
+
+        let steps = unit.completion(next.week);
+        let previous = match next.week {
+            Some(week) if steps.done == 0 => Recap::of_week_before(&units, week),
+            _ => None,
+        };
+
         Some(Self {
             number: next.week,
+            steps,
+            previous,
             left_behind: earlier.count(),
             total: units.iter().rev().find_map(last_week).unwrap_or(0),
             theme: unit.theme.clone(),

@@ -2,7 +2,10 @@
 
 use backlings_base::text::{count, minutes};
 use backlings_study::agenda::{Agenda, MockChoice, Work};
+use backlings_study::reviews::DAILY_MINUTES;
+use backlings_study::unfinished::Unfinished;
 use backlings_study::{Pace, ScheduleStatus};
+use jiff::civil::Date;
 
 /// A kind of work that can be due.
 #[derive(Clone, Copy, Debug)]
@@ -29,7 +32,7 @@ pub fn standing(agenda: &Agenda) -> String {
 pub fn due(agenda: &Agenda, suffix: impl Fn(DueKind) -> String) -> Option<String> {
     let cards_due = agenda.cards_due.unwrap_or(0);
     let amounts = [
-        (DueKind::Reviews, agenda.reviews_due, "review"),
+        (DueKind::Reviews, agenda.reviews_today.len(), "review"),
         (DueKind::Flashcards, cards_due, "flashcard"),
         (DueKind::PlanTasks, agenda.tasks_due, "plan task"),
     ];
@@ -39,6 +42,55 @@ pub fn due(agenda: &Agenda, suffix: impl Fn(DueKind) -> String) -> Option<String
         .map(|(kind, number, noun)| count(number, noun) + &suffix(kind))
         .collect();
     (!parts.is_empty()).then(|| format!("Due today: {}.", parts.join(", ")))
+}
+
+/// Names an unfinished exercise, as in "lru_cache (2/4 parts)".
+pub fn unfinished(exercise: &Unfinished) -> String {
+    let mut notes = Vec::new();
+    if exercise.parts_passed > 0 {
+        notes.push(exercise.state());
+    }
+    if !exercise.is_on_roadmap {
+        notes.push("not on roadmap".into());
+    }
+
+    if notes.is_empty() {
+        exercise.name.clone()
+    } else {
+        format!("{} ({})", exercise.name, notes.join(", "))
+    }
+}
+
+/// Greets a learner who is back from a break.
+pub fn welcome_back(days_away: usize) -> String {
+    format!("Welcome back. You last studied {days_away} days ago.")
+}
+
+/// Says how to move the schedule from the command line.
+pub const HOW_TO_RESUME: &str =
+    "`backlings roadmap --resume` moves your schedule to continue from today.";
+
+/// Confirms that the schedule was moved, given its new last day, or says why it wasn't.
+pub fn resumed(last_day: Option<Date>) -> String {
+    match last_day {
+        Some(day) => format!(
+            "Your schedule continues from today, and now ends on {}.",
+            day.strftime("%B %-d, %Y")
+        ),
+        None => "You aren't behind schedule, so there is nothing to move.".into(),
+    }
+}
+
+/// Confirms that an exercise with this estimate was queued for review.
+pub fn queued(name: &str, estimate: u32) -> String {
+    if estimate <= DAILY_MINUTES {
+        return format!("{name} will be among your first reviews tomorrow.");
+    }
+    format!(
+        "{name} is due for review tomorrow. It takes {}, which is too long for a day's suggestions, \
+         so start it with `backlings review {name}`.",
+        minutes(estimate)
+    )
 }
 
 /// Describes a day that is this many days away.

@@ -36,6 +36,8 @@ pub enum Mark {
     Failed,
     /// Not done yet.
     Pending,
+    /// Begun, but not done yet.
+    Started,
     /// The learner's current position.
     Current,
     /// Needs attention.
@@ -191,6 +193,7 @@ impl Style {
             Mark::Passed => ("✓", "+"),
             Mark::Failed => ("✗", "x"),
             Mark::Pending | Mark::Dot => ("·", "-"),
+            Mark::Started => ("◐", "~"),
             Mark::Current => ("▸", ">"),
             Mark::Attention => ("!", "!"),
             Mark::Bullet => ("•", "*"),
@@ -207,7 +210,7 @@ impl Style {
         let tone = match mark {
             Mark::Passed | Mark::Full => Tone::Good,
             Mark::Failed => Tone::Bad,
-            Mark::Attention => Tone::Warn,
+            Mark::Attention | Mark::Started => Tone::Warn,
             Mark::Current => Tone::Info,
             _ => Tone::Dim,
         };

@@ -3,24 +3,24 @@
 use backlings_base::text::{self, capitalized, minutes};
 use backlings_study::agenda::{Agenda, Focus, NextTask, Work};
 use backlings_study::week::{Upcoming, UpcomingKind, Week};
-use jiff::civil::Date;
 
-use super::{Mark, Style, Tone, agenda, invocation};
+use super::{Mark, Style, Tone, agenda, invocation, recap};
 
 /// The most items that the list has, however tall the window is.
 const MAX_ITEMS: usize = 6;
 const MIN_ITEMS: usize = 3;
 /// A narrower window has no room to say when each item is due.
-const MIN_WIDTH_FOR_DATES: usize = 56;
+const MIN_WIDTH_FOR_DATES: usize = 54;
 
 /// The view's words, before they are fitted to a window.
 #[derive(Default)]
-struct View {
-    place: Option<String>,
-    theme: String,
-    why: String,
+pub struct View {
+    /// The week and its theme.
+    pub heading: String,
+    pub why: String,
     items: Vec<Item>,
-    facts: Vec<String>,
+    /// How much is left, and the pace.
+    pub facts: String,
 }
 
 struct Item {
@@ -32,111 +32,137 @@ struct Item {
 /// Renders the view. To fit in `rows`, it gives up blank lines, then items down to three, and then
 /// the reason for the week's theme.
 pub fn lines(agenda: &Agenda, width: usize, rows: usize, style: &Style) -> Vec<String> {
-    let view = View::of(agenda);
-    let separator = format!(" {} ", style.mark(Mark::Dot));
+    if let Focus::Finished { recap, .. } = &agenda.focus {
+        return recap::layout(recap, agenda, width, style).fit(rows);
+    }
+
+    let view = View::of(agenda, style);
     let paragraph = |text: &str, indent, tone| {
+        if text.is_empty() {
+            return Vec::new();
+        }
         let lines = text::wrap(text, width, indent, indent).into_iter();
-        Vec::from_iter(
-            lines
-                .filter(|_| !text.is_empty())
-                .map(|it| style.paint(tone, it)),
-        )
+        Vec::from_iter(lines.map(|line| style.paint(tone, line)))
     };
-    let heading = Vec::from_iter(view.place.into_iter().chain([view.theme])).join(&separator);
-    let mut above = paragraph(&heading, "", Tone::Strong);
+    let mut above = paragraph(&view.heading, "", Tone::Strong);
     let why = paragraph(&view.why, "", Tone::Dim);
-    let below = paragraph(&view.facts.join(&separator), "  ", Tone::Info);
+    let below = paragraph(&view.facts, "  ", Tone::Info);
+
     let fewest_items = view.items.len().min(MIN_ITEMS);
     if fewest_items == 0 || above.len() + why.len() + fewest_items + below.len() <= rows {
         above.extend(why);
     }
-    let room = rows.saturating_sub(above.len() + below.len());
-    let items = &view.items[..view.items.len().min(room.clamp(MIN_ITEMS, MAX_ITEMS))];
-    let gap = Vec::from_iter((!items.is_empty() && room >= items.len() + 2).then(String::new));
-    [above, gap.clone(), list(items, width, style), gap, below].concat()
-}
 
-fn list(items: &[Item], width: usize, style: &Style) -> Vec<String> {
-    let lines = items.iter().enumerate().map(|(index, item)| {
-        let when = if width < MIN_WIDTH_FOR_DATES {
-            ""
-        } else {
-            &item.when
-        };
-        let right = format!("{when} {:>3} min", item.minutes);
-        let room = width.saturating_sub(text::width(&right) + 5);
-        let title = text::pad(&style.cut(&item.title, room), room);
-        let sign = style.sign(if index == 0 {
-            Mark::Current
-        } else {
-            Mark::Pending
-        });
-        format!("  {sign} {title} {}", style.paint(Tone::Dim, right))
-    });
-    lines.collect()
+    let room = rows.saturating_sub(above.len() + below.len());
+    let items = view.item_lines(width.saturating_sub(2), style).into_iter();
+    let items = Vec::from_iter(
+        items
+            .take(room.max(MIN_ITEMS))
+            .map(|line| format!("  {line}")),
+    );
+    let gap = Vec::from_iter((!items.is_empty() && room >= items.len() + 2).then(String::new));
+    [above, gap.clone(), items, gap, below].concat()
 }
 
 impl View {
-    fn of(agenda: &Agenda) -> Self {
+    /// Returns an empty view if the roadmap is finished.
+    pub fn of(agenda: &Agenda, style: &Style) -> Self {
+        let separator = format!(" {} ", style.mark(Mark::Dot));
         match &agenda.focus {
-            Focus::Week(week) => Self::of_week(week, agenda.today),
-            Focus::Interview { until, standing } => Self {
-                theme: format!("Interview plan, until {}", until.strftime("%B %-d")),
-                items: agenda.tasks.iter().map(task_item).collect(),
-                facts: vec![
-                    capitalized(standing),
-                    invocation::message("see `backlings plan`").into(),
-                ],
-                ..Self::default()
-            },
-            Focus::Finished { next_roadmap } => Self {
-                theme: "No steps are left on your roadmap".into(),
-                why: next_roadmap
-                    .iter()
-                    .map(|name| {
-                        invocation::message(&format!(
-                            "To continue, run `backlings roadmap {name}`."
-                        ))
-                        .into_owned()
-                    })
-                    .collect(),
-                ..Self::default()
-            },
+            Focus::Week(week) => Self::of_week(week, agenda, &separator),
+            Focus::Interview { until, standing } => {
+                let more = invocation::message("see `backlings plan`");
+                Self {
+                    heading: format!("Interview plan, until {}", until.strftime("%B %-d")),
+                    items: agenda.tasks.iter().map(task_item).collect(),
+                    facts: format!("{}{separator}{more}", capitalized(standing)),
+                    ..Self::default()
+                }
+            }
+            Focus::Finished { .. } => Self::default(),
         }
     }
 
-    fn of_week(week: &Week, today: Date) -> Self {
-        let item = |it: &Upcoming| Item {
-            title: title(it),
-            when: match (it.due, it.week) {
-                (Some(due), _) if due < today => "overdue".into(),
-                (Some(due), _) if due == today => "today".into(),
-                (Some(due), _) => due.strftime("by %b %-d").to_string(),
-                (None, Some(number)) if it.week != week.number && week.pace.is_none() => {
-                    format!("week {number}")
-                }
-                (None, _) => String::new(),
-            },
-            minutes: it.minutes,
-        };
+    fn of_week(week: &Week, agenda: &Agenda, separator: &str) -> Self {
+        let done = format!("{}/{} steps done", week.steps.done, week.steps.total);
         let period = week.number.map_or("", |_| " this week");
-        let mut facts = vec![format!("{} left{period}", minutes(week.minutes_left))];
+        let mut facts = vec![format!(
+            "{done}, {} left{period}",
+            minutes(week.minutes_left)
+        )];
         if week.left_behind > 0 {
             facts.push(text::count(week.left_behind, "earlier step") + " pending");
         }
-        facts.extend(week.pace.map(agenda::pace));
+        if !agenda.is_behind_after_break() {
+            facts.extend(week.pace.map(agenda::pace));
+        }
+
+        let item = |upcoming: &Upcoming| Item {
+            title: title(upcoming, agenda),
+            when: when(upcoming, week, agenda),
+            minutes: upcoming.minutes,
+        };
+        let place = week
+            .number
+            .map(|it| format!("Week {it} of {}{separator}", week.total));
         Self {
-            place: week.number.map(|it| format!("Week {it} of {}", week.total)),
-            theme: week.theme.clone(),
+            heading: place.unwrap_or_default() + &week.theme,
             why: week.why.clone(),
             items: week.upcoming.iter().map(item).collect(),
-            facts,
+            facts: facts.join(separator),
         }
+    }
+
+    /// Renders a line for each of the next few steps.
+    pub fn item_lines(&self, width: usize, style: &Style) -> Vec<String> {
+        let line = |(index, item): (usize, &Item)| {
+            let has_room = width >= MIN_WIDTH_FOR_DATES;
+            let when = if has_room { item.when.as_str() } else { "" };
+            let right = format!("{when} {:>3} min", item.minutes);
+
+            let room = width.saturating_sub(text::width(&right) + 3);
+            let title = text::pad(&style.cut(&item.title, room), room);
+            let mark = if index == 0 {
+                Mark::Current
+            } else {
+                Mark::Pending
+            };
+            format!(
+                "{} {title} {}",
+                style.sign(mark),
+                style.paint(Tone::Dim, right)
+            )
+        };
+        self.items
+            .iter()
+            .take(MAX_ITEMS)
+            .enumerate()
+            .map(line)
+            .collect()
     }
 }
 
-fn title(Upcoming { title, kind, .. }: &Upcoming) -> String {
+fn when(upcoming: &Upcoming, week: &Week, agenda: &Agenda) -> String {
+    match (upcoming.due, upcoming.week) {
+        // The dates mean nothing until the learner has moved their schedule.
+        _ if agenda.is_behind_after_break() => String::new(),
+        (Some(due), _) if due < agenda.today => "overdue".into(),
+        (Some(due), _) if due == agenda.today => "today".into(),
+        (Some(due), _) => due.strftime("by %b %-d").to_string(),
+        (None, Some(number)) if upcoming.week != week.number && week.pace.is_none() => {
+            format!("week {number}")
+        }
+        (None, _) => String::new(),
+    }
+}
+
+fn title(Upcoming { title, kind, .. }: &Upcoming, agenda: &Agenda) -> String {
+    let is_started = |name: &str| agenda.unfinished.iter().any(|it| it.name == name);
     match kind {
+        // The list of unfinished work only has the name.
+        UpcomingKind::Step(step) if step.part.is_none() && is_started(&step.exercise) => {
+            format!("Finish {}: {title}", step.exercise)
+        }
         UpcomingKind::Step(step) => {
             // The numbers of a part's rules mean nothing without its statement.
             let title = step.title(title);

@@ -1,11 +1,13 @@
-//! Loads the agenda for watch mode, and runs the quiz and mock interviews from it.
+//! Loads the agenda for watch mode, changes it, and runs the quiz and mock interviews from it.
 
 use std::io::{self, Write};
 use std::process::Command;
 
 use backlings_base::supervise::own_executable;
+use backlings_progress::Progress;
 use backlings_study::Schedule;
 use backlings_study::agenda::{Agenda, MockChoice};
+use backlings_study::recap::Recap;
 use backlings_ui::{agenda, prompt};
 
 use super::effects::EffectRunner;
@@ -25,6 +27,44 @@ impl EffectRunner {
             Ok(agenda) => Event::Agenda(Box::new(agenda), purpose),
             Err(error) => Event::DeferredNotice(Notice::warn(error.to_string())),
         })
+    }
+
+    /// Reports the week that has ended since the progress was `before`, if one has. The end of the roadmap
+    /// has its own screen.
+    pub(super) fn week_ended(&self, before: &Progress) -> Option<Event> {
+        if self.mode.mock().is_some() {
+            return None;
+        }
+
+        let recap = Recap::after_pass(self.course(), before, self.progress())?;
+        recap.week?;
+        Some(Event::WeekEnded(Box::new(recap)))
+    }
+
+    pub(super) fn queue_review(&mut self, item: usize) -> anyhow::Result<Vec<Event>> {
+        let (copy, store) = self.editing(item);
+        copy.queue_review(store)?;
+
+        let exercise = self.exercise(item);
+        let text = agenda::queued(&exercise.name, exercise.minutes);
+        Ok(self.after_change(Notice::good(format!("{text} Press u to undo."))))
+    }
+
+    pub(super) fn resume_schedule(&mut self) -> anyhow::Result<Vec<Event>> {
+        let course = self.exercise_list.course();
+        let last_day = self.workspace.resume_schedule(course, &mut self.store)?;
+
+        let text = agenda::resumed(last_day);
+        Ok(self.after_change(match last_day {
+            Some(_) => Notice::good(format!("{text} Press u to undo.")),
+            None => Notice::info(text),
+        }))
+    }
+
+    fn after_change(&self, notice: Notice) -> Vec<Event> {
+        let mut events = Vec::from_iter(self.load_agenda(Purpose::Refresh));
+        events.extend([self.schedule_status(), Event::Notice(notice)]);
+        events
     }
 
     pub(super) fn schedule_status(&self) -> Event {

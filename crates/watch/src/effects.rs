@@ -124,6 +124,8 @@ impl EffectRunner {
             }
             Effect::LoadAgenda(purpose) => events.extend(self.load_agenda(purpose)),
             Effect::Review(name) => return self.review(&name),
+            Effect::QueueReview(item) => return self.queue_review(item),
+            Effect::ResumeSchedule => return self.resume_schedule(),
             Effect::Cancel => self.worker.cancel(),
             Effect::Advise(item, judged) => self.worker.enqueue(Job::Advise(item, judged)),
             Effect::LoadChapter(item) => events.extend(self.chapter_of(item)),
@@ -334,14 +336,15 @@ impl EffectRunner {
 
     fn record(&mut self, item: usize, judged: &Judged, occasion: Occasion) -> Vec<Event> {
         let verdict = &judged.verdict;
-        let known_parts = self.progress().parts.clone();
+        let before = self.progress().clone();
         let (copy, store) = self.editing(item);
         let recorded = copy.record(verdict, &judged.sources, occasion, store);
         let (is_pass, warnings) = (verdict.passed() && recorded.is_stored, recorded.warnings);
         let mut events: Vec<Event> = self.notices().collect();
-        if is_pass || self.progress().parts != known_parts {
+        if is_pass || self.progress().parts != before.parts {
             // The session drew the pass without waiting for the disk, which has the last word.
             events.extend(self.progress_events());
+            events.extend(self.week_ended(&before));
         }
         events.extend(recorded.note.map(|it| Event::Notice(Notice::note(&it))));
         if is_pass {

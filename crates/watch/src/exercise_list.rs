@@ -23,7 +23,7 @@ pub(super) struct ExerciseList {
     sequence: Sequence,
     /// Whether this is a mock interview, in which exercises under review count as not done.
     interview: bool,
-    /// The weeks of each exercise, by name, if the list is in the roadmap's order.
+    /// The heading of each exercise's week, by name, if the list is in the roadmap's order.
     weeks: HashMap<String, String>,
 }
 
@@ -235,8 +235,14 @@ fn weeks(course: &Course, progress: &Progress) -> HashMap<String, String> {
         return weeks;
     }
     for unit in outline(course, progress) {
-        let steps = unit.entries.iter().filter_map(|it| it.step());
-        weeks.extend(steps.map(|it| (it.exercise.clone(), unit.label.to_lowercase())));
+        for entry in &unit.entries {
+            let Some(step) = entry.step() else { continue };
+            let heading = match entry.week {
+                Some(week) => unit.week_heading(week),
+                None => unit.label.clone(),
+            };
+            weeks.entry(step.exercise.clone()).or_insert(heading);
+        }
     }
     weeks
 }

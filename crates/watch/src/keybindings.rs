@@ -47,6 +47,10 @@ pub enum Action {
     Agenda,
     /// Starts a review that is due.
     Review,
+    /// Queues a passed exercise for review.
+    QueueReview,
+    /// Moves the schedule so that it continues from today.
+    ResumeSchedule,
     /// Starts the flashcards.
     Quiz,
     /// Starts the interview plan's next task.
@@ -124,6 +128,7 @@ const MAIN: &[(&str, &[Binding])] = &[
     ]),
     ("Reviews and interviews", &[
         binding(&[Key::Char('v')], Action::Review, "review an exercise that is due (asks first)"),
+        binding(&[Key::Char('+')], Action::QueueReview, "queue this exercise for review tomorrow (after you pass)"),
         binding(&[Key::Char('z')], Action::Quiz, "quiz yourself with flashcards"),
         binding(&[Key::Char('b')], Action::PlanTask, "begin the next task of your interview plan"),
         binding(&[Key::Char('m')], Action::Mock, "start a mock interview (asks first)"),
@@ -131,6 +136,7 @@ const MAIN: &[(&str, &[Binding])] = &[
     ("Other keys", &[
         binding(&[Key::Tab], Action::Project, "put your project first, or go back to the roadmap's order"),
         binding(&[Key::Char('j')], Action::Join, "join a project or skip ahead: get the starting code"),
+        binding(&[Key::Char('>')], Action::ResumeSchedule, "move your schedule so that it continues from today"),
         binding(&[Key::Char('g')], Action::GoToSaved, "switch to the other exercise you just saved"),
         binding(&[Key::Char('c')], Action::Check, "check that all completed exercises still pass"),
         binding(&[Key::Ctrl('l')], Action::Redraw, "redraw the screen"),
@@ -188,6 +194,7 @@ pub const OTHERS: &[(&str, &[(&str, &str)])] = &[
             ("/", "search the whole course by title, topic or concept"),
             ("d", "toggle showing only completed exercises"),
             ("p", "toggle showing only pending exercises"),
+            ("s", "toggle showing only unfinished exercises"),
             ("q, Esc", "back"),
         ],
     ),

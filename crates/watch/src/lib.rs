@@ -192,7 +192,12 @@ pub fn run(mut context: Context, options: Options, reopen: Reopen<'_>) -> anyhow
     } else {
         watch.runner.files.listen();
     }
-    watch.begin();
+    // A learner who names an exercise knows where they want to be.
+    watch.begin(if options.is_named {
+        Purpose::Greet
+    } else {
+        Purpose::Welcome
+    });
     watch.run(reopen)
 }
 
@@ -219,12 +224,12 @@ struct Watch {
 
 impl Watch {
     /// Does the rest of the work for a list that the session has just begun to show.
-    fn begin(&mut self) {
+    fn begin(&mut self, purpose: Purpose) {
         let schedule_status = self.runner.begin();
         self.event(schedule_status);
         let unlisted = self.runner.exercise_list.unlisted(self.runner.progress());
         self.event(Event::Unlisted(unlisted));
-        self.perform(vec![Effect::LoadAgenda(Purpose::Greet)]);
+        self.perform(vec![Effect::LoadAgenda(purpose)]);
     }
 
     fn reload(&mut self, reason: Reload, reopen: Reopen<'_>) -> anyhow::Result<()> {
@@ -234,7 +239,7 @@ impl Watch {
         waiting.retain(|it| !matches!(it, Message::Work(_) | Message::Judged(..)));
         self.event(Event::Listed(Box::new(listing)));
         self.screen.forget();
-        self.begin();
+        self.begin(Purpose::Greet);
         // Arriving at an exercise clears the screen, and may call for another version of it.
         if self.reload.is_none() {
             let events = std::mem::take(&mut self.runner.events_after_reload);

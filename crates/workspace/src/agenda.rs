@@ -1,9 +1,10 @@
-//! Loads what the learner's agenda depends on.
+//! Loads what the learner's agenda depends on, and moves their schedule after a break.
 
 use backlings_course::Course;
-use backlings_progress::{QuizLog, Store};
+use backlings_progress::{Operation, OperationKind, Progress, QuizLog, Store};
 use backlings_study::agenda::{Agenda, AgendaSources};
 use backlings_study::{Schedule, quiz, today};
+use jiff::civil::Date;
 
 use super::{LearnerSpeed, Workspace, activity};
 
@@ -31,5 +32,29 @@ impl Workspace {
             today,
         };
         Ok(sources.agenda())
+    }
+
+    /// Moves the schedule so that it continues from today, and returns its new last day. Returns `None`
+    /// if the learner isn't behind schedule.
+    ///
+    /// # Errors
+    /// Fails if the history is unreadable, or the progress can't be written.
+    pub fn resume_schedule(
+        &self,
+        course: &Course,
+        store: &mut Store,
+    ) -> anyhow::Result<Option<Date>> {
+        let speed = LearnerSpeed::of(course, &activity(course, store)?);
+        let schedule =
+            |progress: &Progress| Schedule::of(course, progress, |it| speed.minutes_in(it));
+
+        let operation = Operation::new(OperationKind::ResumeSchedule, &[] as &[&str]);
+        let last_day = store.in_operation(operation, |store| {
+            store.update(|progress| {
+                progress.plan = Some(schedule(progress).resumed_plan(progress, today())?);
+                schedule(progress).blocks.last().map(|block| block.last)
+            })
+        })?;
+        Ok(last_day)
     }
 }

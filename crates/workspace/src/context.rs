@@ -8,6 +8,8 @@ use backlings_course::{Course, Exercise, FULL_ROADMAP, Filter, Status, names};
 use backlings_judge::{Invocation, Judge, Sources, Unreadable};
 use backlings_progress::{Activity, Operation, OperationKind, StateError, Store};
 use backlings_study::Schedule;
+use backlings_study::outline::{exercises_by_week, outline};
+use backlings_study::unfinished::{Unfinished, unfinished};
 use jiff::tz::TimeZone;
 
 use super::{LearnerSpeed, Workspace, current_names};
@@ -146,12 +148,32 @@ impl Context {
             })
     }
 
+    /// Makes `roadmap=`, `week=` and `status=started` select what they mean for this learner.
+    pub fn own_filter(&self, filter: Filter) -> anyhow::Result<Filter> {
+        let progress = self.store.progress();
+        let mut filter = backlings_study::for_learner(filter, progress);
+
+        if filter.asks_for_started() {
+            let started = self.unfinished()?.into_iter().map(|it| it.name);
+            filter = filter.with_started(&Vec::from_iter(started));
+        }
+        if filter.asks_for_weeks() {
+            filter = filter.with_weeks(&exercises_by_week(&outline(&self.course, progress)))?;
+        }
+        Ok(filter)
+    }
+
+    /// Returns the exercises that the learner has started but not passed, most recent first.
+    pub fn unfinished(&self) -> anyhow::Result<Vec<Unfinished>> {
+        let activity = self.activity()?;
+        Ok(unfinished(&self.course, self.store.progress(), &activity))
+    }
+
     /// Returns the exercises that match `filters`: those in the learner's roadmap first, in roadmap
     /// order, then the rest.
     pub fn select(&self, filters: &[String]) -> anyhow::Result<Vec<&Exercise>> {
         self.course.require_intact(filters)?;
-        let filter = Filter::parse(filters, &self.course)?;
-        let filter = backlings_study::for_learner(filter, self.store.progress());
+        let filter = self.own_filter(Filter::parse(filters, &self.course)?)?;
         let mut order = backlings_study::roadmap_order(&self.course, self.store.progress());
         let mut seen: std::collections::HashSet<&str> = order
             .iter()

@@ -1,8 +1,9 @@
-//! Starts the review of an exercise that has passed.
+//! Starts or queues the review of an exercise that has passed.
 
 use backlings_base::exit::bail_usage;
 use backlings_course::Exercise;
-use backlings_progress::{Operation, OperationKind, Store};
+use backlings_progress::{Operation, OperationKind, Progress, Store};
+use backlings_study::today;
 use jiff::Timestamp;
 
 use super::error::ResetError;
@@ -24,6 +25,22 @@ impl WorkingCopy<'_> {
         })
     }
 
+    /// Makes a completed exercise due for review tomorrow, ahead of the others. Its files don't change.
+    ///
+    /// # Errors
+    /// It is a usage error if the exercise can't be reviewed. Fails if the progress can't be written.
+    pub fn queue_review(&self, store: &mut Store) -> anyhow::Result<()> {
+        require_reviewable(self.exercise, store.progress())?;
+        let name = &self.exercise.name;
+        let tomorrow = today().tomorrow()?;
+
+        store.in_operation(
+            Operation::new(OperationKind::QueueReview, &[name]),
+            |store| store.update(|progress| progress.queued_reviews.insert(name.clone(), tomorrow)),
+        )?;
+        Ok(())
+    }
+
     /// Like [`Self::review`], but it isn't an operation of its own, and leaves the learner where they are.
     pub(crate) fn begin_review(&self, store: &mut Store) -> Result<Saved, ResetError> {
         let before = self.workspace.current_hash(self.exercise);
@@ -36,28 +53,30 @@ impl WorkingCopy<'_> {
 impl Context {
     /// Saves a snapshot of a completed exercise and resets it for review.
     pub fn reset_for_review(&mut self, exercise: &Exercise) -> anyhow::Result<Saved> {
-        let progress = self.store.progress();
-        let name = &exercise.name;
-        if exercise.is_stage() {
-            bail_usage!("{name} can't be reviewed, because your project builds on it");
-        }
-        if !exercise.can_be_reviewed() {
-            let kind = exercise.kind.name();
-            bail_usage!(
-                "{kind}s aren't reviewed; to do this one again, run `backlings reset {name}`"
-            );
-        }
-        if !progress.is_done(name) {
-            bail_usage!("you haven't passed {name} yet, so it can't be reviewed");
-        }
-        if progress.in_review(name) {
-            bail_usage!(
-                "you are already reviewing {name}; open {} to continue",
-                exercise.main_path()
-            );
-        }
+        require_reviewable(exercise, self.store.progress())?;
         self.workspace.install_version(&self.course, exercise)?;
         let copy = self.workspace.working_copy(&self.course, exercise);
         Ok(copy.review(&mut self.store)?)
     }
+}
+
+fn require_reviewable(exercise: &Exercise, progress: &Progress) -> anyhow::Result<()> {
+    let name = &exercise.name;
+    if exercise.is_stage() {
+        bail_usage!("{name} can't be reviewed, because your project builds on it");
+    }
+    if !exercise.can_be_reviewed() {
+        let kind = exercise.kind.name();
+        bail_usage!("{kind}s aren't reviewed; to do this one again, run `backlings reset {name}`");
+    }
+    if !progress.is_done(name) {
+        bail_usage!("you haven't passed {name} yet, so it can't be reviewed");
+    }
+    if progress.in_review(name) {
+        bail_usage!(
+            "you are already reviewing {name}; open {} to continue",
+            exercise.main_path()
+        );
+    }
+    Ok(())
 }

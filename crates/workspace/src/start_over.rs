@@ -1,13 +1,13 @@
 //! Starts the whole course over.
 
 use backlings_course::{Course, Exercise, Language};
-use backlings_progress::{Operation, OperationKind, Progress, Store, WasReset};
+use backlings_progress::{Activity, Operation, OperationKind, Progress, Store, WasReset};
 use jiff::Timestamp;
 
 use crate::project::first_stages;
 use crate::reset::{Reset, ResetCode};
 use crate::results::ResultChanges;
-use crate::{Context, Workspace};
+use crate::{Context, Workspace, activity};
 
 impl Context {
     /// Resets all code, removes all results, hints and skips, hides the solutions and goes to the first
@@ -25,7 +25,8 @@ impl Context {
             let code = reset_all_code(workspace, course, store)?;
             workspace.hide_solutions(course, store)?;
 
-            store.reset(&with_results(course, store.progress()), Timestamp::now())?;
+            let worked_on = worked_on(course, store.progress(), &activity(course, store)?);
+            store.reset(&worked_on, Timestamp::now())?;
             store.update(|progress| return_to_the_start(course, progress))?;
             workspace.rebuild_active_plan(course, store)?;
             anyhow::Ok(code)
@@ -84,12 +85,16 @@ fn started_versions(workspace: &Workspace, course: &Course, progress: &Progress)
     versions
 }
 
-/// Returns the exercises that have a pass or passed parts.
-fn with_results(course: &Course, progress: &Progress) -> Vec<WasReset> {
+/// Returns the exercises that have a pass, passed parts or the learner's code.
+fn worked_on(course: &Course, progress: &Progress, activity: &Activity) -> Vec<WasReset> {
     let mut exercises = Vec::new();
     for exercise in course.exercises() {
         let name = &exercise.name;
-        if progress.is_done(name) || progress.parts_passed(name) > 0 {
+        let has_code = activity
+            .exercises
+            .get(name)
+            .is_some_and(|it| it.has_own_code);
+        if progress.is_done(name) || progress.parts_passed(name) > 0 || has_code {
             exercises.push(WasReset {
                 exercise: name.clone(),
                 hash: String::new(),

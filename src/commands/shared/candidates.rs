@@ -84,7 +84,13 @@ pub(crate) fn filters() -> Vec<CompletionCandidate> {
     let topics = course.iter().flat_map(Course::topics);
     let roadmaps = course.iter().flat_map(Course::roadmaps);
     let levels = Difficulty::ALL.map(|it| format!("difficulty={}", it.name()));
-    let mut all = plain(["status=done", "status=pending", "kind=rust", "kind=files"]);
+    let mut all = plain([
+        "status=done",
+        "status=pending",
+        "status=started",
+        "kind=rust",
+        "kind=files",
+    ]);
     all.extend(plain(levels));
     all.extend(plain(topics.map(|it| format!("topic={}", it.id))));
     all.extend(plain(roadmaps.map(|it| format!("roadmap={}", it.name))));

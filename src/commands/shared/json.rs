@@ -5,6 +5,8 @@ use std::collections::HashMap;
 
 use backlings_course::{Exercise, LabServer, Language};
 use backlings_judge::{Failure, Verdict, VerdictKind};
+use backlings_progress::Activity;
+use backlings_study::unfinished::is_started;
 use backlings_study::{is_optional, is_skipped};
 use backlings_workspace::Context;
 use serde::Serialize;
@@ -29,6 +31,9 @@ pub(crate) struct ExerciseJson<'a> {
     /// Whether the learner has marked the exercise as known, or it is a lab that has no server. Its
     /// status is still `pending`.
     skipped: bool,
+    /// Whether the learner has worked on it without passing. Its status is still `pending`.
+    started: bool,
+    parts_passed: usize,
     /// Whether the exercise has no version in the learner's languages.
     #[serde(skip_serializing_if = "std::ops::Not::not")]
     optional: bool,
@@ -46,24 +51,33 @@ pub(crate) struct ExerciseJson<'a> {
 impl<'a> ExerciseJson<'a> {
     pub(crate) fn new(context: &'a Context, exercise: &'a Exercise) -> Self {
         let language = context.workspace.language_of(exercise);
-        Self::in_language(context, exercise, context.is_current(exercise), language)
+        let activity = context.activity().unwrap_or_default();
+        Self::in_language(
+            context,
+            &activity,
+            exercise,
+            context.is_current(exercise),
+            language,
+        )
     }
 
     /// Describes several exercises, and reads each project only once.
     pub(crate) fn list(context: &'a Context, exercises: &[&'a Exercise]) -> Vec<Self> {
         let current = context.current();
+        let activity = context.activity().unwrap_or_default();
         let mut languages = HashMap::new();
         let describe = |&exercise: &&'a Exercise| {
             let known = languages.entry(exercise.code_dir());
             let language = known.or_insert_with(|| context.workspace.language_of(exercise));
             let is_current = current.is_some_and(|it| it.name == exercise.name);
-            Self::in_language(context, exercise, is_current, *language)
+            Self::in_language(context, &activity, exercise, is_current, *language)
         };
         exercises.iter().map(describe).collect()
     }
 
     fn in_language(
         context: &'a Context,
+        activity: &Activity,
         exercise: &'a Exercise,
         current: bool,
         language: Option<Language>,
@@ -86,6 +100,8 @@ impl<'a> ExerciseJson<'a> {
             versions: exercise.languages(),
             status: context.status(exercise).name(),
             skipped: is_skipped(progress, exercise),
+            started: is_started(progress, activity, &exercise.name),
+            parts_passed: context.passed_parts(exercise),
             optional: is_optional(progress, exercise),
             server: exercise.lab_server().map(LabServer::name),
             project: exercise.edits_project().then(|| exercise.code_dir()),

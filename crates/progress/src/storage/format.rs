@@ -231,6 +231,7 @@ impl Parser {
                 "placement" => self.progress.placement = self.get(&key, value),
                 "languages" => self.progress.languages = self.get(&key, value),
                 "capacity_sheets" => self.progress.capacity_sheets = self.get(&key, value),
+                "queued_reviews" => self.progress.queued_reviews = self.get(&key, value),
                 "done" => self.each(&key, value, Self::done),
                 "review" => self.each(&key, value, |parser, name, value| {
                     if let Some(since) = parser.time(value) {
@@ -360,6 +361,7 @@ mod tests {
         progress.pass("odd \"name\".x", at, "4567");
         progress.show_hint("two_sum");
         progress.plan = Some(Plan {
+            resumed: None,
             start: jiff::civil::date(2026, 1, 5),
             hours: Some(8),
             extra_minutes: Some(30),

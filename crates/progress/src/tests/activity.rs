@@ -79,6 +79,49 @@ fn attempts_count_until_a_pass_and_resume_in_a_review() {
 }
 
 #[test]
+fn the_same_work_gets_the_same_rating_however_often_the_editor_saves() {
+    use crate::Rating;
+
+    let cases = [
+        (25, 0, Rating::Easy),
+        (55, 0, Rating::Good),
+        (25, 1, Rating::Good),
+        (25, 2, Rating::Hard),
+    ];
+    for (minutes, hints, expected) in cases {
+        for minutes_between_saves in [1, 7, 60] {
+            let mut entries = vec![Entry::event(at("05T10:00"), "a", Event::Open)];
+            for minute in 1..minutes {
+                let time = format!("05T10:{minute:02}");
+                if minute % minutes_between_saves == 0 {
+                    let verdict = ["compile_failed", "tests_failed"][minute % 2];
+                    entries.push(judged(&time, "a", verdict));
+                }
+                if minute == 10 {
+                    entries.extend((1..=hints).map(|shown| hint(&time, "a", shown)));
+                }
+            }
+            entries.push(judged(&format!("05T10:{minutes}"), "a", "passed"));
+
+            let round = &of(&entries).exercises["a"].rounds[0];
+            assert_eq!(Rating::of(round, 15), expected, "{round:?}");
+        }
+    }
+}
+
+#[test]
+fn a_reset_takes_away_the_learners_code_and_a_restore_brings_it_back() {
+    let entries = [
+        hint("05T10:00", "a", 1),
+        judged("05T10:01", "a", "tests_failed"),
+        Entry::event(at("05T10:02"), "a", Event::Reset),
+        Entry::restored(at("05T10:03"), "a", None),
+    ];
+    let after = |count: usize| of(&entries[..count]).exercises["a"].has_own_code;
+    assert_eq!([1, 2, 3, 4].map(after), [false, true, false, true]);
+}
+
+#[test]
 fn streak_counts_consecutive_days_and_survives_until_today_ends() {
     let activity = of(&[
         judged("05T10:00", "a", "tests_failed"),

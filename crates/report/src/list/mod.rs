@@ -4,6 +4,7 @@ mod search;
 mod weeks;
 
 use std::io::{IsTerminal, stdout};
+use std::ops::RangeInclusive;
 
 use backlings_course::{Exercise, ExerciseKind, Section, Status};
 use backlings_ui::table::{Column, Table};
@@ -12,9 +13,10 @@ use backlings_ui::{Mark, Style, Tone, output};
 use backlings_workspace::Context;
 
 use super::language::language_mark;
+use backlings_study::unfinished::Unfinished;
 use backlings_study::{is_optional, is_skipped};
 pub use search::search_results;
-pub use weeks::by_week;
+pub use weeks::{by_week, filtered_by_week};
 
 /// The heading for the problems of a mock interview. They are listed first and separately, because
 /// their place in the course would reveal the pattern.
@@ -24,14 +26,49 @@ const MISSING_SERVER: &str = "An exercise is skipped until its servers and tools
                               `backlings doctor` shows the install commands.";
 
 /// The rows that the notes below a table and the shell's prompt may need.
-const NOTE_ROWS: usize = 8;
+const NOTE_ROWS: usize = 9;
 /// How many rows above the current exercise are repeated with it.
 const ROWS_ABOVE_CURRENT: usize = 2;
+
+/// How much of an exercise a row stands for.
+struct Portion {
+    /// The numbers of its parts, or `None` for the whole exercise.
+    parts: Option<RangeInclusive<usize>>,
+    minutes: u32,
+    is_done: bool,
+}
+
+impl Portion {
+    fn whole(context: &Context, exercise: &Exercise) -> Self {
+        Self {
+            parts: None,
+            minutes: exercise.minutes,
+            is_done: context.status(exercise) == Status::Done,
+        }
+    }
+
+    /// Whether a learner who has passed this many parts has come as far as these.
+    fn is_reached(&self, passed: usize) -> bool {
+        self.parts
+            .as_ref()
+            .is_none_or(|parts| passed + 1 >= *parts.start())
+    }
+
+    fn label(&self) -> Option<String> {
+        let parts = self.parts.as_ref()?;
+        Some(if parts.start() == parts.end() {
+            format!("part {}", parts.start())
+        } else {
+            format!("parts {}-{}", parts.start(), parts.end())
+        })
+    }
+}
 
 /// A table whose rows are grouped under headings.
 struct Listing<'a> {
     context: &'a Context,
     current: Option<&'a str>,
+    unfinished: Vec<Unfinished>,
     style: Style,
     table: Table,
     headings: Vec<String>,
@@ -44,6 +81,8 @@ impl<'a> Listing<'a> {
         Self {
             context,
             current: context.current().map(|exercise| exercise.name.as_str()),
+            // The list is still useful without the history, and `backlings progress` reports the error.
+            unfinished: context.unfinished().unwrap_or_default(),
             style: Style::stdout(),
             table: Table::new([
                 ("  exercise", Column::Left),
@@ -57,24 +96,45 @@ impl<'a> Listing<'a> {
     }
 
     fn exercise(&mut self, heading: &str, exercise: &Exercise) {
-        let context = self.context;
-        let status = context.status(exercise);
-        let mark = match status {
-            Status::Done => Mark::Passed,
-            Status::Pending if self.current == Some(&exercise.name) => Mark::Current,
-            Status::Pending => Mark::Pending,
+        self.portion(heading, exercise, &Portion::whole(self.context, exercise));
+    }
+
+    /// Adds a row for an exercise, or for those of its parts that are in one week.
+    fn portion(&mut self, heading: &str, exercise: &Exercise, portion: &Portion) {
+        let progress = self.context.store.progress();
+        let unfinished = self.unfinished.iter().find(|it| it.name == exercise.name);
+        let unfinished = unfinished.filter(|it| portion.is_reached(it.parts_passed));
+        let is_current = self.current == Some(&exercise.name)
+            && self.current_row.is_none()
+            && (!portion.is_done || progress.is_done(&exercise.name));
+
+        let mark = if portion.is_done {
+            Mark::Passed
+        } else if is_current {
+            Mark::Current
+        } else if unfinished.is_some() && stdout().is_terminal() {
+            // Scripts find the pending exercises by their mark.
+            Mark::Started
+        } else {
+            Mark::Pending
         };
-        let time = match status {
-            Status::Done => status.name().to_string(),
-            Status::Pending if is_optional(context.store.progress(), exercise) => "optional".into(),
-            Status::Pending if is_skipped(context.store.progress(), exercise) => "skipped".into(),
-            Status::Pending => format!("{} min", exercise.minutes),
+        let time = match unfinished {
+            _ if portion.is_done => Status::Done.name().into(),
+            Some(unfinished) => unfinished.state(),
+            None if is_optional(progress, exercise) => "optional".into(),
+            None if is_skipped(progress, exercise) => "skipped".into(),
+            None => format!("{} min", portion.minutes),
         };
-        let language = language_mark(context.store.progress(), exercise)
-            .map(|_| exercise.language().to_string());
-        let labels = label(exercise).into_iter().chain(language.as_deref());
+
+        let language = language_mark(progress, exercise).map(|_| exercise.language().to_string());
+        let parts = portion.label();
+        let labels = label(exercise)
+            .into_iter()
+            .chain(language.as_deref())
+            .chain(parts.as_deref());
         let labels: String = labels.map(|label| format!("[{label}] ")).collect();
-        if self.current == Some(&exercise.name) {
+
+        if is_current {
             self.current_row = Some(self.headings.len());
         }
         self.headings.push(heading.into());

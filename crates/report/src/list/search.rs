@@ -21,7 +21,6 @@ pub fn search_results(
     filters: &[String],
     mut selected: Vec<&Exercise>,
 ) -> anyhow::Result<Vec<String>> {
-    let progress = context.store.progress();
     let headings = rank_for_company(context, filters, &mut selected)?;
     let unsolved = context.unsolved_problems();
     selected.sort_by_key(|exercise| !unsolved.contains(&exercise.name));
@@ -36,6 +35,20 @@ pub fn search_results(
     }
     let mut lines = emphasis(&context.course, filters, &listing.style)?;
     lines.extend(listing.lines());
+    lines.extend(summary(&listing, &selected));
+    if headings.is_some() {
+        let note = "These exercises fit the company's emphasis, which doesn't mean that it asks \
+                    these questions. `backlings plan` picks the ones that you have time for.";
+        lines.extend(text::wrap(note, output::page(), "", ""));
+    }
+    Ok(lines)
+}
+
+/// Counts the exercises that a filter has selected.
+pub(super) fn summary(listing: &Listing<'_>, selected: &[&Exercise]) -> Vec<String> {
+    let context = listing.context;
+    let progress = context.store.progress();
+
     let done = selected
         .iter()
         .filter(|it| context.status(it) == Status::Done);
@@ -44,6 +57,12 @@ pub fn search_results(
         count(selected.len(), "exercise"),
         done.count()
     );
+    let is_selected = |name: &str| selected.iter().any(|it| it.name == name);
+    let started = listing.unfinished.iter().filter(|it| is_selected(&it.name));
+    if let started @ 1.. = started.count() {
+        summary += &format!(", {started} started");
+    }
+
     let with_reason = |reason| {
         let exercises = selected.iter().copied();
         Vec::from_iter(exercises.filter(|it| why_optional(progress, it) == reason))
@@ -65,16 +84,12 @@ pub fn search_results(
         let languages = crate::language::offered_in(&optional);
         summary += &format!(", {} optional (in {languages})", optional.len());
     }
-    lines.push(summary);
+
+    let mut lines = vec![summary];
     if required.iter().any(|it| missing_software(it).is_some()) {
         lines.extend(text::wrap(MISSING_SERVER, output::page(), "", ""));
     }
-    if headings.is_some() {
-        let note = "These exercises fit the company's emphasis, which doesn't mean that it asks \
-                    these questions. `backlings plan` picks the ones that you have time for.";
-        lines.extend(text::wrap(note, output::page(), "", ""));
-    }
-    Ok(lines)
+    lines
 }
 
 /// If the filters name one company, sorts the exercises by their value for its interviews and

@@ -1,76 +1,182 @@
 //! Lists the learner's roadmap by week.
 
-use backlings_course::{Block, Course};
+use std::collections::HashSet;
+
+use backlings_base::text::first_few;
+use backlings_course::{Exercise, Filter};
 use backlings_judge::needs::missing_software;
-use backlings_study::outline::theme;
-use backlings_study::reading::{Step, steps};
+use backlings_study::outline::{Content, Entry, State, Unit, outline};
+use backlings_study::reading::steps;
 use backlings_study::{Completion, Sequence, roadmap_exercises, today};
-use backlings_ui::output;
+use backlings_ui::{agenda, output};
 use backlings_workspace::Context;
 
-use super::{Listing, MISSING_SERVER, MOCK_INTERVIEW};
+use super::search::summary;
+use super::{Listing, MISSING_SERVER, MOCK_INTERVIEW, Portion};
 
-/// Returns `None` if the roadmap has no weeks.
+const OUTSIDE: &str = "Outside your roadmap";
+
+/// Lists the roadmap, and the unfinished work outside it. Returns `None` if the roadmap has no weeks.
 pub fn by_week(context: &Context) -> Option<Vec<String>> {
-    let (course, progress, name) = (&context.course, context.store.progress(), context.roadmap());
-    let blocks = steps(course, progress, name);
-    blocks.iter().find_map(|it| it.block?.span())?;
+    let course = &context.course;
+    let progress = context.store.progress();
+    let units = outline(course, progress);
+    units.iter().find(|unit| unit.weeks.is_some())?;
+
+    // The other chapters are offered along with their exercises.
+    let blocks = steps(course, progress, context.roadmap());
+    let chapters = blocks.iter().flat_map(|block| &block.steps);
+    let chapters = chapters.filter_map(|step| step.reading());
+    let chapters: HashSet<&str> = chapters.map(|section| section.id.as_str()).collect();
+
     let mut listing = Listing::new(context);
     let unsolved = context.unsolved_problems();
     for exercise in unsolved.iter().filter_map(|name| course.exercise(name)) {
         listing.exercise(MOCK_INTERVIEW, exercise);
     }
-    if let Some(topic) = course.warm_up().filter(|_| progress.warm_up) {
-        for exercise in course.warm_up_exercises() {
-            listing.exercise(&topic.title, exercise);
+
+    listing.weeks(&units, |entry| match &entry.content {
+        Content::Chapter(section) => chapters.contains(section.id.as_str()),
+        Content::Step(exercise, _) => !unsolved.contains(&exercise.name),
+    });
+
+    let outside = listing.unfinished.iter().filter(|it| !it.is_on_roadmap);
+    let mut outside = Vec::from_iter(outside.filter_map(|it| course.exercise(&it.name)));
+    outside.retain(|exercise| !unsolved.contains(&exercise.name));
+    for exercise in outside {
+        listing.exercise(OUTSIDE, exercise);
+    }
+
+    let mut lines = listing.lines();
+    for note in notes(&listing, !chapters.is_empty()) {
+        lines.extend(output::paragraph(&note));
+    }
+    Some(lines)
+}
+
+/// Lists `selected`, which is the result of a `filter` that has `week=` or `status=started`.
+pub fn filtered_by_week(context: &Context, filter: &Filter, selected: &[&Exercise]) -> Vec<String> {
+    let units = outline(&context.course, context.store.progress());
+    let unsolved = context.unsolved_problems();
+    let (problems, others): (Vec<&Exercise>, Vec<&Exercise>) =
+        selected.iter().partition(|it| unsolved.contains(&it.name));
+
+    let mut listing = Listing::new(context);
+    for exercise in problems {
+        listing.exercise(MOCK_INTERVIEW, exercise);
+    }
+
+    let is_exercise = |entry: &Entry<'_>, exercise: &Exercise| {
+        entry.exercise().is_some_and(|it| it.name == exercise.name)
+    };
+    listing.weeks(&units, |entry| {
+        others.iter().any(|exercise| is_exercise(entry, exercise))
+            && entry.week.is_none_or(|week| filter.allows_week(week))
+    });
+
+    for exercise in &others {
+        let mut entries = units.iter().flat_map(|unit| &unit.entries);
+        if !entries.any(|entry| is_exercise(entry, exercise)) {
+            listing.exercise(OUTSIDE, exercise);
         }
     }
-    let mut has_reading = false;
-    for entry in &blocks {
-        let heading = entry
-            .block
-            .map_or("Every week".into(), |it| heading(course, it));
-        for step in &entry.steps {
-            match step {
-                Step::Exercise(it) if unsolved.contains(&it.name) => {}
-                Step::Exercise(exercise) => listing.exercise(&heading, exercise),
-                Step::Reading(section) => {
-                    listing.chapter(&heading, section);
-                    has_reading = true;
+
+    let mut lines = if selected.is_empty() {
+        Vec::new()
+    } else {
+        listing.lines()
+    };
+    lines.extend(summary(&listing, selected));
+    if filter.asks_for_started() && !selected.is_empty() {
+        let how =
+            "Continue one with `backlings watch NAME`, or drop it with `backlings skip NAME`.";
+        lines.extend(output::paragraph(how));
+    }
+    lines
+}
+
+impl Listing<'_> {
+    /// Adds the entries that `is_shown` accepts, under their weeks. An exercise whose parts span several
+    /// weeks has a row in each.
+    fn weeks(&mut self, units: &[Unit<'_>], is_shown: impl Fn(&Entry<'_>) -> bool) {
+        let is_same_row =
+            |one: &Entry<'_>, next: &Entry<'_>| match (one.exercise(), next.exercise()) {
+                (Some(first), Some(second)) => first.name == second.name && one.week == next.week,
+                _ => false,
+            };
+
+        for unit in units {
+            for entries in unit.entries.chunk_by(is_same_row) {
+                let first = &entries[0];
+                if !is_shown(first) {
+                    continue;
+                }
+
+                let heading = match first.week {
+                    Some(week) => unit.week_heading(week),
+                    None => unit.heading(),
+                };
+                match &first.content {
+                    Content::Chapter(section) => self.chapter(&heading, section),
+                    Content::Step(exercise, _) => match portion(exercise, entries) {
+                        Some(portion) => self.portion(&heading, exercise, &portion),
+                        None => self.exercise(&heading, exercise),
+                    },
                 }
             }
         }
     }
-    let Completion { done, total } = Sequence::of_roadmap(course, progress).completion();
-    let current = listing.current.map(|name| format!(" You're on {name}."));
-    let needs_server =
-        (roadmap_exercises(course, progress).iter()).any(|it| missing_software(it).is_some());
-    let notes = [
-        Some(format!(
-            "The {name} roadmap: {done} of {total} steps done.{}",
-            current.unwrap_or_default()
-        )),
-        (progress.active_interview_plan(today()))
-            .map(|_| "Your interview plan comes first, and `backlings plan` shows it.".into()),
-        has_reading.then(|| "Open a chapter with `backlings read NAME`.".into()),
-        needs_server.then(|| MISSING_SERVER.into()),
-        Some(format!(
-            "To see all {} exercises, run `backlings list --all`.",
-            course.exercises().len()
-        )),
-    ];
-    let mut lines = listing.lines();
-    lines.extend(
-        notes
-            .iter()
-            .flatten()
-            .flat_map(|note| output::paragraph(note)),
-    );
-    Some(lines)
 }
 
-fn heading(course: &Course, block: &Block) -> String {
-    let weeks = backlings_base::text::capitalized(&block.weeks_label());
-    let parts = [weeks, theme(course, block)];
-    Vec::from_iter(parts.into_iter().filter(|part| !part.is_empty())).join(": ")
+/// Describes an exercise's steps in one week, unless they are all of its steps.
+fn portion(exercise: &Exercise, entries: &[Entry<'_>]) -> Option<Portion> {
+    let number = |entry: &Entry<'_>| match &entry.content {
+        Content::Step(_, step) => step.part.as_ref().map(|part| part.number),
+        Content::Chapter(_) => None,
+    };
+    let parts = number(entries.first()?)?..=number(entries.last()?)?;
+    if entries.len() == exercise.parts.len() {
+        return None;
+    }
+
+    Some(Portion {
+        parts: Some(parts),
+        minutes: entries.iter().map(|entry| entry.minutes).sum(),
+        is_done: entries.iter().all(|entry| entry.state == State::Done),
+    })
+}
+
+fn notes(listing: &Listing<'_>, has_reading: bool) -> Vec<String> {
+    let context = listing.context;
+    let course = &context.course;
+    let progress = context.store.progress();
+
+    let Completion { done, total } = Sequence::of_roadmap(course, progress).completion();
+    let current = listing.current.map(|name| format!(" You're on {name}."));
+    let mut notes = vec![format!(
+        "The {} roadmap: {done} of {total} steps done.{}",
+        context.roadmap(),
+        current.unwrap_or_default()
+    )];
+
+    let unfinished = Vec::from_iter(listing.unfinished.iter().map(agenda::unfinished));
+    if !unfinished.is_empty() {
+        notes.push(format!("Unfinished: {}.", first_few(&unfinished)));
+    }
+    if progress.active_interview_plan(today()).is_some() {
+        notes.push("Your interview plan comes first, and `backlings plan` shows it.".into());
+    }
+    if has_reading {
+        notes.push("Open a chapter with `backlings read NAME`.".into());
+    }
+    let exercises = roadmap_exercises(course, progress);
+    if exercises.iter().any(|it| missing_software(it).is_some()) {
+        notes.push(MISSING_SERVER.into());
+    }
+
+    let all = course.exercises().len();
+    notes.push(format!(
+        "Filter with `week=N` or `status=started`, or see all {all} exercises with `--all`."
+    ));
+    notes
 }

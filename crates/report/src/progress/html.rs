@@ -3,9 +3,12 @@
 
 use std::fmt::Write as _;
 
-use backlings_base::text::{count, hours};
+use backlings_base::text::{count, hours, minutes};
 use backlings_study::Completion;
+use backlings_study::agenda::Focus;
 use backlings_ui::html::{escape as text, head};
+use backlings_ui::week::View;
+use backlings_ui::{Style, agenda};
 use jiff::ToSpan;
 use jiff::civil::{Date, Weekday};
 
@@ -15,6 +18,9 @@ const CSS: &str = include_str!("page.css");
 
 /// The number of weeks in the activity calendar.
 const WEEKS: i64 = 26;
+
+/// How many of the things that the learner built are named.
+const MAX_BUILT: usize = 12;
 
 /// Renders the page as of `today`.
 pub fn page(progress: &Progress<'_>, today: Date) -> String {
@@ -37,6 +43,11 @@ pub fn page(progress: &Progress<'_>, today: Date) -> String {
         "<p>As of {}.</p>\n</header>\n<main>\n",
         today.strftime("%B %-d, %Y")
     );
+    html.push_str(&recap(progress));
+    html.push_str(&next_steps(progress));
+    html.push_str(&reviews(progress));
+    html.push_str(&unfinished(progress));
+    html.push_str(&weak_subjects(progress));
     html.push_str(&statistics(progress));
     html.push_str(&roadmap(progress));
     let topics = progress.topics.iter().map(|it| (it.title, it.tally));
@@ -69,6 +80,96 @@ fn bars<'a>(id: &str, title: &str, rows: impl Iterator<Item = (&'a str, Tally)>)
         .map(|(name, tally)| bar(name, tally.shown))
         .collect();
     section(id, title, &rows)
+}
+
+/// Renders a section with paragraphs and a list, unless both are empty.
+fn list_section(id: &str, title: &str, paragraphs: &[String], items: &[String]) -> String {
+    let mut body = String::new();
+    for paragraph in paragraphs {
+        let _ = writeln!(body, "<p>{}</p>", text(paragraph));
+    }
+    if !items.is_empty() {
+        body.push_str("<ul>\n");
+        for item in items {
+            let _ = writeln!(body, "<li>{}</li>", text(item));
+        }
+        body.push_str("</ul>\n");
+    }
+
+    if body.is_empty() {
+        return body;
+    }
+    section(id, title, &body)
+}
+
+fn recap(progress: &Progress<'_>) -> String {
+    let Some(recap) = &progress.details.recap else {
+        return String::new();
+    };
+
+    let mut paragraphs = vec![format!("{}.", recap.headline)];
+    if let Focus::Finished { next_roadmap, .. } = &progress.agenda.focus {
+        paragraphs.push(backlings_ui::recap::after_roadmap(next_roadmap.as_deref()));
+    }
+    let built = &recap.built[..recap.built.len().min(MAX_BUILT)];
+    list_section("built", "What you built", &paragraphs, built)
+}
+
+fn next_steps(progress: &Progress<'_>) -> String {
+    let Some(week) = &progress.details.week else {
+        return String::new();
+    };
+
+    let view = View::of(&progress.agenda, &Style::plain());
+    let mut paragraphs = vec![view.heading, view.facts];
+    paragraphs.extend(progress.agenda.days_away.map(agenda::welcome_back));
+    if progress.agenda.is_behind_after_break() {
+        paragraphs.push(agenda::HOW_TO_RESUME.into());
+    }
+
+    let steps = week.next.iter().map(|next| {
+        let what = match (&next.exercise, next.part) {
+            (None, _) => format!("Read: {}", next.title),
+            (Some(_), None) => next.title.clone(),
+            (Some(_), Some(part)) => format!("{}, part {part}", next.title),
+        };
+        format!("{what} ({})", minutes(next.minutes))
+    });
+    list_section("next", "Next steps", &paragraphs, &Vec::from_iter(steps))
+}
+
+fn reviews(progress: &Progress<'_>) -> String {
+    let agenda = &progress.agenda;
+    let waiting = match agenda.reviews_due - agenda.reviews_today.len() {
+        0 => None,
+        waiting => Some(format!(
+            "{} can wait for another day.",
+            count(waiting, "due review")
+        )),
+    };
+
+    let today = agenda.reviews_today.iter();
+    let today = Vec::from_iter(today.map(|it| format!("{} ({})", it.name, minutes(it.minutes))));
+    list_section("reviews", "Reviews for today", waiting.as_slice(), &today)
+}
+
+fn unfinished(progress: &Progress<'_>) -> String {
+    let all = progress.agenda.unfinished.iter();
+    let items = Vec::from_iter(all.map(|it| format!("{}: {}", agenda::unfinished(it), it.title)));
+    list_section("unfinished", "Unfinished", &[], &items)
+}
+
+fn weak_subjects(progress: &Progress<'_>) -> String {
+    let items = progress.details.weak_subjects.iter().map(|weak| {
+        format!(
+            "{} ({} seen, {}). Run `backlings {}`.",
+            weak.subject,
+            count(weak.solutions as usize, "solution"),
+            count(weak.hints as usize, "hint"),
+            weak.remedy
+        )
+    });
+    list_section("weak", "Weak spots", &[], &Vec::from_iter(items))
 }
 
 fn statistics(progress: &Progress<'_>) -> String {
@@ -204,7 +305,7 @@ fn exercises(progress: &Progress<'_>) -> String {
         "<div class=\"scroll\" tabindex=\"0\" role=\"region\" aria-label=\"Table of exercises\">\n<table class=\"list\">\n<thead><tr><th scope=\"col\">Exercise</th><th scope=\"col\">Status</th><th scope=\"col\">Difficulty</th>\
          <th scope=\"col\">Attempts</th><th scope=\"col\">Hints</th><th scope=\"col\">Time</th><th scope=\"col\">Reviews</th></tr></thead>\n<tbody>\n",
     );
-    for exercise in &progress.exercises {
+    for exercise in progress.efforts() {
         let _ = writeln!(
             body,
             "<tr class=\"{status}\"><th scope=\"row\">{}<br><small>{}</small></th><td>{status}</td><td>{}</td><td>{}</td><td>{}</td><td>{}</td><td>{}</td></tr>",
@@ -215,7 +316,7 @@ fn exercises(progress: &Progress<'_>) -> String {
             exercise.hints,
             hours(exercise.seconds),
             exercise.repetitions,
-            status = exercise.status,
+            status = exercise.shown_status(),
         );
     }
     body.push_str("</tbody>\n</table>\n</div>\n");

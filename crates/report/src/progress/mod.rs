@@ -1,7 +1,9 @@
 //! Gathers the description of the learner's progress that all output formats render.
 
 pub mod html;
+mod standing;
 pub mod text;
+mod today;
 
 use std::collections::BTreeMap;
 
@@ -10,6 +12,7 @@ use backlings_progress::Activity;
 use backlings_study::agenda::Agenda;
 use backlings_study::interview::Mock;
 use backlings_study::outline::{Unit, outline};
+use backlings_study::unfinished::is_started;
 use backlings_study::week::next_exercises;
 use backlings_study::{Completion, Sequence, is_skipped, today};
 use backlings_workspace::Context;
@@ -17,6 +20,7 @@ use jiff::civil::Date;
 use serde::Serialize;
 
 use super::checklist::{ItemJson, readiness};
+use standing::StandingJson;
 
 /// How many of the latest passes are named.
 const RECENT_PASSES: usize = 3;
@@ -73,10 +77,24 @@ struct EffortJson<'a> {
     difficulty: &'a str,
     status: &'a str,
     skipped: bool,
+    /// Whether it is unfinished. Its status is still `pending`.
+    started: bool,
+    parts_passed: usize,
     attempts: u32,
     hints: u32,
     seconds: u64,
     repetitions: usize,
+}
+
+impl EffortJson<'_> {
+    fn is_touched(&self) -> bool {
+        self.started || self.attempts > 0 || self.seconds > 0 || self.hints > 0
+    }
+
+    /// Returns the status for people to read.
+    fn shown_status(&self) -> &str {
+        if self.started { "started" } else { self.status }
+    }
 }
 
 #[derive(Serialize)]
@@ -138,6 +156,12 @@ pub struct Progress<'a> {
     readiness: Vec<ItemJson<'a>>,
     days: Vec<DayJson>,
     exercises: Vec<EffortJson<'a>>,
+    /// The exercises outside the roadmap and the interview plan that the learner has worked on.
+    other_exercises: Vec<EffortJson<'a>>,
+    #[serde(flatten)]
+    details: StandingJson<'a>,
+    #[serde(skip)]
+    has_unfinished_stage: bool,
     #[serde(skip)]
     agenda: Agenda,
     #[serde(skip)]
@@ -184,7 +208,13 @@ impl<'a> Progress<'a> {
         let planned = sequence.exercises().filter(|name| !is_on_roadmap(name));
         let planned = planned.filter_map(|name| course.exercise(name));
         let listed = ordered.iter().copied().chain(planned);
-        let efforts = listed.map(|it| effort(context, activity, it));
+        let efforts = Vec::from_iter(listed.map(|it| effort(context, activity, it)));
+        let other_exercises = other_efforts(context, activity, &efforts);
+        let agenda = context.workspace.agenda(course, &context.store)?;
+        let mut unfinished = agenda
+            .unfinished
+            .iter()
+            .filter_map(|it| course.exercise(&it.name));
         let days = activity.days.iter().map(|(date, day)| DayJson {
             date: *date,
             seconds: day.seconds,
@@ -235,12 +265,20 @@ impl<'a> Progress<'a> {
                 .collect(),
             readiness: readiness(context, guide),
             days: days.collect(),
-            exercises: efforts.collect(),
-            agenda: context.workspace.agenda(course, &context.store)?,
+            exercises: efforts,
+            other_exercises,
+            details: StandingJson::new(context, activity, &agenda),
+            has_unfinished_stage: unfinished.any(|it| it.is_stage()),
+            agenda,
             units: outline(course, progress),
             next: next_exercises(course, progress).into_iter().next(),
             recent: recent_passes(context),
         })
+    }
+
+    /// Returns the effort for the roadmap's exercises, and then for the others.
+    fn efforts(&self) -> impl Iterator<Item = &EffortJson<'a>> {
+        self.exercises.iter().chain(&self.other_exercises)
     }
 
     /// Returns the tallies by difficulty, from easy to hard.
@@ -284,6 +322,19 @@ fn blocks(context: &Context) -> Vec<BlockTally<'_>> {
         .collect()
 }
 
+fn other_efforts<'a>(
+    context: &'a Context,
+    activity: &Activity,
+    listed: &[EffortJson<'_>],
+) -> Vec<EffortJson<'a>> {
+    let known = activity.exercises.keys();
+    let others = known.filter(|name| listed.iter().all(|it| it.exercise != *name));
+    let exercises = others.filter_map(|name| context.course.exercise(name));
+
+    let efforts = exercises.map(|exercise| effort(context, activity, exercise));
+    efforts.filter(EffortJson::is_touched).collect()
+}
+
 fn effort<'a>(context: &'a Context, activity: &Activity, exercise: &'a Exercise) -> EffortJson<'a> {
     let effort = activity.exercises.get(&exercise.name);
     EffortJson {
@@ -293,6 +344,8 @@ fn effort<'a>(context: &'a Context, activity: &Activity, exercise: &'a Exercise)
         difficulty: exercise.difficulty.name(),
         status: context.status(exercise).name(),
         skipped: is_skipped(context.store.progress(), exercise),
+        started: is_started(context.store.progress(), activity, &exercise.name),
+        parts_passed: context.passed_parts(exercise),
         attempts: effort.map_or(0, |effort| effort.attempts),
         hints: context.store.progress().hints_shown(&exercise.name),
         seconds: effort.map_or(0, |effort| effort.seconds),

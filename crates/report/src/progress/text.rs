@@ -1,15 +1,13 @@
 //! Renders progress as text, with bars sized to fit the terminal.
 
 use backlings_base::text::{self, count, hours};
-use backlings_course::Status;
 use backlings_study::Completion;
 use backlings_study::interview::{Mock, MockKind};
-use backlings_study::note::{Audience, Note};
 use backlings_ui::table::{Column, Table};
-use backlings_ui::{Mark, Style, Tone, agenda, note, output, week};
+use backlings_ui::{Mark, Style, Tone, output};
 use jiff::tz::TimeZone;
 
-use super::{EffortJson, Progress, Tally};
+use super::{Progress, Tally, today};
 use crate::page::Page;
 use crate::weeks;
 
@@ -19,48 +17,92 @@ const MAX_LABEL_WIDTH: usize = 34;
 /// How many of the latest mock interviews are shown.
 const RECENT_MOCKS: usize = 3;
 
-/// The rows that a terminal of 24 has between the command and the next prompt.
-const SCREEN_ROWS: usize = 22;
+/// The rows that a terminal of 24 has above the next prompt.
+const SCREEN_ROWS: usize = 23;
+/// The rows that an editor's panel of 14 has above the next prompt.
+const PANEL_ROWS: usize = 13;
 
-/// Renders what to do today, above the roadmap's weeks or topics. `all` adds the other ways to count,
-/// and `exercises` adds the effort for each exercise.
+/// Renders the roadmap's weeks or topics, and below them what to do today. `all` adds the other ways to
+/// count, and `exercises` adds the effort for each exercise. Either one puts today's part first.
 pub fn lines(progress: &Progress<'_>, all: bool, exercises: bool) -> Vec<String> {
-    let (mut page, agenda) = (Page::new(), &progress.agenda);
-    let due = agenda::due(agenda, |_| String::new());
-    page.painted(Tone::Info, &due.unwrap_or_default(), "  ");
-    let has_failed = |it: &EffortJson<'_>| it.attempts > 0 && it.status == Status::Pending.name();
-    if progress.exercises.iter().any(has_failed)
-        && let Some(stage) = agenda.stage_ahead().map(String::from)
-    {
-        let offer = note::render(&Note::SkipAhead { stage }, Audience::CommandLine);
-        page.painted(Tone::Dim, &offer, "  ");
+    let is_long = all || exercises;
+    let ending = ending(progress, all, exercises);
+
+    // The week's chapters would reveal the pattern of the interview's problem.
+    let mut today = Vec::new();
+    if !progress.is_interviewing {
+        let taken = if is_long { 0 } else { ending.lines.len() };
+        today = today::lines(progress, &ending, PANEL_ROWS.saturating_sub(taken));
     }
+
+    if is_long {
+        let overview = overview(progress, all, usize::MAX);
+        return separated([today, overview, ending.lines]);
+    }
+
+    let panel = [today, ending.lines].concat();
+    let rows = SCREEN_ROWS.saturating_sub(panel.len() + 1);
+    separated([overview(progress, all, rows), panel])
+}
+
+/// Joins sections with a blank line between them.
+fn separated<const N: usize>(sections: [Vec<String>; N]) -> Vec<String> {
+    let mut lines = Vec::new();
+    for section in sections.into_iter().filter(|it| !it.is_empty()) {
+        if !lines.is_empty() && !section[0].is_empty() {
+            lines.push(String::new());
+        }
+        lines.extend(section);
+    }
+    lines
+}
+
+/// Renders the progress bars and the statistics, in at most `rows` lines if it can.
+fn overview(progress: &Progress<'_>, all: bool, rows: usize) -> Vec<String> {
+    let mut numbers = Page::new();
+    numbers.painted(Tone::Dim, &statistics(progress), "");
+
+    let mut page = Page::new();
     if progress.plan.is_some() {
-        add_headline(&mut page, "Interview plan", agenda.completion);
+        add_headline(&mut page, "Interview plan", progress.agenda.completion);
     }
     // The roadmap's counts don't add up to those of an interview plan.
     if all || progress.plan.is_none() {
         add_headline(&mut page, progress.title, progress.tally.shown);
+        let rows = rows.saturating_sub(page.lines.len() + numbers.lines.len());
+
         let has_weeks = !progress.blocks.is_empty() && !progress.is_project_only;
         if has_weeks {
-            weeks::add(&mut page, &progress.units, progress.next.as_deref());
+            weeks::add(&mut page, &progress.units, progress.next.as_deref(), rows);
         }
-        let topics = progress.topics.iter().filter(|_| all || !has_weeks);
-        add_bars(&mut page, "By topic", topics.map(|it| (it.title, it.tally)));
+        if all || !has_weeks {
+            add_topics(&mut page, progress, rows);
+        }
     }
     if all || progress.plan.is_some() {
         add_mocks(&mut page, &progress.mocks);
     }
     if all {
         add_bars(&mut page, "By difficulty", progress.levels());
+        page.blank();
+    }
+    [page.lines, numbers.lines].concat()
+}
+
+/// Renders the last lines, which follow today's part unless that comes first.
+fn ending(progress: &Progress<'_>, all: bool, exercises: bool) -> Page {
+    let mut page = Page::new();
+    if all {
         add_readiness(&mut page, progress);
     }
     if exercises {
         page.blank();
-        page.lines.extend(table(&progress.exercises, &page.style));
+        page.lines.extend(table(progress, &page.style));
     }
-    page.blank();
-    page.painted(Tone::Dim, &statistics(progress), "");
+    if !page.lines.is_empty() && (all || exercises) {
+        page.blank();
+    }
+
     let mut footer = Vec::from_iter(progress.current.map(|it| format!("current: {it}")));
     if all {
         page.wrapped(&progress.recent.join("; "), "Recently passed: ", "  ");
@@ -69,19 +111,41 @@ pub fn lines(progress: &Progress<'_>, all: bool, exercises: bool) -> Vec<String>
     }
     let separator = format!(" {} ", page.style.mark(Mark::Dot));
     page.painted(Tone::Dim, &footer.join(&separator), "");
-    // The week's chapters would reveal the pattern of the interview's problem.
-    if progress.is_interviewing {
-        return page.lines;
-    }
-    let rows = SCREEN_ROWS.saturating_sub(page.lines.len());
-    let week = week::lines(agenda, page.width, rows, &page.style);
-    [week, page.lines].concat()
+    page
+}
+
+/// Adds a bar for each topic. If they don't fit in `rows`, those that are under way take precedence.
+fn add_topics(page: &mut Page, progress: &Progress<'_>, rows: usize) {
+    let mut topics = Vec::from_iter(progress.topics.iter().enumerate());
+    topics.retain(|(_, topic)| topic.tally.shown.total > 0);
+    let total = topics.len();
+
+    // The heading takes two rows.
+    let room = rows.saturating_sub(2).max(1);
+    topics.sort_by_key(|(_, topic)| {
+        let Completion { done, total } = topic.tally.shown;
+        (done == total, done == 0)
+    });
+    topics.truncate(room);
+    topics.sort_by_key(|(position, _)| *position);
+
+    let title = match topics.len() {
+        shown if shown < total => format!("By topic ({shown} of {total})"),
+        _ => "By topic".into(),
+    };
+    add_bars(
+        page,
+        &title,
+        topics.iter().map(|(_, it)| (it.title, it.tally)),
+    );
 }
 
 /// Adds a title next to the bar that watch mode has.
 fn add_headline(page: &mut Page, title: &str, count: Completion) {
     let title = page.style.cut(title, page.width / 2);
-    page.blank();
+    if !page.lines.is_empty() {
+        page.blank();
+    }
     page.bar(&(page.style.strong(Tone::Strong, title) + "  "), count);
 }
 
@@ -183,7 +247,7 @@ fn add_bars<'a>(page: &mut Page, title: &str, rows: impl Iterator<Item = (&'a st
     }
 }
 
-fn table(exercises: &[EffortJson<'_>], style: &Style) -> Vec<String> {
+fn table(progress: &Progress<'_>, style: &Style) -> Vec<String> {
     let mut table = Table::new([
         ("exercise", Column::Flexible),
         ("status", Column::Left),
@@ -192,13 +256,10 @@ fn table(exercises: &[EffortJson<'_>], style: &Style) -> Vec<String> {
         ("time", Column::Right),
         ("reviews", Column::Right),
     ]);
-    let touched = |exercise: &&EffortJson<'_>| {
-        exercise.attempts > 0 || exercise.seconds > 0 || exercise.hints > 0
-    };
-    for exercise in exercises.iter().filter(touched) {
+    for exercise in progress.efforts().filter(|it| it.is_touched()) {
         table.row([
             exercise.exercise.to_string(),
-            exercise.status.to_string(),
+            exercise.shown_status().to_string(),
             exercise.attempts.to_string(),
             exercise.hints.to_string(),
             hours(exercise.seconds),

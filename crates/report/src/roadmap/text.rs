@@ -1,5 +1,6 @@
 //! Renders a roadmap as text.
 
+use backlings_base::text::first_few;
 use backlings_course::{PlanGuide, Roadmap};
 use backlings_judge::needs::missing_software;
 use backlings_study::labs::SkippedLabs;
@@ -72,6 +73,9 @@ fn add_introduction(page: &mut Page, context: &Context, roadmap: &RoadmapJson<'_
     {
         let (pace, end) = (agenda::pace(status), day(end, None));
         page.painted(Tone::Info, &format!("{pace}; planned end: {end}"), "  ");
+        if status.minutes_behind().is_some() {
+            page.paragraph(agenda::HOW_TO_RESUME);
+        }
     }
     let plan = progress.plan.as_ref().filter(|_| roadmap.chosen);
     if let Some(hours) = plan.and_then(|plan| plan.weekly()) {
@@ -100,7 +104,7 @@ fn add_overview(page: &mut Page, context: &Context, roadmap: &RoadmapJson<'_>) {
     let next = next_exercises(&context.course, &progress);
     let next = next.first().filter(|_| roadmap.chosen).map(String::as_str);
     page.blank();
-    weeks::add(page, &units, next);
+    weeks::add(page, &units, next, usize::MAX);
     let next = next.filter(|name| {
         units
             .iter()
@@ -114,6 +118,10 @@ fn add_overview(page: &mut Page, context: &Context, roadmap: &RoadmapJson<'_>) {
             page.lines.push(format!("    {}", goal.text(&page.style)));
         }
     }
+    if roadmap.chosen {
+        add_unfinished(page, context);
+    }
+
     let more = if roadmap.chosen {
         "`backlings roadmap --all` has the details, and how to switch or schedule.".into()
     } else {
@@ -121,6 +129,16 @@ fn add_overview(page: &mut Page, context: &Context, roadmap: &RoadmapJson<'_>) {
     };
     page.blank();
     page.painted(Tone::Dim, &more, "");
+}
+
+fn add_unfinished(page: &mut Page, context: &Context) {
+    // `backlings progress` reports an unreadable history.
+    let unfinished = context.unfinished().unwrap_or_default();
+    let names = Vec::from_iter(unfinished.iter().map(agenda::unfinished));
+    if !names.is_empty() {
+        page.blank();
+        page.wrapped(&first_few(&names), "  Unfinished: ", "    ");
+    }
 }
 
 fn add_details(page: &mut Page, context: &Context, roadmap: &RoadmapJson<'_>) {

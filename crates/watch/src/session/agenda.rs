@@ -2,13 +2,15 @@
 
 use backlings_study::agenda::{Agenda, MockChoice, Review, Work};
 
-use super::{Effect, Notice, Overlay, Question, Session};
+use super::{Effect, Kind, Notice, Overlay, Question, Session, Summary};
 
 /// Why the agenda is loaded. It is loaded again for every key, because the day may have changed.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Purpose {
     /// Greet a learner who is coming back.
     Greet,
+    /// Like `Greet`, but also say where they stopped if they have had a break.
+    Welcome,
     /// Keep it up to date after a pass.
     Refresh,
     /// Show it on request.
@@ -44,18 +46,24 @@ impl Session {
     pub(super) fn agenda_loaded(&mut self, agenda: Agenda, purpose: Purpose) -> Vec<Effect> {
         self.agenda = Some(agenda.clone());
         let unavailable = match purpose {
-            Purpose::Greet if agenda.has_work_due() => {
-                self.agenda_panel = AgendaPanel::Reminder;
+            Purpose::Greet | Purpose::Welcome => {
+                self.greet(&agenda, purpose);
                 return Vec::new();
             }
-            Purpose::Greet | Purpose::Refresh => return Vec::new(),
+            Purpose::Refresh => {
+                self.refresh_list();
+                return Vec::new();
+            }
             Purpose::Show => {
                 self.agenda_panel = AgendaPanel::Requested;
                 self.current.hint_dismissed = true;
                 return Vec::new();
             }
-            Purpose::Review => match agenda.review {
-                Some(review) => return self.start(Work::Review(review)),
+            Purpose::Review => match agenda.review() {
+                Some(review) => return self.start(Work::Review(review.clone())),
+                None if agenda.reviews_due > 0 => {
+                    "No more reviews are suggested today. `backlings review` lists all that are due."
+                }
                 None => "No reviews due. Run `backlings review --all` to see upcoming reviews.",
             },
             Purpose::PlanTask => match agenda.tasks.into_iter().next() {
@@ -69,6 +77,35 @@ impl Session {
         };
         self.notice = Some(Notice::info(unavailable));
         Vec::new()
+    }
+
+    fn greet(&mut self, agenda: &Agenda, purpose: Purpose) {
+        if agenda.has_work_due() || agenda.is_behind_after_break() {
+            self.agenda_panel = AgendaPanel::Reminder;
+        }
+        if purpose == Purpose::Welcome
+            && let Some(days_away) = agenda.days_away
+        {
+            self.summary = Some(Summary::WelcomeBack { days_away });
+        }
+    }
+
+    /// Returns the learner's position in the schedule, unless a break has put them behind.
+    pub(crate) fn shown_schedule_status(&self) -> Option<&str> {
+        if self
+            .agenda
+            .as_ref()
+            .is_some_and(Agenda::is_behind_after_break)
+        {
+            return None;
+        }
+        self.schedule_status.as_deref()
+    }
+
+    /// Whether the screen shows a pass whose exercise can be queued for review.
+    pub(crate) fn offers_review(&self) -> bool {
+        let passed = self.passed.as_ref().map(|pass| &self.items[pass.item].kind);
+        matches!(passed, Some(Kind::Stub | Kind::Incident))
     }
 
     /// Asks first if the work resets an exercise or starts a clock.

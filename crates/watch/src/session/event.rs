@@ -39,7 +39,7 @@ pub struct Item {
     pub concepts: Vec<String>,
     /// Its chapter, if it has one.
     pub chapter: Option<Chapter>,
-    /// The weeks of the roadmap that it belongs to, such as "weeks 1-4", or an empty string.
+    /// The heading of the week in which it begins, such as "Week 5: Databases", or an empty string.
     pub weeks: String,
     /// Its language, if the learner gets that one only because it lacks the one that they chose.
     pub other_language: Option<Language>,
@@ -227,6 +227,8 @@ pub enum Event {
     ScheduleStatus(Option<String>),
     /// The agenda was loaded.
     Agenda(Box<Agenda>, super::Purpose),
+    /// A pass has ended a week.
+    WeekEnded(Box<backlings_study::recap::Recap>),
     /// The named exercise was reset for review.
     ReviewStarted(String),
     /// The stored state of the mock interview.
@@ -337,6 +339,10 @@ pub enum Effect {
     LoadAgenda(super::Purpose),
     /// Reset the named exercise for review.
     Review(String),
+    /// Queue this item for review.
+    QueueReview(usize),
+    /// Move the schedule so that it continues from today.
+    ResumeSchedule,
     /// Hand the terminal to the quiz or a mock interview.
     Practice(super::Practice),
     /// Open this item in the editor, at `path:line:column` if given.

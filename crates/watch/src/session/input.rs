@@ -30,6 +30,7 @@ impl Session {
             Some(Overlay::List(list)) => self.list_key(list, key),
             Some(Overlay::Pager(pager)) => self.pager_key(pager, key),
             Some(Overlay::Confirm(question)) => self.answer(&question, key),
+            None if self.shown_summary().is_some() => self.leave_summary(key),
             None if key == Key::Enter && self.is_reading_next() => {
                 let (section, _) = &self.current.details.reading[0];
                 vec![Effect::LoadReading(section.clone())]
@@ -127,7 +128,7 @@ impl Session {
         Vec::new()
     }
 
-    fn act(&mut self, action: Action) -> Vec<Effect> {
+    pub(super) fn act(&mut self, action: Action) -> Vec<Effect> {
         if self.intercepts_in_interview(action) {
             return Vec::new();
         }
@@ -148,12 +149,7 @@ impl Session {
             Action::Next => effects.extend(self.next()),
             Action::Previous => effects.extend(self.previous()),
             Action::Project => effects.push(self.toggle_project()),
-            Action::List => {
-                self.overlay = Some(Overlay::List(List::new(
-                    &self.searchable(),
-                    self.current.item,
-                )))
-            }
+            Action::List => effects.push(self.open_list()),
             Action::Run => effects.extend(self.judge()),
             Action::Focus => effects.extend(self.toggle_focus()),
             Action::ShowOutput => effects.extend(self.toggle_output()),
@@ -166,6 +162,8 @@ impl Session {
             Action::Join => effects.push(self.join(false)),
             Action::Agenda => effects.push(Effect::LoadAgenda(Purpose::Show)),
             Action::Review => effects.push(Effect::LoadAgenda(Purpose::Review)),
+            Action::QueueReview => effects.push(Effect::QueueReview(self.shown_item())),
+            Action::ResumeSchedule => effects.push(Effect::ResumeSchedule),
             Action::PlanTask => effects.push(Effect::LoadAgenda(Purpose::PlanTask)),
             Action::Mock => effects.push(Effect::LoadAgenda(Purpose::Mock)),
             Action::Quiz => effects.push(Effect::Practice(Practice::Quiz)),

@@ -159,6 +159,8 @@ impl Session {
                 Chapter
                     | Solution
                     | Review
+                    | Action::QueueReview
+                    | Action::ResumeSchedule
                     | Check
                     | Reset
                     | Undo

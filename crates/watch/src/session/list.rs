@@ -1,24 +1,50 @@
 //! The searchable list of exercises.
 
 use backlings_study::Sequence;
+use backlings_study::unfinished::Unfinished;
 
-use super::{Item, Session};
+use super::{Effect, Item, Overlay, Purpose, Session};
 use crate::keybindings::Key;
 
 /// The exercises that the list can show.
 pub struct Searchable<'a> {
     listed: &'a [Item],
-    /// The rest of the course, which only appears in search results.
+    /// The rest of the course, which only appears in search results, unless it is unfinished.
     unlisted: &'a [Item],
     sequence: &'a Sequence,
+    unfinished: &'a [Unfinished],
+}
+
+impl<'a> Searchable<'a> {
+    /// Returns how far the learner got with an item, if they have started it.
+    pub(crate) fn started(&self, item: &Item) -> Option<&'a Unfinished> {
+        self.unfinished.iter().find(|it| it.name == item.name)
+    }
 }
 
 impl Session {
-    pub(super) fn searchable(&self) -> Searchable<'_> {
+    pub(crate) fn searchable(&self) -> Searchable<'_> {
         Searchable {
             listed: &self.items,
             unlisted: &self.unlisted,
             sequence: &self.sequence,
+            unfinished: self.agenda.as_ref().map_or(&[], |it| &it.unfinished),
+        }
+    }
+
+    /// Opens the list. The agenda is loaded again, because a failed attempt doesn't update it.
+    pub(super) fn open_list(&mut self) -> Effect {
+        let list = List::new(&self.searchable(), self.current.item);
+        self.overlay = Some(Overlay::List(list));
+        Effect::LoadAgenda(Purpose::Refresh)
+    }
+
+    /// Brings the list up to date with the agenda, if it is open.
+    pub(super) fn refresh_list(&mut self) {
+        if let Some(Overlay::List(list)) = &self.overlay {
+            let mut list = list.clone();
+            list.refresh(&self.searchable(), list.chosen());
+            self.overlay = Some(Overlay::List(list));
         }
     }
 }
@@ -32,6 +58,8 @@ pub enum Show {
     Done,
     /// Only pending exercises.
     Pending,
+    /// Only the pending exercises that have been started.
+    Started,
 }
 
 /// The list's filter, search query and selection.
@@ -124,6 +152,10 @@ impl List {
                 self.toggle(Show::Pending, items);
                 return Picked::Nothing;
             }
+            's' => {
+                self.toggle(Show::Started, items);
+                return Picked::Nothing;
+            }
             'q' | 'l' => return Picked::Back,
             _ => return Picked::Nothing,
         };
@@ -159,16 +191,16 @@ impl List {
                 Show::All => true,
                 Show::Done => items.sequence.is_done(&item.name),
                 Show::Pending => !items.sequence.is_done(&item.name),
+                Show::Started => items.started(item).is_some(),
             };
             right && words.iter().all(|word| item.mentions(word))
         };
         let listed = items.listed;
-        let unlisted = items.unlisted.iter().filter(|_| !words.is_empty());
-        let visible = listed
-            .iter()
-            .chain(unlisted)
-            .enumerate()
-            .filter(|(_, item)| shown(item));
+        let is_offered = |index: usize, item: &Item| {
+            index < listed.len() || !words.is_empty() || items.started(item).is_some()
+        };
+        let all = listed.iter().chain(items.unlisted).enumerate();
+        let visible = all.filter(|(index, item)| is_offered(*index, item) && shown(item));
         self.visible = visible.map(|(index, _)| index).collect();
         let kept = kept.unwrap_or(0);
         // Prefer the learner's own exercises to the rest of the course.

@@ -22,6 +22,7 @@ mod real_check;
 mod reset;
 mod search;
 mod stage;
+mod summary;
 #[cfg(test)]
 pub(crate) mod tests;
 mod tips;
@@ -52,6 +53,7 @@ pub use reset::ResetSize;
 pub use search::Search;
 pub(crate) use search::unstyled;
 pub use stage::{CodeOffers, Stage};
+pub use summary::Summary;
 pub use tips::Tip;
 
 /// What the judge is doing.
@@ -139,6 +141,7 @@ pub struct Session {
     /// `None` while it is being loaded, and during a mock interview.
     pub(super) agenda: Option<Agenda>,
     pub(super) agenda_panel: AgendaPanel,
+    pub(super) summary: Option<Summary>,
     pub(super) items: Vec<Item>,
     /// What is done and what comes next. An item that isn't one of its steps is an *extra*.
     pub(super) sequence: Sequence,
@@ -215,6 +218,7 @@ impl Session {
             schedule_status: None,
             agenda: None,
             agenda_panel: AgendaPanel::Closed,
+            summary: None,
             items: Vec::new(),
             sequence: Sequence::default(),
             unlisted: Vec::new(),
@@ -258,7 +262,10 @@ impl Session {
 
     fn take(&mut self, event: Event) -> Vec<Effect> {
         match event {
-            Event::Saved => return self.saved(),
+            Event::Saved => {
+                self.summary = None;
+                return self.saved();
+            }
             Event::SavedElsewhere(item) => return self.saved_elsewhere(item),
             Event::SavedUnlisted(name) => self.offer_switch(name),
             Event::SavedProject { project, stage } => return self.saved_project(&project, stage),
@@ -310,6 +317,7 @@ impl Session {
             }
             Event::ScheduleStatus(schedule_status) => self.schedule_status = schedule_status,
             Event::Agenda(agenda, purpose) => return self.agenda_loaded(*agenda, purpose),
+            Event::WeekEnded(recap) => self.summary = Some(Summary::WeekEnded(recap)),
             Event::ReviewStarted(name) => return self.open_exercise(name),
             Event::Interview { left, answered } => return self.sync_interview(left, &answered),
             Event::Outdated(reason) => return vec![Effect::Reload(reason)],
@@ -320,6 +328,7 @@ impl Session {
                 if self.passed.as_ref().is_some_and(|pass| pass.moved) {
                     return self.go_on();
                 }
+                self.summary = None;
             }
             Event::Tick => {}
             Event::Signal(Signal::End(number)) => return vec![Effect::Quit(End::Signal(number))],

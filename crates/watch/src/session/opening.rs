@@ -8,6 +8,7 @@ impl Session {
         self.is_pass_shown()
             || self.overlay.is_some()
             || self.agenda_panel == AgendaPanel::Requested
+            || self.summary.is_some()
             || self.finished
     }
 

@@ -8,6 +8,7 @@ mod overlays;
 mod part_pass;
 mod pass;
 mod status;
+mod summary;
 mod transcript;
 
 use std::borrow::Cow;
@@ -142,7 +143,7 @@ fn header(session: &Session, rows: usize, names_file: bool) -> Vec<String> {
     let has_parts =
         !steps.is_empty() && session.sequence.steps().iter().any(|it| it.part.is_some());
     let mut right = format!("{} {position}", if has_parts { "step" } else { "exercise" });
-    if let Some(schedule_status) = &session.schedule_status {
+    if let Some(schedule_status) = session.shown_schedule_status() {
         let both = format!("{schedule_status} {dot} {right}");
         if text::width(&breadcrumb) + text::width(&both) + 2 <= width {
             right = both;
@@ -216,6 +217,7 @@ fn key_line(session: &Session) -> String {
     let everyday = fit_keys(everyday.map(named).collect(), width, style);
     // This key goes at the far end, where it can't move the others.
     let extra = match session.current.focus {
+        _ if session.offers_review() => Some((Action::QueueReview, "review soon")),
         Some(_) => Some((Action::Focus, "unfocus")),
         None => session.item().briefing().map(|it| (Action::Inspect, it)),
     };

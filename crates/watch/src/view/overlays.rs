@@ -102,6 +102,7 @@ pub(super) fn list(session: &Session, list: &List) -> Vec<String> {
         Show::All => "Exercises",
         Show::Done => "Completed exercises",
         Show::Pending => "Pending exercises",
+        Show::Started => "Unfinished exercises",
     };
     let mut title = style.strong(Tone::Info, what);
     if list.typing || !list.query.is_empty() {
@@ -114,11 +115,15 @@ pub(super) fn list(session: &Session, list: &List) -> Vec<String> {
     let mut found = match list.show {
         Show::All if list.query.is_empty() => {
             let completion = session.sequence.completion();
-            format!("{} of {} done", completion.done, completion.total)
+            let done = format!("{} of {} done", completion.done, completion.total);
+            match session.agenda.as_ref().map_or(0, |it| it.unfinished.len()) {
+                0 => done,
+                started => format!("{done}, {started} started"),
+            }
         }
         _ => format!("{own} found"),
     };
-    if own < list.visible.len() {
+    if own < list.visible.len() && (list.show != Show::All || !list.query.is_empty()) {
         found += &format!(", and {} elsewhere in the course", list.visible.len() - own);
     }
     let found = style.paint(Tone::Dim, found);
@@ -156,6 +161,7 @@ pub(super) fn list(session: &Session, list: &List) -> Vec<String> {
         vec![
             ("Enter".to_string(), "open"),
             ("/".into(), "search"),
+            ("s".into(), "started"),
             ("d".into(), "done"),
             ("p".into(), "pending"),
             ("q".into(), "back"),
@@ -172,14 +178,23 @@ enum Row<'s> {
     Exercise(usize),
 }
 
-/// Puts a heading above each block of weeks, except in search results.
+/// Puts a heading above each week, and above what is outside the roadmap, except in search results.
 fn rows<'s>(session: &'s Session, list: &List) -> Vec<Row<'s>> {
-    let (mut rows, mut previous) = (Vec::new(), "");
+    let mut rows = Vec::new();
+    let mut previous = "";
     for (row, &index) in list.visible.iter().enumerate() {
-        let weeks = session.listed(index).weeks.as_str();
-        if list.query.is_empty() && !weeks.is_empty() && weeks != previous {
-            rows.push(Row::Weeks(weeks));
-            previous = weeks;
+        let item = session.listed(index);
+        let is_outside =
+            index >= session.items.len() || session.is_extra(item) && !previous.is_empty();
+        let heading = if is_outside {
+            "Outside your roadmap"
+        } else {
+            &item.weeks
+        };
+
+        if list.query.is_empty() && !heading.is_empty() && heading != previous {
+            rows.push(Row::Weeks(heading));
+            previous = heading;
         }
         rows.push(Row::Exercise(row));
     }
@@ -189,10 +204,10 @@ fn rows<'s>(session: &'s Session, list: &List) -> Vec<Row<'s>> {
 fn list_line(session: &Session, index: usize, selected: bool, names: usize) -> String {
     let (style, width) = (&session.style, session.size.width);
     let item = session.listed(index);
-    let (mark, word) = if session.is_done(item) {
-        (Mark::Passed, "done")
-    } else {
-        (Mark::Pending, "")
+    let (mark, word) = match session.searchable().started(item) {
+        _ if session.is_done(item) => (Mark::Passed, "done".into()),
+        Some(started) => (Mark::Started, started.state()),
+        None => (Mark::Pending, String::new()),
     };
     let cursor = if selected { ">" } else { " " };
     let here = if index == session.current.item {
@@ -201,14 +216,25 @@ fn list_line(session: &Session, index: usize, selected: bool, names: usize) -> S
         " "
     };
     let name = text::pad(&style.cut(&item.name, names), names);
-    let mark = style.mark(mark);
     let difficulty = item.difficulty.name();
     let language = (item.other_language).map_or_else(String::new, |it| format!("[{it}] "));
-    let facts = if width < MIN_WIDTH_FOR_FACTS {
-        String::new()
+    let has_started = session
+        .agenda
+        .as_ref()
+        .is_some_and(|it| !it.unfinished.is_empty());
+    let status_width = if has_started {
+        "1/2 parts".len()
     } else {
-        format!("{word:4}  {difficulty:6}  ")
+        "done".len()
     };
+    let facts = if width >= MIN_WIDTH_FOR_FACTS {
+        format!("{word:status_width$}  {difficulty:6}  ")
+    } else if mark == Mark::Started {
+        format!("[{word}] ")
+    } else {
+        String::new()
+    };
+    let mark = style.mark(mark);
     let title = &item.title;
     let line = format!("{cursor}{here} {mark} {name}  {facts}{language}{title}");
     let line = style.cut(&line, width);

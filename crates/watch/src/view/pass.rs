@@ -79,6 +79,9 @@ fn next_up(session: &Session, pass: &Pass) -> Vec<String> {
         )
     });
     let how = match status(session) {
+        _ if pass.next.is_some() && session.ended_week().is_some() => session
+            .ended_week()
+            .map(|week| format!("That ends week {week}. Press Enter to see what you built.")),
         _ if pass.moved => Some("Press Enter to open it.".into()),
         None if pass.next.is_some() || session.finished => Some("Press Enter to continue.".into()),
         status => status,

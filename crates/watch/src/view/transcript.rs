@@ -36,10 +36,10 @@ impl Transcript {
             lines.extend(prose(&afterword, session));
             return lines.into_iter().chain(notice).collect();
         }
-        let mut lines = Vec::new();
+        let mut lines = super::summary::transcript(session);
         let exercise = (item.name.clone(), item.path.clone());
         if replace(&mut self.exercise, exercise) != self.exercise {
-            lines = introduction(session);
+            lines.extend(introduction(session));
         }
         let is_building = matches!(
             session.work,

@@ -21,6 +21,8 @@ pub fn describe_operation(operation: &Operation) -> String {
         OperationKind::SwitchLanguage => format!("the switch of {subject} to another language"),
         OperationKind::Restore => format!("the restore of {subject}"),
         OperationKind::Review => format!("the start of your review of {subject}"),
+        OperationKind::QueueReview => format!("queuing {subject} for review"),
+        OperationKind::ResumeSchedule => "moving your schedule".into(),
         OperationKind::Skip => format!("skipping {subject}"),
         OperationKind::Unskip => format!("unskipping {subject}"),
         OperationKind::Join => format!("the switch to the starting code for {subject}"),

@@ -1,0 +1,224 @@
+//! Renders the part of `progress` that says what to do today, what is unfinished and what is weak. It
+//! makes sense without the rest, because a small terminal shows nothing else.
+
+use backlings_base::text::{self, count, minutes};
+use backlings_study::agenda::{Agenda, Focus};
+use backlings_study::note::{Audience, Note};
+use backlings_study::recap::Recap;
+use backlings_ui::layout::{Layout, Priority, list_within};
+use backlings_ui::week::View;
+use backlings_ui::{Style, Tone, agenda as words, invocation, note, recap};
+
+use super::Progress;
+use super::standing::WeakSubjectJson;
+use crate::page::Page;
+
+/// The width of the labels on the left, with the gap after them.
+const LABEL_WIDTH: usize = 12;
+
+/// A learner who is this far behind is told how to move their schedule, even without a break.
+const FAR_BEHIND_MINUTES: u32 = 8 * 60;
+
+/// The priorities of the next steps, and of the weak subjects. Any further ones are low.
+const STEPS: [Priority; 3] = [Priority::Required, Priority::High, Priority::High];
+const SUBJECTS: [Priority; 3] = [Priority::Required, Priority::High, Priority::Medium];
+
+/// Renders as much as fits in `rows`, at the width and in the style of `page`.
+pub(super) fn lines(progress: &Progress<'_>, page: &Page, rows: usize) -> Vec<String> {
+    let agenda = &progress.agenda;
+    let mut today = Today {
+        layout: Layout::default(),
+        width: page.width,
+        style: page.style,
+    };
+
+    match &agenda.focus {
+        Focus::Finished {
+            recap,
+            next_roadmap,
+        } => today.add_finish(recap, next_roadmap.as_deref()),
+        Focus::Week(_) | Focus::Interview { .. } => today.add_next_steps(agenda),
+    }
+    today.add_reviews(agenda);
+    today.add_unfinished(agenda);
+    if progress.has_unfinished_stage
+        && let Some(stage) = agenda.stage_ahead().map(String::from)
+    {
+        let offer = note::render(&Note::SkipAhead { stage }, Audience::CommandLine);
+        today.add(Priority::Medium, "", &offer);
+    }
+    today.add_weak_subjects(&progress.details.weak_subjects);
+
+    today.layout.fit(rows)
+}
+
+struct Today {
+    layout: Layout,
+    width: usize,
+    style: Style,
+}
+
+impl Today {
+    fn add_finish(&mut self, finished: &Recap, next_roadmap: Option<&str>) {
+        self.add_paragraph(Priority::Required, Tone::Strong, &recap::headline(finished));
+        if !finished.built.is_empty() {
+            let built = list_within(&finished.built, "; ", 2 * self.room());
+            self.add(Priority::High, "You built", &built);
+        }
+        self.add(
+            Priority::Required,
+            "Next",
+            &recap::after_roadmap(next_roadmap),
+        );
+    }
+
+    fn add_next_steps(&mut self, agenda: &Agenda) {
+        let view = View::of(agenda, &self.style);
+        self.add_paragraph(Priority::Required, Tone::Strong, &view.heading);
+        self.add_paragraph(Priority::Low, Tone::Dim, &view.why);
+        self.add_paragraph(Priority::Required, Tone::Info, &view.facts);
+
+        let minutes_behind = agenda.minutes_behind().unwrap_or(0);
+        if let Some(days) = agenda.days_away {
+            self.add_paragraph(Priority::High, Tone::Info, &words::welcome_back(days));
+        }
+        if agenda.is_behind_after_break() || minutes_behind >= FAR_BEHIND_MINUTES {
+            self.add_paragraph(Priority::Required, Tone::Info, words::HOW_TO_RESUME);
+        }
+
+        if let Focus::Week(week) = &agenda.focus
+            && let Some(previous) = &week.previous
+        {
+            self.add_line(Priority::Medium, "Last week", &recap::headline(previous));
+            let built = list_within(&previous.built, "; ", self.room());
+            self.add_line(Priority::Medium, "You built", &built);
+        }
+
+        for (index, line) in view.item_lines(self.room(), &self.style).iter().enumerate() {
+            let label = if index == 0 { "Today" } else { "" };
+            let priority = STEPS.get(index).copied().unwrap_or(Priority::Low);
+            self.add_line(priority, label, line);
+        }
+    }
+
+    fn add_reviews(&mut self, agenda: &Agenda) {
+        let begun = agenda.reviews_begun.iter();
+        let begun = begun.map(|review| format!("{} (in progress)", review.name));
+        let suggested = agenda
+            .reviews_today
+            .iter()
+            .map(|review| review.name.clone());
+        let names = Vec::from_iter(begun.chain(suggested));
+        let waiting = agenda.reviews_due - agenda.reviews_today.len();
+
+        if !names.is_empty() {
+            let time = match agenda.review_minutes() {
+                0 => String::new(),
+                total => format!(" ({})", minutes(total)),
+            };
+            let names = list_within(&names, ", ", self.room().saturating_sub(time.len()));
+            self.add(Priority::Required, "Review", &(names + &time));
+
+            let how = match waiting {
+                0 => "Start with `backlings review NAME`.".into(),
+                _ => format!("Start with `backlings review NAME`. {waiting} more can wait."),
+            };
+            self.add_note(Priority::Medium, &how);
+        } else if waiting > 0 {
+            let text = format!("None for today. `backlings review` lists {waiting} that can wait.");
+            self.add(Priority::High, "Review", &text);
+        } else if let Some(days) = agenda.next_review_in {
+            let text = format!("None due. The next one is {}.", words::when(days));
+            self.add(Priority::Medium, "Review", &text);
+        }
+
+        if let Some(cards @ 1..) = agenda.cards_due {
+            let text = format!("{cards} due: `backlings quiz`");
+            self.add(Priority::High, "Flashcards", &text);
+        }
+    }
+
+    fn add_unfinished(&mut self, agenda: &Agenda) {
+        let names = Vec::from_iter(agenda.unfinished.iter().map(words::unfinished));
+        if names.is_empty() {
+            return self.add(
+                Priority::Medium,
+                "Unfinished",
+                "Nothing that you have started",
+            );
+        }
+
+        let list = list_within(&names, ", ", self.room());
+        self.add(Priority::Required, "Unfinished", &list);
+
+        if list == names.join(", ") {
+            self.add_note(Priority::Low, "Continue with `backlings watch NAME`.");
+        } else {
+            let all = format!("`backlings list status=started` lists all {}.", names.len());
+            self.add_note(Priority::High, &all);
+        }
+    }
+
+    fn add_weak_subjects(&mut self, subjects: &[WeakSubjectJson<'_>]) {
+        if subjects.is_empty() {
+            return self.add(Priority::Medium, "Weak spots", "None so far");
+        }
+
+        for (index, (subject, priority)) in subjects.iter().zip(SUBJECTS).enumerate() {
+            let help = match subject.solutions {
+                0 => count(subject.hints as usize, "hint"),
+                1 => "saw solution".into(),
+                solutions => format!("saw {solutions} solutions"),
+            };
+            let advice = format!(" ({help}): {}", subject.remedy);
+
+            // A chapter's title names its subject first, and then lists the details.
+            let title = subject.subject.split(": ").next().unwrap_or_default();
+            let room = self.room().saturating_sub(text::width(&advice));
+            let title = self.style.cut(title, room.max(LABEL_WIDTH));
+
+            let label = if index == 0 { "Weak spots" } else { "" };
+            self.add(priority, label, &format!("{title}{advice}"));
+        }
+    }
+
+    /// Returns the width to the right of the labels.
+    fn room(&self) -> usize {
+        self.width.saturating_sub(LABEL_WIDTH)
+    }
+
+    fn label(&self, label: &str) -> String {
+        text::pad(&self.style.paint(Tone::Strong, label), LABEL_WIDTH)
+    }
+
+    /// Adds text next to a label, and wraps it.
+    fn add(&mut self, priority: Priority, label: &str, message: &str) {
+        let message = invocation::message(message);
+        let lines = text::wrap(&message, self.width, &self.label(label), &self.label(""));
+        self.layout.add(priority, lines);
+    }
+
+    /// Adds one line next to a label, and cuts it if it is too long.
+    fn add_line(&mut self, priority: Priority, label: &str, line: &str) {
+        let line = self.label(label) + &self.style.cut(line, self.room());
+        self.layout.add(priority, vec![line]);
+    }
+
+    fn add_note(&mut self, priority: Priority, message: &str) {
+        self.add_painted(priority, Tone::Dim, message, &self.label(""));
+    }
+
+    fn add_paragraph(&mut self, priority: Priority, tone: Tone, message: &str) {
+        self.add_painted(priority, tone, message, "");
+    }
+
+    fn add_painted(&mut self, priority: Priority, tone: Tone, message: &str, indent: &str) {
+        let mut page = Page {
+            style: self.style,
+            width: self.width,
+            lines: Vec::new(),
+        };
+        page.painted(tone, message, indent);
+        self.layout.add(priority, page.lines);
+    }
+}

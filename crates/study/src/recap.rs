@@ -1,0 +1,244 @@
+//! Sums up a week or a roadmap that the learner has come to the end of.
+
+use std::cmp::Reverse;
+
+use backlings_base::text::count;
+use backlings_course::{Course, Exercise};
+use backlings_progress::Progress;
+
+use super::outline::{Entry, State, Unit, outline};
+use super::{Completion, today};
+
+/// What the learner did in a week, or in their whole roadmap.
+#[derive(Clone, Debug, Default)]
+pub struct Recap {
+    /// The week's number, or `None` for the roadmap.
+    pub week: Option<u32>,
+    /// The week's theme, or the roadmap's title.
+    pub title: String,
+    pub steps: Completion,
+    /// The number of exercises that were skipped.
+    pub skipped: usize,
+    /// What they built: the projects first, and then the other exercises' titles, longest first.
+    pub built: Vec<String>,
+    /// The names of the exercises that still have a pending step in it.
+    pub pending: Vec<String>,
+}
+
+impl Recap {
+    pub fn of_roadmap(course: &Course, progress: &Progress) -> Self {
+        let units = outline(course, progress);
+        let entries = Vec::from_iter(units.iter().flat_map(|unit| &unit.entries));
+        let roadmap = course.roadmap(&progress.roadmap);
+
+        Self {
+            title: roadmap.map(|it| it.title.clone()).unwrap_or_default(),
+            ..Self::of(&entries)
+        }
+    }
+
+    /// Returns the recap of the last week before `week` that has steps, if the learner has reached its end.
+    pub(crate) fn of_week_before(units: &[Unit<'_>], week: u32) -> Option<Self> {
+        let mut earlier = (1..week).rev();
+        let week = earlier.find(|week| !steps_in(units, *week).is_empty())?;
+        has_ended(units, week).then(|| Self::of_week(units, week))
+    }
+
+    /// Returns the recap of what a pass has just ended, given the progress before and after it. An
+    /// interview plan has no weeks.
+    pub fn after_pass(course: &Course, before: &Progress, after: &Progress) -> Option<Self> {
+        if after.active_interview_plan(today()).is_some() {
+            return None;
+        }
+
+        let units = outline(course, after);
+        let entries = || units.iter().flat_map(|unit| &unit.entries);
+        let is_new = |entry: &&Entry<'_>| {
+            entry.state == State::Done && entry.step().is_some_and(|step| !step.is_done(before))
+        };
+        let passed = Vec::from_iter(entries().filter(is_new));
+
+        let is_pending =
+            |entry: &Entry<'_>| entry.state == State::Pending && entry.step().is_some();
+        if !passed.is_empty() && !entries().any(is_pending) {
+            return Some(Self::of_roadmap(course, after));
+        }
+
+        passed.iter().rev().find_map(|entry| {
+            let week = entry.week?;
+            let steps = steps_in(&units, week);
+            let is_last = steps.last().is_some_and(|last| last.step() == entry.step());
+            let is_complete = steps.iter().all(|it| it.state == State::Done);
+
+            let ends_week = is_complete || is_last && has_ended(&units, week);
+            ends_week.then(|| Self::of_week(&units, week))
+        })
+    }
+
+    fn of_week(units: &[Unit<'_>], week: u32) -> Self {
+        let has_week = |unit: &&Unit<'_>| unit.weeks.as_ref().is_some_and(|it| it.contains(&week));
+        let unit = units.iter().find(has_week);
+        let entries = unit.iter().flat_map(|unit| &unit.entries);
+        let entries = Vec::from_iter(entries.filter(|entry| entry.week == Some(week)));
+
+        Self {
+            week: Some(week),
+            title: unit.map(|it| it.theme.clone()).unwrap_or_default(),
+            ..Self::of(&entries)
+        }
+    }
+
+    fn of(entries: &[&Entry<'_>]) -> Self {
+        let exercises_with = |state: State| {
+            let entries = entries.iter().filter(|entry| entry.state == state);
+            let mut exercises = Vec::from_iter(entries.filter_map(|entry| entry.exercise()));
+            exercises.dedup_by_key(|exercise| &exercise.name);
+            exercises
+        };
+        let pending = exercises_with(State::Pending);
+        let steps = entries.iter().filter(|entry| entry.step().is_some());
+
+        Self {
+            steps: steps.map(|entry| entry.state == State::Done).collect(),
+            skipped: exercises_with(State::Skipped).len(),
+            built: built(entries, exercises_with(State::Done)),
+            pending: pending.iter().map(|it| it.name.clone()).collect(),
+            ..Self::default()
+        }
+    }
+}
+
+/// Returns the steps of a week that aren't skipped.
+fn steps_in<'u, 'c>(units: &'u [Unit<'c>], week: u32) -> Vec<&'u Entry<'c>> {
+    let entries = units.iter().flat_map(|unit| &unit.entries);
+    entries
+        .filter(|entry| entry.week == Some(week) && entry.step().is_some())
+        .collect()
+}
+
+/// Returns whether the learner has passed a week's last step, and at least half of all its steps.
+fn has_ended(units: &[Unit<'_>], week: u32) -> bool {
+    let steps = steps_in(units, week);
+    let done = steps.iter().filter(|it| it.state == State::Done).count();
+    steps.last().is_some_and(|last| last.state == State::Done) && 2 * done >= steps.len()
+}
+
+/// Names the work in `entries`, given the exercises that have passed a step in them.
+fn built(entries: &[&Entry<'_>], mut exercises: Vec<&Exercise>) -> Vec<String> {
+    let is_whole = |exercise: &Exercise| {
+        entries.iter().any(|entry| {
+            let Some(step) = entry.step() else {
+                return false;
+            };
+            let is_last = step.part.as_ref().is_none_or(|it| it.number == it.total);
+            step.exercise == exercise.name && is_last && entry.state == State::Done
+        })
+    };
+    exercises.sort_by_key(|exercise| Reverse(exercise.minutes));
+    let (stages, others): (Vec<_>, Vec<_>) = exercises.into_iter().partition(|it| it.is_stage());
+
+    let mut projects = Vec::from_iter(stages.iter().filter_map(|stage| stage.project()));
+    projects.sort_unstable();
+    projects.dedup();
+
+    let mut built = Vec::new();
+    for project in projects {
+        let own = stages.iter().filter(|it| it.project() == Some(project));
+        let whole = Vec::from_iter(own.clone().filter(|stage| is_whole(stage)));
+        let what = match whole[..] {
+            [] => own
+                .take(1)
+                .map(|it| format!("part of {}", it.title))
+                .collect(),
+            [stage] => stage.title.clone(),
+            _ => count(whole.len(), "stage"),
+        };
+        built.push(format!("The {project} project: {what}"));
+    }
+    for exercise in others {
+        built.push(if is_whole(exercise) {
+            exercise.title.clone()
+        } else {
+            format!("Part of {}", exercise.title)
+        });
+    }
+    built
+}
+
+#[cfg(all(test, unix))]
+mod tests {
+    use backlings_course::Language::Rust;
+    use jiff::Timestamp;
+
+    use super::*;
+    use crate::Step;
+    use crate::fixture::{course, learner};
+
+    fn junior() -> Progress {
+        let mut progress = learner(&[Rust]);
+        progress.set_roadmap("junior");
+        progress
+    }
+
+    fn steps_of_week(progress: &Progress, week: u32) -> Vec<Step> {
+        let units = outline(course(), progress);
+        let steps = steps_in(&units, week).into_iter();
+        steps.filter_map(|entry| entry.step().cloned()).collect()
+    }
+
+    fn pass(progress: &mut Progress, step: &Step) {
+        match &step.part {
+            Some(part) if part.number < part.total => {
+                progress.parts.insert(step.exercise.clone(), part.number);
+            }
+            _ => progress.pass(&step.exercise, Timestamp::UNIX_EPOCH, "ab"),
+        }
+    }
+
+    fn recap_after(progress: &mut Progress, step: &Step) -> Option<Recap> {
+        let before = progress.clone();
+        pass(progress, step);
+        Recap::after_pass(course(), &before, progress)
+    }
+
+    #[test]
+    fn a_week_ends_with_its_last_step_and_again_with_what_was_left() {
+        let mut progress = junior();
+        let mut steps = steps_of_week(&progress, 1);
+        let left = steps.remove(steps.iter().position(|it| it.part.is_none()).unwrap());
+        let last = steps.pop().unwrap();
+        for step in &steps {
+            assert!(recap_after(&mut progress, step).is_none(), "{step:?}");
+        }
+
+        let recap = recap_after(&mut progress, &last).unwrap();
+        assert_eq!(recap.week, Some(1));
+        assert_eq!(recap.pending, [left.exercise.as_str()]);
+
+        let recap = recap_after(&mut progress, &left).unwrap();
+        assert_eq!(recap.steps.done, recap.steps.total);
+        assert!(recap_after(&mut progress, &left).is_none());
+    }
+
+    #[test]
+    fn jumping_to_a_weeks_last_step_does_not_end_it() {
+        let mut progress = junior();
+        let last = steps_of_week(&progress, 1).pop().unwrap();
+        assert!(recap_after(&mut progress, &last).is_none());
+    }
+
+    #[test]
+    fn the_last_pass_ends_the_roadmap_and_skips_are_counted_apart() {
+        let mut progress = junior();
+        let last = steps_of_week(&progress, 1).remove(0);
+        for exercise in course().exercises() {
+            progress.set_skipped(&exercise.name, exercise.name != last.exercise);
+        }
+
+        let before = progress.clone();
+        progress.pass(&last.exercise, Timestamp::UNIX_EPOCH, "ab");
+        let recap = Recap::after_pass(course(), &before, &progress).unwrap();
+        assert_eq!((recap.week, recap.built.len()), (None, 1));
+        assert!(recap.skipped > 1);
+    }
+}

@@ -1,0 +1,99 @@
+//! Renders the end of a week or a roadmap: what the learner built, and what comes next.
+
+use backlings_base::text::{self, count, first_few, minutes};
+use backlings_study::agenda::{Agenda, Focus};
+use backlings_study::recap::Recap;
+
+use super::layout::{Layout, Priority};
+use super::{Mark, Style, Tone, invocation};
+
+/// The priority of each thing that is named as built. The rest are counted.
+const BUILT: [Priority; 4] = [
+    Priority::High,
+    Priority::High,
+    Priority::Medium,
+    Priority::Medium,
+];
+
+/// Says what has ended and how much of it passed, as in "Week 4 finished: 22 steps passed".
+pub fn headline(recap: &Recap) -> String {
+    let done = recap.steps.done;
+    let total = recap.steps.total;
+
+    let mut headline = match recap.week {
+        Some(week) if done < total => format!("End of week {week}: {done} of {total} steps passed"),
+        Some(week) => format!("Week {week} finished: {} passed", count(done, "step")),
+        None if done == 0 => "No steps are left on your roadmap: none passed".into(),
+        None => format!("Roadmap finished: {} passed", count(done, "step")),
+    };
+    if recap.skipped > 0 {
+        headline += &format!(", {} skipped", count(recap.skipped, "exercise"));
+    }
+    headline
+}
+
+/// Says what follows the end of the learner's roadmap.
+pub fn after_roadmap(next_roadmap: Option<&str>) -> String {
+    match next_roadmap {
+        Some(name) => format!("To continue, run `backlings roadmap {name}`."),
+        None => "To find more exercises, run `backlings list --all status=pending`.".into(),
+    }
+}
+
+/// Lays out a recap. The `agenda` is the one from after it, and says what comes next.
+pub fn layout(recap: &Recap, agenda: &Agenda, width: usize, style: &Style) -> Layout {
+    let mut layout = Layout::default();
+    let headline = style.paint(Tone::Strong, headline(recap));
+    layout.add(
+        Priority::Required,
+        style.marked(Mark::Passed, &headline, width),
+    );
+
+    for (index, (what, priority)) in recap.built.iter().zip(BUILT).enumerate() {
+        let lead = if index == 0 { "You built:" } else { "" };
+        let line = format!("  {lead:10} {what}");
+        layout.add(priority, vec![style.cut(&line, width).into_owned()]);
+    }
+    if recap.built.len() > BUILT.len() {
+        let rest = format!("  {:10} and {} more", "", recap.built.len() - BUILT.len());
+        layout.add(Priority::Medium, vec![style.paint(Tone::Dim, rest)]);
+    }
+    if !recap.pending.is_empty() {
+        let pending = format!("Left to do: {}", first_few(&recap.pending));
+        layout.add(Priority::High, style.marked(Mark::Started, &pending, width));
+    }
+
+    layout.gap();
+    add_next(&mut layout, agenda, width, style);
+    layout
+}
+
+fn add_next(layout: &mut Layout, agenda: &Agenda, width: usize, style: &Style) {
+    match &agenda.focus {
+        Focus::Week(week) => {
+            let place = match week.number {
+                Some(number) => format!("Next, week {number} of {}", week.total),
+                None => "Next".into(),
+            };
+            let next = format!("{place}: {} ({})", week.theme, minutes(week.minutes_left));
+            layout.add(
+                Priority::Required,
+                style.marked(Mark::Current, &next, width),
+            );
+
+            if !week.why.is_empty() {
+                let why = text::wrap(&week.why, width, "  ", "  ").into_iter();
+                layout.add(
+                    Priority::Low,
+                    why.map(|it| style.paint(Tone::Dim, it)).collect(),
+                );
+            }
+        }
+        Focus::Finished { next_roadmap, .. } => {
+            let next = after_roadmap(next_roadmap.as_deref());
+            let next = style.marked(Mark::Current, &invocation::message(&next), width);
+            layout.add(Priority::Required, next);
+        }
+        Focus::Interview { .. } => {}
+    }
+}
