@@ -331,7 +331,7 @@ fn a_bare_list_on_a_terminal_shows_the_roadmap_by_week() {
     let terminal = Terminal::spawn(&project.workspace(), &["list"]);
     let screen = terminal.wait_for_text("`backlings list --all`");
     let texts = [
-        "Weeks 1-2: Adding",
+        "Week 1: Adding",
         "[chapter] Hashing",
         "both",
         "0 of 2 steps done",
@@ -357,7 +357,7 @@ fn watch_mode_offers_a_chapter_in_the_place_of_its_exercises() {
     terminal.send("q");
     terminal.wait_for_text("Press t to read the chapter \"Sums\"");
     terminal.send("l");
-    let list = terminal.wait_for_text("Weeks 1-2");
+    let list = terminal.wait_for_text(": Adding");
     assert!(
         list.contains("0 of 2 done") && !list.contains("rust_only"),
         "{list}"

@@ -5,3 +5,5 @@ mod progress_html;
 mod roadmap;
 mod roadmap_changes;
 mod roadmap_walk;
+mod simulation;
+mod standing;

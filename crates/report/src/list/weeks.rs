@@ -176,7 +176,7 @@ fn notes(listing: &Listing<'_>, has_reading: bool) -> Vec<String> {
 
     let all = course.exercises().len();
     notes.push(format!(
-        "Filter with `week=N` or `status=started`, or see all {all} exercises with `--all`."
+        "Filter with `week=N` or `status=started`. `backlings list --all` shows all {all}."
     ));
     notes
 }
