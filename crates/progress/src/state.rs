@@ -112,9 +112,10 @@ pub struct Plan {
     /// The days of the week that get no work.
     #[serde(default, skip_serializing_if = "DaysOff::is_empty")]
     pub days_off: DaysOff,
-    /// The day from which the schedule was last resumed. No pending step is due before it.
+    /// The earliest due date of a pending step. Resuming the schedule sets it, so that the steps that the
+    /// learner has left behind aren't overdue.
     #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub resumed: Option<Date>,
+    pub earliest_due: Option<Date>,
 }
 
 impl Plan {

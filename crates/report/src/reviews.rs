@@ -61,7 +61,6 @@ fn table(shown: &[&Due<'_>], suggested: &[&Due<'_>]) -> Table {
         ("due", Column::Left),
         ("last passed", Column::Left),
         ("rating", Column::Left),
-        ("reviews", Column::Right),
         ("time", Column::Right),
         ("", Column::Left),
     ]);
@@ -79,7 +78,6 @@ fn table(shown: &[&Due<'_>], suggested: &[&Due<'_>]) -> Table {
             due.day.to_string(),
             zone.to_datetime(due.last).date().to_string(),
             due.rating.name().to_string(),
-            due.repetitions.to_string(),
             format!("{} min", due.minutes),
             note.into(),
         ]);

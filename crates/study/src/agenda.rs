@@ -69,6 +69,11 @@ impl Agenda {
         self.days_away.is_some() && self.minutes_behind().is_some()
     }
 
+    /// Whether an exercise is among the unfinished ones.
+    pub fn is_started(&self, name: &str) -> bool {
+        self.unfinished.iter().any(|it| it.name == name)
+    }
+
     /// Returns today's first review, or else one that was left unfinished.
     pub fn review(&self) -> Option<&Review> {
         self.reviews_today.first().or(self.reviews_begun.first())

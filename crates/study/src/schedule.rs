@@ -73,8 +73,8 @@ impl Schedule {
                     (u64::from(so_far) * u64::from(length)).div_ceil(u64::from(minutes.max(1)));
                 let day = u32::try_from(day).unwrap_or(length).clamp(1, length);
                 let date = calendar.day(first + day - 1);
-                match plan.resumed {
-                    Some(resumed) if !step.is_done(progress) => (step, date.max(resumed)),
+                match plan.earliest_due {
+                    Some(earliest) if !step.is_done(progress) => (step, date.max(earliest)),
                     _ => (step, date),
                 }
             });
@@ -108,24 +108,35 @@ impl Schedule {
             days_off: &plan.days_off,
         };
 
-        let done = self.steps().filter(|(step, _)| step.is_done(progress));
-        let mut minutes_done: u32 = done.map(|(step, _)| step.minutes).sum();
-        let mut reached = plan.start;
-        for (step, day) in self.steps() {
-            if step.minutes > minutes_done {
-                break;
-            }
-            minutes_done -= step.minutes;
-            if step.is_done(progress) {
-                reached = *day;
-            }
-        }
+        let day_number = |day: Date| calendar_from(plan.start).days_before(day).len();
 
-        let days_done = calendar_from(plan.start).days_before(reached).len();
-        let start = calendar_from(today).start_before(days_done)?;
+        // These steps would be done if the learner had worked in order.
+        let steps = Vec::from_iter(self.steps());
+        let done = steps.iter().filter(|(step, _)| step.is_done(progress));
+        let mut minutes_done: u32 = done.map(|(step, _)| step.minutes).sum();
+        let mut in_order = 0;
+        while let Some((step, _)) = steps.get(in_order)
+            && step.minutes <= minutes_done
+        {
+            minutes_done -= step.minutes;
+            in_order += 1;
+        }
+        let (earlier, later) = steps.split_at(in_order);
+
+        let last_done = earlier.iter().rfind(|(step, _)| step.is_done(progress));
+        let days_done = last_done.map_or(0, |(_, day)| day_number(*day));
+        let start = calendar_from(today)
+            .start_before(days_done)?
+            .max(plan.start);
+
+        // The steps that they have left behind are due along with the next one.
+        let next = later.iter().find(|(step, _)| !step.is_done(progress));
+        let (_, next_day) = next.or(steps.last())?;
+        let next_day = calendar_from(start).day(u32::try_from(day_number(*next_day)).ok()?);
+
         Some(Plan {
-            start: start.max(plan.start),
-            resumed: Some(calendar_from(today).day(0)),
+            start,
+            earliest_due: Some(next_day.max(calendar_from(today).day(0))),
             ..plan.clone()
         })
     }
@@ -169,9 +180,9 @@ pub fn reschedule(
 ) {
     let known = progress.plan.take();
     let hours = hours.or(known.as_ref().and_then(Plan::weekly));
-    let resumed = match start {
+    let earliest_due = match start {
         Some(_) => None,
-        None => known.as_ref().and_then(|plan| plan.resumed),
+        None => known.as_ref().and_then(|plan| plan.earliest_due),
     };
     let start = start.or(known.as_ref().map(|plan| plan.start));
     let days_off = days_off.or(known.map(|plan| plan.days_off));
@@ -180,7 +191,7 @@ pub fn reschedule(
         hours: hours.map(|hours| hours.whole),
         extra_minutes: hours.map(|hours| hours.extra_minutes).filter(|it| *it > 0),
         days_off: days_off.unwrap_or_default(),
-        resumed,
+        earliest_due,
     });
 }
 

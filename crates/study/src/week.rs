@@ -27,8 +27,8 @@ pub struct Week {
     pub previous: Option<Recap>,
     /// The estimate for the rest of the week or, without a `number`, of the theme.
     pub minutes_left: u32,
-    /// The number of steps that are still pending in earlier weeks.
-    pub left_behind: usize,
+    /// The steps that are still pending in earlier weeks.
+    pub left_behind: Vec<Step>,
     pub upcoming: Vec<Upcoming>,
     pub pace: Option<ScheduleStatus>,
     /// The stage whose starting code the learner could take to skip ahead.
@@ -80,7 +80,7 @@ impl Week {
         let earlier = entries
             .iter()
             .filter(|it| it.week.is_some() && it.week < next.week);
-        let earlier = earlier.filter(|it| it.state == State::Pending && it.step().is_some());
+        let earlier = earlier.filter(|it| it.state == State::Pending);
         let last_week = |unit: &Unit<'_>| unit.weeks.as_ref().map(|it| *it.end());
 
         let steps = unit.completion(next.week);
@@ -93,7 +93,7 @@ impl Week {
             number: next.week,
             steps,
             previous,
-            left_behind: earlier.count(),
+            left_behind: earlier.filter_map(|it| it.step().cloned()).collect(),
             total: units.iter().rev().find_map(last_week).unwrap_or(0),
             theme: unit.theme.clone(),
             why: unit.why.clone(),
@@ -234,7 +234,7 @@ mod tests {
         progress.reopen("conduit_tokens");
         progress.set_skipped("two_sum", false);
         progress.set_current("conduit_tokens");
-        assert_eq!(week(&progress).unwrap().left_behind, 1);
+        assert_eq!(week(&progress).unwrap().left_behind.len(), 1);
     }
 
     #[test]

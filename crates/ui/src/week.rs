@@ -90,11 +90,15 @@ impl View {
             "{done}, {} left{period}",
             minutes(week.minutes_left)
         )];
-        if week.left_behind > 0 {
-            facts.push(text::count(week.left_behind, "earlier step") + " pending");
-        }
         if !agenda.is_behind_after_break() {
             facts.extend(week.pace.map(agenda::pace));
+        }
+
+        // The started ones are listed as unfinished.
+        let left_behind = week.left_behind.iter();
+        let untouched = left_behind.filter(|step| !agenda.is_started(&step.exercise));
+        if let untouched @ 1.. = untouched.count() {
+            facts.push(text::count(untouched, "earlier step") + " not started");
         }
 
         let item = |upcoming: &Upcoming| Item {
@@ -157,10 +161,9 @@ fn when(upcoming: &Upcoming, week: &Week, agenda: &Agenda) -> String {
 }
 
 fn title(Upcoming { title, kind, .. }: &Upcoming, agenda: &Agenda) -> String {
-    let is_started = |name: &str| agenda.unfinished.iter().any(|it| it.name == name);
     match kind {
         // The list of unfinished work only has the name.
-        UpcomingKind::Step(step) if step.part.is_none() && is_started(&step.exercise) => {
+        UpcomingKind::Step(step) if step.part.is_none() && agenda.is_started(&step.exercise) => {
             format!("Finish {}: {title}", step.exercise)
         }
         UpcomingKind::Step(step) => {

@@ -328,7 +328,7 @@ fn progress_summarizes_the_history() {
     assert_eq!(progress["readiness"][0]["done"], 1);
     let text = project.stdout_of(&["progress", "--exercises"]);
     assert!(
-        text.contains("3 attempts") && text.contains("current streak 2 days"),
+        text.contains("3 attempts") && text.contains("2-day streak"),
         "{text}"
     );
     assert!(

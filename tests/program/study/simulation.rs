@@ -66,7 +66,7 @@ impl Point {
 
 /// Returns a workspace in which the learner has come to `point`.
 pub fn simulate(roadmap: &str, language: Language, point: Point) -> TestProject {
-    let project = TestProject::official_without_files(&[]);
+    let project = TestProject::official_without_files(&[roadmap]);
     let (mut store, _) = Store::open(&Workspace::at(&project.workspace()).state()).unwrap();
     let today = TimeZone::UTC.to_datetime(Timestamp::now()).date();
     let start = today - i64::from(point.age()).days();
@@ -74,7 +74,6 @@ pub fn simulate(roadmap: &str, language: Language, point: Point) -> TestProject 
     let mut course = Course::in_repository();
     let languages = Languages::new(&[language], language);
     let chosen = store.update(|progress| {
-        progress.set_roadmap(roadmap);
         progress.languages.choose(languages);
         backlings_study::reschedule(progress, Some(start), None, None);
     });

@@ -361,7 +361,7 @@ mod tests {
         progress.pass("odd \"name\".x", at, "4567");
         progress.show_hint("two_sum");
         progress.plan = Some(Plan {
-            resumed: None,
+            earliest_due: None,
             start: jiff::civil::date(2026, 1, 5),
             hours: Some(8),
             extra_minutes: Some(30),

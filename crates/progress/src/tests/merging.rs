@@ -71,6 +71,23 @@ fn both_sides_count_whatever_their_clocks_say() {
 }
 
 #[test]
+fn a_queued_review_merges_unless_the_other_side_has_reset_the_exercise() {
+    for is_reset in [false, true] {
+        let computers = two_computers();
+        let [mut first, mut second] = computers.each_ref().map(TestDir::open);
+        let day = jiff::civil::date(2026, 1, 6);
+        let queued = first.update(|it| it.queued_reviews.insert("stack".into(), day));
+        queued.unwrap();
+        pass(&mut second, "heap", 1);
+        if is_reset {
+            second.reopen("stack", at(2)).unwrap();
+        }
+
+        assert_eq!(merged(&computers).queued_reviews.is_empty(), is_reset);
+    }
+}
+
+#[test]
 fn one_side_only_takes_back_what_it_has_seen() {
     let computers = two_computers();
     let [mut first, mut second] = computers.each_ref().map(TestDir::open);

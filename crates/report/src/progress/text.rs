@@ -2,6 +2,7 @@
 
 use backlings_base::text::{self, count, hours};
 use backlings_study::Completion;
+use backlings_study::agenda::Focus;
 use backlings_study::interview::{Mock, MockKind};
 use backlings_ui::table::{Column, Table};
 use backlings_ui::{Mark, Style, Tone, output};
@@ -60,7 +61,7 @@ fn separated<const N: usize>(sections: [Vec<String>; N]) -> Vec<String> {
 /// Renders the progress bars and the statistics, in at most `rows` lines if it can.
 fn overview(progress: &Progress<'_>, all: bool, rows: usize) -> Vec<String> {
     let mut numbers = Page::new();
-    numbers.painted(Tone::Dim, &statistics(progress), "");
+    numbers.painted(Tone::Dim, &statistics(progress, all), "");
 
     let mut page = Page::new();
     if progress.plan.is_some() {
@@ -103,7 +104,12 @@ fn ending(progress: &Progress<'_>, all: bool, exercises: bool) -> Page {
         page.blank();
     }
 
-    let mut footer = Vec::from_iter(progress.current.map(|it| format!("current: {it}")));
+    let mut footer = Vec::new();
+    if let Some(current) = progress.current
+        && !matches!(progress.agenda.focus, Focus::Finished { .. })
+    {
+        footer.push(format!("current: {current}"));
+    }
     if all {
         page.wrapped(&progress.recent.join("; "), "Recently passed: ", "  ");
     } else {
@@ -197,7 +203,7 @@ fn add_readiness(page: &mut Page, progress: &Progress<'_>) {
     }
 }
 
-fn statistics(progress: &Progress<'_>) -> String {
+fn statistics(progress: &Progress<'_>, all: bool) -> String {
     let days = |days: u32| count(days as usize, "day");
     let mut parts = vec![
         format!("{} spent", hours(progress.seconds)),
@@ -224,12 +230,11 @@ fn statistics(progress: &Progress<'_>) -> String {
     if progress.repetitions > 0 {
         parts.push(count(progress.repetitions, "review"));
     }
-    if progress.longest_streak > 0 {
-        parts.push(format!(
-            "current streak {} (longest {})",
-            days(progress.streak),
-            days(progress.longest_streak)
-        ));
+    if progress.streak > 1 {
+        parts.push(format!("{}-day streak", progress.streak));
+    }
+    if all && progress.longest_streak > 0 {
+        parts.push(format!("longest streak {}", days(progress.longest_streak)));
     }
     parts.join(", ")
 }

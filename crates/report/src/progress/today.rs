@@ -20,8 +20,8 @@ const LABEL_WIDTH: usize = 12;
 const FAR_BEHIND_MINUTES: u32 = 8 * 60;
 
 /// The priorities of the next steps, and of the weak subjects. Any further ones are low.
-const STEPS: [Priority; 3] = [Priority::Required, Priority::High, Priority::High];
-const SUBJECTS: [Priority; 3] = [Priority::Required, Priority::High, Priority::Medium];
+const STEPS: [Priority; 3] = [Priority::Required, Priority::High, Priority::Medium];
+const SUBJECTS: [Priority; 3] = [Priority::Required, Priority::High, Priority::High];
 
 /// Renders as much as fits in `rows`, at the width and in the style of `page`.
 pub(super) fn lines(progress: &Progress<'_>, page: &Page, rows: usize) -> Vec<String> {
@@ -50,6 +50,17 @@ pub(super) fn lines(progress: &Progress<'_>, page: &Page, rows: usize) -> Vec<St
     today.add_weak_subjects(&progress.details.weak_subjects);
 
     today.layout.fit(rows)
+}
+
+/// Shortens a chapter's title, which names its subject first and then lists the details.
+fn short_title(title: &str, room: usize) -> &str {
+    let mut title = title.split(": ").next().unwrap_or_default();
+    while text::width(title) > room
+        && let Some((start, _)) = title.rsplit_once(", ").or(title.rsplit_once(" and "))
+    {
+        title = start;
+    }
+    title
 }
 
 struct Today {
@@ -112,18 +123,17 @@ impl Today {
         let waiting = agenda.reviews_due - agenda.reviews_today.len();
 
         if !names.is_empty() {
-            let time = match agenda.review_minutes() {
+            let mut details = match agenda.review_minutes() {
                 0 => String::new(),
                 total => format!(" ({})", minutes(total)),
             };
-            let names = list_within(&names, ", ", self.room().saturating_sub(time.len()));
-            self.add(Priority::Required, "Review", &(names + &time));
+            if waiting > 0 {
+                details += &format!("; {waiting} more can wait");
+            }
 
-            let how = match waiting {
-                0 => "Start with `backlings review NAME`.".into(),
-                _ => format!("Start with `backlings review NAME`. {waiting} more can wait."),
-            };
-            self.add_note(Priority::Medium, &how);
+            let names = list_within(&names, ", ", self.room().saturating_sub(details.len()));
+            self.add(Priority::Required, "Review", &(names + &details));
+            self.add_note(Priority::Low, "Start with `backlings review NAME`.");
         } else if waiting > 0 {
             let text = format!("None for today. `backlings review` lists {waiting} that can wait.");
             self.add(Priority::High, "Review", &text);
@@ -155,7 +165,7 @@ impl Today {
             self.add_note(Priority::Low, "Continue with `backlings watch NAME`.");
         } else {
             let all = format!("`backlings list status=started` lists all {}.", names.len());
-            self.add_note(Priority::High, &all);
+            self.add_note(Priority::Medium, &all);
         }
     }
 
@@ -172,9 +182,8 @@ impl Today {
             };
             let advice = format!(" ({help}): {}", subject.remedy);
 
-            // A chapter's title names its subject first, and then lists the details.
-            let title = subject.subject.split(": ").next().unwrap_or_default();
             let room = self.room().saturating_sub(text::width(&advice));
+            let title = short_title(subject.subject, room);
             let title = self.style.cut(title, room.max(LABEL_WIDTH));
 
             let label = if index == 0 { "Weak spots" } else { "" };

@@ -8,7 +8,7 @@ impl Session {
         self.is_pass_shown()
             || self.overlay.is_some()
             || self.agenda_panel == AgendaPanel::Requested
-            || self.summary.is_some()
+            || self.shown_summary().is_some()
             || self.finished
     }
 

@@ -43,11 +43,11 @@ pub(super) fn screen(session: &Session, rows: usize) -> Option<Vec<String>> {
 
 fn requested(session: &Session, agenda: &Agenda, rows: usize) -> Vec<String> {
     let width = session.size.width.min(MAX_WIDTH);
-    let whole_panel = panel(session, agenda).fit(usize::MAX).len();
+    let panel_rows = panel(session, agenda).fit(rows * 2 / 5).len();
     let mut lines = week::lines(
         agenda,
         width,
-        rows.saturating_sub(whole_panel),
+        rows.saturating_sub(panel_rows),
         &session.style,
     );
 
