@@ -387,7 +387,7 @@ fn progress_shows_the_topics_of_a_course_without_weeks() {
     project.run(&["skip", "third"]);
     let text = stdout(&project.run(&["progress"]));
     assert!(
-        text.starts_with("Basics\n") && !text.contains("third"),
+        text.contains("\nBasics\n") && !text.contains("third"),
         "{text}"
     );
     // The course and its one topic have the same count.

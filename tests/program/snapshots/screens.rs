@@ -58,7 +58,7 @@ fn list() {
     let learner = Learner::returning();
     assert_screen("list_piped", &transcript(&learner, &["list"]));
     let terminal = Terminal::run(&learner.project.workspace(), learner.command("list"));
-    terminal.wait_for_text("To see all");
+    terminal.wait_for_text("`backlings list --all`");
     eventually("the last line", || terminal.raw().ends_with('\n'));
     assert_screen("list_in_a_terminal", &terminal.text());
 }

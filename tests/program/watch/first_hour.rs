@@ -17,7 +17,7 @@ fn the_screen_shows_the_task_and_then_the_input_of_each_failure() {
     ];
     assert!(Terminal::spawn(dir.path(), &init).wait_for_exit().success());
     let root = dir.path().join("mine");
-    let list = Terminal::spawn(&root, &["list"]).wait_for_text("To see all");
+    let list = Terminal::spawn(&root, &["list"]).wait_for_text("`backlings list --all`");
     assert!(list.contains("insert_position"), "{list}");
 
     let watch = Terminal::spawn(&root, &["watch"]);

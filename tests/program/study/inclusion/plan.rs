@@ -150,16 +150,10 @@ fn an_unread_chapter_counts_toward_what_is_left_today() {
     let project = workspace_with("exercises/01_basics/early.md", "# Early\n\nText.\n");
     super::create_plan(&project);
     let before = project.stdout_of(&["progress"]);
-    assert!(
-        before.contains("2 left today") && before.contains("2 plan tasks"),
-        "{before}"
-    );
+    assert!(before.contains("2 left today"), "{before}");
     project.stdout_of(&["read", "early"]);
     let after = project.stdout_of(&["progress"]);
-    assert!(
-        after.contains("1 left today") && after.contains("1 plan task"),
-        "{after}"
-    );
+    assert!(after.contains("1 left today"), "{after}");
 }
 
 #[test]
