@@ -63,7 +63,10 @@ pub fn unfinished(exercise: &Unfinished) -> String {
 
 /// Greets a learner who is back from a break.
 pub fn welcome_back(days_away: usize) -> String {
-    format!("Welcome back. You last studied {days_away} days ago.")
+    match days_away {
+        ..=365 => format!("Welcome back. You last studied {days_away} days ago."),
+        _ => "Welcome back. You last studied over a year ago.".into(),
+    }
 }
 
 /// Says how to move the schedule from the command line.

@@ -98,11 +98,30 @@ fn list_and_show() {
     assert_shape("show", &shown);
 }
 
+/// Returns the progress of a learner who is stuck outside their roadmap, before and after a week ends.
+fn progress_with_unfinished_work() -> [serde_json::Value; 2] {
+    let learner = Learner::returning();
+    let history = [
+        r#"{"at":"2020-01-05T11:00:00Z","exercise":"square","event":"hint","shown":2}"#,
+        r#"{"at":"2020-01-05T11:01:00Z","exercise":"square","verdict":"tests_failed"}"#,
+    ];
+    let path = learner.project.workspace().join(".backlings/history.jsonl");
+    let earlier = fs::read_to_string(&path).unwrap();
+    write(&path, &format!("{earlier}{}\n", history.join("\n")));
+    learner.succeed(&format!("roadmap --start {}", day(0)));
+
+    let during_the_week = learner.json("progress");
+    learner.succeed("skip double ledger");
+    [during_the_week, learner.json("progress")]
+}
+
 #[test]
 fn progress_roadmap_and_checklist() {
     let learners = learners();
     assert_shape("checklist", &outputs(&learners, &["checklist"]));
-    assert_shape("progress", &outputs(&learners, &["progress"]));
+    let mut reports = outputs(&learners, &["progress"]);
+    reports.extend(progress_with_unfinished_work());
+    assert_shape("progress", &reports);
     let mut roadmaps = outputs(&learners, &["roadmap"]);
     let [_, python] = &learners;
     roadmaps.push(python.json("roadmap --project-first"));
