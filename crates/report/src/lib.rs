@@ -11,6 +11,7 @@ pub mod list;
 mod page;
 pub mod plan;
 pub mod progress;
+pub mod reviews;
 pub mod roadmap;
 mod skills;
 #[cfg(test)]

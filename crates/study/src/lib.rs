@@ -19,6 +19,7 @@ mod project;
 pub mod quiz;
 pub mod readiness;
 pub mod reading;
+pub mod recap;
 mod review_questions;
 pub mod reviews;
 mod roadmap;
@@ -28,6 +29,8 @@ mod sequence;
 pub mod servers;
 pub mod skills;
 mod step;
+pub mod unfinished;
+pub mod weak_subjects;
 pub mod week;
 
 pub use choices::{follow_languages, set_skipped, set_warm_up, warm_up_language};

@@ -6,3 +6,5 @@ mod roadmap;
 mod roadmap_changes;
 mod roadmap_walk;
 mod skills;
+mod simulation;
+mod standing;
