@@ -5,6 +5,6 @@ mod progress_html;
 mod roadmap;
 mod roadmap_changes;
 mod roadmap_walk;
-mod skills;
 mod simulation;
+mod skills;
 mod standing;

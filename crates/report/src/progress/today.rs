@@ -36,6 +36,7 @@ pub(super) fn lines(progress: &Progress<'_>, page: &Page, rows: usize) -> Vec<St
         Focus::Finished {
             recap,
             next_roadmap,
+            ..
         } => today.add_finish(recap, next_roadmap.as_deref()),
         Focus::Week(_) | Focus::Interview { .. } => today.add_next_steps(agenda),
     }
