@@ -1,12 +1,14 @@
 //! Keeps a learner's place when the course rearranges a roadmap.
 //!
-//! Their passes and their current exercise stay in the blocks where they were, and a finished block
-//! gains no work. Everything that is still ahead follows the new roadmap.
+//! Their passes and their current exercise stay in the blocks where they were, a finished block
+//! gains no work, and nothing that was ahead of them moves behind them. Everything else follows the
+//! new roadmap.
 
 use std::collections::HashSet;
 
 use backlings_course::{BlockExercises, Course, Exercise, FormerRoadmaps, Language};
 use backlings_progress::{KeptPlaces, Progress};
+use jiff::Timestamp;
 
 use super::roadmap::{keep_places, offered_blocks, weeks};
 use super::{Completion, is_optional};
@@ -42,70 +44,103 @@ pub fn migrate(
                 .collect();
         }
         keep_places(course, &earlier, &mut old);
-        let kept = compare(course, progress, &old, &blocks);
+        let place = if *roadmap == progress.roadmap {
+            current_block(progress, &old).unwrap_or(0)
+        } else {
+            0
+        };
+        let kept = compare(course, progress, &old, &blocks, place);
         if kept != KeptPlaces::default() {
             progress.kept_places.insert(roadmap.clone(), kept);
         }
     }
 }
 
-/// Works out what to keep, given the same blocks with their old and their new exercises.
+/// Returns the index of the block that has the learner's current exercise.
+fn current_block(progress: &Progress, blocks: &[BlockExercises<'_>]) -> Option<usize> {
+    let current = progress.current.as_deref()?;
+    blocks.iter().position(|block| has(block, current))
+}
+
+fn has(block: &BlockExercises<'_>, name: &str) -> bool {
+    block.exercises.iter().any(|it| it.name == name)
+}
+
+fn is_finished(progress: &Progress, block: &BlockExercises<'_>) -> bool {
+    let Completion { done, total } = Completion::of(progress, block.exercises.iter().copied());
+    let is_skipped = |it: &&Exercise| progress.is_skipped(&it.name);
+    done == total && (done > 0 || block.exercises.iter().any(is_skipped))
+}
+
+/// Works out what to keep, given the same blocks with their old and their new exercises, and the
+/// index of the one that the learner is in.
 fn compare(
     course: &Course,
     progress: &Progress,
     old: &[BlockExercises<'_>],
     new: &[BlockExercises<'_>],
+    place: usize,
 ) -> KeptPlaces {
-    let is_finished = |block: &BlockExercises<'_>| {
-        let Completion { done, total } = Completion::of(progress, block.exercises.iter().copied());
-        let is_skipped = |it: &&Exercise| progress.is_skipped(&it.name);
-        done == total && (done > 0 || block.exercises.iter().any(is_skipped))
-    };
-    // What the learner passed over in a finished block, such as a stage without its server, stays there.
-    let behind = old
-        .iter()
-        .filter(|it| is_finished(it))
-        .flat_map(|it| &it.exercises);
-    let mut scheduled = old.iter().flat_map(|it| &it.exercises);
-    let current = scheduled.find(|it| Some(&it.name) == progress.current.as_ref());
-    let behind: HashSet<&String> = behind.chain(current).map(|it| &it.name).collect();
-    let is_reached = |it: &Exercise| progress.is_done(&it.name) || behind.contains(&it.name);
-    let ahead = old.iter().zip(new).filter(|(old, _)| !is_finished(old));
-    let ahead = ahead.flat_map(|(old, new)| old.exercises.iter().chain(&new.exercises));
-    let needed = with_prerequisites(course, progress, ahead.copied().collect());
+    let finished = Vec::from_iter(old.iter().map(|block| is_finished(progress, block)));
 
-    let (mut kept, mut postponed) = (KeptPlaces::default(), Vec::new());
-    for (old, new) in old.iter().zip(new) {
-        let mut first = Vec::from_iter(old.exercises.iter().copied().filter(|it| is_reached(it)));
-        first.sort_by_key(|it| {
-            progress
-                .done
-                .get(&it.name)
-                .map_or(jiff::Timestamp::MAX, |done| done.at)
-        });
-        if is_finished(old) {
-            let added = new
-                .exercises
-                .iter()
-                .filter(|it| !is_reached(it) && !is_optional(progress, it));
-            for &exercise in added {
-                if needed.contains(&exercise.name) {
-                    postponed.push(exercise);
-                } else {
-                    kept.optional.push(exercise.name.clone());
-                }
+    // The exercises that each block starts with.
+    let mut first = Vec::new();
+    // The exercises that each block had or has now, and those that they build on.
+    let mut needed = Vec::new();
+    for (index, (old, new)) in old.iter().zip(new).enumerate() {
+        first.push(reached(progress, old, finished[index]));
+
+        let exercises = old.exercises.iter().chain(&new.exercises).copied();
+        needed.push(with_prerequisites(course, progress, exercises.collect()));
+    }
+    let staying: HashSet<String> = first.iter().flatten().cloned().collect();
+    let open = Vec::from_iter((0..old.len()).filter(|&index| !finished[index]));
+
+    let mut kept = KeptPlaces::default();
+    for (index, block) in new.iter().enumerate() {
+        for exercise in &block.exercises {
+            let name = &exercise.name;
+            if staying.contains(name) || progress.is_done(name) || is_optional(progress, exercise) {
+                continue;
             }
-        } else {
-            first.append(&mut postponed);
-        }
-        if !first.is_empty() {
-            let names = first.iter().map(|it| it.name.clone());
-            kept.blocks.insert(weeks(old).into(), names.collect());
+
+            let was_ahead = old[place..].iter().any(|block| has(block, name));
+            let earliest = if was_ahead { index.max(place) } else { index };
+            if earliest == index && !finished[index] {
+                continue;
+            }
+
+            // It waits for the first open block that needs it. If only earlier blocks do, it goes
+            // to the next open one.
+            let needs_it = |&block: &usize| needed[block].contains(name);
+            let mut later = open.iter().copied().filter(|&block| block >= earliest);
+            let destination = later.clone().find(needs_it).or(later.next());
+            match destination {
+                Some(block) if open.iter().any(needs_it) => first[block].push(name.clone()),
+                _ => kept.optional.push(name.clone()),
+            }
         }
     }
-    kept.optional
-        .extend(postponed.iter().map(|it| it.name.clone()));
+
+    for (block, names) in old.iter().zip(first) {
+        if !names.is_empty() {
+            kept.blocks.insert(weeks(block).into(), names);
+        }
+    }
     kept
+}
+
+/// Returns the names of the exercises that stay in an old block: the learner's passes in their
+/// order, and then the current exercise. What they passed over in a finished block, such as a stage
+/// without its server, stays too.
+fn reached(progress: &Progress, block: &BlockExercises<'_>, is_finished: bool) -> Vec<String> {
+    let mut names = Vec::from_iter(block.exercises.iter().map(|it| it.name.clone()));
+    names.retain(|name| {
+        is_finished || progress.is_done(name) || progress.current.as_ref() == Some(name)
+    });
+
+    names.sort_by_key(|name| progress.done.get(name).map_or(Timestamp::MAX, |it| it.at));
+    names
 }
 
 /// Returns the names of the pending exercises among `open`, and of everything that they build on.
@@ -134,10 +169,135 @@ fn with_prerequisites<'c>(
 
 #[cfg(test)]
 mod tests {
-    use jiff::Timestamp;
+    use std::sync::LazyLock;
 
     use super::*;
-    use crate::fixture::course;
+    use crate::fixture::{course, course_in, learner};
+    use crate::{Sequence, roadmap_exercises};
+
+    /// The revision of release 0.14's roadmaps.
+    const BEFORE_EARLY_PROJECTS: u32 = 2;
+
+    static FORMER: LazyLock<FormerRoadmaps> = LazyLock::new(|| course().former_roadmaps().unwrap());
+
+    fn former_order(roadmap: &str) -> Vec<String> {
+        let blocks = FORMER.blocks_at(BEFORE_EARLY_PROJECTS);
+        let own = blocks.filter(|it| it.roadmap == roadmap);
+        own.flat_map(|it| it.exercises.clone()).collect()
+    }
+
+    fn learner_at(language: Language, roadmap: &str, done: &[String], current: &str) -> Progress {
+        let mut progress = learner(&[language]);
+        progress.set_roadmap(roadmap);
+        progress.roadmap_revision = Some(BEFORE_EARLY_PROJECTS);
+        for name in done {
+            progress.pass(name, Timestamp::UNIX_EPOCH, "ab");
+        }
+        progress.set_current(current);
+        progress
+    }
+
+    /// Upgrades a learner at `order[at]` who has passed `order[left_out..at]`.
+    fn check_upgrade(
+        language: Language,
+        roadmap: &str,
+        order: &[String],
+        left_out: usize,
+        at: usize,
+    ) {
+        let course = course_in(language);
+        let current = &order[at];
+        let label = format!("{roadmap} in {language} at {current}, without {left_out}");
+        let mut progress = learner_at(language, roadmap, &order[left_out..at], current);
+        progress.parts.insert(current.clone(), 1);
+        let before = progress.clone();
+
+        migrate(course, &mut progress, &FORMER, |_| true);
+        assert_eq!(progress.done, before.done, "{label}");
+        assert_eq!(progress.parts, before.parts, "{label}");
+        assert_eq!(progress.current, before.current, "{label}");
+
+        let exercises = roadmap_exercises(course, &progress);
+        let position = |name: &String| exercises.iter().position(|it| it.name == *name);
+        for name in &order[at + 1..] {
+            assert!(position(name) > position(current), "{label}: {name}");
+        }
+        for exercise in exercises
+            .iter()
+            .skip_while(|it| it.name != *current)
+            .skip(1)
+        {
+            let previous = course.previous_stage(exercise).map(|it| &it.name);
+            for needed in exercise.prerequisites.iter().chain(previous) {
+                let is_earlier = position(needed) < position(&exercise.name);
+                assert!(is_earlier, "{label}: {} needs {needed}", exercise.name);
+            }
+        }
+    }
+
+    #[test]
+    fn whatever_was_ahead_of_a_learner_stays_ahead_and_in_a_workable_order() {
+        // Before, inside and after the steps that moved.
+        const PLACES: [&str; 10] = [
+            "ring_owner",
+            "conduit_health",
+            "chat_broadcast",
+            "jwt_hs256",
+            "conduit_database",
+            "sql_ranking",
+            "coin_ways",
+            "conduit_postgres",
+            "respd_protocol",
+            "gateway_retries",
+        ];
+
+        for language in Language::FOR_EXERCISES {
+            let course = course_in(language);
+            let fresh = learner(&[language]);
+            for roadmap in ["junior", "mid"] {
+                let mut order = former_order(roadmap);
+                order.retain(|name| !is_optional(&fresh, course.exercise(name).unwrap()));
+
+                for (at, name) in order.iter().enumerate() {
+                    if PLACES.contains(&name.as_str()) {
+                        check_upgrade(language, roadmap, &order, 0, at);
+                        check_upgrade(language, roadmap, &order, 1, at);
+                    }
+                }
+            }
+        }
+    }
+
+    #[test]
+    fn a_project_that_moved_into_finished_weeks_waits_where_it_was() {
+        let order = former_order("mid");
+        let at = order
+            .iter()
+            .position(|it| it == "twitter_home_timeline")
+            .unwrap();
+        let mut progress = learner_at(Language::Rust, "mid", &order[..at], &order[at]);
+
+        migrate(course(), &mut progress, &FORMER, |_| true);
+
+        let blocks = crate::blocks(course(), &progress, "mid");
+        let block = blocks.iter().find(|it| has(it, "respd_protocol")).unwrap();
+        assert_eq!(weeks(block), "9-10");
+    }
+
+    #[test]
+    fn a_learner_who_has_just_begun_gets_the_project_early() {
+        let order = former_order("junior");
+        let mut progress = learner_at(Language::Python, "junior", &order[..5], &order[5]);
+        let course = course_in(Language::Python);
+
+        migrate(course, &mut progress, &FORMER, |_| true);
+
+        let sequence = Sequence::of(course, &progress);
+        assert_eq!(
+            sequence.next(Some(&order[5])).unwrap().exercise,
+            "conduit_health"
+        );
+    }
 
     #[test]
     fn the_released_roadmaps_keep_their_finished_blocks() {
