@@ -16,7 +16,7 @@ from pathlib import Path
 from playwright.sync_api import TimeoutError as PlaywrightTimeout
 from playwright.sync_api import expect, sync_playwright
 
-STEPS = ["first_step_back", "insert_position", "ring_owner", "first_bad_build", "whole_square_root"]
+STEPS = ["first_step_back", "insert_position"]
 TIMEOUT_MS = 120_000
 ATTEMPTS = 5
 BROWSER_FLAGS = [

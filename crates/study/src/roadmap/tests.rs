@@ -41,6 +41,129 @@ fn backend_work_starts_within_45_minutes() {
     });
 }
 
+/// Like [`for_each_learner`], for one roadmap.
+fn for_each_learner_on(roadmap: &str, check: impl Fn(&str, &Course, &Progress)) {
+    for_each_learner(|label, course, progress| {
+        if progress.roadmap == roadmap {
+            check(label, course, progress);
+        }
+    });
+}
+
+fn before_first_stage<'c>(course: &'c Course, progress: &Progress) -> Vec<&'c Exercise> {
+    let exercises = roadmap_exercises(course, progress).into_iter();
+    exercises.take_while(|it| !it.is_stage()).collect()
+}
+
+/// Returns the exercises of weeks 1 to 4.
+fn first_month<'c>(course: &'c Course, progress: &Progress) -> Vec<&'c Exercise> {
+    let mut blocks = blocks(course, progress, &progress.roadmap);
+    blocks.retain(|it| *it.block.unwrap().span().unwrap().end() <= 4);
+    blocks.into_iter().flat_map(|it| it.exercises).collect()
+}
+
+#[test]
+fn junior_starts_a_project_within_75_minutes_after_three_small_steps() {
+    for_each_learner_on("junior", |label, course, progress| {
+        let exercises = before_first_stage(course, progress);
+        let minutes: u32 = exercises.iter().map(|it| it.minutes).sum();
+        assert!(minutes <= 75, "{label}: {minutes} minutes");
+
+        let first = Vec::from_iter(exercises.iter().take(3).map(|it| &it.name));
+        assert_eq!(
+            first,
+            ["first_step_back", "insert_position", "ring_owner"],
+            "{label}"
+        );
+    });
+}
+
+#[test]
+fn mid_starts_a_project_within_three_hours_and_has_three_stages_in_its_first_month() {
+    for_each_learner_on("mid", |label, course, progress| {
+        let exercises = before_first_stage(course, progress);
+        let minutes: u32 = exercises.iter().map(|it| it.minutes).sum();
+        assert!(minutes < 180, "{label}: {minutes} minutes");
+
+        let month = first_month(course, progress);
+        let stages = Vec::from_iter(month.iter().filter(|it| it.is_stage()).map(|it| &it.name));
+        assert_eq!(
+            stages,
+            ["respd_protocol", "respd_strings", "respd_expiry"],
+            "{label}"
+        );
+    });
+}
+
+#[test]
+fn the_first_project_of_junior_and_mid_has_a_client_for_its_pass_screen() {
+    for (roadmap, program) in [("junior", "curl "), ("mid", "redis-cli ")] {
+        for_each_learner_on(roadmap, |label, course, progress| {
+            let exercises = roadmap_exercises(course, progress);
+            let stage = exercises.iter().find(|it| it.is_stage()).unwrap();
+            assert!(course.previous_stage(stage).is_none(), "{label}");
+
+            let address = "127.0.0.1:8080".parse().unwrap();
+            let client = course.project_of(stage).unwrap().client_command(address);
+            assert!(client.is_some_and(|it| it.starts_with(program)), "{label}");
+        });
+    }
+}
+
+#[test]
+fn mids_first_month_has_its_coding_problems_sql_and_incidents() {
+    for_each_learner_on("mid", |label, course, progress| {
+        let month = first_month(course, progress);
+
+        for (difficulty, goal) in [(Difficulty::Medium, 30), (Difficulty::Hard, 10)] {
+            let problems = month
+                .iter()
+                .filter(|it| course.topic(it).id == "coding_practice");
+            let count = problems.filter(|it| it.difficulty == difficulty).count();
+            assert!(count >= goal, "{label}: {count} are {difficulty:?}");
+        }
+
+        for name in [
+            "index_prefix",
+            "index_tuning_explain",
+            "batch_n_plus_one",
+            "sql_ranking",
+            "sql_recursive_ctes",
+            "sql_running_totals",
+            "incident_checkout_errors",
+            "incident_order_history_latency",
+            "incident_login_latency",
+        ] {
+            assert!(month.iter().any(|it| it.name == name), "{label}: {name}");
+        }
+    });
+}
+
+/// Races start when clients share state, and leaks when a goroutine works in the background.
+#[test]
+fn go_learners_debug_races_and_leaks_before_the_stages_that_need_it() {
+    for (roadmap, exercise, stage) in [
+        ("junior", "go_data_race", "chat_broadcast"),
+        ("junior", "go_goroutine_leak", "chat_slow_clients"),
+        ("junior", "go_goroutine_leak", "conduit_shutdown"),
+        ("mid", "go_data_race", "respd_strings"),
+        ("mid", "go_goroutine_leak", "respd_expiry"),
+        ("mid", "go_goroutine_leak", "gateway_routing"),
+        ("senior", "go_data_race", "conduit_payments"),
+        ("senior", "go_goroutine_leak", "conduit_payments"),
+    ] {
+        for_each_learner_on(roadmap, |label, course, progress| {
+            let exercises = roadmap_exercises(course, progress);
+            let mut earlier = exercises.iter().take_while(|it| it.name != stage);
+            assert_eq!(
+                earlier.any(|it| it.name == exercise),
+                progress.languages.accepts(Language::Go),
+                "{label}: {exercise} before {stage}"
+            );
+        });
+    }
+}
+
 #[test]
 fn at_most_six_puzzles_come_in_a_row() {
     for_each_learner(|label, course, progress| {
