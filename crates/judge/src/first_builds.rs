@@ -10,10 +10,13 @@ use std::time::Duration;
 use backlings_base::supervise::Cancel;
 use backlings_base::sync::{self, lock};
 
-use crate::{EnvironmentError, JudgeError, JudgeStep, Request};
+use crate::{Dependent, EnvironmentError, JudgeError, JudgeStep, Request};
 
 /// What has to be built once before the learner's code.
 pub(crate) trait Dependencies: Clone + Send + 'static {
+    /// Whether a restarted build reports what it had already compiled again, as cargo does.
+    const RECOUNTS: bool = true;
+
     /// Returns where the result goes. Each path has one build at a time.
     fn dir(&self) -> &Path;
     /// Identifies the inputs of the build.
@@ -30,12 +33,19 @@ pub(crate) struct FirstBuilds {
 }
 
 struct FirstBuild {
-    key: String,
     /// Whether no exercise has asked for the build yet.
     is_early: bool,
+    handle: Handle,
+    thread: JoinHandle<()>,
+}
+
+/// Follows a build and stops it.
+#[derive(Clone)]
+struct Handle {
+    key: String,
+    has_one_core: bool,
     quit: Cancel,
     state: Arc<Mutex<State>>,
-    thread: JoinHandle<()>,
 }
 
 #[derive(Clone)]
@@ -73,7 +83,8 @@ impl FirstBuilds {
             return true;
         }
         let mut builds = lock(&self.builds);
-        let was_stopped = |it: &FirstBuild| it.quit.is_cancelled() && it.thread.is_finished();
+        let was_stopped =
+            |it: &FirstBuild| it.handle.quit.is_cancelled() && it.thread.is_finished();
         if builds.get(build.dir()).is_none_or(was_stopped)
             && let Ok(started) = Self::spawn(build, true)
         {
@@ -90,7 +101,7 @@ impl FirstBuilds {
             if dir == build.dir() {
                 other.is_early = false;
             } else if other.is_early && !other.thread.is_finished() {
-                other.quit.cancel();
+                other.handle.quit.cancel();
             }
         }
     }
@@ -100,80 +111,231 @@ impl FirstBuilds {
     pub(crate) fn wait(
         &self,
         build: &impl Dependencies,
-        group: &str,
+        dependent: &Dependent,
         request: &Request<'_>,
     ) -> Result<(), JudgeError> {
+        self.follow(build, request.cancel, &mut |state| match state {
+            State::Waiting => request.report(JudgeStep::Waiting),
+            State::Blocked => request.report(JudgeStep::WaitingForCargo),
+            State::Building { done, total, name } => request.report(JudgeStep::Dependencies {
+                of: dependent.clone(),
+                done,
+                total,
+                name,
+            }),
+            State::Finished(_) => {}
+        })
+    }
+
+    /// Reports a build's states until it ends. An early build is restarted on all cores.
+    fn follow<D: Dependencies>(
+        &self,
+        build: &D,
+        cancel: &Cancel,
+        on: &mut dyn FnMut(State),
+    ) -> Result<(), JudgeError> {
         const POLL_INTERVAL: Duration = Duration::from_millis(20);
+
+        let mut count = Count::default();
         while !build.is_built() {
-            let (key, state) = self.running_or_new(build)?;
+            let running = self.running_or_new(build)?;
+            let mut first_done = None;
+
             // Report the build even if it is waiting or has already ended.
             let mut latest = STARTING;
             let result = loop {
                 match latest {
                     State::Finished(result) => break result,
-                    _ if request.cancel.is_cancelled() => {
-                        return Err(JudgeError::Cancelled);
-                    }
-                    State::Waiting => request.report(JudgeStep::Waiting),
-                    State::Blocked => request.report(JudgeStep::WaitingForCargo),
+                    _ if cancel.is_cancelled() => return Err(JudgeError::Cancelled),
                     State::Building { done, total, name } => {
-                        request.report(JudgeStep::Dependencies {
-                            group: group.into(),
-                            done,
-                            total,
-                            name,
-                        })
+                        // One crate can take a minute, so stop only when one has just finished.
+                        if running.has_one_core && done < total {
+                            let first_done = *first_done.get_or_insert(done);
+                            if done > first_done {
+                                running.quit.cancel();
+                            }
+                        }
+                        on(count.advance(done, total, name));
                     }
+                    State::Waiting | State::Blocked => on(latest),
                 }
                 thread::sleep(POLL_INTERVAL);
-                latest = lock(&state).clone();
+                latest = lock(&running.state).clone();
             };
-            // The manifest may have changed in the meantime, or the build may have made way.
-            if key == build.dependencies_key() && !matches!(result, Err(JudgeError::Cancelled)) {
+
+            if running.key != build.dependencies_key() {
+                // The manifest has changed in the meantime.
+                count = Count::default();
+            } else if !matches!(result, Err(JudgeError::Cancelled)) {
                 return result;
+            } else if !D::RECOUNTS {
+                count.offset = count.done;
             }
         }
         Ok(())
     }
 
-    fn running_or_new(
-        &self,
-        build: &impl Dependencies,
-    ) -> Result<(String, Arc<Mutex<State>>), EnvironmentError> {
+    fn running_or_new(&self, build: &impl Dependencies) -> Result<Handle, EnvironmentError> {
         let mut builds = lock(&self.builds);
-        let is_running = |it: &FirstBuild| !matches!(*lock(&it.state), State::Finished(_));
+        let is_running = |it: &FirstBuild| !matches!(*lock(&it.handle.state), State::Finished(_));
         if !builds.get(build.dir()).is_some_and(is_running) {
             builds.insert(build.dir().into(), Self::spawn(build, false)?);
         }
-        let current = &builds[build.dir()];
-        Ok((current.key.clone(), Arc::clone(&current.state)))
+        Ok(builds[build.dir()].handle.clone())
     }
 
     fn spawn(build: &impl Dependencies, is_early: bool) -> Result<FirstBuild, EnvironmentError> {
-        let state = Arc::new(Mutex::new(STARTING));
-        let (key, quit) = (build.dependencies_key(), Cancel::new());
-        let (build, shared, stop) = (build.clone(), Arc::clone(&state), quit.clone());
+        let handle = Handle {
+            key: build.dependencies_key(),
+            has_one_core: is_early,
+            quit: Cancel::new(),
+            state: Arc::new(Mutex::new(STARTING)),
+        };
+
+        let build = build.clone();
+        let own = handle.clone();
         let work = move || {
-            let result = build.build(is_early, &stop, &shared);
-            *lock(&shared) = State::Finished(result);
+            let result = build.build(is_early, &own.quit, &own.state);
+            *lock(&own.state) = State::Finished(result);
         };
         let thread = sync::spawn("first build", work);
         let thread = thread.map_err(|error| EnvironmentError::no_thread(&error))?;
+
         Ok(FirstBuild {
-            key,
             is_early,
-            quit,
-            state,
+            handle,
             thread,
         })
     }
 }
 
+/// The progress that the learner sees, which doesn't go back when a build is restarted.
+#[derive(Default)]
+struct Count {
+    done: usize,
+    total: usize,
+    /// The work of stopped builds that the current one doesn't count.
+    offset: usize,
+}
+
+impl Count {
+    fn advance(&mut self, done: usize, total: usize, name: String) -> State {
+        self.total = self.total.max(total);
+        self.done = self.done.max(self.offset + done);
+
+        State::Building {
+            done: self.done.min(self.total),
+            total: self.total,
+            name,
+        }
+    }
+}
+
 impl Drop for FirstBuilds {
     fn drop(&mut self) {
-        lock(&self.builds).values().for_each(|it| it.quit.cancel());
+        for build in lock(&self.builds).values() {
+            build.handle.quit.cancel();
+        }
         for (_, build) in lock(&self.builds).drain() {
             let _ = build.thread.join();
         }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    const TOTAL: usize = 5;
+
+    /// A build that compiles its next crate once the test has seen the previous one.
+    #[derive(Clone, Default)]
+    struct Fake<const RECOUNTS: bool> {
+        /// Whether each attempt was early.
+        attempts: Arc<Mutex<Vec<bool>>>,
+        compiled: Arc<Mutex<usize>>,
+        seen: Arc<Mutex<usize>>,
+    }
+
+    impl<const RECOUNTS: bool> Dependencies for Fake<RECOUNTS> {
+        const RECOUNTS: bool = RECOUNTS;
+
+        fn dir(&self) -> &Path {
+            Path::new("fake")
+        }
+
+        fn dependencies_key(&self) -> String {
+            String::new()
+        }
+
+        fn is_built(&self) -> bool {
+            *lock(&self.compiled) == TOTAL
+        }
+
+        fn build(
+            &self,
+            is_early: bool,
+            quit: &Cancel,
+            state: &Mutex<State>,
+        ) -> Result<(), JudgeError> {
+            lock(&self.attempts).push(is_early);
+            let uncounted = if RECOUNTS { 0 } else { *lock(&self.compiled) };
+
+            while !self.is_built() {
+                let compiled = *lock(&self.compiled) + 1;
+                *lock(&self.compiled) = compiled;
+                *lock(state) = State::Building {
+                    done: compiled - uncounted,
+                    total: TOTAL,
+                    name: String::new(),
+                };
+
+                while *lock(&self.seen) < compiled && !quit.is_cancelled() {
+                    thread::yield_now();
+                }
+                if quit.is_cancelled() {
+                    return Err(JudgeError::Cancelled);
+                }
+            }
+            Ok(())
+        }
+    }
+
+    /// Waits for a build, and returns the distinct counts that were shown.
+    fn counts<const RECOUNTS: bool>(builds: &FirstBuilds, fake: &Fake<RECOUNTS>) -> Vec<usize> {
+        let mut counts = Vec::new();
+        let mut on = |state| {
+            if let State::Building { done, .. } = state {
+                counts.push(done);
+                *lock(&fake.seen) = done;
+            }
+        };
+        assert!(builds.follow(fake, &Cancel::new(), &mut on).is_ok());
+
+        counts.dedup();
+        counts
+    }
+
+    #[test]
+    fn an_early_build_restarts_on_all_cores_and_its_count_continues() {
+        fn check<const RECOUNTS: bool>() {
+            let builds = FirstBuilds::default();
+            let fake = Fake::<RECOUNTS>::default();
+            builds.prepare(&fake);
+
+            assert_eq!(counts(&builds, &fake), [0, 1, 2, 3, 4, 5]);
+            assert_eq!(*lock(&fake.attempts), [true, false]);
+        }
+
+        check::<true>();
+        check::<false>();
+    }
+
+    #[test]
+    fn a_build_that_has_all_cores_is_not_restarted() {
+        let fake = Fake::<true>::default();
+
+        assert_eq!(counts(&FirstBuilds::default(), &fake), [0, 1, 2, 3, 4, 5]);
+        assert_eq!(*lock(&fake.attempts), [false]);
     }
 }

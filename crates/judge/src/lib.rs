@@ -102,8 +102,7 @@ pub enum JudgeStep {
     PreviousRevision,
     /// Building the exercise's dependencies.
     Dependencies {
-        /// The name of the dependency group.
-        group: String,
+        of: Dependent,
         /// The number of crates built so far.
         done: usize,
         /// The total number of crates, or 0 if it is not known yet.
@@ -138,6 +137,15 @@ pub enum JudgeStep {
     },
     /// A test failed while others may still be running. Only interactive runs report this.
     Failed(Failure),
+}
+
+/// What needs the dependencies that are being built. A stage waits for both kinds in turn.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum Dependent {
+    /// The exercises or tests that share this dependency group.
+    Group(String),
+    /// The project with this name.
+    Project(String),
 }
 
 /// Judges exercises. It can be shared between threads to judge several at once.

@@ -6,7 +6,7 @@ use std::io::{self, Write};
 use std::mem::{Discriminant, discriminant};
 use std::time::{Duration, Instant};
 
-use backlings_judge::JudgeStep;
+use backlings_judge::{Dependent, JudgeStep};
 use indicatif::{ProgressBar, ProgressDrawTarget, ProgressStyle};
 
 /// A spinner on stderr, hidden if stderr is not a terminal.
@@ -85,7 +85,7 @@ impl StepLine {
             .is_none_or(|(last, at)| last != kind || now - at >= Self::INTERVAL);
         let line = match step {
             JudgeStep::Failed(_) => return None,
-            JudgeStep::Dependencies { group, .. } if self.announces_builds => building(group),
+            JudgeStep::Dependencies { of, .. } if self.announces_builds => building(of),
             _ if self.announces_steps => describe(step),
             _ => return None,
         };
@@ -103,8 +103,11 @@ impl Drop for StepLine {
     }
 }
 
-fn building(group: &str) -> String {
-    format!("building the dependencies of {group}")
+fn building(dependent: &Dependent) -> String {
+    match dependent {
+        Dependent::Group(group) => format!("building the dependencies of {group}"),
+        Dependent::Project(name) => format!("building the dependencies of the {name} project"),
+    }
 }
 
 /// Returns the status message for a step.
@@ -113,15 +116,13 @@ pub fn describe(step: &JudgeStep) -> String {
         JudgeStep::Waiting => {
             "waiting for another backlings process to finish building or testing".into()
         }
+        JudgeStep::Dependencies { of, total: 0, .. } => building(of),
         JudgeStep::Dependencies {
-            group, total: 0, ..
-        } => building(group),
-        JudgeStep::Dependencies {
-            group,
+            of,
             done,
             total,
             name,
-        } => format!("{}: {done} of {total} {name}", building(group)),
+        } => format!("{}: {done} of {total} {name}", building(of)),
         JudgeStep::WaitingForCargo => {
             "waiting for another cargo process to release its lock".into()
         }
@@ -145,7 +146,7 @@ mod tests {
     #[test]
     fn a_pipe_gets_one_line_for_a_long_build_and_still_follows_the_tests() {
         let build = |done, total| JudgeStep::Dependencies {
-            group: "conduit".into(),
+            of: Dependent::Group("conduit".into()),
             done,
             total,
             name: "serde".into(),

@@ -1,6 +1,7 @@
 //! The exercises that watch mode steps through. An *item* is an index into this list.
 
 use std::collections::{HashMap, HashSet};
+use std::net::{Ipv4Addr, SocketAddr};
 use std::sync::{Arc, Mutex, MutexGuard};
 
 use backlings_base::sync::lock;
@@ -10,6 +11,7 @@ use backlings_study::Sequence;
 use backlings_study::interview::Mock;
 use backlings_study::outline::outline;
 
+use super::serve::DEFAULT_PORT;
 use super::session::{Chapter, Item, Kind, Stage};
 
 /// The exercises on the learner's roadmap, in order, followed by any others that they switched to.
@@ -166,6 +168,12 @@ impl ExerciseList {
     fn stage(&self, exercise: &Exercise, project: &str, progress: &Progress) -> Stage {
         let earlier = self.course.earlier_stages(exercise);
         let credited = backlings_study::credited_stages(&self.course, progress, exercise);
+        let address = SocketAddr::from((Ipv4Addr::LOCALHOST, DEFAULT_PORT));
+        let client = self
+            .course
+            .project_of(exercise)
+            .and_then(|it| it.client_command(address));
+
         Stage {
             number: (!exercise.is_side_stage()).then_some(earlier.len() + 1),
             total: self.course.stages(project).len(),
@@ -173,6 +181,7 @@ impl ExerciseList {
             is_bypassed: progress.is_bypassed(&exercise.name),
             earlier: credited.iter().map(|it| it.name.clone()).collect(),
             project: project.into(),
+            client,
         }
     }
 

@@ -229,10 +229,15 @@ impl WorkerThread {
             1
         };
         let next = (item + 1..self.shared.list.len())
-            .take(ahead)
+            .take(AHEAD)
             .filter_map(|next| {
                 let exercise = self.shared.list.exercise(next);
-                (!exercise.edits_project() || next - item <= PROJECT_AHEAD).then_some(exercise)
+                let limit = if exercise.edits_project() {
+                    PROJECT_AHEAD
+                } else {
+                    ahead
+                };
+                (next - item <= limit).then_some(exercise)
             });
         // A learner may go straight from one stage to the next, however far apart the roadmap has them.
         let stages = iter::successors(course.next_stage(current), |it| course.next_stage(it));

@@ -10,13 +10,11 @@ use backlings_course::Exercise;
 use backlings_ops::serve::own_port;
 use backlings_study::labs;
 use backlings_ui::Style;
-use backlings_watch::serve::{Session, quit_on_signal};
+use backlings_watch::serve::{DEFAULT_PORT, Session, quit_on_signal};
 
 use super::shared::open;
 use super::shared::options::Global;
 use super::shared::wrong_kind::wrong_kind;
-
-const DEFAULT_PORT: u16 = 8080;
 
 /// Options for `backlings serve`.
 #[derive(Clone, Debug, clap::Args)]

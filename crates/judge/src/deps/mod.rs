@@ -19,7 +19,7 @@ use super::artifacts::Artifacts;
 use super::first_builds::{Dependencies, FirstBuilds, State, take_turn};
 use super::self_test::canary::Canary;
 use super::sources::staging;
-use super::{EnvironmentError, JudgeError, Request, Toolchain};
+use super::{Dependent, EnvironmentError, JudgeError, Request, Toolchain};
 use cargo::Build;
 
 /// Builds and caches the dependency groups of one course.
@@ -74,7 +74,8 @@ impl Request<'_> {
                 return Ok(Arc::clone(artifacts));
             }
             groups.builds.make_way_for(&build);
-            let result = groups.builds.wait(&build, &group.name, self);
+            let dependent = Dependent::Group(group.name.clone());
+            let result = groups.builds.wait(&build, &dependent, self);
             if let Err(JudgeError::Environment(_)) = result {
                 // The cause may be in the kit, so the next attempt installs that again.
                 lock(&groups.planned).remove(&group.name);

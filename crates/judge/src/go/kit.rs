@@ -88,6 +88,8 @@ impl Kit {
 }
 
 impl Dependencies for Kit {
+    const RECOUNTS: bool = false;
+
     fn dir(&self) -> &Path {
         &self.dir
     }

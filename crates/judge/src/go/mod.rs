@@ -16,7 +16,7 @@ use backlings_course::{Course, File, Runner, go};
 
 use crate::driver;
 use crate::sources::staging::Stage;
-use crate::{Judge, JudgeStep, Request, TestFilter, untrusted};
+use crate::{Dependent, Judge, JudgeStep, Request, TestFilter, untrusted};
 use kit::Kit;
 
 /// Any build may have to compile more of the standard library.
@@ -35,7 +35,8 @@ pub(crate) fn prepare(judge: &Judge, course: &Course) -> bool {
 pub(crate) fn run(request: &Request<'_>) -> driver::Run {
     let (judge, course, exercise) = (request.judge, request.course, request.exercise);
     let kit = Kit::new(judge, course)?;
-    judge.first_builds.wait(&kit, "the Go exercises", request)?;
+    let dependent = Dependent::Group("the Go exercises".into());
+    judge.first_builds.wait(&kit, &dependent, request)?;
     let mut given = course.original_files(exercise)?;
     given.extend(go::own_module(course.bundle(), exercise)?);
     let own = &request.sources.files;

@@ -12,7 +12,7 @@ use super::command::Command;
 use super::exercise::StageRequest;
 use super::{go, triage};
 use crate::needs::unsupported;
-use crate::{EnvironmentError, JudgeError, JudgeStep, Verdict, VerdictKind};
+use crate::{Dependent, EnvironmentError, JudgeError, JudgeStep, Verdict, VerdictKind};
 
 /// A project that has been built. Until it is dropped, nobody else can build the project.
 pub struct Service {
@@ -82,9 +82,8 @@ impl Service {
         }
 
         let build = Build::new(judge, stage, request.sources, config)?;
-        judge
-            .first_builds
-            .wait(&build, &stage.tests.project, request)?;
+        let dependent = Dependent::Project(stage.tests.project.clone());
+        judge.first_builds.wait(&build, &dependent, request)?;
         let lock = BuildLock::acquire(&build.state, cancel, &mut || {
             request.report(JudgeStep::Waiting)
         })?;

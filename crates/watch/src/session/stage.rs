@@ -19,6 +19,8 @@ pub struct Stage {
     pub comes_first: bool,
     /// Whether the project has the course's code for it, so that a pass doesn't count.
     pub is_bypassed: bool,
+    /// The command that connects to the project's server on the default port.
+    pub client: Option<String>,
 }
 
 /// The ways to get the course's code for a stage.

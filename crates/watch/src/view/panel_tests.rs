@@ -1,12 +1,13 @@
 //! Tests for the sizes of an editor's terminal panel, below the code or next to it.
 
-use backlings_judge::{Verdict, VerdictKind};
+use backlings_judge::{Dependent, JudgeStep, Verdict, VerdictKind};
 use backlings_ui::Size;
 
 use crate::session::tests::{TestSession, broken, chapter, hash, verdict};
 use crate::session::{Details, Event, Kind, Notice, Stage};
 
 const PATH: &str = "exercises/01_data_structures/first_step_back/python/first_step_back.py";
+const CLIENT: &str = "curl -i http://127.0.0.1:8080/health";
 
 /// Returns each panel's width and height.
 pub(super) fn sizes() -> impl Iterator<Item = (usize, usize)> {
@@ -21,6 +22,18 @@ fn session() -> TestSession {
         item.chapter = Some(chapter());
     }
     play
+}
+
+fn stage(number: usize) -> Kind {
+    Kind::Stage(Stage {
+        project: "conduit".into(),
+        number: Some(number),
+        total: 33,
+        earlier: Vec::new(),
+        comes_first: false,
+        is_bypassed: false,
+        client: Some(CLIENT.into()),
+    })
 }
 
 /// Calls `check` with the screen at every size, and a description for a failed assertion.
@@ -139,14 +152,7 @@ fn a_failure_in_the_panel_of_vs_code() {
 #[test]
 fn a_new_stage_keeps_its_status_and_the_key_for_its_instructions() {
     let mut play = session();
-    play.session.items[0].kind = Kind::Stage(Stage {
-        project: "conduit".into(),
-        number: Some(8),
-        total: 33,
-        earlier: Vec::new(),
-        comes_first: false,
-        is_bypassed: false,
-    });
+    play.session.items[0].kind = stage(8);
     play.event(Event::Details(Box::new(Details {
         statement: "1. A rule.\n".repeat(40),
         reading: vec![("hashing".into(), chapter())],
@@ -158,4 +164,40 @@ fn a_new_stage_keeps_its_status_and_the_key_for_its_instructions() {
         assert!(screen.contains("Starting"), "{description}");
         assert!(screen.contains("press i"), "{description}");
     });
+}
+
+#[test]
+fn the_pass_of_a_first_stage_shows_how_to_try_the_server() {
+    for (number, is_shown) in [(1, true), (2, false)] {
+        let mut play = session();
+        play.session.items[0].kind = stage(number);
+        play.event(Event::Resized(Size::new(89, 14)));
+        play.judged(VerdictKind::Passed);
+        play.set_after("- A point.\n".repeat(40));
+        warn(&mut play);
+
+        let screen = play.screen();
+        assert_eq!(screen.contains("backlings serve a"), is_shown, "{screen}");
+        assert_eq!(screen.contains(CLIENT), is_shown, "{screen}");
+    }
+}
+
+#[test]
+fn the_two_builds_of_a_stage_have_different_names() {
+    let mut play = session();
+    play.session.items[0].kind = stage(8);
+
+    for (of, expected) in [
+        (Dependent::Group("respd".into()), "test dependencies"),
+        (Dependent::Project("respd".into()), "project dependencies"),
+    ] {
+        let step = JudgeStep::Dependencies {
+            of,
+            done: 1,
+            total: 2,
+            name: "libc".into(),
+        };
+        play.event(Event::Step(1, step));
+        assert!(play.screen().contains(expected), "{}", play.screen());
+    }
 }

@@ -13,6 +13,7 @@ pub(super) fn lines(session: &Session, pass: &Pass, rows: usize) -> Vec<String> 
     let (style, width) = (&session.style, session.size.width);
     let wrapped = |line: &String| text::fold_hanging(line, width);
     let mut lines = Vec::from_iter(pass.lines.iter().flat_map(wrapped));
+    lines.extend(server_commands(session, pass));
     let next_up = next_up(session, pass);
     let offers = |unread| {
         let offer = offers(pass, unread).join(" ");
@@ -45,6 +46,25 @@ pub(super) fn lines(session: &Session, pass: &Pass, rows: usize) -> Vec<String> 
     lines.truncate(rows.saturating_sub(next_up.len()).max(1));
     lines.extend(next_up);
     lines
+}
+
+/// After a project's first stage, shows how to run the new server and connect to it.
+fn server_commands(session: &Session, pass: &Pass) -> Vec<String> {
+    let item = &session.items[pass.item];
+    let first_stage = item.stage().filter(|stage| stage.number == Some(1));
+    let Some(client) = first_stage.and_then(|stage| stage.client.as_ref()) else {
+        return Vec::new();
+    };
+
+    let commands = [
+        format!(
+            "Run your server in a new terminal: `backlings serve {}`",
+            item.name
+        ),
+        format!("Connect to it from another: `{client}`"),
+    ];
+    let render = |line: &String| markdown::lines(line, session.size.width, &session.style);
+    commands.iter().flat_map(render).collect()
 }
 
 /// Says what else there is to read. `unread` names the part of the explanation that doesn't fit.

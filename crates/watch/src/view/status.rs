@@ -1,7 +1,7 @@
 //! Describes the run in progress.
 
 use backlings_base::text;
-use backlings_judge::JudgeStep;
+use backlings_judge::{Dependent, JudgeStep};
 use backlings_ui::{Mark, Style, sanitize, status_line};
 
 use crate::session::{Item, Session, Work};
@@ -31,12 +31,20 @@ fn describe_step(item: &Item, step: Option<&JudgeStep>) -> String {
     match step {
         None => "Starting".into(),
         Some(JudgeStep::Dependencies {
-            done, total, name, ..
+            of,
+            done,
+            total,
+            name,
         }) => {
             let name = sanitize::one_line(name, &Style::plain());
-            let message = "Building dependencies (first time only)";
+            let what = match of {
+                Dependent::Project(_) => "project dependencies",
+                Dependent::Group(_) if item.stage().is_some() => "test dependencies",
+                Dependent::Group(_) => "dependencies",
+            };
+            let message = format!("Building {what} (first time only)");
             match total {
-                0 => message.into(),
+                0 => message,
                 total => format!("{message}: {done} of {total} {name}"),
             }
         }

@@ -83,7 +83,7 @@ fn the_solution_requires_a_pass() {
 fn keys_work_during_a_run() {
     let mut play = TestSession::new(&[false, false]);
     let step = JudgeStep::Dependencies {
-        group: "sql".into(),
+        of: backlings_judge::Dependent::Group("sql".into()),
         done: 12,
         total: 26,
         name: "rusqlite".into(),
