@@ -104,8 +104,7 @@ pub enum JudgeStep {
     PreviousRevision,
     /// Building the exercise's dependencies.
     Dependencies {
-        /// The name of the dependency group.
-        group: String,
+        of: Dependent,
         /// The number of crates built so far.
         done: usize,
         /// The total number of crates, or 0 if it is not known yet.
@@ -143,6 +142,15 @@ pub enum JudgeStep {
     /// The tests of a part and of the earlier ones have passed, and those of the next part are about
     /// to run. This is the verdict so far. Only a plan with an open part reports this.
     PartPassed(Box<Verdict>),
+}
+
+/// What needs the dependencies that are being built. A stage waits for both kinds in turn.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum Dependent {
+    /// The exercises or tests that share this dependency group.
+    Group(String),
+    /// The project with this name.
+    Project(String),
 }
 
 /// Judges exercises. It can be shared between threads to judge several at once.
