@@ -19,7 +19,8 @@ impl Afterword {
     /// its own.
     pub fn parse(markdown: &str) -> Self {
         let mut afterword = Self::default();
-        let (mut start, mut is_answer) = (0, false);
+        let mut start = 0;
+        let mut is_answer = false;
         for block in blocks(markdown) {
             let end = block.range.start;
             afterword.push(&markdown[start..end], is_answer);

@@ -68,7 +68,9 @@ impl Bundle {
         for part in relative.split(['/', '\\']) {
             match part {
                 "" | "." => {}
-                ".." => drop(parts.pop()),
+                ".." => {
+                    parts.pop();
+                }
                 _ => parts.push(part),
             }
         }
@@ -137,8 +139,10 @@ impl Bundle {
     /// Reads and deserializes a TOML file.
     pub fn toml<T: serde::de::DeserializeOwned>(&self, path: &str) -> Result<T, CourseError> {
         let (read, faults) = super::toml_reader::read(&self.describe(path), &self.text(path)?);
-        read.filter(|_| faults.is_empty())
-            .ok_or(CourseError::All(faults))
+        match read {
+            Some(value) if faults.is_empty() => Ok(value),
+            _ => Err(CourseError::All(faults)),
+        }
     }
 
     /// Creates an error that applies to a whole file rather than to one line.

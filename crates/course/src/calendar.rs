@@ -30,7 +30,9 @@ impl Calendar<'_> {
 
     /// Returns the study day with this index, counted from 0, or the maximum date if there is none.
     pub fn day(self, index: u32) -> Date {
-        let (weeks, rest) = (index / self.days_per_week(), index % self.days_per_week());
+        let weeks = index / self.days_per_week();
+        let rest = index % self.days_per_week();
+
         let first = self.days().nth(rest as usize).unwrap_or(Date::MAX);
         let weeks = Span::new().try_weeks(weeks);
         weeks.map_or(Date::MAX, |weeks| first.saturating_add(weeks))
@@ -84,14 +86,18 @@ impl TryFrom<Vec<String>> for DaysOff {
     type Error = String;
 
     fn try_from(names: Vec<String>) -> Result<Self, String> {
-        let indices = names.iter().map(|name| {
+        let mut indices = BTreeSet::new();
+        for name in &names {
             let prefix = name.trim().to_lowercase();
             let is_named = |day: &&str| prefix.len() > 1 && day.starts_with(&prefix);
-            WEEKDAYS.iter().position(is_named).ok_or_else(|| {
-                format!("{name:?} is not a day of the week; write a list like sat,sun, or none")
-            })
-        });
-        let indices = indices.collect::<Result<BTreeSet<_>, _>>()?;
+            let Some(index) = WEEKDAYS.iter().position(is_named) else {
+                return Err(format!(
+                    "{name:?} is not a day of the week; write a list like sat,sun, or none"
+                ));
+            };
+            indices.insert(index);
+        }
+
         if indices.len() == WEEKDAYS.len() {
             return Err("leave at least one day of the week for studying".into());
         }

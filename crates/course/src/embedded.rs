@@ -28,7 +28,11 @@ pub struct Embedded {
 impl Embedded {
     /// Returns the contents of a file.
     pub(crate) fn get(&self, path: &str) -> Option<Cow<'static, [u8]>> {
-        if let Some(original) = self.original_stubs.as_ref().and_then(|it| it.get(path)) {
+        if let Some(original) = self
+            .original_stubs
+            .as_ref()
+            .and_then(|stubs| stubs.get(path))
+        {
             return Some(original.clone().into());
         }
         let entry = self.entries_from(path).first()?;

@@ -16,6 +16,7 @@ pub fn escape_controls(text: &str) -> Cow<'_, str> {
     if rest.is_empty() {
         return text.into();
     }
+
     let mut plain = String::with_capacity(text.len());
     for (at, each) in text.char_indices() {
         match each {

@@ -70,6 +70,16 @@ impl Course {
                 cards.extend(questions.map(|card| vec![card.id]));
             }
         }
+        for (id, former_ids) in self.term_ids()? {
+            cards.push([vec![id], former_ids].concat());
+        }
+
+        cards.retain(|card| card.iter().any(|id| ids.contains(id.as_str())));
+        Ok(cards.into_iter().collect())
+    }
+
+    /// Returns the ID of each term's card, with the IDs that it had before.
+    fn term_ids(&self) -> Result<HashMap<String, Vec<String>>, CourseError> {
         let guide = self.guide()?;
         let explained = self.sections().flat_map(|(_, section)| &section.explains);
         let explained =
@@ -78,6 +88,7 @@ impl Course {
             .chain(guide.terms.iter().map(|term| &term.name))
             .map(|name| (term_id(name), Vec::new()))
             .collect();
+
         for (old, new) in &guide.renamed_terms {
             let guide_entry = guide.terms.iter().find(|term| term.is_called(new));
             let id = term_id(guide_entry.map_or(new, |term| &term.name));
@@ -85,13 +96,7 @@ impl Course {
                 former_ids.push(term_id(old));
             }
         }
-        cards.extend(
-            terms
-                .into_iter()
-                .map(|(id, former)| [vec![id], former].concat()),
-        );
-        cards.retain(|card| card.iter().any(|id| ids.contains(id.as_str())));
-        Ok(cards.into_iter().collect())
+        Ok(terms)
     }
 
     /// Returns the cards of the terms that one chapter defines, without reading the others.

@@ -18,11 +18,13 @@ impl Course {
                 add_terms(&mut terms, section, &chapter);
             }
         }
+
         for (old, new) in guide.renamed_terms {
             if let Some(term) = entry(&mut terms, &new) {
                 term.old_names.push(old);
             }
         }
+
         // Synonyms are added last, so that a term keeps its own entry even if it is also a synonym
         // for another term.
         for (name, synonyms) in self.sections().flat_map(|(_, section)| &section.synonyms) {
@@ -134,13 +136,15 @@ pub fn bare_term(term: &str) -> &str {
 /// Returns the paragraphs that contain bold text, each joined into one line and paired with a
 /// lowercase copy.
 fn paragraphs(chapter: &str) -> Vec<(String, String)> {
-    let all = chapter
-        .split("\n\n")
-        .filter(|text| text.contains("**") && !text.starts_with("```"));
-    let joined = all.map(one_line);
-    joined
-        .map(|text| (text.clone(), text.to_ascii_lowercase()))
-        .collect()
+    let mut paragraphs = Vec::new();
+    for text in chapter.split("\n\n") {
+        if text.contains("**") && !text.starts_with("```") {
+            let line = one_line(text);
+            let lowercase = line.to_ascii_lowercase();
+            paragraphs.push((line, lowercase));
+        }
+    }
+    paragraphs
 }
 
 fn definition(paragraphs: &[(String, String)], term: &str) -> Option<String> {
@@ -153,16 +157,18 @@ fn definition(paragraphs: &[(String, String)], term: &str) -> Option<String> {
 
 /// Returns the first sentence that contains one of these lowercase strings.
 fn sentence(paragraphs: &[(String, String)], bold: &[String]) -> Option<String> {
-    let found = paragraphs.iter().find_map(|(text, lowercase)| {
+    const ENDINGS: [&str; 3] = [". ", "? ", "! "];
+    let (text, at) = paragraphs.iter().find_map(|(text, lowercase)| {
         let at = bold.iter().find_map(|bold| lowercase.find(bold))?;
-        let ends = [". ", "? ", "! "];
-        let start = ends.iter().filter_map(|end| text[..at].rfind(end)).max();
-        let start = start.map_or(0, |end| end + 2);
-        let end = ends.iter().filter_map(|end| text[at..].find(end)).min();
-        let end = end.map_or(text.len(), |end| at + end + 1);
-        Some(text[start..end].trim_start_matches("- ").to_string())
-    });
-    found.map(|sentence| sentence.replace("**", "").replace('*', ""))
+        Some((text, at))
+    })?;
+
+    let previous_end = ENDINGS.iter().filter_map(|end| text[..at].rfind(end)).max();
+    let start = previous_end.map_or(0, |end| end + 2);
+    let own_end = ENDINGS.iter().filter_map(|end| text[at..].find(end)).min();
+    let end = own_end.map_or(text.len(), |end| at + end + 1);
+
+    Some(text[start..end].trim_start_matches("- ").replace('*', ""))
 }
 
 #[cfg(test)]

@@ -39,7 +39,8 @@ impl Language {
 
     /// The languages that have a [`Runner`], so coding exercises can be in them.
     pub const FOR_EXERCISES: [Self; Runner::ALL.len()] = {
-        let (mut languages, mut index) = ([Self::Any; Runner::ALL.len()], 0);
+        let mut languages = [Self::Any; Runner::ALL.len()];
+        let mut index = 0;
         while index < languages.len() {
             languages[index] = Runner::ALL[index].language();
             index += 1;

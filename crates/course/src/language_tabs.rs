@@ -46,40 +46,64 @@ pub fn in_language(source: &str, language: Option<Language>) -> String {
 /// Splits a text into passages. A horizontal rule that ends a language's section is left out.
 pub fn passages(source: &str) -> Vec<Passage<'_>> {
     let blocks = blocks(source);
-    let offset = |rest: &[Block]| rest.first().map_or(source.len(), |it| it.range.start);
-    let (mut passages, mut copied, mut rest) = (Vec::new(), 0, &blocks[..]);
+
+    let mut passages = Vec::new();
+    let mut copied = 0;
+    let mut rest = &blocks[..];
     while let Some(first) = rest.first() {
-        let (mut tabs, mut after) = (Vec::<Tab<'_>>::new(), rest);
-        while let [block, below @ ..] = after
-            && let Some(language) = block.language.filter(|_| block.kind == first.kind)
-            && tabs.iter().all(|tab| tab.language != language)
-        {
-            let length = below.iter().take_while(|it| block.contains(it)).count();
-            after = &below[length..];
-            let body = match block.kind {
-                BlockKind::Heading(_) => block.range.end,
-                _ => block.range.start,
-            };
-            tabs.push(Tab {
-                language,
-                heading: &source[block.range.start..body],
-                body: &source[body..offset(after)],
-            });
-        }
+        let (tabs, after) = leading_tabs(source, rest);
         if tabs.len() < 2 {
             rest = &rest[1..];
             continue;
         }
+
         passages.push(Passage::Shared(&source[copied..first.range.start]));
         passages.push(Passage::Tabs(tabs));
         copied = match (first.kind, after.first()) {
             (BlockKind::Heading(_), Some(end)) if end.kind == BlockKind::Rule => end.range.end,
-            _ => offset(after),
+            _ => start_of(source, after),
         };
         rest = after;
     }
+
     passages.push(Passage::Shared(&source[copied..]));
     passages
+}
+
+/// Returns the tabs that `blocks` start with, and the blocks that follow them. The tabs are all of
+/// the same kind, and in different languages.
+fn leading_tabs<'t, 'b>(source: &'t str, blocks: &'b [Block]) -> (Vec<Tab<'t>>, &'b [Block]) {
+    let mut tabs: Vec<Tab<'t>> = Vec::new();
+    let mut after = blocks;
+    while let [block, below @ ..] = after
+        && block.kind == blocks[0].kind
+        && let Some(language) = block.language
+        && tabs.iter().all(|tab| tab.language != language)
+    {
+        let length = below
+            .iter()
+            .take_while(|later| block.contains(later))
+            .count();
+        after = &below[length..];
+
+        let body = match block.kind {
+            BlockKind::Heading(_) => block.range.end,
+            _ => block.range.start,
+        };
+        tabs.push(Tab {
+            language,
+            heading: &source[block.range.start..body],
+            body: &source[body..start_of(source, after)],
+        });
+    }
+    (tabs, after)
+}
+
+/// Returns the offset of the first block, or the end of `source` if there is none.
+fn start_of(source: &str, blocks: &[Block]) -> usize {
+    blocks
+        .first()
+        .map_or(source.len(), |block| block.range.start)
 }
 
 /// A top-level element of a text.
@@ -111,26 +135,29 @@ impl Block {
 pub(crate) fn blocks(source: &str) -> Vec<Block> {
     let mut blocks: Vec<Block> = Vec::new();
     for (event, range) in Parser::new(source).into_offset_iter() {
-        if blocks.last().is_some_and(|it| range.start < it.range.end) {
+        if blocks
+            .last()
+            .is_some_and(|last| range.start < last.range.end)
+        {
             continue;
         }
+
         let mut languages = Language::KNOWN.into_iter();
         let (kind, language) = match event {
             Event::Start(Tag::Heading { level, .. }) => {
                 let title = source[range.clone()].trim_start_matches('#').trim();
-                let language = languages.find(|it| title == format!("In {it}"));
+                let language = languages.find(|language| title == format!("In {language}"));
                 (BlockKind::Heading(level), language)
             }
             Event::Start(Tag::CodeBlock(CodeBlockKind::Fenced(info))) => {
                 let name = info.split([' ', ',']).next();
-                (
-                    BlockKind::Code,
-                    languages.find(|it| name == Some(it.name())),
-                )
+                let language = languages.find(|language| name == Some(language.name()));
+                (BlockKind::Code, language)
             }
             Event::Rule => (BlockKind::Rule, None),
             _ => (BlockKind::Other, None),
         };
+
         blocks.push(Block {
             kind,
             language,

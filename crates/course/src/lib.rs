@@ -132,11 +132,16 @@ impl Course {
 
     fn read(bundle: Bundle) -> Result<Self, CourseError> {
         let manifest = Manifest::read(&bundle)?;
+
+        let mut exercises = Vec::new();
         let mut faults = Vec::new();
-        let mut exercises: Vec<Exercise> = exercise::load::read_each(&bundle, &manifest)
-            .into_iter()
-            .filter_map(|read| read.map_err(|fault| faults.push(fault)).ok())
-            .collect();
+        for loaded in exercise::load::read_each(&bundle, &manifest) {
+            match loaded {
+                Ok(exercise) => exercises.push(exercise),
+                Err(fault) => faults.push(fault),
+            }
+        }
+
         project::stages::inherit_servers(&mut exercises);
         let by_name = exercise::load::index(&manifest, &exercises)?;
         Ok(Self {
@@ -163,15 +168,7 @@ impl Course {
         let known = self.faults.len();
         // Restart the search each time, because an exercise may include the solution of one that
         // was just dropped.
-        while let Some((at, error)) =
-            self.exercises
-                .iter()
-                .enumerate()
-                .find_map(|(at, exercise)| {
-                    let mut versions = exercise.versions();
-                    Some((at, versions.find_map(|it| self.original_files(it).err())?))
-                })
-        {
+        while let Some((at, error)) = self.first_unreadable() {
             let Exercise {
                 name, topic_index, ..
             } = self.exercises.remove(at);
@@ -180,11 +177,27 @@ impl Course {
                 topic_index,
                 error,
             });
+
             self.by_name.retain(|_, index| *index != at);
-            let later = self.by_name.values_mut().filter(|index| **index > at);
-            later.for_each(|index| *index -= 1);
+            for index in self.by_name.values_mut() {
+                if *index > at {
+                    *index -= 1;
+                }
+            }
         }
         &self.faults[known..]
+    }
+
+    /// Returns the index of the first exercise that has an unreadable file in any version.
+    fn first_unreadable(&self) -> Option<(usize, CourseError)> {
+        for (index, exercise) in self.exercises.iter().enumerate() {
+            for version in exercise.versions() {
+                if let Err(error) = self.original_files(version) {
+                    return Some((index, error));
+                }
+            }
+        }
+        None
     }
 
     /// Returns the exercises that were skipped because they failed to load.
@@ -245,7 +258,9 @@ impl Course {
     /// Finds a topic by its ID, directory or number.
     pub fn find_topic(&self, word: &str) -> Option<&Topic> {
         let mut topics = self.topics().iter();
-        topics.find(|it| it.id == word || it.dir() == word || it.number.to_string() == word)
+        topics.find(|topic| {
+            topic.id == word || topic.dir() == word || topic.number.to_string() == word
+        })
     }
 
     /// Returns an exercise's topic.

@@ -67,6 +67,7 @@ impl Manifest {
         let Some(mut manifest) = read else {
             return Err(CourseError::All(errors));
         };
+
         // Check the version first, because a newer format may have keys that we don't recognize.
         if manifest.format_version > FORMAT_VERSION {
             return Err(CourseError::Newer {
@@ -75,15 +76,15 @@ impl Manifest {
                 known: FORMAT_VERSION,
             });
         }
+
         manifest.place = place;
-        manifest
-            .topics
-            .iter_mut()
-            .for_each(Topic::add_section_exercises);
-        manifest
-            .groups
-            .iter_mut()
-            .for_each(Group::add_declared_crates);
+        for topic in &mut manifest.topics {
+            topic.add_section_exercises();
+        }
+        for group in &mut manifest.groups {
+            group.add_declared_crates();
+        }
+
         let mut inconsistencies = steps::derive_sections(&mut manifest.roadmaps, &manifest.topics);
         inconsistencies.extend(manifest.validate());
         // A missing name has already been reported, so don't also report its empty placeholder.
@@ -96,6 +97,7 @@ impl Manifest {
         if !errors.is_empty() {
             return Err(CourseError::All(errors));
         }
+
         manifest.add_defaults();
         Ok(manifest)
     }
@@ -120,7 +122,32 @@ impl Manifest {
         if self.format_version < 1 {
             errors.push("`format_version = 1` is missing".into());
         }
-        let (mut numbers, mut known) = (HashSet::new(), Known::default());
+
+        let mut known = Known::default();
+        errors.extend(self.topic_errors(&mut known));
+        if let Some(id) = self.warm_up.as_deref()
+            && !known.topics.contains(id)
+        {
+            let hint = names::hint(id, known.topics.iter().copied());
+            errors.push(names::dangling("`warm_up`", "topic", id) + &hint);
+        }
+
+        for group in &self.groups {
+            errors.extend(check_name("group name", &group.name));
+            for name in &group.crates {
+                errors.extend(check_name("crate name", name));
+            }
+        }
+
+        errors.extend(self.project_errors());
+        errors.extend(self.roadmap_errors(&known));
+        errors
+    }
+
+    /// Checks the topics, and adds their names and those of their contents to `known`.
+    fn topic_errors<'m>(&'m self, known: &mut Known<'m>) -> Vec<String> {
+        let mut errors = Vec::new();
+        let mut numbers = HashSet::new();
         let mut exercises = HashSet::new();
         for topic in &self.topics {
             if !numbers.insert(topic.number) {
@@ -130,6 +157,7 @@ impl Manifest {
                 ));
             }
             errors.extend(insert_unique("topic id", &topic.id, &mut known.topics));
+
             for name in &topic.exercises {
                 errors.extend(insert_unique("exercise name", name, &mut exercises));
             }
@@ -144,40 +172,41 @@ impl Manifest {
                     .extend(section.exercises().map(String::as_str));
             }
         }
-        if let Some(id) = self.warm_up.as_deref()
-            && !known.topics.contains(id)
-        {
-            let hint = names::hint(id, known.topics.iter().copied());
-            errors.push(names::dangling("`warm_up`", "topic", id) + &hint);
-        }
-        for group in &self.groups {
-            errors.extend(check_name("group name", &group.name));
-            errors.extend(
-                group
-                    .crates
-                    .iter()
-                    .flat_map(|name| check_name("crate name", name)),
-            );
-        }
+        errors
+    }
+
+    fn project_errors(&self) -> Vec<String> {
+        let is_exercise = |name: &String| {
+            self.topics
+                .iter()
+                .any(|topic| topic.exercises.contains(name))
+        };
+
+        let mut errors = Vec::new();
         let mut projects = HashSet::new();
         for project in &self.projects {
             errors.extend(insert_unique("project name", &project.name, &mut projects));
-            let languages = project.languages.iter();
-            errors.extend(languages.flat_map(|it| check_name("language", it.name())));
-            let is_exercise =
-                |name: &String| self.topics.iter().any(|it| it.exercises.contains(name));
+            for language in &project.languages {
+                errors.extend(check_name("language", language.name()));
+            }
             errors.extend(project.serving_errors(is_exercise));
             errors.extend(project.language_error());
         }
+        errors
+    }
+
+    fn roadmap_errors(&self, known: &Known<'_>) -> Vec<String> {
+        let mut errors = Vec::new();
         for (at, roadmap) in self.roadmaps.iter().enumerate() {
             errors.extend(check_name("roadmap name", &roadmap.name));
             errors.extend(roadmap.validate().err());
             errors.extend(known.unknown_references(roadmap));
+
             // A roadmap may only build on an earlier one, which rules out cycles.
-            let is_base = |each: &Roadmap| each.name == roadmap.after;
+            let is_base = |other: &Roadmap| other.name == roadmap.after;
             let (above, below) = self.roadmaps.split_at(at);
-            let made = roadmap.after == FULL_ROADMAP && !below.iter().any(is_base);
-            if !(roadmap.after.is_empty() || made || above.iter().any(is_base)) {
+            let base_is_generated = roadmap.after == FULL_ROADMAP && !below.iter().any(is_base);
+            if !(roadmap.after.is_empty() || base_is_generated || above.iter().any(is_base)) {
                 errors.push(format!(
                     "roadmap \"{}\": `after` refers to \"{}\", which is not a roadmap defined \
                      above it",
@@ -200,24 +229,28 @@ struct Known<'m> {
 impl Known<'_> {
     /// Returns a message for each unknown name that a roadmap refers to.
     fn unknown_references(&self, roadmap: &Roadmap) -> Vec<String> {
-        let also = roadmap.blocks().flat_map(|block| &block.also);
-        let optional = roadmap.optional.iter().chain(&roadmap.without_rust);
-        let optional = optional.map(String::as_str);
-        let topics = roadmap.topics().chain(optional);
-        let named = topics
-            .map(|id| ("topic", id, &self.topics))
-            .chain(
-                roadmap
-                    .sections()
-                    .map(|id| ("section", &**id, &self.sections)),
-            )
-            .chain(also.map(|name| ("deeper exercise", &**name, &self.in_sections)));
-        let unknown = named.filter(|(_, name, known)| !known.contains(name));
         let place = format!("roadmap \"{}\"", roadmap.name);
-        let messages = unknown.map(|(what, name, known)| {
-            names::dangling(&place, what, name) + &names::hint(name, known.iter().copied())
-        });
-        messages.collect()
+        let mut errors = Vec::new();
+        let mut check = |what: &str, name: &str, known: &HashSet<&str>| {
+            if !known.contains(name) {
+                let hint = names::hint(name, known.iter().copied());
+                errors.push(names::dangling(&place, what, name) + &hint);
+            }
+        };
+
+        for id in roadmap.topics() {
+            check("topic", id, &self.topics);
+        }
+        for id in roadmap.optional.iter().chain(&roadmap.without_rust) {
+            check("topic", id, &self.topics);
+        }
+        for id in roadmap.sections() {
+            check("section", id, &self.sections);
+        }
+        for name in roadmap.blocks().flat_map(|block| &block.also) {
+            check("deeper exercise", name, &self.in_sections);
+        }
+        errors
     }
 }
 
@@ -233,10 +266,11 @@ fn insert_unique<'m>(what: &str, name: &'m str, known: &mut HashSet<&'m str>) ->
 }
 
 fn check_name(what: &str, name: &str) -> Option<String> {
-    (!names::is_name(name)).then(|| {
-        format!(
-            "the {what} \"{name}\" is not allowed: start with a lowercase letter and use at \
-             most 48 lowercase letters, digits and underscores"
-        )
-    })
+    if names::is_name(name) {
+        return None;
+    }
+    Some(format!(
+        "the {what} \"{name}\" is not allowed: start with a lowercase letter and use at \
+         most 48 lowercase letters, digits and underscores"
+    ))
 }

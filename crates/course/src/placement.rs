@@ -78,7 +78,9 @@ impl Course {
             Ok(subjects) => subjects,
             Err(error) => return vec![error.to_string()],
         };
-        let (mut errors, mut ids) = (Vec::new(), HashSet::new());
+
+        let mut errors = Vec::new();
+        let mut ids = HashSet::new();
         for subject in &subjects {
             let mut report =
                 |what: &str| errors.push(format!("subject \"{}\": {what}", subject.id));
@@ -88,6 +90,7 @@ impl Course {
             if subject.questions.is_empty() {
                 report("add at least one question");
             }
+
             for id in &subject.sections {
                 if self.section(id).is_none() {
                     report(&format!("the section \"{id}\" does not exist"));
@@ -98,6 +101,7 @@ impl Course {
                     report(&format!("the exercise \"{name}\" does not exist"));
                 }
             }
+
             for (number, question) in (1..).zip(&subject.questions) {
                 if !(1..=MAX_DISTRACTORS).contains(&question.distractors.len()) {
                     report(&format!(

@@ -133,6 +133,7 @@ impl Course {
         let Some(plan) = &guide.plan else {
             return Vec::new();
         };
+
         let mut errors = Vec::new();
         let mut check = |what: &str, names: &[String], exists: &dyn Fn(&str) -> bool| {
             let unknown = names.iter().filter(|name| !exists(name));
@@ -140,7 +141,8 @@ impl Course {
         };
         let is_design = |name: &str| guide.design(name).is_some();
         let is_section = |id: &str| self.section(id).is_some();
-        let is_exercise = |name: &str| self.exercise(name).is_some_and(|it| it.name == name);
+        let is_exercise = |name: &str| self.exercise(name).is_some_and(|found| found.name == name);
+
         for names in plan.sql.values() {
             check("exercise", names, &is_exercise);
         }
@@ -163,6 +165,7 @@ impl Course {
                 guide.checklists.iter().any(|list| list.name == name)
             });
         }
+
         for (name, sections) in &plan.before_design {
             check("design problem", std::slice::from_ref(name), &is_design);
             check("section", sections, &is_section);

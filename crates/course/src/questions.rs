@@ -33,6 +33,7 @@ pub fn under<'c>(title: &str, chapter: &'c str) -> Vec<Question<'c>> {
     {
         return Vec::new();
     }
+
     let headings = headings(chapter);
     let mut questions = Vec::new();
     let mut is_in_questions = false;
@@ -46,6 +47,7 @@ pub fn under<'c>(title: &str, chapter: &'c str) -> Vec<Question<'c>> {
             let answer = chapter[heading.end..end]
                 .trim_start_matches('\n')
                 .trim_end();
+
             if !heading.text.is_empty() && !answer.is_empty() {
                 questions.push(Question {
                     text: heading.text.clone(),

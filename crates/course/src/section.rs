@@ -2,7 +2,7 @@
 
 use std::collections::HashMap;
 
-use super::{Course, CourseError, Exercise, Section, Topic};
+use super::{Course, CourseError, Exercise, Guide, Section, Topic, bare_term};
 
 /// Builds an index of the sections by id.
 pub(super) fn places(topics: &[Topic]) -> HashMap<String, (usize, usize)> {
@@ -41,39 +41,53 @@ impl Course {
     /// qualifiers, and finally synonyms.
     pub fn explaining(&self, term: &str) -> Option<(&Topic, &Section)> {
         let guide = self.guide().unwrap_or_default();
-        let explains = |is_match: &dyn Fn(&String) -> bool| {
-            self.sections()
-                .find(|(_, section)| section.explains.iter().any(is_match))
+        self.explaining_name(&guide, term, |whole| whole)
+            .or_else(|| self.explaining_name(&guide, term, bare_term))
+            .or_else(|| self.explaining_synonym(term))
+            .or_else(|| self.explaining_guide_entry(&guide, term))
+    }
+
+    /// Looks for a current name, and then a former one, whose `form` equals `term`.
+    fn explaining_name(
+        &self,
+        guide: &Guide,
+        term: &str,
+        form: fn(&str) -> &str,
+    ) -> Option<(&Topic, &Section)> {
+        let is_term = |name: &String| form(name).eq_ignore_ascii_case(term);
+        let was_term = |name: &String| {
+            let mut renames = guide.renamed_terms.iter();
+            renames.any(|(old, new)| new == name && is_term(old))
         };
-        let by_name = |form: fn(&str) -> &str| {
-            let is_term = |name: &String| form(name).eq_ignore_ascii_case(term);
-            let renamed = |name: &String| {
-                let mut renames = guide.renamed_terms.iter();
-                renames.any(|(old, new)| new == name && is_term(old))
-            };
-            explains(&is_term).or_else(|| explains(&renamed))
-        };
-        let by_synonym = || {
-            self.sections().find(|(_, section)| {
-                let mut synonyms = section.synonyms.values().flatten();
-                synonyms.any(|synonym| synonym.eq_ignore_ascii_case(term))
+        self.first_explaining(is_term)
+            .or_else(|| self.first_explaining(was_term))
+    }
+
+    fn explaining_synonym(&self, term: &str) -> Option<(&Topic, &Section)> {
+        self.sections().find(|(_, section)| {
+            let mut synonyms = section.synonyms.values().flatten();
+            synonyms.any(|synonym| synonym.eq_ignore_ascii_case(term))
+        })
+    }
+
+    /// Looks for another name of the guide's entry for `term`.
+    fn explaining_guide_entry(&self, guide: &Guide, term: &str) -> Option<(&Topic, &Section)> {
+        let was_term = |name: &String| {
+            let mut renames = guide.renamed_terms.iter();
+            renames.any(|(old, new)| {
+                new == name && bare_term(old).eq_ignore_ascii_case(bare_term(term))
             })
         };
-        let by_guide_entry = || {
-            let entry = guide.terms.iter().find(|entry| {
-                let mut renames = guide.renamed_terms.iter();
-                entry.is_called(term)
-                    || renames.any(|(old, new)| {
-                        *new == entry.name
-                            && super::bare_term(old).eq_ignore_ascii_case(super::bare_term(term))
-                    })
-            })?;
-            explains(&|name| entry.is_called(name))
-        };
-        by_name(|whole| whole)
-            .or_else(|| by_name(super::bare_term))
-            .or_else(by_synonym)
-            .or_else(by_guide_entry)
+        let entry = guide
+            .terms
+            .iter()
+            .find(|entry| entry.is_called(term) || was_term(&entry.name))?;
+        self.first_explaining(|name| entry.is_called(name))
+    }
+
+    fn first_explaining(&self, is_match: impl Fn(&String) -> bool) -> Option<(&Topic, &Section)> {
+        self.sections()
+            .find(|(_, section)| section.explains.iter().any(&is_match))
     }
 
     /// Returns a section's chapter as Markdown, or `None` if it hasn't been written.

@@ -74,26 +74,34 @@ impl Match {
             Self::Subject => course
                 .teaching(term)
                 .into_iter()
-                .any(|exercise: &Exercise| {
-                    let (topic, section) = (course.topic(exercise), course.section_of(exercise));
-                    let section = section.iter().flat_map(|each| [&each.id, &each.title]);
-                    let subjects = [&topic.id, &topic.title].into_iter().chain(section);
-                    subjects.chain(&exercise.concepts).any(has_query)
-                        || exercise.difficulty.name().eq_ignore_ascii_case(query)
-                }),
-            Self::Prefix => {
-                // Treat an uppercase query as an abbreviation, so that "REST" doesn't match
-                // "restart".
-                let prefix = query.to_lowercase();
-                query.len() >= MIN_PREFIX
-                    && query.chars().any(char::is_lowercase)
-                    && names.any(|name| {
-                        let name = format!(" {}", words(name).join(" ").to_lowercase());
-                        name.contains(&format!(" {prefix}"))
-                    })
-            }
+                .any(|exercise| has_subject(course, exercise, query)),
+            Self::Prefix => names.any(|name| has_word_with_prefix(name, query)),
         }
     }
+}
+
+fn has_subject(course: &Course, exercise: &Exercise, query: &str) -> bool {
+    let topic = course.topic(exercise);
+    let mut subjects = vec![&topic.id, &topic.title];
+    if let Some(section) = course.section_of(exercise) {
+        subjects.extend([&section.id, &section.title]);
+    }
+    subjects.extend(&exercise.concepts);
+
+    subjects
+        .iter()
+        .any(|subject| contains_words(subject, query))
+        || exercise.difficulty.name().eq_ignore_ascii_case(query)
+}
+
+fn has_word_with_prefix(name: &str, query: &str) -> bool {
+    // Treat an uppercase query as an abbreviation, so that "REST" doesn't match "restart".
+    if query.len() < MIN_PREFIX || !query.chars().any(char::is_lowercase) {
+        return false;
+    }
+
+    let name = format!(" {}", words(name).join(" ").to_lowercase());
+    name.contains(&format!(" {}", query.to_lowercase()))
 }
 
 /// Splits a string into words. A plus sign is part of a word, because a B+ tree is not a B-tree.

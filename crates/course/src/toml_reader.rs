@@ -20,6 +20,7 @@ pub(super) fn read<T: DeserializeOwned>(file: &str, text: &str) -> (Option<T>, V
     let (table, syntax_errors) = DeTable::parse_recoverable(text);
     let root = Spanned::new(table.span(), DeValue::Table(table.into_inner()));
     let diagnostics = Diagnostics::default();
+
     let mut lines = std::collections::BTreeSet::new();
     for error in &syntax_errors {
         let at = error.span().map_or(0, |span| span.start);
@@ -28,10 +29,13 @@ pub(super) fn read<T: DeserializeOwned>(file: &str, text: &str) -> (Option<T>, V
             diagnostics.report(at, error.message().trim().into());
         }
     }
-    let read = syntax_errors
-        .is_empty()
-        .then(|| diagnostics.read(&root))
-        .flatten();
+
+    let read = if syntax_errors.is_empty() {
+        diagnostics.read(&root)
+    } else {
+        None
+    };
+
     let mut errors = diagnostics.errors.into_inner();
     errors.sort();
     let errors = errors.into_iter().map(|(at, what)| {
@@ -64,13 +68,13 @@ impl Diagnostics {
     }
 
     fn read<T: DeserializeOwned>(&self, root: &Spanned<DeValue<'_>>) -> Option<T> {
-        let (key, value, diagnostics) = ("", Some(root), self);
+        let node = Node {
+            key: "",
+            value: Some(root),
+            diagnostics: self,
+        };
         loop {
-            match T::deserialize(Node {
-                key,
-                value,
-                diagnostics,
-            }) {
+            match T::deserialize(node) {
                 Ok(read) => return Some(read),
                 Err(Stop::Retry) => self.errors.borrow_mut().clear(),
                 Err(stop) => {
@@ -121,7 +125,8 @@ impl<'a> Node<'a> {
     fn expect<T>(self, wanted: &str, take: fn(&'a DeValue<'a>) -> Option<T>) -> Option<T> {
         let value = self.value?.get_ref();
         take(value).or_else(|| {
-            let (key, found) = (self.key, value.type_str());
+            let key = self.key;
+            let found = value.type_str();
             self.report(format!(
                 "`{key}` has an invalid {found} value: expected {wanted}"
             ));
@@ -158,14 +163,26 @@ impl<'a> Node<'a> {
         let table = self.expect("a table such as { key = value }", DeValue::as_table);
         let mut entries = Vec::new();
         for (key, value) in table.into_iter().flatten() {
-            let (at, key, value) = (key.span().start, key.get_ref().as_ref(), Some(value));
-            match fields.filter(|fields| !fields.contains(&key)) {
-                Some(fields) => self.diagnostics.report(at, unknown("field", key, fields)),
-                None => entries.push((key, Self { key, value, ..self })),
+            let at = key.span().start;
+            let key = key.get_ref().as_ref();
+            if let Some(fields) = fields
+                && !fields.contains(&key)
+            {
+                self.diagnostics.report(at, unknown("field", key, fields));
+            } else {
+                entries.push((
+                    key,
+                    Self {
+                        key,
+                        value: Some(value),
+                        ..self
+                    },
+                ));
             }
         }
-        for &(of, key) in self.diagnostics.required.borrow().iter() {
-            if of == name && entries.iter().all(|(there, _)| *there != key) {
+
+        for &(owner, key) in self.diagnostics.required.borrow().iter() {
+            if owner == name && entries.iter().all(|(present, _)| *present != key) {
                 if table.is_some() {
                     self.report(format!("missing field `{key}`: add it"));
                 }

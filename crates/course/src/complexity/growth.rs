@@ -71,14 +71,29 @@ impl Growth {
 
     /// Returns `None` if the product has too many terms.
     pub(super) fn times(&self, other: &Self) -> Option<Self> {
-        let row = |one| other.0.iter().map(move |two| product(one, two, 1));
-        let terms = self.0.iter().flat_map(row);
-        (self.0.len() * other.0.len() <= MAX_TERMS).then(|| Self::sum(terms.collect()))
+        if self.0.len() * other.0.len() > MAX_TERMS {
+            return None;
+        }
+
+        let mut terms = Vec::new();
+        for one in &self.0 {
+            terms.extend(other.0.iter().map(|two| product(one, two, 1)));
+        }
+        Some(Self::sum(terms))
+    }
+
+    /// Returns the term, unless this is a sum of several.
+    fn only_term(&self) -> Option<&Term> {
+        if self.0.len() == 1 {
+            self.0.first()
+        } else {
+            None
+        }
     }
 
     /// Returns `None` if the divisor is a sum.
     pub(super) fn over(&self, divisor: &Self) -> Option<Self> {
-        let divisor = divisor.0.first().filter(|_| divisor.0.len() == 1)?;
+        let divisor = divisor.only_term()?;
         let terms = self.0.iter().map(|term| product(term, divisor, -1));
         Some(Self::sum(terms.collect()))
     }
@@ -109,10 +124,12 @@ impl Growth {
 
     pub(super) fn smaller(self, other: Self) -> Self {
         let larger = self.clone().plus(other.clone());
-        match (larger == self, larger == other) {
-            (true, _) => other,
-            (_, true) => self,
-            _ => Self::of(Factor::Min([self, other].into())),
+        if larger == self {
+            other
+        } else if larger == other {
+            self
+        } else {
+            Self::of(Factor::Min([self, other].into()))
         }
     }
 
@@ -132,7 +149,7 @@ impl Factor {
     /// For a function of one variable, returns that variable and a rank. A factor outgrows every
     /// power of a factor with a lower rank.
     fn rank(&self) -> Option<(char, i32)> {
-        let only = |growth: &Growth| as_variable(growth.0.first().filter(|_| growth.0.len() == 1)?);
+        let only = |growth: &Growth| as_variable(growth.only_term()?);
         match self {
             Self::Variable(name) => Some((*name, 0)),
             Self::Log(inner) => {
@@ -167,14 +184,24 @@ fn product(one: &Term, two: &Term, power: i32) -> Term {
 /// Whether `larger` grows at least as fast as `smaller` in every variable.
 fn dominates(larger: &Term, smaller: &Term) -> bool {
     let quotient = product(larger, smaller, -1);
-    let ranks = |sign: i32| {
-        let factors = quotient.iter().filter(move |(_, e)| e.signum() == sign);
-        factors.map(|(factor, _)| factor.rank())
-    };
-    ranks(-1).all(|below| {
-        below.is_some_and(|(name, rank)| {
-            let mut above = ranks(1).flatten();
-            above.any(|(other, higher)| other == name && higher > rank)
-        })
+
+    // Each factor that shrinks must be outgrown by a factor in the same variable.
+    let mut growing = Vec::new();
+    let mut shrinking = Vec::new();
+    for (factor, exponent) in &quotient {
+        if *exponent > 0 {
+            growing.extend(factor.rank());
+        } else {
+            let Some(rank) = factor.rank() else {
+                return false;
+            };
+            shrinking.push(rank);
+        }
+    }
+
+    shrinking.into_iter().all(|(name, rank)| {
+        growing
+            .iter()
+            .any(|&(other, higher)| other == name && higher > rank)
     })
 }

@@ -80,30 +80,36 @@ impl Complexity {
     /// # Errors
     /// Fails if `answer` isn't big O notation in this problem's variables.
     pub fn check(&self, resource: Resource, answer: &str) -> Result<bool, NotationError> {
-        let (used, defined) = (self.used_variables(), self.defined_variables());
-        let graph = graph_synonyms(&used);
         let mut tokens = notation::tokens(answer)?;
         for token in &mut tokens {
-            *token = match (*token, used.iter().next()) {
-                (Token::Variable(name), _) if used.contains(&name) || defined.contains(&name) => {
-                    continue;
-                }
-                (Token::Variable(name), _) if graph.contains_key(&name) => {
-                    Token::Variable(graph[&name])
-                }
-                // People write n for the size of the input, whatever the problem calls it.
-                (Token::Variable('n'), Some(&only)) if used.len() == 1 => Token::Variable(only),
-                (Token::Variable('n'), None) => continue,
-                (Token::Variable('x'), _) => Token::Symbol('*'),
-                (Token::Variable(name), _) => return Err(NotationError::UnknownVariable(name)),
-                _ => continue,
-            };
+            if let Token::Variable(name) = *token {
+                *token = self.resolve_variable(name)?;
+            }
         }
         let growth = notation::parse(&tokens)?;
+
         // O(n + m) is linear in the size of the input.
         let linear = answer.to_lowercase().contains("linear") && parse("n") == parse(answer);
         let mut accepted = self.accepted(resource).flat_map(parse);
         Ok(accepted.any(|one| one == growth || (linear && one.is_sum_of_variables())))
+    }
+
+    /// Returns what a letter in an answer means in this problem.
+    fn resolve_variable(&self, name: char) -> Result<Token, NotationError> {
+        let used = self.used_variables();
+        if used.contains(&name) || self.defined_variables().contains(&name) {
+            return Ok(Token::Variable(name));
+        }
+        if let Some(&synonym) = graph_synonyms(&used).get(&name) {
+            return Ok(Token::Variable(synonym));
+        }
+
+        match name {
+            // People write n for the size of the input, whatever the problem calls it.
+            'n' if used.len() <= 1 => Ok(Token::Variable(used.into_iter().next().unwrap_or('n'))),
+            'x' => Ok(Token::Symbol('*')),
+            _ => Err(NotationError::UnknownVariable(name)),
+        }
     }
 
     fn used_variables(&self) -> HashSet<char> {

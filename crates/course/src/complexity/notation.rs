@@ -83,34 +83,37 @@ pub(super) fn tokens(text: &str) -> Result<Vec<Token>, NotationError> {
     if text.chars().count() > MAX_LENGTH {
         return Err(NotationError::TooLong);
     }
+
     let respell = |text: String, (from, to): &(&str, &str)| text.replace(from, to);
     let text = SPELLINGS.iter().fold(text.to_lowercase(), respell);
+
     let mut rest = text.trim_end().trim_end_matches('.');
     let mut tokens = Vec::new();
     while let Some(first) = rest.chars().next() {
+        if let Some((word, token)) = KEYWORDS.iter().find(|(word, _)| rest.starts_with(word)) {
+            tokens.push(*token);
+            rest = &rest[word.len()..];
+            continue;
+        }
+
         let mut length = first.len_utf8();
         let after = &rest[length..];
-        let keyword = KEYWORDS.iter().find(|(word, _)| rest.starts_with(word));
-        match (keyword, first) {
-            (Some((word, token)), _) => {
-                length = word.len();
-                tokens.push(*token);
-            }
-            (_, 'o') if after.trim_start().starts_with('(') => {}
-            (_, 'a'..='z') => {
+        match first {
+            'o' if after.trim_start().starts_with('(') => {}
+            'a'..='z' => {
                 tokens.push(Token::Variable(first));
                 // `n2` is `n²` without its formatting.
                 if after.starts_with(|next: char| next.is_ascii_digit()) {
                     tokens.push(Token::Symbol('^'));
                 }
             }
-            (_, '0'..='9') => {
+            '0'..='9' => {
                 let end = rest.find(|next: char| !next.is_ascii_digit() && next != '.');
                 length = end.unwrap_or(rest.len());
                 let number = rest[..length].parse().map_err(|_| NotationError::Syntax)?;
                 tokens.push(Token::Number(number));
             }
-            (_, '+' | '-' | '*' | '/' | '^' | '!' | '(' | ')' | ',') => {
+            '+' | '-' | '*' | '/' | '^' | '!' | '(' | ')' | ',' => {
                 tokens.push(Token::Symbol(first));
             }
             _ if first.is_whitespace() => {}
@@ -124,8 +127,10 @@ pub(super) fn tokens(text: &str) -> Result<Vec<Token>, NotationError> {
 /// Parses a whole expression.
 pub(super) fn parse(tokens: &[Token]) -> Result<Growth, NotationError> {
     let mut parser = Parser { rest: tokens };
-    let value = parser.sum().filter(|_| parser.rest.is_empty());
-    value.map(|value| value.growth).ok_or(NotationError::Syntax)
+    match parser.sum() {
+        Some(value) if parser.rest.is_empty() => Ok(value.growth),
+        _ => Err(NotationError::Syntax),
+    }
 }
 
 /// A subexpression. Its constant factor only matters in a power, as in `n^2` or `2^(2n)`.
@@ -151,7 +156,9 @@ struct Parser<'a> {
 impl Parser<'_> {
     fn eat(&mut self, symbol: char) -> bool {
         let found = self.rest.first() == Some(&Token::Symbol(symbol));
-        self.rest = &self.rest[usize::from(found)..];
+        if found {
+            self.rest = &self.rest[1..];
+        }
         found
     }
 
@@ -223,7 +230,13 @@ impl Parser<'_> {
             Token::Root => self.argument()?.pow(0.5).into(),
             Token::Min => self.arguments(Growth::smaller)?.into(),
             Token::Max => self.arguments(Growth::plus)?.into(),
-            Token::Symbol('(') => self.sum().filter(|_| self.eat(')'))?,
+            Token::Symbol('(') => {
+                let value = self.sum()?;
+                if !self.eat(')') {
+                    return None;
+                }
+                value
+            }
             Token::Symbol(_) => return None,
         })
     }
@@ -238,7 +251,10 @@ impl Parser<'_> {
     }
 
     fn arguments(&mut self, combine: fn(Growth, Growth) -> Growth) -> Option<Growth> {
-        self.eat('(').then_some(())?;
+        if !self.eat('(') {
+            return None;
+        }
+
         let mut growth = self.sum()?.growth;
         while self.eat(',') {
             growth = combine(growth, self.sum()?.growth);

@@ -26,21 +26,25 @@ impl Causes {
         names: Vec<String>,
         mut listed: impl Iterator<Item = &'a String>,
     ) -> Result<Self, String> {
-        let is_unique = |name| names.iter().filter(|it| *it == name).count() == 1;
-        if names.len() == 1 || !names.iter().all(|it| is_name(it) && is_unique(it)) {
+        let is_unique = |name| names.iter().filter(|other| *other == name).count() == 1;
+        if names.len() == 1 || !names.iter().all(|name| is_name(name) && is_unique(name)) {
             return Err(
                 "`causes` needs two or more different names, using lowercase letters, digits and \
                  underscores"
                     .into(),
             );
         }
+
         if !names.is_empty() && listed.any(|name| name == SEED) {
             return Err(format!(
                 "remove {SEED} from `files` and `given`, because backlings creates it"
             ));
         }
-        let selected = None;
-        Ok(Self { names, selected })
+
+        Ok(Self {
+            names,
+            selected: None,
+        })
     }
 }
 
@@ -161,15 +165,17 @@ impl Course {
         exercise: &Exercise,
     ) -> Result<Vec<(String, Vec<File>)>, CourseError> {
         let own = exercise.cause();
-        let others = exercise.causes().iter().enumerate();
-        let fixes = others
-            .filter(|(cause, _)| *cause != own)
-            .map(|(cause, name)| {
-                let mut files = self.solution(&exercise.variant(cause))?;
-                files.retain(|file| file.name != SEED);
-                files.push(seed_file(own as u64));
-                Ok((format!("{OTHER_FIX}{name}"), files))
-            });
-        fixes.collect()
+
+        let mut fixes = Vec::new();
+        for (cause, name) in exercise.causes().iter().enumerate() {
+            if cause == own {
+                continue;
+            }
+            let mut files = self.solution(&exercise.variant(cause))?;
+            files.retain(|file| file.name != SEED);
+            files.push(seed_file(own as u64));
+            fixes.push((format!("{OTHER_FIX}{name}"), files));
+        }
+        Ok(fixes)
     }
 }

@@ -43,6 +43,7 @@ pub(super) fn version(
     if !bundle.contains(&path) {
         return Ok(None);
     }
+
     let spec: Spec = bundle.toml(&path)?;
     let mut version = Exercise {
         kind: ExerciseKind::Code(runner),
@@ -68,6 +69,7 @@ pub(super) fn version(
         servers: Vec::new(),
         ..exercise.clone()
     };
+
     if let Some(what) = limits_error(version.minutes, version.limits)
         .or_else(|| hint_steps_error(&version.hints, &version.hint_steps))
         .or_else(|| hints::error(&version.hints, version.parts.len(), false))
@@ -75,6 +77,7 @@ pub(super) fn version(
     {
         return Err(bundle.wrong(&path, what));
     }
+
     match runner {
         Runner::Rust => {}
         Runner::Python => {
@@ -87,7 +90,7 @@ pub(super) fn version(
         }
         Runner::Go => {
             let stub = bundle.text(&version.main_path());
-            version.is_repair = stub.is_ok_and(|it| !it.contains(steps::GO_STEP));
+            version.is_repair = stub.is_ok_and(|stub| !stub.contains(steps::GO_STEP));
         }
     }
     Ok(Some(version))

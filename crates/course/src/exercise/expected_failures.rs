@@ -66,7 +66,7 @@ impl ExpectedFailure {
         let is_same =
             |&(test, message): &(&String, &String)| seen.messages.get(test) == Some(message);
         let same = self.messages.iter().filter(is_same).count();
-        let only_seen = seen.tests.iter().filter(|it| !self.tests.contains(it));
+        let only_seen = seen.tests.iter().filter(|test| !self.tests.contains(test));
         self.verdict == seen.verdict && 2 * same > self.tests.len() + only_seen.count()
     }
 }
@@ -107,11 +107,17 @@ impl ExpectedFailures {
     pub fn failing_like(&self, name: &str) -> Vec<String> {
         let own = self.wrong.get(name);
         let rivals = self.for_language(WrongAnswer::language(name));
-        let others = rivals.wrong.iter();
-        let others = others.filter(|(other, theirs)| *other != name && Some(*theirs) == own);
-        let stub = own.filter(|own| own.tests == self.stub.tests);
-        let names = others.map(|(other, _)| format!("{other}.diff"));
-        names.chain(stub.map(|_| "the stub".into())).collect()
+
+        let mut names = Vec::new();
+        for (other, failure) in &rivals.wrong {
+            if other != name && Some(failure) == own {
+                names.push(format!("{other}.diff"));
+            }
+        }
+        if own.is_some_and(|own| own.tests == self.stub.tests) {
+            names.push("the stub".into());
+        }
+        names
     }
 
     /// Returns the name of the wrong answer that fails the same tests as `seen`, with the same
@@ -120,15 +126,16 @@ impl ExpectedFailures {
     /// Returns `None` if a hint could be misleading: several wrong answers match, the stub fails
     /// with the same messages, or no messages were recorded and the stub fails the same tests.
     pub fn recognize(&self, seen: &ExpectedFailure) -> Option<&str> {
-        let all = seen.tests == self.stub.tests;
-        if all && !self.stub.messages.is_empty() && self.stub.messages_match(seen) {
+        let fails_like_stub = seen.tests == self.stub.tests;
+        if fails_like_stub && !self.stub.messages.is_empty() && self.stub.messages_match(seen) {
             return None;
         }
+
         let mut matching = self.wrong.iter().filter(|(_, known)| {
             !seen.tests.is_empty()
                 && known.agrees(seen, false)
                 && known.messages_match(seen)
-                && !(all && known.messages.is_empty())
+                && !(fails_like_stub && known.messages.is_empty())
         });
         match (matching.next(), matching.next()) {
             (Some((name, _)), None) => Some(name),

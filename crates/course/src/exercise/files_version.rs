@@ -45,11 +45,13 @@ pub(super) fn version(
     if !bundle.contains(&path) {
         return Ok(None);
     }
+
     let mut own: Table = bundle.toml(&path)?;
     let is_on_call = base.is_incident() && own.get("kind") == Some(&base.kind.name().into());
     if is_on_call {
         own.remove("kind");
     }
+
     let shared: Table = bundle.toml(&format!("{}/exercise.toml", base.dir()))?;
     let mut version = merge(shared, own)
         .and_then(|spec| spec.into_exercise(bundle, manifest, base.topic_index, &base.name, &dir))

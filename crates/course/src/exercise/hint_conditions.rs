@@ -15,21 +15,36 @@ impl WrongAnswer {
     /// `unless:` lines. Where the hint quotes code that sets this answer apart from the `solution`,
     /// it also has to agree with this answer.
     pub fn hint_fits(&self, code: &[File], solution: &[File], is_project: bool) -> bool {
-        // A project's code can be in any file.
-        let is_relevant =
-            |name: &str| self.changes(name) || is_project && Language::of_file(name).is_some();
         let wrong = self.apply(solution).unwrap_or_default();
-        let [code, solution, wrong] = [code, solution, &wrong].map(|files| {
-            let files = files.iter().filter(|it| is_relevant(&it.name));
-            String::from_iter(files.map(|it| normalize(&without_comments(it))))
-        });
-        let is_met = |(key, text)| code.contains(&normalize(text)) == (key == "if");
-        let mut quoted = self.hint.split('`').skip(1).step_by(2);
-        self.conditions().all(is_met)
-            && quoted.all(|text| {
-                let is_in = |code: &str| code.contains(&normalize(text));
-                is_in(&wrong) == is_in(&solution) || is_in(&wrong) == is_in(&code)
-            })
+        let code = self.relevant_text(code, is_project);
+        let solution = self.relevant_text(solution, is_project);
+        let wrong = self.relevant_text(&wrong, is_project);
+
+        for (key, text) in self.conditions() {
+            let is_required = key == "if";
+            if code.contains(&normalize(text)) != is_required {
+                return false;
+            }
+        }
+
+        let mut quotes = self.hint.split('`').skip(1).step_by(2).map(normalize);
+        quotes.all(|quote| {
+            let is_in_wrong = wrong.contains(&quote);
+            let is_distinctive = is_in_wrong != solution.contains(&quote);
+            !is_distinctive || is_in_wrong == code.contains(&quote)
+        })
+    }
+
+    /// Joins the normalized code of the files in which the mistake can be.
+    fn relevant_text(&self, files: &[File], is_project: bool) -> String {
+        let mut text = String::new();
+        for file in files {
+            // A project's code can be in any file.
+            if self.changes(&file.name) || (is_project && Language::of_file(&file.name).is_some()) {
+                text += &normalize(&without_comments(file));
+            }
+        }
+        text
     }
 }
 
@@ -38,8 +53,15 @@ fn without_comments(file: &File) -> String {
     let text = file.text();
     let text = text.trim_start_matches('\u{feff}');
     let lines = text[problem_text::header(&file.name, text).len()..].lines();
-    let is_comment = |line: &str| ["//", "# ", "-- "].iter().any(|it| line.starts_with(it));
-    lines.filter(|it| !is_comment(it.trim_start())).collect()
+
+    let is_comment = |line: &str| {
+        ["//", "# ", "-- "]
+            .iter()
+            .any(|marker| line.starts_with(marker))
+    };
+    lines
+        .filter(|line| !is_comment(line.trim_start()))
+        .collect()
 }
 
 fn normalize(code: &str) -> String {

@@ -13,15 +13,18 @@ type OpenSteps = BTreeMap<u32, Option<String>>;
 /// Returns the indices of the hints that are only about steps that the learner has implemented.
 /// `stub` holds the starting files, and `current` holds the learner's.
 pub fn implemented(exercise: &Exercise, stub: &[File], current: &[File]) -> Vec<usize> {
-    let (all, open) = (open_steps(exercise, stub), open_steps(exercise, current));
+    let all = open_steps(exercise, stub);
+    let open = open_steps(exercise, current);
     if open.is_empty() {
         return Vec::new();
     }
+
     let subjects = if exercise.hint_steps.is_empty() {
         infer(&exercise.hints, &all)
     } else {
         exercise.hint_steps.clone()
     };
+
     let is_implemented = |step| all.contains_key(step) && !open.contains_key(step);
     let hints = subjects.iter().enumerate();
     hints
@@ -38,7 +41,9 @@ fn open_steps(exercise: &Exercise, files: &[File]) -> OpenSteps {
     {
         let source = file.text();
         for steps::Step { line, step } in steps::in_file(exercise, &file.name, &source) {
-            open.extend(step.map(|(number, _)| (number, function_at(&source, line))));
+            if let Some((number, _)) = step {
+                open.insert(number, function_at(&source, line));
+            }
         }
     }
     open
@@ -60,34 +65,52 @@ fn function_at(source: &str, line: usize) -> Option<String> {
 /// A hint without a step number also continues the subject of the last hint that had one.
 fn infer(hints: &[Hint], steps: &OpenSteps) -> Vec<Vec<u32>> {
     let mut subject = BTreeSet::new();
-    let about = |hint: &Hint| {
+    let mut subjects = Vec::new();
+    for hint in hints {
         let numbered = numbered_steps(&hint.text);
         if !numbered.is_empty() {
             subject = numbered;
         }
-        let named = steps.iter().filter(|(_, function)| {
-            let function = function.as_deref();
-            function.is_some_and(|name| hint.text.contains(&format!("`{name}`")))
-        });
-        let named = named.map(|(number, _)| *number);
-        subject.iter().copied().chain(named).collect()
-    };
-    hints.iter().map(about).collect()
+
+        let mut about: Vec<u32> = subject.iter().copied().collect();
+        for (number, function) in steps {
+            if let Some(name) = function
+                && hint.text.contains(&format!("`{name}`"))
+            {
+                about.push(*number);
+            }
+        }
+        subjects.push(about);
+    }
+    subjects
 }
 
 /// Finds references such as "step 2", "steps 1, 2 and 4" and "steps 2 to 5".
 fn numbered_steps(hint: &str) -> BTreeSet<u32> {
     let mut found = BTreeSet::new();
-    let (mut in_list, mut last, mut in_range) = (false, None, false);
+    let mut in_list = false;
+    let mut in_range = false;
+    let mut last = None;
+
     for word in hint.split_whitespace() {
         let bare = word.trim_matches(|each: char| !each.is_alphanumeric());
         match (bare.to_lowercase().as_str(), bare.parse::<u8>()) {
-            ("step" | "steps", _) => (in_list, last, in_range) = (true, None, false),
+            ("step" | "steps", _) => {
+                in_list = true;
+                in_range = false;
+                last = None;
+            }
             (_, Ok(number)) if in_list => {
                 let number = u32::from(number);
-                let from = last.filter(|_| in_range).unwrap_or(number);
+                let from = if in_range {
+                    last.unwrap_or(number)
+                } else {
+                    number
+                };
                 found.extend(from..=number);
-                (last, in_range) = (Some(number), false);
+
+                last = Some(number);
+                in_range = false;
                 in_list = !word.ends_with(['.', ':', ')']);
             }
             ("and" | "or", _) => {}

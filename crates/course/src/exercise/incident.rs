@@ -51,10 +51,11 @@ impl Exercise {
         self.kind = incident.kind.clone();
         let files = incident.files.iter().chain(&incident.given).cloned();
         self.files
-            .extend(files.clone().filter(|it| incident.is_seed(it)));
-        let mut code = Vec::from_iter(files.filter(|it| it.ends_with(".rs")));
+            .extend(files.clone().filter(|name| incident.is_seed(name)));
+
+        let mut code: Vec<String> = files.filter(|name| name.ends_with(".rs")).collect();
         code.push(SCENARIOS.into());
-        self.given.retain(|it| !code.contains(it));
+        self.given.retain(|name| !code.contains(name));
         self.given.splice(..0, code);
     }
 
@@ -73,12 +74,18 @@ impl Course {
             .bundle
             .text(&format!("{}/tests.rs", version.shared_dir()))?;
         let tests = tests.replace(&format!("fn {EVIDENCE_TEST}("), "fn rust_evidence(");
-        let lines = tests.lines().map(|line| match line {
-            "#[test]" => "#[allow(dead_code)]",
-            _ if line.starts_with("//!") || line.starts_with("#[ignore") => "//",
-            _ => line,
-        });
-        Ok(File::new(SCENARIOS, Vec::from_iter(lines).join("\n")))
+
+        let mut lines = Vec::new();
+        for line in tests.lines() {
+            if line == "#[test]" {
+                lines.push("#[allow(dead_code)]");
+            } else if line.starts_with("//!") || line.starts_with("#[ignore") {
+                lines.push("//");
+            } else {
+                lines.push(line);
+            }
+        }
+        Ok(File::new(SCENARIOS, lines.join("\n")))
     }
 
     /// Returns whether `inspect` works for an exercise: it is an incident, or a stage that has the

@@ -21,26 +21,18 @@ impl Course {
     }
 
     fn with_includes(&self, exercise: &Exercise, name: &str) -> Result<File, CourseError> {
-        let find = |other: &str| {
-            let versions = self
-                .exercise(other)
-                .into_iter()
-                .flat_map(Exercise::versions);
-            versions.min_by_key(|it| it.language()).ok_or_else(|| {
-                let hint = names::hint(other, self.exercises.iter().map(|each| &*each.name));
-                let what = format!("there is no exercise \"{other}\"{hint}");
-                self.bundle
-                    .wrong(&format!("{}/{name}", exercise.dir()), what)
-            })
-        };
         let mut file = self.bundle.file(&self.source_dir(exercise, name), name)?;
         if let Some(other) = argument("same_as", &file.text()) {
-            let own = self
+            let same_language = self
                 .exercise(other)
-                .and_then(|it| it.in_language(exercise.language()));
-            let other = own.as_ref().map_or_else(|| find(other), Ok)?;
+                .and_then(|other| other.in_language(exercise.language()));
+            let other = match &same_language {
+                Some(version) => version,
+                None => self.included_exercise(other, exercise, name)?,
+            };
             file = self.bundle.file(&self.source_dir(other, name), name)?;
         }
+
         let Ok(source) = std::str::from_utf8(&file.bytes) else {
             return Ok(file);
         };
@@ -50,13 +42,34 @@ impl Course {
                 whole.push_str(line);
                 continue;
             };
-            let other = find(other)?;
+            let other = self.included_exercise(other, exercise, name)?;
             let path = format!("{}/{}", other.solution_dir(), other.main_file());
             whole.push_str(code(&path, &self.bundle.text(&path)?));
             whole.push('\n');
         }
         file.bytes = whole.into_bytes();
         Ok(file)
+    }
+
+    /// Finds the first version of the exercise `other`, which `file` in `exercise` includes.
+    fn included_exercise(
+        &self,
+        other: &str,
+        exercise: &Exercise,
+        file: &str,
+    ) -> Result<&Exercise, CourseError> {
+        let versions = self
+            .exercise(other)
+            .into_iter()
+            .flat_map(Exercise::versions);
+        versions
+            .min_by_key(|version| version.language())
+            .ok_or_else(|| {
+                let hint = names::hint(other, self.exercises.iter().map(|each| &*each.name));
+                let what = format!("there is no exercise \"{other}\"{hint}");
+                self.bundle
+                    .wrong(&format!("{}/{file}", exercise.dir()), what)
+            })
     }
 }
 

@@ -34,6 +34,7 @@ pub(crate) fn read_each(
                 .map(|name| (topic_index, name.as_str())),
         );
     }
+
     let python_kit = python::Kit::of(bundle);
     in_parallel(&wanted, |&(topic_index, name)| {
         read(bundle, manifest, &python_kit, topic_index, name).map_err(|error| BrokenExercise {
@@ -51,6 +52,7 @@ fn in_parallel<T: Sync, R: Send>(items: &[T], work: impl Fn(&T) -> R + Sync) -> 
     let cores = backlings_base::supervise::cores().min(8);
     let part = items.len().div_ceil(cores).max(MIN_ITEMS_PER_THREAD);
     let (first, rest) = items.split_at(part.min(items.len()));
+
     std::thread::scope(|scope| {
         let others: Vec<_> = rest
             .chunks(part)
@@ -81,13 +83,15 @@ fn read(
     let exercise = spec
         .into_exercise(bundle, manifest, topic_index, name, &dir)
         .map_err(|what| bundle.wrong(&path, what))?;
+
     let mut versions = match &exercise.kind {
         ExerciseKind::Code(_) | ExerciseKind::Files | ExerciseKind::Incident(_) => {
             versions(bundle, manifest, python_kit, exercise)?
         }
-        ExerciseKind::Ticket(it) => ticket::versions(bundle, &exercise, it),
+        ExerciseKind::Ticket(own) => ticket::versions(bundle, &exercise, own),
         ExerciseKind::Stage(_) => vec![exercise],
     };
+
     for version in &mut versions {
         if version.is_practical() && version.parts.is_empty() {
             version.parts = practical::parts(bundle, version)?;
@@ -105,18 +109,16 @@ fn versions(
     base: Exercise,
 ) -> Result<Vec<Exercise>, CourseError> {
     let mut versions = Vec::new();
-    for language in Language::for_versions().filter(|it| *it != base.language) {
+    for language in Language::for_versions().filter(|language| *language != base.language) {
         if language == Language::Any || !base.kind.has_own_root() {
             versions.extend(files_version::version(bundle, manifest, &base, language)?);
-        } else if !base.is_incident() {
-            versions.extend(match Runner::of(language) {
-                Some(runner @ (Runner::Python | Runner::Go)) => {
-                    code_version::version(bundle, python_kit, &base, runner)?
-                }
-                Some(Runner::Rust) | None => None,
-            });
+        } else if !base.is_incident()
+            && let Some(runner @ (Runner::Python | Runner::Go)) = Runner::of(language)
+        {
+            versions.extend(code_version::version(bundle, python_kit, &base, runner)?);
         }
     }
+
     let has_file = |name: &str| bundle.contains(&format!("{}/{name}", base.dir()));
     let has_own_tests = || base.kind.has_own_root() && has_file(&base.tests_file());
     if versions.is_empty() || has_file(base.main_file()) || has_own_tests() {

@@ -63,18 +63,23 @@ impl Needs<'_> {
 impl Exercise {
     /// Returns what this version needs.
     pub fn needs(&self) -> Needs<'_> {
-        let rust = Runner::Rust;
-        let is_rust = |name: &String| name.ends_with(".rs");
-        let (writes, runner) = match &self.kind {
-            ExerciseKind::Code(runner) => (Some(runner.language()), *runner),
-            ExerciseKind::Files => (
-                self.files.iter().any(is_rust).then_some(rust.language()),
-                rust,
-            ),
-            ExerciseKind::Incident(_) => ((!self.is_on_call()).then_some(rust.language()), rust),
-            ExerciseKind::Stage(_) => (None, rust),
-            ExerciseKind::Ticket(ticket) => (Some(ticket.language), rust),
+        let runner = match &self.kind {
+            ExerciseKind::Code(runner) => *runner,
+            ExerciseKind::Files
+            | ExerciseKind::Incident(_)
+            | ExerciseKind::Stage(_)
+            | ExerciseKind::Ticket(_) => Runner::Rust,
         };
+
+        let has_rust_file = || self.files.iter().any(|name| name.ends_with(".rs"));
+        let writes = match &self.kind {
+            ExerciseKind::Code(_) => Some(runner.language()),
+            ExerciseKind::Files if has_rust_file() => Some(Language::Rust),
+            ExerciseKind::Incident(_) if !self.is_on_call() => Some(Language::Rust),
+            ExerciseKind::Files | ExerciseKind::Incident(_) | ExerciseKind::Stage(_) => None,
+            ExerciseKind::Ticket(ticket) => Some(ticket.language),
+        };
+
         Needs {
             writes,
             runner,
@@ -92,10 +97,10 @@ impl Exercise {
 
     /// Returns the server that the tests need, if the exercise is a lab.
     pub fn lab_server(&self) -> Option<LabServer> {
-        self.servers
-            .first()
-            .copied()
-            .filter(|_| !self.edits_project())
+        if self.edits_project() {
+            return None;
+        }
+        self.servers.first().copied()
     }
 
     /// Returns whether the exercise can be done on its own, without a server or a project. Only

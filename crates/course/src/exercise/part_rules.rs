@@ -20,10 +20,14 @@ impl Exercise {
         if let Some(goal) = &part.goal {
             text += &format!("{goal}\n\n");
         }
-        if let Some((rules, _)) = excerpt(statement, &self.rules_of_part(number)) {
-            text += &rules;
+        if let Some(excerpt) = excerpt(statement, &self.rules_of_part(number)) {
+            text += &excerpt.rules;
         }
-        for section in part.sections.iter().filter_map(|it| section(statement, it)) {
+        for section in part
+            .sections
+            .iter()
+            .filter_map(|title| section(statement, title))
+        {
             text += &format!("{section}\n\n");
         }
         (!text.is_empty()).then_some(text)
@@ -32,7 +36,7 @@ impl Exercise {
     /// Returns the statement's introduction, followed by the text of the first part, provided that
     /// the part has rules of its own.
     pub fn text_up_to_first_part(&self, statement: &str) -> Option<String> {
-        let (_, introduction) = excerpt(statement, &self.rules_of_part(1))?;
+        let introduction = excerpt(statement, &self.rules_of_part(1))?.introduction;
         Some(format!(
             "{introduction}{}",
             self.text_of_part(statement, 1)?
@@ -43,8 +47,11 @@ impl Exercise {
     pub fn part_text_errors(&self, statement: &str) -> Vec<String> {
         let mut errors = Vec::new();
         for (part, number) in self.parts.iter().zip(1..) {
-            let missing = part.sections.iter();
-            for title in missing.filter(|it| section(statement, it).is_none()) {
+            for title in part
+                .sections
+                .iter()
+                .filter(|title| section(statement, title).is_none())
+            {
                 errors.push(format!(
                     "part {number} has \"{title}\" in `sections`, but no heading or paragraph of the \
                      statement starts with that"
@@ -61,7 +68,10 @@ impl Exercise {
                     ));
                 }
             }
-            let (rules, _) = excerpt(statement, &self.rules_of_part(number)).unwrap_or_default();
+
+            let rules = excerpt(statement, &self.rules_of_part(number))
+                .unwrap_or_default()
+                .rules;
             if part.sections.is_empty() && text::one_line(&rules).contains("the example") {
                 errors.push(format!(
                     "the rules of part {number} refer to an example, so add it to the part's `sections`"
@@ -113,25 +123,29 @@ fn section<'s>(statement: &'s str, title: &str) -> Option<&'s str> {
     let source = |block: &Range<usize>| statement[block.clone()].trim();
 
     let heading = format!("## {title}");
-    let (first, length) = if let Some(first) = blocks.iter().position(|it| source(it) == heading) {
-        let body = blocks[first + 1..].iter();
-        (
-            first,
-            body.take_while(|it| !source(it).starts_with("## ")).count(),
-        )
-    } else {
-        let first = blocks.iter().position(|it| source(it).starts_with(title))?;
-        let is_attached = |block: &&Range<usize>| {
-            let line_start = statement[..block.start].trim_end_matches(' ').len();
-            let text = &statement[line_start..];
-            text.starts_with(['|', ' ']) || text.starts_with("```")
+    let (first, length) =
+        if let Some(first) = blocks.iter().position(|block| source(block) == heading) {
+            let body = blocks[first + 1..]
+                .iter()
+                .take_while(|block| !source(block).starts_with("## "));
+            (first, body.count())
+        } else {
+            let first = blocks
+                .iter()
+                .position(|block| source(block).starts_with(title))?;
+            let attached = blocks[first + 1..]
+                .iter()
+                .take_while(|block| is_code_or_table(statement, block));
+            (first, attached.count())
         };
-        (
-            first,
-            blocks[first + 1..].iter().take_while(is_attached).count(),
-        )
-    };
+
     Some(statement[blocks[first].start..blocks[first + length].end].trim_end())
+}
+
+fn is_code_or_table(statement: &str, block: &Range<usize>) -> bool {
+    let line_start = statement[..block.start].trim_end_matches(' ').len();
+    let text = &statement[line_start..];
+    text.starts_with(['|', ' ']) || text.starts_with("```")
 }
 
 fn top_level_blocks(markdown: &str) -> Vec<Range<usize>> {
@@ -156,17 +170,31 @@ fn named_rules(title: &str) -> Option<Vec<u32>> {
     Some(rules)
 }
 
+#[derive(Debug, Default, PartialEq, Eq)]
+struct Excerpt<'s> {
+    /// The statement up to its first rule.
+    introduction: &'s str,
+    rules: String,
+}
+
 /// Copies the wanted rules, along with any paragraph such as "The server:" that introduces them.
-fn excerpt<'s>(statement: &'s str, wanted: &[u32]) -> Option<(String, &'s str)> {
-    let (mut text, mut start) = (String::new(), statement.len());
-    let (mut end, mut number, mut lead_in) = (0, 0, None::<Range<usize>>);
+fn excerpt<'s>(statement: &'s str, wanted: &[u32]) -> Option<Excerpt<'s>> {
+    let mut text = String::new();
+    let mut rules_start = statement.len();
+    let mut block_end = 0;
+    let mut number = 0;
+    let mut lead_in: Option<Range<usize>> = None;
+
     for (event, range) in Parser::new(statement).into_offset_iter() {
+        if range.start < block_end {
+            continue;
+        }
+
         let source = statement[range.clone()].trim_end();
         match event {
-            _ if range.start < end => continue,
             // Other lists, such as an example's steps, don't continue the numbering.
             Event::Start(Tag::List(Some(first))) if first == u64::from(number) + 1 => {
-                start = start.min(lead_in.as_ref().unwrap_or(&range).start);
+                rules_start = rules_start.min(lead_in.as_ref().unwrap_or(&range).start);
                 continue;
             }
             Event::Start(Tag::Item) => {
@@ -183,9 +211,16 @@ fn excerpt<'s>(statement: &'s str, wanted: &[u32]) -> Option<(String, &'s str)> 
             Event::Start(Tag::Paragraph) if source.ends_with(':') => lead_in = Some(range.clone()),
             _ => lead_in = None,
         }
-        end = range.end;
+        block_end = range.end;
     }
-    (!text.is_empty()).then_some((text + "\n", &statement[..start]))
+
+    if text.is_empty() {
+        return None;
+    }
+    Some(Excerpt {
+        introduction: &statement[..rules_start],
+        rules: text + "\n",
+    })
 }
 
 #[cfg(test)]
@@ -218,7 +253,10 @@ mod tests {
     fn an_excerpt_keeps_the_numbers_and_the_introduction_of_its_rules() {
         let rules = "Server:\n\n1. a\n\nPhone:\n\n2. b\n   1. nested\n3. c\n4. d\n\n";
         let statement = format!("Story.\n\n{rules}Example:\n\n1. x\n2. y\n");
-        let (text, introduction) = excerpt(&statement, &[2, 4]).unwrap();
+        let Excerpt {
+            introduction,
+            rules: text,
+        } = excerpt(&statement, &[2, 4]).unwrap();
         assert_eq!(
             text.trim(),
             format!("Phone:\n\n2. b\n   1. nested\n{LIST_BREAK}4. d")

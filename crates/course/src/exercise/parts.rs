@@ -84,14 +84,18 @@ impl Parts {
 
     /// Says what keeps the parts from dividing the exercise's `estimate` among them.
     pub fn minutes_error(&self, estimate: u32) -> Option<String> {
-        let minutes = self.iter().filter_map(|it| it.minutes.map(u64::from));
-        let sum = minutes.reduce(|sum, it| sum + it)?;
-        if self.iter().any(|it| it.minutes.unwrap_or(0) == 0) {
+        let minutes = self.iter().filter_map(|part| part.minutes.map(u64::from));
+        let sum = minutes.reduce(|sum, minutes| sum + minutes)?;
+
+        if self.iter().any(|part| part.minutes.unwrap_or(0) == 0) {
             return Some("give every part a positive number of `minutes`, or give none any".into());
         }
-        (sum != u64::from(estimate)).then(|| {
-            format!("the parts' `minutes` add up to {sum}, but the exercise has {estimate}")
-        })
+        if sum != u64::from(estimate) {
+            return Some(format!(
+                "the parts' `minutes` add up to {sum}, but the exercise has {estimate}"
+            ));
+        }
+        None
     }
 
     /// Says what keeps the parts from dividing `tests` among them.
@@ -105,14 +109,22 @@ impl Parts {
                 errors.push(format!("part {number} needs `tests`"));
             }
         }
-        let used = Vec::from_iter(tests.iter().filter_map(|test| self.best_match(test)));
-        for (number, pattern) in self.patterns().filter(|it| !used.contains(it)) {
-            let others = tests.iter().map(String::as_str).filter(|it| *it != pattern);
+
+        let used: Vec<_> = tests
+            .iter()
+            .filter_map(|test| self.best_match(test))
+            .collect();
+        for (number, pattern) in self.patterns().filter(|pattern| !used.contains(pattern)) {
+            let others = tests
+                .iter()
+                .map(String::as_str)
+                .filter(|test| *test != pattern);
             errors.push(format!(
                 "\"{pattern}\" in part {number} matches no test, or only those listed elsewhere{}",
                 names::hint(pattern, others)
             ));
         }
+
         if !self.is_empty() {
             let unlisted = tests.iter().filter(|test| self.of_test(test).is_none());
             errors.extend(unlisted.map(|test| format!("add the test \"{test}\" to a part")));

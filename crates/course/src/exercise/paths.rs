@@ -90,8 +90,11 @@ impl Exercise {
     /// Returns the directories to search for a solution file, in order. An incident's solution
     /// omits the files that the fix doesn't change.
     pub fn solution_dirs(&self) -> Vec<String> {
-        let unchanged = self.is_incident().then(|| self.dir());
-        [self.solution_dir()].into_iter().chain(unchanged).collect()
+        let mut dirs = vec![self.solution_dir()];
+        if self.is_incident() {
+            dirs.push(self.dir());
+        }
+        dirs
     }
 
     /// Returns the directory that holds this version's snapshots, relative to all snapshots.

@@ -46,6 +46,7 @@ fn later_parts(bundle: &Bundle, exercise: &Exercise) -> Result<Vec<String>, Cour
 pub(super) fn parts(bundle: &Bundle, exercise: &Exercise) -> Result<Parts, CourseError> {
     let mut texts = vec![escape_controls(&bundle.text(&exercise.main_path())?).into_owned()];
     texts.extend(later_parts(bundle, exercise)?);
+
     let parts = texts.iter().zip(1..).map(|(text, number)| {
         let heading = text.split_once(&format!("Part {number}: "));
         let title = heading.and_then(|(_, rest)| rest.lines().next());

@@ -19,17 +19,18 @@ impl Exercise {
         let header =
             problem_text::docstring(file, stub).unwrap_or(problem_text::header(file, stub));
         let header = escape_controls(header);
+
         let mut markers = problem_text::markers(file).iter();
         let marker = markers.find(|marker| header.starts_with(**marker));
-        let lines = header.lines().map(|line| {
-            let line = marker
-                .and_then(|marker| line.strip_prefix(marker))
-                .unwrap_or(line);
-            line.strip_prefix(' ')
-                .filter(|_| marker.is_some())
-                .unwrap_or(line)
-        });
-        let text = lines.collect::<Vec<_>>().join("\n");
+        let lines: Vec<&str> = header
+            .lines()
+            .map(|line| match marker {
+                Some(marker) => without_marker(line, marker),
+                None => line,
+            })
+            .collect();
+
+        let text = lines.join("\n");
         let text = text
             .strip_prefix(&format!("{}\n", self.title))
             .unwrap_or(&text);
@@ -37,31 +38,49 @@ impl Exercise {
     }
 }
 
+fn without_marker<'t>(line: &'t str, marker: &str) -> &'t str {
+    let line = line.strip_prefix(marker).unwrap_or(line);
+    line.strip_prefix(' ').unwrap_or(line)
+}
+
 /// Puts indented examples in code fences. Markdown would reflow those that are indented by less than
 /// four spaces or that follow a list.
 fn fence_examples(text: &str) -> String {
     let mut in_fence = false;
-    let paragraphs = text.split("\n\n").map(|paragraph| {
+    let mut paragraphs = Vec::new();
+    for paragraph in text.split("\n\n") {
         let fences = paragraph.matches("```").count();
         in_fence ^= fences % 2 == 1;
-        let lines: Vec<&str> = paragraph.lines().collect();
-        let start = example_start(&lines).filter(|_| !in_fence && fences == 0);
-        let Some((prose, example)) = start.map(|start| lines.split_at(start)) else {
-            return paragraph.into();
-        };
-        // An indented fence stays inside the list item that it follows.
-        let is_deep = example.iter().all(|line| line.starts_with("   "));
-        let fence = [if is_deep { "   ```" } else { "  ```" }];
-        [prose, &fence, example, &fence].concat().join("\n")
-    });
-    paragraphs.collect::<Vec<String>>().join("\n\n")
+        if in_fence || fences > 0 {
+            paragraphs.push(paragraph.to_string());
+        } else {
+            paragraphs.push(fence_example(paragraph));
+        }
+    }
+    paragraphs.join("\n\n")
+}
+
+fn fence_example(paragraph: &str) -> String {
+    let lines: Vec<&str> = paragraph.lines().collect();
+    let Some(start) = example_start(&lines) else {
+        return paragraph.into();
+    };
+    let (prose, example) = lines.split_at(start);
+
+    // An indented fence stays inside the list item that it follows.
+    let is_deep = example.iter().all(|line| line.starts_with("   "));
+    let fence = [if is_deep { "   ```" } else { "  ```" }];
+    [prose, &fence, example, &fence].concat().join("\n")
 }
 
 /// Returns the index of the line at which a paragraph turns into an example, if it does.
 fn example_start(lines: &[&str]) -> Option<usize> {
     let has_columns = |line: &&str| line.trim().contains("   ");
-    match lines.iter().rposition(|line| !line.starts_with("  ")) {
-        Some(last) => Some(last + 1 + lines[last + 1..].iter().position(has_columns)?),
-        None => (!lines.first()?.starts_with("   ") || lines.iter().any(has_columns)).then_some(0),
+    if let Some(last_unindented) = lines.iter().rposition(|line| !line.starts_with("  ")) {
+        let indented = last_unindented + 1;
+        return Some(indented + lines[indented..].iter().position(has_columns)?);
     }
+
+    let is_shallow = !lines.first()?.starts_with("   ");
+    (is_shallow || lines.iter().any(has_columns)).then_some(0)
 }

@@ -31,6 +31,7 @@ pub fn header<'t>(file: &str, source: &'t str) -> &'t str {
         let rest_of_line = source[end..].split_inclusive('\n').next();
         return &source[..end + rest_of_line.map_or(0, str::len)];
     }
+
     let Some(marker) = markers(file)
         .iter()
         .find(|marker| source.starts_with(**marker))
@@ -61,7 +62,10 @@ pub(super) fn extend_header(
         return format!("{QUOTES}{new}{}", &source[QUOTES.len() + old.len()..]);
     }
 
-    let Some(marker) = markers(file).iter().find(|it| source.starts_with(**it)) else {
+    let Some(marker) = markers(file)
+        .iter()
+        .find(|marker| source.starts_with(**marker))
+    else {
         return source.into();
     };
     let (old, code) = source.split_at(header(file, source).len());

@@ -106,6 +106,7 @@ impl RealCheck {
             Self::Container(check) => return check.validate(),
             _ => return Ok(()),
         };
+
         let var_files = plans.iter().filter_map(|plan| plan.var_file.as_ref());
         let mut named = modules.keys().chain(var_files);
         if let Some(file) = named.find(|file| !files.contains(file)) {
@@ -113,6 +114,7 @@ impl RealCheck {
                 "`real` refers to \"{file}\", which is not listed in `files` or `given`"
             ));
         }
+
         let mut dirs = modules.values();
         match dirs.find(|dir| !dir.split('/').all(names::is_file_name)) {
             Some(dir) => Err(format!(

@@ -59,6 +59,7 @@ impl Course {
             Runner::Rust => {}
             Runner::Python | Runner::Go => return Ok(None),
         }
+
         let provided = exercise
             .given
             .iter()
@@ -71,16 +72,13 @@ impl Course {
         let editable = learner
             .iter()
             .filter(|file| exercise.files.contains(&file.name));
-        Ok(editable.chain(&provided).find_map(|file| {
-            let module = file.name.strip_suffix(".rs")?;
-            let source = file.text();
-            let defines = |name: &&str| attribute_lines(&source, name).is_some();
-            Some(ServerTest {
-                function: NAMES.into_iter().find(defines)?,
-                module: (file.name != exercise.root_file()).then(|| module.replace('/', "::")),
-                file: file.name.clone(),
-            })
-        }))
+
+        for file in editable.chain(&provided) {
+            if let Some(test) = server_test_in(exercise, file) {
+                return Ok(Some(test));
+            }
+        }
+        Ok(None)
     }
 
     /// Returns whether `serve` works for an exercise: it is a server, a lab or part of a project.
@@ -93,6 +91,25 @@ impl Course {
         let stub = self.original_files(exercise)?;
         Ok(self.server_test(exercise, &stub)?.is_some())
     }
+}
+
+fn server_test_in(exercise: &Exercise, file: &File) -> Option<ServerTest> {
+    let path = file.name.strip_suffix(".rs")?;
+    let source = file.text();
+    let function = NAMES
+        .into_iter()
+        .find(|name| attribute_lines(&source, name).is_some())?;
+
+    let module = if file.name == exercise.root_file() {
+        None
+    } else {
+        Some(path.replace('/', "::"))
+    };
+    Some(ServerTest {
+        file: file.name.clone(),
+        module,
+        function,
+    })
 }
 
 /// Finds the attributes of the last top-level ignored test named `function`.

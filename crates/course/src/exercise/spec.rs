@@ -117,6 +117,7 @@ impl Spec {
             let known: Vec<&String> = files.iter().chain(&given).collect();
             real.validate(&known, self.project.is_some())?;
         }
+
         Ok(Exercise {
             language: self.language(&kind)?,
             has_subdirectory: false,
@@ -160,11 +161,14 @@ impl Spec {
     /// Collects the keys that belong to the exercise's kind, and rejects those of other kinds.
     fn kind(&self, manifest: &Manifest) -> Result<ExerciseKind, String> {
         const AFTER: &str = "`kind = \"ticket\"` and `after` must be used together";
+        if self.optional && !self.side {
+            return Err("`optional` needs `side = true`".into());
+        }
+        if self.patch.is_some() && self.kind != KindKey::Stage {
+            return Err("only a stage can have `patch`".into());
+        }
+
         let kind = match (self.kind, &self.after) {
-            _ if self.optional && !self.side => return Err("`optional` needs `side = true`".into()),
-            _ if self.patch.is_some() && self.kind != KindKey::Stage => {
-                return Err("only a stage can have `patch`".into());
-            }
             (KindKey::Ticket, Some(after)) => ExerciseKind::Ticket(self.ticket(manifest, after)?),
             (KindKey::Ticket, None) | (_, Some(_)) => return Err(AFTER.into()),
             (KindKey::Stage, None) => ExerciseKind::Stage(Stage {
@@ -173,23 +177,37 @@ impl Spec {
                 optional: self.optional,
                 shortcut: self.patch.clone(),
             }),
-            _ if self.project.is_some() => return Err(PROJECT.into()),
-            _ if self.previous_version || self.side || self.learner_tests => {
-                return Err(
-                    "only a stage can have `previous_version`, `side` or `learner_tests`".into(),
-                );
-            }
             (KindKey::Incident, None) => {
+                self.reject_project_keys()?;
                 let listed = self.files.iter().chain(&self.given);
                 return Causes::new(self.causes.clone(), listed).map(ExerciseKind::Incident);
             }
-            (KindKey::Rust, None) => ExerciseKind::Code(Runner::Rust),
-            (KindKey::Files, None) => ExerciseKind::Files,
+            (KindKey::Rust, None) => {
+                self.reject_project_keys()?;
+                ExerciseKind::Code(Runner::Rust)
+            }
+            (KindKey::Files, None) => {
+                self.reject_project_keys()?;
+                ExerciseKind::Files
+            }
         };
+
         if !self.causes.is_empty() {
             return Err("only an incident can have `causes`".into());
         }
         Ok(kind)
+    }
+
+    fn reject_project_keys(&self) -> Result<(), String> {
+        if self.project.is_some() {
+            return Err(PROJECT.into());
+        }
+        if self.previous_version || self.side || self.learner_tests {
+            return Err(
+                "only a stage can have `previous_version`, `side` or `learner_tests`".into(),
+            );
+        }
+        Ok(())
     }
 
     fn language(&self, kind: &ExerciseKind) -> Result<Language, String> {
@@ -241,7 +259,8 @@ impl Spec {
     }
 
     fn editable_files(&self, kind: &ExerciseKind, name: &str) -> Result<Vec<String>, String> {
-        let (mut files, root) = (self.files.clone(), format!("{name}.rs"));
+        let root = format!("{name}.rs");
+        let mut files = self.files.clone();
         match files.first() {
             None if kind.has_own_root() => files.push(root),
             Some(first) if kind.has_own_root() && *first != root => {
@@ -258,7 +277,10 @@ impl Spec {
             }
             _ => {}
         }
-        files.extend((!self.causes.is_empty()).then(|| causes::SEED.into()));
+
+        if !self.causes.is_empty() {
+            files.push(causes::SEED.into());
+        }
         files.iter().try_for_each(|name| check_file_name(name))?;
         Ok(files)
     }
@@ -313,7 +335,7 @@ impl Spec {
                  digits, - and _"
             ));
         }
-        if let Some(code) = self.teaches_errors.iter().find(|it| !is_error_code(it)) {
+        if let Some(code) = self.teaches_errors.iter().find(|code| !is_error_code(code)) {
             return Err(format!(
                 "\"{code}\" is not allowed in `teaches_errors`: use rustc's error codes, such as \"E0382\""
             ));
@@ -336,13 +358,19 @@ fn check_file_name(name: &str) -> Result<(), String> {
 }
 
 pub(super) fn limits_error(minutes: u32, limits: ExerciseLimits) -> Option<String> {
-    (minutes == 0 || limits.seconds == 0 || limits.memory_mb == 0)
-        .then(|| "`minutes`, `limits.seconds` and `limits.memory_mb` must be greater than 0".into())
+    if minutes == 0 || limits.seconds == 0 || limits.memory_mb == 0 {
+        return Some(
+            "`minutes`, `limits.seconds` and `limits.memory_mb` must be greater than 0".into(),
+        );
+    }
+    None
 }
 
 pub(super) fn hint_steps_error(hints: &[Hint], steps: &[Vec<u32>]) -> Option<String> {
-    (!steps.is_empty() && steps.len() != hints.len())
-        .then(|| "`hint_steps` must have one list of step numbers for each hint".into())
+    if !steps.is_empty() && steps.len() != hints.len() {
+        return Some("`hint_steps` must have one list of step numbers for each hint".into());
+    }
+    None
 }
 
 /// Expands a `data` entry into file paths relative to the exercise directory.

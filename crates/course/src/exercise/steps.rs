@@ -56,35 +56,42 @@ fn calls(source: &str, start: &str) -> Vec<Step> {
 /// Returns the steps of a Python version, which raise `NotImplementedError` with a message. Without
 /// one, it marks a placeholder that the tests replace, or an abstract method.
 fn not_implemented(source: &str) -> Vec<Step> {
-    let calls = not_implemented_calls(source).into_iter();
-    let calls = calls.filter(|(arguments, _)| !arguments.is_empty());
-    let steps = calls.map(|(arguments, message)| Step {
-        line: source[..arguments.start].matches('\n').count() + 1,
-        step: step(&message),
-    });
-    steps.collect()
+    let mut steps = Vec::new();
+    for (arguments, message) in not_implemented_calls(source) {
+        if !arguments.is_empty() {
+            steps.push(Step {
+                line: source[..arguments.start].matches('\n').count() + 1,
+                step: step(&message),
+            });
+        }
+    }
+    steps
 }
 
 /// Finds each statement that raises `NotImplementedError`. Returns the range of its parentheses and
 /// its message, which are both empty if it has no literal message.
 pub fn not_implemented_calls(source: &str) -> Vec<(Range<usize>, String)> {
     const RAISE: &str = "raise NotImplementedError";
-    let statements = source.match_indices(RAISE).filter(|(at, _)| {
-        let before = source[..*at].rsplit('\n').next().unwrap_or_default();
-        before.trim().is_empty()
-    });
-    let calls = statements.map(|(at, _)| {
+
+    let mut calls = Vec::new();
+    for (at, _) in source.match_indices(RAISE) {
+        let before = source[..at].rsplit('\n').next().unwrap_or_default();
+        if !before.trim().is_empty() {
+            continue;
+        }
+
         let start = at + RAISE.len();
         let (length, message) = string_argument(&source[start..]).unwrap_or_default();
-        (start..start + length, message)
-    });
-    calls.collect()
+        calls.push((start..start + length, message));
+    }
+    calls
 }
 
 /// Parses the Python string literals between the parentheses that `text` starts with. Returns the
 /// length up to the closing parenthesis, and the joined text.
 fn string_argument(text: &str) -> Option<(usize, String)> {
-    let (mut message, mut quote) = (String::new(), None);
+    let mut message = String::new();
+    let mut quote = None;
     let mut characters = text.strip_prefix('(')?.char_indices();
     loop {
         match (characters.next()?, quote) {
@@ -118,7 +125,9 @@ pub fn todo_lines(source: &str) -> Vec<Step> {
 fn step(message: &str) -> Option<(u32, String)> {
     let (number, text) = message.strip_prefix("step ")?.split_once(':')?;
     let text = text.trim();
-    (!text.is_empty()).then_some(())?;
+    if text.is_empty() {
+        return None;
+    }
     Some((number.parse().ok()?, text.to_string()))
 }
 

@@ -8,7 +8,8 @@ use backlings_base::text::is_word_break;
 /// The judge relies on it only if the test harness can't list its tests.
 pub fn apparent_tests(source: &str) -> Vec<String> {
     let mut names = Vec::new();
-    let (mut marked, mut ignored) = (false, false);
+    let mut marked = false;
+    let mut ignored = false;
     for mut line in source.lines().map(str::trim) {
         if let Some(attribute) = line.strip_prefix("#[") {
             marked |= is_test(attribute);
@@ -17,8 +18,11 @@ pub fn apparent_tests(source: &str) -> Vec<String> {
             line = line.rsplit(']').next().unwrap_or_default();
         }
         if marked && let Some(name) = function(line) {
-            names.extend((!ignored).then_some(name));
-            (marked, ignored) = (false, false);
+            if !ignored {
+                names.push(name);
+            }
+            marked = false;
+            ignored = false;
         }
     }
     names

@@ -97,11 +97,13 @@ impl Exercise {
 
     /// Returns the exercise's version in `language`, if it has one.
     pub fn in_language(&self, language: Language) -> Option<Self> {
-        self.has_version(language).then(|| {
-            let mut version = self.clone();
-            version.select(language);
-            version
-        })
+        if !self.has_version(language) {
+            return None;
+        }
+
+        let mut version = self.clone();
+        version.select(language);
+        Some(version)
     }
 
     /// Returns the [variants](Self::variants) of the exercise's versions in `languages`.

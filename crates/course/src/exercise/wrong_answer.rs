@@ -81,6 +81,7 @@ impl WrongAnswer {
             Some(at) if at == 0 || text[..at].ends_with('\n') => text.split_at(at),
             _ => (text.as_str(), ""),
         };
+
         let line = |key: &'static str| {
             head.lines()
                 .find_map(|line| line.strip_prefix(key)?.strip_prefix(':'))
@@ -89,7 +90,9 @@ impl WrongAnswer {
                 .map(str::to_string)
                 .ok_or(WrongAnswerError::MissingHeader(key))
         };
-        let (why, hint) = (line("why")?, line("hint")?);
+        let why = line("why")?;
+        let hint = line("hint")?;
+
         let diffs = split_by_file(body);
         if diffs.is_empty() {
             return Err(WrongAnswerError::NoDiff);
@@ -124,6 +127,7 @@ impl WrongAnswer {
             if patch.hunks().is_empty() {
                 return Err(malformed("it has no `@@` hunk".into()));
             }
+
             let target = files
                 .iter_mut()
                 .find(|known| known.name == *file)
@@ -146,18 +150,18 @@ fn apply_patch(file: &str, before: &str, patch: &diffy::Patch<'_, str>) -> Resul
     let skips_header =
         problem_text::docstring(file, before).is_some() || file.ends_with(".go") && header > 0;
     let code_start = if skips_header { header + 1 } else { 0 };
+
     let before: Vec<&str> = before.split_inclusive('\n').collect();
     let mut after = String::new();
-    let (mut done, mut shift) = (0, 0);
+    let mut done = 0;
+    let mut shift = 0;
     for (hunk, number) in patch.hunks().iter().zip(1..) {
         // Ignore context lines from the problem statement, which may have been reworded.
-        let is_text = |line: &diffy::Line<'_, str>| match line {
-            diffy::Line::Context(line) => {
-                !skips_header && !problem_text::header(file, line).is_empty()
-            }
-            _ => false,
+        let above = if skips_header {
+            0
+        } else {
+            statement_context(file, hunk)
         };
-        let above = hunk.lines().iter().take_while(|line| is_text(line)).count();
         let lines = &hunk.lines()[above..];
         let old: Vec<&str> = lines
             .iter()
@@ -166,18 +170,15 @@ fn apply_patch(file: &str, before: &str, patch: &diffy::Patch<'_, str>) -> Resul
                 diffy::Line::Insert(_) => None,
             })
             .collect();
+
         let expected = hunk.old_range().start().saturating_sub(1) + above;
-        let locate = |expected| locate_hunk(&before, done, &old, expected);
-        let start = locate(expected.saturating_add_signed(shift))
-            .or_else(|error| {
-                if code_start > 0 {
-                    locate(expected + code_start)
-                } else {
-                    Err(error)
-                }
-            })
-            .map_err(|what| format!("hunk {number}: {what}"))?;
+        let mut found = locate_hunk(&before, done, &old, expected.saturating_add_signed(shift));
+        if found.is_err() && code_start > 0 {
+            found = locate_hunk(&before, done, &old, expected + code_start);
+        }
+        let start = found.map_err(|what| format!("hunk {number}: {what}"))?;
         shift = start as isize - expected as isize;
+
         after.extend(before[done..start].iter().copied());
         after.extend(lines.iter().filter_map(|line| match line {
             diffy::Line::Context(line) | diffy::Line::Insert(line) => Some(*line),
@@ -185,8 +186,18 @@ fn apply_patch(file: &str, before: &str, patch: &diffy::Patch<'_, str>) -> Resul
         }));
         done = start + old.len();
     }
+
     after.extend(before[done..].iter().copied());
     Ok(after)
+}
+
+/// Counts the context lines at the start of a hunk that belong to the problem statement.
+fn statement_context(file: &str, hunk: &diffy::Hunk<'_, str>) -> usize {
+    let is_statement = |line: &&diffy::Line<'_, str>| match line {
+        diffy::Line::Context(text) => !problem_text::header(file, text).is_empty(),
+        _ => false,
+    };
+    hunk.lines().iter().take_while(is_statement).count()
 }
 
 /// Finds the position of `lines`. Tries the expected index first, and otherwise requires a unique

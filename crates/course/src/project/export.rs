@@ -25,8 +25,10 @@ impl Course {
     /// Reads the file at [`Self::export_path`], if there is one.
     pub fn export_file(&self, stage: &Exercise, name: &str) -> Result<Option<String>, CourseError> {
         let path = self.export_path(stage, name);
-        let text = self.bundle.contains(&path).then(|| self.bundle.text(&path));
-        Ok(text.transpose()?.map(String::from))
+        if !self.bundle.contains(&path) {
+            return Ok(None);
+        }
+        Ok(Some(self.bundle.text(&path)?.into_owned()))
     }
 
     /// Returns the starter of the project of `stage`, followed by the reference after each stage.

@@ -43,18 +43,20 @@ impl History {
         let mut history = Self::default();
         for line in text.split_inclusive('\n') {
             if let Some(author) = line.strip_prefix(AUTHOR) {
-                let (author, message, diff) = (author.trim().into(), String::new(), String::new());
                 history.commits.push(Change {
-                    author,
-                    message,
-                    diff,
+                    author: author.trim().into(),
+                    message: String::new(),
+                    diff: String::new(),
                 });
                 continue;
             }
+
             let part = match history.commits.last_mut() {
                 None => history.planted.get_or_insert_default(),
-                Some(it) if it.diff.is_empty() && !line.starts_with("--- ") => &mut it.message,
-                Some(it) => &mut it.diff,
+                Some(commit) if commit.diff.is_empty() && !line.starts_with("--- ") => {
+                    &mut commit.message
+                }
+                Some(commit) => &mut commit.diff,
             };
             part.push_str(line);
         }
@@ -119,7 +121,8 @@ impl Course {
         let commits = history
             .commits
             .iter()
-            .map(|it| (&it.diff, Step::Commit(it)));
+            .map(|change| (&change.diff, Step::Commit(change)));
+
         for (diff, step) in planted.chain(commits) {
             patch::apply(diff, &mut files).map_err(|error| {
                 self.bundle
@@ -141,9 +144,12 @@ impl Course {
         if let Some(last) = commits.last_mut() {
             last.tag = Some(BASE_TAG.into());
         }
+
         self.replay_history(ticket, language, base, |step, files| match step {
             Step::Planted(diff) => plant(diff, &mut commits),
-            Step::Commit(it) => commits.push(Commit::new(&it.author, &it.message, files)),
+            Step::Commit(change) => {
+                commits.push(Commit::new(&change.author, &change.message, files))
+            }
         })?;
         Ok(commits)
     }

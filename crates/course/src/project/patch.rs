@@ -34,11 +34,12 @@ pub fn apply(diff: &str, files: &mut Vec<File>) -> Result<(), PatchError> {
                 return Err(PatchError::Malformed("it uses Git's extensions".into()));
             }
         };
+
         let does_not_apply = || {
             let name = old.or(new).map(|name| name.to_string());
             PatchError::DoesNotApply(name.unwrap_or_default())
         };
-        let position = |files: &[File], name: &str| files.iter().position(|it| it.name == name);
+        let position = |files: &[File], name: &str| files.iter().position(|file| file.name == name);
         let before = match old {
             Some(name) => {
                 let index = position(files, name).ok_or_else(does_not_apply)?;
@@ -46,15 +47,21 @@ pub fn apply(diff: &str, files: &mut Vec<File>) -> Result<(), PatchError> {
             }
             None => Vec::new(),
         };
+
         let Some(name) = new else { continue };
         if !is_plain_path(name) {
             return Err(PatchError::BadPath(name.to_string()));
         }
+
         let hunks = patch.patch().as_text().ok_or_else(does_not_apply)?;
-        let after = diffy::apply(&String::from_utf8_lossy(&before), hunks).ok();
-        let after = after.filter(|_| position(files, name).is_none());
-        files.push(File::new(&**name, after.ok_or_else(does_not_apply)?));
+        let after =
+            diffy::apply(&String::from_utf8_lossy(&before), hunks).map_err(|_| does_not_apply())?;
+        if position(files, name).is_some() {
+            return Err(does_not_apply());
+        }
+        files.push(File::new(&**name, after));
     }
+
     files.sort_by(|one, two| one.name.cmp(&two.name));
     Ok(())
 }
@@ -71,35 +78,34 @@ pub fn align(old: &[impl AsRef<str>], new: &[impl AsRef<str>]) -> Vec<(usize, us
     if old_text == new_text {
         return (0..old.len()).zip(0..).collect();
     }
+
     let patch = DiffOptions::new()
         .set_context_len(old.len() + new.len())
         .create_patch(&old_text, &new_text);
-    let (mut pairs, mut one, mut two) = (Vec::new(), 0, 0);
+
+    let mut pairs = Vec::new();
+    let mut old_index = 0;
+    let mut new_index = 0;
     for line in patch.hunks().iter().flat_map(diffy::Hunk::lines) {
-        if matches!(line, Line::Context(_)) {
-            pairs.push((one, two));
+        match line {
+            Line::Context(_) => {
+                pairs.push((old_index, new_index));
+                old_index += 1;
+                new_index += 1;
+            }
+            Line::Delete(_) => old_index += 1,
+            Line::Insert(_) => new_index += 1,
         }
-        one += usize::from(!matches!(line, Line::Insert(_)));
-        two += usize::from(!matches!(line, Line::Delete(_)));
     }
     pairs
 }
 
 /// Maps each added file that is at least half the same as a deleted one to that file's name.
 fn renames<'a>(old: &'a [File], new: &'a [File]) -> HashMap<&'a str, &'a str> {
-    let only_in = |files: &'a [File], others: &[File]| -> Vec<(&'a str, HashSet<&'a [u8]>)> {
-        let lines = |file: &'a File| {
-            let lines = file.bytes.split(|&byte| byte == b'\n');
-            lines.map(<[u8]>::trim_ascii).filter(|it| !it.is_empty())
-        };
-        files
-            .iter()
-            .filter(|file| others.iter().all(|it| it.name != file.name))
-            .map(|file| (file.name.as_str(), lines(file).collect()))
-            .collect()
-    };
-    let (added, mut candidates) = (only_in(new, old), Vec::new());
-    for (from, before) in only_in(old, new) {
+    let added = lines_of_files_only_in(new, old);
+
+    let mut candidates = Vec::new();
+    for (from, before) in lines_of_files_only_in(old, new) {
         for (to, after) in &added {
             let shared = before.intersection(after).count();
             let percent = 200 * shared / (before.len() + after.len()).max(1);
@@ -107,39 +113,70 @@ fn renames<'a>(old: &'a [File], new: &'a [File]) -> HashMap<&'a str, &'a str> {
         }
     }
     candidates.sort_unstable();
+
     let mut renames = HashMap::new();
     for (percent, from, to) in candidates.into_iter().rev() {
-        if percent >= 50 && renames.values().all(|&it| it != from) {
+        if percent >= 50 && renames.values().all(|&taken| taken != from) {
             renames.entry(to).or_insert(from);
         }
     }
     renames
 }
 
+/// Returns the name and the nonblank lines of each file that `others` doesn't have.
+fn lines_of_files_only_in<'a>(
+    files: &'a [File],
+    others: &[File],
+) -> Vec<(&'a str, HashSet<&'a [u8]>)> {
+    let mut found = Vec::new();
+    for file in files {
+        if others.iter().all(|other| other.name != file.name) {
+            let lines = file.bytes.split(|&byte| byte == b'\n');
+            let lines = lines
+                .map(<[u8]>::trim_ascii)
+                .filter(|line| !line.is_empty());
+            found.push((file.name.as_str(), lines.collect()));
+        }
+    }
+    found
+}
+
 /// Returns the diff that turns `old` into `new`. Line endings are ignored. A file that has moved
 /// has both of its names in its header.
 pub fn diff(old: &[File], new: &[File]) -> String {
-    let names: BTreeSet<&str> = old.iter().chain(new).map(|it| it.name.as_str()).collect();
+    let names: BTreeSet<&str> = old
+        .iter()
+        .chain(new)
+        .map(|file| file.name.as_str())
+        .collect();
     let renames = renames(old, new);
     let text = |files: &[File], name: &str| {
         let file = files.iter().find(|file| file.name == name)?;
         Some(file.text().replace("\r\n", "\n"))
     };
+
     let mut diff = String::new();
     for name in names {
         let old_name = renames.get(name).copied().unwrap_or(name);
-        let (before, after) = (text(old, old_name), text(new, name));
-        if (old_name, &before) == (name, &after) || renames.values().any(|&it| it == name) {
+        let before = text(old, old_name);
+        let after = text(new, name);
+        let is_unchanged = old_name == name && before == after;
+        let has_moved_away = renames.values().any(|&moved| moved == name);
+        if is_unchanged || has_moved_away {
             continue;
         }
-        let sides = [("---", 'a', old_name, &before), ("+++", 'b', name, &after)];
-        for (mark, side, name, text) in sides {
-            diff += &match text {
-                Some(_) => format!("{mark} {side}/{name}\n"),
-                None => format!("{mark} /dev/null\n"),
-            };
-        }
-        let (before, after) = (before.unwrap_or_default(), after.unwrap_or_default());
+
+        diff += &match before {
+            Some(_) => format!("--- a/{old_name}\n"),
+            None => "--- /dev/null\n".into(),
+        };
+        diff += &match after {
+            Some(_) => format!("+++ b/{name}\n"),
+            None => "+++ /dev/null\n".into(),
+        };
+
+        let before = before.unwrap_or_default();
+        let after = after.unwrap_or_default();
         let patch = diffy::create_patch(&before, &after).to_string();
         // An empty or unchanged file needs a hunk too, or its header would run into the next one.
         diff += patch

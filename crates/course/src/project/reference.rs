@@ -12,7 +12,8 @@ impl Course {
 
     /// Returns the path of the diff with the reference's changes for a stage.
     pub fn changes_path(stage: &Exercise, language: Language) -> String {
-        let (root, language) = (stage.solution_root(), language.name());
+        let root = stage.solution_root();
+        let language = language.name();
         match stage.ticket() {
             Some(_) => format!("{root}/{language}/{}", ticket::FIX),
             None => format!("{root}/{language}.diff"),
@@ -88,7 +89,8 @@ impl Course {
         stage: &Exercise,
         language: Language,
     ) -> Result<Vec<File>, CourseError> {
-        let (path, mut files) = (Self::changes_path(stage, language), Vec::new());
+        let path = Self::changes_path(stage, language);
+        let mut files = Vec::new();
         let what = "the reference of a side stage may only add files";
         patch::apply(&self.bundle.text(&path)?, &mut files)
             .map_err(|_| self.bundle.wrong(&path, what.to_string()))?;

@@ -61,8 +61,15 @@ impl Project {
 
     /// Returns the mistakes in `web_client` and `monitoring`.
     pub(crate) fn serving_errors(&self, is_exercise: impl Fn(&String) -> bool) -> Vec<String> {
-        let client = (self.web_client.iter()).map(|it| ("web_client", &it.from, &it.dir));
-        let monitoring = (self.monitoring.iter()).map(|it| ("monitoring", &it.from, &it.rules));
+        let client = self
+            .web_client
+            .iter()
+            .map(|client| ("web_client", &client.from, &client.dir));
+        let monitoring = self
+            .monitoring
+            .iter()
+            .map(|monitoring| ("monitoring", &monitoring.from, &monitoring.rules));
+
         let mut errors = Vec::new();
         for (key, from, path) in client.chain(monitoring) {
             let place = format!("project \"{}\": `{key}`", self.name);

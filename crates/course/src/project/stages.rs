@@ -46,18 +46,25 @@ impl Course {
     /// Returns the stages whose work is in the code that `exercise` starts from: those before a
     /// stage, or those up to a ticket's `after`. The other lists are derived from this one.
     pub(super) fn base_stages(&self, exercise: &Exercise) -> Result<Vec<&Exercise>, CourseError> {
-        let project = exercise.project();
-        let mut stages = project.map_or_else(Vec::new, |it| self.all_stages(it));
-        let position = |name: &str| stages.iter().position(|it| it.name == name);
-        let count = match exercise.ticket().map(|it| &it.after) {
-            None => position(&exercise.name).unwrap_or(stages.len()),
-            Some(after) => position(after).map(|it| it + 1).ok_or_else(|| {
+        let mut stages = match exercise.project() {
+            Some(project) => self.all_stages(project),
+            None => Vec::new(),
+        };
+        let position = |name: &str| stages.iter().position(|stage| stage.name == name);
+
+        let count = if let Some(ticket) = exercise.ticket() {
+            let after = &ticket.after;
+            let Some(index) = position(after) else {
                 let what =
                     format!("`after` must name a stage of the project, but \"{after}\" isn't one");
                 let path = format!("{}/exercise.toml", exercise.dir());
-                self.bundle.wrong(&path, what)
-            })?,
+                return Err(self.bundle.wrong(&path, what));
+            };
+            index + 1
+        } else {
+            position(&exercise.name).unwrap_or(stages.len())
         };
+
         stages.truncate(count);
         stages.retain(|it| !it.is_optional_stage());
         Ok(stages)
@@ -96,14 +103,15 @@ impl Course {
 
     /// Returns the stages that build directly on `stage`: its side stages and the next stage.
     pub fn following_stages(&self, stage: &Exercise) -> Vec<&Exercise> {
-        let stages = stage
-            .project()
-            .into_iter()
-            .flat_map(|it| self.all_stages(it));
-        let follows = |it: &&Exercise| {
-            self.previous_stage(it)
-                .is_some_and(|it| it.name == stage.name)
+        let Some(project) = stage.project() else {
+            return Vec::new();
         };
-        stages.filter(follows).collect()
+
+        let mut stages = self.all_stages(project);
+        stages.retain(|later| {
+            self.previous_stage(later)
+                .is_some_and(|previous| previous.name == stage.name)
+        });
+        stages
     }
 }

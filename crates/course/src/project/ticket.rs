@@ -12,10 +12,11 @@ pub const UNTESTED_FIX: &str = "fix-without-test";
 /// Returns a ticket's versions, one for each history. A ticket that has no history yet is in the
 /// default language.
 pub(crate) fn versions(bundle: &Bundle, exercise: &Exercise, ticket: &Ticket) -> Vec<Exercise> {
-    let exists = |it: &Language| bundle.contains(&exercise.history_path(*it));
+    let exists = |language: &Language| bundle.contains(&exercise.history_path(*language));
     if !Language::KNOWN.iter().any(exists) {
         return vec![exercise.clone()];
     }
+
     let version = |language| {
         let mut version = exercise.clone();
         version.language = language;

@@ -40,9 +40,8 @@ pub(super) struct Variant {
 
 /// Converts the parsed file to one record for each variant.
 pub(super) fn into_records(file: BTreeMap<String, Variant>) -> BTreeMap<String, Record> {
-    let variants = file.into_iter();
-    variants
-        .map(|(name, it)| (name, it.into_record()))
+    file.into_iter()
+        .map(|(name, variant)| (name, variant.into_record()))
         .collect()
 }
 
@@ -59,6 +58,7 @@ impl Variant {
                 messages,
             }
         };
+
         let stub = failure(STUB, self.stub);
         let wrong = self.wrong.into_iter().map(|(name, tests)| {
             let failure = failure(&wrong_target(&name), tests);
@@ -90,14 +90,20 @@ fn variant(name: &str, record: &Record) -> String {
 
     let mut verdicts = Vec::new();
     let mut intermittent = Vec::new();
-    let failures = wrong.iter().map(|(name, it)| (wrong_target(name), it));
+    let failures = wrong
+        .iter()
+        .map(|(name, failure)| (wrong_target(name), failure));
     for (target, failure) in [(STUB.to_string(), stub)].into_iter().chain(failures) {
         if failure.verdict != USUAL_VERDICT {
             verdicts.push(string_entry(&target, &failure.verdict));
         }
-        let others = failure.messages.iter();
-        let others = others.filter(|(test, _)| !failure.tests.contains(test));
-        let others: Vec<String> = others.map(|(test, it)| string_entry(test, it)).collect();
+
+        let mut others = Vec::new();
+        for (test, hash) in &failure.messages {
+            if !failure.tests.contains(test) {
+                others.push(string_entry(test, hash));
+            }
+        }
         if !others.is_empty() {
             intermittent.push(table_entry(&target, &others));
         }

@@ -29,6 +29,8 @@ pub(super) fn read(bundle: &Bundle, dir: &str) -> Result<Option<Record>, CourseE
             failure.messages = messages.remove(name).unwrap_or_default();
         }
     }
+
+    log::debug!("read the verification record in {dir} from the format of releases up to 0.10");
     Ok(Some(Record {
         failures,
         own_files: None,
