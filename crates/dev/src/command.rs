@@ -1,19 +1,40 @@
 //! Runs the short commands that authoring tools and benchmarks depend on.
 
 use std::io::{Seek as _, Write as _};
-use std::process::Command;
+use std::process::{Command, Output};
+use std::time::Instant;
 
 use anyhow::{Context as _, ensure};
 
 /// Runs a command that must succeed, and returns its standard output.
 pub(crate) fn stdout(command: &mut Command) -> anyhow::Result<String> {
-    let words = std::iter::once(command.get_program()).chain(command.get_args());
-    let shown = Vec::from_iter(words.map(|word| word.to_string_lossy())).join(" ");
-    let output = command.env_remove("CLICOLOR_FORCE").output();
+    let shown = command_line(command);
+    let output = logged_output(command.env_remove("CLICOLOR_FORCE"));
     let output = output.with_context(|| format!("cannot run `{shown}`"))?;
-    let [out, err] = [&output.stdout, &output.stderr].map(|it| String::from_utf8_lossy(it));
+
+    let out = String::from_utf8_lossy(&output.stdout);
+    let err = String::from_utf8_lossy(&output.stderr);
     ensure!(output.status.success(), "`{shown}` failed: {out}{err}");
     Ok(out.into())
+}
+
+/// Like [`Command::output`], but logs the command with its duration and result.
+pub(crate) fn logged_output(command: &mut Command) -> std::io::Result<Output> {
+    let start = Instant::now();
+    let output = command.output();
+
+    let shown = command_line(command);
+    match &output {
+        Ok(output) => log::debug!("ran `{shown}` in {:?}: {}", start.elapsed(), output.status),
+        Err(error) => log::debug!("cannot run `{shown}`: {error}"),
+    }
+    output
+}
+
+pub(crate) fn command_line(command: &Command) -> String {
+    let words = std::iter::once(command.get_program()).chain(command.get_args());
+    let words: Vec<_> = words.map(|word| word.to_string_lossy()).collect();
+    words.join(" ")
 }
 
 /// Like [`stdout`], with `input` on the command's standard input.

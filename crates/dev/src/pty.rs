@@ -44,6 +44,7 @@ impl Terminal {
         fcntl_setfd(&master, FdFlags::CLOEXEC)?;
         grantpt(&master)?;
         unlockpt(&master)?;
+
         let size = Winsize {
             ws_row: 40,
             ws_col: 100,
@@ -51,11 +52,17 @@ impl Terminal {
             ws_ypixel: 0,
         };
         tcsetwinsize(&master, size)?;
+
         let name = ptsname(&master, Vec::new())?;
         let slave = File::options().read(true).write(true).open(
             name.to_str()
                 .context("the terminal's name is not valid UTF-8")?,
         )?;
+
+        log::debug!(
+            "starting `{}` in a pseudo-terminal",
+            crate::command::command_line(&command)
+        );
         let child = command
             .env("TERM", "xterm-256color")
             .stdin(slave.try_clone()?)
@@ -63,6 +70,7 @@ impl Terminal {
             .stderr(slave)
             .spawn()
             .with_context(|| format!("cannot start {}", command.get_program().display()))?;
+
         let master = File::from(master);
         let (to, chunks) = mpsc::channel();
         let mut from = master.try_clone()?;
@@ -73,6 +81,7 @@ impl Terminal {
                 let _ = to.send(buffer[..count].to_vec());
             }
         })?;
+
         Ok(Self {
             child,
             master,
@@ -130,8 +139,10 @@ impl Terminal {
             if any.iter().any(appears) {
                 return Ok(());
             }
+
             let left = end.checked_duration_since(Instant::now());
-            let Some(chunk) = left.and_then(|it| self.chunks.recv_timeout(it).ok()) else {
+            let Some(chunk) = left.and_then(|timeout| self.chunks.recv_timeout(timeout).ok())
+            else {
                 let text = String::from_utf8_lossy(&written);
                 anyhow::bail!(
                     "expected one of {any:?} on the screen, but the output was: {}",

@@ -70,12 +70,14 @@ pub fn count(course: &Course, cache: &LocalCache, guide: Option<&[String]>) -> S
         .iter()
         .map(|topic| (topic.id.clone(), Counts::default()))
         .collect();
+
     let mut total = Counts::default();
     for exercise in course.exercises() {
         let counts = count_exercise(course, cache, exercise);
         topics[exercise.topic_index].1.add(&counts);
         total.add(&counts);
     }
+
     let missing = guide
         .map(|guide| missing(course, guide))
         .unwrap_or_default();
@@ -94,29 +96,34 @@ pub fn count(course: &Course, cache: &LocalCache, guide: Option<&[String]>) -> S
 /// only planned.
 fn practice(course: &Course) -> (usize, Vec<(String, String)>) {
     let guide = course.guide().unwrap_or_default();
-    let roadmaps = course.roadmaps().iter().flat_map(|roadmap| {
-        let lines = roadmap.blocks().flat_map(|block| &block.practice);
-        lines.map(move |line| (&roadmap.name, line))
-    });
-    let lists = guide
-        .checklists
-        .iter()
-        .flat_map(|list| list.items.iter().map(move |line| (&list.name, line)));
-    let (planned, written): (Vec<_>, Vec<_>) =
-        roadmaps.chain(lists).partition(|(_, line)| line.planned);
-    let planned = planned.into_iter();
-    (
-        written.len(),
-        planned
-            .map(|(place, line)| (place.clone(), line.line.clone()))
-            .collect(),
-    )
+
+    let mut lines = Vec::new();
+    for roadmap in course.roadmaps() {
+        for block in roadmap.blocks() {
+            lines.extend(block.practice.iter().map(|line| (&roadmap.name, line)));
+        }
+    }
+    for list in &guide.checklists {
+        lines.extend(list.items.iter().map(|line| (&list.name, line)));
+    }
+
+    let mut written = 0;
+    let mut planned = Vec::new();
+    for (place, line) in lines {
+        if line.planned {
+            planned.push((place.clone(), line.line.clone()));
+        } else {
+            written += 1;
+        }
+    }
+    (written, planned)
 }
 
 /// Returns the statistics for one exercise. Unreadable files count as zero, and `dev check` reports
 /// them.
 fn count_exercise(course: &Course, cache: &LocalCache, exercise: &Exercise) -> Counts {
-    let (mut wrong_answers, mut recognised) = (0, 0);
+    let mut wrong_answers = 0;
+    let mut recognised = 0;
     for variant in &exercise.variants() {
         let answers = course.wrong_answers(variant).unwrap_or_default();
         wrong_answers += answers.len();
@@ -124,9 +131,12 @@ fn count_exercise(course: &Course, cache: &LocalCache, exercise: &Exercise) -> C
             let known = answers
                 .iter()
                 .filter_map(|(name, _)| failures.wrong.get(name));
-            recognised += known.filter(|it| failures.recognize(it).is_some()).count();
+            recognised += known
+                .filter(|failure| failures.recognize(failure).is_some())
+                .count();
         }
     }
+
     Counts {
         exercises: 1,
         minutes: exercise.minutes,
@@ -202,9 +212,11 @@ fn collect(value: &toml::Value, take: bool, lines: &mut Vec<String>) {
     const KEYS: [&str; 4] = ["practice", "focus", "learn", "key_implementations"];
     match value {
         toml::Value::String(line) if take => lines.push(line.clone()),
-        toml::Value::Array(items) => items
-            .iter()
-            .for_each(|item| collect(item, take && item.is_str(), lines)),
+        toml::Value::Array(items) => {
+            for item in items {
+                collect(item, take && item.is_str(), lines);
+            }
+        }
         toml::Value::Table(table) => {
             for (key, value) in table {
                 if key == "checklist" {

@@ -70,17 +70,8 @@ pub fn walk(
     let mut exercises = course.exercises_in_order(&walk_options.roadmap);
     exercises.sort_by_key(|exercise| !course.is_warm_up(exercise));
     exercises.retain(|exercise| unavailable(exercise).is_none());
-    let start = match &walk_options.from {
-        Some(name) => {
-            let at = exercises.iter().position(|exercise| exercise.name == *name);
-            at.with_context(|| {
-                format!("{name} is not on the \"{}\" roadmap", walk_options.roadmap)
-            })?
-        }
-        None => 0,
-    };
-    let rest = &exercises[start..];
-    let steps = &rest[..walk_options.count.unwrap_or(rest.len()).min(rest.len())];
+    let steps = selected_steps(&exercises, walk_options)?;
+
     let options = InitOptions::for_roadmap(&walk_options.roadmap);
     let temp_dir = tempfile::TempDir::with_prefix("backlings-walk-")?;
     let workspace =
@@ -90,21 +81,14 @@ pub fn walk(
         store.update(|progress| backlings_study::set_warm_up(course, progress, true))?;
     }
     if let Some(built) = &walk_options.built {
-        // The cache entries refer to crates by absolute path, so copying the entries is enough.
-        let records = workspace.state().join("cache/groups");
-        std::fs::create_dir_all(&records)?;
-        let known = std::fs::read_dir(built.join("cache/groups"));
-        for record in known
-            .context("no dependencies have been built yet: run `backlings dev check --sample`")?
-        {
-            let record = record?;
-            std::fs::copy(record.path(), records.join(record.file_name()))?;
-        }
+        copy_built_dependencies(built, &workspace)?;
     }
+
     let first = steps.first().context("no exercises were selected")?;
     let course_dir = dir.to_str().context("the course path is not valid UTF-8")?;
     let args = ["--track", course_dir, "watch", &first.name];
     let mut terminal = Terminal::spawn(program, workspace.root(), &args)?;
+
     let mut report = WalkReport::default();
     for (index, exercise) in steps.iter().enumerate() {
         on(Progress {
@@ -112,18 +96,15 @@ pub fn walk(
             total: steps.len(),
             name: exercise.name.clone(),
         });
-        let before = index.checked_sub(1).map(|before| steps[before]);
-        let last = index + 1 == exercises.len();
-        step(
-            &mut terminal,
-            &workspace,
-            course,
+
+        let step = Step {
             exercise,
-            before,
-            last,
-            &mut report,
-        )
-        .with_context(|| format!("failed at {} (exercise {})", exercise.name, index + 1))?;
+            previous: index.checked_sub(1).map(|previous| steps[previous]),
+            is_last: index + 1 == exercises.len(),
+        };
+        complete(&mut terminal, &workspace, course, &step, &mut report)
+            .with_context(|| format!("failed at {} (exercise {})", exercise.name, index + 1))?;
+
         if let Some(now) = terminal.memory() {
             let (first, _) = report.memory.unwrap_or_default();
             let first = if index < WARM_UP_EXERCISES {
@@ -134,25 +115,69 @@ pub fn walk(
             report.memory = Some((first, now));
         }
     }
+
     terminal.send("q")?;
     Ok(report)
 }
 
+/// Returns the exercises that `from` and `count` select.
+fn selected_steps<'a, 'c>(
+    exercises: &'a [&'c Exercise],
+    walk_options: &WalkOptions,
+) -> anyhow::Result<&'a [&'c Exercise]> {
+    let start = match &walk_options.from {
+        Some(name) => {
+            let at = exercises.iter().position(|exercise| exercise.name == *name);
+            at.with_context(|| {
+                format!("{name} is not on the \"{}\" roadmap", walk_options.roadmap)
+            })?
+        }
+        None => 0,
+    };
+
+    let rest = &exercises[start..];
+    let count = walk_options.count.unwrap_or(rest.len()).min(rest.len());
+    Ok(&rest[..count])
+}
+
+fn copy_built_dependencies(built: &Path, workspace: &Workspace) -> anyhow::Result<()> {
+    // The cache entries refer to crates by absolute path, so copying the entries is enough.
+    let records = workspace.state().join("cache/groups");
+    std::fs::create_dir_all(&records)?;
+
+    let known = std::fs::read_dir(built.join("cache/groups"));
+    for record in
+        known.context("no dependencies have been built yet: run `backlings dev check --sample`")?
+    {
+        let record = record?;
+        std::fs::copy(record.path(), records.join(record.file_name()))?;
+    }
+    Ok(())
+}
+
+/// An exercise and its place in the walk.
+struct Step<'a> {
+    exercise: &'a Exercise,
+    previous: Option<&'a Exercise>,
+    /// Whether passing it completes the roadmap.
+    is_last: bool,
+}
+
 /// Completes one exercise: waits for its screen, opens the chapter if a new section starts, saves
 /// the solution, waits for the pass and advances.
-fn step(
+fn complete(
     terminal: &mut Terminal,
     workspace: &Workspace,
     course: &Course,
-    exercise: &Exercise,
-    before: Option<&Exercise>,
-    last: bool,
+    step: &Step<'_>,
     report: &mut WalkReport,
 ) -> anyhow::Result<()> {
+    let exercise = step.exercise;
     let here = format!("· {}", exercise.name);
     terminal.wait_for(&[&here])?;
+
     let section = |exercise| course.section_of(exercise).map(|section| &section.id);
-    if section(exercise).is_some() && section(exercise) != before.and_then(section) {
+    if section(exercise).is_some() && section(exercise) != step.previous.and_then(section) {
         terminal.clear();
         terminal.send("t")?;
         terminal.wait_for(&["Chapter, "])?;
@@ -161,6 +186,7 @@ fn step(
         terminal.wait_for(&[&here])?;
         report.chapters += 1;
     }
+
     terminal.clear();
     if let Some(ticket) = workspace.ticket(course, exercise) {
         ticket.open()?;
@@ -169,9 +195,10 @@ fn step(
         let path = workspace.root().join(exercise.code_dir()).join(&file.name);
         save(&path, &file.bytes)?;
     }
+
     terminal.wait_for_within(&["Passed:"], VERDICT_TIMEOUT)?;
     report.exercises += 1;
-    if last {
+    if step.is_last {
         terminal.wait_for_within(&["checked again: all pass"], VERDICT_TIMEOUT)?;
         report.end = true;
     }

@@ -28,6 +28,7 @@ impl Baseline {
             std::fs::create_dir_all(dir)?;
             std::fs::write(dir.join(&file.name), &file.bytes)?;
         }
+
         Ok(Self {
             rustc: toolchain.rustc.clone(),
             dir: dir.into(),
@@ -40,6 +41,7 @@ impl Baseline {
     pub(super) fn measure(&self, text: &str) -> anyhow::Result<Duration> {
         let start = Instant::now();
         std::fs::write(&self.file, text)?;
+
         let mut rustc = Command::new(&self.rustc);
         rustc
             .args(["--crate-name", NAME, "--edition=2024", "--test"])
@@ -58,6 +60,7 @@ impl Baseline {
         for lint in &self.allow {
             rustc.args(["-A", lint]);
         }
+
         let binary = self.dir.join("bin");
         let mut incremental = std::ffi::OsString::from("incremental=");
         incremental.push(self.dir.join("incremental"));
@@ -67,6 +70,7 @@ impl Baseline {
             .arg("-o")
             .arg(&binary)
             .arg(&self.file);
+
         stdout(&mut rustc)?;
         // Ignore the exit status, because half of the samples are meant to fail.
         Command::new(&binary).env("RUST_BACKTRACE", "0").output()?;

@@ -8,6 +8,7 @@ use std::process::Command;
 use std::time::Instant;
 
 use anyhow::Context as _;
+use backlings_base::logging::LogError;
 use backlings_course::Language;
 use backlings_judge::GoToolchain;
 use backlings_workspace::Workspace;
@@ -61,6 +62,7 @@ impl Contender {
             }
             fs::remove_dir_all(root)?;
         }
+
         let mut init = Command::new(program);
         init.arg("init").arg(root).arg("--no-git");
         if let Some(course) = course {
@@ -71,8 +73,11 @@ impl Contender {
             init.args(["--language", language.name()]);
         }
         stdout(&mut init)?;
+
         if saved_cache.is_dir() {
-            let _ = fs::remove_dir_all(&cache);
+            if cache.exists() {
+                fs::remove_dir_all(&cache).log_error("removing the new workspace's cache");
+            }
             fs::rename(&saved_cache, &cache)?;
         }
 
@@ -82,11 +87,13 @@ impl Contender {
             files: HashMap::new(),
             go: None,
         };
+
         let list = stdout(&mut contender.command(&["list", "--format", "json"]))?;
         let list: List = serde_json::from_str(&list)
             .with_context(|| format!("{} is not a backlings binary", program.display()))?;
-        let files = list.exercises.into_iter();
-        contender.files = files.map(|each| (each.name, each.files)).collect();
+        for exercise in list.exercises {
+            contender.files.insert(exercise.name, exercise.files);
+        }
         Ok(contender)
     }
 
@@ -102,6 +109,7 @@ impl Contender {
         let names = files.iter().filter_map(|path| path.rsplit('/').next());
         let texts = split_files(&printed, &names.collect::<Vec<_>>())
             .with_context(|| format!("cannot parse the output of `solution {exercise}`"))?;
+
         for (path, text) in files.iter().zip(&texts) {
             fs::write(self.root.join(path), text)?;
         }
@@ -115,25 +123,17 @@ impl Contender {
             compile_ms: f64,
             run_ms: f64,
         }
+
         let start = Instant::now();
         if let Some(go) = &self.go {
-            let dir = self.root.join(&self.files[exercise][0]).with_file_name("");
-            let mut command = Command::new(&go.path);
-            command.envs(
-                go.env()
-                    .into_iter()
-                    .filter_map(|(name, it)| Some((name, it?))),
-            );
-            // The judge only uses the race detector for the tests that schedule goroutines.
-            let tests = std::fs::read_to_string(dir.join(format!("{exercise}_test.go")))?;
-            let race = tests.contains("\"kit/turns\"").then_some("-race");
-            stdout(command.arg("test").args(race).current_dir(dir))?;
+            self.go_test(go, exercise)?;
             return Ok(Timing {
                 total: millis(start.elapsed()),
                 compile: f64::NAN,
                 tests: f64::NAN,
             });
         }
+
         let printed = stdout(&mut self.command(&["run", exercise, "--format", "json"]))?;
         let total = millis(start.elapsed());
         let verdict: Verdict = serde_json::from_str(&printed)?;
@@ -142,6 +142,26 @@ impl Contender {
             compile: verdict.compile_ms,
             tests: verdict.run_ms,
         })
+    }
+
+    fn go_test(&self, go: &GoToolchain, exercise: &str) -> anyhow::Result<()> {
+        let dir = self.root.join(&self.files[exercise][0]).with_file_name("");
+        let mut command = Command::new(&go.path);
+        for (name, value) in go.env() {
+            if let Some(value) = value {
+                command.env(name, value);
+            }
+        }
+        command.arg("test").current_dir(&dir);
+
+        // The judge only uses the race detector for the tests that schedule goroutines.
+        let tests = std::fs::read_to_string(dir.join(format!("{exercise}_test.go")))?;
+        if tests.contains("\"kit/turns\"") {
+            command.arg("-race");
+        }
+
+        stdout(&mut command)?;
+        Ok(())
     }
 
     fn command(&self, args: &[&str]) -> Command {

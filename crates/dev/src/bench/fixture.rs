@@ -130,6 +130,7 @@ pub(super) fn course(dir: &Path, exercises: usize) -> anyhow::Result<Course> {
     let mut manifest = String::from(
         "format_version = 1\nname = \"measured\"\n[lints]\nallow = [\"dead_code\", \"unused_variables\", \"unused_imports\", \"unused_mut\"]\n",
     );
+
     let topics = TOPICS.min(exercises);
     for topic in 0..topics {
         let names: Vec<String> = (0..exercises)
@@ -146,6 +147,7 @@ pub(super) fn course(dir: &Path, exercises: usize) -> anyhow::Result<Course> {
             exercise(dir, &topic, name)?;
         }
     }
+
     save(&dir.join("info.toml"), manifest)?;
     Ok(Course::from_dir(dir)?)
 }
@@ -158,12 +160,15 @@ fn name(index: usize) -> String {
 }
 
 fn exercise(dir: &Path, topic: &str, name: &str) -> anyhow::Result<()> {
-    let [own, solution] = ["exercises", "solutions"].map(|it| dir.join(it).join(topic).join(name));
+    let own = dir.join("exercises").join(topic).join(name);
+    let solution = dir.join("solutions").join(topic).join(name);
+
     // The time limit is generous because libtest buffers a flood of output in memory, and a virtual
     // machine can take seconds to allocate that much.
     let spec = format!(
         "title = \"The title of {name}\"\ndifficulty = \"easy\"\nminutes = 15\nconcepts = [\"hash tables\", \"sorting\"]\ncompanies = [\"google\", \"amazon\"]\ncovers = [\"hash tables\"]\nhints = [\"Look at the test that fails, and at the function that it calls.\", \"One of the counts is wrong.\"]\nlimits.seconds = 60\n"
     );
+
     save(&own.join("exercise.toml"), spec)?;
     save(&own.join("tests.rs"), TESTS)?;
     save(&own.join(format!("{name}.rs")), source(0, true))?;
@@ -185,8 +190,13 @@ pub(super) fn stage_workspace(dir: &Path, course: &Course) -> anyhow::Result<Wor
     let workspace = workspace(dir, course)?;
     let (mut store, _) = Store::open(&workspace.state())?;
 
-    let others = course.exercises().iter().filter(|it| !it.is_stage());
-    store.update(|progress| others.for_each(|it| progress.set_skipped(&it.name, true)))?;
+    store.update(|progress| {
+        for exercise in course.exercises() {
+            if !exercise.is_stage() {
+                progress.set_skipped(&exercise.name, true);
+            }
+        }
+    })?;
     Ok(workspace)
 }
 
@@ -195,6 +205,7 @@ pub(super) fn all_done(workspace: &Workspace, course: &Course) -> anyhow::Result
     let compiler = Toolchain::find(workspace.root())?.describe();
     let mut cache = PassCache::open(&workspace.state());
     let fingerprints = Fingerprints::new(course);
+
     let mut hashes = Vec::new();
     for exercise in course.exercises() {
         let sources = Sources::read(workspace.root(), exercise)?;
@@ -202,7 +213,9 @@ pub(super) fn all_done(workspace: &Workspace, course: &Course) -> anyhow::Result
         cache.remember(exercise, key, course.apparent_tests(exercise)?.len());
         hashes.push((exercise.name.as_str(), sources.hash.to_string()));
     }
+
     cache.save();
+
     let (mut store, _) = Store::open(&workspace.state())?;
     store.update(|progress| {
         for (name, hash) in &hashes {
@@ -217,6 +230,7 @@ pub(super) fn history(workspace: &Workspace, course: &Course, lines: usize) -> a
     const EACH: i64 = 120;
     let begin = Timestamp::now().as_second() - EACH * i64::try_from(lines)?;
     let mut text = String::new();
+
     for line in 0..lines {
         let at = Timestamp::from_second(begin + EACH * i64::try_from(line)?)?;
         let exercise = &course.exercises()[line / 7 % course.exercises().len()].name;
@@ -230,6 +244,7 @@ pub(super) fn history(workspace: &Workspace, course: &Course, lines: usize) -> a
             "{{\"at\":\"{at}\",\"exercise\":\"{exercise}\",\"verdict\":\"{verdict}\",\"compile_ms\":133,\"run_ms\":12,\"hash\":\"{line:032x}\"}}"
         );
     }
+
     let path = workspace.state().join("history.jsonl");
     let mut file = fs::OpenOptions::new()
         .append(true)

@@ -7,6 +7,8 @@ mod contender;
 // The watch mode helpers are unused on platforms without pseudo-terminals.
 #[cfg_attr(not(unix), allow(dead_code))]
 mod fixture;
+mod plan;
+mod row;
 pub mod sample;
 mod startup;
 #[cfg_attr(not(unix), allow(dead_code))]
@@ -27,101 +29,8 @@ mod watched_stage;
 
 use std::path::Path;
 
-use serde::Serialize;
-
-use stats::Samples;
-
-/// The size of a benchmark run.
-#[derive(Clone, Copy, Debug)]
-pub struct Plan {
-    /// The number of samples per measurement.
-    pub samples: usize,
-    /// The number of saves to judge before measuring watch mode's memory.
-    pub verdicts: u32,
-    /// The number of exercises in the large course.
-    pub exercises: usize,
-}
-
-impl Plan {
-    /// Enough samples for a meaningful p95.
-    pub const FULL: Self = Self {
-        samples: 40,
-        verdicts: 50,
-        exercises: 1_000,
-    };
-    /// Enough samples to catch a large regression.
-    pub const QUICK: Self = Self {
-        samples: 8,
-        ..Self::FULL
-    };
-}
-
-/// One benchmark result.
-#[derive(Clone, Debug, Serialize)]
-pub struct Row {
-    /// Identifies the measurement in JSON output, so it must stay stable.
-    pub name: String,
-    /// Describes the measurement in text output.
-    #[serde(skip)]
-    pub label: String,
-    /// The unit of the values.
-    pub unit: &'static str,
-    /// The median, or the value itself for a single measurement.
-    pub value: f64,
-    /// The 95th percentile.
-    pub p95: Option<f64>,
-    /// The number of samples.
-    pub samples: usize,
-    /// The performance target, as an upper bound.
-    pub bar: Option<f64>,
-    /// Whether the target applies to the p95 instead of the median.
-    pub bar_of_p95: bool,
-    /// Whether the target is met, or `None` if there is no target.
-    pub holds: Option<bool>,
-}
-
-impl Row {
-    fn number(name: &str, unit: &'static str, value: f64) -> Self {
-        Self {
-            name: name.to_string(),
-            label: name.to_string(),
-            unit,
-            value,
-            p95: None,
-            samples: 1,
-            bar: None,
-            bar_of_p95: false,
-            holds: None,
-        }
-    }
-
-    fn samples(name: &str, unit: &'static str, samples: &Samples) -> Self {
-        Self {
-            p95: Some(samples.p95()),
-            samples: samples.len(),
-            ..Self::number(name, unit, samples.median())
-        }
-    }
-
-    fn labeled(mut self, label: impl Into<String>) -> Self {
-        self.label = label.into();
-        self
-    }
-
-    fn at_most(mut self, bar: f64) -> Self {
-        self.bar = Some(bar);
-        self.holds = Some(self.value <= bar);
-        self
-    }
-
-    #[cfg_attr(not(unix), allow(dead_code))]
-    fn p95_at_most(mut self, bar: f64) -> Self {
-        self.bar = Some(bar);
-        self.bar_of_p95 = true;
-        self.holds = Some(self.p95.is_some_and(|p95| p95 <= bar));
-        self
-    }
-}
+pub use plan::Plan;
+pub use row::Row;
 
 /// Benchmarks the executable at `program`, passing a description of each step to `on`.
 ///
@@ -129,7 +38,9 @@ impl Row {
 /// Fails if one of the benchmarked operations fails.
 pub fn run(program: &Path, plan: &Plan, on: &mut dyn FnMut(&str)) -> anyhow::Result<Vec<Row>> {
     let temp_dir = tempfile::TempDir::with_prefix("backlings-bench-")?;
-    let (dir, mut rows) = (temp_dir.path(), Vec::new());
+    let dir = temp_dir.path();
+
+    let mut rows = Vec::new();
     #[cfg(unix)]
     {
         rows.extend(watch::measure(&dir.join("one"), program, plan, on)?);
@@ -141,6 +52,7 @@ pub fn run(program: &Path, plan: &Plan, on: &mut dyn FnMut(&str)) -> anyhow::Res
 
 #[cfg(test)]
 mod tests {
+    use super::stats::Samples;
     use super::*;
 
     #[test]

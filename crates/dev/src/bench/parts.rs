@@ -16,7 +16,7 @@ use backlings_judge::{Sources, TestFilter, TestPlan, unavailable};
 use backlings_progress::{OperationKind, Store};
 use backlings_workspace::Workspace;
 
-use super::Row;
+use super::row::Row;
 use super::stats::Samples;
 use super::watched_stage::WatchedStage;
 

@@ -2,18 +2,17 @@
 
 use std::fs;
 use std::path::Path;
-
 use std::time::{Duration, Instant};
 
 use anyhow::{Context as _, ensure};
 use backlings_base::fs_util;
-use backlings_base::logging::Milestone;
+use backlings_base::logging::{LogError, Milestone};
 use backlings_course::{Course, Exercise};
 use backlings_judge::{Toolchain, unavailable};
 use backlings_progress::Store;
 use backlings_workspace::Workspace;
 
-use super::Row;
+use super::row::Row;
 use super::stats::{Samples, millis};
 use super::watch::settle;
 use super::watched_stage::{PATIENCE, WatchedStage};
@@ -57,17 +56,22 @@ pub fn measure(
             continue;
         }
         on(&stage.name);
+
         let project = workspace.project(course, stage);
         let language = project.reference_language(store.progress());
         project.take_reference(language, &mut store)?;
+
         let plain = temp_dir.path().join("plain");
-        let _ = fs::remove_dir_all(plain.join("src"));
+        if plain.join("src").exists() {
+            fs::remove_dir_all(plain.join("src")).log_error("removing the previous stage's code");
+        }
         for file in course.solution(stage)? {
             fs_util::write(&plain.join(&file.name), file.bytes)?;
         }
         let times = time_saves(program, course, &workspace, stage, &plain, runs)?;
         measured.push((*stage, times));
     }
+
     let (alone, with_servers): (Vec<_>, Vec<_>) = measured
         .into_iter()
         .partition(|(stage, _)| stage.needs().servers.is_empty());
@@ -85,7 +89,10 @@ fn summary(stages: &[(&Exercise, Times)], suffix: &str, max_delay: f64) -> Vec<R
     if stages.is_empty() {
         return Vec::new();
     }
-    let (mut rows, mut all, mut delay) = (Vec::new(), Times::default(), Samples::default());
+
+    let mut rows = Vec::new();
+    let mut all = Times::default();
+    let mut delay = Samples::default();
     for (stage, times) in stages {
         let later = times.stage.median() - times.cargo.median();
         let name = format!("{}, later than cargo build", stage.name);
@@ -95,6 +102,7 @@ fn summary(stages: &[(&Exercise, Times)], suffix: &str, max_delay: f64) -> Vec<R
         all.stage.push(times.stage.median());
         all.regressions.push(times.regressions.median());
     }
+
     let row = |name: &str, samples| Row::samples(&format!("{name}{suffix}"), "ms", samples);
     rows.extend([
         row("cargo build alone", &all.cargo),
@@ -116,11 +124,12 @@ fn time_saves(
 ) -> anyhow::Result<Times> {
     let source = fs::read_to_string(plain.join(MAIN))
         .with_context(|| format!("the reference for {} has no {MAIN}", stage.name))?;
+
     let toolchain = Toolchain::find(plain)?;
     let mut cargo = toolchain.cargo_command();
     cargo.arg("build").current_dir(plain);
-
     cargo.env("CARGO_TARGET_DIR", plain.join("target"));
+
     let own = workspace.root().join(stage.code_dir()).join(MAIN);
     let edit = |statement: &str| {
         edited(&source, statement).with_context(|| format!("{MAIN} has no `fn main`"))
@@ -156,6 +165,7 @@ fn time_saves(
         } else {
             Milestone::OwnTestsPassed
         };
+
         let start = Instant::now();
         let stage_time = millis(watched.time(own_result, || fs::write(&own, edited))?);
         let build_time = wait_for_attempt(&store, known)?
@@ -168,6 +178,7 @@ fn time_saves(
         );
         times.stage.push(stage_time);
     }
+
     watched.terminal.send("q")?;
     Ok(times)
 }

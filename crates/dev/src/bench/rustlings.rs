@@ -7,8 +7,9 @@ use std::time::Instant;
 
 use anyhow::Context as _;
 
+use super::plan::Plan;
+use super::row::Row;
 use super::stats::Samples;
-use super::{Plan, Row};
 use crate::command;
 use crate::pty::Terminal;
 
@@ -48,6 +49,7 @@ pub(super) fn measure(
     };
     let version = command::stdout(Command::new(&program).arg("--version"))?;
     let version = version.trim();
+
     std::fs::create_dir_all(dir)?;
     // `init` waits for Enter.
     command::filter(Command::new(&program).arg("init").current_dir(dir), "\n")?;
@@ -55,50 +57,82 @@ pub(super) fn measure(
     let file = find(&course.join("exercises"), EXERCISE)
         .with_context(|| format!("{version} has no exercise {EXERCISE}"))?;
     let text = std::fs::read_to_string(&file)?;
+
     // The rustlings state file has a warning line, the current exercise and the completed
     // exercises, separated by blank lines.
     let state = format!("DON'T EDIT THIS FILE!\n\n{EXERCISE}\n\n");
     std::fs::write(course.join(".rustlings-state.txt"), state)?;
+
     let mut terminal = Terminal::spawn(&program, &course, &[])?;
     terminal.wait_for(&[FAILED])?;
     terminal.wait_for(&[READY])?;
-    let mut saves = |text: &str, verdict: &str| -> anyhow::Result<Samples> {
-        let mut samples = Samples::default();
-        for sample in 0..plan.samples {
-            on(&format!("{version}, {} of {}", sample + 1, plan.samples));
-            terminal.clear();
-            let start = Instant::now();
-            std::fs::write(&file, format!("{text}\n// {sample}\n"))?;
-            terminal.wait_for(&[verdict])?;
-            samples.push_time(start.elapsed());
-            terminal.wait_for(&[READY])?;
-        }
-        Ok(samples)
+
+    let mut benchmark = SaveBenchmark {
+        terminal: &terminal,
+        file: &file,
+        version,
+        samples: plan.samples,
+        on,
     };
-    let failing = saves(&text, FAILED)?;
+    let failing = benchmark.time_saves(&text, FAILED)?;
     let (before, after) = text
         .split_once(GAP)
         .with_context(|| format!("{version} has unexpected code in {EXERCISE}"))?;
-    let passing = saves(&format!("{before}{FILLED}{GAP}{after}"), PASSED)?;
+    let passing = benchmark.time_saves(&format!("{before}{FILLED}{GAP}{after}"), PASSED)?;
+
     terminal.send("q")?;
-    let of = |samples: &Samples, what: &str| {
-        let name = format!("{version}, {EXERCISE}, {what}");
-        Row::samples(&name, "ms", samples)
-    };
-    let share = |samples: &Samples, what: &str| {
-        let name = format!("save to verdict, {what}");
-        let ours = ours.iter().find(|row| row.name == name);
-        let ratio = ours.map_or(f64::NAN, |row| row.value) / samples.median();
-        Row::number(&format!("  ours of it, {what}"), "x", ratio)
-            .labeled(format!("  backlings relative to rustlings, {what}"))
-    };
-    let [fails, pass] = super::watch::CASES;
+
+    let [failing_case, passing_case] = super::watch::CASES;
+    let name = |case: &str| format!("{version}, {EXERCISE}, {case}");
     Ok(vec![
-        of(&failing, fails),
-        share(&failing, fails),
-        of(&passing, pass),
-        share(&passing, pass).at_most(MAX_FRACTION),
+        Row::samples(&name(failing_case), "ms", &failing),
+        ratio_row(ours, &failing, failing_case),
+        Row::samples(&name(passing_case), "ms", &passing),
+        ratio_row(ours, &passing, passing_case).at_most(MAX_FRACTION),
     ])
+}
+
+/// rustlings' watch mode, with the file that it is watching.
+struct SaveBenchmark<'a> {
+    terminal: &'a Terminal,
+    file: &'a Path,
+    version: &'a str,
+    samples: usize,
+    on: &'a mut dyn FnMut(&str),
+}
+
+impl SaveBenchmark<'_> {
+    /// Saves `text` repeatedly, and measures how long `verdict` takes to appear.
+    fn time_saves(&mut self, text: &str, verdict: &str) -> anyhow::Result<Samples> {
+        let mut times = Samples::default();
+        for sample in 0..self.samples {
+            (self.on)(&format!(
+                "{}, {} of {}",
+                self.version,
+                sample + 1,
+                self.samples
+            ));
+            self.terminal.clear();
+
+            let start = Instant::now();
+            std::fs::write(self.file, format!("{text}\n// {sample}\n"))?;
+            self.terminal.wait_for(&[verdict])?;
+            times.push_time(start.elapsed());
+
+            self.terminal.wait_for(&[READY])?;
+        }
+        Ok(times)
+    }
+}
+
+/// Returns our time for one case as a fraction of rustlings' time.
+fn ratio_row(ours: &[Row], theirs: &Samples, case: &str) -> Row {
+    let name = format!("save to verdict, {case}");
+    let our_row = ours.iter().find(|row| row.name == name);
+    let ratio = our_row.map_or(f64::NAN, |row| row.value) / theirs.median();
+
+    Row::number(&format!("  ours of it, {case}"), "x", ratio)
+        .labeled(format!("  backlings relative to rustlings, {case}"))
 }
 
 fn find(dir: &Path, name: &str) -> Option<PathBuf> {

@@ -84,29 +84,16 @@ pub fn measure(
     let temp_dir = tempfile::TempDir::with_prefix("backlings-bench-")?;
     let dir = std::path::absolute(plan.dir.as_deref().unwrap_or(temp_dir.path()))?;
     std::fs::create_dir_all(&dir).with_context(|| format!("cannot create {}", dir.display()))?;
+
     on("creating workspaces");
-    let contender = |program: &Path, name: &str| {
-        let program = std::path::absolute(program)?;
-        Contender::new(
-            &program,
-            &dir.join(name),
-            course.bundle().dir(),
-            plan.language,
-        )
-    };
-    let mut contenders = vec![contender(program, "bench-this")?];
-    if let Some(other) = &plan.against {
-        contenders.push(contender(other, "bench-other")?);
-    } else if plan.language == Language::Go {
-        contenders.push(contender(program, "bench-other")?);
-        contenders[1].go = Some(GoToolchain::find(&dir)?);
-    }
+    let contenders = contenders(program, course, plan, &dir)?;
 
     let sample = choose(course, plan, &contenders);
     ensure!(
         !sample.is_empty(),
         "there are no exercises to measure; run it again without `--offline` or `--against`"
     );
+
     let mut results: Vec<Vec<ExerciseTimes>> = contenders.iter().map(|_| Vec::new()).collect();
     for (index, exercise) in sample.iter().enumerate() {
         on(&format!(
@@ -120,17 +107,45 @@ pub fn measure(
             times.push(ExerciseTimes::of(exercise, &timings));
         }
     }
+
     let this = Measured::of(results.remove(0));
     let other = results.pop().map(Measured::of);
     Ok(SampleReport {
         seed: plan.seed,
-        is_against_go: contenders.iter().any(|it| it.go.is_some()),
+        is_against_go: contenders.iter().any(|contender| contender.go.is_some()),
         ratio: other
             .as_ref()
             .map(|other| this.total_ms.divided_by(other.total_ms)),
         this,
         other,
     })
+}
+
+/// Creates the workspace of `program`, followed by that of whatever it is compared with.
+fn contenders(
+    program: &Path,
+    course: &Course,
+    plan: &SamplePlan,
+    dir: &Path,
+) -> anyhow::Result<Vec<Contender>> {
+    let contender = |program: &Path, name: &str| {
+        let program = std::path::absolute(program)?;
+        Contender::new(
+            &program,
+            &dir.join(name),
+            course.bundle().dir(),
+            plan.language,
+        )
+    };
+
+    let mut contenders = vec![contender(program, "bench-this")?];
+    if let Some(other) = &plan.against {
+        contenders.push(contender(other, "bench-other")?);
+    } else if plan.language == Language::Go {
+        contenders.push(contender(program, "bench-other")?);
+        contenders[1].go = Some(GoToolchain::find(&dir)?);
+    }
+    Ok(contenders)
 }
 
 /// Picks the sample from the exercises that every binary has. An exercise's rank depends only on its
@@ -141,13 +156,17 @@ fn choose<'c>(
     contenders: &[Contender],
 ) -> Vec<&'c Exercise> {
     let mut sample: Vec<&Exercise> = course.exercises().iter().collect();
+
     // `run` starts a lab's server every time, and stages have a benchmark of their own.
     sample.retain(|exercise| {
         exercise.is_self_contained() && exercise.listed_language() == plan.language
     });
-    sample.retain(|it| plan.language != Language::Go || it.runner() == Runner::Go);
+    if plan.language == Language::Go {
+        sample.retain(|exercise| exercise.runner() == Runner::Go);
+    }
     sample.retain(|exercise| !(plan.offline && needs_registry(course, exercise)));
     sample.retain(|exercise| contenders.iter().all(|each| each.has(&exercise.name)));
+
     let seed = plan.seed.to_le_bytes();
     sample.sort_by_cached_key(|exercise| {
         ContentHash::of([(exercise.name.as_str(), seed.as_slice())]).to_small_int()
@@ -162,8 +181,11 @@ fn time(
     contenders: &[Contender],
     runs: usize,
 ) -> anyhow::Result<Vec<Vec<Timing>>> {
-    let solutions = contenders.iter().map(|each| each.solve(&exercise.name));
-    let solutions = solutions.collect::<anyhow::Result<Vec<_>>>()?;
+    let mut solutions = Vec::new();
+    for contender in contenders {
+        solutions.push(contender.solve(&exercise.name)?);
+    }
+
     let mut timings = vec![Vec::new(); contenders.len()];
     let mut order: Vec<usize> = (0..contenders.len()).collect();
     for run in 0..=runs {
@@ -194,6 +216,7 @@ fn edited(solution: &str, exercise: &Exercise, run: usize) -> String {
         // Blank lines are the only edit that is harmless in every file format.
         return solution.to_string() + &"\n".repeat(run);
     }
+
     let mut end = 0;
     for line in solution.split_inclusive('\n') {
         end += line.len();
@@ -210,7 +233,7 @@ fn edited(solution: &str, exercise: &Exercise, run: usize) -> String {
 impl ExerciseTimes {
     fn of(exercise: &Exercise, timings: &[Timing]) -> Self {
         let median =
-            |part: fn(&Timing) -> f64| Samples::from_iter(timings.iter().map(part)).median();
+            |part: fn(&Timing) -> f64| timings.iter().map(part).collect::<Samples>().median();
         Self {
             name: exercise.name.clone(),
             total_ms: median(|timing| timing.total),

@@ -7,8 +7,10 @@ use std::time::Instant;
 use backlings_course::Course;
 use backlings_workspace::Workspace;
 
+use super::fixture;
+use super::plan::Plan;
+use super::row::Row;
 use super::stats::Samples;
-use super::{Plan, Row, fixture};
 use crate::command::stdout;
 
 /// The target for drawing the first screen, in milliseconds.
@@ -32,12 +34,14 @@ pub(super) fn measure(
     on(&many);
     let course = fixture::course(&dir.join("track"), plan.exercises)?;
     let workspace = fixture::workspace(&dir.join("workspace"), &course)?;
+
     let mut rows = Vec::new();
     for done in [false, true] {
         if done {
             fixture::all_done(&workspace, &course)?;
         }
         let state = if done { "all done" } else { "none done" };
+
         #[cfg(unix)]
         {
             let mut screen = Samples::default();
@@ -48,6 +52,7 @@ pub(super) fn measure(
             let what = format!("first screen of watch, {many}, {state}");
             rows.push(Row::samples(&what, "ms", &screen).at_most(SCREEN));
         }
+
         for command in ["list", "progress"] {
             on(&format!("{command}, {state}"));
             let time = commands(program, workspace.root(), command, plan.samples)?;
@@ -55,7 +60,9 @@ pub(super) fn measure(
             rows.push(Row::samples(&what, "ms", &time).at_most(COMMAND));
         }
     }
+
     rows.extend(long_history(program, &workspace, &course, plan, on)?);
+
     on("check");
     let time = commands(program, workspace.root(), "check", plan.samples)?;
     let each = time.median() / plan.exercises as f64;
@@ -77,6 +84,7 @@ fn long_history(
 ) -> anyhow::Result<Vec<Row>> {
     on("a long history");
     fixture::history(workspace, course, HISTORY)?;
+
     let what = format!(
         "progress, {} exercises, {HISTORY} lines of history",
         plan.exercises

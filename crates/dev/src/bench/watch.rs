@@ -9,8 +9,10 @@ use backlings_progress::Store;
 use backlings_workspace::Workspace;
 
 use super::baseline::Baseline;
+use super::fixture;
+use super::plan::Plan;
+use super::row::Row;
 use super::stats::{Samples, millis};
-use super::{Plan, Row, fixture};
 use crate::pty::Terminal;
 
 /// The target for save-to-verdict time, as a multiple of running rustc and the tests directly.
@@ -48,6 +50,7 @@ pub(super) fn measure(
     let workspace = fixture::workspace(&dir.join("workspace"), &course)?;
     let baseline = Baseline::new(&dir.join("bare"), &course, &Toolchain::find(dir)?)?;
     let mut process = WatchProcess::start(program, workspace, &course)?;
+
     let mut rows = verdicts(&mut process, &baseline, plan, on)?;
     rows.extend(floods(&mut process, plan, on)?);
     process.terminal.send("q")?;
@@ -80,12 +83,15 @@ impl WatchProcess {
         shows: impl Fn(u32) -> String,
     ) -> anyhow::Result<Duration> {
         self.mark += 1;
-        let (text, shows) = (text(self.mark), shows(self.mark));
+        let text = text(self.mark);
+        let shows = shows(self.mark);
         self.terminal.clear();
+
         let start = Instant::now();
         std::fs::write(&self.file, text)?;
         self.terminal.wait_for(&[&shows, FLOODED])?;
         let time = start.elapsed();
+
         self.settle();
         Ok(time)
     }
@@ -118,12 +124,14 @@ fn verdicts(
     plan: &Plan,
     on: &mut dyn FnMut(&str),
 ) -> anyhow::Result<Vec<Row>> {
-    let mut times = [(); 2].map(|()| (Samples::default(), Samples::default()));
+    let mut times = <[(Samples, Samples); 2]>::default();
     let mut overhead = Samples::default();
+
     // Warm up, so that one-time setup isn't measured.
     process.failing()?;
     process.passing()?;
     baseline.measure(&fixture::source(0, false))?;
+
     for sample in 0..plan.samples {
         on(&format!(
             "save to verdict, {} of {}",
@@ -143,6 +151,7 @@ fn verdicts(
             alone.push_time(baseline.measure(&fixture::source(process.mark, passing))?);
         }
     }
+
     let mut rows = Vec::new();
     for ((ours, alone), name) in times.iter().zip(CASES) {
         let ratio = ours.median() / alone.median();
@@ -155,6 +164,7 @@ fn verdicts(
                 .at_most(MAX_RATIO),
         ]);
     }
+
     rows.push(
         Row::samples("our own share of save to verdict", "ms", &overhead)
             .labeled("backlings overhead per save")
@@ -169,32 +179,18 @@ fn floods(
     plan: &Plan,
     on: &mut dyn FnMut(&str),
 ) -> anyhow::Result<Vec<Row>> {
-    let mut rows = Vec::new();
     while process.mark < plan.verdicts {
         on("repeated verdicts");
         process.failing()?;
     }
-    let memory = |rows: &mut Vec<Row>, process: &WatchProcess, what: &str| {
-        if let Some(size) = process.terminal.memory() {
-            rows.push(
-                Row::number(&format!("memory of the watcher {what}"), "MiB", size)
-                    .labeled(format!("watch mode memory {what}"))
-                    .at_most(MAX_MEMORY_MIB),
-            );
-        }
-        if let Some(size) = process.terminal.anonymous_memory() {
-            rows.push(
-                Row::number(&format!("  heap and stacks {what}"), "MiB", size)
-                    .at_most(MAX_ANONYMOUS_MIB),
-            );
-        }
-    };
-    let many = format!("after {} verdicts", process.mark);
-    memory(&mut rows, process, &many);
+
+    let mut rows = memory_rows(process, &format!("after {} verdicts", process.mark));
+
     let mut before = Samples::default();
     for _ in 0..plan.samples.div_ceil(2) {
         before.push_time(process.failing()?);
     }
+
     let floods = [
         (
             "60,000 lines",
@@ -208,7 +204,8 @@ fn floods(
     for (name, print) in floods {
         on(&format!("after {name}"));
         process.verdict(|mark| fixture::noisy(mark, print), fixture::mark)?;
-        memory(&mut rows, process, &format!("after printing {name}"));
+        rows.extend(memory_rows(process, &format!("after printing {name}")));
+
         let mut after = Samples::default();
         for _ in 0..plan.samples.div_ceil(2) {
             after.push_time(process.failing()?);
@@ -225,6 +222,25 @@ fn floods(
         );
     }
     Ok(rows)
+}
+
+/// Returns watch mode's current memory use. `what` says when it was measured.
+fn memory_rows(process: &WatchProcess, what: &str) -> Vec<Row> {
+    let mut rows = Vec::new();
+    if let Some(size) = process.terminal.memory() {
+        rows.push(
+            Row::number(&format!("memory of the watcher {what}"), "MiB", size)
+                .labeled(format!("watch mode memory {what}"))
+                .at_most(MAX_MEMORY_MIB),
+        );
+    }
+    if let Some(size) = process.terminal.anonymous_memory() {
+        rows.push(
+            Row::number(&format!("  heap and stacks {what}"), "MiB", size)
+                .at_most(MAX_ANONYMOUS_MIB),
+        );
+    }
+    rows
 }
 
 /// Waits for the background work that follows a pass, which would skew the next measurement.

@@ -10,7 +10,7 @@ use backlings_course::{
 use super::cache::keys::{Inputs, Keys, target_key};
 use super::record::Recorded;
 use super::record::outcomes::{Difference, RecordedOutcome};
-use super::target::{Target, TargetKind, TargetResults};
+use super::target::{Target, TargetKind, TargetResult, TargetResults};
 
 /// The state of the check for one exercise.
 pub(super) struct ExerciseCheck<'a> {
@@ -36,11 +36,7 @@ impl<'a> ExerciseCheck<'a> {
             .and_then(|inputs| targets(course, exercise, inputs, names))
             .unwrap_or_default();
 
-        cached.retain(|kind, result| {
-            let target = targets.iter().find(|target| target.kind == *kind);
-            let is_valid = target.is_some_and(|target| result.key == target.key(&result.outcome));
-            is_valid && result.is_reusable()
-        });
+        cached.retain(|kind, result| is_cache_hit(exercise, &targets, kind, result));
 
         Self {
             exercise,
@@ -132,6 +128,32 @@ impl<'a> ExerciseCheck<'a> {
     }
 }
 
+/// Returns whether a cached result is still valid for its target, and logs why.
+fn is_cache_hit(
+    exercise: &Exercise,
+    targets: &[Target],
+    kind: &TargetKind,
+    result: &TargetResult,
+) -> bool {
+    let name = exercise.version_key();
+    let Some(target) = targets.iter().find(|target| target.kind == *kind) else {
+        log::debug!("check cache miss for {name}, {kind:?}: the target no longer exists");
+        return false;
+    };
+
+    if result.key != target.key(&result.outcome) {
+        log::debug!("check cache miss for {name}, {kind:?}: its inputs changed");
+        return false;
+    }
+    if !result.is_reusable() {
+        log::debug!("check cache miss for {name}, {kind:?}: it had an environment error");
+        return false;
+    }
+
+    log::debug!("check cache hit for {name}, {kind:?}");
+    true
+}
+
 fn targets(
     course: &Course,
     exercise: &Exercise,
@@ -142,6 +164,7 @@ fn targets(
     let stub = course.stub(exercise)?;
     let mut sources = course.original_files(exercise)?;
     sources.extend_from_slice(&solution);
+
     let mut targets = Vec::new();
     let mut add = |kind: TargetKind, files: Vec<File>| {
         let key = target_key(context.own, &kind, &files);
@@ -153,6 +176,7 @@ fn targets(
             scheduled: false,
         });
     };
+
     // The wrong answers come right after the solution, so rustc can compile them incrementally.
     add(TargetKind::Stub, stub);
     add(TargetKind::Solution, solution.clone());
@@ -170,6 +194,7 @@ fn targets(
     if let Some(files) = course.untested_fix(exercise)? {
         add(TargetKind::Wrong(UNTESTED_FIX.into()), files);
     }
+
     let has_style_check = match exercise.runner() {
         Runner::Rust => true,
         Runner::Python | Runner::Go => false,
@@ -177,6 +202,7 @@ fn targets(
     if course.enforces(HouseRule::Style) && has_style_check {
         add(TargetKind::Lints, sources);
     }
+
     if names
         && exercise.runner().uses_cargo()
         && let Some(files) = super::verify::shadowing::with_shadowed_prelude(exercise, solution)

@@ -11,6 +11,7 @@ mod verify;
 
 mod exercise_check;
 mod finding;
+mod options;
 mod plan;
 mod report;
 mod select;
@@ -21,7 +22,7 @@ mod write;
 pub use cache::full_run::last_full_run;
 pub use cache::local::LocalCache;
 pub use finding::{Finding, Rule};
-pub use plan::Scope;
+pub use options::{Options, Scope};
 pub use report::{Checked, Report};
 pub use select::{default_seed, languages, select};
 pub use verify::shadowing::enabled_by_default as checks_shadowing_by_default;
@@ -29,42 +30,19 @@ pub use verify::shadowing::enabled_by_default as checks_shadowing_by_default;
 use std::cell::LazyCell;
 use std::collections::BTreeMap;
 use std::path::Path;
-use verify::{calibration, command_parity, expectations, run};
 
 use cache::keys::Keys;
 use exercise_check::ExerciseCheck;
 use target::{Target, TargetKind, TargetResult, TargetResults};
 use verify::cargo_parity::{ParityJob, ParityResult};
 use verify::run::{Item, RunOutput};
+use verify::{calibration, command_parity, cpu_load, expectations, run};
 
 use backlings_base::supervise::run_parallel;
 use backlings_course::causes::OTHER_FIX;
 use backlings_course::project::ticket::UNTESTED_FIX;
-use backlings_course::{BrokenExercise, Course, Exercise, ExpectedFailure, Language};
-use backlings_judge::{Judge, unavailable};
-
-use verify::cpu_load;
-
-/// Options for a check.
-#[derive(Clone, Debug)]
-pub struct Options {
-    /// The languages of the versions to check.
-    pub languages: Vec<Language>,
-    /// How many times each solution is run.
-    pub repeat: u32,
-    /// Whether to keep every core busy during the check.
-    pub load: bool,
-    /// Which targets to judge.
-    pub scope: Scope,
-    /// The number of parallel jobs.
-    pub jobs: usize,
-    /// Whether to check cargo parity.
-    pub agree: bool,
-    /// Whether solutions must also pass when the prelude's names are shadowed.
-    pub names: bool,
-    /// Whether to save the verification records in the course.
-    pub write: bool,
-}
+use backlings_course::{BrokenExercise, Course, Exercise, ExpectedFailure};
+use backlings_judge::{Judge, Verdict, unavailable};
 
 /// A progress bar update.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -107,40 +85,30 @@ impl Checker<'_> {
         } else {
             LocalCache::open(self.state)
         };
-        let variants = selected
+
+        let variants: Vec<Exercise> = selected
             .iter()
-            .flat_map(|it| it.variants_in(&options.languages));
-        let variants: Vec<Exercise> = variants.collect();
-        let judges_nothing = options.scope == Scope::Records;
-        let to_judge: &[Exercise] = if judges_nothing { &[] } else { &variants };
-        let keys = Keys::new(self.course, self.judge, to_judge)?;
-        let prepare = |_, exercise| {
-            let cached = if judges_nothing {
-                TargetResults::new()
-            } else {
-                cache.get(exercise)
-            };
-            let mut check = ExerciseCheck::new(self.course, exercise, &keys, cached, options.names);
-            if can_run(exercise) {
-                plan::schedule(&mut check, options);
-            }
-            Some(check)
+            .flat_map(|exercise| exercise.variants_in(&options.languages))
+            .collect();
+        let to_judge: &[Exercise] = if options.scope == Scope::Records {
+            &[]
+        } else {
+            &variants
         };
-        // Hashing the targets is most of the work when nothing has to be judged.
-        let mut checks = BTreeMap::new();
-        run_parallel(&variants, options.jobs, &prepare, &mut |index, check| {
-            checks.insert(index, check);
-        });
-        let mut checks = Vec::from_iter(checks.into_values());
+        let keys = Keys::new(self.course, self.judge, to_judge)?;
+        let mut checks = self.prepare(&variants, &keys, &cache);
+
         let load = options.load.then(cpu_load::Load::start);
         self.judge_scheduled(&mut checks, &cache, on);
         drop(load);
+
         if options.agree {
             self.check_parity(&mut checks, &cache, on);
         }
         if options.write {
             self.write(&mut checks)?;
         }
+
         let report = self.report(&checks, broken_exercises, whole);
         let complete = whole && selected.iter().all(|exercise| can_run(exercise));
         if full && complete && options.agree && report.findings().count() == 0 {
@@ -150,6 +118,35 @@ impl Checker<'_> {
             cache.end_full_run();
         }
         Ok(report)
+    }
+
+    /// Reads each variant's targets and cached results, and schedules the targets to judge.
+    fn prepare<'e>(
+        &self,
+        variants: &'e [Exercise],
+        keys: &Keys<'_>,
+        cache: &LocalCache,
+    ) -> Vec<ExerciseCheck<'e>> {
+        let options = &self.options;
+        let prepare = |_, exercise| {
+            let cached = if options.scope == Scope::Records {
+                TargetResults::new()
+            } else {
+                cache.get(exercise)
+            };
+            let mut check = ExerciseCheck::new(self.course, exercise, keys, cached, options.names);
+            if can_run(exercise) {
+                plan::schedule(&mut check, options);
+            }
+            Some(check)
+        };
+
+        // Hashing the targets is most of the work when nothing has to be judged.
+        let mut checks = BTreeMap::new();
+        run_parallel(variants, options.jobs, &prepare, &mut |index, check| {
+            checks.insert(index, check);
+        });
+        checks.into_values().collect()
     }
 
     fn judge_scheduled(
@@ -163,46 +160,49 @@ impl Checker<'_> {
             .iter_mut()
             .map(|check| std::mem::take(&mut check.results))
             .collect();
-        let items = checks.iter().enumerate().flat_map(|(index, check)| {
-            check.scheduled().map(move |target| Item {
-                index,
-                exercise: check.exercise,
-                target,
-                times: match target.kind {
-                    TargetKind::Solution => options.repeat,
-                    _ => 1,
-                },
-                recorded: check.outcome_to_confirm(&target.kind, options.write),
-            })
-        });
-        let items: Vec<Item<'_>> = items.collect();
-        let mut left = Vec::from_iter(checks.iter().map(|it| it.scheduled().count()));
+        let items = scheduled_items(checks, options);
         let measured = LazyCell::new(|| calibration::slowdown(self.judge, self.state));
-        let slowdown = &|| (!options.load).then(|| *measured);
-        let (mut done, total) = (0, items.len());
-        let (course, jobs) = (self.course, options.jobs);
-        run::all(course, self.judge, &items, jobs, &mut |it, output| {
-            let (exercise, results) = (checks[it.index].exercise, &mut results[it.index]);
-            let before = results.remove(&it.target.kind);
-            if let Some(mut result) = self.evaluate(&checks[it.index], it.target, output, slowdown)
-            {
-                if let Some(before) = before {
-                    result.merge(before, it.target, options.scope.reruns_all());
+        let slowdown = &|| if options.load { None } else { Some(*measured) };
+
+        let mut remaining: Vec<usize> = checks
+            .iter()
+            .map(|check| check.scheduled().count())
+            .collect();
+        let mut done = 0;
+        let total = items.len();
+        run::all(
+            self.course,
+            self.judge,
+            &items,
+            options.jobs,
+            &mut |item, output| {
+                let check = &checks[item.index];
+                let exercise = check.exercise;
+                let results = &mut results[item.index];
+
+                let before = results.remove(&item.target.kind);
+                if let Some(mut result) = self.evaluate(check, item.target, output, slowdown) {
+                    if let Some(before) = before {
+                        result.merge(before, item.target, options.scope.reruns_all());
+                    }
+                    results.insert(item.target.kind.clone(), result);
                 }
-                results.insert(it.target.kind.clone(), result);
-            }
-            done += 1;
-            left[it.index] -= 1;
-            if left[it.index] == 0 {
-                // Save after each exercise, so that an interrupted check can resume.
-                cache.save(exercise, results);
-            }
-            on(Progress {
-                done,
-                total,
-                name: exercise.name.clone(),
-            });
-        });
+
+                remaining[item.index] -= 1;
+                if remaining[item.index] == 0 {
+                    // Save after each exercise, so that an interrupted check can resume.
+                    cache.save(exercise, results);
+                }
+
+                done += 1;
+                on(Progress {
+                    done,
+                    total,
+                    name: exercise.name.clone(),
+                });
+            },
+        );
+
         for (check, results) in checks.iter_mut().zip(results) {
             check.results = results;
         }
@@ -234,36 +234,16 @@ impl Checker<'_> {
             }
         };
         let first = verdicts.first()?;
-        result.findings = match &target.kind {
-            TargetKind::Stub => expectations::stub(exercise, first),
-            TargetKind::Solution => {
-                expectations::solution(exercise, &target.files, &verdicts, slowdown)
-            }
-            TargetKind::Names => expectations::names(exercise, first).into_iter().collect(),
-            TargetKind::Wrong(name) => {
-                let place = match name.strip_prefix(OTHER_FIX) {
-                    Some(cause) => exercise.solution_dir_for(cause),
-                    None if name == UNTESTED_FIX => {
-                        format!("{} (the fix without its test)", exercise.solution_dir())
-                    }
-                    None => format!("{}/wrong/{name}.diff", exercise.solution_dir()),
-                };
-                expectations::wrong(&place, first).into_iter().collect()
-            }
-            TargetKind::Lints => Vec::new(),
-        };
+        result.findings = unmet_expectations(exercise, target, &verdicts, slowdown);
         result
             .findings
             .retain(|finding| finding.counts(self.course));
-        let cause = exercise
-            .cause_name()
-            .map(|it| format!("with the cause {it}"));
-        let language = exercise.ticket().map(|it| format!("in {}", it.language));
-        if let Some(variant) = cause.or(language) {
+        if let Some(variant) = describe_variant(exercise) {
             for finding in &mut result.findings {
                 finding.what = format!("{variant}, {}", finding.what);
             }
         }
+
         if target.kind == TargetKind::Solution {
             // A solution that doesn't build has one verdict, and repeating it wouldn't help.
             result.runs = self.options.repeat;
@@ -282,26 +262,17 @@ impl Checker<'_> {
         cache: &LocalCache,
         on: &mut dyn FnMut(Progress),
     ) {
-        let mut results: Vec<TargetResults> = checks.iter().map(|it| it.results.clone()).collect();
-        let parity_jobs = checks.iter().enumerate().map(|(index, check)| ParityJob {
-            index,
-            exercise: check.exercise,
-            cases: plan::parity_cases(check, &self.options.scope),
-        });
-        let parity_jobs: Vec<ParityJob<'_>> = parity_jobs
-            .filter(|job| !job.cases.is_empty() && can_run(job.exercise))
-            .filter(|job| job.exercise.is_cargo_target() || !job.exercise.runner().uses_cargo())
-            .collect();
-        let (mut done, total) = (0, parity_jobs.iter().map(|it| it.cases.len()).sum());
+        let mut results: Vec<TargetResults> =
+            checks.iter().map(|check| check.results.clone()).collect();
+        let parity_jobs = self.parity_jobs(checks);
+
+        let mut done = 0;
+        let total = parity_jobs.iter().map(|job| job.cases.len()).sum();
         let mut apply = |command: &str, comparisons: Vec<ParityResult>| {
             for comparison in comparisons {
                 let results = &mut results[comparison.index];
                 if let Some(result) = results.get_mut(&comparison.kind) {
-                    result
-                        .findings
-                        .retain(|known| known.rule != Rule::Agreement);
-                    result.cargo = comparison.mismatch.is_none();
-                    result.findings.extend(comparison.mismatch);
+                    result.set_parity(comparison.mismatch);
                 }
                 cache.save(checks[comparison.index].exercise, results);
                 done += 1;
@@ -309,20 +280,97 @@ impl Checker<'_> {
             let name = command.into();
             on(Progress { done, total, name });
         };
+
         let (rust, others): (Vec<_>, Vec<_>) = parity_jobs
             .into_iter()
             .partition(|job| job.exercise.runner().uses_cargo());
         let work = |_, job: &ParityJob<'_>| Some(command_parity::run(self, job));
-        run_parallel(&others, self.options.jobs, &work, &mut |_, it| {
-            apply("plain tests", it)
+        run_parallel(&others, self.options.jobs, &work, &mut |_, comparisons| {
+            apply("plain tests", comparisons)
         });
         if !rust.is_empty() {
-            self.compare_with_cargo(rust, &mut |it| apply("cargo test", it));
+            self.compare_with_cargo(rust, &mut |comparisons| apply("cargo test", comparisons));
         }
+
         for (check, results) in checks.iter_mut().zip(results) {
             check.results = results;
         }
     }
+
+    fn parity_jobs<'c>(&self, checks: &'c [ExerciseCheck<'_>]) -> Vec<ParityJob<'c>> {
+        let mut jobs = Vec::new();
+        for (index, check) in checks.iter().enumerate() {
+            let exercise = check.exercise;
+            let cases = plan::parity_cases(check, &self.options.scope);
+            let has_test_command = exercise.is_cargo_target() || !exercise.runner().uses_cargo();
+            if !cases.is_empty() && can_run(exercise) && has_test_command {
+                jobs.push(ParityJob {
+                    index,
+                    exercise,
+                    cases,
+                });
+            }
+        }
+        jobs
+    }
+}
+
+fn scheduled_items<'c>(checks: &'c [ExerciseCheck<'_>], options: &Options) -> Vec<Item<'c>> {
+    let mut items = Vec::new();
+    for (index, check) in checks.iter().enumerate() {
+        for target in check.scheduled() {
+            items.push(Item {
+                index,
+                exercise: check.exercise,
+                target,
+                times: match target.kind {
+                    TargetKind::Solution => options.repeat,
+                    _ => 1,
+                },
+                recorded: check.outcome_to_confirm(&target.kind, options.write),
+            });
+        }
+    }
+    items
+}
+
+/// Returns how a target's verdicts, of which there is at least one, differ from what is expected.
+fn unmet_expectations(
+    exercise: &Exercise,
+    target: &Target,
+    verdicts: &[Verdict],
+    slowdown: &dyn Fn() -> Option<f64>,
+) -> Vec<Finding> {
+    let first = &verdicts[0];
+    match &target.kind {
+        TargetKind::Stub => expectations::stub(exercise, first),
+        TargetKind::Solution => expectations::solution(exercise, &target.files, verdicts, slowdown),
+        TargetKind::Names => expectations::names(exercise, first).into_iter().collect(),
+        TargetKind::Wrong(name) => {
+            let place = wrong_answer_place(exercise, name);
+            expectations::wrong(&place, first).into_iter().collect()
+        }
+        TargetKind::Lints => Vec::new(),
+    }
+}
+
+fn wrong_answer_place(exercise: &Exercise, name: &str) -> String {
+    if let Some(cause) = name.strip_prefix(OTHER_FIX) {
+        exercise.solution_dir_for(cause)
+    } else if name == UNTESTED_FIX {
+        format!("{} (the fix without its test)", exercise.solution_dir())
+    } else {
+        format!("{}/wrong/{name}.diff", exercise.solution_dir())
+    }
+}
+
+/// Names an incident's cause or a ticket's language, to start a finding with.
+fn describe_variant(exercise: &Exercise) -> Option<String> {
+    if let Some(cause) = exercise.cause_name() {
+        return Some(format!("with the cause {cause}"));
+    }
+    let ticket = exercise.ticket()?;
+    Some(format!("in {}", ticket.language))
 }
 
 /// A lab that has no server gets only the static checks, and its records are left as they are.

@@ -4,50 +4,14 @@ use std::collections::BTreeSet;
 
 use backlings_course::{ContentHash, Runner};
 
-use super::Options;
 use super::exercise_check::ExerciseCheck;
 use super::finding::Rule;
+use super::options::{Options, Scope};
 use super::target::{Target, TargetKind};
 use super::verify::cargo_parity::Case;
 
 /// `--sample` judges one in this many of an exercise's wrong answers, rounded up.
 const SAMPLE_RATE: usize = 16;
-
-/// Which targets to judge.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub enum Scope {
-    /// Don't judge anything. Only report the records that are missing or outdated.
-    Records,
-    /// Judge the targets that have no valid result in the local cache.
-    Changed,
-    /// Judge stubs, solutions and the wrong answers that this seed selects.
-    Sample(String),
-    /// Judge the solutions and nothing else.
-    Solutions,
-    /// Judge every target.
-    Force,
-    /// Judge every target and check cargo parity for each. Resumes a full run that was interrupted
-    /// or found problems.
-    Full {
-        /// Whether to discard that run's results and start over.
-        restart: bool,
-    },
-}
-
-impl Scope {
-    /// Returns whether all earlier results are ignored.
-    pub(super) fn reruns_all(&self) -> bool {
-        matches!(self, Self::Force | Self::Full { restart: true })
-    }
-
-    pub(super) fn is_sample(&self) -> bool {
-        matches!(self, Self::Sample(_))
-    }
-
-    pub(super) fn is_full(&self) -> bool {
-        matches!(self, Self::Full { .. })
-    }
-}
 
 /// Marks the targets to judge in this run.
 pub(super) fn schedule(check: &mut ExerciseCheck<'_>, options: &Options) {
@@ -120,43 +84,59 @@ pub(super) fn parity_cases<'s>(check: &'s ExerciseCheck<'_>, scope: &Scope) -> V
         Scope::Sample(seed) => seed,
         _ => "",
     };
-    let comparable = |target: &'s Target| {
-        let result = check.results.get(&target.kind)?;
-        let is_blocking = |rule| rule != Rule::Agreement;
-        let case = Case {
-            kind: &target.kind,
-            files: &target.files,
-            outcome: &result.outcome,
-            confirmed: result.cargo,
-        };
-        let clean = !result.findings.iter().any(|found| is_blocking(found.rule));
-        (clean && case.terminates()).then_some((target, case))
-    };
-    let (wrong, own): (Vec<_>, Vec<_>) = check
-        .targets
-        .iter()
-        .filter(|target| !matches!(target.kind, TargetKind::Lints | TargetKind::Names))
-        // `go test` stops at the first panic and has no yields, so only a pass is comparable.
-        .filter(|it| check.exercise.runner() != Runner::Go || it.kind == TargetKind::Solution)
-        .filter_map(comparable)
-        .partition(|(target, _)| matches!(target.kind, TargetKind::Wrong(_)));
     let reruns_all = scope.reruns_all() || scope.is_sample();
-    let own = own
-        .into_iter()
-        .filter(|(_, it)| reruns_all || !it.confirmed);
-    let mut selected: Vec<Case<'_>> = own.map(|(.., case)| case).collect();
+
+    let mut selected = Vec::new();
+    let mut wrong = Vec::new();
+    for target in &check.targets {
+        let Some(case) = comparable_case(check, target) else {
+            continue;
+        };
+        if matches!(target.kind, TargetKind::Wrong(_)) {
+            wrong.push((target, case));
+        } else if reruns_all || !case.confirmed {
+            selected.push(case);
+        }
+    }
+
     if scope.is_full() {
-        let wrong = wrong
-            .into_iter()
-            .filter(|(_, it)| reruns_all || !it.confirmed);
-        selected.extend(wrong.map(|(.., case)| case));
-    } else if reruns_all || !wrong.iter().any(|(_, it)| it.confirmed) {
+        let cases = wrong.into_iter().map(|(_, case)| case);
+        selected.extend(cases.filter(|case| reruns_all || !case.confirmed));
+    } else if reruns_all || !wrong.iter().any(|(_, case)| case.confirmed) {
         let drawn = wrong
             .into_iter()
             .min_by_key(|(target, ..)| draw(seed, &check.exercise.name, target));
-        selected.extend(drawn.map(|(.., case)| case));
+        selected.extend(drawn.map(|(_, case)| case));
     }
     selected
+}
+
+/// Returns a target's case, unless its result can't be compared with that of the plain tests.
+fn comparable_case<'s>(check: &'s ExerciseCheck<'_>, target: &'s Target) -> Option<Case<'s>> {
+    if matches!(target.kind, TargetKind::Lints | TargetKind::Names) {
+        return None;
+    }
+    // `go test` stops at the first panic and has no yields, so only a pass is comparable.
+    if check.exercise.runner() == Runner::Go && target.kind != TargetKind::Solution {
+        return None;
+    }
+
+    let result = check.results.get(&target.kind)?;
+    if result
+        .findings
+        .iter()
+        .any(|finding| finding.rule != Rule::Agreement)
+    {
+        return None;
+    }
+
+    let case = Case {
+        kind: &target.kind,
+        files: &target.files,
+        outcome: &result.outcome,
+        confirmed: result.cargo,
+    };
+    case.terminates().then_some(case)
 }
 
 /// Returns a pseudorandom number for a wrong answer. It depends on the seed and is the same on

@@ -9,12 +9,13 @@ use backlings_course::{
 };
 use serde::Serialize;
 
+use super::Checker;
 use super::exercise_check::ExerciseCheck;
 use super::finding::{Finding, Rule};
 use super::lint::{figures, layout, metadata, prose, terms};
+use super::options::Scope;
 use super::record::Status;
 use super::target::TargetKind;
-use super::{Checker, Scope};
 
 /// The result of `dev check`.
 #[derive(Debug)]
@@ -86,21 +87,7 @@ impl Checker<'_> {
         let topics = self.course.topics();
         let mut exercises: Vec<(usize, Checked)> = Vec::new();
         for broken in broken_exercises {
-            let topic = &topics[broken.topic_index];
-            let place = format!("exercises/{}/{}", topic.dir(), broken.name);
-            exercises.push((
-                broken.topic_index,
-                Checked {
-                    name: broken.name.clone(),
-                    topic: topic.id.clone(),
-                    findings: vec![Finding::new(
-                        Rule::Metadata,
-                        place,
-                        broken.error.to_string(),
-                    )],
-                    ..Checked::default()
-                },
-            ));
+            exercises.push((broken.topic_index, self.broken(broken)));
         }
         for check in checks {
             let checked = self.checked(check);
@@ -109,26 +96,30 @@ impl Checker<'_> {
                 _ => exercises.push((check.exercise.topic_index, checked)),
             }
         }
+
         let order = |name: &str, topic: usize| {
             let names = &topics[topic].exercises;
             names.iter().position(|known| known == name)
         };
         exercises.sort_by_key(|(topic, checked)| (*topic, order(&checked.name, *topic)));
+
         let mut found = Vec::new();
         if whole {
             found.extend(layout::unlisted_files(self.course));
             found.extend(metadata::roadmaps(self.course));
             found.extend(terms::order(self.course));
         }
-        let touched = |index: usize| whole || exercises.iter().any(|(topic, _)| *topic == index);
-        for (_, topic) in topics
-            .iter()
-            .enumerate()
-            .filter(|(index, _)| touched(*index))
-        {
-            found.extend(layout::topic(self.course, topic));
-            found.extend(figures::topic(self.course, topic));
+        for (index, topic) in topics.iter().enumerate() {
+            if whole
+                || exercises
+                    .iter()
+                    .any(|(checked_topic, _)| *checked_topic == index)
+            {
+                found.extend(layout::topic(self.course, topic));
+                found.extend(figures::topic(self.course, topic));
+            }
         }
+
         found.retain(|finding| finding.counts(self.course));
         Report {
             course: found,
@@ -136,22 +127,52 @@ impl Checker<'_> {
         }
     }
 
-    fn checked(&self, check: &ExerciseCheck<'_>) -> Checked {
-        let (exercise, options) = (check.exercise, &self.options);
-        let expected_failures = check.failures();
+    fn broken(&self, broken: &BrokenExercise) -> Checked {
+        let topic = &self.course.topics()[broken.topic_index];
+        let place = format!("exercises/{}/{}", topic.dir(), broken.name);
+        Checked {
+            name: broken.name.clone(),
+            topic: topic.id.clone(),
+            findings: vec![Finding::new(
+                Rule::Metadata,
+                place,
+                broken.error.to_string(),
+            )],
+            ..Checked::default()
+        }
+    }
+
+    fn findings(
+        &self,
+        check: &ExerciseCheck<'_>,
+        expected_failures: Option<&ExpectedFailures>,
+    ) -> Vec<Finding> {
+        let exercise = check.exercise;
+        let options = &self.options;
+
         let mut findings = prose::exercise(self.course, exercise, options.names);
         let results = check.results.values();
         findings.extend(results.flat_map(|result| result.findings.clone()));
         if options.scope == Scope::Records {
             findings.extend(record_finding(check));
-        } else if let Some(failures) = &expected_failures
+        } else if let Some(failures) = expected_failures
             && !options.write
         {
             findings.extend(self.outcome_finding(check, failures));
         }
+
         findings.retain(|finding| finding.counts(self.course));
         findings.sort();
         findings.dedup();
+        findings
+    }
+
+    fn checked(&self, check: &ExerciseCheck<'_>) -> Checked {
+        let exercise = check.exercise;
+        let expected_failures = check.failures();
+        let findings = self.findings(check, expected_failures.as_ref());
+        let tests = self.course.apparent_tests(exercise).ok();
+
         let solution = check.results.get(&TargetKind::Solution);
         let near_limit = check
             .results
@@ -160,22 +181,22 @@ impl Checker<'_> {
                 TargetKind::Wrong(name) if result.near_limit => Some(name.clone()),
                 _ => None,
             });
-        let is_outdated = check.recorded.status == Status::Outdated;
+        let mut outdated = BTreeSet::new();
+        if check.recorded.status == Status::Outdated {
+            outdated.insert(exercise.listed_language());
+        }
+
         Checked {
             name: exercise.name.clone(),
             topic: self.course.topic(exercise).id.clone(),
             findings,
             judged: check.scheduled().count(),
-            tests: self
-                .course
-                .apparent_tests(exercise)
-                .ok()
-                .map(|tests| tests.len()),
+            tests: tests.map(|tests| tests.len()),
             run_ms: solution.and_then(|result| result.run_ms),
             unseen_hints: expected_failures.iter().flat_map(unseen_hints).collect(),
             near_limit: near_limit.collect(),
             expected_failures,
-            outdated: BTreeSet::from_iter(is_outdated.then(|| exercise.listed_language())),
+            outdated,
         }
     }
 

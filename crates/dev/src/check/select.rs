@@ -10,7 +10,6 @@ use crate::command::stdout;
 /// Returns the exercises that match the filters. A broken exercise can only be matched by name.
 pub fn select<'t>(
     course: &'t Course,
-
     terms: &[String],
 ) -> anyhow::Result<(Vec<&'t Exercise>, Vec<&'t BrokenExercise>)> {
     let broken_exercises: Vec<&BrokenExercise> = course
@@ -21,10 +20,12 @@ pub fn select<'t>(
                 || terms.iter().all(|word| broken.name.contains(word.as_str()))
         })
         .collect();
+
     let filter = match Filter::parse(terms, course) {
         Err(_) if !broken_exercises.is_empty() => return Ok((Vec::new(), broken_exercises)),
         filter => filter?,
     };
+
     let selected = filter.select(course);
     if selected.is_empty() && broken_exercises.is_empty() && !terms.is_empty() {
         return Err(no_match(terms).into());
@@ -41,6 +42,8 @@ pub fn languages(course: &Course, terms: &[String]) -> Vec<Language> {
 /// Returns the default sampling seed: the commit hash, so that each commit gets a different sample.
 /// Outside a git repository, it falls back to the backlings release.
 pub fn default_seed(dir: &Path) -> String {
-    let commit = stdout(&mut git::command(dir, &["rev-parse", "HEAD"]));
-    commit.map_or(env!("CARGO_PKG_VERSION").into(), |it| it.trim().into())
+    match stdout(&mut git::command(dir, &["rev-parse", "HEAD"])) {
+        Ok(commit) => commit.trim().into(),
+        Err(_) => env!("CARGO_PKG_VERSION").into(),
+    }
 }

@@ -90,6 +90,13 @@ impl TargetResult {
         self.findings.iter().all(reusable)
     }
 
+    /// Records the result of comparing the judge with the language's own test command.
+    pub(super) fn set_parity(&mut self, mismatch: Option<Finding>) {
+        self.findings.retain(|known| known.rule != Rule::Agreement);
+        self.cargo = mismatch.is_none();
+        self.findings.extend(mismatch);
+    }
+
     /// Merges in an earlier result for the same target, so that a flaky failure stays reported
     /// until the solution changes or `restart` is set.
     pub(super) fn merge(&mut self, before: Self, target: &Target, restart: bool) {

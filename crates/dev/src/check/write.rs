@@ -31,7 +31,12 @@ impl Checker<'_> {
 
             let path = exercise.record_path();
             let text = self.course.record_file_with(exercise, record);
-            if !self.course.bundle().text(&path).is_ok_and(|it| it == text) {
+            if !self
+                .course
+                .bundle()
+                .text(&path)
+                .is_ok_and(|saved| saved == text)
+            {
                 fs_util::save(&self.path(&path), &text)?;
             }
             self.remove_legacy_record(exercise)?;

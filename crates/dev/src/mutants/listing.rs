@@ -7,13 +7,22 @@ use anyhow::{Context, bail};
 use backlings_base::fs_util::save;
 use backlings_base::supervise::{Cancel, ExitKind, Job, Limits, Stream, Termination};
 use backlings_judge::{Judge, clean_env, set_env};
-use serde::Deserialize;
-
-use super::Survivor;
+use serde::{Deserialize, Serialize};
 
 /// cargo-mutants only parses the code to list its mutants, so the package needs no dependencies.
 const MANIFEST: &str =
     "[package]\nname = \"solution\"\nversion = \"0.0.0\"\nedition = \"2024\"\n\n[workspace]\n";
+
+/// A mutant that no test caught.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Survivor {
+    /// The mutation without its location, as written in `equivalent_mutants`.
+    pub name: String,
+    /// The line and column in the solution, such as `12:5`.
+    pub place: String,
+    /// The mutation as a unified diff.
+    pub diff: String,
+}
 
 /// One small change to a solution.
 #[derive(Debug, Deserialize)]
@@ -50,6 +59,7 @@ pub(super) fn list(
 ) -> anyhow::Result<Vec<Mutant>> {
     save(&dir.join("Cargo.toml"), MANIFEST)?;
     save(&dir.join("src/lib.rs"), code)?;
+
     let mut env = clean_env();
     set_env(&mut env, "CARGO", &judge.toolchain()?.cargo);
     let args = ["mutants", "--list", "--json", "--no-config", "--no-shuffle"];
@@ -65,6 +75,7 @@ pub(super) fn list(
             ..Limits::timeout(Duration::from_secs(300))
         },
     };
+
     let mut json = Vec::new();
     let mut collect = |stream, bytes: &[u8]| {
         if stream == Stream::Out {
@@ -72,6 +83,7 @@ pub(super) fn list(
         }
     };
     let outcome = judge.supervisor().run(&job, &Cancel::new(), &mut collect)?;
+
     if outcome.termination != Termination::Exited(ExitKind::Code(0)) {
         bail!("cargo-mutants failed: {}", outcome.stderr.text().trim());
     }

@@ -10,6 +10,7 @@ use std::path::Path;
 
 use anyhow::{Context, bail};
 use backlings_base::fs_util;
+use backlings_base::logging::LogError;
 use backlings_base::supervise::{Cancel, Cancelled, run_parallel};
 use backlings_course::{Course, Exercise, File};
 use backlings_judge::{Fingerprints, Judge, JudgeStep, Sources, TestPlan, VerdictKind};
@@ -17,17 +18,7 @@ use backlings_progress::write_atomically;
 use serde::{Deserialize, Serialize};
 
 use crate::check::Progress;
-
-/// A mutant that no test caught.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub struct Survivor {
-    /// The mutation without its location, as written in `equivalent_mutants`.
-    pub name: String,
-    /// The line and column in the solution, such as `12:5`.
-    pub place: String,
-    /// The mutation as a unified diff.
-    pub diff: String,
-}
+pub use listing::Survivor;
 
 /// The mutation testing results for one exercise.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
@@ -110,20 +101,18 @@ impl MutantRunner<'_> {
             "cargo-mutants is not installed: run `cargo install --locked cargo-mutants` (takes a \
              few minutes)",
         )?;
+
         let path = self.state.join("mutants.json");
         let known: ScoreCache = fs_util::read_cache(&path).unwrap_or_default();
         let mut selected = selected.to_vec();
         selected.retain(|it| it.has_steps() && it.declares_tests());
         let fingerprints = Fingerprints::new(self.course);
-        let score = |worker, exercise: &Exercise| {
-            let key = self.key(&fingerprints, exercise, &tool)?;
-            match known.get(&exercise.name) {
-                Some((old, score)) if *old == key && !self.force => Ok((key, score.clone())),
-                _ => self.one(&tool, exercise, worker).map(|score| (key, score)),
-            }
+
+        let work = |worker, exercise: &&Exercise| {
+            Some(self.cached_or_new_score(&known, &fingerprints, &tool, exercise, worker))
         };
-        let (mut updated, mut reports) = (known.clone(), BTreeMap::new());
-        let work = |worker, exercise: &&Exercise| Some(score(worker, exercise));
+        let mut updated = known.clone();
+        let mut reports = BTreeMap::new();
         run_parallel(&selected, self.jobs, &work, &mut |index, result| {
             let name = selected[index].name.clone();
             match &result {
@@ -132,14 +121,46 @@ impl MutantRunner<'_> {
             };
             // Save a new score immediately, so that an interrupted run can resume.
             if updated.get(&name) != known.get(&name) {
-                let _ = serde_json::to_vec(&updated).map(|json| write_atomically(&path, &json));
+                save_scores(&path, &updated).log_error("caching the mutation scores");
             }
-            let score = result.map(|it| it.1).map_err(|error| format!("{error:#}"));
+
+            let score = result
+                .map(|(_, score)| score)
+                .map_err(|error| format!("{error:#}"));
             reports.insert(index, judged(selected[index], score));
-            let (done, total) = (reports.len(), selected.len());
-            on(Progress { done, total, name });
+            on(Progress {
+                done: reports.len(),
+                total: selected.len(),
+                name,
+            });
         });
         Ok(reports.into_values().collect())
+    }
+
+    /// Returns an exercise's score with its cache key.
+    fn cached_or_new_score(
+        &self,
+        cache: &ScoreCache,
+        fingerprints: &Fingerprints<'_>,
+        tool: &Path,
+        exercise: &Exercise,
+        worker: usize,
+    ) -> anyhow::Result<(String, Score)> {
+        let key = self.key(fingerprints, exercise, tool)?;
+        if let Some((cached_key, score)) = cache.get(&exercise.name)
+            && *cached_key == key
+            && !self.force
+        {
+            log::debug!("mutation score cache hit for {}", exercise.name);
+            return Ok((key, score.clone()));
+        }
+
+        log::debug!(
+            "mutation score cache miss for {}: new, changed or forced",
+            exercise.name
+        );
+        let score = self.one(tool, exercise, worker)?;
+        Ok((key, score))
     }
 
     fn one(&self, tool: &Path, exercise: &Exercise, worker: usize) -> anyhow::Result<Score> {
@@ -150,6 +171,7 @@ impl MutantRunner<'_> {
         if self.test(&judge, exercise, solution.clone())? != MutantOutcome::Survived {
             bail!("the unmodified solution does not pass");
         }
+
         let dir = self.state.join("mutants").join(worker.to_string());
         let mut score = Score::default();
         for (index, file) in solution.iter().enumerate() {
@@ -159,11 +181,13 @@ impl MutantRunner<'_> {
             let code = file.text();
             let stub = stubs.iter().find(|stub| stub.name == file.name);
             let stub = String::from_utf8_lossy(stub.map_or(&[], |stub| &stub.bytes));
+
             for mutant in listing::list(&judge, tool, &dir, &code)? {
                 if mutant.is_provided(&code, &stub) {
                     score.given += 1;
                     continue;
                 }
+
                 let mut files = solution.clone();
                 files[index].bytes = mutant.apply(&code)?.into_bytes();
                 match self.test(&judge, exercise, files)? {
@@ -184,12 +208,14 @@ impl MutantRunner<'_> {
         exercise: &Exercise,
         files: Vec<File>,
     ) -> anyhow::Result<MutantOutcome> {
-        let (sources, cancel) = (Sources::from_files(files), Cancel::new());
+        let sources = Sources::from_files(files);
+        let cancel = Cancel::new();
         let mut on = |step| {
             if matches!(step, JudgeStep::Failed(_)) {
                 cancel.cancel();
             }
         };
+
         let kind = match judge.judge(self.course, exercise, &sources, &cancel, &mut on) {
             Ok(verdict) => verdict.kind,
             Err(Cancelled) => return Ok(MutantOutcome::Caught),
@@ -222,16 +248,35 @@ impl MutantRunner<'_> {
     }
 }
 
+fn save_scores(path: &Path, scores: &ScoreCache) -> anyhow::Result<()> {
+    write_atomically(path, &serde_json::to_vec(scores)?)?;
+    Ok(())
+}
+
 /// Compares the survivors with the mutants that the author declared equivalent.
 fn judged(exercise: &Exercise, score: Result<Score, String>) -> MutationReport {
-    let (mut holes, mut stale) = (Vec::new(), Vec::new());
+    let mut holes = Vec::new();
+    let mut stale = Vec::new();
     if let Ok(Score { survivors, .. }) = &score {
-        let declared = Vec::from_iter(exercise.equivalent_mutants.iter().map(|it| &it.mutant));
-        let undeclared = survivors.iter().filter(|it| !declared.contains(&&it.name));
-        holes.extend(undeclared.cloned());
-        let is_caught = |name: &&String| survivors.iter().all(|it| it.name != **name);
-        stale.extend(declared.into_iter().filter(is_caught).cloned());
+        let declared = &exercise.equivalent_mutants;
+        for survivor in survivors {
+            if !declared
+                .iter()
+                .any(|equivalent| equivalent.mutant == survivor.name)
+            {
+                holes.push(survivor.clone());
+            }
+        }
+        for equivalent in declared {
+            if !survivors
+                .iter()
+                .any(|survivor| survivor.name == equivalent.mutant)
+            {
+                stale.push(equivalent.mutant.clone());
+            }
+        }
     }
+
     MutationReport {
         name: exercise.name.clone(),
         score,

@@ -37,10 +37,12 @@ impl<'a> History<'a> {
                 String::from_utf8_lossy(&log.unwrap_or_default()).into_owned()
             }
         };
-        let revisions = commits
-            .lines()
-            .map(|commit| self.solution(exercise, commit));
-        revisions.filter_map(Result::transpose).collect()
+
+        let mut revisions = Vec::new();
+        for commit in commits.lines() {
+            revisions.extend(self.solution(exercise, commit)?);
+        }
+        Ok(revisions)
     }
 
     /// Returns the solution at a commit with that commit's problem statement, so that line numbers
@@ -50,30 +52,49 @@ impl<'a> History<'a> {
             // A stage's solution isn't stored as files, so there is no earlier revision to read.
             return Ok(None);
         }
-        let read = |dir: String, name: &String| -> anyhow::Result<Option<File>> {
-            let bytes = git(
-                self.dir,
-                &["cat-file", "blob", &format!("{commit}:./{dir}/{name}")],
-            )?;
-            Ok(bytes.map(|bytes| File::new(name.clone(), bytes)))
-        };
-        let stored = exercise.files.iter().filter(|name| !exercise.is_seed(name));
-        let files = stored.map(|name| {
-            let dirs = exercise.solution_dirs().into_iter();
-            let mut found = dirs.filter_map(|dir| read(dir, name).transpose());
-            found.next().transpose()
-        });
-        let mut files: Option<Vec<File>> = files.collect::<anyhow::Result<_>>()?;
-        if let (Some(files), Some(stub)) = (&mut files, read(exercise.dir(), &exercise.files[0])?) {
+
+        let mut files = Vec::new();
+        for name in exercise.files.iter().filter(|name| !exercise.is_seed(name)) {
+            let Some(file) = self.solution_file(exercise, commit, name)? else {
+                return Ok(None);
+            };
+            files.push(file);
+        }
+
+        if let Some(stub) = self.file(commit, &exercise.dir(), &exercise.files[0])? {
             problem_text::copy_header(&stub, &mut files[0]);
         }
-        Ok(files)
+        Ok(Some(files))
+    }
+
+    /// Reads a file from the first of the solution's directories that has it.
+    fn solution_file(
+        &self,
+        exercise: &Exercise,
+        commit: &str,
+        name: &str,
+    ) -> anyhow::Result<Option<File>> {
+        for dir in exercise.solution_dirs() {
+            if let Some(file) = self.file(commit, &dir, name)? {
+                return Ok(Some(file));
+            }
+        }
+        Ok(None)
+    }
+
+    fn file(&self, commit: &str, dir: &str, name: &str) -> anyhow::Result<Option<File>> {
+        let bytes = git(
+            self.dir,
+            &["cat-file", "blob", &format!("{commit}:./{dir}/{name}")],
+        )?;
+        Ok(bytes.map(|bytes| File::new(name.to_string(), bytes)))
     }
 }
 
 /// Runs git and returns its output, or `None` if the command failed.
 fn git(dir: &Path, args: &[&str]) -> anyhow::Result<Option<Vec<u8>>> {
-    let output = backlings_base::supervise::git::command(dir, args).output();
+    let output =
+        crate::command::logged_output(&mut backlings_base::supervise::git::command(dir, args));
     let output = output.context("cannot run git to read the earlier solutions; install git")?;
     Ok(output.status.success().then_some(output.stdout))
 }

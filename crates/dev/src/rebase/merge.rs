@@ -30,12 +30,12 @@ pub(super) fn merge(
     wrong: &str,
     current: &str,
 ) -> Result<String, Conflict> {
-    let [
-        (base_header, base),
-        (wrong_header, wrong),
-        (header, current),
-    ] = [base, wrong, current].map(|source| parse(file, source));
-    let (in_wrong, in_current) = (align(&base, &wrong), align(&base, &current));
+    let (base_header, base) = parse(file, base);
+    let (wrong_header, wrong) = parse(file, wrong);
+    let (header, current) = parse(file, current);
+    let in_wrong = align(&base, &wrong);
+    let in_current = align(&base, &current);
+
     // If the wrong answer only moved a comment, use the comment's current wording.
     let reworded = |comment| {
         let mut pairs = base.iter().zip(&in_current);
@@ -45,49 +45,92 @@ pub(super) fn merge(
     };
 
     let mut merged = pick(base_header, wrong_header, header).to_string();
-    let (mut wrong_next, mut current_next) = (0, 0);
+    let mut wrong_next = 0;
+    let mut current_next = 0;
     for (at, line) in base.iter().enumerate() {
-        let by_wrong = inserted(&wrong, &mut wrong_next, in_wrong[at]);
-        let by_current = inserted(&current, &mut current_next, in_current[at]);
-        let removed_previous = |side: &[Option<usize>]| at > 0 && side[at - 1].is_none();
-        let inside_removal = |side: &[Option<usize>]| removed_previous(side) && side[at].is_none();
-        let both_inserted = !by_wrong.is_empty() && !by_current.is_empty();
-        if (in_wrong[at].is_none() && in_current[at].is_none())
-            || (!by_wrong.is_empty() && inside_removal(&in_current))
-            || (!by_current.is_empty() && inside_removal(&in_wrong))
-            || (both_inserted && !removed_previous(&in_wrong) && !removed_previous(&in_current))
-        {
+        let by_wrong = Edit::at(at, &wrong, &in_wrong, &mut wrong_next);
+        let by_current = Edit::at(at, &current, &in_current, &mut current_next);
+        if by_wrong.conflicts_with(&by_current) {
             let code = line.code.trim().to_string();
             return Err(Conflict { code });
         }
 
-        let by_wrong = by_wrong.iter().map(|new| [reworded(new.above), new.text]);
-        let by_current = by_current.iter().map(|new| [new.above, new.text]);
+        let from_wrong = by_wrong
+            .inserted
+            .iter()
+            .map(|new| [reworded(new.above), new.text]);
+        let from_current = by_current.inserted.iter().map(|new| [new.above, new.text]);
         // The side that replaced the previous line goes first.
-        if removed_previous(&in_wrong) {
-            merged.extend(by_wrong.chain(by_current).flatten());
+        if by_wrong.removed_previous {
+            merged.extend(from_wrong.chain(from_current).flatten());
         } else {
-            merged.extend(by_current.chain(by_wrong).flatten());
+            merged.extend(from_current.chain(from_wrong).flatten());
         }
-        if let (Some(w), Some(c)) = (in_wrong[at], in_current[at]) {
-            merged.push_str(match wrong[w].above {
-                above if above == line.above => current[c].above,
-                above => reworded(above),
-            });
-            merged.push_str(pick(line.text, wrong[w].text, current[c].text));
+
+        if let (Some(wrong_line), Some(current_line)) = (by_wrong.kept, by_current.kept) {
+            if wrong_line.above == line.above {
+                merged.push_str(current_line.above);
+            } else {
+                merged.push_str(reworded(wrong_line.above));
+            }
+            merged.push_str(pick(line.text, wrong_line.text, current_line.text));
         }
     }
     Ok(merged)
 }
 
-fn pick<'a>(base: &str, wrong: &'a str, current: &'a str) -> &'a str {
-    if wrong == base { current } else { wrong }
+/// What one side did at one line of the base.
+struct Edit<'s, 'a> {
+    /// The side's own version of the line, unless it changed or removed the code.
+    kept: Option<Line<'a>>,
+    /// The lines that it inserted before a line that it kept.
+    inserted: &'s [Line<'a>],
+    removed_previous: bool,
 }
 
-/// Returns the lines that one side inserted before its line `kept`, and advances `next` past that
-/// line.
-fn inserted<'s, 'a>(side: &'s [Line<'a>], next: &mut usize, kept: Option<usize>) -> &'s [Line<'a>] {
-    kept.map_or(&[], |kept| &side[std::mem::replace(next, kept + 1)..kept])
+impl<'s, 'a> Edit<'s, 'a> {
+    /// Returns the edit at the base's line `index`. `next` is the side's first line that hasn't been
+    /// merged, and advances past the line that it kept.
+    fn at(
+        index: usize,
+        side: &'s [Line<'a>],
+        alignment: &[Option<usize>],
+        next: &mut usize,
+    ) -> Self {
+        let mut edit = Self {
+            kept: None,
+            inserted: &[],
+            removed_previous: index > 0 && alignment[index - 1].is_none(),
+        };
+        if let Some(kept) = alignment[index] {
+            edit.kept = Some(side[kept]);
+            edit.inserted = &side[*next..kept];
+            *next = kept + 1;
+        }
+        edit
+    }
+
+    fn conflicts_with(&self, other: &Self) -> bool {
+        let both_removed = self.kept.is_none() && other.kept.is_none();
+        let both_only_inserted = self.only_inserts() && other.only_inserts();
+        both_removed
+            || both_only_inserted
+            || self.inserts_inside_removal_by(other)
+            || other.inserts_inside_removal_by(self)
+    }
+
+    /// Returns whether the inserted lines are an addition that replaces nothing.
+    fn only_inserts(&self) -> bool {
+        !self.inserted.is_empty() && !self.removed_previous
+    }
+
+    fn inserts_inside_removal_by(&self, other: &Self) -> bool {
+        !self.inserted.is_empty() && other.removed_previous && other.kept.is_none()
+    }
+}
+
+fn pick<'a>(base: &str, wrong: &'a str, current: &'a str) -> &'a str {
+    if wrong == base { current } else { wrong }
 }
 
 /// Splits a source file into its problem statement and its lines of code. An empty line is appended
@@ -99,7 +142,9 @@ fn parse<'a>(file: &str, source: &'a str) -> (&'a str, Vec<Line<'a>>) {
         _ => &["#", "//"],
     };
     let header = problem_text::header(file, source);
-    let (mut start, mut end) = (header.len(), header.len());
+
+    let mut start = header.len();
+    let mut end = header.len();
     let mut lines = Vec::new();
     for text in source[start..].split_inclusive('\n') {
         let code = without_comment(text, markers);
@@ -110,6 +155,7 @@ fn parse<'a>(file: &str, source: &'a str) -> (&'a str, Vec<Line<'a>>) {
         }
         end += text.len();
     }
+
     lines.push(Line {
         above: &source[start..],
         text: "",
@@ -135,7 +181,9 @@ fn without_comment<'a>(line: &'a str, markers: &[&str]) -> &'a str {
 /// removed.
 fn align(base: &[Line<'_>], other: &[Line<'_>]) -> Vec<Option<usize>> {
     let code = |line: &Line<'_>| format!("{}\n", line.code);
-    let [before, after] = [base, other].map(|lines| Vec::from_iter(lines.iter().map(code)));
+    let before: Vec<String> = base.iter().map(code).collect();
+    let after: Vec<String> = other.iter().map(code).collect();
+
     let mut indexes = vec![None; base.len()];
     for (from, to) in backlings_course::project::patch::align(&before, &after) {
         indexes[from] = Some(to);

@@ -44,10 +44,12 @@ pub fn exercise(
 ) -> anyhow::Result<Vec<(String, Outcome)>> {
     let solution = course.solution(exercise)?;
     let mut earlier = None;
+
     let mut outcomes = Vec::new();
     for (name, answer) in course.wrong_answers(exercise)? {
         let path = format!("{}/wrong/{name}.diff", exercise.solution_dir());
         let current = course.wrong_answer_base(exercise, &name, &solution)?;
+
         let outcome = match answer.map(|answer| (answer.apply(&current), answer)) {
             Ok((Ok(_), _)) => Outcome::UpToDate,
             Ok((Err(WrongAnswerError::DoesNotApply { .. }), answer)) => {
@@ -82,6 +84,7 @@ fn rebase(
     let (base, wrong) = bases
         .find_map(|base| Some((base, answer.apply(base).ok()?)))
         .ok_or(RebaseError::NoBase)?;
+
     let mut diff = String::new();
     for ((base, wrong), current) in base.iter().zip(&wrong).zip(current) {
         let name = current.name.clone();
@@ -93,6 +96,7 @@ fn rebase(
         };
         diff.push_str(&unified_diff(current, &File { name, bytes }));
     }
+
     if diff.is_empty() {
         return Err(RebaseError::NoMistake);
     }

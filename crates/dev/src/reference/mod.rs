@@ -29,13 +29,16 @@ pub struct Reference<'a> {
 impl Reference<'_> {
     /// Creates the repository in `dir`, which must not exist. Returns the number of stages in it.
     pub fn check_out(&self, dir: &Path) -> anyhow::Result<usize> {
-        let (course, language) = (self.course, self.language);
+        let course = self.course;
+        let language = self.language;
+
         let mut revisions = vec![(STARTER, course.starter(self.stages[0], language)?)];
         for stage in &self.stages {
             if course.has_reference(stage, language) {
                 revisions.push((&stage.name, course.reference_after(stage, language)?));
             }
         }
+
         init(dir)?;
         for (subject, files) in &revisions {
             commit(dir, AUTHOR, subject, files)?;
@@ -47,18 +50,14 @@ impl Reference<'_> {
     /// number of stages in the repository.
     pub fn write(&self, dir: &Path, course_dir: &Path) -> anyhow::Result<usize> {
         let log = String::from_utf8(git::run(dir, &["log", "--reverse", "--format=%H %s"])?)?;
-        let commits: Vec<_> = log.lines().filter_map(|it| it.split_once(' ')).collect();
-        let starter = self.course.starter_path(self.stages[0], self.language);
-        // A side stage without a commit keeps its diff, which doesn't depend on the other files.
-        let has_commit = |name: &str| commits.iter().any(|(_, subject)| *subject == name);
-        let stages = self
-            .stages
-            .iter()
-            .filter(|it| !it.is_side_stage() || has_commit(&it.name));
-        let stages = stages.map(|it| (&*it.name, Course::changes_path(it, self.language)));
-        let mut targets = [(STARTER, starter)].into_iter().chain(stages);
+        let commits: Vec<_> = log
+            .lines()
+            .filter_map(|line| line.split_once(' '))
+            .collect();
+        let mut targets = self.targets(&commits).into_iter();
 
-        let (mut revisions, mut diffs) = (Vec::new(), Vec::new());
+        let mut revisions = Vec::new();
+        let mut diffs = Vec::new();
         for &(commit, subject) in &commits {
             let (expected, path) = targets
                 .next()
@@ -68,12 +67,14 @@ impl Reference<'_> {
                 "expected a commit with the subject \"{expected}\", found \"{subject}\"; the \
                  repository needs one commit for the starter and then one for each stage"
             );
+
             let after = files_of(dir, commit)?;
             let diff = patch::diff(revisions.last().map_or(&[], Vec::as_slice), &after);
             ensure!(!diff.is_empty(), "the commit \"{subject}\" changes nothing");
             diffs.push((path, diff));
             revisions.push(after);
         }
+
         self.retire(&revisions, course_dir)?;
         for (path, diff) in diffs {
             save(&course_dir.join(path), diff.as_bytes())?;
@@ -81,25 +82,43 @@ impl Reference<'_> {
         Ok(commits.len() - 1)
     }
 
+    /// Returns the subject that each of the `commits` should have, and the path of its diff.
+    fn targets(&self, commits: &[(&str, &str)]) -> Vec<(&str, String)> {
+        let starter = self.course.starter_path(self.stages[0], self.language);
+        let mut targets = vec![(STARTER, starter)];
+
+        for stage in &self.stages {
+            // A side stage without a commit keeps its diff, which doesn't depend on the other files.
+            let has_commit = commits.iter().any(|(_, subject)| *subject == stage.name);
+            if !stage.is_side_stage() || has_commit {
+                targets.push((&stage.name, Course::changes_path(stage, self.language)));
+            }
+        }
+        targets
+    }
+
     /// Records the READMEs and the code that the `new` revisions replace, because learners may still
     /// have them.
     fn retire(&self, new: &[Vec<File>], course_dir: &Path) -> anyhow::Result<()> {
-        let (course, first) = (self.course, self.stages[0]);
+        let course = self.course;
+        let first = self.stages[0];
         let Some(mut list) = course.export_file(first, FORMER_HASHES)? else {
             return Ok(());
         };
+
         // A new language has no diffs yet.
-        let stages = self
-            .stages
-            .iter()
-            .map(|it| course.reference_after(it, self.language));
-        let starter = course.starter(first, self.language);
-        let old = Vec::from_iter([starter].into_iter().chain(stages).flatten());
+        let mut old = Vec::new();
+        old.extend(course.starter(first, self.language));
+        for stage in &self.stages {
+            old.extend(course.reference_after(stage, self.language));
+        }
+
         let hashes = |revisions: &[Vec<File>]| {
             let mut hashes = readme_hashes(revisions);
             hashes.extend(revisions.iter().skip(1).map(|files| code_hash(files)));
             hashes
         };
+
         for hash in hashes(&old).difference(&hashes(new)) {
             if !list.contains(hash) {
                 list += &format!("{hash}\n");
@@ -129,6 +148,7 @@ fn commit(dir: &Path, author: &str, message: &str, files: &[File]) -> anyhow::Re
     for file in files {
         save(&dir.join(&file.name), &file.bytes)?;
     }
+
     git::run(dir, &["add", "--all", "--force"])?;
     let committer = ["-c", "user.name=backlings", "-c", "user.email="];
     let commit = ["commit", "-q", "--no-gpg-sign", "--no-verify"];

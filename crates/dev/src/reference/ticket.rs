@@ -29,6 +29,7 @@ pub fn check_out(
     if !course.has_reference(ticket, language) {
         return Ok(());
     }
+
     let mut add = |author: &str, message: &str, diff: &str| {
         patch::apply(diff, &mut files).with_context(|| {
             let subject = message.lines().next().unwrap_or_default();
@@ -36,6 +37,7 @@ pub fn check_out(
         })?;
         commit(dir, author, message, &files)
     };
+
     let history = course.history(ticket, language)?;
     if let Some(planted) = &history.planted {
         add(AUTHOR, PLANTED, planted)?;
@@ -54,12 +56,13 @@ pub fn write(
     course_dir: &Path,
 ) -> anyhow::Result<()> {
     let mut commits = changes(dir)?;
-    let has_base = commits.first().is_some_and(|it| it.message == BASE);
-    let Some(fix) = commits.pop_if(|it| has_base && it.message == FIX) else {
+    let has_base = commits.first().is_some_and(|commit| commit.message == BASE);
+    let Some(fix) = commits.pop_if(|commit| has_base && commit.message == FIX) else {
         bail!(
             "the first commit's message must be \"{BASE}\", and the last one's must be \"{FIX}\""
         );
     };
+
     let mut commits = commits.into_iter().skip(1).peekable();
     let history = History {
         planted: commits
@@ -67,6 +70,7 @@ pub fn write(
             .map(|it| it.diff),
         commits: commits.collect(),
     };
+
     save(
         &course_dir.join(ticket.history_path(language)),
         history.to_string(),
@@ -79,11 +83,15 @@ pub fn write(
 
 fn changes(dir: &Path) -> anyhow::Result<Vec<Change>> {
     let log = git::run(dir, &["log", "-z", "--reverse", "--format=%H%n%an%n%B"])?;
-    let (mut before, mut changes) = (Vec::new(), Vec::new());
+
+    let mut before = Vec::new();
+    let mut changes = Vec::new();
     for entry in String::from_utf8(log)?.split_terminator('\0') {
-        let mut fields = entry.splitn(3, '\n');
-        let [hash, author, message] =
-            [(); 3].map(|()| fields.next().unwrap_or_default().trim().to_string());
+        let mut fields = entry.splitn(3, '\n').map(|field| field.trim().to_string());
+        let hash = fields.next().unwrap_or_default();
+        let author = fields.next().unwrap_or_default();
+        let message = fields.next().unwrap_or_default();
+
         let after = files_of(dir, &hash)?;
         let diff = patch::diff(&before, &after);
         ensure!(!diff.is_empty(), "the commit \"{message}\" changes nothing");

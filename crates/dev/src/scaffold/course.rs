@@ -54,11 +54,15 @@ pub fn make(dir: &Path) -> anyhow::Result<Vec<String>> {
     if matches!(backlings_workspace::is_new_or_empty(dir), Ok(false)) {
         bail_usage!("{} is not empty: choose another directory", dir.display());
     }
+
     let name = dir.file_name().unwrap_or_default().to_string_lossy();
     let name = name.replace(|each: char| each.is_control() || "\"\\".contains(each), "");
-    let written = FILES.iter().map(|(folder, file, text)| {
+
+    let mut written = Vec::new();
+    for (folder, file, text) in FILES {
         let path = format!("{folder}{file}");
-        save(&dir.join(&path), text.replace("COURSE", &name)).map(|()| path)
-    });
-    written.collect()
+        save(&dir.join(&path), text.replace("COURSE", &name))?;
+        written.push(path);
+    }
+    Ok(written)
 }

@@ -48,26 +48,8 @@ pub fn make(dir: &Path, new: &NewExercise<'_>) -> anyhow::Result<Vec<String>> {
     let course = Course::from_dir_lenient(dir)?;
     let topic = topic(&course, new.topic)?;
     let name = new.name;
-    if !is_name(name) {
-        bail_usage!(
-            "invalid name \"{name}\": use up to 48 lowercase letters, digits and underscores, \
-             starting with a letter"
-        );
-    }
-    if course.exercise(name).is_some() || course.broken_exercise(name).is_some() {
-        bail_usage!("an exercise named \"{name}\" already exists");
-    }
-    if let Some(after) = new
-        .after
-        .filter(|after| !topic.exercises.iter().any(|each| each == after))
-    {
-        let known = topic.exercises.iter().map(String::as_str);
-        let hint = names::hint(after, known);
-        bail_usage!(
-            "the topic \"{}\" has no exercise \"{after}\"{hint}",
-            topic.id
-        );
-    }
+    check_names(&course, topic, new)?;
+
     let own = format!("exercises/{}/{name}", topic.dir());
     let solution = format!("solutions/{}/{name}", topic.dir());
     for taken in [&own, &solution] {
@@ -75,6 +57,7 @@ pub fn make(dir: &Path, new: &NewExercise<'_>) -> anyhow::Result<Vec<String>> {
             bail_usage!("{taken} already exists: add it to info.toml, or remove it");
         }
     }
+
     let manifest = dir.join("info.toml");
     let text = std::fs::read_to_string(&manifest)
         .with_context(|| format!("cannot read {}", manifest.display()))?;
@@ -86,12 +69,14 @@ pub fn make(dir: &Path, new: &NewExercise<'_>) -> anyhow::Result<Vec<String>> {
             manifest.display()
         )
     })?;
+
     let mut written = Vec::new();
     let readme = format!("exercises/{}/README.md", topic.dir());
     let mut files = files(&own, &solution, name, new.template);
     if !dir.join(&readme).exists() {
         files.push((readme, README.replace("TITLE", &topic.title)));
     }
+
     for (path, text) in files {
         save(&dir.join(&path), &text)?;
         written.push(path);
@@ -99,6 +84,32 @@ pub fn make(dir: &Path, new: &NewExercise<'_>) -> anyhow::Result<Vec<String>> {
     save(&manifest, &updated)?;
     written.push("info.toml".into());
     Ok(written)
+}
+
+/// Checks that the new name is valid and unused, and that `after` names an exercise in the topic.
+fn check_names(course: &Course, topic: &Topic, new: &NewExercise<'_>) -> anyhow::Result<()> {
+    let name = new.name;
+    if !is_name(name) {
+        bail_usage!(
+            "invalid name \"{name}\": use up to 48 lowercase letters, digits and underscores, \
+             starting with a letter"
+        );
+    }
+    if course.exercise(name).is_some() || course.broken_exercise(name).is_some() {
+        bail_usage!("an exercise named \"{name}\" already exists");
+    }
+
+    if let Some(after) = new.after
+        && !topic.exercises.iter().any(|name| name == after)
+    {
+        let known = topic.exercises.iter().map(String::as_str);
+        let hint = names::hint(after, known);
+        bail_usage!(
+            "the topic \"{}\" has no exercise \"{after}\"{hint}",
+            topic.id
+        );
+    }
+    Ok(())
 }
 
 /// Copies the Go kit from the `official` course, unless the course in `dir` has one. Returns what
@@ -129,14 +140,20 @@ impl<'t> List<'t> {
             new.after
                 .is_some_and(|after| names.iter().any(|it| it == after))
         };
-        let mut sections = topic.sections.iter();
-        if let Some(section) = sections.clone().find(|section| has(&section.deeper)) {
-            let (id, key) = (section.id.as_str(), "deeper");
-            return Self { id, key };
+        if let Some(section) = topic.sections.iter().find(|section| has(&section.deeper)) {
+            return Self {
+                id: &section.id,
+                key: "deeper",
+            };
         }
-        let named = |section: &&Section| has(&section.core) || section.id == new.topic;
-        let section = sections.clone().find(named);
-        match section.or_else(|| sections.next_back().filter(|_| new.after.is_none())) {
+
+        let is_named = |section: &&Section| has(&section.core) || section.id == new.topic;
+        let mut section = topic.sections.iter().find(is_named);
+        if section.is_none() && new.after.is_none() {
+            section = topic.sections.last();
+        }
+
+        match section {
             Some(section) => Self {
                 id: &section.id,
                 key: "core",
@@ -169,19 +186,22 @@ fn insert_name(text: &str, list: &List<'_>, name: &str, after: Option<&str>) -> 
     let topics = items(manifest.get("topic"));
     let sections = topics
         .iter()
-        .flat_map(|it| items(it.get_ref().get("section")));
-    let has_id = |it: &&DeValue<'_>| it.get("id").and_then(string) == Some(list.id);
+        .flat_map(|topic| items(topic.get_ref().get("section")));
+    let has_id = |table: &&DeValue<'_>| table.get("id").and_then(string) == Some(list.id);
     let tables = topics.iter().chain(sections).map(Spanned::get_ref);
-    let array = tables.filter(has_id).find_map(|it| it.get(list.key))?;
+    let array = tables
+        .filter(has_id)
+        .find_map(|table| table.get(list.key))?;
     let names = items(Some(array));
+
     let previous = match after {
-        Some(_) => Some(names.iter().find(|it| string(it) == after)?),
+        Some(_) => Some(names.iter().find(|listed| string(listed) == after)?),
         None => names.last(),
     };
     let (offset, separator) = match previous {
         None => (array.span().start + 1, ""),
-        Some(it) if text[array.span()].contains('\n') => (it.span().end, ",\n    "),
-        Some(it) => (it.span().end, ", "),
+        Some(previous) if text[array.span()].contains('\n') => (previous.span().end, ",\n    "),
+        Some(previous) => (previous.span().end, ", "),
     };
     let (start, end) = text.split_at(offset);
     Some(format!("{start}{separator}\"{name}\"{end}"))
@@ -206,11 +226,13 @@ fn files(own: &str, solution: &str, name: &str, kind: Template) -> Vec<(String, 
     };
     let file = file.replace("NAME", name);
     let fill = |text: &str| text.replace("NAME", name).replace("FILE", &file);
+
     let hints = match kind {
         Template::Incident => INCIDENT_HINTS,
         _ => HINTS,
     };
     let spec = SPEC.replace("KIND\n", keys).replace("HINTS", hints);
+
     let mut files = vec![
         (format!("{own}/{file}"), stub),
         (format!("{own}/tests.rs"), tests),
@@ -222,6 +244,7 @@ fn files(own: &str, solution: &str, name: &str, kind: Template) -> Vec<(String, 
         files.insert(0, (format!("{own}/{name}.rs"), INCIDENT_ROOT));
         files.insert(1, (format!("{own}/{RUNBOOK}"), INCIDENT_RUNBOOK));
     }
+
     let filled = files.into_iter().map(|(path, text)| (path, fill(text)));
     filled.collect()
 }
@@ -236,7 +259,9 @@ fn version_files(
     // The hints and the limits belong to the version, and the rest is shared.
     let (shared, _) = SPEC.split_once("KIND\n").unwrap_or_default();
     let spec = VERSION_SPEC.replace("HINTS", HINTS);
-    let (dir, extension) = (runner.language().name(), runner.extension());
+    let dir = runner.language().name();
+    let extension = runner.extension();
+
     let files = [
         (format!("{own}/{dir}/{name}.{extension}"), stub),
         (format!("{own}/{dir}/{}", runner.tests_file(name)), tests),

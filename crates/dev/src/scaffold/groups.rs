@@ -27,24 +27,28 @@ pub fn make(course: &Course, dir: &Path) -> anyhow::Result<()> {
     if declaring.is_empty() && !is_generated(&groups_dir) {
         return Ok(());
     }
+
     for dir in backlings_base::fs_util::entries(&groups_dir) {
         let wanted = declaring.iter().any(|group| dir.ends_with(&group.name));
         if !wanted && is_generated(&dir) {
             fs::remove_dir_all(dir)?;
         }
     }
+
     let groups = course
         .groups()
         .iter()
         .filter(|group| !group.crates.is_empty());
     let names: Vec<&str> = groups.map(|group| group.name.as_str()).collect();
-    let all = names.iter().map(|name| {
+    let mut group_crates = Table::new();
+    for name in &names {
         let path = Table::from_iter([("path".into(), (*name).into())]);
-        (format!("group-{name}"), path.into())
-    });
+        group_crates.insert(format!("group-{name}"), path.into());
+    }
     // With resolver 1 and no members, cargo unifies features across all groups.
     let workspace = format!("[workspace]\nresolver = \"1\"\nexclude = {names:?}\n\n");
-    package(&groups_dir, &workspace, "groups", &all.collect())?;
+    package(&groups_dir, &workspace, "groups", &group_crates)?;
+
     for group in declaring {
         let name = format!("group-{}", group.name);
         package(
@@ -54,6 +58,7 @@ pub fn make(course: &Course, dir: &Path) -> anyhow::Result<()> {
             &dependencies(group)?,
         )?;
     }
+
     let toolchain = Toolchain::find(dir)?;
     let mut cargo = toolchain.cargo_command();
     cargo.args(["tree", "--quiet", "--depth=0"]);
@@ -78,6 +83,7 @@ fn package(dir: &Path, head: &str, name: &str, dependencies: &Table) -> anyhow::
         "{} is handwritten, but info.toml also declares `dependencies`: remove one or the other",
         path.display()
     );
+
     let mut text = format!(
         "{GENERATED_MARKER}\n{head}[package]\nname = \"{name}\"\nversion = \"0.1.0\"\nedition = \"2024\"\npublish = false\n\n[lib]\npath = \"lib.rs\"\n\n[dependencies]\n"
     );
@@ -99,6 +105,7 @@ fn dependencies(group: &Group) -> anyhow::Result<Table> {
             Value::Table(spec) => spec.clone(),
             version => Table::from_iter([("version".into(), version.clone())]),
         };
+
         if let Some(Value::String(path)) = spec.get_mut("path") {
             let within = path.trim_start_matches("./").strip_prefix("kit/");
             let within = within.with_context(|| {
@@ -109,15 +116,20 @@ fn dependencies(group: &Group) -> anyhow::Result<Table> {
             })?;
             *path = format!("../../{within}");
         }
+
         if let Some(Value::Table(before)) = all.remove(name) {
-            let both = [&before, &spec].into_iter();
-            let features = both.filter_map(|each| each.get("features")?.as_array());
-            let features: Vec<Value> = features.flatten().cloned().collect();
+            let mut features: Vec<Value> = Vec::new();
+            for declaration in [&before, &spec] {
+                if let Some(Value::Array(own)) = declaration.get("features") {
+                    features.extend_from_slice(own);
+                }
+            }
             spec.insert("features".into(), features.into());
             if before.get("default-features") != Some(&false.into()) {
                 spec.remove("default-features");
             }
         }
+
         all.insert(name.clone(), spec.into());
     }
     Ok(all)

@@ -28,14 +28,18 @@ impl<'a> Draft<'a> {
     /// Fails if the name is invalid or the solution cannot be read.
     pub fn new(course: &'a Course, exercise: &'a Exercise, name: &str) -> anyhow::Result<Self> {
         let name = name.trim_end_matches(".diff").to_string();
-        let language = WrongAnswer::language(&name).filter(|_| exercise.is_stage());
-        let stem = language.and(name.rsplit_once('.'));
-        if !is_name(stem.map_or(&name, |(stem, _)| stem)) {
+        let has_language = exercise.is_stage() && WrongAnswer::language(&name).is_some();
+        let stem = match name.rsplit_once('.') {
+            Some((stem, _)) if has_language => stem,
+            _ => &name,
+        };
+        if !is_name(stem) {
             bail_usage!(
                 "invalid name \"{name}\": use lowercase letters, digits and underscores, \
                  starting with a letter"
             );
         }
+
         let solution = course.solution(exercise)?;
         let solution = course
             .wrong_answer_base(exercise, &name, &solution)?
@@ -47,6 +51,7 @@ impl<'a> Draft<'a> {
             answer: solution.clone(),
             solution,
         };
+
         let known = draft.existing();
         if let Some(answer) = known.and_then(|known| known.apply(&draft.solution).ok()) {
             draft.answer = answer;
@@ -75,7 +80,7 @@ impl<'a> Draft<'a> {
             let bytes = std::fs::read(path).with_context(|| path.display().to_string())?;
             let matches = |file: &&mut File| only || path.ends_with(&file.name);
             let Some(file) = self.answer.iter_mut().find(matches) else {
-                let names: Vec<&str> = self.solution.iter().map(|it| &*it.name).collect();
+                let names: Vec<&str> = self.solution.iter().map(|file| &*file.name).collect();
                 let names = names.join(", ");
                 bail_usage!(
                     "{} is not one of the solution's files ({names})",
@@ -84,6 +89,7 @@ impl<'a> Draft<'a> {
             };
             file.bytes = bytes;
         }
+
         if !self.exercise.edits_project() {
             problem_text::copy_header(&self.solution[0], &mut self.answer[0]);
         }
@@ -124,6 +130,7 @@ impl<'a> Draft<'a> {
         for (old, new) in self.solution.iter().zip(&self.answer) {
             text.push_str(&unified_diff(old, new));
         }
+
         match WrongAnswer::parse(&self.name, &text).and_then(|it| it.apply(&self.solution)) {
             Ok(_) => {}
             Err(WrongAnswerError::NoDiff) => bail_usage!(
@@ -131,6 +138,7 @@ impl<'a> Draft<'a> {
             ),
             Err(error) => bail!("the generated diff does not apply to the solution: {error}"),
         }
+
         let dir = self.course.bundle().dir().unwrap_or(Path::new("."));
         save(&dir.join(self.path()), text)
     }

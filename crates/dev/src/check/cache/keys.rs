@@ -26,7 +26,8 @@ impl<'a> Keys<'a> {
         variants: &[Exercise],
     ) -> Result<Self, EnvironmentError> {
         let mut compilers = BTreeMap::new();
-        for runner in BTreeSet::from_iter(variants.iter().map(Exercise::runner)) {
+        let runners: BTreeSet<Runner> = variants.iter().map(Exercise::runner).collect();
+        for runner in runners {
             let compiler = match runner {
                 Runner::Rust => {
                     let toolchain = judge.toolchain()?;
@@ -51,7 +52,8 @@ impl<'a> Keys<'a> {
 
     /// Lists all of the compilers.
     pub fn compilers(&self) -> String {
-        Vec::from_iter(self.compilers.values().map(String::as_str)).join(", ")
+        let compilers: Vec<&str> = self.compilers.values().map(String::as_str).collect();
+        compilers.join(", ")
     }
 
     /// Hashes the inputs that all targets of an exercise share.

@@ -49,9 +49,13 @@ impl LocalCache {
     /// Returns the median time from edit to verdict, in milliseconds. Each wrong answer is treated
     /// as an edit to the previously judged target.
     pub fn verdict_ms(&self, exercise: &Exercise) -> Option<u64> {
-        let results = self.get(exercise).into_iter();
-        let edits = results.filter(|(kind, _)| matches!(kind, TargetKind::Wrong(_)));
-        let mut times: Vec<u64> = edits.filter_map(|(_, result)| result.verdict_ms).collect();
+        let mut times = Vec::new();
+        for (kind, result) in self.get(exercise) {
+            if matches!(kind, TargetKind::Wrong(_)) {
+                times.extend(result.verdict_ms);
+            }
+        }
+
         times.sort_unstable();
         times.get(times.len() / 2).copied()
     }
@@ -70,8 +74,9 @@ impl LocalCache {
 }
 
 fn path(dir: &Path, exercise: &Exercise) -> PathBuf {
-    let cause = exercise
-        .cause_name()
-        .map_or(String::new(), |it| format!(".{it}"));
+    let cause = match exercise.cause_name() {
+        Some(name) => format!(".{name}"),
+        None => String::new(),
+    };
     dir.join(format!("{}{cause}.json", exercise.version_key()))
 }

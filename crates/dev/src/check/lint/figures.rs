@@ -16,11 +16,14 @@ pub fn topic(course: &Course, topic: &Topic) -> Vec<Finding> {
     let paths = bundle
         .list(&format!("exercises/{}", topic.dir()))
         .unwrap_or_default();
-    let paths = paths.iter().filter(|path| path.ends_with(".md"));
-    paths
-        .filter_map(|path| Some(check(path, &bundle.text(path).ok()?)))
-        .flatten()
-        .collect()
+
+    let mut found = Vec::new();
+    for path in paths.iter().filter(|path| path.ends_with(".md")) {
+        if let Ok(markdown) = bundle.text(path) {
+            found.extend(check(path, &markdown));
+        }
+    }
+    found
 }
 
 fn check(path: &str, markdown: &str) -> Vec<Finding> {
@@ -33,10 +36,12 @@ fn check(path: &str, markdown: &str) -> Vec<Finding> {
         let Some(figure) = Figure::of(&kind) else {
             continue;
         };
+
         let mut drawing = String::new();
         while let Some((Event::Text(text), _)) = events.next() {
             drawing.push_str(&text);
         }
+
         let mut report = |what: String| {
             let line = markdown[..range.start].matches('\n').count() + 1;
             found.push(Finding::new(Rule::Figures, format!("{path}:{line}"), what));
@@ -46,8 +51,11 @@ fn check(path: &str, markdown: &str) -> Vec<Finding> {
                 "the figure has no alt text: describe it at the end of the ```figure line".into(),
             );
         }
+
         let widths = drawing.lines().map(|line| text::width(line.trim_end()));
-        if let Some(width) = widths.max().filter(|width| *width > MAX_COLUMNS) {
+        if let Some(width) = widths.max()
+            && width > MAX_COLUMNS
+        {
             report(format!(
                 "the figure is {width} columns wide: redraw it in at most {MAX_COLUMNS}"
             ));

@@ -11,13 +11,15 @@ use proc_macro2::{Ident, TokenStream, TokenTree};
 /// Returns the standard library names that the tests use but only the learner's file imports, in
 /// sorted order.
 pub(crate) fn borrowed(learner: &str, tests: &str) -> Vec<String> {
-    let [learner, tests] = [learner, tests].map(|source| {
-        let mut names = Names::default();
-        names.visit(source.parse().unwrap_or_default());
-        names
-    });
-    let used = learner.from_std.intersection(&tests.used).cloned();
-    used.filter(|it| !tests.imported.contains(it)).collect()
+    let learner = Names::of(learner);
+    let tests = Names::of(tests);
+
+    learner
+        .from_std
+        .intersection(&tests.used)
+        .filter(|name| !tests.imported.contains(*name))
+        .cloned()
+        .collect()
 }
 
 #[derive(Default)]
@@ -30,25 +32,47 @@ struct Names {
 }
 
 impl Names {
+    fn of(source: &str) -> Self {
+        let mut names = Self::default();
+        names.visit(source.parse().unwrap_or_default());
+        names
+    }
+
     fn visit(&mut self, stream: TokenStream) {
-        let tokens = Vec::from_iter(stream);
+        let tokens: Vec<TokenTree> = stream.into_iter().collect();
         for (index, token) in tokens.iter().enumerate() {
-            let is_before = |back, mark| index >= back && is_punct(&tokens[index - back], mark);
-            match (token, &tokens[index + 1..]) {
+            let follows =
+                |distance, mark| index >= distance && is_punct(&tokens[index - distance], mark);
+            let is_attribute = follows(1, '#');
+            let is_qualified = follows(1, '.') || (follows(1, ':') && follows(2, ':'));
+            let rest = &tokens[index + 1..];
+
+            match token {
                 // Skip attributes. The names in `#[derive(…)]` are macros that are always in scope.
-                (TokenTree::Group(group), _) if !is_before(1, '#') => self.visit(group.stream()),
-                (TokenTree::Ident(word), rest @ [root, ..]) if word == "use" => {
-                    let path = rest.split(|it| is_punct(it, ';')).next().unwrap_or(rest);
-                    if ["std", "core", "alloc"].contains(&root.to_string().as_str()) {
-                        self.from_std.extend(leaves(path, word));
-                    }
-                    self.imported.extend(leaves(path, word));
+                TokenTree::Group(group) if !is_attribute => self.visit(group.stream()),
+                TokenTree::Ident(word) if word == "use" && !rest.is_empty() => {
+                    self.add_import(word, rest)
                 }
-                _ if is_before(1, '.') || is_before(1, ':') && is_before(2, ':') => {}
-                (TokenTree::Ident(word), _) => drop(self.used.insert(word.to_string())),
+                TokenTree::Ident(word) if !is_qualified => {
+                    self.used.insert(word.to_string());
+                }
                 _ => {}
             }
         }
+    }
+
+    /// Records the names that a `use` imports. `rest` starts after the keyword, and isn't empty.
+    fn add_import(&mut self, keyword: &Ident, rest: &[TokenTree]) {
+        let path = rest
+            .split(|token| is_punct(token, ';'))
+            .next()
+            .unwrap_or(rest);
+        let names = leaves(path, keyword);
+
+        if ["std", "core", "alloc"].contains(&rest[0].to_string().as_str()) {
+            self.from_std.extend(names.clone());
+        }
+        self.imported.extend(names);
     }
 }
 
@@ -62,9 +86,10 @@ fn leaves(path: &[TokenTree], parent: &Ident) -> Vec<String> {
                 [.., TokenTree::Ident(module), _, _] => module,
                 _ => parent,
             };
-            let list = Vec::from_iter(list.stream());
-            let items = list.split(|it| is_punct(it, ','));
-            items.flat_map(|it| leaves(it, parent)).collect()
+            let list: Vec<TokenTree> = list.stream().into_iter().collect();
+            list.split(|token| is_punct(token, ','))
+                .flat_map(|item| leaves(item, parent))
+                .collect()
         }
         _ => Vec::new(),
     }

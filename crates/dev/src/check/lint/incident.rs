@@ -16,6 +16,7 @@ pub fn exercise(course: &Course, exercise: &Exercise) -> Vec<Finding> {
             format!("an incident needs a runbook: write {RUNBOOK} and list it in `given`"),
         ));
     }
+
     // The layout rule reports missing files.
     if !course.has_evidence_test(exercise).unwrap_or(true) {
         found.push(Finding::new(
@@ -27,6 +28,7 @@ pub fn exercise(course: &Course, exercise: &Exercise) -> Vec<Finding> {
             ),
         ));
     }
+
     for dir in [dir, exercise.solution_dir()] {
         for file in exercise.files.iter().filter(|file| file.ends_with(".rs")) {
             let path = format!("{dir}/{file}");

@@ -28,45 +28,22 @@ pub fn topic(course: &Course, topic: &Topic) -> Vec<Finding> {
 
 /// Reports directories and files that are not listed in the manifest.
 pub(crate) fn unlisted_files(course: &Course) -> Vec<Finding> {
+    let described = described_paths(course);
+
     let mut found = Vec::new();
-    let chapters = course.sections();
-    let chapters: Vec<String> = chapters
-        .map(|(topic, section)| section.chapter_path(topic))
-        .collect();
-    // A malformed guide is reported by `guide_errors`.
-    let designs = course.guide().unwrap_or_default().designs;
-    let material: Vec<String> = designs.iter().flat_map(Material::paths).collect();
-    let web_clients = Vec::from_iter(course.projects().iter().flat_map(|it| &it.web_client));
-    for part in ["exercises", "solutions"] {
-        let Ok(paths) = course.bundle().list(part) else {
+    for root in ["exercises", "solutions"] {
+        let Ok(paths) = course.bundle().list(root) else {
             continue;
         };
         for path in paths {
-            let mut parts = path.split('/').skip(1);
-            let (first, second, third) = (parts.next(), parts.next(), parts.next());
-            let known = match (first, second, third) {
-                (Some(".keep"), None, None) => true,
-                (Some("README.md"), None, None) if part == "solutions" => true,
-                _ if path == FULL_RUN || path == go::MODULE || material.contains(&path) => true,
-                _ if web_clients.iter().any(|it| it.file_name(&path).is_some()) => true,
-                (Some(topic), Some("README.md"), None) if part == "exercises" => {
-                    course.topics().iter().any(|known| known.dir() == topic)
-                }
-                (Some(_), Some(_), None) if chapters.contains(&path) => true,
-                (Some(topic), Some(name), Some(_)) => course.topics().iter().any(|known| {
-                    known.dir() == topic && known.exercises.iter().any(|each| each == name)
-                }),
-                _ => false,
-            };
-            if known {
+            if described.contains(&path) || is_listed(course, &path) {
                 continue;
             }
-            let shown = match (first, second, third) {
-                (Some(topic), Some(name), Some(_)) => format!("{part}/{topic}/{name}"),
-                _ => path,
-            };
+
+            // An unlisted exercise is reported once, and not for each of its files.
+            let place = path.split('/').take(3).collect::<Vec<_>>().join("/");
             let what = "not listed in info.toml: add it to its topic's `exercises`, or remove it";
-            let finding = Finding::new(Rule::Files, shown, what);
+            let finding = Finding::new(Rule::Files, place, what);
             if !found.contains(&finding) {
                 found.push(finding);
             }
@@ -75,39 +52,53 @@ pub(crate) fn unlisted_files(course: &Course) -> Vec<Finding> {
     found
 }
 
+/// Returns the paths of the chapters, the design questions' material and the generated files.
+fn described_paths(course: &Course) -> Vec<String> {
+    let mut paths = vec![FULL_RUN.to_string(), go::MODULE.to_string()];
+    for (topic, section) in course.sections() {
+        paths.push(section.chapter_path(topic));
+    }
+
+    // A malformed guide is reported by `guide_errors`.
+    let designs = course.guide().unwrap_or_default().designs;
+    paths.extend(designs.iter().flat_map(Material::paths));
+    paths
+}
+
+/// Returns whether a file belongs to a web client, a topic or an exercise in the manifest.
+fn is_listed(course: &Course, path: &str) -> bool {
+    let mut web_clients = course
+        .projects()
+        .iter()
+        .flat_map(|project| &project.web_client);
+    if web_clients.any(|client| client.file_name(path).is_some()) {
+        return true;
+    }
+
+    let components: Vec<&str> = path.split('/').collect();
+    match components[..] {
+        [_, ".keep"] | ["solutions", "README.md"] => true,
+        ["exercises", dir, "README.md"] => course.topics().iter().any(|topic| topic.dir() == dir),
+        [_, dir, name, _, ..] => course.topics().iter().any(|topic| {
+            topic.dir() == dir && topic.exercises.iter().any(|exercise| exercise == name)
+        }),
+        _ => false,
+    }
+}
+
 /// Checks that the exercise and solution directories contain exactly the expected files.
 pub fn exercise(course: &Course, exercise: &Exercise) -> Vec<Finding> {
-    let own = exercise.files.iter().map(String::as_str);
-    let own = own.filter(|name| !exercise.is_seed(name));
-    let given = exercise
-        .given
-        .iter()
-        .filter(|name| !exercise.is_from_python_kit(name));
-    let (given, tests) = (given.map(String::as_str), exercise.tests_file());
-    let [starters, references] = super::stage::diffs(course, exercise);
-    let for_export = [README_TEMPLATE, FORMER_HASHES].into_iter().filter(|name| {
-        let is_first_stage = exercise.is_stage() && course.previous_stage(exercise).is_none();
-        is_first_stage
-            && course
-                .bundle()
-                .contains(&course.export_path(exercise, name))
+    let diffs = super::stage::diffs(course, exercise);
+
+    let mut exercise_files = exercise_files(course, exercise, diffs.in_exercise_dir);
+    exercise_files.retain(|name| {
+        exercise.files.contains(name) || course.source_dir(exercise, name) == exercise.dir()
     });
-    let exercise_files: Vec<&str> = own
-        .clone()
-        .chain(given)
-        .chain(starters.iter().map(String::as_str))
-        .chain(for_export)
-        .chain([&tests, "exercise.toml"])
-        .filter(|name| {
-            exercise.files.iter().any(|own| own == name)
-                || course.source_dir(exercise, name) == exercise.dir()
-        })
-        .collect();
-    let solved = own.filter(|name| course.solution_dir_of(exercise, name) != exercise.dir());
-    let solved = solved.chain(references.iter().map(String::as_str));
-    let mut solution_files: Vec<&str> = solved.collect();
-    let check = |dir: String, wanted: &[&str]| directory(course, exercise, &dir, wanted);
-    let mut found = check(exercise.dir(), &exercise_files);
+    let mut found = directory(course, exercise, &exercise.dir(), &exercise_files);
+
+    let mut solution_files = stored_files(exercise);
+    solution_files.retain(|name| course.solution_dir_of(exercise, name) != exercise.dir());
+    solution_files.extend(diffs.in_solution_dir);
     if exercise.subdirectory().is_some() {
         found.extend(around_subdirectory(course, exercise));
     } else if exercise.afterword_dir() != exercise.solution_dir() {
@@ -116,31 +107,78 @@ pub fn exercise(course: &Course, exercise: &Exercise) -> Vec<Finding> {
             found.push(Finding::new(Rule::Files, path, "file is missing").under(HouseRule::Texts));
         }
     } else {
-        solution_files.push("after.md");
+        solution_files.push("after.md".into());
     }
-    found.extend(check(exercise.solution_dir(), &solution_files));
+    found.extend(directory(
+        course,
+        exercise,
+        &exercise.solution_dir(),
+        &solution_files,
+    ));
+
     found.extend(outside_causes(course, exercise));
     found
+}
+
+/// Returns the learner's files that the course stores, which excludes seeds.
+fn stored_files(exercise: &Exercise) -> Vec<String> {
+    let mut names = exercise.files.clone();
+    names.retain(|name| !exercise.is_seed(name));
+    names
+}
+
+/// Returns the files that make up an exercise, including those that it shares with other versions.
+fn exercise_files(course: &Course, exercise: &Exercise, diffs: Vec<String>) -> Vec<String> {
+    let mut names = stored_files(exercise);
+    for name in &exercise.given {
+        if !exercise.is_from_python_kit(name) {
+            names.push(name.clone());
+        }
+    }
+    names.extend(diffs);
+
+    if exercise.is_stage() && course.previous_stage(exercise).is_none() {
+        for name in [README_TEMPLATE, FORMER_HASHES] {
+            if course
+                .bundle()
+                .contains(&course.export_path(exercise, name))
+            {
+                names.push(name.into());
+            }
+        }
+    }
+
+    names.push(exercise.tests_file());
+    names.push("exercise.toml".into());
+    names
 }
 
 /// Checks the files that a version needs outside its subdirectories. If another version has no
 /// subdirectory, its check covers the shared ones.
 fn around_subdirectory(course: &Course, exercise: &Exercise) -> Vec<Finding> {
-    let helper = exercise
-        .given
-        .iter()
-        .filter(|name| exercise.is_from_python_kit(name))
-        .map(|name| format!("{}/{name}", python::KIT));
-    let go_kit = (exercise.runner() == Runner::Go).then(|| format!("{}/go.mod", go::KIT));
-    let missing = helper
-        .chain(go_kit)
-        .filter(|path| !course.bundle().contains(path));
+    let mut kit_files = Vec::new();
+    for name in &exercise.given {
+        if exercise.is_from_python_kit(name) {
+            kit_files.push(format!("{}/{name}", python::KIT));
+        }
+    }
+    if exercise.runner() == Runner::Go {
+        kit_files.push(format!("{}/go.mod", go::KIT));
+    }
+
+    let mut found = Vec::new();
     let what = "file is missing: the tests import it, so copy it from the backlings repository";
-    let mut found: Vec<Finding> = missing
-        .map(|path| Finding::new(Rule::Files, path, what))
-        .collect();
-    if exercise.versions().all(|it| it.subdirectory().is_some()) {
-        let check = |dir: String, name| directory(course, exercise, &dir, &[name]);
+    for path in kit_files {
+        if !course.bundle().contains(&path) {
+            found.push(Finding::new(Rule::Files, path, what));
+        }
+    }
+
+    if exercise
+        .versions()
+        .all(|version| version.subdirectory().is_some())
+    {
+        let check = |dir: String, name: &str| directory(course, exercise, &dir, &[name.into()]);
         found.extend(check(exercise.shared_dir(), "exercise.toml"));
         found.extend(check(exercise.solution_root(), "after.md"));
     }
@@ -152,63 +190,75 @@ fn outside_causes(course: &Course, exercise: &Exercise) -> Vec<Finding> {
     if exercise.causes().is_empty() {
         return Vec::new();
     }
+
     let root = exercise.solution_root();
-    let is_known = |path: &String| {
-        let is_in = |dir: &str| path.starts_with(&format!("{root}/{dir}/"));
-        let has_it = |version: &Exercise| {
-            version.subdirectory().is_some_and(is_in)
-                || *path == format!("{}/after.md", version.afterword_dir())
-        };
-        exercise.causes().iter().any(|cause| is_in(cause)) || exercise.versions().any(has_it)
-    };
     let what = "unexpected file: move it to the directory of one of the `causes`, or remove it";
     let paths = course.bundle().list(&root).unwrap_or_default().into_iter();
     paths
-        .filter(|path| !is_known(path) && *path != exercise.record_path())
+        .filter(|path| !belongs_to_variant(exercise, path) && *path != exercise.record_path())
         .map(|path| Finding::new(Rule::Files, path, what))
         .collect()
 }
 
+/// Returns whether a solution file belongs to one of the exercise's causes or versions.
+fn belongs_to_variant(exercise: &Exercise, path: &str) -> bool {
+    let root = exercise.solution_root();
+    let is_in = |dir: &str| path.starts_with(&format!("{root}/{dir}/"));
+    if exercise.causes().iter().any(|cause| is_in(cause)) {
+        return true;
+    }
+
+    exercise.versions().any(|version| {
+        version.subdirectory().is_some_and(is_in)
+            || path == format!("{}/after.md", version.afterword_dir())
+    })
+}
+
 /// Checks that `dir` contains exactly the `wanted` files. Wrong answers and the files of other
 /// versions are checked elsewhere.
-fn directory(course: &Course, exercise: &Exercise, dir: &str, wanted: &[&str]) -> Vec<Finding> {
+fn directory(course: &Course, exercise: &Exercise, dir: &str, wanted: &[String]) -> Vec<Finding> {
     let present = match course.bundle().list(dir) {
         Ok(present) => present,
         Err(error) => return vec![Finding::new(Rule::Files, dir, error.to_string())],
     };
-    let name = |path: &str| path[dir.len() + 1..].to_string();
-    let missing = wanted
-        .iter()
-        .filter(|wanted| !present.iter().any(|path| name(path) == **wanted))
-        .map(|wanted| {
-            let missing = Finding::new(Rule::Files, format!("{dir}/{wanted}"), "file is missing");
-            match *wanted {
-                "after.md" => missing.under(HouseRule::Texts),
-                _ => missing,
-            }
-        });
-    let unexpected = present
-        .iter()
-        .filter(|path| {
-            let name = name(path);
-            let is_record = name == RECORD_FILE || LEGACY_RECORD_FILES.contains(&name.as_str());
-            let kept = is_record || name.starts_with("wrong/") && name.ends_with(".diff");
-            let in_solution = dir.starts_with("solutions/");
-            let entry = name.split('/').next().unwrap_or_default();
-            let is_elsewhere = exercise.versions().any(|it| {
-                let is_provided = it.given.contains(&name) || name == it.tests_file();
-                it.subdirectory() == Some(entry)
-                    || it.is_foreign(entry)
-                    || (is_provided && course.source_dir(it, &name) == dir)
-            });
-            !(in_solution && kept || is_elsewhere || wanted.contains(&name.as_str()))
-        })
-        .map(|path| {
-            Finding::new(
-                Rule::Files,
-                path,
-                "unexpected file: remove it, or list it in exercise.toml",
-            )
-        });
-    missing.chain(unexpected).collect()
+    let name_of = |path: &str| path[dir.len() + 1..].to_string();
+
+    let mut found = Vec::new();
+    for name in wanted {
+        if present.iter().any(|path| name_of(path) == *name) {
+            continue;
+        }
+        let mut missing = Finding::new(Rule::Files, format!("{dir}/{name}"), "file is missing");
+        if name == "after.md" {
+            missing = missing.under(HouseRule::Texts);
+        }
+        found.push(missing);
+    }
+
+    for path in &present {
+        let name = name_of(path);
+        if !wanted.contains(&name) && !is_checked_elsewhere(course, exercise, dir, &name) {
+            let what = "unexpected file: remove it, or list it in exercise.toml";
+            found.push(Finding::new(Rule::Files, path, what));
+        }
+    }
+    found
+}
+
+/// Returns whether the file `name` in `dir` is a record, a wrong answer or part of another version.
+fn is_checked_elsewhere(course: &Course, exercise: &Exercise, dir: &str, name: &str) -> bool {
+    let is_record = name == RECORD_FILE || LEGACY_RECORD_FILES.contains(&name);
+    let is_wrong_answer = name.starts_with("wrong/") && name.ends_with(".diff");
+    if dir.starts_with("solutions/") && (is_record || is_wrong_answer) {
+        return true;
+    }
+
+    let entry = name.split('/').next().unwrap_or_default();
+    exercise.versions().any(|version| {
+        let is_provided =
+            version.given.iter().any(|given| given == name) || name == version.tests_file();
+        version.subdirectory() == Some(entry)
+            || version.is_foreign(entry)
+            || (is_provided && course.source_dir(version, name) == dir)
+    })
 }

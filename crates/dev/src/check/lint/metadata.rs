@@ -26,9 +26,13 @@ pub fn roadmaps(course: &Course) -> Vec<Finding> {
 
 /// Validates an exercise's `exercise.toml`.
 pub fn exercise(course: &Course, exercise: &Exercise) -> Vec<Finding> {
-    let [shared, own] = [exercise.shared_dir(), exercise.dir()].map(|it| it + "/exercise.toml");
-    let optional = Rule::Metadata.findings(&shared, by_house_rules(exercise));
-    let mut found = Vec::from_iter(optional.into_iter().map(|it| it.under(HouseRule::Metadata)));
+    let shared = format!("{}/exercise.toml", exercise.shared_dir());
+    let own = format!("{}/exercise.toml", exercise.dir());
+
+    let mut found = Vec::new();
+    for finding in Rule::Metadata.findings(&shared, by_house_rules(exercise)) {
+        found.push(finding.under(HouseRule::Metadata));
+    }
     found.extend(Rule::Metadata.findings(&shared, structure(course, exercise)));
     found.extend(Rule::Metadata.findings(&own, parts_and_rules(course, exercise)));
     found.extend(Rule::Hints.findings(&own, hints(exercise)));
@@ -37,25 +41,16 @@ pub fn exercise(course: &Course, exercise: &Exercise) -> Vec<Finding> {
 
 fn structure(course: &Course, exercise: &Exercise) -> Vec<String> {
     let mut errors = Vec::new();
-    let is_taught_first = |needed: &str| {
-        let order = course.exercises_in_order(FULL_ROADMAP).into_iter();
-        let mut earlier = order.take_while(|it| it.name != exercise.name);
-        earlier.any(|it| it.name == needed)
-    };
     for needed in &exercise.prerequisites {
-        let at = |name: &str| course.exercises().iter().position(|each| each.name == name);
-        let problem = match at(needed) {
-            None => "does not exist",
-            index if index >= at(&exercise.name) && !is_taught_first(needed) => {
-                "comes later in info.toml"
-            }
-            Some(_) => continue,
-        };
-        errors.push(format!("the prerequisite \"{needed}\" {problem}"));
+        if let Some(problem) = prerequisite_problem(course, exercise, needed) {
+            errors.push(format!("the prerequisite \"{needed}\" {problem}"));
+        }
     }
+
     for error in exercise.complexity.iter().flat_map(|table| table.errors()) {
         errors.push(format!("in `[complexity]`, {error}"));
     }
+
     for mutant in &exercise.equivalent_mutants {
         if mutant.mutant.trim().is_empty() || mutant.reason.trim().is_empty() {
             errors
@@ -65,14 +60,46 @@ fn structure(course: &Course, exercise: &Exercise) -> Vec<String> {
     errors
 }
 
+/// A prerequisite must come first, either in `info.toml` or on the full roadmap.
+fn prerequisite_problem(
+    course: &Course,
+    exercise: &Exercise,
+    needed: &str,
+) -> Option<&'static str> {
+    let position = |name: &str| {
+        course
+            .exercises()
+            .iter()
+            .position(|other| other.name == name)
+    };
+    if position(needed).is_none() {
+        return Some("does not exist");
+    }
+    if position(needed) < position(&exercise.name) {
+        return None;
+    }
+
+    let is_taught_first = course
+        .exercises_in_order(FULL_ROADMAP)
+        .into_iter()
+        .take_while(|other| other.name != exercise.name)
+        .any(|earlier| earlier.name == needed);
+    if is_taught_first {
+        return None;
+    }
+    Some("comes later in info.toml")
+}
+
 /// Checks that the parts and `[rules]` name existing tests, and rules that the statement has.
 fn parts_and_rules(course: &Course, exercise: &Exercise) -> Vec<String> {
     let tests = course.apparent_tests(exercise).unwrap_or_default();
     let has_regression_tests = !course.regression_stages(exercise).is_empty();
     let mut errors = exercise.parts.errors(&tests, has_regression_tests);
     errors.extend(exercise.parts.minutes_error(exercise.minutes));
+
     let statement = course.problem_markdown(exercise).unwrap_or_default();
     errors.extend(exercise.part_text_errors(&statement));
+
     let is_missing = |rule: &&u32| !statement.contains(&format!("\n{rule}. "));
     for (test, rules) in &exercise.rules {
         if !tests.contains(test) {
@@ -101,6 +128,7 @@ fn by_house_rules(exercise: &Exercise) -> Vec<String> {
             ));
         }
     }
+
     for company in &exercise.companies {
         if !COMPANIES.contains(&company.as_str()) {
             let hint = names::suggestion(company, COMPANIES)
@@ -108,6 +136,7 @@ fn by_house_rules(exercise: &Exercise) -> Vec<String> {
             errors.push(format!("unknown company \"{company}\"; {hint}"));
         }
     }
+
     let per_part = if exercise.edits_project() { 240 } else { 120 };
     let longest = per_part * exercise.parts.len().max(1);
     if !(2..=longest).contains(&(exercise.minutes as usize)) {

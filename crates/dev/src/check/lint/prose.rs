@@ -1,6 +1,8 @@
 //! Checks an exercise's text: the problem statement, steps, `after.md` and wrong-answer diffs.
 
-use backlings_course::{Course, Exercise, HouseRule, Runner, problem_text, steps};
+use backlings_course::{
+    Course, Exercise, File, HouseRule, Runner, WrongAnswer, problem_text, steps,
+};
 
 use super::words::too_short;
 use super::{imports, incident, layout, metadata, stage};
@@ -37,26 +39,29 @@ pub fn exercise(course: &Course, exercise: &Exercise, named: bool) -> Vec<Findin
 /// Checks that the tests don't rely on the learner's imports and, if `named` is set, that they
 /// don't use `super::*`.
 fn test_imports(course: &Course, exercise: &Exercise, named: bool) -> Option<Finding> {
-    let place = format!("{}/tests.rs", exercise.dir());
-    let text = |path: &str| course.bundle().text(path).ok();
     if !exercise.declares_tests() {
         return None;
     }
+
+    let place = format!("{}/tests.rs", exercise.dir());
+    let text = |path: &str| course.bundle().text(path).ok();
     let tests = text(&place)?;
     if named && shadowing::has_glob_import(&tests) {
         let what = "`use super::*` lets the learner's names shadow the ones the tests use: import each \
             item from `super` by name";
         return Some(Finding::new(Rule::Tests, place, what));
     }
+
     let borrowed = imports::borrowed(&text(&exercise.main_path())?, &tests);
-    (!borrowed.is_empty()).then(|| {
-        let what = format!(
-            "the tests rely on the learner's imports for {}: add the imports to tests.rs so \
-             that other solutions also compile",
-            borrowed.join(", ")
-        );
-        Finding::new(Rule::Tests, place, what)
-    })
+    if borrowed.is_empty() {
+        return None;
+    }
+    let what = format!(
+        "the tests rely on the learner's imports for {}: add the imports to tests.rs so \
+         that other solutions also compile",
+        borrowed.join(", ")
+    );
+    Some(Finding::new(Rule::Tests, place, what))
 }
 
 /// Checks the problem statement and the stub's steps. If the solution repeats the statement, the
@@ -65,21 +70,18 @@ fn problem(course: &Course, exercise: &Exercise) -> Vec<Finding> {
     if exercise.edits_project() {
         return stage::exercise(course, exercise);
     }
+
     let main = &exercise.files[0];
-    let (place, solved) = (
-        exercise.main_path(),
-        format!("{}/{main}", course.solution_dir_of(exercise, main)),
-    );
+    let place = exercise.main_path();
+    let solved = format!("{}/{main}", course.solution_dir_of(exercise, main));
     // The layout rule reports missing files.
     let (Ok(stub), Ok(solution)) = (course.bundle().text(&place), course.bundle().text(&solved))
     else {
         return Vec::new();
     };
-    let header = |source| -> Vec<&str> {
-        let lines = problem_text::header(main, source).lines();
-        lines.map(str::trim_end).collect()
-    };
-    let (text, repeated) = (header(&stub), header(&solution));
+
+    let text = statement_lines(main, &stub);
+    let repeated = statement_lines(main, &solution);
     let mut found = statement_length(exercise, &place, text.len());
     if !repeated.is_empty() && repeated != text {
         found.push(Finding::new(
@@ -91,57 +93,82 @@ fn problem(course: &Course, exercise: &Exercise) -> Vec<Finding> {
             ),
         ));
     }
+
     if exercise.is_incident() {
         if exercise.declares_tests() {
             found.extend(ending(&place, &stub));
-            found.extend(ending(&solved, &solution).filter(|_| solved != place));
+            if solved != place {
+                found.extend(ending(&solved, &solution));
+            }
         }
         found.extend(incident::exercise(course, exercise));
         return found;
     }
+
+    found.extend(stub_steps(course, exercise));
+    if exercise.has_failing_steps() {
+        if exercise.declares_tests() {
+            found.extend(ending(&solved, &solution));
+        }
+        for step in steps::in_file(exercise, main, &solution) {
+            let what = format!(
+                "the solution still contains {}",
+                expectations::a_step(exercise)
+            );
+            found.push(Finding::new(
+                Rule::Steps,
+                format!("{solved}:{}", step.line),
+                what,
+            ));
+        }
+    }
+    found
+}
+
+fn statement_lines<'a>(file: &str, source: &'a str) -> Vec<&'a str> {
+    problem_text::header(file, source)
+        .lines()
+        .map(str::trim_end)
+        .collect()
+}
+
+/// Checks that the stub has steps, and that they are numbered consecutively across its files.
+fn stub_steps(course: &Course, exercise: &Exercise) -> Vec<Finding> {
+    let mut found = Vec::new();
     let mut steps = 0;
     for file in &exercise.files {
         let path = format!("{}/{file}", exercise.dir());
         let Ok(source) = course.bundle().text(&path) else {
             continue;
         };
+
         let here = steps::in_file(exercise, file, &source);
         if let Some((line, what)) = steps::gap(&here, steps + 1) {
             found.push(Finding::new(Rule::Steps, format!("{path}:{line}"), what));
         }
         steps += u32::try_from(here.len()).unwrap_or(u32::MAX);
-        if file.ends_with(".rs") && file == main {
+
+        if file.ends_with(".rs") && *file == exercise.files[0] {
             found.extend(ending(&path, &source));
         }
     }
+
     if steps == 0 {
-        let how = match exercise.runner() {
-            _ if !exercise.has_failing_steps() => "a `TODO step 1: …` comment",
-            Runner::Rust => "`todo!(\"step 1: …\")`",
-            Runner::Go => "`panic(\"step 1: …\")`",
-            Runner::Python => "`raise NotImplementedError(\"step 1: …\")`",
-        };
-        found.push(Finding::new(
-            Rule::Steps,
-            &place,
-            format!("the stub has no steps: add {how}"),
-        ));
-    }
-    if exercise.has_failing_steps() {
-        found.extend(ending(&solved, &solution).filter(|_| exercise.declares_tests()));
-        for step in steps::in_file(exercise, main, &solution) {
-            let place = format!("{solved}:{}", step.line);
-            found.push(Finding::new(
-                Rule::Steps,
-                place,
-                format!(
-                    "the solution still contains {}",
-                    expectations::a_step(exercise)
-                ),
-            ));
-        }
+        let what = format!("the stub has no steps: add {}", example_step(exercise));
+        found.push(Finding::new(Rule::Steps, exercise.main_path(), what));
     }
     found
+}
+
+fn example_step(exercise: &Exercise) -> &'static str {
+    if !exercise.has_failing_steps() {
+        return "a `TODO step 1: …` comment";
+    }
+    match exercise.runner() {
+        Runner::Rust => "`todo!(\"step 1: …\")`",
+        Runner::Go => "`panic(\"step 1: …\")`",
+        Runner::Python => "`raise NotImplementedError(\"step 1: …\")`",
+    }
 }
 
 fn statement_length(exercise: &Exercise, place: &str, lines: usize) -> Vec<Finding> {
@@ -164,14 +191,12 @@ fn ending(path: &str, source: &str) -> Option<Finding> {
         .rev()
         .map(str::trim)
         .filter(|line| !line.is_empty());
-    let right = (last.next(), last.next()) == (Some("mod tests;"), Some("#[cfg(test)]"));
-    (!right).then(|| {
-        Finding::new(
-            Rule::Layout,
-            path,
-            "the file must end with `#[cfg(test)]` and `mod tests;`",
-        )
-    })
+    if last.next() == Some("mod tests;") && last.next() == Some("#[cfg(test)]") {
+        return None;
+    }
+
+    let what = "the file must end with `#[cfg(test)]` and `mod tests;`";
+    Some(Finding::new(Rule::Layout, path, what))
 }
 
 fn afterword(course: &Course, exercise: &Exercise) -> Vec<Finding> {
@@ -190,13 +215,8 @@ fn wrong_answers(course: &Course, exercise: &Exercise) -> Vec<Finding> {
     else {
         return Vec::new();
     };
-    let minimum = if exercise.ticket().is_some() {
-        MIN_WRONG_FIXES
-    } else if course.topic(exercise).id == DRILLS || exercise.subdirectory().is_some() {
-        MIN_DRILL_WRONG_ANSWERS
-    } else {
-        MIN_WRONG_ANSWERS
-    };
+
+    let minimum = min_wrong_answers(course, exercise);
     let mut found = Vec::new();
     if answers.len() < minimum {
         let what = format!(
@@ -205,29 +225,22 @@ fn wrong_answers(course: &Course, exercise: &Exercise) -> Vec<Finding> {
         );
         found.push(Finding::new(Rule::Wrong, &dir, what).under(HouseRule::WrongAnswers));
     }
-    let mut seen: Vec<(String, Vec<backlings_course::File>)> = Vec::new();
+
+    let mut seen: Vec<(String, Vec<File>)> = Vec::new();
     for (name, answer) in answers {
         let place = format!("{dir}/{name}.diff");
-        let apply = || -> anyhow::Result<_> {
-            let (answer, base) = (
-                answer?,
-                course.wrong_answer_base(exercise, &name, &solution)?,
-            );
-            let files = answer.apply(&base)?;
-            anyhow::ensure!(
-                answer.conditions().next().is_none()
-                    || answer.hint_fits(&files, &base, exercise.edits_project()),
-                "its code doesn't meet its own `if:` and `unless:` lines"
-            );
-            Ok(files)
+        let applied = match answer {
+            Ok(answer) => apply_wrong_answer(course, exercise, &name, &answer, &solution),
+            Err(error) => Err(error.into()),
         };
-        let files = match apply() {
+        let files = match applied {
             Ok(files) => files,
             Err(error) => {
                 found.push(Finding::new(Rule::Wrong, place, error.to_string()));
                 continue;
             }
         };
+
         match seen.iter().find(|(_, known)| *known == files) {
             Some((same, _)) => found.push(Finding::new(
                 Rule::Wrong,
@@ -240,6 +253,35 @@ fn wrong_answers(course: &Course, exercise: &Exercise) -> Vec<Finding> {
     found
 }
 
+fn min_wrong_answers(course: &Course, exercise: &Exercise) -> usize {
+    if exercise.ticket().is_some() {
+        MIN_WRONG_FIXES
+    } else if course.topic(exercise).id == DRILLS || exercise.subdirectory().is_some() {
+        MIN_DRILL_WRONG_ANSWERS
+    } else {
+        MIN_WRONG_ANSWERS
+    }
+}
+
+/// Returns the files of a wrong answer, provided that its own hint applies to them.
+fn apply_wrong_answer(
+    course: &Course,
+    exercise: &Exercise,
+    name: &str,
+    answer: &WrongAnswer,
+    solution: &[File],
+) -> anyhow::Result<Vec<File>> {
+    let base = course.wrong_answer_base(exercise, name, solution)?;
+    let files = answer.apply(&base)?;
+
+    anyhow::ensure!(
+        answer.conditions().next().is_none()
+            || answer.hint_fits(&files, &base, exercise.edits_project()),
+        "its code doesn't meet its own `if:` and `unless:` lines"
+    );
+    Ok(files)
+}
+
 fn line_lengths(course: &Course, exercise: &Exercise) -> Vec<Finding> {
     let mut found = Vec::new();
     for file in exercise.files.iter().chain(&exercise.given) {
@@ -247,18 +289,15 @@ fn line_lengths(course: &Course, exercise: &Exercise) -> Vec<Finding> {
         let Ok(source) = course.bundle().text(&path) else {
             continue;
         };
-        let long = source
-            .lines()
-            .zip(1..)
-            .filter(|(line, _)| line.chars().count() > MAX_COLUMNS);
-        found.extend(long.map(|(line, number)| {
+
+        for (line, number) in source.lines().zip(1..) {
             let width = line.chars().count();
-            Finding::new(
-                Rule::Layout,
-                format!("{path}:{number}"),
-                format!("line is too long: {width} columns, but the limit is {MAX_COLUMNS}"),
-            )
-        }));
+            if width > MAX_COLUMNS {
+                let what =
+                    format!("line is too long: {width} columns, but the limit is {MAX_COLUMNS}");
+                found.push(Finding::new(Rule::Layout, format!("{path}:{number}"), what));
+            }
+        }
     }
     found
 }

@@ -3,7 +3,7 @@
 use backlings_course::project::Project;
 use backlings_course::project::config::ProjectConfig;
 use backlings_course::project::ticket::{FIX, REGRESSION_TEST};
-use backlings_course::{Course, Exercise, ExerciseKind, HouseRule, Stage, Ticket};
+use backlings_course::{Course, Exercise, ExerciseKind, HouseRule, Language, Stage, Ticket};
 
 use super::words::too_short;
 use crate::check::finding::{Finding, Rule};
@@ -22,36 +22,23 @@ pub(super) fn exercise(course: &Course, stage: &Exercise) -> Vec<Finding> {
             found.push(Finding::new(Rule::Header, place, what).under(HouseRule::Texts));
         }
     }
+
     match &stage.kind {
         ExerciseKind::Stage(own) => found.extend(side_stage(course, stage, own)),
         ExerciseKind::Ticket(own) => found.extend(regression_test(course, stage, own)),
         ExerciseKind::Code(_) | ExerciseKind::Files | ExerciseKind::Incident(_) => {}
     }
-    let languages = course.project_languages(stage).iter().copied();
-    for language in languages.filter(|it| stage.needs().writes.is_none_or(|own| own == *it)) {
-        let (place, files) = if course.has_reference(stage, language) {
-            let mut files = course.reference_after(stage, language);
-            if stage.stage().is_some_and(|it| it.side && !it.optional) {
-                files = files.and_then(|files| course.added_files(stage, language).and(Ok(files)));
-            }
-            (Course::changes_path(stage, language), files)
-        } else if course.previous_stage(stage).is_none() {
-            let files = course.starter(stage, language);
-            (course.starter_path(stage, language), files)
-        } else {
-            continue;
-        };
-        let error = match files.map(|files| ProjectConfig::among(&files)) {
-            Ok(Ok(config)) if config.language == Some(language) => continue,
-            Ok(Ok(_)) => format!(
-                "backlings.toml must have `language = \"{}\"`",
-                language.name()
-            ),
-            Ok(Err(error)) => error.to_string(),
-            Err(error) => error.to_string(),
-        };
-        found.push(Finding::new(Rule::Files, place, error));
+
+    for &language in course.project_languages(stage) {
+        if stage
+            .needs()
+            .writes
+            .is_none_or(|required| required == language)
+        {
+            found.extend(code_in(course, stage, language));
+        }
     }
+
     if course.previous_stage(stage).is_none()
         && let Err(error) = course.former_starters(stage)
     {
@@ -60,54 +47,103 @@ pub(super) fn exercise(course: &Course, stage: &Exercise) -> Vec<Finding> {
     found
 }
 
+/// Checks that the stage's reference, or else the project's starter, applies and names its language.
+fn code_in(course: &Course, stage: &Exercise, language: Language) -> Option<Finding> {
+    let (place, files) = if course.has_reference(stage, language) {
+        let mut files = course.reference_after(stage, language);
+        if files.is_ok() && stage.stage().is_some_and(|own| own.side && !own.optional) {
+            files = course.added_files(stage, language).and(files);
+        }
+        (Course::changes_path(stage, language), files)
+    } else if course.previous_stage(stage).is_none() {
+        let files = course.starter(stage, language);
+        (course.starter_path(stage, language), files)
+    } else {
+        return None;
+    };
+
+    let error = match files.map(|files| ProjectConfig::among(&files)) {
+        Ok(Ok(config)) if config.language == Some(language) => return None,
+        Ok(Ok(_)) => format!(
+            "backlings.toml must have `language = \"{}\"`",
+            language.name()
+        ),
+        Ok(Err(error)) => error.to_string(),
+        Err(error) => error.to_string(),
+    };
+    Some(Finding::new(Rule::Files, place, error))
+}
+
 fn side_stage(course: &Course, exercise: &Exercise, stage: &Stage) -> Option<Finding> {
+    if !stage.side || course.previous_stage(exercise).is_some() {
+        return None;
+    }
+
     let what = "a side stage must come after a numbered stage";
-    (stage.side && course.previous_stage(exercise).is_none())
-        .then(|| Finding::new(Rule::Files, exercise.dir(), what))
+    Some(Finding::new(Rule::Files, exercise.dir(), what))
 }
 
 fn regression_test(course: &Course, exercise: &Exercise, ticket: &Ticket) -> Option<Finding> {
     let tests = course.apparent_tests(exercise).unwrap_or_default();
+    let has_regression_test = tests.iter().any(|test| test.contains(REGRESSION_TEST));
+    if ticket.tests.learner_tests == has_regression_test {
+        return None;
+    }
+
     let what = format!(
         "`learner_tests = true` and a test named `{REGRESSION_TEST}…` must be used together"
     );
-    (ticket.tests.learner_tests != tests.iter().any(|it| it.contains(REGRESSION_TEST)))
-        .then(|| Finding::new(Rule::Tests, exercise.root_path(), what))
+    Some(Finding::new(Rule::Tests, exercise.root_path(), what))
 }
 
-/// Returns the diffs and maps that belong in a stage's exercise directory and in its solution directory.
-pub(super) fn diffs(course: &Course, stage: &Exercise) -> [Vec<String>; 2] {
+/// The names of the diffs and maps that a stage or a ticket stores.
+#[derive(Default)]
+pub(super) struct Diffs {
+    pub(super) in_exercise_dir: Vec<String>,
+    pub(super) in_solution_dir: Vec<String>,
+}
+
+pub(super) fn diffs(course: &Course, stage: &Exercise) -> Diffs {
     match (&stage.kind, course.project_of(stage)) {
         (ExerciseKind::Stage(_), Some(project)) => stage_diffs(course, stage, project),
         (ExerciseKind::Ticket(_), Some(_)) => {
             let languages = stage.languages().into_iter();
-            let histories = languages.map(|it| format!("history/{}.diff", it.name()));
-            [histories.collect(), vec![FIX.into()]]
+            let histories = languages.map(|language| format!("history/{}.diff", language.name()));
+            Diffs {
+                in_exercise_dir: histories.collect(),
+                in_solution_dir: vec![FIX.into()],
+            }
         }
-        _ => Default::default(),
+        _ => Diffs::default(),
     }
 }
 
-fn stage_diffs(course: &Course, stage: &Exercise, project: &Project) -> [Vec<String>; 2] {
-    let is_first = course.previous_stage(stage).is_none();
-    let starters = project.languages.iter().filter(|_| is_first);
-    let references = project.languages.iter().filter(|language| {
-        **language == project.default_language() || course.has_reference(stage, **language)
-    });
+fn stage_diffs(course: &Course, stage: &Exercise, project: &Project) -> Diffs {
     let dir = format!("{}/", stage.dir());
-    let former = course.former_starter_paths(stage).unwrap_or_default();
-    let former = former.iter().filter_map(|it| it.strip_prefix(&dir));
-    let starters = starters.map(|it| format!("starter/{}.diff", it.name()));
-    let maps = project
-        .languages
-        .iter()
-        .filter_map(|it| course.map_path(stage, *it));
-    let maps = maps.map(|path| path[dir.len()..].to_string());
-    [
-        starters
-            .chain(former.map(String::from))
-            .chain(maps)
-            .collect(),
-        references.map(|it| format!("{}.diff", it.name())).collect(),
-    ]
+    let mut diffs = Diffs::default();
+
+    if course.previous_stage(stage).is_none() {
+        for language in &project.languages {
+            diffs
+                .in_exercise_dir
+                .push(format!("starter/{}.diff", language.name()));
+        }
+    }
+    for path in course.former_starter_paths(stage).unwrap_or_default() {
+        if let Some(name) = path.strip_prefix(&dir) {
+            diffs.in_exercise_dir.push(name.into());
+        }
+    }
+
+    for &language in &project.languages {
+        if let Some(path) = course.map_path(stage, language) {
+            diffs.in_exercise_dir.push(path[dir.len()..].into());
+        }
+        if language == project.default_language() || course.has_reference(stage, language) {
+            diffs
+                .in_solution_dir
+                .push(format!("{}.diff", language.name()));
+        }
+    }
+    diffs
 }

@@ -15,46 +15,59 @@ pub fn order(course: &Course) -> Vec<Finding> {
         found.extend(unexplained(course, topic, section));
     }
     for roadmap in course.roadmaps() {
-        let mut known = terms_before(course, roadmap);
-        let blocks = course.all_exercises_by_block(&roadmap.name);
-        let exercises = blocks.iter().flat_map(|block| &block.exercises);
-        let on_roadmap: HashSet<&String> = exercises.map(|it| &it.name).collect();
-        for (topic, section) in roadmap.sections().filter_map(|id| course.section(id)) {
-            let late = |place: &str, term: &str| {
-                let what = match course.explaining(term) {
-                    Some((_, later)) => format!(
-                        "\"{term}\" is needed here, but the \"{}\" roadmap doesn't explain it \
-                         until \"{}\"",
-                        roadmap.name, later.id
-                    ),
-                    None => format!("no chapter explains \"{term}\""),
-                };
-                Finding::new(Rule::Terms, place, what)
-            };
-            let path = section.chapter_path(topic);
-            // A chapter that has no exercises at all is optional reading, and one whose
-            // exercises are left out stays on the roadmap.
-            let mut left_out = roadmap.blocks().flat_map(|block| &block.except);
-            let is_reading =
-                section.deeper.is_empty() || left_out.any(|it| section.deeper.contains(it));
-            let is_reached = section.exercises().any(|it| on_roadmap.contains(it));
-            if !is_reached && section.core.is_empty() && !is_reading {
-                let what = format!(
-                    "no exercise on the \"{}\" roadmap leads to this chapter",
-                    roadmap.name
-                );
-                found.insert(Finding::new(Rule::Terms, &path, what));
-            }
-            let missing = section.needs.iter().map(String::as_str);
-            found.extend(
-                missing
-                    .filter(|term| !known.contains(term))
-                    .map(|term| late(&path, term)),
-            );
-            known.extend(section.explains.iter().map(String::as_str));
-        }
+        found.extend(roadmap_order(course, roadmap));
     }
     found.into_iter().collect()
+}
+
+fn roadmap_order(course: &Course, roadmap: &Roadmap) -> Vec<Finding> {
+    let blocks = course.all_exercises_by_block(&roadmap.name);
+    let exercises = blocks.iter().flat_map(|block| &block.exercises);
+    let on_roadmap: HashSet<&String> = exercises.map(|exercise| &exercise.name).collect();
+
+    let mut found = Vec::new();
+    let mut known = terms_before(course, roadmap);
+    for (topic, section) in roadmap.sections().filter_map(|id| course.section(id)) {
+        let path = section.chapter_path(topic);
+        let is_reached = section.exercises().any(|name| on_roadmap.contains(name));
+        if !is_reached && section.core.is_empty() && !is_reading(roadmap, section) {
+            let what = format!(
+                "no exercise on the \"{}\" roadmap leads to this chapter",
+                roadmap.name
+            );
+            found.push(Finding::new(Rule::Terms, &path, what));
+        }
+
+        for term in &section.needs {
+            if !known.contains(term.as_str()) {
+                found.push(Finding::new(
+                    Rule::Terms,
+                    &path,
+                    not_yet_explained(course, roadmap, term),
+                ));
+            }
+        }
+        known.extend(section.explains.iter().map(String::as_str));
+    }
+    found
+}
+
+/// Returns whether a chapter stays on the roadmap without an exercise, because it has no optional
+/// exercises or the roadmap leaves them out.
+fn is_reading(roadmap: &Roadmap, section: &Section) -> bool {
+    let mut left_out = roadmap.blocks().flat_map(|block| &block.except);
+    section.deeper.is_empty() || left_out.any(|name| section.deeper.contains(name))
+}
+
+fn not_yet_explained(course: &Course, roadmap: &Roadmap, term: &str) -> String {
+    match course.explaining(term) {
+        Some((_, later)) => format!(
+            "\"{term}\" is needed here, but the \"{}\" roadmap doesn't explain it \
+             until \"{}\"",
+            roadmap.name, later.id
+        ),
+        None => format!("no chapter explains \"{term}\""),
+    }
 }
 
 /// Returns the terms explained by the roadmaps that this one builds on.
@@ -63,9 +76,9 @@ fn terms_before<'t>(course: &'t Course, roadmap: &Roadmap) -> HashSet<&'t str> {
         return HashSet::new();
     };
     let mut known = terms_before(course, before);
-    let sections = before.sections();
-    let sections = sections.filter_map(|id| course.section(id));
-    known.extend(sections.flat_map(|(_, section)| section.explains.iter().map(String::as_str)));
+    for (_, section) in before.sections().filter_map(|id| course.section(id)) {
+        known.extend(section.explains.iter().map(String::as_str));
+    }
     known
 }
 

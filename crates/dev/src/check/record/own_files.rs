@@ -35,11 +35,13 @@ pub(super) fn fingerprint(
             files.push((file_name(&path), text(&bundle.read(&path)?)));
         }
     }
+
     for path in diffs(course, exercise)? {
         if bundle.contains(&path) {
             files.push((file_name(&path), changes(&bundle.text(&path)?)));
         }
     }
+
     let settings = bundle.text(&format!("{}/exercise.toml", exercise.dir()))?;
     let settings: toml::Table = settings.parse().unwrap_or_default();
     let mut settings = serde_json::json!(SETTINGS.map(|key| settings.get(key)));
@@ -51,22 +53,26 @@ pub(super) fn fingerprint(
 fn sources(course: &Course, exercise: &Exercise) -> Result<Vec<String>, CourseError> {
     let mut dirs = vec![exercise.dir(), exercise.solution_dir()];
     // The fixes for an incident's other causes are among its wrong answers.
-    dirs.extend(
-        exercise
-            .causes()
-            .iter()
-            .map(|it| exercise.solution_dir_for(it)),
-    );
+    for cause in exercise.causes() {
+        dirs.push(exercise.solution_dir_for(cause));
+    }
+
     let mut files = course.original_files(exercise)?;
     files.retain(|file| !(exercise.edits_project() && file.name == STATEMENT));
-    let paths = files
-        .iter()
-        .flat_map(|file| dirs.iter().map(move |dir| format!("{dir}/{}", file.name)));
-    let shared = files.iter().filter_map(|file| {
+
+    let mut paths = Vec::new();
+    for file in &files {
+        for dir in &dirs {
+            paths.push(format!("{dir}/{}", file.name));
+        }
+    }
+    for file in &files {
         let dir = course.source_dir(exercise, &file.name);
-        (dir != exercise.dir()).then(|| format!("{dir}/{}", file.name))
-    });
-    Ok(paths.chain(shared).collect())
+        if dir != exercise.dir() {
+            paths.push(format!("{dir}/{}", file.name));
+        }
+    }
+    Ok(paths)
 }
 
 /// Returns the paths at which the wrong answers, a stage's changes and a ticket's history may be.
@@ -86,7 +92,8 @@ fn diffs(course: &Course, exercise: &Exercise) -> Result<Vec<String>, CourseErro
 /// depend on the earlier stages.
 fn changes(diff: &str) -> String {
     let lines = diff.lines().skip_while(|line| !line.starts_with("--- "));
-    Vec::from_iter(lines.filter(|line| !line.starts_with("@@ "))).join("\n")
+    let lines: Vec<&str> = lines.filter(|line| !line.starts_with("@@ ")).collect();
+    lines.join("\n")
 }
 
 /// Leaves out the directories, so that moving an exercise to another topic changes nothing.

@@ -4,9 +4,10 @@ use std::path::Path;
 use std::time::Duration;
 
 use backlings_base::fs_util;
+use backlings_base::logging::LogError;
 use backlings_base::supervise::Cancel;
 use backlings_course::Course;
-use backlings_judge::{Judge, Sources, Verdict};
+use backlings_judge::{Judge, Sources};
 
 /// The workload's CPU time on the reference machine (one server vCPU, 2026), which the time limits
 /// are based on.
@@ -55,18 +56,20 @@ pub(crate) fn slowdown(judge: &Judge, state: &Path) -> f64 {
 fn measure(judge: &Judge, state: &Path) -> Option<Duration> {
     let dir = state.join("yardstick");
     for (path, text) in FILES {
-        fs_util::write(&dir.join(path), text).ok()?;
+        fs_util::write(&dir.join(path), text).log_error("writing the calibration workload")?;
     }
-    let course = Course::from_dir(&dir).ok()?;
+
+    let course = Course::from_dir(&dir).log_error("loading the calibration workload")?;
     let exercise = course.exercises().first()?;
     let sources = Sources::from_files(course.stub(exercise).ok()?);
     let verdicts = judge
         .request(&course, exercise, &sources, &Cancel::new())
         .judge_repeatedly(RUNS)
         .ok()?;
-    let times = verdicts.iter().filter(|verdict| verdict.passed());
-    times
-        .map(|verdict: &Verdict| verdict.cpu)
+
+    let passes = verdicts.iter().filter(|verdict| verdict.passed());
+    passes
+        .map(|verdict| verdict.cpu)
         .min()
         .filter(|time| !time.is_zero())
 }

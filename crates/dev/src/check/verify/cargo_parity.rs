@@ -9,6 +9,7 @@ use std::time::Duration;
 
 use anyhow::{Context, anyhow, bail};
 use backlings_base::fs_util;
+use backlings_base::logging::LogError;
 use backlings_base::supervise::{Cancel, ExitKind, Job, Limits, Termination, run_parallel};
 use backlings_course::{Exercise, ExpectedFailure, File, VerdictName};
 use backlings_judge::{group_env, set_env};
@@ -69,16 +70,23 @@ impl Checker<'_> {
             Ok(workspace) => workspace,
             Err(what) => return on(environment_errors(&parity_jobs, &what)),
         };
+
         let cause = |job: &ParityJob<'_>| job.exercise.cause();
         let batch_key = |job: &ParityJob<'_>| {
-            let group = (!self.unifies_features()).then_some(&self.course.group(job.exercise).name);
+            let group = if self.unifies_features() {
+                None
+            } else {
+                Some(&self.course.group(job.exercise).name)
+            };
             // Each lab is a batch of its own, so that its tests get a clean server.
             let lab = job.exercise.lab_server().map(|_| job.index);
             (cause(job), group, lab)
         };
+
         parity_jobs.sort_by_key(batch_key);
         let batches = parity_jobs.chunk_by(|one, two| batch_key(one) == batch_key(two));
         let batches: Vec<_> = batches.flat_map(|alike| alike.chunks(BATCH)).collect();
+
         // An incident's causes share a directory, so they must take turns.
         for batches in batches.chunk_by(|one, two| cause(&one[0]) == cause(&two[0])) {
             run_parallel(
@@ -98,6 +106,7 @@ impl Checker<'_> {
                 .iter()
                 .filter_map(|job| Some((job, job.cases.get(round)?)))
                 .collect();
+
             let mut together = self.cargo(workspace, &entries);
             for &(job, case) in &entries {
                 let name = &job.exercise.name;
@@ -108,9 +117,11 @@ impl Checker<'_> {
                     // exercise separately.
                     Err(_) => self
                         .cargo(workspace, &[(job, case)])
-                        .map(|mut it| it.remove(name)),
+                        .map(|mut outcomes| outcomes.remove(name)),
                 };
-                let reported = reported.and_then(|it| it.context("cargo reported nothing"));
+                let reported =
+                    reported.and_then(|outcome| outcome.context("cargo reported nothing"));
+
                 comparisons.push(ParityResult {
                     index: job.index,
                     kind: case.kind.clone(),
@@ -123,9 +134,13 @@ impl Checker<'_> {
 
     fn workspace(&self, parity_jobs: &[ParityJob<'_>]) -> anyhow::Result<Workspace> {
         let dir = self.state.join("agree");
-        let _ = std::fs::remove_dir_all(&dir);
+        if dir.exists() {
+            std::fs::remove_dir_all(&dir).log_error("removing the previous parity workspace");
+        }
+
         let options = InitOptions::for_roadmap(backlings_course::FULL_ROADMAP);
         let workspace = Workspace::init(&dir, self.course, &options)?.workspace;
+
         for job in parity_jobs {
             let group = self.course.group(job.exercise);
             workspace.cargo(self.course).activate(group)?;
@@ -146,12 +161,14 @@ impl Checker<'_> {
         let judge_manifest = self.course.bundle().text("kit/groups/Cargo.toml");
         let mut judge_manifest: toml::Table = judge_manifest.unwrap_or_default().parse()?;
         manifest.extend(judge_manifest.remove_entry("profile"));
+
         if self.unifies_features() {
             manifest["workspace"]["resolver"] = "1".into();
             workspace
                 .cargo(self.course)
                 .share_kit(&self.state.join("kit"))?;
         }
+
         let mut text = manifest.to_string();
         let groups = parity_jobs
             .iter()
@@ -173,20 +190,27 @@ impl Checker<'_> {
                 fs_util::save(&workspace.dir(job.exercise).join(&file.name), &file.bytes)?;
             }
         }
-        let exercises = Vec::from_iter(entries.iter().map(|(job, _)| job.exercise));
-        let (mut job, never) = (self.job(workspace, &exercises)?, Cancel::new());
+
+        let exercises: Vec<&Exercise> = entries.iter().map(|(job, _)| job.exercise).collect();
+        let mut job = self.job(workspace, &exercises)?;
+        let never = Cancel::new();
         // A lab is always alone in its batch.
         let servers = exercises[0].needs().servers;
         let _leases = self.judge.servers().connect(servers, &mut job, &never)?;
+
         let mut output = [Vec::new(), Vec::new()];
         let mut collect = |stream, bytes: &[u8]| output[stream as usize].extend_from_slice(bytes);
         let outcome = self.judge.supervisor().run(&job, &never, &mut collect)?;
-        let [out, err] = output.each_ref().map(|it| String::from_utf8_lossy(it));
-        let reported = read(&out, &err);
+        let stdout = String::from_utf8_lossy(&output[0]);
+        let stderr = String::from_utf8_lossy(&output[1]);
+
+        let reported = read(&stdout, &stderr);
+        if reported.len() == entries.len() {
+            return Ok(reported);
+        }
         match outcome.termination {
-            _ if reported.len() == entries.len() => Ok(reported),
             Termination::Exited(ExitKind::Code(_)) => {
-                let error = err.lines().find(|line| line.starts_with("error"));
+                let error = stderr.lines().find(|line| line.starts_with("error"));
                 bail!("{}", error.unwrap_or("cargo did not run any tests"))
             }
             _ => bail!("cargo did not finish"),
@@ -202,10 +226,20 @@ impl Checker<'_> {
         if self.unifies_features() {
             args.extend(["--workspace", "--exclude=exercises-apart"].map(String::from));
         } else {
-            let package = |it| format!("--package=exercises-{}", package_of(self.course, it));
-            args.extend(BTreeSet::from_iter(exercises.iter().copied().map(package)));
+            let packages: BTreeSet<String> = exercises
+                .iter()
+                .map(|exercise| {
+                    format!("--package=exercises-{}", package_of(self.course, exercise))
+                })
+                .collect();
+            args.extend(packages);
         }
-        args.extend(exercises.iter().map(|it| format!("--test={}", it.name)));
+        args.extend(
+            exercises
+                .iter()
+                .map(|exercise| format!("--test={}", exercise.name)),
+        );
+
         let target = self.state.join("cache").join("deps");
         let mut env = group_env(toolchain, &target, self.judge.linker().as_deref());
         set_env(&mut env, "RUST_BACKTRACE", "0");
@@ -222,17 +256,18 @@ impl Checker<'_> {
 
 fn environment_errors(parity_jobs: &[ParityJob<'_>], error: &anyhow::Error) -> Vec<ParityResult> {
     let what = format!("cannot run `cargo test`: {error:#}");
-    let cases = parity_jobs.iter().flat_map(|job| {
-        let cases = job.cases.iter();
-        cases.map(move |case| (job, case.kind))
-    });
-    cases
-        .map(|(job, kind)| ParityResult {
-            index: job.index,
-            kind: kind.clone(),
-            mismatch: Some(Finding::new(Rule::Environment, &job.exercise.name, &what)),
-        })
-        .collect()
+
+    let mut results = Vec::new();
+    for job in parity_jobs {
+        for case in &job.cases {
+            results.push(ParityResult {
+                index: job.index,
+                kind: case.kind.clone(),
+                mismatch: Some(Finding::new(Rule::Environment, &job.exercise.name, &what)),
+            });
+        }
+    }
+    results
 }
 
 /// The outcome of an exercise's tests without the judge.
@@ -252,6 +287,7 @@ fn read(out: &str, err: &str) -> HashMap<String, PlainOutcome> {
         let binary = path.rsplit(['/', '\\']).next()?.trim_end_matches(')');
         Some(binary.rsplit_once('-')?.0.to_string())
     });
+
     let mut blocks: Vec<PlainOutcome> = Vec::new();
     for line in out.lines() {
         let words: Vec<&str> = line.split_whitespace().collect();
@@ -283,13 +319,17 @@ pub(super) fn compare(
         let what = format!("{label}: {what}");
         Some(Finding::new(Rule::Agreement, exercise.dir(), what))
     };
+
     let reported = match reported {
         Ok(reported) => reported,
         Err(error) => return finding(format!("{command} did not run the tests: {error:#}")),
     };
+
     let prefix = exercise.test_prefix();
-    let names = reported.failed.iter();
-    let names = names.map(|name| name.strip_prefix(prefix).unwrap_or(name).into());
+    let names = reported
+        .failed
+        .iter()
+        .map(|name| name.strip_prefix(prefix).unwrap_or(name).into());
     let failed = ExpectedFailure::new("tests_failed", names.collect());
     let agrees = match judged.verdict.as_str() {
         name if VerdictName::Passed.is(name) => reported.ok == Some(true),
@@ -299,6 +339,7 @@ pub(super) fn compare(
     if agrees {
         return None;
     }
+
     let theirs = match reported.ok {
         Some(true) => "passes".to_string(),
         Some(false) => format!("fails {}", failed.tests.join(", ")),

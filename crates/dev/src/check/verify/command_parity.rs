@@ -45,6 +45,7 @@ fn run_tests(
     for file in original_files.iter().chain(case.files) {
         fs_util::write(&dir.join(&file.name), &file.bytes)?;
     }
+
     let job = Job {
         program: program.clone(),
         args: args.into_iter().map(Into::into).collect(),
@@ -61,6 +62,7 @@ fn run_tests(
         .judge
         .supervisor()
         .run(&job, &Cancel::new(), &mut |_, _| {})?;
+
     let report = outcome.stderr.text();
     let has_summary = is_go || report.lines().any(|line| line.starts_with("Ran "));
     let succeeded = outcome.termination == Termination::Exited(ExitKind::Code(0));

@@ -100,42 +100,45 @@ pub fn stub(exercise: &Exercise, verdict: &Verdict) -> Vec<Finding> {
     let has_steps = exercise.has_steps();
 
     if verdict.kind == VerdictKind::CompileFailed {
-        let finding = finding(describe(verdict));
-        return vec![if has_steps {
-            finding.under(HouseRule::Steps)
-        } else {
-            finding
-        }];
+        let mut finding = finding(describe(verdict));
+        if has_steps {
+            finding = finding.under(HouseRule::Steps);
+        }
+        return vec![finding];
     }
+
     let mut found = warnings(Rule::Stub, &place, verdict);
     if verdict.kind != VerdictKind::TestsFailed {
-        let how = match exercise.kind {
-            ExerciseKind::Code(_) => {
-                &format!("the stub must fail the tests at {}", a_step(exercise))
-            }
-            ExerciseKind::Files => "the stub must fail the tests",
-            ExerciseKind::Incident(_) => "an incident's starting code must fail at least one test",
-            ExerciseKind::Ticket(_) => "a ticket's original code must fail at least one test",
-            ExerciseKind::Stage(_) => {
-                "the code that a stage starts from must fail at least one test"
-            }
-        };
+        let how = stub_expectation(exercise);
         found.push(finding(format!("{how}, but {}", describe(verdict))));
         return found;
     }
+
     let shows_symptom = |test: &str| !test.contains(REGRESSION_TEST) && !test.contains("::");
-    if exercise.ticket().is_some() && !verdict.failures.iter().any(|it| shows_symptom(&it.test)) {
+    if exercise.ticket().is_some()
+        && !verdict
+            .failures
+            .iter()
+            .any(|failure| shows_symptom(&failure.test))
+    {
         found.push(finding(
             "none of the ticket's own tests shows the problem in its original code".into(),
         ));
     }
+
     if exercise.has_failing_steps() {
-        for failure in verdict.failures.iter().filter(|it| !at_a_todo(it)) {
-            let (step, message) = (a_step(exercise), first_line(&failure.message));
+        for failure in verdict
+            .failures
+            .iter()
+            .filter(|failure| !at_a_todo(failure))
+        {
+            let step = a_step(exercise);
+            let message = first_line(&failure.message);
             let what = format!("test {} fails, but not at {step}: {message}", failure.test);
             found.push(finding(what).under(HouseRule::Steps));
         }
     }
+
     if !verdict.passed.is_empty() && has_steps && !exercise.is_repair {
         found.push(
             finding(format!(
@@ -146,6 +149,21 @@ pub fn stub(exercise: &Exercise, verdict: &Verdict) -> Vec<Finding> {
         );
     }
     found
+}
+
+/// Says how this kind of exercise must fail before the learner has changed it.
+fn stub_expectation(exercise: &Exercise) -> String {
+    match exercise.kind {
+        ExerciseKind::Code(_) => format!("the stub must fail the tests at {}", a_step(exercise)),
+        ExerciseKind::Files => "the stub must fail the tests".into(),
+        ExerciseKind::Incident(_) => {
+            "an incident's starting code must fail at least one test".into()
+        }
+        ExerciseKind::Ticket(_) => "a ticket's original code must fail at least one test".into(),
+        ExerciseKind::Stage(_) => {
+            "the code that a stage starts from must fail at least one test".into()
+        }
+    }
 }
 
 /// Names the statement that marks a step in a coding problem.
@@ -172,78 +190,98 @@ pub fn solution(
 ) -> Vec<Finding> {
     let place = exercise.solution_path();
     let finding = |what: String| Finding::new(Rule::Solution, &place, what);
-    let mut found = Vec::new();
+
     let failed: Vec<&Verdict> = verdicts
         .iter()
         .filter(|verdict| !verdict.passed())
         .collect();
     if let Some(first) = failed.first() {
-        found.extend(environment(first, &place));
-        if found.is_empty() {
-            found.push(finding(match failed.len() {
-                all if all == verdicts.len() => describe(first),
-                some => format!(
-                    "flaky: failed in {some} of {} runs ({})",
-                    verdicts.len(),
-                    describe(first)
-                ),
-            }));
+        if let Some(error) = environment(first, &place) {
+            return vec![error];
         }
-        return found;
+        let mut what = describe(first);
+        if failed.len() < verdicts.len() {
+            what = format!(
+                "flaky: failed in {} of {} runs ({what})",
+                failed.len(),
+                verdicts.len()
+            );
+        }
+        return vec![finding(what)];
     }
+
     let Some(first) = verdicts.first() else {
-        return found;
+        return Vec::new();
     };
-    found.extend(warnings(Rule::Solution, &place, first));
+    let mut found = warnings(Rule::Solution, &place, first);
     found.extend(first.notes.iter().map(|note| finding(note.clone())));
-    // Use the fastest run, because it had the least interference.
-    let fastest = verdicts.iter().map(|verdict| verdict.cpu).min();
-    // Calibration takes time, so skip it unless the run would be too slow on a machine four times
-    // slower than this one.
+    found.extend(too_slow(exercise, verdicts, slowdown));
+    found.extend(unrequired_tests(exercise, files, first));
+    found
+}
+
+/// Returns a finding if the solution's tests would exceed the limit on the reference machine.
+fn too_slow(
+    exercise: &Exercise,
+    verdicts: &[Verdict],
+    slowdown: &dyn Fn() -> Option<f64>,
+) -> Option<Finding> {
     let limit = if exercise.edits_project() {
         MAX_STAGE_CPU_TIME.max(exercise.limits.cpu() / STAGE_HEADROOM)
     } else {
         MAX_CPU_TIME
     };
-    let maybe_slow = fastest.filter(|time| *time > limit / 4);
-    let took = maybe_slow.and_then(|time| Some(time.div_f64(slowdown()?)));
-    if let Some(time) = took.filter(|time| *time > limit) {
-        found.push(
-            finding(format!(
-                "the tests take {:.1} s of CPU time, but the limit is {} s",
-                time.as_secs_f64(),
-                limit.as_secs()
-            ))
-            .under(HouseRule::Speed),
-        );
+
+    // Use the fastest run, because it had the least interference.
+    let fastest = verdicts.iter().map(|verdict| verdict.cpu).min()?;
+    // Calibration takes time, so skip it unless the run would be too slow on a machine four times
+    // slower than this one.
+    if fastest <= limit / 4 {
+        return None;
     }
-    let is_own = |test: &str| {
+    let time = fastest.div_f64(slowdown()?);
+    if time <= limit {
+        return None;
+    }
+
+    let what = format!(
+        "the tests take {:.1} s of CPU time, but the limit is {} s",
+        time.as_secs_f64(),
+        limit.as_secs()
+    );
+    Some(Finding::new(Rule::Solution, exercise.solution_path(), what).under(HouseRule::Speed))
+}
+
+/// Returns a finding if the solution passed tests that the judge doesn't expect.
+fn unrequired_tests(exercise: &Exercise, files: &[File], verdict: &Verdict) -> Option<Finding> {
+    let extra: Vec<&str> = verdict
+        .passed
+        .iter()
+        .filter(|test| !verdict.expected.contains(test))
+        .map(String::as_str)
+        .collect();
+    if extra.is_empty() {
+        return None;
+    }
+
+    let finding = Finding::new(
+        Rule::Tests,
+        format!("{}/tests.rs", exercise.dir()),
+        format!(
+            "the judge does not require these tests because their names are defined in \
+             another file: {}; pass the names to the macro that generates them",
+            extra.join(", ")
+        ),
+    );
+
+    let is_in_solution = |test: &str| {
         let function = format!("fn {}()", test.rsplit("::").next().unwrap_or(test));
         files.iter().any(|file| file.text().contains(&function))
     };
-    let extra: Vec<&str> = first
-        .passed
-        .iter()
-        .filter(|test| !first.expected.contains(test))
-        .map(String::as_str)
-        .collect();
-    if !extra.is_empty() {
-        let finding = Finding::new(
-            Rule::Tests,
-            format!("{}/tests.rs", exercise.dir()),
-            format!(
-                "the judge does not require these tests because their names are defined in \
-                 another file: {}; pass the names to the macro that generates them",
-                extra.join(", ")
-            ),
-        );
-        found.push(if extra.into_iter().all(is_own) {
-            finding.under(HouseRule::Style)
-        } else {
-            finding
-        });
+    if extra.into_iter().all(is_in_solution) {
+        return Some(finding.under(HouseRule::Style));
     }
-    found
+    Some(finding)
 }
 
 /// Checks that the solution passes with prelude names shadowed.
@@ -260,14 +298,16 @@ pub fn names(exercise: &Exercise, verdict: &Verdict) -> Option<Finding> {
     if verdict.passed() || elsewhere {
         return None;
     }
-    environment(verdict, &place).or_else(|| {
-        let what = format!(
-            "the tests break if a learner defines their own `Option`, `Vec` or similar: import \
-             each item from `super` by name ({})",
-            describe(verdict)
-        );
-        Some(Finding::new(Rule::Tests, place, what))
-    })
+    if let Some(error) = environment(verdict, &place) {
+        return Some(error);
+    }
+
+    let what = format!(
+        "the tests break if a learner defines their own `Option`, `Vec` or similar: import \
+         each item from `super` by name ({})",
+        describe(verdict)
+    );
+    Some(Finding::new(Rule::Tests, place, what))
 }
 
 /// Checks that a wrong answer compiles and fails without hitting the time or output limit.
@@ -299,12 +339,14 @@ pub fn near_limit(exercise: &Exercise, verdict: &Verdict) -> bool {
 }
 
 fn warnings(rule: Rule, place: &str, verdict: &Verdict) -> Vec<Finding> {
-    let finding = |warning: &Diagnostic| {
-        let what = format!("compiler warning: {}", format_diagnostic(warning));
-        (warning.level == Level::Warning)
-            .then(|| Finding::new(rule, place, what).under(HouseRule::Style))
-    };
-    verdict.diagnostics.iter().filter_map(finding).collect()
+    let mut found = Vec::new();
+    for diagnostic in &verdict.diagnostics {
+        if diagnostic.level == Level::Warning {
+            let what = format!("compiler warning: {}", format_diagnostic(diagnostic));
+            found.push(Finding::new(rule, place, what).under(HouseRule::Style));
+        }
+    }
+    found
 }
 
 #[cfg(test)]

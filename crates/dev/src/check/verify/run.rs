@@ -40,6 +40,7 @@ pub fn all<'a>(
     if batches.len() < jobs {
         batches = items.chunks(1).collect();
     }
+
     let work = |worker, items: &&[Item<'a>]| {
         let judge = judge.for_worker(&format!("lane-{worker}"));
         let done = items.iter().map(|item| one(course, &judge, item));

@@ -65,11 +65,13 @@ pub(crate) fn with_shadowed_prelude(
     if !exercise.declares_tests() {
         return None;
     }
+
     let texts: Vec<String> = solution
         .iter()
         .map(|file| file.text().into_owned())
         .collect();
     let used: HashSet<&str> = texts.iter().flat_map(|text| words(text)).collect();
+
     let mut text = texts.first()?.clone();
     for name in PRELUDE_NAMES.iter().filter(|name| !used.contains(*name)) {
         text.push_str(&format!("\n#[allow(warnings)]\npub struct {name};\n"));

@@ -25,33 +25,51 @@ fn formatting(course: &Course, exercise: &Exercise) -> Result<Vec<Finding>, Cour
         let what = "rustfmt is not installed: run `rustup component add rustfmt`";
         return Ok(vec![Finding::new(Rule::Environment, dir, what)]);
     };
+
+    let course_dir = course.bundle().dir().unwrap_or(Path::new("."));
+    let mut found = Vec::new();
+    for (path, source) in rust_sources(course, exercise)? {
+        match formatted(&rustfmt, course_dir, &source) {
+            Ok(text) => {
+                if let Some(line) = first_difference(&source, &text) {
+                    let what = "file is not formatted: run `rustfmt --edition 2024`";
+                    found.push(Finding::new(Rule::Layout, format!("{path}:{line}"), what));
+                }
+            }
+            Err(what) => found.push(Finding::new(Rule::Layout, path, what)),
+        }
+    }
+    Ok(found)
+}
+
+/// Returns the location and the text of each Rust file in an exercise and its solution.
+fn rust_sources(
+    course: &Course,
+    exercise: &Exercise,
+) -> Result<Vec<(String, String)>, CourseError> {
+    let dir = exercise.dir();
     let own = exercise.files.iter().chain(&exercise.given);
-    let mut paths = Vec::from_iter(own.map(|name| format!("{dir}/{name}")));
+    let mut paths: Vec<String> = own.map(|name| format!("{dir}/{name}")).collect();
     paths.push(format!("{dir}/tests.rs"));
     let solved = exercise.solution_dir();
     paths.extend(exercise.files.iter().map(|name| format!("{solved}/{name}")));
     paths.retain(|path| path.ends_with(".rs"));
-    let read = |path: String| Some((course.bundle().text(&path).ok()?.into_owned(), path));
-    let mut sources: Vec<(String, String)> = paths.into_iter().filter_map(read).collect();
+
+    let mut sources = Vec::new();
+    for path in paths {
+        if let Ok(text) = course.bundle().text(&path) {
+            sources.push((path, text.into_owned()));
+        }
+    }
+
     if exercise.edits_project() {
         let reference = course.solution(exercise)?.into_iter();
         for file in reference.filter(|file| file.name.ends_with(".rs")) {
             let path = format!("{} ({})", exercise.solution_dir(), file.name);
-            sources.push((file.text().into_owned(), path));
+            sources.push((path, file.text().into_owned()));
         }
     }
-    let mut found = Vec::new();
-    for (source, path) in sources {
-        let course_dir = course.bundle().dir().unwrap_or(Path::new("."));
-        found.extend(match formatted(&rustfmt, course_dir, &source) {
-            Err(what) => Some(Finding::new(Rule::Layout, path, what)),
-            Ok(text) => first_difference(&source, &text).map(|line| {
-                let what = "file is not formatted: run `rustfmt --edition 2024`";
-                Finding::new(Rule::Layout, format!("{path}:{line}"), what)
-            }),
-        });
-    }
-    Ok(found)
+    Ok(sources)
 }
 
 /// Formats `source` through stdin, so that rustfmt doesn't follow `mod` declarations.
@@ -91,23 +109,31 @@ fn clippy(
             return Ok(vec![Finding::new(Rule::Environment, place, what)]);
         }
     };
-    Ok(messages
-        .iter()
-        .map(|message| {
-            // The solution was compiled at the stub's path, so map locations back to the solution.
-            let place = message.location.as_ref().map_or(place.clone(), |found| {
-                let dir = exercise.dir();
-                let is_in = |file: &&String| found.starts_with(&format!("{dir}/{file}:"));
-                match exercise.files.iter().find(is_in) {
-                    Some(file) => found.replace(&dir, &course.solution_dir_of(exercise, file)),
-                    None => found.clone(),
-                }
-            });
-            let mut plain = message.clone();
-            plain.location = None;
-            Finding::new(Rule::Clippy, place, format_diagnostic(&plain))
-        })
-        .collect())
+
+    let mut found = Vec::new();
+    for mut message in messages {
+        let place = match message.location.take() {
+            Some(location) => location_in_solution(course, exercise, &location),
+            None => place.clone(),
+        };
+        found.push(Finding::new(
+            Rule::Clippy,
+            place,
+            format_diagnostic(&message),
+        ));
+    }
+    Ok(found)
+}
+
+/// Maps a location back to the solution, which was compiled at the stub's path.
+fn location_in_solution(course: &Course, exercise: &Exercise, location: &str) -> String {
+    let dir = exercise.dir();
+    for file in &exercise.files {
+        if location.starts_with(&format!("{dir}/{file}:")) {
+            return location.replace(&dir, &course.solution_dir_of(exercise, file));
+        }
+    }
+    location.into()
 }
 
 #[cfg(test)]
