@@ -112,11 +112,13 @@ impl Clock {
                 state.now = state.now.max(then);
                 return;
             };
+
             let (alarm, ring) = due.remove_entry();
             state.now = state.now.max(alarm.at);
             drop(state);
             ring();
         }
+
         panic!(
             "more than {ALARMS} alarms fired while advancing to {then:?}, and the clock is \
              still at {:?}. Does an alarm reschedule itself with no delay?",

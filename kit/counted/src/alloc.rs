@@ -55,9 +55,11 @@ pub(crate) fn measure<R>(f: impl FnOnce() -> R) -> (R, Allocations) {
         peak: before.live,
         ..before
     });
+
     let result = f();
     let after = HEAP.get();
     drop(outer);
+
     let did = Allocations {
         calls: after.calls - before.calls,
         bytes: after.bytes - before.bytes,
@@ -100,7 +102,7 @@ pub(crate) fn add(other: Allocations) {
     });
 }
 
-fn asked(size: usize, grown_by: i64) {
+fn record_allocation(size: usize, grown_by: i64) {
     let heap = HEAP.get();
     let live = heap.live + grown_by;
     HEAP.set(Heap {
@@ -114,17 +116,17 @@ fn asked(size: usize, grown_by: i64) {
 // SAFETY: every call is forwarded unchanged to the system allocator, and counting never allocates.
 unsafe impl GlobalAlloc for Alloc {
     unsafe fn alloc(&self, layout: Layout) -> *mut u8 {
-        asked(layout.size(), layout.size() as i64);
+        record_allocation(layout.size(), layout.size() as i64);
         unsafe { System.alloc(layout) }
     }
 
     unsafe fn alloc_zeroed(&self, layout: Layout) -> *mut u8 {
-        asked(layout.size(), layout.size() as i64);
+        record_allocation(layout.size(), layout.size() as i64);
         unsafe { System.alloc_zeroed(layout) }
     }
 
     unsafe fn realloc(&self, block: *mut u8, layout: Layout, new_size: usize) -> *mut u8 {
-        asked(new_size, new_size as i64 - layout.size() as i64);
+        record_allocation(new_size, new_size as i64 - layout.size() as i64);
         unsafe { System.realloc(block, layout, new_size) }
     }
 

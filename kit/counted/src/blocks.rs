@@ -40,11 +40,14 @@ impl<T: Clone> Blocks<T> {
     #[track_caller]
     pub fn write(&self, entries: Vec<T>) -> usize {
         spend(|c| c.moves += 1);
-        let (n, size) = (entries.len(), self.size);
+
+        let n = entries.len();
+        let size = self.size;
         assert!(
             (1..=size).contains(&n),
             "a block must hold 1 to {size} entries, but {n} were written"
         );
+
         self.writes.set(self.writes.get() + 1);
         let mut blocks = self.blocks.borrow_mut();
         blocks.push(Some(entries));

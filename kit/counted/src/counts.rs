@@ -98,6 +98,7 @@ pub fn at_most<R>(events: u64, f: impl FnOnce() -> R) -> R {
 #[track_caller]
 pub(crate) fn spend(event: fn(&mut Counts)) {
     count(event);
+
     let Some(mut fuse) = FUSE.get() else { return };
     if fuse.left == 0 && !std::thread::panicking() {
         let allowed = fuse.allowed;

@@ -5,7 +5,7 @@ use std::fs::File;
 use std::io::{Read as _, Seek as _};
 use std::panic::resume_unwind;
 use std::sync::atomic::{AtomicBool, Ordering};
-use std::sync::mpsc::{RecvTimeoutError, channel};
+use std::sync::mpsc::{Receiver, RecvTimeoutError, channel};
 use std::sync::{Arc, Mutex, PoisonError};
 use std::thread;
 use std::time::{Duration, Instant};
@@ -24,7 +24,7 @@ const SHORT: Duration = Duration::from_secs(1);
 const STILL: Duration = Duration::from_secs(5);
 
 /// The polling interval.
-const GLANCE: Duration = Duration::from_millis(20);
+const POLL_INTERVAL: Duration = Duration::from_millis(20);
 
 static GIVEN_UP: AtomicBool = AtomicBool::new(false);
 
@@ -60,57 +60,34 @@ pub fn ends(test: impl FnOnce(&Doing) + Send + 'static) {
 }
 
 #[track_caller]
-fn ends_within(mut limit: Duration, still: Duration, test: impl FnOnce(&Doing) + Send + 'static) {
+fn ends_within(limit: Duration, still: Duration, test: impl FnOnce(&Doing) + Send + 'static) {
     let doing = Doing::default();
-    let (done, wait) = channel();
-    let name = thread::current().name().unwrap_or("test").to_string();
-    let (shared, work) = (doing.clone(), Work::default());
-    let own = work.clone();
+    let work = Work::default();
+    let (done, finished) = channel();
+
+    let worker_doing = doing.clone();
+    let worker_work = work.clone();
     let body = move || {
-        own.join();
-        test(&shared);
+        worker_work.join();
+        test(&worker_doing);
         done.send(()).ok();
     };
+    let name = thread::current().name().unwrap_or("test").to_string();
     let worker = thread::Builder::new()
         .name(name)
         .spawn(body)
         .expect("failed to spawn a thread");
-    let (mut worked, mut since) = (Duration::ZERO, Instant::now());
-    let end = loop {
-        match wait.recv_timeout(GLANCE) {
-            Err(RecvTimeoutError::Timeout) => {}
-            end => break end,
-        }
-        let now = work.time().unwrap_or_default();
-        if now > worked {
-            (worked, since) = (now, Instant::now());
-        }
-        if GIVEN_UP.load(Ordering::Relaxed) {
-            limit = limit.min(SHORT);
-        }
-        if worked >= limit || since.elapsed() >= still {
-            break Err(RecvTimeoutError::Timeout);
-        }
-    };
-    match end {
-        Ok(()) => {}
-        Err(RecvTimeoutError::Timeout) => {
+
+    match wait(&finished, &work, limit, still) {
+        Ending::Returned => {}
+        Ending::TimedOut(timeout) => {
             GIVEN_UP.store(true, Ordering::Relaxed);
             let doing = doing.text();
-            let stood = since.elapsed();
-            let (time, what, why) = match work.time() {
-                _ if worked >= limit => (worked, " of CPU time", "Is there an infinite loop"),
-                Some(_) => (
-                    stood,
-                    " without progress",
-                    "Is the code blocked or deadlocked",
-                ),
-                None => (stood, "", "Is there an infinite loop"),
-            };
+            let Timeout { time, what, why } = timeout;
             let seconds = time.as_secs_f32();
             panic!("timed out after {seconds:.1} s{what}. {why}? While testing: {doing}")
         }
-        Err(RecvTimeoutError::Disconnected) => {
+        Ending::Panicked => {
             if let Err(panic) = worker.join() {
                 let doing = doing.text();
                 let message = panic.downcast_ref::<String>().map_or("", String::as_str);
@@ -119,6 +96,61 @@ fn ends_within(mut limit: Duration, still: Duration, test: impl FnOnce(&Doing) +
                 }
                 resume_unwind(panic);
             }
+        }
+    }
+}
+
+/// How waiting for a test ended.
+enum Ending {
+    Returned,
+    Panicked,
+    TimedOut(Timeout),
+}
+
+/// The parts of a timeout's message.
+struct Timeout {
+    time: Duration,
+    /// The words that say what `time` measures.
+    what: &'static str,
+    /// The likely cause, as a question.
+    why: &'static str,
+}
+
+/// Waits until the test ends, has used `limit` of CPU time, or has made no progress for `still`.
+fn wait(finished: &Receiver<()>, work: &Work, mut limit: Duration, still: Duration) -> Ending {
+    let mut cpu_time = Duration::ZERO;
+    let mut last_progress = Instant::now();
+    loop {
+        match finished.recv_timeout(POLL_INTERVAL) {
+            Ok(()) => return Ending::Returned,
+            Err(RecvTimeoutError::Disconnected) => return Ending::Panicked,
+            Err(RecvTimeoutError::Timeout) => {}
+        }
+
+        let now = work.time().unwrap_or_default();
+        if now > cpu_time {
+            cpu_time = now;
+            last_progress = Instant::now();
+        }
+        if GIVEN_UP.load(Ordering::Relaxed) {
+            limit = limit.min(SHORT);
+        }
+
+        if cpu_time >= limit {
+            return Ending::TimedOut(Timeout {
+                time: cpu_time,
+                what: " of CPU time",
+                why: "Is there an infinite loop",
+            });
+        }
+        let time = last_progress.elapsed();
+        if time >= still {
+            // Without CPU times, a busy test looks the same as a blocked one.
+            let (what, why) = match work.time() {
+                Some(_) => (" without progress", "Is the code blocked or deadlocked"),
+                None => ("", "Is there an infinite loop"),
+            };
+            return Ending::TimedOut(Timeout { time, what, why });
         }
     }
 }
@@ -149,7 +181,10 @@ impl Work {
 
     fn time(&self) -> Option<Duration> {
         let mut threads = self.threads();
-        (!threads.is_empty()).then(|| threads.iter_mut().map(Thread::time).sum())
+        if threads.is_empty() {
+            return None;
+        }
+        Some(threads.iter_mut().map(Thread::time).sum())
     }
 
     fn threads(&self) -> std::sync::MutexGuard<'_, Vec<Thread>> {
@@ -171,6 +206,7 @@ impl Thread {
             .file
             .rewind()
             .and_then(|()| self.file.read_to_string(&mut stat));
+
         // utime and stime are fields 14 and 15, in hundredths of a second. The thread name before
         // them may contain spaces and parentheses.
         let (_, fields) = stat.rsplit_once(')').unwrap_or_default();

@@ -14,6 +14,7 @@ pub fn small_stack<R: Send>(kib: usize, f: impl FnOnce() -> R + Send) -> R {
         .name()
         .unwrap_or("small stack")
         .to_string();
+
     let work = Work::of_this_test();
     let body = || {
         if let Some(work) = work {
@@ -21,6 +22,7 @@ pub fn small_stack<R: Send>(kib: usize, f: impl FnOnce() -> R + Send) -> R {
         }
         alloc::measure(|| counts::counts(f))
     };
+
     let outcome = std::thread::scope(|scope| {
         std::thread::Builder::new()
             .name(name)
@@ -29,6 +31,7 @@ pub fn small_stack<R: Send>(kib: usize, f: impl FnOnce() -> R + Send) -> R {
             .expect("failed to spawn a thread")
             .join()
     });
+
     match outcome {
         Ok(((result, counted), allocated)) => {
             counts::add(counted);

@@ -31,6 +31,7 @@ impl Layout<'_> {
         while let Some((path, kind, value)) = pending.pop() {
             let items = as_list(value).into_iter().flatten();
             pending.extend(items.map(|item| (path.clone(), kind, item)));
+
             for (key, value) in as_table(value).into_iter().flatten() {
                 match self.kind_of_value(kind, key) {
                     Some("") => {}
@@ -47,9 +48,10 @@ impl Layout<'_> {
         let (_, keys) = self.0.iter().find(|(kind, _)| *kind == table)?;
         keys.split_whitespace().find_map(|entry| {
             let (name, kind) = entry.split_once(':').unwrap_or((entry, ""));
-            let is_match = name
-                .strip_suffix('*')
-                .map_or(name == key, |it| key.starts_with(it));
+            let is_match = match name.strip_suffix('*') {
+                Some(prefix) => key.starts_with(prefix),
+                None => name == key,
+            };
             is_match.then_some(kind)
         })
     }

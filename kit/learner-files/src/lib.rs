@@ -61,6 +61,7 @@ pub fn read_bytes(name: &str) -> &'static [u8] {
     if let Some(bytes) = files.get(&path) {
         return bytes;
     }
+
     match fs::read(&path) {
         Ok(bytes) => files.entry(path).or_insert(bytes.leak()),
         Err(error) => panic!("cannot read {}: {error}", path.display()),
@@ -73,6 +74,7 @@ pub fn directory() -> PathBuf {
     if let Some(dir) = env::var_os("BACKLINGS_ANSWER_DIR") {
         return dir.into();
     }
+
     let caller = Path::new(Location::caller().file());
     // A source path is relative to the root of the cargo workspace, which contains the package.
     let package = env::var_os("CARGO_MANIFEST_DIR").map(PathBuf::from);

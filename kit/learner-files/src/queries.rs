@@ -34,7 +34,9 @@ impl Queries {
 
     /// Divides a file.
     pub fn parse(file: Sql) -> Self {
-        let (mut named, mut start, mut end) = (Vec::new(), file.text.len(), file.text.len());
+        let mut named = Vec::new();
+        let mut start = file.text.len();
+        let mut end = file.text.len();
         for line in file.text.split_inclusive('\n').rev() {
             start -= line.len();
             let comment = line.trim().strip_prefix("--").unwrap_or_default();
@@ -53,10 +55,10 @@ impl Queries {
 
     /// Returns every part with this name, ignoring case.
     pub fn all(&self, name: &str) -> impl Iterator<Item = Sql> {
-        let named = self.named.iter();
-        named
-            .filter(move |it| it.0.eq_ignore_ascii_case(name))
-            .map(|it| it.1)
+        self.named
+            .iter()
+            .filter(move |(known, _)| known.eq_ignore_ascii_case(name))
+            .map(|(_, sql)| *sql)
     }
 
     /// Returns the learner's answer for a name. A leftover TODO comment only causes a note.
@@ -70,6 +72,7 @@ impl Queries {
         let Some(sql) = self.all(name).next() else {
             panic!("{file} has no `-- name: {name}` line, which the tests need to find the query");
         };
+
         let tokens = sql.tokens();
         if let Some(todo) = sql.todo("") {
             let is_placeholder = tokens.first().is_none_or(|it| it.is("SELECT"))
@@ -80,6 +83,7 @@ impl Queries {
                 todo.location(0)
             ));
         }
+
         assert!(
             tokens.iter().any(|it| !it.is(";")),
             "not yet implemented: write a statement below `-- name: {name}` in {file}"
@@ -89,10 +93,13 @@ impl Queries {
 
     fn unused(&self, names: &[&str]) -> Vec<(usize, String)> {
         let mut found = Vec::new();
-        if let (Some(code), [_, ..]) = (self.preamble.statements().first(), &self.named[..]) {
+        if !self.named.is_empty()
+            && let Some(code) = self.preamble.statements().first()
+        {
             let what = "The tests ignore the SQL above the first `-- name:` line";
             found.push((code.line, what.into()));
         }
+
         for &(name, sql) in &self.named {
             let is = |other: &str| name.eq_ignore_ascii_case(other);
             if !names.iter().any(|it| is(it)) {

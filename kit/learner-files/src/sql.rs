@@ -69,28 +69,12 @@ impl Sql {
 
     /// Returns the tokens, without comments.
     pub fn tokens(&self) -> Vec<Token> {
-        let is_word = |it: char| it.is_alphanumeric() || it == '_';
-        let (mut tokens, mut rest) = (Vec::new(), self.text.trim_ascii_start());
+        let mut tokens = Vec::new();
+        let mut rest = self.text.trim_ascii_start();
         while let Some(first) = rest.chars().next() {
-            let through = |skip: usize, end: &str| {
-                rest[skip..]
-                    .find(end)
-                    .map_or(rest.len(), |at| skip + at + end.len())
-            };
-            let length = match first {
-                '-' if rest.starts_with("--") => through(2, "\n"),
-                '/' if rest.starts_with("/*") => through(2, "*/"),
-                '\'' | '"' | '`' => through(1, &rest[..1]),
-                '$' => match rest[1..].split_once('$') {
-                    Some((tag, _)) if tag.chars().all(is_word) => {
-                        through(tag.len() + 2, &rest[..tag.len() + 2])
-                    }
-                    _ => 1,
-                },
-                _ if is_word(first) => rest.find(|it| !is_word(it)).unwrap_or(rest.len()),
-                _ => first.len_utf8(),
-            };
-            let (offset, text) = (self.text.len() - rest.len(), &rest[..length]);
+            let length = token_length(rest, first);
+            let offset = self.text.len() - rest.len();
+            let text = &rest[..length];
             if !text.starts_with("--") && !text.starts_with("/*") {
                 tokens.push(Token { offset, text });
             }
@@ -102,15 +86,17 @@ impl Sql {
     /// Returns the statements, without their semicolons and the comments between them.
     pub fn statements(&self) -> Vec<Self> {
         let tokens = self.tokens();
-        let (mut statements, mut start) = (Vec::new(), 0);
+        let mut statements = Vec::new();
+        let mut start = 0;
         for end in 0..=tokens.len() {
             let statement = &tokens[start..end];
-            if tokens
+            let continues = tokens
                 .get(end)
-                .is_some_and(|it| it.text != ";" || is_open_trigger(statement))
-            {
+                .is_some_and(|token| token.text != ";" || is_open_trigger(statement));
+            if continues {
                 continue;
             }
+
             if let Some((first, last)) = statement.first().zip(statement.last()) {
                 statements.push(self.slice(first.offset, last.offset + last.text.len()));
             }
@@ -142,6 +128,30 @@ impl Sql {
                 todo.location(0)
             );
         }
+    }
+}
+
+/// Returns the length of the token or comment at the start of `rest`, which begins with `first`.
+fn token_length(rest: &str, first: char) -> usize {
+    let is_word = |character: char| character.is_alphanumeric() || character == '_';
+    let through = |skip: usize, end: &str| {
+        rest[skip..]
+            .find(end)
+            .map_or(rest.len(), |at| skip + at + end.len())
+    };
+
+    match first {
+        '-' if rest.starts_with("--") => through(2, "\n"),
+        '/' if rest.starts_with("/*") => through(2, "*/"),
+        '\'' | '"' | '`' => through(1, &rest[..1]),
+        '$' => match rest[1..].split_once('$') {
+            Some((tag, _)) if tag.chars().all(is_word) => {
+                through(tag.len() + 2, &rest[..tag.len() + 2])
+            }
+            _ => 1,
+        },
+        _ if is_word(first) => rest.find(|it| !is_word(it)).unwrap_or(rest.len()),
+        _ => first.len_utf8(),
     }
 }
 

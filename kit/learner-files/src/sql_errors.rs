@@ -1,5 +1,7 @@
 //! Explains the mistakes that both SQLite and PostgreSQL reject with a terse error.
 
+use std::cmp::Ordering;
+
 use crate::{Sql, Token};
 
 const KEYWORDS: &str = "SELECT DISTINCT FROM WHERE GROUP HAVING ORDER LIMIT OFFSET JOIN INNER LEFT \
@@ -45,26 +47,28 @@ impl Sql {
     pub fn common_mistake(&self, message: &str, offset: Option<usize>) -> Option<String> {
         let says = |parts: &str| parts.split('|').any(|it| message.contains(it));
         let tokens = self.tokens();
-        if let Some((_, advice)) = MESSAGES.iter().find(|it| says(it.0)) {
+        if let Some((_, advice)) = MESSAGES.iter().find(|(parts, _)| says(parts)) {
             return Some(advice.to_string());
         }
+
         // backlings names pasted punctuation, and it makes every other symptom misleading.
         if tokens
             .iter()
-            .any(|it| it.text.starts_with(|it: char| !it.is_ascii()))
+            .any(|token| token.text.starts_with(|first: char| !first.is_ascii()))
         {
             return None;
         }
         if !says("syntax error|incomplete input|unrecognized token|unterminated quoted") {
             return None;
         }
+
         let at = offset.map_or(tokens.len(), |at| {
-            tokens.partition_point(|it| it.offset < at)
+            tokens.partition_point(|token| token.offset < at)
         });
         let misspelled = || {
             // An unknown word is taken for an alias, so the error can be at the next token.
             let mut suspects = tokens.iter().take(at + 1).skip(at.saturating_sub(1));
-            suspects.find_map(|it| misspelled_keyword(it, &tokens))
+            suspects.find_map(|suspect| misspelled_keyword(suspect, &tokens))
         };
         unbalanced(&tokens)
             .map(String::from)
@@ -73,21 +77,20 @@ impl Sql {
     }
 
     fn misplaced(&self, tokens: &[Token], at: usize) -> Option<String> {
-        let (before, token) = (&tokens[..at], tokens.get(at));
-        let is = |words| token.is_some_and(|it| it.is(words));
-        let follows = |words| before.last().is_some_and(|it| it.is(words));
-        let clause_of = |token: &Token| CLAUSES.iter().position(|it| token.is(it));
-        let (clause, level) = (token.and_then(clause_of), same_level(before));
+        let before = &tokens[..at];
+        let token = tokens.get(at);
+        let is = |words| token.is_some_and(|token| token.is(words));
+        let follows = |words| before.last().is_some_and(|previous| previous.is(words));
+
+        let clause = token.and_then(clause_of);
+        let level = same_level(before);
         let in_select = level.iter().any(|it| it.is("SELECT"));
         let last_clause = level
             .iter()
             .take_while(|it| !it.is("SELECT"))
             .find_map(clause_of);
-        let starts_line = token.is_some_and(|it| {
-            self.text[..it.offset]
-                .trim_end_matches([' ', '\t'])
-                .ends_with('\n')
-        });
+        let starts_line = token.is_some_and(|token| self.starts_line(token));
+
         let advice = if is("/") && (follows("/") || self.text[token?.offset..].starts_with("//")) {
             "Start a comment with `--`."
         } else if at == 0 && (clause.is_some_and(|it| it > 0) || is("AND OR UNION RETURNING FOR")) {
@@ -135,6 +138,17 @@ impl Sql {
         };
         Some(advice.into())
     }
+
+    fn starts_line(&self, token: &Token) -> bool {
+        self.text[..token.offset]
+            .trim_end_matches([' ', '\t'])
+            .ends_with('\n')
+    }
+}
+
+/// Returns the index in [`CLAUSES`] of the clause that a token starts.
+fn clause_of(token: &Token) -> Option<usize> {
+    CLAUSES.iter().position(|words| token.is(words))
 }
 
 fn count(tokens: &[Token], word: &str) -> usize {
@@ -142,22 +156,23 @@ fn count(tokens: &[Token], word: &str) -> usize {
 }
 
 fn unbalanced(tokens: &[Token]) -> Option<&'static str> {
-    let (opened, closed) = (count(tokens, "("), count(tokens, ")"));
-    if tokens
-        .iter()
-        .any(|it| it.text.starts_with('\'') && it.text.matches('\'').count() == 1)
-    {
-        Some("A string has no closing quote. It may start on an earlier line.")
-    } else if opened > closed {
-        Some("A `(` is still open where the statement ends.")
-    } else {
-        (opened < closed).then_some("A `)` has no matching `(`.")
+    let is_open_string =
+        |token: &Token| token.text.starts_with('\'') && token.text.matches('\'').count() == 1;
+    if tokens.iter().any(is_open_string) {
+        return Some("A string has no closing quote. It may start on an earlier line.");
+    }
+
+    match count(tokens, "(").cmp(&count(tokens, ")")) {
+        Ordering::Greater => Some("A `(` is still open where the statement ends."),
+        Ordering::Less => Some("A `)` has no matching `(`."),
+        Ordering::Equal => None,
     }
 }
 
 /// Returns the tokens back to the enclosing `(`, last first, without those in nested parentheses.
 fn same_level(before: &[Token]) -> Vec<Token> {
-    let (mut depth, mut level) = (0, Vec::new());
+    let mut depth = 0;
+    let mut level = Vec::new();
     for token in before.iter().rev() {
         depth += i32::from(token.is(")")) - i32::from(token.is("("));
         match depth {
@@ -171,14 +186,15 @@ fn same_level(before: &[Token]) -> Vec<Token> {
 
 fn misspelled_keyword(token: &Token, tokens: &[Token]) -> Option<String> {
     // Names such as `orders`, `created` and `value` also resemble keywords.
-    let previous = tokens.iter().rfind(|it| it.offset < token.offset);
-    let is_name = previous.is_some_and(|it| {
-        it.is("SELECT FROM JOIN ON AS BY INTO UPDATE TABLE SET WHERE AND OR . , = < >")
+    let previous = tokens.iter().rfind(|earlier| earlier.offset < token.offset);
+    let is_name = previous.is_some_and(|previous| {
+        previous.is("SELECT FROM JOIN ON AS BY INTO UPDATE TABLE SET WHERE AND OR . , = < >")
     });
     let word = token.text.to_uppercase();
     if is_name || token.is(KEYWORDS) || token.is("ORDERS CREATED") {
         return None;
     }
+
     let keyword = match word.as_str() {
         "GROUPBY" => "GROUP BY",
         "ORDERBY" => "ORDER BY",

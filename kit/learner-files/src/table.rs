@@ -11,19 +11,33 @@ pub fn table(rows: &[Vec<String>]) -> Vec<String> {
         Some(1) => MAX_SINGLE_CELL_CHARS,
         _ => MAX_CELL_CHARS,
     };
-    let cell = |text: &String| {
-        let text = text.replace(char::is_control, " ");
-        match text.char_indices().nth(max_chars) {
-            Some((end, _)) => format!("{}...", &text[..end]),
-            None => text,
+    let rows: Vec<Vec<String>> = rows
+        .iter()
+        .map(|row| row.iter().map(|text| cell(text, max_chars)).collect())
+        .collect();
+
+    let mut lines = Vec::new();
+    for row in &rows {
+        let mut line = String::new();
+        for (column, text) in row.iter().enumerate() {
+            let width = column_width(&rows, column);
+            line += &format!("| {text:width$} ");
         }
-    };
-    let rows = Vec::from_iter(rows.iter().map(|row| Vec::from_iter(row.iter().map(cell))));
-    let padded = |(column, text): (usize, &String)| {
-        let cells = rows.iter().filter_map(|row| row.get(column));
-        let width = cells.map(|it| it.chars().count()).max().unwrap_or(0);
-        format!("| {text:width$} ")
-    };
-    let line = |row: &Vec<String>| String::from_iter(row.iter().enumerate().map(padded)) + "|";
-    rows.iter().map(line).collect()
+        lines.push(line + "|");
+    }
+    lines
+}
+
+/// Puts a value on one line, and truncates it.
+fn cell(text: &str, max_chars: usize) -> String {
+    let text = text.replace(char::is_control, " ");
+    match text.char_indices().nth(max_chars) {
+        Some((end, _)) => format!("{}...", &text[..end]),
+        None => text,
+    }
+}
+
+fn column_width(rows: &[Vec<String>], column: usize) -> usize {
+    let cells = rows.iter().filter_map(|row| row.get(column));
+    cells.map(|text| text.chars().count()).max().unwrap_or(0)
 }

@@ -23,7 +23,7 @@ use std::ops::{Bound, RangeBounds};
 pub const MAX_SIZE: usize = 100;
 
 /// The environment variable that selects a single case by its seed.
-const ASKED: &str = "SEEDED_CASE";
+const CASE_VARIABLE: &str = "SEEDED_CASE";
 
 /// The number of low bits of a case's seed that hold its size.
 const SIZE_BITS: u32 = 8;
@@ -94,6 +94,7 @@ impl Rng {
             Bound::Excluded(&high) => high.widen() - 1,
             Bound::Unbounded => T::HIGHEST.widen(),
         };
+
         assert!(
             low <= high,
             "seeded: the range from {low} to {high} is empty"
@@ -132,6 +133,7 @@ impl Rng {
             total > 0,
             "seeded: weighted needs at least one nonzero weight"
         );
+
         let mut left = self.scaled(u128::from(total));
         for (i, &weight) in weights.iter().enumerate() {
             match left.checked_sub(u64::from(weight)) {
@@ -192,12 +194,13 @@ impl fmt::Debug for Rng {
 /// # Panics
 /// Panics if `SEEDED_CASE` is not a valid seed.
 pub fn cases(n: usize, mut property: impl FnMut(&mut Rng)) {
-    if let Ok(asked) = std::env::var(ASKED) {
+    if let Ok(asked) = std::env::var(CASE_VARIABLE) {
         match asked.parse() {
             Ok(seed) => return replay(seed, property),
-            Err(_) => panic!("seeded: {ASKED} must be a numeric seed, but it is {asked:?}"),
+            Err(_) => panic!("seeded: {CASE_VARIABLE} must be a numeric seed, but it is {asked:?}"),
         }
     }
+
     for case in 0..n {
         run(seed_of(case, n), &mut property, || {
             format!(

@@ -208,7 +208,11 @@ fn the_environment_variable_selects_one_case() {
             "--no-capture",
         ];
         let mut command = std::process::Command::new(program);
-        let output = command.args(args).env(ASKED, asked).output().unwrap();
+        let output = command
+            .args(args)
+            .env(CASE_VARIABLE, asked)
+            .output()
+            .unwrap();
         String::from_utf8_lossy(&output.stdout).into_owned()
     };
     let said = run("15381");

@@ -36,7 +36,8 @@ impl<E> Watched<E> {
     /// Panics if the node does not exist or its list has already been read.
     #[track_caller]
     pub fn ask(&self, node: usize) -> &[E] {
-        let (call, n) = (self.call, self.lists.len());
+        let call = self.call;
+        let n = self.lists.len();
         assert!(
             node < n,
             "{call}({node}) was called, but the graph has only {n} nodes"
