@@ -43,7 +43,6 @@ fn slug_for(service: &Service, author: &User, title: &str) -> String {
 #[test]
 fn an_article_can_be_published_and_read() {
     let service = Service::shared();
-    let earlier = earlier_tags(&service);
     let alice = register(&service, "alice");
     let fields = json!({
         "title": "Indexes in SQLite",
@@ -72,14 +71,7 @@ fn an_article_can_be_published_and_read() {
             .expect_json("/article/author/bio", Value::Null)
             .expect_json("/article/author/image", Value::Null)
             .expect_json("/article/author/following", false);
-        expect_tags(&response, "/article/tagList", &["databases", "sql"]);
     }
-    expect_new_tags(
-        &service,
-        &earlier,
-        "after one article",
-        &["databases", "sql"],
-    );
 }
 
 #[test]
@@ -160,11 +152,10 @@ fn an_unknown_slug_is_404() {
 #[test]
 fn publishing_needs_a_token_but_reading_does_not() {
     let service = Service::shared();
-    let earlier = earlier_tags(&service);
     let (alice, bob) = (register(&service, "alice"), register(&service, "bob"));
     let valid = service
         .post("/api/articles")
-        .json(json!({"article": article_fields("Public", &["lost"])}));
+        .json(json!({"article": article_fields("Public", &[])}));
     valid
         .clone()
         .about("without a token")
@@ -180,7 +171,6 @@ fn publishing_needs_a_token_but_reading_does_not() {
         .about("without a token or valid JSON")
         .send()
         .expect_error(401, "token");
-    expect_new_tags(&service, &earlier, "after only rejected articles", &[]);
 
     let slug = create_article(&service, &alice, "Public", &[]);
     let get = |about| service.get(&format!("/api/articles/{slug}")).about(about);
@@ -198,6 +188,41 @@ fn publishing_needs_a_token_but_reading_does_not() {
         .header("Authorization", "Bearer invalid")
         .send()
         .expect_error(401, "token");
+}
+
+#[test]
+fn a_repeated_tag_is_stored_once() {
+    let service = Service::shared();
+    let alice = register(&service, "alice");
+    let earlier = earlier_tags(&service);
+    let fields = article_fields("Query plans", &["sql", "databases", "sql"]);
+    let created = new_article(&service, &alice, fields)
+        .send()
+        .expect_status(201);
+    let slug = created.capture("/article/slug", "SLUG");
+
+    let expected = ["databases", "sql"];
+    for response in [created, read(&service, &slug)] {
+        expect_tags(&response, "/article/tagList", &expected);
+    }
+    expect_new_tags(&service, &earlier, "after one article", &expected);
+}
+
+#[test]
+fn an_article_without_a_valid_token_adds_no_tags() {
+    let service = Service::shared();
+    let earlier = earlier_tags(&service);
+    let request = service
+        .post("/api/articles")
+        .json(json!({"article": article_fields("Anonymous", &["lost"])}));
+    for request in [
+        request.clone().about("without a token"),
+        request.token("invalid").about("with an invalid token"),
+    ] {
+        request.send().expect_error(401, "token");
+    }
+
+    expect_new_tags(&service, &earlier, "after only rejected articles", &[]);
 }
 
 #[test]
