@@ -12,7 +12,9 @@ use super::command::Command;
 use super::exercise::StageRequest;
 use super::{go, triage};
 use crate::needs::unsupported;
-use crate::{Dependent, EnvironmentError, JudgeError, JudgeStep, Verdict, VerdictKind, project_config};
+use crate::{
+    Dependent, EnvironmentError, JudgeError, JudgeStep, Verdict, VerdictKind, project_config,
+};
 
 /// A project that has been built. Until it is dropped, nobody else can build the project.
 pub struct Service {
