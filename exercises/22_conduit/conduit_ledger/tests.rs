@@ -22,6 +22,19 @@ fn rebuild(service: &Service) -> Request<'_> {
     internal(service, "POST", "/projections/rebuild")
 }
 
+#[track_caller]
+fn expect_token_required(request: Request<'_>) {
+    let forged = request.clone().header("Authorization", "Bearer wrong");
+    forged
+        .about("with a wrong token")
+        .send()
+        .expect_error(401, "token");
+    request
+        .about("without a token")
+        .send()
+        .expect_error(401, "token");
+}
+
 #[test]
 fn the_example_balances_to_zero() {
     let books = Books::start();
@@ -74,9 +87,8 @@ fn the_example_balances_to_zero() {
     }
 }
 
-#[test]
-fn fees_are_rounded_half_up_and_never_change() {
-    let books = Books::start();
+/// Makes payments at several fee rates, and takes Carol's balance beyond 32 bits.
+fn pay_at_several_rates(books: &Books) {
     let Harness {
         service, launch, ..
     } = &books.harness;
@@ -106,6 +118,27 @@ fn fees_are_rounded_half_up_and_never_change() {
     for account in ["carol", "system:provider"] {
         books.audit_account(account, "with a balance beyond 32 bits");
     }
+}
+
+#[test]
+fn fees_are_rounded_half_up_and_never_change() {
+    let books = Books::start();
+    pay_at_several_rates(&books);
+    books.audit("after a change of PLATFORM_FEE_BPS");
+
+    for value in ["-1", "10001", "2.5"] {
+        let launch = books.harness.launch.clone().env("PLATFORM_FEE_BPS", value);
+        let about = format!("with PLATFORM_FEE_BPS={value}");
+        launch.expect_config_error("PLATFORM_FEE_BPS", &about);
+    }
+}
+
+#[test]
+fn a_rebuild_keeps_old_fees_and_large_balances() {
+    let books = Books::start();
+    let service = books.service();
+    pay_at_several_rates(&books);
+
     let too_large = put_payout(service, "out-1", "carol", 100_000_000);
     too_large
         .about("of 100,000,000")
@@ -115,14 +148,6 @@ fn fees_are_rounded_half_up_and_never_change() {
     schemas::empty_projections(books.database());
     rebuild(service).send().expect_status(204);
     books.audit("after a change of PLATFORM_FEE_BPS and a rebuild");
-
-    for value in ["-1", "10001", "2.5"] {
-        let (name, about) = ("PLATFORM_FEE_BPS", format!("with PLATFORM_FEE_BPS={value}"));
-        launch
-            .clone()
-            .env(name, value)
-            .expect_config_error(name, &about);
-    }
 }
 
 #[test]
@@ -308,17 +333,8 @@ fn a_payout_is_validated_and_idempotent() {
         service.put("/payouts/out-1").json(payout),
         service.get("/accounts/alice"),
         service.get("/accounts/alice/entries"),
-        service.post("/projections/rebuild"),
     ] {
-        let forged = request.clone().header("Authorization", "Bearer wrong");
-        forged
-            .about("with a wrong token")
-            .send()
-            .expect_error(401, "token");
-        request
-            .about("without a token")
-            .send()
-            .expect_error(401, "token");
+        expect_token_required(request);
     }
     books.pay("tip-1", "alice", 1000, 50);
     books.pay("tip-2", "carol", 1000, 50);
@@ -439,6 +455,12 @@ fn a_balance_is_read_from_the_projection() {
         ),
         Err(_) => service.fail("GET /accounts/ID waits for a table outside the schema projections"),
     }
+}
+
+#[test]
+fn a_rebuild_requires_the_service_token() {
+    let books = Books::start();
+    expect_token_required(books.service().post("/projections/rebuild"));
 }
 
 #[test]
