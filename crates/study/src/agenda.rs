@@ -102,7 +102,7 @@ pub enum Focus {
     /// No step of their roadmap is pending.
     Finished {
         recap: Recap,
-        skills: Option<Skills>,
+        skills: Option<Box<Skills>>,
         next_roadmap: Option<String>,
     },
 }
@@ -234,7 +234,7 @@ impl AgendaSources<'_> {
             Some(week) => Focus::Week(Box::new(week)),
             None => Focus::Finished {
                 recap: Recap::of_roadmap(course, progress),
-                skills: Skills::of(course, self.guide, progress, self.activity),
+                skills: Skills::of(course, self.guide, progress, self.activity).map(Box::new),
                 next_roadmap,
             },
         }

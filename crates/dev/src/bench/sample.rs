@@ -143,7 +143,7 @@ fn contenders(
         contenders.push(contender(other, "bench-other")?);
     } else if plan.language == Language::Go {
         contenders.push(contender(program, "bench-other")?);
-        contenders[1].go = Some(GoToolchain::find(&dir)?);
+        contenders[1].go = Some(GoToolchain::find(dir)?);
     }
     Ok(contenders)
 }
