@@ -25,6 +25,8 @@ from typing import Any
 
 from practice import Rejected
 
+__unittest = __tracebackhide__ = True  # unittest and pytest omit this file from tracebacks.
+
 _MAX_STEPS = 20_000
 _MAX_RACES = 200
 _POLLS_PER_TURN = 32
