@@ -46,6 +46,7 @@ type fakeConn struct {
 	readDeadline    time.Time
 	writeDeadline   time.Time
 	deadlineChanged chan struct{}
+	deadlineErr     error // If it is set, the next call to SetReadDeadline returns it.
 	idleReads       int
 	closed          bool
 }
@@ -111,6 +112,11 @@ func (c *fakeConn) WriteTo(data []byte, to net.Addr) (int, error) {
 func (c *fakeConn) SetReadDeadline(deadline time.Time) error {
 	c.mu.Lock()
 	defer c.mu.Unlock()
+
+	if err := c.deadlineErr; err != nil {
+		c.deadlineErr = nil
+		return err
+	}
 
 	c.readDeadline = deadline
 	close(c.deadlineChanged)
@@ -330,7 +336,34 @@ func TestConnectionErrorsAreReturned(t *testing.T) {
 			what := "Send, if WriteTo fails for " + packet
 			check.ErrorIs(t, what, call.Returns(t, what), errNetwork)
 		}
+
+		expectDeadlineError(t)
 	})
+}
+
+// expectDeadlineError makes the first call to SetReadDeadline fail.
+func expectDeadlineError(t *testing.T) {
+	conn := newConn(func([]byte) error { return nil })
+	conn.deadlineErr = errNetwork
+	config := Config{Window: 1, Timeout: timeout}
+	call := turns.Start(func() error { return Send(conn, peer(), messages(1), config) })
+	turns.Settle()
+
+	conn.mu.Lock()
+	hasFailed := conn.deadlineErr == nil
+	conn.deadlineErr = nil
+	conn.mu.Unlock()
+
+	if !hasFailed {
+		// A sender that has its own timers doesn't need a deadline while it waits.
+		conn.inbox <- datagram{data: EncodeAck(1), from: peer()}
+		const what = "Send of 1 message, after its ACK arrives"
+		check.NoError(t, what, call.Returns(t, what))
+		return
+	}
+
+	const what = "Send, if SetReadDeadline fails"
+	check.ErrorIs(t, what, call.Returns(t, what), errNetwork)
 }
 
 // A network drops a third of the datagrams, duplicates some, and delays the rest at random.
