@@ -68,6 +68,9 @@ func TestManyWordsAreFastEnough(t *testing.T) {
 			words = append(words, string([]byte{letters[i%n], letters[i/n%n], letters[i/n/n%n], letters[i/n/n/n]}))
 		}
 	}
-	words = problem.Shuffled(problem.Rand(), append(words, "kkko", "kkoo", "kooo"))
-	ladderLength.Large(t, "aaaa", "zzzz", words).Returns(11)
+	connected := problem.Shuffled(problem.Rand(), slices.Concat(words, []string{"kkko", "kkoo", "kooo"}))
+	ladderLength.Large(t, "aaaa", "zzzz", connected).Returns(11)
+
+	// Without those three words, the last word is unreachable.
+	ladderLength.Large(t, "aaaa", "zzzz", problem.Shuffled(problem.Rand(), words)).Returns(0)
 }

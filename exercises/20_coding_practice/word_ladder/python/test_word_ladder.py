@@ -49,6 +49,9 @@ class Tests(TestCase):
         )
         check("aaaaa", "ddzzz", words, expected=8, seconds=1)
 
+        # This word is in the list, but in a group that the search never reaches.
+        check("aaaaa", "eeeee", words, expected=0, seconds=1)
+
     def test_many_shortest_sequences_are_fast_enough(self):
         check(
             "a" * 10, "c" + "b" * 9, all_words("ab", 10) + ["c" + "b" * 9], expected=11, seconds=1
