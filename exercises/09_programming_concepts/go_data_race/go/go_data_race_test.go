@@ -103,7 +103,9 @@ func TestConcurrentChargesStayWithinTheQuota(t *testing.T) {
 		var a, b bool
 		turns.Together(func() { a = m.Charge("ada", "/search", 3) }, func() { b = m.Charge("ada", "/search", 3) })
 		check.Equal(t, "Usage after two concurrent charges of 3, with 6 of 10 used", m.Usage("ada"), searches(9))
-		check.Equal(t, "whether exactly one of the two charges returned true", a != b, true)
+		if a == b {
+			check.Fail(t, "the results of two concurrent charges of 3, with 6 of 10 used", "one true and one false", fmt.Sprint(a, " and ", b))
+		}
 		turns.Together(func() { m.Charge("ada", "/search", 5) }, func() { m.Charge("ada", "/search", 1) })
 		check.Equal(t, "Usage after concurrent charges of 5 and 1, with 9 of 10 used", m.Usage("ada"), searches(10))
 		check.Equal(t, "Rejected after both rounds", m.Rejected(), 2)

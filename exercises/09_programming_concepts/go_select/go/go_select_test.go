@@ -34,7 +34,9 @@ func TestTrySendCompetesForTheLastSlot(t *testing.T) {
 		ch := make(chan int, 1)
 		var a, b bool
 		turns.Together(func() { a = TrySend(ch, 1) }, func() { b = TrySend(ch, 2) })
-		check.Equal(t, "whether exactly one of two calls got the last slot", a != b, true)
+		if a == b {
+			check.Fail(t, "two racing calls of TrySend, with one free slot", "one true and one false", fmt.Sprint(a, " and ", b))
+		}
 	})
 }
 

@@ -59,7 +59,9 @@ func rejects(t *testing.T, what, token string, expected error) {
 	defer check.ReportPanic(t, "Verify of "+what)
 	claims, err := Verify(token, key)
 	check.ErrorIs(t, "Verify of "+what, err, expected)
-	check.Equal(t, "whether Verify returns nil claims for "+what, claims == nil, true)
+	if claims != nil {
+		check.Fail(t, "the claims from Verify of "+what, "nil", fmt.Sprintf("%#v", claims))
+	}
 }
 
 func TestSignEncodesThreeParts(t *testing.T) {
@@ -180,7 +182,8 @@ func TestRejectsAChangeAtAnyPosition(t *testing.T) {
 			token := []byte(good)
 			token[i] ^= 1 << bit
 			if _, err := Verify(string(token), key); err == nil {
-				check.Fail(t, fmt.Sprintf("Verify after changing byte %d of %s", i, good), "an error", "nil")
+				what := fmt.Sprintf("Verify after changing byte %d of %s from %q to %q", i, good, good[i], token[i])
+				check.Fail(t, what, "an error", "nil")
 			}
 		}
 	}

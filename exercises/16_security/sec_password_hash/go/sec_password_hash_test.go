@@ -88,10 +88,15 @@ func (s *service) run(what, password string, call func() (string, error), expect
 	record, err := call()
 	check.ErrorIs(s.t, what, err, expected)
 	check.Equal(s.t, "the cost of each call to KDF in "+what, s.costs, costs)
+	if record != "" && !isNew {
+		fmt.Printf("The record was %q.\n", record)
+	}
 	check.Equal(s.t, "whether a record is returned by "+what, record != "", isNew)
 	if isNew {
 		check.Equal(s.t, "the length of the new salt in "+what, len(s.salt), 16)
-		if record != encode(current, s.salt, hashOf(password, s.salt, pepper, current)) {
+		if expected := encode(current, s.salt, hashOf(password, s.salt, pepper, current)); record != expected {
+			// The salt is random, so the records stay out of the failure message.
+			fmt.Printf("The record was %q instead of %q.\n", record, expected)
 			check.Fail(s.t, what, "a record of exactly this password, with the new salt, the pepper and the current cost", "a different record")
 		}
 	}
@@ -164,7 +169,10 @@ func TestEveryRecordHasANewRandomSalt(t *testing.T) {
 	rand.Reader = io.TeeReader(original, &drawn)
 	s := newService(t)
 	expectNew := func(call string) {
-		check.Equal(t, "whether the salt from "+call+" is 16 new bytes read from crypto/rand", bytes.Contains(drawn.Bytes(), s.salt), true)
+		if !bytes.Contains(drawn.Bytes(), s.salt) {
+			fmt.Printf("The salt was %x, and the call read %d bytes from crypto/rand.\n", s.salt, drawn.Len())
+			check.Fail(t, "the salt from "+call, "16 new bytes read from crypto/rand", "other bytes")
+		}
 		drawn.Reset()
 	}
 	for range 2 {
