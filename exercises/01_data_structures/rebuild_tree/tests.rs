@@ -1,5 +1,5 @@
 use super::{Mismatch, Node, Tree};
-use counted::{Probe, at_most, counts, ends, small_stack};
+use counted::{Probe, at_most, counts, ends, expect, small_stack};
 use seeded::Rng;
 use shapes::Shape;
 use std::hash::Hash;
@@ -248,10 +248,9 @@ fn a_deep_tree_does_not_overflow_the_stack() {
             });
             let walked =
                 walk(&tree).unwrap_or_else(|e| panic!("rebuilding a {name} of {N} nodes: {e}"));
-            assert!(
-                walked == (pre, ino),
-                "rebuilding a {name} of {N} nodes produced a tree with different traversals"
-            );
+            let what = format!("after rebuilding a {name} of {N} nodes");
+            expect_keys(&walked.0, &pre, &format!("the pre-order traversal {what}"));
+            expect_keys(&walked.1, &ino, &format!("the in-order traversal {what}"));
         }
     });
     ends(|doing| {
@@ -268,6 +267,15 @@ fn a_deep_tree_does_not_overflow_the_stack() {
 
 // ---------------------------------------------------------------------------------------------
 // Test helpers
+
+/// Compares two long traversals, and reports only the first difference.
+#[track_caller]
+fn expect_keys(actual: &[Probe<usize>], expected: &[Probe<usize>], what: &str) {
+    expect!(actual.len(), expected.len(), "the length of {what}");
+    for (i, (actual, expected)) in actual.iter().zip(expected).enumerate() {
+        expect!(*actual, *expected, "index {i} of {what}");
+    }
+}
 
 /// Rebuilds the tree and checks that it has these traversals, or that the result is `Mismatch` if
 /// no tree does.

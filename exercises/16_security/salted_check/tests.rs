@@ -10,10 +10,13 @@ fn record_contains_the_salt_and_the_salted_hash() {
             "expected the salt {salt:?} in the record, got {:?}",
             record.salt
         );
+
+        let expected = Counting(0).hash(password, &salt);
         assert!(
-            record.hash == Counting(0).hash(password, &salt),
-            "store({password:?}): expected the hash of this password with its salt, got \
-             different bytes"
+            record.hash == expected,
+            "store({password:?}): the hash of this password with its salt\n\
+             expected: {expected:02x?}\nactual:   {:02x?}",
+            record.hash
         );
     }
 }

@@ -386,10 +386,13 @@ fn run(url: &str, policy: &Policy, expected: Result<usize, Blocked>) -> Vec<Stri
          calls: {:?}",
         net.0
     );
-    assert!(
-        body.unwrap_or_default().iter().all(|byte| *byte == 0xfe),
-        "fetch({url:?}): expected the response body, got different bytes"
-    );
+
+    for (i, byte) in body.unwrap_or_default().into_iter().enumerate() {
+        assert!(
+            byte == 0xfe,
+            "fetch({url:?}), byte {i} of the body: expected 0xfe, got {byte:#04x}"
+        );
+    }
     net.0
 }
 

@@ -1,7 +1,7 @@
 use super::{NodeRef, clone_graph, new_node};
 use counted::{at_most, ends, small_stack};
 use seeded::cases;
-use std::collections::HashSet;
+use std::collections::HashMap;
 use std::fmt::{Arguments, Debug};
 use std::rc::Rc;
 
@@ -49,7 +49,8 @@ fn compare(values: &[usize], edges: &[Vec<usize>]) {
         0,
         at_most(4 * nodes.len() as u64, || clone_graph(&nodes[0])),
     )];
-    let mut taken: HashSet<_> = nodes.iter().map(Rc::as_ptr).collect();
+    let originals: HashMap<_, _> = nodes.iter().map(Rc::as_ptr).zip(0..).collect();
+    let mut copied_from = HashMap::new();
     let mut copies = vec![None; nodes.len()];
     while let Some((i, copy)) = open.pop() {
         if let Some(known) = &copies[i] {
@@ -59,24 +60,27 @@ fn compare(values: &[usize], edges: &[Vec<usize>]) {
             );
             continue;
         }
-        assert!(
-            taken.insert(Rc::as_ptr(&copy)),
-            "expected a new node as the copy of node {i}, got an original or the copy of another node"
-        );
+        if let Some(other) = originals.get(&Rc::as_ptr(&copy)) {
+            panic!("expected a new node as the copy of node {i}, got the original node {other}");
+        }
+        if let Some(other) = copied_from.insert(Rc::as_ptr(&copy), i) {
+            panic!("expected a new node as the copy of node {i}, got the copy of node {other}");
+        }
         expect(
             format_args!("value and number of edges of the copy of node {i}"),
             (values[i], edges[i].len()),
             || (*copy.borrow().value.inner(), copy.borrow().edges.len()),
         );
         let original = nodes[i].borrow();
-        let same = original
+        let targets: Vec<Option<usize>> = original
             .edges
             .iter()
-            .map(Rc::as_ptr)
-            .eq(edges[i].iter().map(|&to| Rc::as_ptr(&nodes[to])));
-        assert!(
-            same && *original.value.inner() == values[i],
-            "expected the original node {i} to be unchanged"
+            .map(|to| originals.get(&Rc::as_ptr(to)).copied())
+            .collect();
+        expect(
+            format_args!("value and edges of the original node {i} (None is a new node)"),
+            (values[i], edges[i].iter().copied().map(Some).collect()),
+            || (*original.value.inner(), targets),
         );
         open.extend(edges[i].iter().copied().zip(copy.borrow().edges.clone()));
         copies[i] = Some(copy);

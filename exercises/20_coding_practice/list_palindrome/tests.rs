@@ -48,10 +48,26 @@ fn check(text: &str) {
     let expected = text.chars().eq(text.chars().rev());
     expect!(answer, expected, "the list of the letters of {text:?}");
     expect!(left, text, "the values of the list {text:?} after the call");
-    assert!(
-        before == after,
-        "the list {text:?} has different nodes or a different order after the call"
+    expect_same_nodes(&before, &after, &format!("the list {text:?}"));
+}
+
+/// Compares the addresses of a list's nodes, and reports only the first difference.
+#[track_caller]
+fn expect_same_nodes<T>(before: &[*const T], after: &[*const T], what: &str) {
+    expect!(
+        after.len(),
+        before.len(),
+        "{what}: the length after the call"
     );
+
+    let Some(i) = before.iter().zip(after).position(|(old, new)| old != new) else {
+        return;
+    };
+    let actual = match before.iter().position(|node| *node == after[i]) {
+        Some(index) => format!("the node that was at index {index}"),
+        None => "a new node".to_string(),
+    };
+    panic!("{what}: index {i} after the call\nexpected: the same node\nactual:   {actual}");
 }
 
 #[test]
@@ -146,9 +162,9 @@ fn does_not_traverse_to_each_counterpart() {
         let mut list = chain((0..140_000).map(|i| u32::from(i == 69_000)));
         let before = places(&list);
         let answer = is_palindrome(&mut list);
-        let whole = before == places(&list);
+        let after = places(&list);
         take_apart(list);
         assert!(!answer, "{what}: expected false, got true");
-        assert!(whole, "{what}: the list was not restored");
+        expect_same_nodes(&before, &after, what);
     });
 }

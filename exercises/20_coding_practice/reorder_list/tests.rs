@@ -122,11 +122,18 @@ fn reorders_odd_lengths() {
 #[test]
 fn relinks_existing_nodes() {
     let mut list = list_of(1..=4);
-    let expected = alternate_ends(&addresses(&list));
+    let originals = addresses(&list);
     reorder(&mut list);
+
+    let describe = |address| match originals.iter().position(|&old| old == address) {
+        Some(index) => format!("node {}", index + 1),
+        None => "a new node".to_string(),
+    };
+    let nodes: Vec<String> = addresses(&list).into_iter().map(describe).collect();
     assert!(
-        addresses(&list) == expected,
-        "[1, 2, 3, 4]: expected the original nodes in the order 1, 4, 2, 3"
+        nodes == ["node 1", "node 4", "node 2", "node 3"],
+        "[1, 2, 3, 4]: expected the original nodes in the order 1, 4, 2, 3, got [{}]",
+        nodes.join(", ")
     );
 }
 
