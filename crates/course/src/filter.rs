@@ -114,7 +114,7 @@ impl Filter {
         min_exact_names: usize,
         plain: fn(&str, &Course) -> Result<Condition, FilterError>,
     ) -> Result<Self, FilterError> {
-        let mut words: Vec<&str> = words.iter().map(AsRef::as_ref).collect();
+        let mut words = distinct(words.iter().map(AsRef::as_ref));
         let named = words.iter().filter_map(|word| course.exercise(word));
         let named: HashSet<String> = named.map(|exercise| exercise.name.clone()).collect();
         let mut conditions = Vec::new();
@@ -239,7 +239,7 @@ impl Condition {
 }
 
 fn condition(key: &str, list: &str, course: &Course) -> Result<Condition, FilterError> {
-    let values: Vec<&str> = list.split(',').map(str::trim).collect();
+    let values = distinct(list.split(',').map(str::trim));
     if values.iter().any(|value| value.is_empty()) {
         return Err(FilterError(format!(
             "the filter \"{key}={list}\" has no value after `=`"
@@ -306,6 +306,12 @@ fn condition(key: &str, list: &str, course: &Course) -> Result<Condition, Filter
         }
         _ => Err(unknown("filter", key, KEYS)),
     }
+}
+
+/// Removes repetitions, because some conditions have to search the whole course.
+fn distinct<'a>(words: impl Iterator<Item = &'a str>) -> Vec<&'a str> {
+    let mut seen = HashSet::new();
+    words.filter(|word| seen.insert(*word)).collect()
 }
 
 fn name_substring(word: &str, course: &Course) -> Result<Condition, FilterError> {

@@ -366,3 +366,13 @@ fn scanning_for_test_names_never_panics() {
         let _ = backlings::course::apparent_tests(&fragments.concat());
     });
 }
+
+#[test]
+fn a_repeated_filter_is_only_read_once() {
+    let project = course();
+    let course = load(&project.course_dir()).unwrap();
+    let once = Filter::parse(&["difficulty=easy"], &course);
+    assert!(once.is_ok());
+    let repeated = Filter::parse(&["difficulty=easy,easy"; 100], &course);
+    assert_eq!(repeated, once);
+}
