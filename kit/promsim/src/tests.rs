@@ -132,6 +132,9 @@ fn every_operator_counts_toward_the_size_of_a_query() {
         }
     }
 
+    // Each regular expression has to be compiled.
+    assert!(Query::parse(&format!("c{{{}}}", "a=~'b',".repeat(161))).is_err());
+
     let nested = format!("{}c{}", "sum(".repeat(160), ")".repeat(160));
     assert!(store.query(&nested, 0).is_ok());
     let quoted = format!("c{{a!='{0}'}} # {0}", "/-".repeat(200));

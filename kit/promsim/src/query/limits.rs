@@ -45,7 +45,7 @@ fn count_operators(text: &str) -> usize {
         let word = cursor.word();
         let is_operator = if word.is_empty() {
             let is_equality = cursor.eat("==") || cursor.eat("!=");
-            is_equality || cursor.eat(next.encode_utf8(&mut [0; 4])) && "(+-*/%^<>".contains(next)
+            is_equality || cursor.eat(next.encode_utf8(&mut [0; 4])) && "(+-*/%^<>~".contains(next)
         } else {
             ["and", "or", "unless", "atan2"]
                 .iter()
