@@ -128,7 +128,7 @@ impl Filter {
         min_exact_names: usize,
         plain: fn(&str, &Course) -> Result<Condition, FilterError>,
     ) -> Result<Self, FilterError> {
-        let mut words: Vec<&str> = words.iter().map(AsRef::as_ref).collect();
+        let mut words = distinct(words.iter().map(AsRef::as_ref));
         let named = words.iter().filter_map(|word| course.exercise(word));
         let named: HashSet<String> = named.map(|exercise| exercise.name.clone()).collect();
         let mut conditions = Vec::new();
@@ -319,7 +319,7 @@ impl Condition {
 }
 
 fn condition(key: &str, list: &str, course: &Course) -> Result<Condition, FilterError> {
-    let values: Vec<&str> = list.split(',').map(str::trim).collect();
+    let values = distinct(list.split(',').map(str::trim));
     if values.iter().any(|value| value.is_empty()) {
         return Err(FilterError(format!(
             "the filter \"{key}={list}\" has no value after `=`"
@@ -415,6 +415,12 @@ fn no_such_week(week: u32, last: u32) -> FilterError {
         0 => "your roadmap has no weeks; choose one that does with `backlings roadmap NAME`".into(),
         _ => format!("there is no week {week}; your roadmap ends with week {last}"),
     })
+}
+
+/// Removes repetitions, because some conditions have to search the whole course.
+fn distinct<'a>(words: impl Iterator<Item = &'a str>) -> Vec<&'a str> {
+    let mut seen = HashSet::new();
+    words.filter(|word| seen.insert(*word)).collect()
 }
 
 fn name_substring(word: &str, course: &Course) -> Result<Condition, FilterError> {
