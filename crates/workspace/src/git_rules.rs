@@ -30,6 +30,7 @@ impl Workspace {
             return Ok(());
         }
 
+        log::info!("migration from 0.14: adding the Git rules");
         for (name, rules) in files {
             let current = Contents::of(&self.root().join(name));
             if let Some(text) = with_rules(&current, rules) {

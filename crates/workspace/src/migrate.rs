@@ -4,24 +4,68 @@
 //! Keys that can be converted without the course or the learner's files are handled where the
 //! progress file is parsed.
 
+use std::io;
+
+use backlings_base::logging::LogError;
 use backlings_course::Exercise;
 use backlings_study::roadmap_migration;
 
 use super::Context;
 
+type Step = fn(&mut Context) -> anyhow::Result<()>;
+
 /// Runs every step, and returns the errors of those that failed.
 pub fn migrate(context: &mut Context) -> Vec<anyhow::Error> {
-    let steps = [from_0_14, from_0_11, from_0_12, from_former_roadmaps];
-    let errors = steps.into_iter().filter_map(|step| step(context).err());
-    errors.collect()
+    let steps: [Step; 4] = [from_0_14, from_0_11, from_0_12, from_former_roadmaps];
+
+    let mut errors = Vec::new();
+    for step in steps {
+        if let Err(error) = step(context) {
+            log::warn!("a migration failed: {error:#}");
+            errors.push(error);
+        }
+    }
+    errors
+}
+
+/// Returns whether a step has saved its changes. A failure is an error unless the workspace is
+/// read-only. Either way, the next command tries again.
+fn was_saved<T, E: Into<anyhow::Error>>(result: Result<T, E>) -> anyhow::Result<bool> {
+    let Err(error) = result else {
+        return Ok(true);
+    };
+
+    let error: anyhow::Error = error.into();
+    if is_access_denied(&error) {
+        log::info!("skipping a migration in a read-only workspace: {error:#}");
+        return Ok(false);
+    }
+    Err(error.context("your progress could not be migrated to this release"))
+}
+
+fn is_access_denied(error: &anyhow::Error) -> bool {
+    error
+        .chain()
+        .filter_map(|cause| cause.downcast_ref::<io::Error>())
+        .any(|cause| {
+            matches!(
+                cause.kind(),
+                io::ErrorKind::PermissionDenied | io::ErrorKind::ReadOnlyFilesystem
+            )
+        })
 }
 
 /// Up to release 0.14, the learner's choices were only in the progress file, which Git couldn't merge.
 /// This comes first, so that the history has the state that the other steps change.
 fn from_0_14(context: &mut Context) -> anyhow::Result<()> {
-    // In a read-only workspace, the next command tries again.
-    if context.store.record_existing_state().is_ok() {
-        let _ = context.workspace.add_git_rules();
+    log::debug!("migration from 0.14: checking the history and the Git rules");
+
+    let recorded = context.store.record_existing_state();
+    if was_saved(recorded)? {
+        context
+            .workspace
+            .add_git_rules()
+            .log_error("adding the Git rules");
     }
     Ok(())
 }
@@ -33,7 +77,12 @@ fn from_0_11(context: &mut Context) -> anyhow::Result<()> {
     let Some(language) = progress.languages.implied() else {
         return Ok(());
     };
+
     let is_wanted = progress.warm_up || context.has_work_in(language, &progress.languages);
+    log::info!(
+        "migration from 0.11: keeping {}: {is_wanted}",
+        language.name()
+    );
     let saved = context.store.update(|progress| {
         if is_wanted {
             progress.languages.add(language);
@@ -42,7 +91,8 @@ fn from_0_11(context: &mut Context) -> anyhow::Result<()> {
         }
         backlings_study::follow_languages(&context.course, progress);
     });
-    if saved.is_ok() {
+
+    if was_saved(saved)? {
         context.follow_languages()?;
         context
             .workspace
@@ -55,10 +105,12 @@ fn from_0_11(context: &mut Context) -> anyhow::Result<()> {
 /// others must not be mistaken for a new answer.
 fn from_0_12(context: &mut Context) -> anyhow::Result<()> {
     if !context.workspace.tracks_inactive_answers() {
+        log::info!("migration from 0.12: marking the unselected versions as inactive");
         // Until this succeeds, every answer counts as old.
-        let _ = context
+        let marked = context
             .workspace
             .mark_unselected_as_inactive(&context.course);
+        was_saved(marked)?;
     }
     Ok(())
 }
@@ -66,30 +118,49 @@ fn from_0_12(context: &mut Context) -> anyhow::Result<()> {
 /// Installs the versions that the learner's languages selected up to release 0.13, because scripts
 /// for those releases write their answers there.
 pub fn install_former_versions(context: &Context) -> anyhow::Result<()> {
-    let (course, workspace) = (&context.course, &context.workspace);
-    let former = |exercise: &Exercise| {
-        let mut accepted = context.store.progress().languages.accepted().iter();
-        accepted.find_map(|it| {
-            exercise
-                .in_language(*it)
-                .filter(|it| it.since_revision == 0)
-        })
-    };
-    let newer = (course.exercises().iter())
-        .filter(|it| it.since_revision > 0 && workspace.dir(it).is_dir());
-    let versions = Vec::from_iter(newer.filter_map(former));
+    let course = &context.course;
+    let workspace = &context.workspace;
+    let accepted = context.store.progress().languages.accepted();
+
+    let mut versions = Vec::new();
+    for exercise in course.exercises() {
+        if exercise.since_revision == 0 || !workspace.dir(exercise).is_dir() {
+            continue;
+        }
+
+        let former = accepted
+            .iter()
+            .filter_map(|language| exercise.in_language(*language))
+            .find(|version| version.since_revision == 0);
+        versions.extend(former);
+    }
+
+    log::debug!(
+        "migration from 0.13: {} former versions are needed",
+        versions.len()
+    );
     workspace.install(course, &Vec::from_iter(&versions))
 }
 
 /// Keeps the learner's place after any release of the course that rearranges its roadmaps.
 fn from_former_roadmaps(context: &mut Context) -> anyhow::Result<()> {
-    let (course, root) = (&context.course, context.workspace.root());
+    let course = &context.course;
     let former = course.former_roadmaps()?;
-    if context.store.progress().roadmap_revision.unwrap_or(0) < former.revision {
-        let was_installed = |it: &Exercise| root.join(it.shared_dir()).is_dir();
-        let _ = (context.store).update(|progress| {
-            roadmap_migration::migrate(course, progress, &former, was_installed)
-        });
+    let revision = context.store.progress().roadmap_revision.unwrap_or(0);
+    if revision >= former.revision {
+        return Ok(());
     }
+
+    log::info!(
+        "migration of the roadmap from revision {revision} to {}",
+        former.revision
+    );
+    let root = context.workspace.root();
+    let was_installed = |exercise: &Exercise| root.join(exercise.shared_dir()).is_dir();
+    let saved = context
+        .store
+        .update(|progress| roadmap_migration::migrate(course, progress, &former, was_installed));
+
+    was_saved(saved)?;
     Ok(())
 }
