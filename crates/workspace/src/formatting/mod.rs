@@ -13,38 +13,48 @@ use tokens::{Line, Syntax, Token, drop_trailing_commas, logical_lines, tokenize}
 
 /// Returns whether two revisions of the file `name` have the same code and comments.
 pub(super) fn is_equivalent(name: &str, one: &[u8], other: &[u8]) -> bool {
-    let [one, other] = [one, other].map(|it| without_indirect_modules(name, it));
+    let one = without_indirect_modules(name, one);
+    let other = without_indirect_modules(name, other);
     if one == other {
         return true;
     }
+
     let (Some(one), Some(other)) = (text(one), text(other)) else {
         return false;
     };
-    one == other
-        || match name.rsplit(['.', '/']).next().unwrap_or_default() {
-            "rs" => rust_source::is_equivalent(&one, &other),
-            "py" => python::normalize(&one) == python::normalize(&other),
-            "yaml" | "yml" => yaml::normalize(&one) == yaml::normalize(&other),
-            "sql" => sql(&one) == sql(&other),
-            "json" | "proto" => free_form(&one, "//") == free_form(&other, "//"),
-            "graphql" | "promql" => free_form(&one, "#") == free_form(&other, "#"),
-            "go" => statements(&one, "//") == statements(&other, "//"),
-            "ini" | "tf" | "tfvars" | "toml" => statements(&one, "#") == statements(&other, "#"),
-            "Dockerfile" | "dockerignore" | "md" | "mod" => {
-                lines(&one).map(squeeze).eq(lines(&other).map(squeeze))
-            }
-            _ => false,
+    if one == other {
+        return true;
+    }
+
+    let file_type = name.rsplit(['.', '/']).next().unwrap_or_default();
+    match file_type {
+        "rs" => rust_source::is_equivalent(&one, &other),
+        "py" => python::normalize(&one) == python::normalize(&other),
+        "yaml" | "yml" => yaml::normalize(&one) == yaml::normalize(&other),
+        "sql" => sql(&one) == sql(&other),
+        "json" | "proto" => free_form(&one, "//") == free_form(&other, "//"),
+        "graphql" | "promql" => free_form(&one, "#") == free_form(&other, "#"),
+        "go" => statements(&one, "//") == statements(&other, "//"),
+        "ini" | "tf" | "tfvars" | "toml" => statements(&one, "#") == statements(&other, "#"),
+        "Dockerfile" | "dockerignore" | "md" | "mod" => {
+            lines(&one).map(squeeze).eq(lines(&other).map(squeeze))
         }
+        _ => false,
+    }
 }
 
 /// Removes the indirect requirements that a build appends to `go.mod`.
 pub(super) fn without_indirect_modules<'a>(name: &str, bytes: &'a [u8]) -> &'a [u8] {
     let is_added = |line: &str| ["(", ")"].contains(&line) || line.ends_with("// indirect");
-    let text = str::from_utf8(bytes).ok().filter(|_| name == "go.mod");
-    match text.and_then(|it| it.rsplit_once("\nrequire ")) {
-        Some((rest, last)) if last.lines().all(is_added) => rest.as_bytes(),
-        _ => bytes,
+
+    if name == "go.mod"
+        && let Ok(text) = str::from_utf8(bytes)
+        && let Some((rest, last_block)) = text.rsplit_once("\nrequire ")
+        && last_block.lines().all(is_added)
+    {
+        return rest.as_bytes();
     }
+    bytes
 }
 
 /// Decodes a file, with LF line endings and without a byte order mark or final newlines.

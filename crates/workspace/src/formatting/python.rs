@@ -12,6 +12,7 @@ pub(super) fn normalize(text: &str) -> Vec<Line> {
     for line in &mut lines {
         line.code = without_optional_punctuation(&with_plain_strings(&line.code));
     }
+
     let is_import = |line: &Line| line.indent == 0 && is_among(line.code.first(), "from import");
     for imports in lines.split_mut(|line| !is_import(line)) {
         imports.sort();
@@ -31,16 +32,21 @@ fn with_plain_strings(code: &[Token]) -> Vec<Token> {
             plain.push(token.clone());
             continue;
         };
+
         let mut contents = contents.replace("\\'", "'").replace("\\\"", "\"");
-        if code.len() == 1 {
-            contents = Vec::from_iter(contents.split_whitespace()).join(" ");
+        let is_docstring = code.len() == 1;
+        if is_docstring {
+            contents = contents.split_whitespace().collect::<Vec<_>>().join(" ");
         }
-        if plain.pop_if(|last| is_among(Some(last), "f")).is_some() {
+
+        let is_f_string = plain.pop_if(|last| is_among(Some(last), "f")).is_some();
+        if is_f_string {
             // A replacement field uses whichever quotes the f-string doesn't.
             contents = contents.replace('\'', "\"");
         } else {
             contents = contents.replace('{', "{{").replace('}', "}}");
         }
+
         match plain.last_mut() {
             Some(Quoted(_, start)) => *start += &contents,
             _ => plain.push(Quoted("\"", contents)),
@@ -49,34 +55,91 @@ fn with_plain_strings(code: &[Token]) -> Vec<Token> {
     plain
 }
 
-/// Removes trailing commas, and the parentheses around a whole expression.
-fn without_optional_punctuation(code: &[Token]) -> Vec<Token> {
-    let mut is_kept = vec![true; code.len()];
-    // Each open bracket's index, and the number of commas directly inside it.
-    let mut open: Vec<(usize, usize)> = Vec::new();
-    for (at, token) in code.iter().enumerate() {
-        match (token, open.last_mut()) {
-            (Symbol('(' | '[' | '{'), _) => open.push((at, 0)),
-            (Symbol(','), Some((_, commas))) => *commas += 1,
-            (Symbol(close @ (')' | ']' | '}')), Some(&mut (start, commas))) => {
-                open.pop();
-                let (before, after) = (&code[..start], code.get(at + 1));
-                let is_group = *close == ')' && !is_callable(before.last());
-                // The comma in `(a,)` makes it a tuple.
-                let needs_comma = is_group && commas == 1 && !is_among(before.last(), "import");
-                is_kept[at - 1] &= code[at - 1] != Symbol(',') || needs_comma;
-                let is_item =
-                    !open.is_empty() || [before.last(), after].contains(&Some(&Symbol(',')));
-                let is_tuple = at == start + 1 || commas > 0 && is_item;
-                if is_group && !is_tuple && is_whole_expression(before, after) {
-                    (is_kept[start], is_kept[at]) = (false, false);
+/// A matching pair of brackets in a line of code.
+struct Brackets {
+    open: usize,
+    close: usize,
+    /// The number of commas directly inside them.
+    commas: usize,
+    is_nested: bool,
+}
+
+impl Brackets {
+    /// Returns whether these are parentheses that don't belong to a call.
+    fn is_group(&self, code: &[Token]) -> bool {
+        code[self.close] == Symbol(')') && !is_callable(code[..self.open].last())
+    }
+
+    fn has_optional_comma(&self, code: &[Token]) -> bool {
+        // The comma in `(a,)` makes it a tuple.
+        let is_import = is_among(code[..self.open].last(), "import");
+        let needs_comma = self.is_group(code) && self.commas == 1 && !is_import;
+
+        code[self.close - 1] == Symbol(',') && !needs_comma
+    }
+
+    fn are_optional(&self, code: &[Token]) -> bool {
+        let before = &code[..self.open];
+        let after = code.get(self.close + 1);
+
+        let is_empty = self.close == self.open + 1;
+        let is_next_to_comma = [before.last(), after].contains(&Some(&Symbol(',')));
+        let is_inner_tuple = self.commas > 0 && (self.is_nested || is_next_to_comma);
+
+        self.is_group(code) && !is_empty && !is_inner_tuple && is_whole_expression(before, after)
+    }
+}
+
+fn matching_brackets(code: &[Token]) -> Vec<Brackets> {
+    let mut closed = Vec::new();
+    let mut unclosed: Vec<Brackets> = Vec::new();
+
+    for (index, token) in code.iter().enumerate() {
+        match token {
+            Symbol('(' | '[' | '{') => {
+                let is_nested = !unclosed.is_empty();
+                unclosed.push(Brackets {
+                    open: index,
+                    close: index,
+                    commas: 0,
+                    is_nested,
+                });
+            }
+            Symbol(',') => {
+                if let Some(innermost) = unclosed.last_mut() {
+                    innermost.commas += 1;
+                }
+            }
+            Symbol(')' | ']' | '}') => {
+                if let Some(mut innermost) = unclosed.pop() {
+                    innermost.close = index;
+                    closed.push(innermost);
                 }
             }
             _ => {}
         }
     }
-    let kept = code.iter().zip(is_kept).filter(|(_, is_kept)| *is_kept);
-    kept.map(|(token, _)| token.clone()).collect()
+    closed
+}
+
+/// Removes trailing commas, and the parentheses around a whole expression.
+fn without_optional_punctuation(code: &[Token]) -> Vec<Token> {
+    let mut is_kept = vec![true; code.len()];
+    for brackets in matching_brackets(code) {
+        if brackets.has_optional_comma(code) {
+            is_kept[brackets.close - 1] = false;
+        }
+        if brackets.are_optional(code) {
+            is_kept[brackets.open] = false;
+            is_kept[brackets.close] = false;
+        }
+    }
+
+    code.iter()
+        .zip(is_kept)
+        .filter(|(_, is_kept)| *is_kept)
+        .map(|(token, _)| token.clone())
+        .collect()
 }
 
 fn is_callable(token: Option<&Token>) -> bool {
@@ -91,7 +154,11 @@ fn is_whole_expression(before: &[Token], after: Option<&Token>) -> bool {
         [.., Word(word)] if word == "in" => before.contains(&Word("for".into())),
         [.., last] => is_among(Some(last), KEYWORDS),
     };
-    starts && matches!(after, None | Some(Symbol(':' | ',' | ')' | ']' | '}')))
-        || is_among(before.last(), "for") && is_among(after, "in")
-        || matches!(before, [] | [.., Symbol(':')]) && after == Some(&Symbol('='))
+    let ends = matches!(after, None | Some(Symbol(':' | ',' | ')' | ']' | '}')));
+
+    let is_loop_target = is_among(before.last(), "for") && is_among(after, "in");
+    let is_assignment_target =
+        matches!(before, [] | [.., Symbol(':')]) && after == Some(&Symbol('='));
+
+    (starts && ends) || is_loop_target || is_assignment_target
 }

@@ -32,7 +32,9 @@ const BLANKS: [char; 2] = [' ', '\t'];
 
 pub(super) fn tokenize(text: &str, syntax: Syntax) -> Vec<Token> {
     let text = format!("\n{text}");
-    let (mut tokens, mut rest) = (Vec::new(), text.as_str());
+    let mut tokens = Vec::new();
+    let mut rest = text.as_str();
+
     while let Some(first) = rest.chars().next() {
         let (token, after) = if let Some(line) = rest.strip_prefix('\n') {
             let after = line.trim_start_matches(BLANKS);
@@ -51,6 +53,7 @@ pub(super) fn tokenize(text: &str, syntax: Syntax) -> Vec<Token> {
         } else {
             (Token::Symbol(first), &rest[first.len_utf8()..])
         };
+
         tokens.push(token);
         rest = after.trim_start_matches(BLANKS);
     }
@@ -93,13 +96,17 @@ pub(super) struct Line {
 
 /// Groups tokens into lines, and leaves out the blank ones.
 pub(super) fn logical_lines(tokens: Vec<Token>) -> Vec<Line> {
-    let (mut lines, mut line, mut open) = (Vec::new(), Line::default(), 0_usize);
+    let mut lines = Vec::new();
+    let mut line = Line::default();
+    let mut open = 0_usize;
+
     for token in tokens {
         match token {
             Token::Symbol('(' | '[' | '{') => open += 1,
             Token::Symbol(')' | ']' | '}') => open = open.saturating_sub(1),
             _ => {}
         }
+
         match token {
             Token::Indent(indent) if open == 0 => {
                 lines.push(std::mem::take(&mut line));
@@ -110,6 +117,7 @@ pub(super) fn logical_lines(tokens: Vec<Token>) -> Vec<Line> {
             code => line.code.push(code),
         }
     }
+
     lines.push(line);
     lines.retain(|line| !line.code.is_empty() || !line.comments.is_empty());
     lines

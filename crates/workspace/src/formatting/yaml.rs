@@ -18,6 +18,7 @@ pub(super) fn normalize(text: &str) -> Vec<Line> {
     {
         lines.remove(first);
     }
+
     // A long value in brackets or quotes moves to the line below its key.
     lines.dedup_by(|value, key| {
         let has_moved = value.indent > key.indent
@@ -28,6 +29,7 @@ pub(super) fn normalize(text: &str) -> Vec<Line> {
         }
         has_moved
     });
+
     for line in &mut lines {
         // A list belongs to the key above it even if it isn't indented.
         line.indent += usize::from(line.code.first() == Some(&Word("-".into())));
@@ -41,6 +43,7 @@ pub(super) fn normalize(text: &str) -> Vec<Line> {
             }
         }
     }
+
     normalize_indents(&mut lines);
     lines
 }

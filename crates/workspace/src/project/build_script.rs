@@ -86,19 +86,28 @@ struct Revision {
 
 impl Revision {
     fn replaces(&self, contents: &[u8]) -> bool {
-        let is = |file: &File| is_equivalent(&file.name, &file.bytes, contents);
-        self.former.iter().any(is) && !is(&self.current)
+        let has_contents = |file: &File| is_equivalent(&file.name, &file.bytes, contents);
+        self.former.iter().any(has_contents) && !has_contents(&self.current)
     }
 }
 
 fn revisions(course: &Course, stage: &Exercise) -> Vec<Revision> {
-    let former = course.former_starters(stage).unwrap_or_default().concat();
-    let languages = course.project_languages(stage).iter();
-    let files = languages.flat_map(|it| course.starter(stage, *it).unwrap_or_default());
-    let scripts = files.filter(|it| Path::new(&it.name).with_extension("") == Path::new("build"));
-    let revision = |current: File| Revision {
-        former: Vec::from_iter(former.iter().filter(|it| it.name == current.name).cloned()),
-        current,
-    };
-    scripts.map(revision).collect()
+    let former_files = course.former_starters(stage).unwrap_or_default().concat();
+
+    let mut revisions = Vec::new();
+    for language in course.project_languages(stage) {
+        for current in course.starter(stage, *language).unwrap_or_default() {
+            if Path::new(&current.name).with_extension("") != Path::new("build") {
+                continue;
+            }
+
+            let former = former_files
+                .iter()
+                .filter(|file| file.name == current.name)
+                .cloned()
+                .collect();
+            revisions.push(Revision { current, former });
+        }
+    }
+    revisions
 }

@@ -5,6 +5,7 @@ use std::collections::BTreeSet;
 use std::fs;
 use std::path::PathBuf;
 
+use backlings_base::logging::LogError;
 use backlings_course::Exercise;
 use backlings_judge::ProjectTree;
 use backlings_progress::{Entry, Progress, StateError, Store};
@@ -21,7 +22,9 @@ impl Context {
         for stage in first_stages(&self.course) {
             let project = self.workspace.project(&self.course, stage);
             // If this fails, the next command tries again.
-            let _ = project.record_pending_join(&mut self.store);
+            project
+                .record_pending_join(&mut self.store)
+                .log_error("recording the bypassed stages");
         }
     }
 }
@@ -42,6 +45,7 @@ impl<'a> ProjectCode<'a> {
         let Some(stage) = name.and_then(|it| self.course.exercise(&it)) else {
             return Ok(());
         };
+
         let join = |progress: &mut Progress| bypass_stages_before(self.course, progress, stage);
         let mut joined = store.progress().clone();
         join(&mut joined);
@@ -49,6 +53,7 @@ impl<'a> ProjectCode<'a> {
             store.record(&Entry::joined(Timestamp::now(), &stage.name))?;
             store.update(join)?;
         }
+
         // Another process may have recorded it too.
         let _ = fs::remove_file(path);
         Ok(())
@@ -78,8 +83,11 @@ impl<'a> ProjectCode<'a> {
         let begun = stages
             .iter()
             .rposition(|it| self.workspace.starts().has_begun(it));
-        self.undoes_bypass(progress)
-            .then(|| stages[begun.unwrap_or(0)])
+        if !self.undoes_bypass(progress) {
+            return None;
+        }
+
+        Some(stages[begun.unwrap_or(0)])
     }
 
     /// Returns the stage at which the learner's own work begins if these stages are bypassed. A ticket has
@@ -100,9 +108,13 @@ impl<'a> ProjectCode<'a> {
         time: Timestamp,
         store: &Store,
     ) -> Result<Option<&'a Exercise>, StateError> {
-        let Some(project) = self.stage.project().filter(|_| self.stage.is_stage()) else {
+        let Some(project) = self.stage.project() else {
             return Ok(None);
         };
+        if !self.stage.is_stage() {
+            return Ok(None);
+        }
+
         let stages = self.course.all_stages(project);
         let mut stage = stages[0];
         store.history(|entry| {

@@ -49,10 +49,17 @@ impl Current {
 
     pub(super) fn changes(&self, mut new: ProjectTree) -> Result<Changes, ReplaceError> {
         let root = &self.listing.root;
-        let ignored = new.names().filter(|name| self.has_ignored(name));
-        let ignored: BTreeSet<String> = ignored.cloned().collect();
-        let differs = |name: &&String| Contents::of(&root.join(name)).bytes() != new.contents(name);
-        let kept = ignored.iter().filter(differs).cloned().collect();
+
+        let ignored: BTreeSet<String> = new
+            .names()
+            .filter(|name| self.has_ignored(name))
+            .cloned()
+            .collect();
+        let kept = ignored
+            .iter()
+            .filter(|name| Contents::of(&root.join(name)).bytes() != new.contents(name))
+            .cloned()
+            .collect();
         new.retain(|name| !ignored.contains(name));
         let new = keep_ignored(&self.listing, new);
 
@@ -61,6 +68,7 @@ impl Current {
         if let Some(name) = write.names().find_map(|name| self.obstacle(name)) {
             return Err(ReplaceError::InTheWay(root.join(name)));
         }
+
         for file in &write.files {
             if let Some(mode) = self.tree.attributes.modes.get(&file.name) {
                 let mode = new.mode_of(file, *mode);
@@ -71,6 +79,7 @@ impl Current {
             self.first_non_dir(name)
                 .is_none_or(|found| self.is_saved(found))
         });
+
         let names: HashSet<&String> = new.names().collect();
         let delete = self.tree.names().filter(|name| !names.contains(name));
         Ok(Changes {
@@ -81,11 +90,13 @@ impl Current {
     }
 
     fn has_same(&self, new: &ProjectTree, name: &str) -> bool {
-        let (now, then) = (&self.tree.attributes, &new.attributes);
-        let modes = now.modes.get(name).zip(then.modes.get(name));
+        let old_attributes = &self.tree.attributes;
+        let old_mode = old_attributes.modes.get(name);
+        let new_mode = new.attributes.modes.get(name);
+
         self.tree.contents(name) == new.contents(name)
-            && now.links.get(name) == then.links.get(name)
-            && modes.is_none_or(|(now, then)| now == then)
+            && old_attributes.links.get(name) == new.attributes.links.get(name)
+            && old_mode.zip(new_mode).is_none_or(|(old, new)| old == new)
     }
 
     fn has_ignored(&self, name: &str) -> bool {

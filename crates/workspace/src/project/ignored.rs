@@ -15,6 +15,7 @@ pub(super) fn keep_ignored(current: &ProjectListing, mut new: ProjectTree) -> Pr
         if !text.is_empty() && !text.ends_with('\n') {
             text.push('\n');
         }
+
         new.retain(|other| other != name);
         let bytes = (text + &lines).into_bytes();
         new.files.push(File { name, bytes });
@@ -27,21 +28,20 @@ pub(super) fn keep_ignored(current: &ProjectListing, mut new: ProjectTree) -> Pr
 fn missing_rules(current: &ProjectListing, new: &ProjectTree) -> BTreeMap<String, String> {
     let mut rules = rules_after(current, new);
     let code: Vec<&String> = new.names().filter(|name| !rules.ignores(name)).collect();
+
     let mut missing: BTreeMap<String, String> = BTreeMap::new();
     let mut paths = BTreeSet::from_iter(current.ignored.iter().cloned());
     while let Some(path) = paths.pop_first() {
         if rules.ignores(&path) {
             continue;
         }
+
         if path.ends_with('/') && code.iter().any(|name| name.starts_with(&path)) {
             // The new code uses this directory too, so only what it has now stays ignored.
-            for entry in entries(&current.root.join(&path)) {
-                let name = entry.file_name().unwrap_or_default().display();
-                let is_dir = entry.is_dir() && !entry.is_symlink();
-                paths.insert(format!("{path}{name}{}", if is_dir { "/" } else { "" }));
-            }
+            paths.extend(children(current, &path));
             continue;
         }
+
         // The innermost file takes precedence.
         let has_rules = |dir: &&str| new.contents(&format!("{dir}{GITIGNORE}")).is_some();
         let dir = parents(&path).rfind(has_rules).unwrap_or_default();
@@ -52,32 +52,44 @@ fn missing_rules(current: &ProjectListing, new: &ProjectTree) -> BTreeMap<String
         };
         let original = current.rules.line_for(&path, dir).filter(spares_the_code);
         let line = original.unwrap_or_else(|| exact_line(&path[dir.len()..])) + "\n";
+
         rules.add(dir, line.as_bytes());
         missing.entry(dir.into()).or_default().push_str(&line);
     }
     missing
 }
 
+/// Lists a directory of the project. Like `dir`, the paths of directories end with a slash.
+fn children(project: &ProjectListing, dir: &str) -> Vec<String> {
+    let mut paths = Vec::new();
+    for entry in entries(&project.root.join(dir)) {
+        let name = entry.file_name().unwrap_or_default().display();
+        let is_dir = entry.is_dir() && !entry.is_symlink();
+        let slash = if is_dir { "/" } else { "" };
+        paths.push(format!("{dir}{name}{slash}"));
+    }
+    paths
+}
+
 /// Returns the rules that would apply if `new` replaced the project as it is.
 fn rules_after(current: &ProjectListing, new: &ProjectTree) -> Rules {
     let mut rules = current.rules.clone();
-    for dir in current
-        .files
-        .iter()
-        .filter_map(|(name, _)| governed_dir(name))
-    {
-        rules.remove(dir);
+    for (name, _) in &current.files {
+        if let Some(dir) = governed_dir(name) {
+            rules.remove(dir);
+        }
     }
+
     for name in new.names() {
         let Some(dir) = governed_dir(name) else {
             continue;
         };
-        let linked = new.attributes.links.get(name);
-        let linked = linked.and_then(|to| std::fs::read(current.root.join(dir).join(to)).ok());
-        rules.add(
-            dir,
-            new.contents(name).or(linked.as_deref()).unwrap_or_default(),
-        );
+
+        let target = new.attributes.links.get(name);
+        let linked =
+            target.and_then(|target| std::fs::read(current.root.join(dir).join(target)).ok());
+        let contents = new.contents(name).or(linked.as_deref());
+        rules.add(dir, contents.unwrap_or_default());
     }
     rules
 }

@@ -14,21 +14,28 @@ impl ProjectCode<'_> {
     /// else the first one that they accept, or else any that has a reference. A project in a language
     /// that the course doesn't have gets the default one.
     pub fn reference_language(&self, progress: &Progress) -> Language {
-        let (workspace, course, stage) = (self.workspace, self.course, self.stage);
-        let Some(project) = course.project_of(stage) else {
+        let Some(project) = self.course.project_of(self.stage) else {
             return Language::default();
         };
+
+        let own = self
+            .workspace
+            .project_language(self.stage)
+            .filter(|language| project.languages.contains(language));
         let mut others = project.languages.clone();
         // Someone who has declined Rust may not have its toolchain.
         others.sort_by_key(|it| it.is_rust());
-        let own = workspace
-            .project_language(stage)
-            .filter(|it| project.languages.contains(it));
-        [own.unwrap_or_else(|| project.default_language())]
+
+        let mut candidates = vec![own.unwrap_or_else(|| project.default_language())];
+        candidates.extend(progress.languages.accepted());
+        candidates.extend(others);
+
+        candidates
             .into_iter()
-            .chain(progress.languages.accepted().iter().copied())
-            .chain(others)
-            .find(|it| project.languages.contains(it) && course.has_reference(stage, *it))
+            .find(|language| {
+                project.languages.contains(language)
+                    && self.course.has_reference(self.stage, *language)
+            })
             .unwrap_or_else(|| project.default_language())
     }
 
@@ -39,19 +46,26 @@ impl ProjectCode<'_> {
         if stage.stage()?.optional && self.is_past(progress) {
             return None;
         }
+
         let command = format!("backlings solution {} --spoil --take", stage.name);
         let language = self.reference_language(progress);
         if self.workspace.project_language(stage) == Some(language) {
             return Some(command);
         }
-        let is_accepted = progress.languages.accepts(language);
-        is_accepted.then(|| format!("{command} --language {}", language.name()))
+        if !progress.languages.accepts(language) {
+            return None;
+        }
+
+        Some(format!("{command} --language {}", language.name()))
     }
 
     /// Returns the offer for a learner who lacks the code that `stage` builds on, unless their
     /// roadmap expects them to write it in the same block.
     pub fn starting_code(&self, progress: &Progress) -> Option<StartingCode> {
-        let (workspace, course, stage) = (self.workspace, self.course, self.stage);
+        let workspace = self.workspace;
+        let course = self.course;
+        let stage = self.stage;
+
         let previous = course.previous_stage(stage)?;
         let later = super::side_stage::later_stages(course, stage);
         let has_joined_later =
@@ -63,6 +77,7 @@ impl ProjectCode<'_> {
         {
             return None;
         }
+
         let language = workspace
             .project(course, previous)
             .reference_language(progress);
@@ -70,43 +85,62 @@ impl ProjectCode<'_> {
         if is_expected && course.map_path(stage, language).is_none() {
             return None;
         }
+
         let earlier = course.earlier_stages(stage);
         let replaces_work = !workspace.project(course, earlier[0]).has_only_starter();
-        let catch_up = |from: usize| CatchUp {
-            first: earlier[from].name.clone(),
-            stages: earlier.len() - from,
-        };
         let reason = if replaces_work {
-            let is_open = |it: &&Exercise| !progress.is_done(&it.name);
-            let reached = earlier
-                .iter()
-                .rposition(|it| is_open(it) && workspace.starts().has_begun(it));
-            let from = reached.or(earlier.iter().position(is_open))?;
             JoinReason::NotPassed {
                 previous: previous.name.clone(),
-                catch_up: catch_up(from),
-            }
-        } else if let Some(own) = workspace
-            .project_language(stage)
-            .filter(|it| *it != language)
-        {
-            let from = earlier
-                .iter()
-                .position(|it| !course.has_reference(it, own))?;
-            JoinReason::OtherLanguage {
-                own,
-                project: stage.project()?.into(),
-                catch_up: catch_up(from),
+                catch_up: catch_up(&earlier, self.stage_to_resume(&earlier, progress)?),
             }
         } else {
-            JoinReason::NotStarted
+            self.reason_to_replace_starter(&earlier, language)?
         };
+
         Some(StartingCode {
             stage: stage.name.clone(),
             language,
             replaces_work,
             reason,
         })
+    }
+
+    /// Returns the index of the latest pending stage that has begun, or else of the first pending one.
+    fn stage_to_resume(&self, stages: &[&Exercise], progress: &Progress) -> Option<usize> {
+        let is_pending = |stage: &&Exercise| !progress.is_done(&stage.name);
+        let reached = stages
+            .iter()
+            .rposition(|stage| is_pending(stage) && self.workspace.starts().has_begun(stage));
+
+        reached.or(stages.iter().position(is_pending))
+    }
+
+    /// Says why code in `language` is offered to a learner who only has a starter.
+    fn reason_to_replace_starter(
+        &self,
+        earlier: &[&Exercise],
+        language: Language,
+    ) -> Option<JoinReason> {
+        let own = self.workspace.project_language(self.stage);
+        let Some(own) = own.filter(|own| *own != language) else {
+            return Some(JoinReason::NotStarted);
+        };
+
+        let first_without_reference = earlier
+            .iter()
+            .position(|stage| !self.course.has_reference(stage, own))?;
+        Some(JoinReason::OtherLanguage {
+            own,
+            project: self.stage.project()?.into(),
+            catch_up: catch_up(earlier, first_without_reference),
+        })
+    }
+}
+
+fn catch_up(stages: &[&Exercise], from: usize) -> CatchUp {
+    CatchUp {
+        first: stages[from].name.clone(),
+        stages: stages.len() - from,
     }
 }
 

@@ -36,38 +36,30 @@ pub(super) struct Journal {
 impl Journal {
     /// Stages the changes. The project stays as it is until [`Self::commit`].
     pub(super) fn prepare(project: &Path, changes: &Changes) -> Result<Self, ReplaceError> {
-        let staging = project.join(PROJECT_STAGING);
-        let stage = || {
-            changes.write.write(&staging.join("new"))?;
-            fs::create_dir(staging.join("deleted"))?;
-            sync_tree(&staging)?;
-            RealDisk.sync_dir(project)
-        };
-        stage().map_err(ReplaceError::unwritable(project))?;
+        stage_files(project, changes).map_err(ReplaceError::unwritable(project))?;
         // Find a read-only directory now, while giving up is still possible.
-        let is_present = |dir: &&str| is_plain_dir(project, Path::new(dir));
-        let dirs = changes
-            .names()
-            .filter_map(|name| parents(name).rfind(is_present));
-        for dir in BTreeSet::from_iter(dirs.map(|dir| project.join(dir))) {
-            tempfile::tempfile_in(&dir).map_err(ReplaceError::unwritable(&dir))?;
+        check_writable(project, changes)?;
+
+        let wanted_dirs = &changes.write.attributes.dirs;
+        let prune = changes
+            .delete
+            .iter()
+            .flat_map(|name| parents(name))
+            .filter(|dir| !wanted_dirs.contains_key(dir.trim_end_matches('/')))
+            .map(PathBuf::from)
+            .collect();
+
+        let mut expected = BTreeMap::new();
+        for name in changes.names() {
+            if let Some(fingerprint) = fingerprint(&project.join(name)) {
+                expected.insert(PathBuf::from(name), fingerprint);
+            }
         }
-        let is_wanted = |dir: &str| {
-            changes
-                .write
-                .attributes
-                .dirs
-                .contains_key(dir.trim_end_matches('/'))
-        };
-        let emptied = changes.delete.iter().flat_map(|name| parents(name));
-        let expected = |name: &String| Some((name.into(), fingerprint(&project.join(name))?));
+
         Ok(Self {
             delete: changes.delete.iter().map(PathBuf::from).collect(),
-            prune: emptied
-                .filter(|dir| !is_wanted(dir))
-                .map(PathBuf::from)
-                .collect(),
-            expected: changes.names().filter_map(expected).collect(),
+            prune,
+            expected,
             joins_at: None,
             archive: None,
         })
@@ -85,9 +77,8 @@ impl Journal {
     /// Reads a committed journal, and makes it durable before anyone acts on it.
     pub(super) fn read(project: &Path) -> io::Result<Self> {
         RealDisk.sync_dir(&project.join(PROJECT_STAGING))?;
-        Ok(serde_json::from_slice(&fs::read(
-            project.join(PROJECT_JOURNAL),
-        )?)?)
+        let json = fs::read(project.join(PROJECT_JOURNAL))?;
+        Ok(serde_json::from_slice(&json)?)
     }
 
     /// Changes the project. Files that were edited since the commit are in no snapshot, so they
@@ -105,23 +96,24 @@ impl Journal {
                 RealDisk.sync_dir(&project.join(dir))?;
             }
         }
+
         let mut renamed = Vec::new();
         self.install(project, Path::new(""), &mut renamed)?;
-        for dir in self
-            .prune
-            .iter()
-            .rev()
-            .filter(|dir| is_plain_dir(project, dir))
-        {
-            // This fails unless the directory is empty.
-            let _ = fs::remove_dir(project.join(dir));
+
+        for dir in self.prune.iter().rev() {
+            if is_plain_dir(project, dir) {
+                // This fails unless the directory is empty.
+                let _ = fs::remove_dir(project.join(dir));
+            }
         }
         Ok(renamed)
     }
 
     /// Removes the journal, if there is one, and the staging directory.
     pub(super) fn clear(project: &Path) -> io::Result<()> {
-        let (journal, staging) = (project.join(PROJECT_JOURNAL), project.join(PROJECT_STAGING));
+        let journal = project.join(PROJECT_JOURNAL);
+        let staging = project.join(PROJECT_STAGING);
+
         if journal.exists() {
             fs::remove_file(journal)?;
             RealDisk.sync_dir(&staging)?;
@@ -147,6 +139,7 @@ impl Journal {
                 Ok(_) => self.is_unedited(project, &name),
                 Err(_) => true,
             };
+
             if !is_free {
                 renamed.push(set_aside(&path)?);
             }
@@ -158,6 +151,30 @@ impl Journal {
     fn is_unedited(&self, project: &Path, name: &Path) -> bool {
         fingerprint(&project.join(name)).is_some_and(|now| self.expected.get(name) == Some(&now))
     }
+}
+
+fn stage_files(project: &Path, changes: &Changes) -> io::Result<()> {
+    let staging = project.join(PROJECT_STAGING);
+    changes.write.write(&staging.join("new"))?;
+    fs::create_dir(staging.join("deleted"))?;
+
+    sync_tree(&staging)?;
+    RealDisk.sync_dir(project)
+}
+
+/// Fails unless a file can be created in every existing directory that changes.
+fn check_writable(project: &Path, changes: &Changes) -> Result<(), ReplaceError> {
+    let is_present = |dir: &&str| is_plain_dir(project, Path::new(dir));
+    let dirs: BTreeSet<PathBuf> = changes
+        .names()
+        .filter_map(|name| parents(name).rfind(is_present))
+        .map(|dir| project.join(dir))
+        .collect();
+
+    for dir in dirs {
+        tempfile::tempfile_in(&dir).map_err(ReplaceError::unwritable(&dir))?;
+    }
+    Ok(())
 }
 
 /// Hashes a file's contents or a link's target.

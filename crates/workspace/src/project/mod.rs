@@ -70,30 +70,42 @@ impl ProjectCode<'_> {
     /// Returns a note if the reference in `language` uses a framework, and the learner's project in
     /// the same language doesn't.
     pub fn framework_note(&self, language: Language) -> Option<Note> {
-        let (workspace, course, stage) = (self.workspace, self.course, self.stage);
-        let framework = course.project_of(stage)?.frameworks.get(&language)?;
-        let files = project_files(workspace, stage).ok()?;
-        let uses_it = files.iter().any(|file| {
+        let framework = self
+            .course
+            .project_of(self.stage)?
+            .frameworks
+            .get(&language)?;
+        let files = project_files(self.workspace, self.stage).ok()?;
+        if ProjectConfig::among(&files).ok()?.language != Some(language) {
+            return None;
+        }
+
+        let uses_framework = files.iter().any(|file| {
             let text = file.text().to_lowercase();
             !file.name.ends_with(".md") && text.contains(&framework.to_lowercase())
         });
-        (ProjectConfig::among(&files).ok()?.language == Some(language) && !uses_it)
-            .then(|| Note::Framework(framework.clone()))
+        if uses_framework {
+            return None;
+        }
+
+        Some(Note::Framework(framework.clone()))
     }
 
     /// Returns the file to open in the editor, relative to the workspace root. For a stage, that is
     /// the project's `main` file, or the statement if there is none.
     pub fn file_to_open(&self) -> String {
         let exercise = self.stage;
-        let files = exercise
-            .edits_project()
-            .then(|| project_files(self.workspace, exercise));
-        let files = files.and_then(Result::ok).unwrap_or_default();
+        if !exercise.edits_project() {
+            return exercise.main_path();
+        }
+
+        let files = project_files(self.workspace, exercise).unwrap_or_default();
         let find = |stem: &str| {
             files
                 .iter()
                 .find(|it| Path::new(&it.name).file_stem() == Some(stem.as_ref()))
         };
+
         // Raft's `main` is complete, and Flask has none.
         match ["node", "main", "app"].into_iter().find_map(find) {
             Some(main) => format!("{}/{}", exercise.code_dir(), main.name),
@@ -111,33 +123,39 @@ impl ProjectCode<'_> {
         language: Language,
         store: &mut Store,
     ) -> Result<Saved, ResetError> {
-        let (course, stage) = (self.course, self.stage);
+        let course = self.course;
+        let stage = self.stage;
+
         let mut files = course.reference_after(stage, language)?;
         if let Some(next) = course.next_stage(stage) {
             joining::add_map(course, next, language, &mut files)?;
         }
         let code = ProjectTree::from(files);
-        let numbered = course
-            .previous_stage(stage)
-            .filter(|_| stage.is_side_stage());
-        let following = course
-            .following_stages(numbered.unwrap_or(stage))
-            .into_iter();
-        let following = following.filter(|next| next.name != stage.name);
+
+        let numbered_stage = if stage.is_side_stage() {
+            course.previous_stage(stage).unwrap_or(stage)
+        } else {
+            stage
+        };
         let mut starts = self.abandoned_starts(store.progress());
-        starts.extend(following.map(|next| (next, code.clone())));
+        for next in course.following_stages(numbered_stage) {
+            if next.name != stage.name {
+                starts.push((next, code.clone()));
+            }
+        }
+
         let hash = provenance::code_hash(&code.files);
         let mut new = Replacement::new(code, starts, "reference");
-        new.joins_at = self.undoes_bypass(store.progress()).then_some(stage);
+        if self.undoes_bypass(store.progress()) {
+            new.joins_at = Some(stage);
+        }
 
-        store.in_operation(
-            Operation::new(OperationKind::Take, &[&stage.name]),
-            |store| {
-                let saved = self.replace(new, store)?;
-                provenance::record_take(stage, Some(hash), store)?;
-                Ok(saved)
-            },
-        )
+        let operation = Operation::new(OperationKind::Take, &[&stage.name]);
+        store.in_operation(operation, |store| {
+            let saved = self.replace(new, store)?;
+            provenance::record_take(stage, Some(hash), store)?;
+            Ok(saved)
+        })
     }
 
     /// Resets a stage like [`crate::WorkingCopy::reset`], but to the starter or reference in `language`.
@@ -182,12 +200,16 @@ impl ProjectCode<'_> {
         language: Language,
         store: &mut Store,
     ) -> Result<Saved, ResetError> {
-        let (course, stage) = (self.course, self.stage);
+        let course = self.course;
+        let stage = self.stage;
+
         let mut files = course.reference_before(stage, language)?;
         joining::add_map(course, stage, language, &mut files)?;
         let code = ProjectTree::from(files);
+
         let mut starts = self.abandoned_starts(store.progress());
         starts.push((stage, code.clone()));
+
         let mut new = Replacement::new(code, starts, "reset");
         new.joins_at = Some(stage);
         self.replace(new, store)
@@ -207,11 +229,14 @@ impl ProjectCode<'_> {
 
     /// Returns whether a project is missing, or is a starter that the learner hasn't edited.
     fn has_only_starter(&self) -> bool {
-        let (workspace, course, first) = (self.workspace, self.course, self.stage);
+        let course = self.course;
+        let first = self.stage;
+
         // A project that can't be read may well hold the learner's work.
-        let Ok(current) = project_files(workspace, first) else {
+        let Ok(current) = project_files(self.workspace, first) else {
             return false;
         };
+
         let is_starter = |language: &Language| {
             let starter = course.starter(first, *language);
             starter.is_ok_and(|starter| self.is_same_code(&starter.into(), &current))
@@ -224,17 +249,20 @@ impl ProjectCode<'_> {
     /// Returns the code that a stage began from. For a stage that hasn't begun, that is the start
     /// of the latest one that has, or else the starter.
     pub(super) fn start(&self) -> Result<ProjectTree, ResetError> {
-        let (workspace, course, stage) = (self.workspace, self.course, self.stage);
+        let course = self.course;
+        let stage = self.stage;
         if !stage.is_stage() {
             return Ok(course.stub(stage)?.into());
         }
+
         let earlier = course.earlier_stages(stage).into_iter().rev();
         for stage in [stage].into_iter().chain(earlier) {
-            let start = workspace.starts().read(stage)?;
+            let start = self.workspace.starts().read(stage)?;
             if !start.files.is_empty() {
                 return Ok(start);
             }
         }
+
         let language = starter_language(course, stage, None);
         Ok(course.starter(stage, language)?.into())
     }
@@ -255,16 +283,17 @@ impl ProjectCode<'_> {
 
     /// Returns whether `sources` is what the stage began from, apart from formatting.
     pub(super) fn is_untouched(&self, sources: &Sources) -> bool {
-        let (course, stage) = (self.course, self.stage);
-        let start = self.start();
-        let is_start = |mut start: ProjectTree| {
+        if let Ok(mut start) = self.start() {
             // `update` may have replaced the build script since the stage began.
             let mut files = sources.files.clone();
-            build_script::update(course, stage, &mut start.files);
-            build_script::update(course, stage, &mut files);
-            self.is_same_code(&start, &files)
-        };
-        start.is_ok_and(is_start) || self.is_former_starter(&sources.files)
+            build_script::update(self.course, self.stage, &mut start.files);
+            build_script::update(self.course, self.stage, &mut files);
+            if self.is_same_code(&start, &files) {
+                return true;
+            }
+        }
+
+        self.is_former_starter(&sources.files)
     }
 
     fn is_former_starter(&self, files: &[File]) -> bool {
@@ -287,17 +316,25 @@ impl ProjectCode<'_> {
             Some(original) => is_equivalent(name, original, bytes),
             None => original.attributes.links.contains_key(name),
         };
-        let mut missing = original
-            .files
-            .iter()
-            .map(|file| &file.name)
-            .filter(|name| is_code(name) && files.iter().all(|file| file.name != **name));
-        files
+
+        if !files
             .iter()
             .filter(|file| is_code(&file.name))
             .all(is_unedited)
-            && list_project(&self.workspace.project_dir(self.stage))
-                .is_ok_and(|project| missing.all(|name| project.leaves_out(name)))
+        {
+            return false;
+        }
+
+        // A file that seems to be missing may only be ignored.
+        let Ok(project) = list_project(&self.workspace.project_dir(self.stage)) else {
+            return false;
+        };
+        original
+            .files
+            .iter()
+            .map(|file| &file.name)
+            .filter(|name| is_code(name) && files.iter().all(|file| file.name != **name))
+            .all(|name| project.leaves_out(name))
     }
 
     /// Adds the project's current modes and links to the files that were tested.
@@ -327,12 +364,12 @@ impl Workspace {
 
     /// Returns a ticket's language, or else the one that the learner's `backlings.toml` names.
     pub fn project_language(&self, stage: &Exercise) -> Option<Language> {
-        let named = || {
-            ProjectConfig::among(&project_files(self, stage).ok()?)
-                .ok()?
-                .language
-        };
-        stage.needs().writes.or_else(named)
+        if let Some(language) = stage.needs().writes {
+            return Some(language);
+        }
+
+        let files = project_files(self, stage).ok()?;
+        ProjectConfig::among(&files).ok()?.language
     }
 
     /// Returns the language of the learner's code for an exercise. A project may not name one.
@@ -347,9 +384,17 @@ impl Workspace {
 
 /// Returns the first stage of each project, and the tickets that are open.
 fn working_copies(workspace: &Workspace, course: &Course) -> Vec<Exercise> {
-    let tickets = course.exercises().iter().filter(|it| it.is_ticket());
-    let tickets = tickets.flat_map(|it| it.variants_in(&Language::KNOWN));
-    let open = tickets.filter(|it| workspace.ticket(course, it).is_some_and(|it| it.is_open()));
+    let open = course
+        .exercises()
+        .iter()
+        .filter(|it| it.is_ticket())
+        .flat_map(|ticket| ticket.variants_in(&Language::KNOWN))
+        .filter(|ticket| {
+            workspace
+                .ticket(course, ticket)
+                .is_some_and(|it| it.is_open())
+        });
+
     first_stages(course).cloned().chain(open).collect()
 }
 
@@ -363,12 +408,14 @@ pub(super) fn missing_starters<'c>(
     let is_missing = |first: &&Exercise| workspace.project_dir(first).symlink_metadata().is_err();
     let (missing, present): (Vec<_>, Vec<_>) = first_stages(course).partition(is_missing);
     let in_use = || present.iter().find_map(|it| workspace.project_language(it));
-    let starters = missing.into_iter().map(|stage| {
+
+    let mut starters = Vec::new();
+    for stage in missing {
         let language = starter_language(course, stage, chosen.or_else(in_use));
         let files = course.starter(stage, language)?;
-        Ok(Starter { stage, files })
-    });
-    starters.collect()
+        starters.push(Starter { stage, files });
+    }
+    Ok(starters)
 }
 
 /// Reads the project's files. A missing project has none.

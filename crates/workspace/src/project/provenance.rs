@@ -21,6 +21,7 @@ impl Provided {
             .export_file(stage, FORMER_HASHES)?
             .unwrap_or_default();
         let mut hashes: HashSet<String> = former.lines().map(String::from).collect();
+
         for language in course.project_languages(stage) {
             let revisions = course.project_versions(stage, *language)?;
             hashes.extend(readme_hashes(&revisions));

@@ -1,6 +1,7 @@
 //! Replaces a project's code and its stages' starts, either completely or not at all.
 
 use std::io;
+use std::path::{Path, PathBuf};
 
 use backlings_course::{Course, Exercise, Language};
 use backlings_judge::{PROJECT_JOURNAL, PROJECT_STAGING, ProjectTree};
@@ -53,17 +54,19 @@ impl ProjectCode<'_> {
         new: Replacement<'_>,
         store: &mut Store,
     ) -> Result<Saved, ResetError> {
-        let (workspace, course, stage) = (self.workspace, self.course, self.stage);
+        let workspace = self.workspace;
+        let course = self.course;
+        let stage = self.stage;
         let dir = workspace.project_dir(stage);
+        log::info!("replacing the code in {} ({})", dir.display(), new.why);
+
         let mut saved = Saved::default();
         if let Some(ticket) = workspace.ticket(course, stage) {
-            saved
-                .remarks
-                .extend(ticket.open().map_err(ResetError::Ticket)?);
+            let remarks = ticket.open().map_err(ResetError::Ticket)?;
+            saved.remarks.extend(remarks);
         }
-        saved
-            .remarks
-            .extend(self.finish_replacement(&workspace.state_dir().lock()?)?);
+        let remarks = self.finish_replacement(&workspace.state_dir().lock()?)?;
+        saved.remarks.extend(remarks);
 
         let current = Current::read(&dir)?;
         let code = new.notes.carry_over(course, stage, &current.tree, new.code);
@@ -74,7 +77,7 @@ impl ProjectCode<'_> {
         let copy = self.working_copy();
         let stages = copy.answered();
         let provided = provided_code(course, stage, &current.tree);
-        if new.always_save || has_changes && provided.is_none() {
+        if new.always_save || (has_changes && provided.is_none()) {
             let code = Code {
                 folder: &copy.code_folder(),
                 contents: &snapshot::contents(&current.tree),
@@ -88,15 +91,17 @@ impl ProjectCode<'_> {
             (None, Some(provided)) if has_changes => provided,
             (None, _) => FormerCode::Unchanged,
         };
+
         // This is later than the snapshot, so restoring that brings back these starts too.
         let archive = archive_name();
-        let starts = new.starts.iter();
+        let starts = new
+            .starts
+            .iter()
+            .map(|(stage, _)| (stage.name.clone(), workspace.starts().has_begun(stage)));
         store.log_replaced(&Replaced::Project(ReplacedProject {
             version: Version::of(stage),
             code: former,
-            starts: starts
-                .map(|(it, _)| (it.name.clone(), workspace.starts().has_begun(it)))
-                .collect(),
+            starts: starts.collect(),
             archive,
             bypassed: Results::of(store.progress(), &stages).bypassed,
             result,
@@ -111,22 +116,34 @@ impl ProjectCode<'_> {
         saved.remarks.extend(finished?);
         saved.remarks.extend(kept_note(&changes.kept));
         drop(lock);
+
         self.record_pending_join(store)?;
         Ok(saved)
     }
 
     fn recover(&self) -> Result<Vec<String>, ResetError> {
-        let (workspace, stage) = (self.workspace, self.stage);
-        let lock = workspace.state_dir().lock()?;
-        let is_committed = workspace.project_dir(stage).join(PROJECT_JOURNAL).exists();
-        let mut notes = Vec::from_iter(is_committed.then(|| {
-            format!(
+        let stage = self.stage;
+        let lock = self.workspace.state_dir().lock()?;
+
+        let mut notes = Vec::new();
+        let is_committed = self
+            .workspace
+            .project_dir(stage)
+            .join(PROJECT_JOURNAL)
+            .exists();
+        log::info!(
+            "recovering {} (committed: {is_committed})",
+            stage.code_dir()
+        );
+        if is_committed {
+            notes.push(format!(
                 "an interrupted command was replacing {}, and that is now finished; `backlings \
                  restore {} --list` lists your earlier code",
                 stage.code_dir(),
                 stage.name
-            )
-        }));
+            ));
+        }
+
         notes.extend(self.finish_replacement(&lock)?);
         Ok(notes)
     }
@@ -140,57 +157,66 @@ impl ProjectCode<'_> {
         joins_at: Option<&Exercise>,
         archive: i64,
     ) -> Result<(), ResetError> {
-        let (workspace, stage) = (self.workspace, self.stage);
-        let dir = workspace.project_dir(stage);
+        let dir = self.workspace.project_dir(self.stage);
         let mut journal = Journal::prepare(&dir, changes)?;
         journal.joins_at = joins_at.map(|it| it.name.clone());
         journal.archive = Some(archive);
-        workspace
-            .starts()
-            .prepare(stage, starts)
-            .map_err(ReplaceError::unwritable(workspace.starts().path))?;
+
+        let starts_dir = self.workspace.starts();
+        starts_dir
+            .prepare(self.stage, starts)
+            .map_err(ReplaceError::unwritable(&starts_dir.path))?;
+
         if ProjectTree::read(&dir)? != *saved {
             return Err(ReplaceError::Edited(dir).into());
         }
-        Ok(journal
+        journal
             .commit(&dir)
-            .map_err(ReplaceError::unwritable(&dir))?)
+            .map_err(ReplaceError::unwritable(&dir))?;
+        Ok(())
     }
 
     /// Applies a replacement that was committed, or discards one that wasn't. Returns notes about
     /// the files that were edited in between.
     fn finish_replacement(&self, _lock: &Lock) -> Result<Vec<String>, ReplaceError> {
-        let (workspace, stage) = (self.workspace, self.stage);
-        let dir = workspace.project_dir(stage);
-        let clean_up = || {
-            workspace
-                .starts()
-                .discard_prepared(stage)
-                .and_then(|()| Journal::clear(&dir))
-        };
+        let dir = self.workspace.project_dir(self.stage);
         if !dir.join(PROJECT_JOURNAL).exists() {
-            clean_up().map_err(ReplaceError::unwritable(&dir))?;
+            self.clear_staging(&dir)
+                .map_err(ReplaceError::unwritable(&dir))?;
             return Ok(Vec::new());
         }
-        let apply = || -> io::Result<_> {
-            let journal = Journal::read(&dir)?;
-            let renamed = journal.apply(&dir)?;
-            if let Some(name) = journal.joins_at {
-                write_atomically(&self.pending_join_path(), name.as_bytes())
-                    .map_err(io::Error::other)?;
-            }
-            let archive = journal.archive.unwrap_or_else(archive_name);
-            workspace.starts().install_prepared(stage, archive)?;
-            clean_up().map(|()| renamed)
-        };
-        let renamed = apply().map_err(|cause| ReplaceError::Unfinished {
-            dir: dir.clone(),
-            cause,
-        })?;
-        let paths = renamed.iter().map(|path| workspace.display_path(path));
-        Ok(paths
-            .map(|path| format!("The changes that you made in the meantime are in {path}"))
-            .collect())
+
+        let renamed = self
+            .apply_journal(&dir)
+            .map_err(|cause| ReplaceError::Unfinished { dir, cause })?;
+        let notes = renamed
+            .iter()
+            .map(|path| self.workspace.display_path(path))
+            .map(|path| format!("The changes that you made in the meantime are in {path}"));
+        Ok(notes.collect())
+    }
+
+    /// Returns the new paths of the files that had to be renamed.
+    fn apply_journal(&self, dir: &Path) -> io::Result<Vec<PathBuf>> {
+        let journal = Journal::read(dir)?;
+        let renamed = journal.apply(dir)?;
+
+        if let Some(name) = journal.joins_at {
+            write_atomically(&self.pending_join_path(), name.as_bytes())
+                .map_err(io::Error::other)?;
+        }
+        let archive = journal.archive.unwrap_or_else(archive_name);
+        self.workspace
+            .starts()
+            .install_prepared(self.stage, archive)?;
+
+        self.clear_staging(dir)?;
+        Ok(renamed)
+    }
+
+    fn clear_staging(&self, dir: &Path) -> io::Result<()> {
+        self.workspace.starts().discard_prepared(self.stage)?;
+        Journal::clear(dir)
     }
 }
 
@@ -236,7 +262,12 @@ fn provided_code(course: &Course, stage: &Exercise, project: &ProjectTree) -> Op
 }
 
 fn kept_note(kept: &[String]) -> Option<String> {
+    if kept.is_empty() {
+        return None;
+    }
+
     let names = backlings_base::text::first_few(kept);
-    (!kept.is_empty())
-        .then(|| format!("Ignored files are never replaced, so you still have your own {names}."))
+    Some(format!(
+        "Ignored files are never replaced, so you still have your own {names}."
+    ))
 }

@@ -22,35 +22,32 @@ impl<'a> ProjectCode<'a> {
         language: Language,
         store: &mut Store,
     ) -> Result<Option<Saved>, ResetError> {
-        let (workspace, course, stage) = (self.workspace, self.course, self.stage);
-        let mut own = ProjectTree::read(&workspace.project_dir(stage))?;
-        if !has_work(course, stage, &own) {
+        let stage = self.stage;
+        let mut own = ProjectTree::read(&self.workspace.project_dir(stage))?;
+        if !has_work(self.course, stage, &own) {
             return Ok(None);
         }
-        let added = course.added_files(stage, language)?;
+
+        let added = self.course.added_files(stage, language)?;
         own.retain(|name| added.iter().all(|file| file.name != name));
         let code = ProjectTree::new([own.files, added].concat(), own.attributes);
         let new = Replacement::new(code, Vec::new(), "reference");
 
-        store.in_operation(
-            Operation::new(OperationKind::Take, &[&stage.name]),
-            |store| {
-                let saved = self.replace(new, store)?;
-                record_take(stage, None, store)?;
-                Ok(Some(saved))
-            },
-        )
+        let operation = Operation::new(OperationKind::Take, &[&stage.name]);
+        store.in_operation(operation, |store| {
+            let saved = self.replace(new, store)?;
+            record_take(stage, None, store)?;
+            Ok(Some(saved))
+        })
     }
 
     /// Returns whether the learner has passed or taken a numbered stage that follows a side stage.
     pub fn is_past(&self, progress: &Progress) -> bool {
-        let (workspace, course, stage) = (self.workspace, self.course, self.stage);
-        let later = later_stages(course, stage);
-        later.iter().any(|it| progress.is_done(&it.name))
-            || later
-                .iter()
-                .skip(1)
-                .any(|it| workspace.starts().has_begun(it))
+        let later = later_stages(self.course, self.stage);
+        let starts = self.workspace.starts();
+
+        later.iter().any(|stage| progress.is_done(&stage.name))
+            || later.iter().skip(1).any(|stage| starts.has_begun(stage))
     }
 
     /// Returns the numbered stage after a side stage, unless the learner has already moved on to it.
@@ -65,7 +62,11 @@ impl<'a> ProjectCode<'a> {
             has_moved_on |=
                 !entry.verdict.is_empty() && later.iter().any(|it| it.name == entry.exercise);
         })?;
-        Ok(later.first().copied().filter(|_| !has_moved_on))
+        if has_moved_on {
+            return Ok(None);
+        }
+
+        Ok(later.first().copied())
     }
 }
 

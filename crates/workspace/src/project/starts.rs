@@ -68,12 +68,15 @@ impl StartsDir {
     }
 
     pub(crate) fn begin(&self, stage: &Exercise, code: &ProjectTree) -> Result<(), StateError> {
-        let (starts, dir) = (&self.path, self.path.join(&stage.name));
+        let starts = &self.path;
+        let dir = starts.join(&stage.name);
+
         let replace = || -> io::Result<()> {
             fs_util::create_dir_all(starts)?;
             let new = tempfile::TempDir::with_prefix_in(".tmp-", starts)?;
             write(code, &new.path().join("new"))?;
             sync_tree(new.path())?;
+
             // The old copy is also in a snapshot or in the course, so it can be discarded.
             let _ = fs::rename(&dir, new.path().join("old"));
             fs::rename(new.path().join("new"), &dir)
@@ -97,16 +100,16 @@ impl StartsDir {
         let starts = &self.path;
         for new in entries(&self.prepared_dir(stage)) {
             let name = new.file_name().unwrap_or_default();
-            let (dir, old) = (
-                starts.join(name),
-                starts.join(REPLACED).join(name).join(archive.to_string()),
-            );
+            let dir = starts.join(name);
+            let old = starts.join(REPLACED).join(name).join(archive.to_string());
+
             create_parent(&old)?;
             if dir.exists() {
                 fs::rename(&dir, old)?;
             } else if !old.exists() {
                 fs::create_dir(old)?;
             }
+
             if !entries(&new).is_empty() {
                 fs::rename(&new, dir)?;
             }
@@ -136,32 +139,42 @@ impl<'a> ProjectCode<'a> {
         code: &ProjectTree,
         store: &Store,
     ) -> Result<(), StateError> {
-        let (workspace, course, stage) = (self.workspace, self.course, self.stage);
-        let is_first_pass = !store.progress().is_done(&stage.name);
-        let mut following = course.following_stages(stage);
-        if stage.is_side_stage() {
+        let mut following = self.course.following_stages(self.stage);
+        if self.stage.is_side_stage() {
             following.extend(self.untried_stage_after(store)?);
         }
-        following.retain(|next| is_first_pass || !workspace.starts().has_begun(next));
-        following
-            .iter()
-            .try_for_each(|next| workspace.starts().begin(next, code))
+
+        let starts = self.workspace.starts();
+        let is_first_pass = !store.progress().is_done(&self.stage.name);
+        following.retain(|next| is_first_pass || !starts.has_begun(next));
+        for next in following {
+            starts.begin(next, code)?;
+        }
+        Ok(())
     }
 
     /// Returns the starts that have been displaced since `time`, as they were then.
     pub(crate) fn starts_as_of(&self, time: Timestamp) -> Result<Starts<'a>, Unreadable> {
-        let (workspace, course, stage) = (self.workspace, self.course, self.stage);
+        let mut starts = Starts::new();
+        let Some(project) = self.stage.project() else {
+            return Ok(starts);
+        };
+        if !self.stage.is_stage() {
+            return Ok(starts);
+        }
+
+        let starts_dir = self.workspace.starts();
         let replaced_at = |dir: &Path| dir.file_name()?.to_str()?.parse::<i128>().ok();
-        let (starts_dir, mut starts) = (workspace.starts(), Starts::new());
-        let project = stage.project().into_iter().filter(|_| stage.is_stage());
-        for stage in project.flat_map(|name| course.all_stages(name)) {
-            let mut dirs = entries(&starts_dir.path.join(REPLACED).join(&stage.name));
-            dirs.retain(|dir| replaced_at(dir) >= Some(time.as_nanosecond()));
-            if let Some(dir) = dirs.iter().min_by_key(|dir| replaced_at(dir)) {
-                let start = read_archived(dir)?;
-                if start != starts_dir.read(stage)? {
-                    starts.push((stage, start));
-                }
+        for stage in self.course.all_stages(project) {
+            let mut archives = entries(&starts_dir.path.join(REPLACED).join(&stage.name));
+            archives.retain(|dir| replaced_at(dir) >= Some(time.as_nanosecond()));
+            let Some(earliest) = archives.iter().min_by_key(|dir| replaced_at(dir)) else {
+                continue;
+            };
+
+            let start = read_archived(earliest)?;
+            if start != starts_dir.read(stage)? {
+                starts.push((stage, start));
             }
         }
         Ok(starts)
