@@ -32,6 +32,7 @@ mod layout;
 mod learner_speed;
 mod locations;
 mod migrate;
+mod move_file;
 mod notes;
 mod overwrite;
 mod parts;
@@ -162,12 +163,15 @@ impl Workspace {
         word: &str,
         cwd: &Path,
     ) -> Option<&'t Exercise> {
-        course.exercise(word).or_else(|| {
-            let looks_like_a_path = word.contains(['/', '\\', '.']);
-            looks_like_a_path
-                .then(|| self.exercise_containing(course, &cwd.join(word)))
-                .flatten()
-        })
+        if let Some(exercise) = course.exercise(word) {
+            return Some(exercise);
+        }
+
+        let looks_like_a_path = word.contains(['/', '\\', '.']);
+        if !looks_like_a_path {
+            return None;
+        }
+        self.exercise_containing(course, &cwd.join(word))
     }
 
     /// Returns the exercise whose directory contains `path`, following symbolic links if necessary.
@@ -184,10 +188,13 @@ impl Workspace {
 /// Returns the exercise whose directory contains `path`, which is relative to the workspace root.
 fn exercise_at<'t>(course: &'t Course, path: &Path) -> Option<&'t Exercise> {
     let mut parts = path.iter().map(|part| part.to_string_lossy());
-    let (part, topic, name) = (parts.next()?, parts.next()?, parts.next()?);
-    let exercise = course.exercise(&name)?;
-    ((part == "exercises" || part == "solutions") && topic == exercise.topic_dir.as_str())
-        .then_some(exercise)
+    let top = parts.next()?;
+    let topic = parts.next()?;
+    let exercise = course.exercise(&parts.next()?)?;
+
+    let is_its_dir =
+        (top == "exercises" || top == "solutions") && topic == exercise.topic_dir.as_str();
+    is_its_dir.then_some(exercise)
 }
 
 /// Returns the canonical path of the nearest ancestor of `path` that exists, which may be `path`

@@ -25,7 +25,7 @@ use backlings_course::{Course, Exercise, File, Group};
 use super::Workspace;
 use super::contents::Contents;
 use super::layout::Layout;
-use super::update::renames::move_to;
+use super::move_file::move_to;
 use crate::config_files::add_exercises_member;
 use packages::{GENERATED, LOCAL, Package, header, needs_registry, packages};
 
@@ -70,21 +70,21 @@ impl<'a> CargoPackages<'a> {
 
     /// Installs the kit in a clone of a minimal workspace, where Git ignores it.
     pub(super) fn restore_kit(&self) -> anyhow::Result<()> {
-        let (workspace, course) = (self.workspace, self.course);
+        let workspace = self.workspace;
         let layout = workspace.layout();
         let is_missing =
             layout != Layout::Full && layout.has_cargo() && !workspace.state().join("kit").exists();
-        if is_missing && !workspace.is_newer_than(course) {
+        if is_missing && !workspace.is_newer_than(self.course) {
+            log::info!("installing the kit, because it is missing");
             self.install_kit()?;
         }
         Ok(())
     }
 
     fn packages(&self) -> Vec<Package<'a>> {
-        let (workspace, course) = (self.workspace, self.course);
-        let is_full = workspace.layout() == Layout::Full;
-        packages(course, |it| {
-            is_full || workspace.has_base_copy(it, it.root_file())
+        let is_full = self.workspace.layout() == Layout::Full;
+        packages(self.course, |exercise| {
+            is_full || self.workspace.has_base_copy(exercise, exercise.root_file())
         })
     }
 
@@ -96,12 +96,15 @@ impl<'a> CargoPackages<'a> {
             .packages()
             .into_iter()
             .partition(|package| package.needs_registry);
+
         // This file is written last, so its absence means that the packages are incomplete.
         let _ = fs::remove_file(self.state_gitignore());
         let _ = fs::remove_dir_all(workspace.state().join(PACKAGES));
         let _ = fs::remove_dir_all(workspace.state().join(REGISTRY_WORKSPACE));
+
         write(&workspace.state().join(PLACEHOLDER), b"")?;
         self.write_launcher()?;
+
         let mut notes = Vec::new();
         for package in &offline {
             if package.name == LOCAL {
@@ -110,6 +113,7 @@ impl<'a> CargoPackages<'a> {
                 self.write_package(package, PACKAGES, RELATIVE_EXERCISES)?;
             }
         }
+
         let mut ignored = match workspace.layout() {
             Layout::Full => TRACK_KIT.to_string(),
             Layout::Minimal(_) => String::new(),
@@ -138,14 +142,15 @@ impl<'a> CargoPackages<'a> {
     }
 
     fn write_local_package(&self, package: &Package<'_>) -> anyhow::Result<Vec<String>> {
-        let (workspace, course) = (self.workspace, self.course);
-        let mut manifest = package.manifest(course, ".", "../.backlings/kit")?;
+        let workspace = self.workspace;
+        let mut manifest = package.manifest(self.course, ".", "../.backlings/kit")?;
         if package.exercises.is_empty() {
             let _ = write!(
                 manifest,
                 "\n[lib]\npath = \"../.backlings/{PLACEHOLDER}\"\n"
             );
         }
+
         let path = local_manifest(workspace);
         let mut notes = Vec::new();
         // Earlier releases had no manifest here, so one that we didn't generate is the learner's.
@@ -157,6 +162,7 @@ impl<'a> CargoPackages<'a> {
                 "Your {LOCAL_MANIFEST} was renamed to {LOCAL_MANIFEST}.orig"
             ));
         }
+
         notes.extend(write_manifest(workspace, &path, manifest)?);
         notes.extend(add_exercises_member(workspace)?);
         Ok(notes)
@@ -170,8 +176,9 @@ impl<'a> CargoPackages<'a> {
         parent: &str,
         exercises: &str,
     ) -> anyhow::Result<()> {
-        let (workspace, course) = (self.workspace, self.course);
-        let dir = workspace.state().join(parent).join(&package.name);
+        let course = self.course;
+        let dir = self.workspace.state().join(parent).join(&package.name);
+
         // Copy the data files, because cargo runs tests in their package's directory.
         for exercise in &package.exercises {
             for file in &exercise.data {
@@ -179,6 +186,7 @@ impl<'a> CargoPackages<'a> {
                 write(&dir.join(file), &bytes)?;
             }
         }
+
         let manifest = package.manifest(course, exercises, "../../kit")?;
         Ok(write(&dir.join("Cargo.toml"), manifest.as_bytes())?)
     }
@@ -201,15 +209,12 @@ impl<'a> CargoPackages<'a> {
     /// Writes the forwarding tests. Each gets its own source file, because cargo warns about a file
     /// that several targets share.
     fn write_forwarding_tests(&self, packages: &[Package<'_>]) -> anyhow::Result<()> {
-        let dir = self
-            .workspace
-            .state()
-            .join(PACKAGES)
-            .join(REGISTRY_WORKSPACE);
+        let dir = self.forwarding_dir();
         // A file watcher can miss a file in a newly created directory, so create the record's
         // directory up front.
         let ignored = self.joined_record().with_file_name(".gitignore");
         write(&ignored, b"/Cargo.toml\n")?;
+
         let mut manifest = header(REGISTRY_WORKSPACE);
         for package in packages {
             let source = include_str!("forward_test.rs.txt").replace("GROUP_NAME", &package.name);
@@ -230,7 +235,9 @@ impl<'a> CargoPackages<'a> {
     /// # Errors
     /// Fails if the group's files are missing from the course, or the workspace isn't writable.
     pub fn activate(&self, group: &Group) -> anyhow::Result<Vec<String>> {
-        let (workspace, course) = (self.workspace, self.course);
+        let workspace = self.workspace;
+        let course = self.course;
+
         let mut notes = Vec::new();
         if !workspace.layout().has_cargo() || workspace.is_newer_than(course) {
             return Ok(notes);
@@ -239,6 +246,7 @@ impl<'a> CargoPackages<'a> {
             // The first release had no `.backlings/apart`.
             notes = self.write_packages()?;
         }
+
         let in_group = |exercise: &Exercise| course.group(exercise).name == group.name;
         let member = course
             .exercises()
@@ -247,6 +255,7 @@ impl<'a> CargoPackages<'a> {
         if !member.is_some_and(|exercise| needs_registry(course, exercise)) {
             return Ok(notes);
         }
+
         let mut joining = self.packages();
         joining.retain(|package| {
             package.needs_registry && in_group(package.exercises[0]) && !self.has_joined(package)
@@ -254,6 +263,7 @@ impl<'a> CargoPackages<'a> {
         if joining.is_empty() {
             return Ok(notes);
         }
+
         // cargo prunes unused entries from a lock file, so each new group needs the complete file
         // again.
         let lock = [File::new("Cargo.lock", course.bundle().read(GROUPS_LOCK)?)];
@@ -262,6 +272,11 @@ impl<'a> CargoPackages<'a> {
                 .bytes()
                 .is_some_and(|bytes| lock_file::is_subset(bytes, &lock[0].bytes))
         };
+        log::info!(
+            "adding the dependency group {} to the cargo workspace",
+            group.name
+        );
+
         notes.extend(workspace.write_from_root(&lock, "dependencies", &is_untouched)?);
         self.write_joined(&joining)?;
         Ok(notes)
@@ -276,6 +291,7 @@ impl<'a> CargoPackages<'a> {
 
         let complete = File::new("Cargo.lock", self.course.bundle().read(GROUPS_LOCK)?);
         if lock_file::is_mixed(current, &complete.bytes) {
+            log::info!("replacing Cargo.lock, because Git has mixed two of them");
             self.workspace
                 .write_from_root(&[complete], "dependencies", &|_, _| true)?;
         }
@@ -294,6 +310,8 @@ impl<'a> CargoPackages<'a> {
         if record.starts_with(&self.joined_header()?) || self.workspace.is_newer_than(self.course) {
             return Ok(());
         }
+
+        log::info!("rewriting the joined packages, because the workspace has moved");
         self.write_joined(&[])
     }
 
@@ -307,6 +325,7 @@ impl<'a> CargoPackages<'a> {
         let exercises = self.absolute_exercises()?;
         let mut joined = self.packages();
         joined.retain(|package| package.needs_registry && self.has_joined(package));
+
         let mut record = self.joined_header()?;
         for package in joined.iter().chain(joining) {
             self.write_package(package, PACKAGES, &exercises)?;
@@ -319,12 +338,15 @@ impl<'a> CargoPackages<'a> {
     /// was at the time. cargo never reads this file. It is named `Cargo.toml` because rust-analyzer
     /// reloads when such a file changes inside a package that it already knows.
     fn joined_record(&self) -> PathBuf {
-        let forwarding = self
-            .workspace
+        self.forwarding_dir().join("joined").join("Cargo.toml")
+    }
+
+    /// Returns the directory of the package of forwarding tests.
+    fn forwarding_dir(&self) -> PathBuf {
+        self.workspace
             .state()
             .join(PACKAGES)
-            .join(REGISTRY_WORKSPACE);
-        forwarding.join("joined").join("Cargo.toml")
+            .join(REGISTRY_WORKSPACE)
     }
 
     fn joined_header(&self) -> std::io::Result<String> {
@@ -351,9 +373,10 @@ impl<'a> CargoPackages<'a> {
     /// # Errors
     /// Fails if that directory or the workspace isn't writable.
     pub fn share_kit(&self, kit: &Path) -> anyhow::Result<()> {
-        let (workspace, course) = (self.workspace, self.course);
-        backlings_judge::install_kit(course.bundle(), kit)?;
+        let workspace = self.workspace;
+        backlings_judge::install_kit(self.course.bundle(), kit)?;
         let kit = std::path::absolute(kit)?;
+
         for file in manifests(workspace) {
             let mut manifest: toml::Table = fs::read_to_string(&file)?.parse()?;
             let dependencies = manifest

@@ -26,15 +26,15 @@ pub fn packages(course: &Course, is_installed: impl Fn(&Exercise) -> bool) -> Ve
         let name = package_of(course, exercise);
         by_name.entry(name).or_default().push(exercise);
     }
+
     let local = (LOCAL.to_string(), by_name.remove(LOCAL).unwrap_or_default());
     std::iter::once(local)
         .chain(by_name)
         .map(|(name, exercises)| Package {
             name,
             needs_registry: exercises
-                .iter()
-                .take(1)
-                .any(|first| needs_registry(course, first)),
+                .first()
+                .is_some_and(|first| needs_registry(course, first)),
             exercises,
         })
         .collect()
@@ -92,14 +92,17 @@ impl Package<'_> {
         let mut text = header(&self.name);
         for exercise in &self.exercises {
             let path = exercise.root_path().replacen("exercises", exercises, 1);
-            let (name, path) = (&exercise.name, toml::Value::String(path));
+            let path = toml::Value::String(path);
+            let name = &exercise.name;
             let _ = write!(text, "[[test]]\nname = \"{name}\"\npath = {path}\n\n");
         }
         text.extend(self.exercises.first().map(|first| features_of(first)));
+
         text.push_str("[lints.rust]\n");
         for lint in course.allowed_lints() {
             let _ = writeln!(text, "{lint} = \"allow\"");
         }
+
         text.push_str("\n[dependencies]\n");
         for (name, mut dependency) in self.dependencies(course)? {
             if let Some(toml::Value::String(path)) = dependency.get_mut("path") {
@@ -114,7 +117,8 @@ impl Package<'_> {
     pub fn dependencies(&self, course: &Course) -> anyhow::Result<toml::Table> {
         let groups = self.exercises.iter().map(|exercise| course.group(exercise));
         let groups: BTreeMap<_, _> = groups.map(|group| (&group.name, group)).collect();
-        let mut all = toml::Table::new();
+
+        let mut merged = toml::Table::new();
         for group in groups.values().filter(|group| !group.crates.is_empty()) {
             let dir = format!("kit/groups/{}", group.name);
             let mut manifest = read_manifest(course.bundle(), &dir)?;
@@ -122,21 +126,30 @@ impl Package<'_> {
                 continue;
             };
             for (name, mut dependency) in dependencies {
-                let earlier = all
-                    .get(&name)
-                    .and_then(|known| known.get("features")?.as_array());
-                if let (Some(earlier), Some(table)) = (earlier, dependency.as_table_mut())
-                    && let Some(features) = table
-                        .entry("features")
-                        .or_insert(toml::value::Array::new().into())
-                        .as_array_mut()
-                {
-                    features.extend(earlier.iter().cloned());
+                if let Some(earlier) = merged.get(&name) {
+                    add_features(earlier, &mut dependency);
                 }
-                all.insert(name, dependency);
+                merged.insert(name, dependency);
             }
         }
-        Ok(all)
+        Ok(merged)
+    }
+}
+
+/// Enables the features of the dependency `from` in the dependency `to`.
+fn add_features(from: &toml::Value, to: &mut toml::Value) {
+    let Some(added) = from.get("features").and_then(toml::Value::as_array) else {
+        return;
+    };
+    let Some(table) = to.as_table_mut() else {
+        return;
+    };
+
+    let features = table
+        .entry("features")
+        .or_insert(toml::value::Array::new().into());
+    if let Some(features) = features.as_array_mut() {
+        features.extend(added.iter().cloned());
     }
 }
 

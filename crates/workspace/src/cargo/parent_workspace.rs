@@ -56,6 +56,7 @@ impl Members {
         if named(&self.exclude) && !named(&self.members) {
             return None;
         }
+
         let mut ours = vec![dir.to_path_buf()];
         ours.extend([STATE, ".vscode", "exercises", "solutions"].map(|part| dir.join(part)));
         let root = PathBuf::from(Pattern::escape(&root.to_string_lossy()));
@@ -63,6 +64,7 @@ impl Members {
             require_literal_separator: true,
             ..MatchOptions::new()
         };
+
         self.members.iter().find(|member| {
             let pattern = lexical(&root.join(member));
             Pattern::new(&pattern.to_string_lossy()).is_ok_and(|pattern| {

@@ -45,10 +45,14 @@ pub struct StartingFiles {
 impl WorkingCopy<'_> {
     /// Returns whether `sources` is the stub, apart from line endings and formatting.
     pub fn is_untouched(&self, sources: &Sources) -> bool {
-        let (workspace, course, exercise) = (self.workspace, self.course, self.exercise);
+        let workspace = self.workspace;
+        let exercise = self.exercise;
         if exercise.edits_project() {
-            return workspace.project(course, exercise).is_untouched(sources);
+            return workspace
+                .project(self.course, exercise)
+                .is_untouched(sources);
         }
+
         let start = self
             .starting_files()
             .map_or(Vec::new(), |start| start.files);
@@ -63,14 +67,16 @@ impl WorkingCopy<'_> {
     /// Returns an exercise's unmodified files. If the workspace contains a newer course, that
     /// course's files are used.
     pub(crate) fn starting_files(&self) -> Result<StartingFiles, CourseError> {
-        let (workspace, course, exercise) = (self.workspace, self.course, self.exercise);
-        let mut files = workspace.course_files(course, exercise)?;
-        let base_copy = |file: &File| workspace.base_copy(exercise, &file.name);
+        let mut files = self.workspace.course_files(self.course, self.exercise)?;
+        let base_copy = |file: &File| self.workspace.base_copy(self.exercise, &file.name);
         let differs = |file: &File| base_copy(file).is_some_and(|base| base != file.bytes);
-        let newer = files.iter().any(differs) && workspace.is_newer_than(course);
+
+        let newer = files.iter().any(differs) && self.workspace.is_newer_than(self.course);
         if newer {
             for file in &mut files {
-                file.bytes = base_copy(file).unwrap_or_else(|| std::mem::take(&mut file.bytes));
+                if let Some(base) = base_copy(file) {
+                    file.bytes = base;
+                }
             }
         }
         Ok(StartingFiles { files, newer })
@@ -88,17 +94,21 @@ impl Workspace {
         if !course.broken_exercises().is_empty() {
             return Ok(());
         }
-        let fingerprint = match course.bundle() {
-            bundle if bundle.is_uncommitted() => UNCOMMITTED.into(),
-            bundle => bundle.fingerprint()?,
+
+        let fingerprint = if course.bundle().is_uncommitted() {
+            UNCOMMITTED.into()
+        } else {
+            course.bundle().fingerprint()?
         };
         let own = format!("{} {fingerprint}", release(course));
         let known = fs::read_to_string(self.courses_path()).unwrap_or_default();
         if known.lines().next_back() == Some(&own) {
             return Ok(());
         }
+
         let mut lines: Vec<&str> = known.lines().filter(|line| *line != own).collect();
         lines.push(&own);
+        log::info!("recording the installed course: {own}");
         write(&self.courses_path(), (lines.join("\n") + "\n").as_bytes())?;
         Ok(())
     }
@@ -119,12 +129,14 @@ impl Workspace {
         let Some((newest, installed)) = newest else {
             return false;
         };
+
         let ours = release(course);
         let older = ours != "-" && numbers(ours) < numbers(newest);
         // Return early, because fingerprinting a course directory is slow.
         if !older && (before.is_empty() || installed == UNCOMMITTED) {
             return false;
         }
+
         let Ok(own) = course.bundle().fingerprint() else {
             return false;
         };
@@ -168,8 +180,10 @@ impl Workspace {
 
     /// Replaces a "file is missing" error with advice to update if the workspace predates the file.
     pub fn explain_missing(&self, exercise: &Exercise, error: Unreadable) -> Unreadable {
-        let is_new = |name: &str| self.base_copy(exercise, name).is_none();
-        let is_new = is_new(exercise.main_file()) || exercise.files.iter().any(|it| is_new(it));
+        let lacks_base_copy = |name: &str| self.base_copy(exercise, name).is_none();
+        let is_new = lacks_base_copy(exercise.main_file())
+            || exercise.files.iter().any(|name| lacks_base_copy(name));
+
         match error {
             Unreadable::Missing { exercise: name, .. } if is_new => {
                 Unreadable::NeedsUpdate { exercise: name }

@@ -30,43 +30,61 @@ pub(crate) fn merge_exercise(
     learner: &[u8],
     new: &[u8],
 ) -> Option<Merged> {
-    let (base, learner, new) = (Text::new(base)?, Text::new(learner)?, Text::new(new)?);
-    let result = |text: &str, skipped_code| {
-        let bytes = learner.encode(text).into_bytes();
-        Some(Merged {
-            bytes,
-            skipped_code,
-        })
+    let base = Text::new(base)?;
+    let learner = Text::new(learner)?;
+    let new = Text::new(new)?;
+
+    let (text, skipped_code) = if problem_text::docstring(name, &base.lf).is_some() {
+        merge_docstring(name, &base.lf, &learner.lf, &new.lf)
+    } else if let Some(syntax) = Syntax::of(name) {
+        merge_comments(syntax, &base.lf, &learner.lf, &new.lf)
+    } else {
+        (diffy::merge(&base.lf, &learner.lf, &new.lf).ok()?, false)
     };
-    if problem_text::docstring(name, &base.lf).is_some() {
-        let [old_text, new_text] = [&base, &new].map(|it| problem_text::header(name, &it.lf));
-        let skipped_code =
-            python_code(&base.lf[old_text.len()..]).ne(python_code(&new.lf[new_text.len()..]));
-        // The new statement may leave details to docstrings that the learner's file won't get.
-        let mut docstrings = new.lf[new_text.len()..].split("\"\"\"").skip(1).step_by(2);
-        if docstrings.any(|it| !base.lf.contains(it)) {
-            return result(&learner.lf, skipped_code);
-        }
-        // The learner may have pasted an answer over the statement, or edited it.
-        return result(&learner.lf.replacen(old_text, new_text, 1), skipped_code);
+
+    Some(Merged {
+        bytes: learner.encode(&text).into_bytes(),
+        skipped_code,
+    })
+}
+
+/// Merges a Python file whose statement is a docstring. Also returns whether code changes were skipped.
+fn merge_docstring(name: &str, base: &str, learner: &str, new: &str) -> (String, bool) {
+    let old_statement = problem_text::header(name, base);
+    let new_statement = problem_text::header(name, new);
+    let old_body = &base[old_statement.len()..];
+    let new_body = &new[new_statement.len()..];
+    let skipped_code = python_code(old_body).ne(python_code(new_body));
+
+    // The new statement may leave details to docstrings that the learner's file won't get.
+    let mut docstrings = new_body.split("\"\"\"").skip(1).step_by(2);
+    if docstrings.any(|docstring| !base.contains(docstring)) {
+        return (learner.to_string(), skipped_code);
     }
-    let Some(syntax) = Syntax::of(name) else {
-        return result(&diffy::merge(&base.lf, &learner.lf, &new.lf).ok()?, false);
-    };
-    let (old_statement, old_body) = syntax.split_statement(&base.lf);
-    let (new_statement, new_body) = syntax.split_statement(&new.lf);
-    let (header, body) = syntax.update_statement(&learner.lf, old_statement, new_statement);
+
+    // The learner may have pasted an answer over the statement, or edited it.
+    (
+        learner.replacen(old_statement, new_statement, 1),
+        skipped_code,
+    )
+}
+
+/// Merges a file whose statement is a comment. Also returns whether code changes were skipped.
+fn merge_comments(syntax: Syntax, base: &str, learner: &str, new: &str) -> (String, bool) {
+    let (old_statement, old_body) = syntax.split_statement(base);
+    let (new_statement, new_body) = syntax.split_statement(new);
+    let (header, body) = syntax.update_statement(learner, old_statement, new_statement);
+
     let old_code = syntax.code(old_body);
-    let merged = (syntax.code(&format!("{header}{body}")) == old_code)
-        .then(|| diffy::merge(old_body, &body, new_body).ok())
-        .flatten();
-    let new_code = syntax.code(new_body);
-    let skipped_code = merged.is_none() && new_code != old_code;
-    let body = merged.unwrap_or_else(|| {
-        let body = replace_blocks(&body, &syntax.reworded_comments(old_body, new_body));
-        reword_todos(syntax, &body, old_body, new_body)
-    });
-    result(&(header + &body), skipped_code)
+    let is_code_unedited = syntax.code(&format!("{header}{body}")) == old_code;
+    if is_code_unedited && let Ok(merged) = diffy::merge(old_body, &body, new_body) {
+        return (header + &merged, false);
+    }
+
+    let body = replace_blocks(&body, &syntax.reworded_comments(old_body, new_body));
+    let body = reword_todos(syntax, &body, old_body, new_body);
+    let skipped_code = syntax.code(new_body) != old_code;
+    (header + &body, skipped_code)
 }
 
 /// Returns the lines of a Python stub that an answer has to match, which excludes the imports.
@@ -82,24 +100,34 @@ fn python_code(stub: &str) -> impl Iterator<Item = &str> {
 
 /// Merges a configuration file, applying each change whose lines the learner hasn't edited.
 pub(crate) fn merge_config(base: &[u8], learner: &[u8], new: &[u8]) -> Option<String> {
-    let (base, learner, new) = (Text::new(base)?, Text::new(learner)?, Text::new(new)?);
-    let (old, new) = (lines(&base.lf), lines(&new.lf));
+    let base = Text::new(base)?;
+    let learner = Text::new(learner)?;
+    let new = Text::new(new)?;
+
+    let old = lines(&base.lf);
+    let new = lines(&new.lf);
+    let mut common_lines = align(&old, &new);
+    common_lines.push((old.len(), new.len()));
+
+    // Each change lies between two common lines. The leading newline anchors it to the start of a line.
     let mut merged = format!("\n{}", learner.lf);
-    let (mut from_old, mut from_new) = (0, 0);
-    for (to_old, to_new) in align(&old, &new)
-        .into_iter()
-        .chain([(old.len(), new.len())])
-    {
+    let mut from_old = 0;
+    let mut from_new = 0;
+    for (to_old, to_new) in common_lines {
         // An insertion is anchored to the line above it.
         let anchor = usize::from(from_old == to_old && from_old > 0);
         let before = format!("\n{}", old[from_old - anchor..to_old].concat());
         let after = format!("\n{}", new[from_new - anchor..to_new].concat());
-        let applied = after.len() > 1 && merged.contains(&after);
-        if before.len() > 1 && !applied {
+
+        let is_applied = after.len() > 1 && merged.contains(&after);
+        if before.len() > 1 && !is_applied {
             merged = merged.replacen(&before, &after, 1);
         }
-        (from_old, from_new) = (to_old + 1, to_new + 1);
+
+        from_old = to_old + 1;
+        from_new = to_new + 1;
     }
+
     Some(learner.encode(&merged[1..]))
 }
 
@@ -175,12 +203,13 @@ impl Syntax {
     fn update_statement(self, text: &str, old: &str, new: &str) -> (String, String) {
         // An interrupted update may have replaced it already.
         let outdated = old.len() > new.len() && text.contains(old);
-        if let Some((above, body)) = text.split_once(new).filter(|_| !outdated) {
+        if !outdated && let Some((above, body)) = text.split_once(new) {
             return (format!("{above}{new}"), body.into());
         }
         if old == new {
             return (String::new(), text.into());
         }
+
         let (above, body) = self.remove_statement(text, old);
         // If the learner had deleted the statement, a blank line must separate it from what
         // follows.
@@ -196,10 +225,12 @@ impl Syntax {
     /// Returns the text above the statement and the text below it. Any lines that the learner has
     /// added or edited within the statement go at the start of the text below it.
     fn remove_statement(self, text: &str, statement: &str) -> (String, String) {
-        let (text, statement) = (lines(text), lines(statement));
+        let text = lines(text);
+        let statement = lines(statement);
         let same = |one: &str, two: &str| one.trim_end() == two.trim_end();
         let has_words = |line: &str| line.contains(char::is_alphanumeric);
         let in_statement = |line: &str| statement.iter().any(|known| same(known, line));
+
         let start = text
             .iter()
             .position(|line| has_words(line) && in_statement(line));
@@ -207,11 +238,14 @@ impl Syntax {
             let directives = text.iter().take_while(|line| is_directive(line)).count();
             return (text[..directives].concat(), text[directives..].concat());
         };
+
         let header = text[start..]
             .iter()
             .take_while(|line| self.is_comment(line) || line.trim().is_empty());
         let end = start + header.count();
-        let (mut below, mut remaining) = (String::new(), statement.as_slice());
+
+        let mut below = String::new();
+        let mut remaining = statement.as_slice();
         for line in &text[start..end] {
             let found = remaining.iter().position(|known| same(known, line));
             match found {
@@ -229,6 +263,7 @@ impl Syntax {
         for message in todo_messages(self, &text).into_iter().rev() {
             text.replace_range(message, "");
         }
+
         let trailing = format!(" {} ", self.marker);
         let code = text.lines().filter(|line| !self.is_comment(line));
         code.flat_map(|line| line.split(&trailing).next())
@@ -238,7 +273,8 @@ impl Syntax {
 
     /// Pairs each comment block of the old stub with the one at the same place in the new stub.
     fn reworded_comments(self, old: &str, new: &str) -> Vec<(String, String)> {
-        let (old, new) = (self.outline(old), self.outline(new));
+        let old = self.outline(old);
+        let new = self.outline(new);
         let keys = |outline: &[(String, String)]| -> Vec<String> {
             outline.iter().map(|(key, _)| key.clone()).collect()
         };
@@ -284,13 +320,23 @@ fn lines(text: &str) -> Vec<&str> {
 /// Replaces whole lines, preferring the longest block that matches. A block with two different
 /// replacements is left unchanged.
 fn replace_blocks(mut text: &str, blocks: &[(String, String)]) -> String {
+    let is_unambiguous = |old: &str, new: &str| {
+        blocks
+            .iter()
+            .all(|(other_old, other_new)| other_old != old || other_new == new)
+    };
+
     let mut replaced = String::new();
     while let Some(line) = text.split_inclusive('\n').next() {
-        let matching = blocks.iter().filter(|(old, _)| text.starts_with(old));
-        let (old, new) = matching
-            .max_by_key(|(old, _)| old.len())
-            .filter(|(old, new)| blocks.iter().all(|(one, two)| one != old || two == new))
-            .map_or((line, line), |(old, new)| (old, new));
+        let longest = blocks
+            .iter()
+            .filter(|(old, _)| text.starts_with(old))
+            .max_by_key(|(old, _)| old.len());
+        let (old, new) = match longest {
+            Some((old, new)) if is_unambiguous(old, new) => (old.as_str(), new.as_str()),
+            _ => (line, line),
+        };
+
         replaced.push_str(new);
         text = &text[old.len()..];
     }
@@ -299,49 +345,69 @@ fn replace_blocks(mut text: &str, blocks: &[(String, String)]) -> String {
 
 /// Rewords the `todo!` messages that the learner hasn't changed.
 fn reword_todos(syntax: Syntax, text: &str, old: &str, new: &str) -> String {
-    let [old, new] = [old, new].map(|stub| {
-        let ranges = todo_messages(syntax, stub).into_iter();
-        Vec::from_iter(ranges.map(|range| &stub[range]))
-    });
+    let old = todo_texts(syntax, old);
+    let new = todo_texts(syntax, new);
     let mut text = text.to_string();
     if old.len() != new.len() {
         return text;
     }
+
     for range in todo_messages(syntax, &text).into_iter().rev() {
-        let index = old
+        let Some(index) = old
             .iter()
-            .position(|message| **message == text[range.clone()]);
+            .position(|message| **message == text[range.clone()])
+        else {
+            continue;
+        };
+
         // A placeholder could name a variable that the learner has renamed.
-        let plain = |index: &usize| !old[*index].contains('{') && !new[*index].contains('{');
-        if let Some(index) = index.filter(plain) {
+        if !old[index].contains('{') && !new[index].contains('{') {
             text.replace_range(range, new[index]);
         }
     }
     text
 }
 
+fn todo_texts(syntax: Syntax, text: &str) -> Vec<&str> {
+    todo_messages(syntax, text)
+        .into_iter()
+        .map(|range| &text[range])
+        .collect()
+}
+
 /// Returns the byte range of the message of each `todo!` or Go step, without its quotes.
 fn todo_messages(syntax: Syntax, text: &str) -> Vec<Range<usize>> {
-    let (mut messages, mut from) = (Vec::new(), 0);
     let (call, prefix) = syntax.step;
+    let mut messages = Vec::new();
+    let mut from = 0;
+
     while let Some((_, rest)) = text[from..].split_once(call) {
         from = text.len() - rest.len();
         let Some(rest) = rest.trim_start().strip_prefix('"') else {
             continue;
         };
-        let mut escaped = false;
-        let length = rest.find(|character| {
-            let end = character == '"' && !escaped;
-            escaped = character == '\\' && !escaped;
-            end
-        });
-        if let Some(length) = length.filter(|_| rest.starts_with(prefix)) {
+
+        if rest.starts_with(prefix)
+            && let Some(length) = closing_quote(rest)
+        {
             let start = text.len() - rest.len();
             from = start + length;
             messages.push(start..from);
         }
     }
     messages
+}
+
+/// Returns the index of the first double quote that isn't escaped.
+fn closing_quote(text: &str) -> Option<usize> {
+    let mut is_escaped = false;
+    for (index, character) in text.char_indices() {
+        if character == '"' && !is_escaped {
+            return Some(index);
+        }
+        is_escaped = character == '\\' && !is_escaped;
+    }
+    None
 }
 
 #[cfg(test)]

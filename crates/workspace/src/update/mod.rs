@@ -71,6 +71,18 @@ pub struct Target {
     bytes: Vec<u8>,
 }
 
+impl Target {
+    /// Returns a target that belongs to no exercise.
+    fn outside_exercises(path: String, bytes: &[u8]) -> Self {
+        Self {
+            exercise: String::new(),
+            language: Language::default(),
+            path,
+            bytes: bytes.to_vec(),
+        }
+    }
+}
+
 impl Change {
     fn target(&self) -> Option<&Target> {
         match self {
@@ -129,52 +141,65 @@ impl fmt::Display for Change {
 /// # Errors
 /// Fails if the course is unreadable or older than the installed one.
 pub fn plan_update(context: &Context) -> anyhow::Result<Plan> {
-    let (workspace, course) = (&context.workspace, &context.course);
-    let progress = context.store.progress();
+    let workspace = &context.workspace;
+    let course = &context.course;
     workspace.reject_downgrade(course)?;
+
     let mut plan = Plan::default();
-    let renamed = workspace.renamed(course);
     for (path, text) in workspace.config_files() {
         plan.changes
             .extend(plan_config_file(workspace, path, text.as_bytes()));
     }
+    plan.changes.extend(plan_exercises(workspace, course)?);
+
+    let language = context.store.progress().languages.project();
+    for starter in missing_starters(workspace, course, language)? {
+        for (path, bytes) in starter.paths() {
+            plan.changes
+                .push(Change::Add(Target::outside_exercises(path, bytes)));
+        }
+        plan.starters
+            .push((starter.stage.name.clone(), starter.files));
+    }
+
+    for dir in retired(workspace, course) {
+        plan.changes.push(Change::Retire { dir });
+    }
+
+    for change in &plan.changes {
+        log::info!("update plans to {change}");
+    }
+    Ok(plan)
+}
+
+fn plan_exercises(workspace: &Workspace, course: &Course) -> anyhow::Result<Vec<Change>> {
+    let renamed = workspace.renamed(course);
+
+    let mut changes = Vec::new();
     for exercise in course.exercises() {
-        let former = renamed
+        let mut installed_in = exercise.shared_dir();
+        if let Some((from, _)) = renamed
             .iter()
             .find(|(_, known)| known.name == exercise.name)
-            .map(|(from, _)| from.clone());
-        if let Some(from) = &former {
-            plan.changes.push(Change::Rename {
+        {
+            installed_in.clone_from(from);
+            changes.push(Change::Rename {
                 from: from.clone(),
                 to: exercise.shared_dir(),
             });
         }
-        let old_dir = former.unwrap_or_else(|| exercise.shared_dir());
-        for version in &workspace.versions_in(exercise, &old_dir) {
+
+        for version in &workspace.versions_in(exercise, &installed_in) {
             for file in workspace.course_files(course, version)? {
-                plan.changes
-                    .extend(plan_file(workspace, version, &old_dir, file));
+                let name = file.name.clone();
+                match plan_file(workspace, version, &installed_in, file) {
+                    Some(change) => changes.push(change),
+                    None => log::debug!("update keeps {}/{name}", version.dir()),
+                }
             }
         }
     }
-    for starter in missing_starters(workspace, course, progress.languages.project())? {
-        plan.changes.extend(starter.paths().map(|(path, bytes)| {
-            Change::Add(Target {
-                exercise: String::new(),
-                language: Language::default(),
-                path,
-                bytes: bytes.to_vec(),
-            })
-        }));
-        plan.starters
-            .push((starter.stage.name.clone(), starter.files));
-    }
-    plan.changes.extend(
-        retired(workspace, course)
-            .into_iter()
-            .map(|dir| Change::Retire { dir }),
-    );
-    Ok(plan)
+    Ok(changes)
 }
 
 /// Applies an update plan, and adds to `notes` where the learner's files were saved.
@@ -183,28 +208,30 @@ pub fn plan_update(context: &Context) -> anyhow::Result<Plan> {
 /// Fails if a file can't be written. Earlier changes remain, and running the update again
 /// resumes it.
 pub fn update(context: &mut Context, plan: &Plan, notes: &mut Vec<String>) -> anyhow::Result<()> {
-    let (workspace, course, store) = (&context.workspace, &context.course, &mut context.store);
+    let workspace = &context.workspace;
+    let course = &context.course;
+    let store = &mut context.store;
+
     // `reset` has to return to the same language.
     for (name, files) in &plan.starters {
-        if let Some(stage) = course
-            .exercise(name)
-            .filter(|it| !workspace.starts().has_begun(it))
+        if let Some(stage) = course.exercise(name)
+            && !workspace.starts().has_begun(stage)
         {
             workspace.starts().begin(stage, &files.clone().into())?;
         }
     }
-    let same_exercise = |one: &Change, other: &Change| {
-        let targets = one.target().zip(other.target());
-        targets.is_some_and(|(one, other)| {
-            (&one.exercise, one.language) == (&other.exercise, other.language)
-        })
-    };
-    for changes in plan.changes.chunk_by(same_exercise) {
+
+    for changes in plan.changes.chunk_by(is_same_version) {
         apply(workspace, course, changes, store, notes)?;
     }
-    for stage in plan.starters.iter().filter_map(|it| course.exercise(&it.0)) {
+    for stage in plan
+        .starters
+        .iter()
+        .filter_map(|(name, _)| course.exercise(name))
+    {
         assistants::configure_project(workspace, stage)?;
     }
+
     for (path, text) in workspace.config_files() {
         write(&workspace.base_dir(path), text)?;
     }
@@ -214,11 +241,20 @@ pub fn update(context: &mut Context, plan: &Plan, notes: &mut Vec<String>) -> an
             workspace.save_base_copy(exercise, &file)?;
         }
     }
+
     notes.extend(workspace.install_topic_readmes(course)?);
     notes.extend(workspace.install_shared_files(course)?);
     add_readme(workspace)?;
     notes.extend(write_index(workspace, course, store)?);
     workspace.record_installed(course)
+}
+
+/// Returns whether both changes write to the same version of an exercise, or both to none.
+fn is_same_version(one: &Change, other: &Change) -> bool {
+    let (Some(one), Some(other)) = (one.target(), other.target()) else {
+        return false;
+    };
+    one.exercise == other.exercise && one.language == other.language
 }
 
 /// Updates the configuration files whose original has changed, keeping the learner's changes.
@@ -227,6 +263,8 @@ pub(super) fn update_config_files(workspace: &Workspace) -> anyhow::Result<()> {
         if Contents::of(&workspace.base_dir(path)).is(text.as_bytes()) {
             continue;
         }
+
+        log::info!("the original of {path} has changed");
         let change = plan_config_file(workspace, path, text.as_bytes());
         if let Some(file) = change.and_then(|change| change.file("")) {
             workspace.write_config_file(file)?;
@@ -237,17 +275,14 @@ pub(super) fn update_config_files(workspace: &Workspace) -> anyhow::Result<()> {
 }
 
 fn plan_config_file(workspace: &Workspace, path: &str, new: &[u8]) -> Option<Change> {
-    let target = |bytes: &[u8]| Target {
-        exercise: String::new(),
-        language: Language::default(),
-        path: path.into(),
-        bytes: bytes.to_vec(),
-    };
+    let target = |bytes: &[u8]| Target::outside_exercises(path.into(), bytes);
+
     let current = match Contents::of(&workspace.root().join(path)) {
         Contents::Missing => return Some(Change::Add(target(new))),
         Contents::Bytes(current) => current,
         Contents::Opaque => return None,
     };
+
     let base = fs::read(workspace.base_root().join(path)).ok()?;
     if current == new || base == new {
         return None;
@@ -255,6 +290,7 @@ fn plan_config_file(workspace: &Workspace, path: &str, new: &[u8]) -> Option<Cha
     if current == base {
         return Some(Change::Replace(target(new)));
     }
+
     let merged = config_files::merge(path, &base, &current, new)?;
     (merged != current).then(|| Change::Merge(target(&merged)))
 }
@@ -272,6 +308,7 @@ fn plan_file(
         .replacen(&exercise.shared_dir(), installed_in, 1);
     let current = Contents::of(&workspace.root().join(old_dir).join(&old_name));
     let base = fs::read(workspace.base_path(exercise, old_dir, &old_name)).ok();
+
     let path = format!("{}/{}", exercise.dir(), new.name);
     let target = |bytes: Vec<u8>| Target {
         exercise: exercise.name.clone(),
@@ -281,44 +318,58 @@ fn plan_file(
     };
     let is_editable = exercise.files.contains(&new.name);
     let is_revised = base.as_ref() != Some(&new.bytes);
+
+    if exercise.is_seed(&new.name) && !matches!(current, Contents::Missing) {
+        return None;
+    }
+
     let current = match current {
         Contents::Missing => {
-            return Some(Change::Add(target(
-                workspace.with_new_seed(exercise, &new).bytes,
-            )));
+            let seeded = workspace.with_new_seed(exercise, &new);
+            return Some(Change::Add(target(seeded.bytes)));
         }
-        _ if exercise.is_seed(&new.name) => return None,
         Contents::Bytes(current) => current,
         Contents::Opaque if is_editable => {
             return is_revised.then(|| Change::WriteAlongside(target(new.bytes)));
         }
         Contents::Opaque => return Some(Change::ReplaceEdited(target(new.bytes))),
     };
+
     if base.as_ref() == Some(&current) {
         return is_revised.then(|| Change::Replace(target(new.bytes)));
     }
     if is_equivalent(&new.name, &current, &new.bytes) {
         return None;
     }
-    if base
-        .as_ref()
-        .is_some_and(|base| is_equivalent(&new.name, base, &current))
+    if let Some(base) = &base
+        && is_equivalent(&new.name, base, &current)
     {
         return Some(Change::Replace(target(encode_like(&current, new.bytes))));
     }
+
+    // From here on, the learner has edited the file.
     if !is_editable {
         return Some(Change::ReplaceEdited(target(new.bytes)));
     }
+
     if !is_revised {
         return None;
     }
-    match base.and_then(|base| merge_exercise(&new.name, &base, &current, &new.bytes)) {
-        Some(Merged {
-            bytes,
-            skipped_code: true,
-        }) => Some(Change::MergeText(target(bytes))),
-        Some(Merged { bytes, .. }) => (bytes != current).then(|| Change::Merge(target(bytes))),
-        None => Some(Change::WriteAlongside(target(new.bytes))),
+
+    let merged = base.and_then(|base| merge_exercise(&new.name, &base, &current, &new.bytes));
+    let Some(Merged {
+        bytes,
+        skipped_code,
+    }) = merged
+    else {
+        return Some(Change::WriteAlongside(target(new.bytes)));
+    };
+    if skipped_code {
+        Some(Change::MergeText(target(bytes)))
+    } else if bytes == current {
+        None
+    } else {
+        Some(Change::Merge(target(bytes)))
     }
 }
 
@@ -347,30 +398,40 @@ fn apply(
         [Change::Rename { from, to }] => {
             if let Some(exercise) = course.exercise(exercise_name(to)) {
                 notes.extend(workspace.rename(from, exercise, store)?);
-                store.record(&Entry::event(
-                    Timestamp::now(),
-                    &exercise.name,
-                    Event::Update,
-                ))?;
+                let entry = Entry::event(Timestamp::now(), &exercise.name, Event::Update);
+                store.record(&entry)?;
             }
         }
         [Change::Retire { dir }] => fs::remove_dir_all(workspace.base_dir(dir))?,
-        _ => {
-            let target = changes.iter().find_map(Change::target);
-            let version = |it: &Target| course.exercise(&it.exercise)?.in_language(it.language);
-            if let Some(exercise) = &target.and_then(version) {
-                // Merging the course's new wording into an inactive answer isn't a new edit.
-                let is_inactive = workspace.has_inactive_answer(course, exercise);
-                update_exercise(workspace, exercise, changes, store, notes)?;
-                return Ok(
-                    workspace.mark_as_inactive(course, is_inactive.then(|| exercise.clone()))?
-                );
-            }
-            for file in changes.iter().filter_map(|change| change.file("")) {
-                notes.extend(workspace.write_config_file(file)?);
-            }
-        }
+        _ => write_files(workspace, course, changes, store, notes)?,
     }
+    Ok(())
+}
+
+fn write_files(
+    workspace: &Workspace,
+    course: &Course,
+    changes: &[Change],
+    store: &mut Store,
+    notes: &mut Vec<String>,
+) -> anyhow::Result<()> {
+    let target = changes.iter().find_map(Change::target);
+    let version = target.and_then(|target| {
+        course
+            .exercise(&target.exercise)?
+            .in_language(target.language)
+    });
+    let Some(exercise) = version else {
+        for file in changes.iter().filter_map(|change| change.file("")) {
+            notes.extend(workspace.write_config_file(file)?);
+        }
+        return Ok(());
+    };
+
+    // Merging the course's new wording into an inactive answer isn't a new edit.
+    let is_inactive = workspace.has_inactive_answer(course, &exercise);
+    update_exercise(workspace, &exercise, changes, store, notes)?;
+    workspace.mark_as_inactive(course, is_inactive.then_some(exercise))?;
     Ok(())
 }
 
@@ -391,9 +452,11 @@ fn update_exercise(
         own_files = workspace.edited_files(exercise, &[]);
         entry.hash = workspace.current_hash(exercise).into();
     }
+
     if !changes.iter().all(is_routine) {
         store.record(&entry)?;
     }
+
     let dir = exercise.dir();
     let files: Vec<File> = changes.iter().filter_map(|it| it.file(&dir)).collect();
     let saved = workspace.write_exercise_files(exercise, &files, &own_files, "update", store)?;

@@ -17,17 +17,21 @@ impl Workspace {
     /// runs.
     pub fn find_course(&self, old_dir: &Path) -> Option<PathBuf> {
         let parents = [old_dir.parent(), self.root.parent()].into_iter().flatten();
-        let siblings = parents.flat_map(fs::read_dir).flatten().flatten();
-        let tails = || {
-            old_dir
-                .ancestors()
-                .flat_map(|above| old_dir.strip_prefix(above))
-        };
-        let moved_together = self.root.ancestors();
-        let moved_together = moved_together.flat_map(|above| tails().map(|tail| above.join(tail)));
-        let mut found = siblings
+        let mut candidates: Vec<PathBuf> = parents
+            .flat_map(fs::read_dir)
+            .flatten()
+            .flatten()
             .map(|entry| entry.path())
-            .chain(moved_together)
+            .collect();
+        for above in self.root.ancestors() {
+            let tails = old_dir
+                .ancestors()
+                .flat_map(|prefix| old_dir.strip_prefix(prefix));
+            candidates.extend(tails.map(|tail| above.join(tail)));
+        }
+
+        let mut found = candidates
+            .into_iter()
             .filter(|dir| owner(dir) == owner(&self.root))
             .filter(|dir| Bundle::folder(dir).is_ok_and(|course| self.was_last_installed(&course)))
             .flat_map(fs::canonicalize);

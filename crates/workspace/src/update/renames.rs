@@ -1,9 +1,5 @@
 //! Handles exercises that the course has renamed or moved to another topic.
 
-use std::fs;
-use std::path::Path;
-
-use anyhow::Context as _;
 use backlings_base::fs_util::{self, entries};
 use backlings_course::{Course, Exercise, File, Runner};
 use backlings_judge::Sources;
@@ -12,15 +8,17 @@ use backlings_progress::{Names, Store};
 use crate::Workspace;
 use crate::cargo::{manifests, write_manifest};
 use crate::contents::Contents;
+use crate::move_file::move_to;
 
 /// Returns a map from former exercise names to current ones.
 pub fn current_names(course: &Course) -> Names {
-    let exercises = course.exercises().iter();
-    let names = exercises.flat_map(|exercise| {
-        let aliases = exercise.aliases.iter();
-        aliases.map(|alias| (alias.clone(), exercise.name.clone()))
-    });
-    names.collect()
+    let mut names = Names::new();
+    for exercise in course.exercises() {
+        for alias in &exercise.aliases {
+            names.insert(alias.clone(), exercise.name.clone());
+        }
+    }
+    names
 }
 
 /// Returns the old and new names of the files that are named after an exercise.
@@ -80,46 +78,45 @@ impl Workspace {
     /// directory.
     pub fn renamed<'t>(&self, course: &'t Course) -> Vec<(String, &'t Exercise)> {
         let installed = self.installed_exercises();
-        let exercises = course.exercises().iter();
-        let missing: Vec<&Exercise> = exercises
+        let missing: Vec<&Exercise> = course
+            .exercises()
+            .iter()
             .filter(|exercise| installed.binary_search(&exercise.shared_dir()).is_err())
             .collect();
         // An older course has outdated exercise locations.
         if missing.is_empty() || self.is_newer_than(course) {
             return Vec::new();
         }
-        let former = |exercise: &Exercise| {
+
+        let installed_as = |name: &String| installed.iter().find(|dir| exercise_name(dir) == name);
+        let mut renamed = Vec::new();
+        for exercise in missing {
             let mut names = std::iter::once(&exercise.name).chain(&exercise.aliases);
-            names.find_map(|name| {
-                installed
-                    .iter()
-                    .find(|dir| exercise_name(dir) == name)
-                    .cloned()
-            })
-        };
-        let renamed = missing.into_iter();
+            if let Some(dir) = names.find_map(installed_as) {
+                renamed.push((dir.clone(), exercise));
+            }
+        }
         renamed
-            .filter_map(|exercise| Some((former(exercise)?, exercise)))
-            .collect()
     }
 
     /// Moves the directories of renamed exercises and returns a note for each. If one can't be
     /// moved, its note is the error, and the others are unaffected.
     pub fn follow_renames(&self, course: &Course, store: &mut Store) -> Vec<String> {
-        let follow = |(from, exercise): (String, &Exercise)| {
+        let mut notes = Vec::new();
+        for (from, exercise) in self.renamed(course) {
             let renamed = self.rename(&from, exercise, store);
-            match renamed.and_then(|notes| self.record_installed(course).map(|()| notes)) {
-                Ok(notes) => {
-                    let moved = format!(
+            match renamed.and_then(|saved| self.record_installed(course).map(|()| saved)) {
+                Ok(saved) => {
+                    notes.push(format!(
                         "{from} has moved to {}: open it there",
                         exercise.shared_dir()
-                    );
-                    [vec![moved], notes].concat()
+                    ));
+                    notes.extend(saved);
                 }
-                Err(error) => vec![format!("{error:#}")],
+                Err(error) => notes.push(format!("{error:#}")),
             }
-        };
-        self.renamed(course).into_iter().flat_map(follow).collect()
+        }
+        notes
     }
 
     /// Moves an exercise's files and progress to its current name. Snapshots stay where they are,
@@ -130,7 +127,10 @@ impl Workspace {
         exercise: &Exercise,
         store: &mut Store,
     ) -> anyhow::Result<Vec<String>> {
-        let (old, new) = (exercise_name(from), &exercise.name);
+        log::info!("renaming {from} to {}", exercise.shared_dir());
+        let old = exercise_name(from);
+        let new = &exercise.name;
+
         let solution = from.replacen("exercises", "solutions", 1);
         let pairs = [
             (
@@ -148,6 +148,7 @@ impl Workspace {
             // Move the base copies last, so that an interrupted rename is detected and retried.
             (self.base_dir(from), self.base_dir(&exercise.shared_dir())),
         ];
+
         for (from, to) in pairs {
             fs_util::create_parent(&to)?;
             move_to(&from, &to)?;
@@ -158,6 +159,7 @@ impl Workspace {
                 }
             }
         }
+
         let notes = self.rename_in_packages(from, exercise)?;
         if old != new {
             store.rename(&Names::from([(old.to_string(), new.clone())]))?;
@@ -182,16 +184,19 @@ impl Workspace {
                 format!("name = \"{}\"\n", exercise.name),
             ),
         ];
+
         let mut notes = Vec::new();
         for path in manifests(self) {
             let Some(text) = Contents::of(&path).text() else {
                 continue;
             };
-            let now = pairs
-                .iter()
-                .fold(text.clone(), |text, (old, new)| text.replace(old, new));
-            if now != text {
-                notes.extend(write_manifest(self, &path, now)?);
+
+            let mut updated = text.clone();
+            for (old, new) in &pairs {
+                updated = updated.replace(old, new);
+            }
+            if updated != text {
+                notes.extend(write_manifest(self, &path, updated)?);
             }
         }
         Ok(notes)
@@ -226,19 +231,4 @@ impl Workspace {
         });
         folders.collect()
     }
-}
-
-/// Renames `from` to `to` and returns `true`, unless `from` is missing or `to` already exists. It
-/// never replaces anything.
-pub(crate) fn move_to(from: &Path, to: &Path) -> anyhow::Result<bool> {
-    if !from.exists() || to.symlink_metadata().is_ok() {
-        return Ok(false);
-    }
-    fs::rename(from, to).map(|()| true).with_context(|| {
-        format!(
-            "cannot rename {} to {}; check their permissions",
-            from.display(),
-            to.display()
-        )
-    })
 }
