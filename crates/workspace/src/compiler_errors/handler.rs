@@ -42,6 +42,7 @@ pub(super) fn suggest_debug_handler(files: &[File]) -> Advice {
          causes are an error type without `IntoResponse`, a missing serde derive, and a lock or \
          connection held across an `.await`.",
     );
+
     let has_macros = |file: &File| file.name == "Cargo.lock" && file.text().contains("axum-macros");
     if !files.iter().any(has_macros) {
         text = format!("{text} {ENABLE_MACROS}");
@@ -56,6 +57,7 @@ pub(super) fn suggest_debug_handler(files: &[File]) -> Advice {
 fn definition<'a>(path: &str, files: &'a [File]) -> Option<(&'a str, &'a str)> {
     let (module, name) = path.rsplit_once("::").unwrap_or(("main", path));
     let start = format!("fn {name}(");
+
     let mut found = Vec::new();
     for file in files.iter().filter(|file| file.name.starts_with("src/")) {
         let code = str::from_utf8(&file.bytes).unwrap_or_default();
@@ -63,11 +65,13 @@ fn definition<'a>(path: &str, files: &'a [File]) -> Option<(&'a str, &'a str)> {
             found.push((&file.name, &code[..index], &code[index + start.len()..]));
         }
     }
+
     if found.len() > 1 {
         let stem = format!("src/{}", module.replace("::", "/"));
         let names = [format!("{stem}.rs"), format!("{stem}/mod.rs")];
         found.retain(|(file, ..)| names.contains(file));
     }
+
     match found[..] {
         [(_, before, after)] => Some((before, after)),
         _ => None,
@@ -76,7 +80,10 @@ fn definition<'a>(path: &str, files: &'a [File]) -> Option<(&'a str, &'a str)> {
 
 /// Splits a parameter list, starting just after its opening parenthesis.
 fn parameters(code: &str) -> Vec<&str> {
-    let (mut parameters, mut start, mut depth) = (Vec::new(), 0, 0);
+    let mut parameters = Vec::new();
+    let mut start = 0;
+    let mut depth = 0;
+
     for (index, character) in code.char_indices() {
         match character {
             ',' | ')' if depth == 0 => {
@@ -91,6 +98,7 @@ fn parameters(code: &str) -> Vec<&str> {
             _ => {}
         }
     }
+
     // What follows a trailing comma isn't a parameter.
     parameters.retain(|parameter| parameter.contains(':'));
     parameters

@@ -9,21 +9,14 @@ mod service;
 use std::cmp::Reverse;
 
 use backlings_course::{Course, Exercise, Hint};
-use backlings_judge::{Diagnostic, Level, Sources, Verdict, VerdictKind};
+use backlings_judge::{Diagnostic, Sources, Verdict};
 use backlings_study::note::{ErrorHelp, Note};
 
 pub(super) use relocate::relocate_errors;
-use rule::Advice;
+use rule::{Advice, errors};
 
 /// Each of these codes covers many unrelated mistakes.
 const BROAD_CODES: [&str; 4] = ["E0277", "E0308", "E0425", "E0599"];
-
-/// Returns the verdict's compiler errors, in the order they are shown.
-fn errors(verdict: &Verdict) -> impl Iterator<Item = &Diagnostic> {
-    let failed = verdict.kind == VerdictKind::CompileFailed;
-    let diagnostics = verdict.diagnostics.iter();
-    diagnostics.filter(move |it| failed && it.level == Level::Error)
-}
 
 /// Returns the index of the hint for the first error that a hint is about.
 pub fn hint_for_error(hints: &[Hint], verdict: &Verdict) -> Option<usize> {
@@ -34,16 +27,20 @@ pub fn hint_for_error(hints: &[Hint], verdict: &Verdict) -> Option<usize> {
 fn best_hint(hints: &[Hint], error: &Diagnostic) -> Option<usize> {
     let code = error.code()?;
     let is_broad = BROAD_CODES.contains(&code.as_str());
-    let candidates = hints.iter().enumerate().filter_map(|(index, hint)| {
-        let hint = &hint.text;
-        let quoted = hint.split('"').skip(1).step_by(2);
-        let matches = quoted
-            .filter(|it| rule::mentions(&error.rendered, it))
+
+    let mut candidates = Vec::new();
+    for (index, hint) in hints.iter().enumerate() {
+        let quotations = hint.text.split('"').skip(1).step_by(2);
+        let matches = quotations
+            .filter(|quotation| rule::mentions(&error.rendered, quotation))
             .count();
-        let is_about_another = is_broad && hint.contains('"') && matches == 0;
-        (hint.contains(&code) && !is_about_another).then_some((Reverse(matches), index))
-    });
-    candidates.min().map(|(_, index)| index)
+
+        let is_about_another = is_broad && hint.text.contains('"') && matches == 0;
+        if hint.text.contains(&code) && !is_about_another {
+            candidates.push((Reverse(matches), index));
+        }
+    }
+    candidates.into_iter().min().map(|(_, index)| index)
 }
 
 /// Explains the first compiler error if it is a common one, and says where to learn more.
@@ -58,12 +55,13 @@ pub(super) fn compiler_error_note(
         return None;
     }
     let error = errors(verdict).next()?;
-    let advice = exercise
-        .edits_project()
-        .then(|| service_advice(error, sources, verdict));
-    let advice = advice
-        .flatten()
-        .or_else(|| rule::find(language::RULES, error));
+
+    let mut advice = None;
+    if exercise.edits_project() {
+        advice = service_advice(error, sources, verdict);
+    }
+    let advice = advice.or_else(|| rule::find(language::RULES, error));
+
     let chapter = advice.as_ref().and_then(|it| course.section(it.chapter?));
     let help = if best_hint(&exercise.hints, error).is_some() {
         let exercise = exercise.name.clone();
@@ -76,14 +74,22 @@ pub(super) fn compiler_error_note(
     } else {
         lesson(course, exercise, error)
     };
-    let (code, advice) = (error.code(), advice.map(|it| it.text));
-    (advice.is_some() || help.is_some()).then_some(Note::CompilerError { code, advice, help })
+    if advice.is_none() && help.is_none() {
+        return None;
+    }
+
+    Some(Note::CompilerError {
+        code: error.code(),
+        advice: advice.map(|it| it.text),
+        help,
+    })
 }
 
 fn service_advice(error: &Diagnostic, sources: &Sources, verdict: &Verdict) -> Option<Advice> {
     let Some(path) = handler::rejected(error) else {
         return rule::find(service::RULES, error);
     };
+
     // A later error often names the cause, especially one that comes from `debug_handler`.
     let explain = |later: &Diagnostic| {
         let mut advice = rule::find(service::RULES, later)?;
@@ -91,6 +97,7 @@ fn service_advice(error: &Diagnostic, sources: &Sources, verdict: &Verdict) -> O
         advice.text = format!("Fix the error at {location} first. {}", advice.text);
         Some(advice)
     };
+
     let mut others = errors(verdict).filter(|it| handler::rejected(it).is_none());
     handler::check_signature(&path, &sources.files)
         .or_else(|| others.find_map(explain))
@@ -107,6 +114,7 @@ fn lesson(course: &Course, current: &Exercise, error: &Diagnostic) -> Option<Err
             && (!has_hints || best_hint(&exercise.hints, error).is_some())
     };
     let exercise = course.exercises().iter().find(teaches)?;
+
     let chapter = course.section_of(exercise).map(|it| it.id.clone());
     let exercise = (exercise.name != current.name).then(|| exercise.name.clone());
     (chapter.is_some() || exercise.is_some()).then_some(ErrorHelp::Lesson { chapter, exercise })

@@ -5,6 +5,8 @@ use backlings_base::text::{has_word, is_word_break};
 use backlings_course::{Course, Exercise, File, Runner};
 use backlings_judge::{Diagnostic, Level, Sources, Verdict};
 
+use super::rule::errors;
+
 /// How many lines before an error are searched for a use of a changed declaration.
 const CONTEXT_LINES: usize = 12;
 const RUST_KEYWORDS: [&str; 7] = ["fn", "struct", "enum", "trait", "type", "const", "static"];
@@ -18,7 +20,7 @@ pub(crate) fn relocate_errors(
     verdict: &mut Verdict,
 ) {
     let is_compiled = matches!(exercise.runner(), Runner::Rust | Runner::Go);
-    if !is_compiled || exercise.edits_project() || super::errors(verdict).next().is_none() {
+    if !is_compiled || exercise.edits_project() || errors(verdict).next().is_none() {
         return;
     }
     let Ok(original) = course.original_files(exercise) else {
@@ -107,17 +109,28 @@ impl<'a> Files<'a> {
     /// Finds a declaration that differs from the stub's, and that the error or the code before it
     /// uses. The provided files compile with the stub, so only such a declaration can be at fault.
     fn changed_declaration(&self, error: &str, reported: Option<Line<'_>>) -> Option<Line<'a>> {
-        let changed = Vec::from_iter(self.own.iter().flat_map(|file| self.changes_in(file)));
-        let used_in = |text: &str| changed.iter().find(|(name, _)| has_word(text, name));
+        let changed: Vec<_> = self
+            .own
+            .iter()
+            .flat_map(|file| self.changes_in(file))
+            .collect();
 
         let code = reported.map(|line| line.file.text()).unwrap_or_default();
-        let before = Vec::from_iter(code.lines().take(reported.map_or(0, |line| line.number)));
-        let mut nearest_first = before.iter().rev().take(CONTEXT_LINES);
-        let (_, line) = nearest_first
-            .next()
-            .and_then(|line| used_in(line))
-            .or_else(|| used_in(error))
-            .or_else(|| nearest_first.find_map(|line| used_in(line)))?;
+        let up_to_error: Vec<&str> = code
+            .lines()
+            .take(reported.map_or(0, |line| line.number))
+            .collect();
+        let mut nearest_first = up_to_error.into_iter().rev().take(CONTEXT_LINES);
+
+        // The reported line is the best evidence, then the error, and then the lines above.
+        let mut texts = Vec::new();
+        texts.extend(nearest_first.next());
+        texts.push(error);
+        texts.extend(nearest_first);
+
+        let (_, line) = texts
+            .into_iter()
+            .find_map(|text| changed.iter().find(|(name, _)| has_word(text, name)))?;
         Some(*line)
     }
 
@@ -218,19 +231,18 @@ fn declarations(file: &File) -> Vec<Declaration> {
             continue;
         };
 
-        let header = lines[index..]
+        let signature = lines[index..]
             .iter()
             .take(MAX_SIGNATURE_LINES)
-            .take_while(|it| !it.trim().is_empty());
-        let header = header
-            .flat_map(|it| it.chars())
-            .take_while(|it| !"{;".contains(*it));
+            .take_while(|line| !line.trim().is_empty())
+            .flat_map(|line| line.chars())
+            .take_while(|character| !"{;".contains(*character))
+            .filter(|character| !character.is_whitespace() && *character != ',')
+            .collect();
         found.push(Declaration {
             name: name.into(),
             line: index + 1,
-            signature: header
-                .filter(|it| !it.is_whitespace() && *it != ',')
-                .collect(),
+            signature,
         });
     }
     found

@@ -2,7 +2,7 @@
 //! `deep_advice` test checks the rules against the real libraries.
 
 use backlings_base::text::one_line;
-use backlings_judge::Diagnostic;
+use backlings_judge::{Diagnostic, Level, Verdict, VerdictKind};
 
 /// The advice for one mistake. An empty list of phrases matches every error.
 pub(super) struct Rule {
@@ -18,6 +18,13 @@ pub(super) struct Rule {
 pub(super) struct Advice {
     pub(super) text: String,
     pub(super) chapter: Option<&'static str>,
+}
+
+/// Returns the verdict's compiler errors, in the order they are shown.
+pub(super) fn errors(verdict: &Verdict) -> impl Iterator<Item = &Diagnostic> {
+    let failed = verdict.kind == VerdictKind::CompileFailed;
+    let diagnostics = verdict.diagnostics.iter();
+    diagnostics.filter(move |it| failed && it.level == Level::Error)
 }
 
 /// Returns the advice of the first rule that matches the error.

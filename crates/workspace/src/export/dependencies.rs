@@ -35,12 +35,14 @@ impl Dependencies {
                 pending.push(path.clone());
             }
         }
+
         let mut crate_dirs = BTreeSet::new();
         while let Some(dir) = pending.pop() {
             if crate_dirs.insert(dir.clone()) {
                 pending.extend(path_dependencies(course, &dir)?);
             }
         }
+
         let bundle = course.bundle();
         let mut names = BTreeSet::new();
         for dir in &crate_dirs {

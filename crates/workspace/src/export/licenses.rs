@@ -14,9 +14,11 @@ pub(super) fn of(course: &Course, official: &Bundle, kit: &[File]) -> anyhow::Re
         let license = |name| Ok(File::new(format!("{dir}{name}"), official.read(name)?));
         OURS.into_iter().map(license).collect()
     };
+
     let Some(dir) = course.bundle().dir() else {
         return ours("");
     };
+
     let mut files = Vec::new();
     for entry in fs::read_dir(dir).with_context(|| format!("cannot list {}", dir.display()))? {
         let name = entry?.file_name().to_string_lossy().into_owned();
@@ -25,6 +27,7 @@ pub(super) fn of(course: &Course, official: &Bundle, kit: &[File]) -> anyhow::Re
         }
     }
     files.sort_by(|one, two| one.name.cmp(&two.name));
+
     if kit.iter().any(|file| official.contains(&file.name)) {
         files.extend(ours("kit/")?);
     }

@@ -20,12 +20,13 @@ pub(super) fn add(code: &mut [File], root: &str, test: &ServerTest) {
         needs_tests |= body.any(|line| line.contains("tests::"));
         lines.drain(attributes);
     });
+
     edit(code, root, |lines| {
         // Some servers use a demo application that is defined next to the tests.
         let gate = lines.windows(2).position(|pair| {
             pair[0].trim_end() == "#[cfg(test)]" && pair[1].trim_end() == "mod tests;"
         });
-        if let Some(gate) = gate.filter(|_| needs_tests) {
+        if needs_tests && let Some(gate) = gate {
             lines.remove(gate);
         }
         if test.module.is_some() {

@@ -44,18 +44,23 @@ impl Project {
         let mut code = course.original_files(exercise)?;
         code.retain(|file| !exercise.files.contains(&file.name));
         code.extend(sources.files.iter().cloned());
+
         let (usage, kit) = match exercise.runner() {
             Runner::Rust => return Self::for_cargo(course, official, exercise, code, sources),
             Runner::Python => {
-                let helper = (exercise.given.iter()).filter(|it| exercise.is_from_python_kit(it));
-                let helper = helper.map(|name| File::new(format!("{KIT}/{name}"), []));
-                (plain::PYTHON, helper.collect())
+                let helpers = exercise
+                    .given
+                    .iter()
+                    .filter(|name| exercise.is_from_python_kit(name))
+                    .map(|name| File::new(format!("{KIT}/{name}"), []));
+                (plain::PYTHON, helpers.collect())
             }
             Runner::Go => {
                 code.extend(go::own_module(course.bundle(), exercise)?);
                 (plain::GO, go::test_helpers(course.bundle(), go::KIT)?)
             }
         };
+
         let licenses = licenses::of(course, official, &kit)?;
         Ok(plain::project(course, exercise, &usage, code, licenses))
     }
@@ -83,6 +88,7 @@ impl Project {
             File::new("README.md", readme),
             File::new(".gitignore", "/target\n"),
         ];
+
         if needs_registry(course, exercise) {
             // Start from the versions that the course was tested with.
             files.extend(course.bundle().file("kit/groups", "Cargo.lock"));
@@ -152,16 +158,19 @@ fn manifest(
     } else {
         format!("[lib]\npath = {path}\ndoctest = false")
     };
+
     let mut text = format!(
         "[package]\nname = \"{name}\"\ndescription = {title}\nversion = \"0.1.0\"\n\
          edition = \"2024\"\npublish = false\n\n{target}\n\n[dependencies]\n"
     );
+
     for (name, dependency) in dependencies {
         let _ = writeln!(text, "{name} = {dependency}");
     }
     if !exercise.features.is_empty() {
         let _ = write!(text, "\n{}", features_of(exercise));
     }
+
     text.push_str("\n[lints.rust]\n");
     for lint in course.allowed_lints() {
         let _ = writeln!(text, "{lint} = \"allow\"");
@@ -179,6 +188,7 @@ pub fn check_export_dir(workspace: &Workspace, dir: &Path) -> anyhow::Result<()>
     if super::is_new_or_empty(dir).is_ok_and(|is_empty| !is_empty) {
         bail_usage!("{name} is not empty; choose a new or empty directory");
     }
+
     let existing = super::nearest_existing(dir);
     let contains = |managed: PathBuf| match (&existing, managed.canonicalize()) {
         (Some(existing), Ok(managed)) => existing.starts_with(managed),

@@ -53,6 +53,7 @@ pub(super) fn project(
         usage.command,
         license_section(course, &licenses),
     );
+
     let own = [("README.md", readme), (".gitignore", usage.ignored.into())];
     let own = own.map(|(name, text)| File::new(name, text));
     // The learner may have added a README of their own.

@@ -25,6 +25,7 @@ pub(super) fn render(
         escape_markdown(course.name()),
         env!("CARGO_PKG_RUST_VERSION"),
     );
+
     if let Some(server) = exercise.lab_server() {
         let _ = write!(
             text,
@@ -50,6 +51,7 @@ pub(super) fn render(
              ```\n\n"
         );
     }
+
     text.push_str("## Layout\n\n| Path | Contents |\n| --- | --- |\n");
     for file in &exercise.files {
         let contents = if exercise.is_seed(file) {

@@ -21,7 +21,9 @@ impl Mocks<'_> {
         mock: &Mock,
         change: impl FnOnce(&mut DesignAttempt),
     ) -> Result<(), StateError> {
-        let (lock, file) = (self.workspace.state_dir().lock()?, mock.attempt_file());
+        let lock = self.workspace.state_dir().lock()?;
+        let file = mock.attempt_file();
+
         let mut attempt = file.read()?.unwrap_or_default();
         change(&mut attempt);
         file.write(&lock, &attempt)

@@ -28,6 +28,7 @@ impl Mocks<'_> {
                 ..Problem::new(&exercise.name)
             });
         }
+
         let mock = Mock::new(MockKind::Coding, minutes, company, problems);
         self.begin(store, mock, None)
     }
@@ -50,11 +51,13 @@ impl Mocks<'_> {
         } else {
             Saved::default()
         };
+
         let workspace = self.workspace;
         let replaced = self.write_neutral_stub(exercise, store)?;
         for saved in [&reset, &replaced] {
             saved.moved_notes(workspace).into_iter().for_each(note);
         }
+
         let root = workspace.root();
         let relative = |path: PathBuf| path.strip_prefix(root).unwrap_or(&path).to_path_buf();
         Ok(reset.path.or(replaced.path).map(relative))
@@ -64,6 +67,7 @@ impl Mocks<'_> {
     /// count.
     pub fn end_coding(&self, mock: &Mock, store: &Store, note: fn(String)) -> anyhow::Result<Mock> {
         let activity = activity(self.course, store)?;
+
         let was_running = mock.reloaded().ended.is_none();
         let mock = self.update(mock, |mock| {
             if mock.ended.is_none() {
@@ -97,7 +101,8 @@ impl Mocks<'_> {
 impl Context {
     /// Returns the unsolved problems of the current coding interview, whose pattern must stay hidden.
     pub fn unsolved_problems(&self) -> Vec<String> {
-        let (mock, progress) = (self.mocks().live_coding(), self.store.progress());
+        let mock = self.mocks().live_coding();
+        let progress = self.store.progress();
         let problems = mock.iter().flat_map(|it| it.locked_problems(progress));
         problems.map(|problem| problem.name.clone()).collect()
     }

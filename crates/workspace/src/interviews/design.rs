@@ -3,6 +3,7 @@
 use std::fs;
 use std::path::{Path, PathBuf};
 
+use backlings_base::logging::LogError;
 use backlings_course::Scope;
 use backlings_progress::{StateError, Store, write_atomically};
 use backlings_study::interview::design::DesignProblem;
@@ -87,11 +88,14 @@ impl DesignInterview<'_> {
     pub fn finish(&self) -> anyhow::Result<(Option<Report>, bool)> {
         let problem = self.problem;
         self.reveal_steps(problem.steps.len())?;
-        let (report, blank) = (self.check_whole_sheet(), self.is_blank());
+
+        let report = self.check_whole_sheet();
+        let blank = self.is_blank();
         self.mocks.update_attempt(self.mock, |attempt| {
             attempt.blank = blank;
             attempt.capacity_problems = report.as_ref().map(|report| report.findings.len());
         })?;
+
         self.add_file(REVIEW, &review_file(problem, report.as_ref()))?;
         if let Some(material) = &problem.material {
             self.add_file(MODEL_ANSWER, &model_answer(material))?;
@@ -110,7 +114,8 @@ impl DesignInterview<'_> {
 
     /// Returns `None` if the problem has no capacity sheet.
     pub fn check_sheet(&self, scope: Scope) -> Option<Report> {
-        let (material, path) = (self.problem.material.as_ref()?, self.dir.join(SHEET));
+        let material = self.problem.material.as_ref()?;
+        let path = self.dir.join(SHEET);
         if self.mock.ended.is_none() && !path.exists() {
             return Some(Report::unreadable(format!(
                 "{SHEET} comes with the interviewer's answers; run `backlings mock ask`"
@@ -131,7 +136,9 @@ impl DesignInterview<'_> {
 
     /// Returns whether the folder contains nothing but the interview's files, without any answers.
     fn is_blank(&self) -> bool {
-        let (problem, dir) = (self.problem, &self.dir);
+        let problem = self.problem;
+        let dir = &self.dir;
+
         let is_empty = |answer: anyhow::Result<Answer>| answer.is_ok_and(|it| it.text.is_empty());
         let has_blank_sheet = problem.material.iter().all(|material| {
             read_answer_file(&dir.join(SHEET)).is_ok_and(|text| material.workload.is_blank(&text))
@@ -187,15 +194,18 @@ fn check_file(workspace: &Workspace, path: &Path, material: &Material, scope: Sc
 
 /// Records for the interview plan that a problem's sheet was checked, unless it is blank.
 fn record_sheet(workspace: &Workspace, name: &str, material: &Material, path: &Path) {
+    if !read_answer_file(path).is_ok_and(|text| !material.workload.is_blank(&text)) {
+        return;
+    }
+
     // The check must work even if the progress can't be written.
-    if read_answer_file(path).is_ok_and(|text| !material.workload.is_blank(&text))
-        && let Ok((mut store, _)) = Store::open(&workspace.state())
-    {
-        let _ = store.update(|progress| {
+    let recorded = Store::open(&workspace.state()).and_then(|(mut store, _)| {
+        store.update(|progress| {
             progress
                 .capacity_sheets
                 .entry(name.into())
                 .or_insert_with(backlings_study::today);
-        });
-    }
+        })
+    });
+    recorded.log_error("recording the capacity sheet");
 }

@@ -9,7 +9,7 @@ mod stubs;
 
 use std::collections::HashSet;
 use std::io;
-use std::path::PathBuf;
+use std::path::{Path, PathBuf};
 
 use anyhow::bail;
 use backlings_course::Course;
@@ -174,18 +174,18 @@ impl Mocks<'_> {
         mut mock: Mock,
         attempt: Option<&DesignAttempt>,
     ) -> anyhow::Result<Mock> {
-        let (lock, dir) = (self.workspace.state_dir().lock()?, self.dir());
+        let lock = self.workspace.state_dir().lock()?;
+        let dir = self.dir();
+
         let earlier = std::fs::create_dir_all(&dir).and_then(|()| self.records());
         let earlier = earlier.map_err(|error| answers::cannot_create(&dir, &error))?;
         if earlier.iter().any(|other| other.ended.is_none()) {
             bail!("another mock interview was just started; run `backlings mock end` to end it");
         }
+
         mock.start_timer(store, earlier.last())?;
-        let name = mock.file_stem();
-        let free = |name: &String| !dir.join(format!("{name}.toml")).exists();
-        let names = std::iter::once(name.clone()).chain((2..).map(|n| format!("{name}-{n}")));
-        let name = names.into_iter().find(free).unwrap_or(name);
-        mock.path = dir.join(format!("{name}.toml"));
+        mock.path = unused_record_path(&dir, &mock.file_stem());
+
         // The record goes last, so that a crash can't leave an interview without its details.
         if let Some(attempt) = attempt {
             mock.attempt_file().write(&lock, attempt)?;
@@ -193,6 +193,16 @@ impl Mocks<'_> {
         StateFile::at(&mock.path).write(&lock, &mock)?;
         Ok(mock)
     }
+}
+
+fn unused_record_path(dir: &Path, stem: &str) -> PathBuf {
+    let mut path = dir.join(format!("{stem}.toml"));
+    let mut number = 1;
+    while path.exists() {
+        number += 1;
+        path = dir.join(format!("{stem}-{number}.toml"));
+    }
+    path
 }
 
 /// Replaces former exercise names with the current ones.

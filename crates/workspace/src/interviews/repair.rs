@@ -13,17 +13,23 @@ impl Mocks<'_> {
         // `backlings mock` reports an unreadable directory.
         let mut paths = self.paths().unwrap_or_default();
         paths.sort();
-        let (mut notices, mut mocks) = (Vec::new(), Vec::new());
+
+        let mut notices = Vec::new();
+        let mut mocks = Vec::new();
         for path in &paths {
-            mocks.extend(Mock::read(path).or_else(|| {
+            let mut mock = Mock::read(path);
+            if mock.is_none() {
                 notices.extend(StateFile::<Mock>::at(path).recover(state));
-                Mock::read(path)
-            }));
+                mock = Mock::read(path);
+            }
+            mocks.extend(mock);
         }
+
         // Checking this once avoids listing the directory for every interview.
         let has_record = |dir: &Path| dir.with_added_extension("toml").exists();
         let mut dirs = backlings_base::fs_util::entries(&self.dir()).into_iter();
         let has_stray_dirs = dirs.any(|dir| dir.is_dir() && !has_record(&dir));
+
         for mut mock in mocks {
             if let Some(original) = mock.original() {
                 notices.extend(StateFile::<Mock>::at(&original).merge_copy(state, &mock.path));

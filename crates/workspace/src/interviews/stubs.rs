@@ -22,10 +22,15 @@ impl Mocks<'_> {
         self.workspace.install_version(self.course, exercise)?;
         let copy = self.workspace.working_copy(self.course, exercise);
         copy.prefer_version()?;
+
         let mut files = copy.starting_files()?.files;
         let sources = Sources::read(self.workspace.root(), exercise);
-        let is_edited = !sources.is_ok_and(|sources| copy.is_untouched(&sources));
-        let edited = is_edited.then(|| self.workspace.edited_files(exercise, &files));
+        let edited = if sources.is_ok_and(|sources| copy.is_untouched(&sources)) {
+            Vec::new()
+        } else {
+            self.workspace.edited_files(exercise, &files)
+        };
+
         let tests = files.iter().find(|file| file.name == TESTS).cloned();
         let tests = tests.map(|file| file.bytes).unwrap_or_default();
         let originals = files.clone();
@@ -34,7 +39,7 @@ impl Mocks<'_> {
                 file.bytes = neutral;
             }
         }
-        let edited = edited.unwrap_or_default();
+
         let saved = self
             .workspace
             .write_exercise_files(exercise, &files, &edited, "reset", store)?;
@@ -85,7 +90,9 @@ fn neutral(exercise: &Exercise, name: &str, stub: &[u8], tests: &[u8]) -> Option
     if exercise.is_practical() {
         return None;
     }
-    let (stub, tests) = (str::from_utf8(stub).ok()?, str::from_utf8(tests).ok()?);
+
+    let stub = str::from_utf8(stub).ok()?;
+    let tests = str::from_utf8(tests).ok()?;
     let neutral = match exercise.runner() {
         Runner::Python => {
             (name == exercise.main_file()).then(|| neutral_python::neutral_stub(stub))

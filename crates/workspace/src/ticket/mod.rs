@@ -80,10 +80,14 @@ impl TicketRepository<'_> {
             return Ok(None);
         }
         require_server(self.ticket)?;
-        let (name, dir) = (&self.ticket.name, self.ticket.code_dir());
+
+        let name = &self.ticket.name;
+        let dir = self.ticket.code_dir();
+        log::info!("opening the ticket {name} in {dir}");
         let _lock = self.workspace.state_dir().lock()?;
         let aside = self.switch();
         let aside = aside.with_context(|| format!("cannot open the ticket {name} in {dir}"))?;
+
         let mut note = format!("Opened {name} in {dir}.");
         if let Some(aside) = aside.filter(|aside| aside.exists()) {
             let aside = self.workspace.display_path(&aside);
@@ -171,6 +175,7 @@ impl TicketRepository<'_> {
                 current.display()
             )
         };
+
         if current.exists() {
             let kept = switch::unused_path(self.kept_path(saved.path.as_deref()));
             store.log_replaced(&Replaced::Repository {
@@ -226,19 +231,24 @@ impl Context {
         let Some(ticket) = self.ticket(exercise).filter(|it| !it.is_open()) else {
             return Ok(self.sources(exercise)?);
         };
-        Ok(Sources::from_files(if ticket.is_new() {
+
+        let files = if ticket.is_new() {
             self.course.stub(exercise)?
         } else {
             read_project(&ticket.location())?
-        }))
+        };
+        Ok(Sources::from_files(files))
     }
 
     /// Like [`Self::exercise`], for a command that opens a ticket. Only a ticket that the learner
     /// names may take the place of another.
     pub fn exercise_to_open(&self, name: Option<&str>, command: &str) -> anyhow::Result<&Exercise> {
         let exercise = self.exercise(name)?;
-        if let (None, Some(open)) = (name, self.ticket(exercise).and_then(|it| it.in_the_way())) {
-            let (current, dir) = (&exercise.name, exercise.code_dir());
+        if name.is_none()
+            && let Some(open) = self.ticket(exercise).and_then(|it| it.in_the_way())
+        {
+            let current = &exercise.name;
+            let dir = exercise.code_dir();
             bail_usage!(
                 "the current exercise is {current}, but {dir} still has {open}; run `backlings \
                  {command} {current}` to switch, or `backlings {command} {open}` to stay"

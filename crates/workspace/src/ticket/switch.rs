@@ -8,6 +8,7 @@ use std::time::SystemTime;
 use std::{fs, io};
 
 use backlings_base::fs_util::{create_dir_all, entries};
+use backlings_base::logging::LogError;
 use backlings_judge::{TicketDirs, list_project};
 use backlings_progress::write_atomically;
 
@@ -32,12 +33,15 @@ pub(super) fn bring_back(dirs: &TicketDirs, name: &str) -> anyhow::Result<()> {
     let saved = dirs.saved.join(name);
     write_atomically(&dirs.owner_file(), name.as_bytes())?;
     move_entries(&saved, &dirs.working)?;
+
     // Otherwise, cargo would take the previous ticket's executable for an up-to-date one.
     for (name, _) in list_project(&dirs.working).unwrap_or_default().files {
         // The judge does this too, so a failure only affects the learner's own builds.
-        let _ = fs::File::open(dirs.working.join(name))
-            .and_then(|file| file.set_modified(SystemTime::now()));
+        fs::File::open(dirs.working.join(name))
+            .and_then(|file| file.set_modified(SystemTime::now()))
+            .log_error("updating the modification time of a ticket's file");
     }
+
     // The learner may have built the ticket where it was saved.
     if fs::remove_dir(&saved).is_err() {
         fs::rename(&saved, unused_path(saved.clone()))?;

@@ -2,6 +2,7 @@
 //! of its attempts from one copy to the other, but not its code.
 
 use backlings_base::fs_util::entries;
+use backlings_base::logging::LogError;
 use backlings_judge::TicketDirs;
 use backlings_progress::{Event, Store};
 
@@ -44,7 +45,7 @@ impl TicketRepository<'_> {
         let mut is_unfinished = false;
 
         // An unreadable history only costs the explanation.
-        let _ = store.history(|entry| {
+        let read = store.history(|entry| {
             if entry.exercise != self.ticket.name {
                 return;
             }
@@ -54,6 +55,7 @@ impl TicketRepository<'_> {
                 is_unfinished = true;
             }
         });
+        read.log_error("reading the history");
 
         is_unfinished
     }

@@ -3,6 +3,7 @@
 use std::fs;
 
 use anyhow::Context as _;
+use backlings_base::logging::LogError;
 use backlings_base::text::{count, first_few};
 use backlings_judge::ProjectTree;
 use jiff::Timestamp;
@@ -10,6 +11,12 @@ use jiff::tz::TimeZone;
 
 use super::git::{Git, output};
 use super::timeline::{Origin, Revision, Timeline};
+
+/// Who the commits are by.
+struct Identity {
+    name: String,
+    email: String,
+}
 
 /// Commits the timeline's revisions, and then `current` if it differs from the last one. Returns
 /// sentences about the result. The working tree is left for the caller to write.
@@ -19,18 +26,18 @@ pub(super) fn create(
     timeline: &Timeline<'_>,
     current: &ProjectTree,
 ) -> anyhow::Result<Vec<String>> {
-    let (name, email) = init_with_identity(project, export)?;
     let mut branch = Branch {
         git: export,
-        name,
-        email,
+        author: init_with_identity(project, export)?,
         commits: Vec::new(),
     };
+
     let mut last = None;
     for revision in &timeline.revisions {
         let tree = last.insert(branch.add(&revision.tree)?);
         branch.commit(tree, &message(revision), revision.at)?;
     }
+
     let tree = branch.add(current)?;
     if last.as_ref() != Some(&tree) {
         branch.commit(&tree, &final_message(timeline), Timestamp::now())?;
@@ -41,7 +48,7 @@ pub(super) fn create(
             .args(branch.commits.last()),
     )?;
 
-    let (name, email) = (branch.name, branch.email);
+    let Identity { name, email } = branch.author;
     let commits = count(branch.commits.len(), "commit");
     let mut notes = vec![format!(
         "It is a Git repository with {commits} by {name} <{email}>."
@@ -57,10 +64,13 @@ pub(super) fn create(
 
 /// Creates the repository, and returns who its commits are by. Without an identity, it leaves
 /// nothing behind.
-fn init_with_identity(project: Git<'_>, export: Git<'_>) -> anyhow::Result<(String, String)> {
-    let (had_dir, had_repository) = (export.0.exists(), export.is_top_level());
+fn init_with_identity(project: Git<'_>, export: Git<'_>) -> anyhow::Result<Identity> {
+    let had_dir = export.0.exists();
+    let had_repository = export.is_top_level();
+
     // Settings such as `includeIf "gitdir:..."` only apply once the repository exists.
     export.init(&[])?;
+
     let is_chosen = project.run(&["config", "--local", "user.email"]).is_ok();
     let places = if is_chosen && !had_repository {
         [project, export]
@@ -68,8 +78,9 @@ fn init_with_identity(project: Git<'_>, export: Git<'_>) -> anyhow::Result<(Stri
         [export, project]
     };
     let found = places.into_iter().find_map(identity);
+
     if found.is_none() && !had_repository {
-        let _ = fs::remove_dir_all(export.0.join(".git"));
+        fs::remove_dir_all(export.0.join(".git")).log_error("removing the new repository");
         if !had_dir {
             let _ = fs::remove_dir(export.0);
         }
@@ -81,14 +92,21 @@ fn init_with_identity(project: Git<'_>, export: Git<'_>) -> anyhow::Result<(Stri
 }
 
 /// Returns the name and the email address that a commit in this directory would get.
-fn identity(git: Git<'_>) -> Option<(String, String)> {
+fn identity(git: Git<'_>) -> Option<Identity> {
     let ident = git.run(&["var", "GIT_AUTHOR_IDENT"]).ok()?;
     let (name, rest) = ident.split_once(" <")?;
-    Some((name.into(), rest.split_once('>')?.0.into()))
+    let (email, _) = rest.split_once('>')?;
+
+    Some(Identity {
+        name: name.into(),
+        email: email.into(),
+    })
 }
 
 fn message(revision: &Revision<'_>) -> String {
-    let (name, title) = (&revision.stage.name, &revision.stage.title);
+    let name = &revision.stage.name;
+    let title = &revision.stage.title;
+
     match revision.origin {
         Origin::Own => format!("{title}\n\nPasses the stage {name}."),
         Origin::Reference => format!(
@@ -121,8 +139,7 @@ fn final_message(timeline: &Timeline<'_>) -> String {
 /// A line of commits that no ref points to yet, so a failure leaves the repository empty.
 struct Branch<'a> {
     git: Git<'a>,
-    name: String,
-    email: String,
+    author: Identity,
     commits: Vec<String>,
 }
 
@@ -153,15 +170,13 @@ impl Branch<'_> {
         if let Some(parent) = self.commits.last() {
             command.args(["-p", parent]);
         }
+
         for role in ["AUTHOR", "COMMITTER"] {
-            for (field, value) in [
-                ("NAME", &self.name),
-                ("EMAIL", &self.email),
-                ("DATE", &date),
-            ] {
-                command.env(format!("GIT_{role}_{field}"), value);
-            }
+            command.env(format!("GIT_{role}_NAME"), &self.author.name);
+            command.env(format!("GIT_{role}_EMAIL"), &self.author.email);
+            command.env(format!("GIT_{role}_DATE"), &date);
         }
+
         self.commits.push(output(&mut command)?);
         Ok(())
     }

@@ -33,6 +33,7 @@ impl Context {
         let listing = list_project(&self.workspace.project_dir(stage))?;
         let config = project_config(&listing.root, &sources.files);
         let mut tree = ProjectTree::new(sources.files, listing.attributes.clone());
+
         let archive = Archive {
             context: self,
             stages: &self.course.all_stages(stage.project().unwrap_or_default()),
@@ -40,8 +41,10 @@ impl Context {
             listing: &listing,
             current: &tree.clone(),
         };
+
         let timeline = archive.timeline()?;
         let has_new_readme = readme::replace(&archive, &timeline.now, &mut tree)?;
+
         let mut notes = Vec::new();
         if with_history {
             notes = write_history(&archive, timeline, &tree, dir)?;
@@ -51,6 +54,7 @@ impl Context {
         if with_history {
             notes.extend(hidden_from_git(Git(dir))?);
         }
+
         if has_new_readme {
             notes.push("Its README.md is new, and describes the stages so far.".into());
         } else if let Err(error) = config {
@@ -67,7 +71,9 @@ fn write_history(
     current: &ProjectTree,
     dir: &Path,
 ) -> anyhow::Result<Vec<String>> {
-    let (project, export) = (Git(&archive.listing.root), Git(dir));
+    let project = Git(&archive.listing.root);
+    let export = Git(dir);
+
     project.check()?;
     if export.has_commits()? {
         bail_usage!(
@@ -75,6 +81,7 @@ fn write_history(
             dir.display()
         );
     }
+
     if own_repository::exists(project, Git(archive.context.workspace.root()))? {
         return own_repository::copy(archive.listing, export, current);
     }
@@ -94,16 +101,18 @@ fn hidden_from_git(export: Git<'_>) -> anyhow::Result<Option<String>> {
         "--exclude-standard",
     ];
     let listed = export.run(&args)?;
-    let mut names = Vec::from_iter(listed.split_terminator('\0').map(String::from));
+    let mut names: Vec<String> = listed.split_terminator('\0').map(String::from).collect();
+    if names.is_empty() {
+        return Ok(None);
+    }
+
     // Only a few are shown, and files such as .DS_Store matter least.
     names.sort_by_key(|name| name.starts_with('.') || name.contains("/."));
-    Ok((!names.is_empty()).then(|| {
-        format!(
-            "Copied but not committed, because of your global gitignore: {}. `git status \
-             --ignored` lists them, and `git add --force` adds those that the project needs.",
-            first_few(&names)
-        )
-    }))
+    Ok(Some(format!(
+        "Copied but not committed, because of your global gitignore: {}. `git status \
+         --ignored` lists them, and `git add --force` adds those that the project needs.",
+        first_few(&names)
+    )))
 }
 
 /// Returns sentences about what the copy in `dir` lacks.
@@ -114,6 +123,7 @@ fn omissions(listing: ProjectListing, dir: &Path) -> io::Result<Vec<String>> {
             .canonicalize()
             .is_ok_and(|it| it.starts_with(&copy))
     };
+
     let links = listing.attributes.links.into_keys().collect();
     let lacking = [
         ("Left out because of .gitignore", listing.ignored),
@@ -128,10 +138,14 @@ fn omissions(listing: ProjectListing, dir: &Path) -> io::Result<Vec<String>> {
         ),
         ("Links whose targets aren't in the copy", links),
     ];
-    let notes = lacking.into_iter().filter_map(|(what, mut names)| {
+
+    let mut notes = Vec::new();
+    for (reason, mut names) in lacking {
         names.retain(|name| !is_inside(name));
         names.sort();
-        (!names.is_empty()).then(|| format!("{what}: {}", first_few(&names)))
-    });
-    Ok(notes.collect())
+        if !names.is_empty() {
+            notes.push(format!("{reason}: {}", first_few(&names)));
+        }
+    }
+    Ok(notes)
 }

@@ -22,41 +22,22 @@ pub(super) fn copy(
     export: Git<'_>,
     current: &ProjectTree,
 ) -> anyhow::Result<Vec<String>> {
-    let project = Git(&listing.root);
-    let format = project.run(&["rev-parse", "--show-object-format"])?;
-    let branch = project.run(&["symbolic-ref", "HEAD"]).ok();
-    export.init(&["--object-format", &format])?;
-    let mut fetch = export.command(&[
-        "fetch",
-        "--update-head-ok",
-        "--update-shallow",
-        "--no-recurse-submodules",
-    ]);
-    fetch.arg(std::path::absolute(&listing.root)?);
-    fetch.args(["refs/heads/*:refs/heads/*", "refs/tags/*:refs/tags/*"]);
-    output(fetch.args(branch.is_none().then(|| format!("HEAD:{DETACHED}"))))?;
-    export.run(&[
-        "symbolic-ref",
-        "HEAD",
-        branch.as_deref().unwrap_or(DETACHED),
-    ])?;
-    export.run(&["reset", "--quiet"])?;
+    fetch_into(export, Git(&listing.root))?;
+
+    let tracked = export.run(&["ls-files", "-z"])?;
+    let (for_editor, tracked): (Vec<&str>, Vec<&str>) = tracked
+        .split_terminator('\0')
+        .partition(|name| editor_files::contains(&listing.root, name));
 
     // A committed file that is ignored or too large for an export would look deleted.
     let exported: HashSet<&str> = current.names().map(String::as_str).collect();
-    let tracked = export.run(&["ls-files", "-z"])?;
-    let is_left_out = |name: &&str| {
-        !exported.contains(name)
-            && listing.root.join(name).is_file()
-            && !editor_files::contains(&listing.root, name)
-    };
-    let left_out = Vec::from_iter(tracked.split_terminator('\0').filter(is_left_out));
+    let left_out: Vec<&str> = tracked
+        .into_iter()
+        .filter(|name| !exported.contains(name) && listing.root.join(name).is_file())
+        .collect();
     for names in left_out.chunks(100) {
-        output(
-            export
-                .command(&["checkout-index", "--force", "--"])
-                .args(names),
-        )?;
+        let mut checkout = export.command(&["checkout-index", "--force", "--"]);
+        output(checkout.args(names))?;
     }
 
     let mut notes = vec![
@@ -64,8 +45,6 @@ pub(super) fn copy(
          check `git status` there."
             .to_string(),
     ];
-    let is_editor_file = |name: &&str| editor_files::contains(&listing.root, name);
-    let for_editor = Vec::from_iter(tracked.split_terminator('\0').filter(is_editor_file));
     if !for_editor.is_empty() {
         notes.push(format!(
             "The course's editor files were left out, so commit their deletion before you \
@@ -73,17 +52,9 @@ pub(super) fn copy(
             for_editor.join(", ")
         ));
     }
-    let committed = export.run(&[
-        "log",
-        "--all",
-        "--root",
-        "--no-show-signature",
-        "--format=",
-        "--name-only",
-        "-z",
-    ])?;
-    let committed = BTreeSet::from_iter(committed.split_terminator('\0').map(String::from));
-    let ignored = Vec::from_iter(committed.into_iter().filter(|it| listing.rules.ignores(it)));
+
+    let mut ignored = committed_files(export)?;
+    ignored.retain(|name| listing.rules.ignores(name));
     if !ignored.is_empty() {
         notes.push(format!(
             "Your commits contain files that are now ignored, so check them for secrets before you \
@@ -92,4 +63,44 @@ pub(super) fn copy(
         ));
     }
     Ok(notes)
+}
+
+/// Creates a repository with the project's branches, tags and `HEAD`.
+fn fetch_into(export: Git<'_>, project: Git<'_>) -> anyhow::Result<()> {
+    let format = project.run(&["rev-parse", "--show-object-format"])?;
+    let branch = project.run(&["symbolic-ref", "HEAD"]).ok();
+    export.init(&["--object-format", &format])?;
+
+    let mut fetch = export.command(&[
+        "fetch",
+        "--update-head-ok",
+        "--update-shallow",
+        "--no-recurse-submodules",
+    ]);
+    fetch.arg(std::path::absolute(project.0)?);
+    fetch.args(["refs/heads/*:refs/heads/*", "refs/tags/*:refs/tags/*"]);
+    if branch.is_none() {
+        fetch.arg(format!("HEAD:{DETACHED}"));
+    }
+    output(&mut fetch)?;
+
+    let branch = branch.as_deref().unwrap_or(DETACHED);
+    export.run(&["symbolic-ref", "HEAD", branch])?;
+    export.run(&["reset", "--quiet"])?;
+    Ok(())
+}
+
+/// Returns the sorted names of the files in any commit.
+fn committed_files(git: Git<'_>) -> anyhow::Result<Vec<String>> {
+    let log = git.run(&[
+        "log",
+        "--all",
+        "--root",
+        "--no-show-signature",
+        "--format=",
+        "--name-only",
+        "-z",
+    ])?;
+    let names: BTreeSet<&str> = log.split_terminator('\0').collect();
+    Ok(names.into_iter().map(String::from).collect())
 }

@@ -29,11 +29,13 @@ pub(super) fn replace(
     scope: &Scope,
     tree: &mut ProjectTree,
 ) -> Result<bool, CourseError> {
-    let (course, first) = (&archive.context.course, archive.stages[0]);
+    let course = &archive.context.course;
+    let first = archive.stages[0];
     let template = course.export_file(first, README_TEMPLATE)?;
     let (Some(template), Ok(config)) = (template, ProjectConfig::among(&tree.files)) else {
         return Ok(false);
     };
+
     let has_own = match tree.contents(README) {
         Some(contents) => !archive.provided.has_readme(contents),
         None => tree
@@ -43,44 +45,94 @@ pub(super) fn replace(
     if has_own || archive.listing.leaves_out(README) {
         return Ok(false);
     }
-    let command = |name: &str| match name {
-        "build" => Some(&config.build),
-        "start" => Some(&config.start),
-        "test" => Some(&config.test),
-        _ => None,
+
+    let facts = Facts {
+        archive,
+        scope,
+        tree,
+        config: &config,
     };
-    let root = format!("{}/", archive.listing.root.display());
-    let value = |name: &str| {
-        let words = command(name)?.iter();
-        Some(Vec::from_iter(words.map(|word| quote(&word.replace(&root, "./")))).join(" "))
-    };
-    let holds = |condition: &str| match condition.split_once(':') {
-        Some(("file", name)) => Some(tree.contents(name).is_some()),
-        Some(("server", name)) => Some(config.servers.iter().any(|it| it.name().starts_with(name))),
-        Some(("language", name)) => Some(config.language.is_some_and(|it| it.name() == name)),
-        Some(("code", text)) => Some(mentions(tree, text)),
-        Some(("dependency", name)) => Some(depends_on(tree, name)),
-        Some((name, text)) => Some(value(name)?.contains(text)),
-        None if condition == "reference" => Some(!scope.taken.is_empty()),
-        None => match archive
-            .stages
-            .iter()
-            .position(|it| it.name == condition && !it.is_side_stage())
-        {
-            None => command(condition).map(|words| !words.is_empty()),
-            stage => Some(stage <= scope.reached),
-        },
-    };
-    let text = template::render(&template, holds, value).map_err(|error| {
+    let rendered = template::render(
+        &template,
+        |condition| facts.holds(condition),
+        |name| facts.value(name),
+    );
+    let text = rendered.map_err(|error| {
         let path = course.export_path(first, README_TEMPLATE);
         course.bundle().wrong(&path, error.to_string())
     })?;
+
     tree.retain(|name| name != README);
     let position = tree
         .files
         .partition_point(|file| file.name.as_str() < README);
     tree.files.insert(position, File::new(README, text));
     Ok(true)
+}
+
+/// What the template can ask about a revision. Each method returns `None` for an unknown name.
+struct Facts<'a> {
+    archive: &'a Archive<'a>,
+    scope: &'a Scope,
+    tree: &'a ProjectTree,
+    config: &'a ProjectConfig,
+}
+
+impl Facts<'_> {
+    fn command(&self, name: &str) -> Option<&[String]> {
+        match name {
+            "build" => Some(&self.config.build),
+            "start" => Some(&self.config.start),
+            "test" => Some(&self.config.test),
+            _ => None,
+        }
+    }
+
+    fn value(&self, name: &str) -> Option<String> {
+        let root = format!("{}/", self.archive.listing.root.display());
+        let words: Vec<String> = self
+            .command(name)?
+            .iter()
+            .map(|word| quote(&word.replace(&root, "./")))
+            .collect();
+        Some(words.join(" "))
+    }
+
+    fn holds(&self, condition: &str) -> Option<bool> {
+        let Some((kind, name)) = condition.split_once(':') else {
+            return self.holds_without_argument(condition);
+        };
+
+        let holds = match kind {
+            "file" => self.tree.contents(name).is_some(),
+            "server" => self
+                .config
+                .servers
+                .iter()
+                .any(|server| server.name().starts_with(name)),
+            "language" => self.config.language.is_some_and(|it| it.name() == name),
+            "code" => mentions(self.tree, name),
+            "dependency" => depends_on(self.tree, name),
+            command => self.value(command)?.contains(name),
+        };
+        Some(holds)
+    }
+
+    fn holds_without_argument(&self, condition: &str) -> Option<bool> {
+        if condition == "reference" {
+            return Some(!self.scope.taken.is_empty());
+        }
+
+        let stage = self
+            .archive
+            .stages
+            .iter()
+            .position(|stage| stage.name == condition && !stage.is_side_stage());
+        if stage.is_some() {
+            return Some(stage <= self.scope.reached);
+        }
+        self.command(condition).map(|words| !words.is_empty())
+    }
 }
 
 /// Returns whether the project's code has the identifier `name`.
@@ -102,6 +154,7 @@ fn depends_on(tree: &ProjectTree, package: &str) -> bool {
         "pom.xml",
         "pyproject.toml",
     ];
+
     let mut manifests = tree.files.iter().filter(|File { name, .. }| {
         MANIFESTS.iter().any(|it| name.ends_with(it))
             || name.contains("requirements") && name.ends_with(".txt")

@@ -32,16 +32,23 @@ pub(super) enum Kind {
 
 impl Kind {
     pub(super) fn of(entry: &Entry<'_>) -> Option<Self> {
-        let kinds = [
-            (entry.passed(), Self::Passed),
-            (entry.is(Event::Solution), Self::Shown),
-            (entry.is(Event::Take) && entry.hash.is_empty(), Self::Added),
-            (entry.is(Event::Take), Self::Taken),
-            (entry.is(Event::Reset), Self::Reset),
-            (entry.passed_at == entry.at, Self::Credited),
-            (entry.is(Event::Restore), Self::Restored),
-        ];
-        kinds.into_iter().find_map(|(is, kind)| is.then_some(kind))
+        if entry.passed() {
+            Some(Self::Passed)
+        } else if entry.is(Event::Solution) {
+            Some(Self::Shown)
+        } else if entry.is(Event::Take) && entry.hash.is_empty() {
+            Some(Self::Added)
+        } else if entry.is(Event::Take) {
+            Some(Self::Taken)
+        } else if entry.is(Event::Reset) {
+            Some(Self::Reset)
+        } else if entry.passed_at == entry.at {
+            Some(Self::Credited)
+        } else if entry.is(Event::Restore) {
+            Some(Self::Restored)
+        } else {
+            None
+        }
     }
 }
 
@@ -73,15 +80,19 @@ pub(super) struct Replay<'a> {
 }
 
 pub(super) fn replay<'a>(stages: &[&Exercise], changes: &'a [Change]) -> Replay<'a> {
-    let (mut passes, mut now) = (BTreeMap::new(), Scope::default());
-    // `replaced` is the code that `restore` would bring back.
-    let (mut replaced, mut started_over) = (None, None);
+    let mut passes = BTreeMap::new();
+    let mut now = Scope::default();
+    // The code that `restore` would bring back.
+    let mut replaced = None;
+    let mut started_over = None;
+
     for change in changes {
         let stage = change.stage;
         match change.kind {
             Kind::Passed => {
                 now.reached = now.reached.max(Some(stage));
                 replaced = None;
+
                 let is_redone = started_over.take_if(|it| *it == stage).is_some()
                     && passes.keys().all(|other| *other <= stage);
                 if is_redone || !passes.contains_key(&stage) {
@@ -89,17 +100,17 @@ pub(super) fn replay<'a>(stages: &[&Exercise], changes: &'a [Change]) -> Replay<
                 }
             }
             Kind::Taken => {
-                replaced = Some(std::mem::replace(
-                    &mut now,
-                    Scope::of_reference(stages, stage),
-                ));
+                replaced = Some(now);
+                now = Scope::of_reference(stages, stage);
             }
             Kind::Added => {
                 replaced = Some(now.clone());
                 now.taken.insert(stage);
             }
             Kind::Reset => {
-                (replaced, started_over) = (Some(now.clone()), Some(stage));
+                replaced = Some(now.clone());
+                started_over = Some(stage);
+
                 if stages[stage].is_side_stage() {
                     now.taken.remove(&stage);
                 } else {
@@ -116,5 +127,6 @@ pub(super) fn replay<'a>(stages: &[&Exercise], changes: &'a [Change]) -> Replay<
             Kind::Credited | Kind::Shown => {}
         }
     }
+
     Replay { passes, now }
 }

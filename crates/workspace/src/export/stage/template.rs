@@ -19,17 +19,22 @@ pub(super) fn render(
     value: impl Fn(&str) -> Option<String>,
 ) -> Result<String, TemplateError> {
     let unknown = |name: &str| TemplateError::Unknown(name.into());
-    let (mut output, mut blocks) = (String::new(), Vec::new());
+    let mut output = String::new();
+    let mut blocks = Vec::new();
+
     for line in template.lines() {
         let conditional = line
             .strip_suffix("-->")
             .and_then(|it| it.rsplit_once("<!-- if "));
         let (mut text, conditions) = conditional.unwrap_or((line, ""));
+
         let mut is_kept = true;
         for condition in conditions.split_whitespace() {
             let name = condition.trim_start_matches('!');
-            is_kept &= holds(name).ok_or_else(|| unknown(name))? == (name == condition);
+            let is_negated = name != condition;
+            is_kept &= holds(name).ok_or_else(|| unknown(name))? != is_negated;
         }
+
         if line == "<!-- end -->" {
             blocks.pop().ok_or(TemplateError::Unbalanced)?;
         } else if conditional.is_some() && text.is_empty() {
@@ -46,8 +51,9 @@ pub(super) fn render(
             output.push('\n');
         }
     }
-    blocks
-        .is_empty()
-        .then_some(output)
-        .ok_or(TemplateError::Unbalanced)
+
+    if !blocks.is_empty() {
+        return Err(TemplateError::Unbalanced);
+    }
+    Ok(output)
 }

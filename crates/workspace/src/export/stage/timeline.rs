@@ -51,22 +51,28 @@ pub(super) struct Archive<'c> {
 impl<'c> Archive<'c> {
     pub(super) fn timeline(&self) -> Result<Timeline<'c>, StateError> {
         let mut changes = self.changes()?;
-        let indexes = 0..self.stages.len();
-        let takeovers = Vec::from_iter(indexes.filter_map(|it| self.takeover(it, &mut changes)));
+        let takeovers: Vec<Revision<'c>> = (0..self.stages.len())
+            .filter_map(|index| self.takeover(index, &mut changes))
+            .collect();
         let replay = replay(self.stages, &changes);
-        let (mut revisions, mut lost, mut now) = (Vec::new(), Vec::new(), replay.now);
         let current = code_hash(&self.current.files);
+
+        let mut now = replay.now;
+        let mut revisions = Vec::new();
+        let mut lost = Vec::new();
         let mut passed_hashes = Vec::new();
         for (index, (pass, mut scope)) in replay.passes {
             let stage = self.stages[index];
             if !self.context.store.progress().is_done(&stage.name) {
                 continue;
             }
+
             let next_start = || self.start_of(self.context.course.next_stage(stage)?);
             let Some(tree) = self.snapshot(stage, &pass.hash).or_else(next_start) else {
                 lost.push(stage.name.clone());
                 continue;
             };
+
             let hash = code_hash(&tree.files);
             if self.provided.has_code(&hash) {
                 scope.taken.insert(index);
@@ -76,6 +82,7 @@ impl<'c> Archive<'c> {
                 now = scope.clone();
             }
             passed_hashes.push((&stage.name, hash));
+
             let origin = if scope.taken.contains(&index) {
                 Origin::Reference
             } else {
@@ -89,11 +96,13 @@ impl<'c> Archive<'c> {
                 tree,
             });
         }
+
         // A takeover is left out if the learner went back to an earlier stage, or if it has passed.
-        revisions.extend(takeovers.into_iter().filter(|it| {
-            it.scope.reached <= now.reached
-                && !passed_hashes.contains(&(&it.stage.name, code_hash(&it.tree.files)))
+        revisions.extend(takeovers.into_iter().filter(|takeover| {
+            takeover.scope.reached <= now.reached
+                && !passed_hashes.contains(&(&takeover.stage.name, code_hash(&takeover.tree.files)))
         }));
+
         revisions.sort_by_key(|revision| revision.at);
         Ok(Timeline {
             revisions,
@@ -104,13 +113,15 @@ impl<'c> Archive<'c> {
 
     /// Reads the history, and adds the passes that are missing from it.
     fn changes(&self) -> Result<Vec<Change>, StateError> {
-        let (store, names) = (&self.context.store, current_names(&self.context.course));
+        let store = &self.context.store;
+        let names = current_names(&self.context.course);
         let change = |stage, at, kind, hash: &str| Change {
             stage,
             at,
             kind,
             hash: hash.into(),
         };
+
         let mut changes = Vec::new();
         store.history(|entry| {
             let name = names
@@ -127,14 +138,16 @@ impl<'c> Archive<'c> {
         });
 
         for (stage, exercise) in self.stages.iter().enumerate() {
-            let kind = Kind::Passed;
-            if let Some(done) = store.progress().done.get(&exercise.name)
-                && !changes
-                    .iter()
-                    .any(|it| it.stage == stage && [kind, Kind::Credited].contains(&it.kind))
-            {
+            let Some(done) = store.progress().done.get(&exercise.name) else {
+                continue;
+            };
+
+            let is_logged = changes.iter().any(|logged| {
+                logged.stage == stage && matches!(logged.kind, Kind::Passed | Kind::Credited)
+            });
+            if !is_logged {
                 let position = changes.partition_point(|it| it.at <= done.at);
-                changes.insert(position, change(stage, done.at, kind, &done.hash));
+                changes.insert(position, change(stage, done.at, Kind::Passed, &done.hash));
             }
         }
         Ok(changes)
@@ -160,24 +173,43 @@ impl<'c> Archive<'c> {
             Some(next) => self.start_of(next)?,
             None => self.current.clone(),
         };
+
         let hash = code_hash(&tree.files);
-        let is_take = |it: &Change| it.kind == Kind::Taken && it.hash == hash;
-        let position = changes.iter().rposition(is_take).or_else(|| {
-            let position = changes.iter().rposition(|it| match it.kind {
-                Kind::Shown => it.stage == index && next.is_some(),
-                Kind::Reset => next.is_some_and(|next| next.name == self.stages[it.stage].name),
-                _ => false,
-            });
-            let position = position.filter(|_| self.provided.has_code(&hash))?;
-            (changes[position].stage, changes[position].kind) = (index, Kind::Taken);
-            Some(position)
-        })?;
-        (changes[position].stage == index).then(|| Revision {
+        let take = changes
+            .iter()
+            .rposition(|change| change.kind == Kind::Taken && change.hash == hash);
+        let position = match take {
+            Some(position) => position,
+            None => {
+                let position = self.implied_take(index, next?, changes)?;
+                if !self.provided.has_code(&hash) {
+                    return None;
+                }
+                changes[position].stage = index;
+                changes[position].kind = Kind::Taken;
+                position
+            }
+        };
+        if changes[position].stage != index {
+            return None;
+        }
+
+        Some(Revision {
             stage,
             at: changes[position].at,
             origin: Origin::Takeover,
             scope: Scope::of_reference(self.stages, index),
             tree,
+        })
+    }
+
+    /// Returns the position of the last change that could have put a stage's reference into the start of
+    /// `next` without logging a take.
+    fn implied_take(&self, index: usize, next: &Exercise, changes: &[Change]) -> Option<usize> {
+        changes.iter().rposition(|change| match change.kind {
+            Kind::Shown => change.stage == index,
+            Kind::Reset => next.name == self.stages[change.stage].name,
+            _ => false,
         })
     }
 
