@@ -1,5 +1,6 @@
 //! Loads what the learner's agenda depends on, and moves their schedule after a break.
 
+use backlings_base::logging::LogError;
 use backlings_course::Course;
 use backlings_progress::{Operation, OperationKind, Progress, QuizLog, Store};
 use backlings_study::agenda::{Agenda, AgendaSources};
@@ -14,11 +15,16 @@ impl Workspace {
     /// # Errors
     /// Fails if the history is unreadable.
     pub fn agenda(&self, course: &Course, store: &Store) -> anyhow::Result<Agenda> {
-        let (progress, today) = (store.progress(), today());
+        let progress = store.progress();
+        let today = today();
         let plan = progress.active_interview_plan(today);
+
         // `backlings quiz` reports an unreadable log or guide. Reviews work without either.
-        let log = QuizLog::read(&self.state()).ok();
-        let cards_due = log.and_then(|log| quiz::due_count(course, &log, today).ok());
+        let log = QuizLog::read(&self.state()).log_error("reading the quiz log");
+        let cards_due = log.and_then(|log| {
+            quiz::due_count(course, &log, today).log_error("counting the due cards")
+        });
+
         let activity = &activity(course, store)?;
         let minutes_in = |hours| LearnerSpeed::of(course, activity).minutes_in(hours);
         let sources = AgendaSources {

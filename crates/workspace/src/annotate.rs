@@ -18,25 +18,23 @@ pub fn annotate(
     verdict: &mut Verdict,
     audience: Audience,
 ) -> Vec<Note> {
-    let mut notes = Vec::from_iter(
-        workspace
-            .working_copy(course, exercise)
-            .stray_copy_note(sources),
-    );
+    let copy = workspace.working_copy(course, exercise);
+    let mut notes = Vec::new();
+
+    notes.extend(copy.stray_copy_note(sources));
     relocate_errors(course, exercise, sources, verdict);
     if audience == Audience::Script {
         return notes;
     }
+
     // Watch mode offers to copy the edit instead.
     if audience == Audience::CommandLine {
-        let edit = workspace.working_copy(course, exercise).clone_edit();
-        notes.extend(edit.map(|it| it.note()));
+        notes.extend(copy.clone_edit().map(|edit| edit.note()));
     }
     for failure in &mut verdict.failures {
-        workspace
-            .working_copy(course, exercise)
-            .relocate(sources, failure);
+        copy.relocate(sources, failure);
     }
+
     if verdict.passed() {
         notes.extend(exercise.real.as_ref().map(|check| Note::RealCheck {
             exercise: exercise.name.clone(),
@@ -46,6 +44,7 @@ pub fn annotate(
         // Only watch mode keeps a server running after the verdict.
         notes.extend(connection_notes(exercise, verdict));
     }
+
     notes.extend(compiler_error_note(course, exercise, sources, verdict));
     notes
 }
@@ -55,11 +54,15 @@ fn connection_notes(exercise: &Exercise, verdict: &Verdict) -> Vec<Note> {
     let Some(server) = exercise.lab_server() else {
         return Vec::new();
     };
+
     let client = client_command(server);
     let commands = verdict.endpoints.iter().map(|endpoint| match &client {
         Some(client) => format!("{client} {}", endpoint.url),
         None => endpoint.url.clone(),
     });
     let roles = [Note::Server, Note::Replica];
-    commands.zip(roles).map(|(it, role)| role(it)).collect()
+    commands
+        .zip(roles)
+        .map(|(command, role)| role(command))
+        .collect()
 }

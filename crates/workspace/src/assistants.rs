@@ -23,9 +23,12 @@ pub(super) fn configure_project(workspace: &Workspace, stage: &Exercise) -> io::
     let settings = read(SETTINGS)
         .filter(|text| text.lines().any(|it| it.trim().starts_with(NO_SUGGESTIONS)))
         .map(|_| format!("// {MARKER}\n{{\n    {NO_SUGGESTIONS}\n}}\n"));
+
     for (name, text) in [(AGENTS, instructions), (SETTINGS, settings)] {
         let path = workspace.project_dir(stage).join(name);
-        if let Some(text) = text.filter(|_| !path.exists()) {
+        if let Some(text) = text
+            && !path.exists()
+        {
             write(&path, text)?;
         }
     }

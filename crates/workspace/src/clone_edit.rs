@@ -1,6 +1,6 @@
 //! Finds work that was saved in the [clone](super::source_clone), and copies it to the workspace.
 
-use std::path::PathBuf;
+use std::path::{Path, PathBuf};
 use std::time::SystemTime;
 
 use backlings_base::fs_util::{modified, write};
@@ -43,43 +43,74 @@ impl WorkingCopy<'_> {
     pub fn saved_in_clone(&self) -> Option<SystemTime> {
         let clone = SourceClone::find(self.workspace, self.course)?;
         let stubs = self.exercise.versions().flat_map(stubs);
-        stubs.filter_map(|it| modified(&clone.join(it.1))).max()
+        stubs
+            .filter_map(|(_, path)| modified(&clone.join(path)))
+            .max()
     }
 
     /// Returns the clone's edit to any version, unless the workspace has the same or newer work.
     pub fn clone_edit(&self) -> Option<CloneEdit> {
-        let (workspace, course, exercise) = (self.workspace, self.course, self.exercise);
-        let clone = SourceClone::find(workspace, course)?;
-        let last_save = (exercise.versions())
-            .filter(|version| workspace.is_started(course, version))
+        let clone = SourceClone::find(self.workspace, self.course)?;
+        let last_save = self
+            .exercise
+            .versions()
+            .filter(|version| self.workspace.is_started(self.course, version))
             .flat_map(stubs)
-            .filter_map(|(_, path)| modified(&workspace.root.join(path)))
+            .filter_map(|(_, path)| modified(&self.workspace.root.join(path)))
             .max();
-        exercise.versions().find_map(|version| {
-            let files = Vec::from_iter(stubs(version).filter_map(|(name, path)| {
-                let bytes = Contents::of(&clone.join(&path)).bytes()?.to_vec();
-                let is_edit = modified(&clone.join(&path)) > last_save
-                    && !is_equivalent(name, &course.bundle().read(&path).ok()?, &bytes)
-                    && !Contents::of(&workspace.root.join(&path)).is(&bytes)
-                    && SourceClone::read(clone.clone()).is_edited(version, &path);
-                let name = name.into();
-                is_edit.then_some(File { name, bytes })
-            }));
-            let version = exercise.in_language(version.language())?;
-            (!files.is_empty()).then(|| CloneEdit {
-                clone: clone.clone(),
-                version,
-                files,
-            })
-        })
+
+        for version in self.exercise.versions() {
+            let files = self.edits_in(&clone, version, last_save);
+            if !files.is_empty()
+                && let Some(version) = self.exercise.in_language(version.language())
+            {
+                return Some(CloneEdit {
+                    clone,
+                    version,
+                    files,
+                });
+            }
+        }
+        None
+    }
+
+    /// Returns the stubs of a version that were edited in the clone after `last_save`.
+    fn edits_in(
+        &self,
+        clone: &Path,
+        version: &Exercise,
+        last_save: Option<SystemTime>,
+    ) -> Vec<File> {
+        let mut files = Vec::new();
+        for (name, path) in stubs(version) {
+            let Contents::Bytes(bytes) = Contents::of(&clone.join(&path)) else {
+                continue;
+            };
+            if modified(&clone.join(&path)) <= last_save {
+                continue;
+            }
+            let Ok(original) = self.course.bundle().read(&path) else {
+                continue;
+            };
+
+            let is_edit = !is_equivalent(name, &original, &bytes)
+                && !Contents::of(&self.workspace.root.join(&path)).is(&bytes)
+                && SourceClone::read(clone.into()).is_edited(version, &path);
+            if is_edit {
+                files.push(File::new(name, bytes));
+            }
+        }
+        files
     }
 
     /// Copies the clone's edit into the workspace, after saving a snapshot. The clone isn't changed.
     pub fn copy_clone_edit(&self, store: &mut Store) -> anyhow::Result<Saved> {
-        let (workspace, course) = (self.workspace, self.course);
+        let workspace = self.workspace;
+        let course = self.course;
         let Some(CloneEdit { version, files, .. }) = self.clone_edit() else {
             anyhow::bail!("The clone no longer has a newer edit, so nothing was copied.");
         };
+
         workspace.install_version(course, &version)?;
         let own = workspace.edited_files(&version, &workspace.course_files(course, &version)?);
         Ok(workspace.write_exercise_files(&version, &files, &own, "copy", store)?)

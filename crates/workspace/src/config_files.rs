@@ -6,6 +6,7 @@ use backlings_judge::editor_files::SETTINGS;
 
 use super::assistants::NO_SUGGESTIONS;
 use super::contents::Contents;
+use super::layout::Layout;
 use super::update::merge::merge_config;
 use super::{Workspace, git_rules};
 
@@ -67,41 +68,42 @@ impl Workspace {
     /// Returns each configuration file's path, relative to the root, and its contents.
     pub(super) fn config_files(&self) -> Vec<(&'static str, String)> {
         let layout = self.layout();
-        let languages = Language::KNOWN
-            .into_iter()
-            .filter(|it| layout.is_configured_for(*it));
-        let (mut extensions, mut settings) = (Vec::new(), String::new());
-        for (own_extensions, own_settings) in languages.map(editor_support) {
-            extensions.extend_from_slice(own_extensions);
-            settings.push_str(own_settings);
-        }
-        extensions.push("redhat.vscode-yaml");
-        // In an older workspace, this would override a choice in the learner's user settings.
-        let suggestions = match Contents::of(&self.base_dir(SETTINGS)).text() {
-            Some(base) if !base.contains(NO_SUGGESTIONS) => String::new(),
-            _ => format!("    {NO_SUGGESTIONS},\n"),
-        };
-        let settings = format!("{{\n{suggestions}{YAML_SETTINGS}{settings}{FILE_SETTINGS}}}\n");
-        let extensions = format!("{{\n    \"recommendations\": {extensions:?}\n}}\n");
-        let mut files = Vec::from_iter(layout.has_cargo().then(|| ("Cargo.toml", MANIFEST.into())));
-        let mut ignored = IGNORED.to_string();
-        for runner in Runner::ALL {
-            if layout.is_configured_for(runner.language()) {
-                let (dir, outputs) = (runner.language().name(), runner.outputs().iter());
-                ignored.extend(outputs.map(|it| format!("/exercises/**/{dir}/*{it}\n")));
+
+        let mut extensions = Vec::new();
+        let mut language_settings = String::new();
+        for language in Language::KNOWN {
+            if layout.is_configured_for(language) {
+                let (own_extensions, own_settings) = editor_support(language);
+                extensions.extend_from_slice(own_extensions);
+                language_settings.push_str(own_settings);
             }
         }
-        ignored += git_rules::IGNORED;
+        extensions.push("redhat.vscode-yaml");
+        let extensions = format!("{{\n    \"recommendations\": {extensions:?}\n}}\n");
+
+        let mut files = Vec::new();
+        if layout.has_cargo() {
+            files.push(("Cargo.toml", MANIFEST.to_string()));
+        }
         files.extend([
-            (SETTINGS, settings),
+            (SETTINGS, self.editor_settings(&language_settings)),
             (".vscode/extensions.json", extensions),
-            (".gitignore", ignored),
+            (".gitignore", gitignore(&layout)),
             (
                 ".gitattributes",
                 [ATTRIBUTES, git_rules::ATTRIBUTES].concat(),
             ),
         ]);
         files
+    }
+
+    fn editor_settings(&self, language_settings: &str) -> String {
+        // In an older workspace, this would override a choice in the learner's user settings.
+        let suggestions = match Contents::of(&self.base_dir(SETTINGS)).text() {
+            Some(base) if !base.contains(NO_SUGGESTIONS) => String::new(),
+            _ => format!("    {NO_SUGGESTIONS},\n"),
+        };
+        format!("{{\n{suggestions}{YAML_SETTINGS}{language_settings}{FILE_SETTINGS}}}\n")
     }
 
     /// Writes a configuration file. Returns notes about the learner's copy, if it was saved.
@@ -112,32 +114,51 @@ impl Workspace {
     }
 }
 
+fn gitignore(layout: &Layout) -> String {
+    let mut text = IGNORED.to_string();
+    for runner in Runner::ALL {
+        if layout.is_configured_for(runner.language()) {
+            let dir = runner.language().name();
+            for suffix in runner.outputs() {
+                text += &format!("/exercises/**/{dir}/*{suffix}\n");
+            }
+        }
+    }
+    text + git_rules::IGNORED
+}
+
 /// Updates a configuration file that the learner has edited. Returns `None` if the result would not
 /// be valid.
 pub(super) fn merge(path: &str, base: &[u8], learner: &[u8], new: &[u8]) -> Option<Vec<u8>> {
     let merged = merge_config(base, learner, new)?;
-    let toml = || merged.trim_start_matches('\u{feff}').parse::<toml::Table>();
-    (!path.ends_with(".toml") || toml().is_ok()).then(|| merged.into_bytes())
+    let text = merged.trim_start_matches('\u{feff}');
+    if path.ends_with(".toml") && text.parse::<toml::Table>().is_err() {
+        return None;
+    }
+
+    Some(merged.into_bytes())
 }
 
 /// Adds `exercises` to the members in a root manifest from an earlier release, however the
 /// learner has formatted it. Returns notes about the files that were saved.
 pub(super) fn add_exercises_member(workspace: &Workspace) -> anyhow::Result<Vec<String>> {
     let name = "Cargo.toml";
-    let text = Contents::of(&workspace.root.join(name))
+    let mut text = Contents::of(&workspace.root.join(name))
         .text()
         .unwrap_or_default();
-    let members = || {
-        let manifest: toml::Table = text.trim_start_matches('\u{feff}').parse().ok()?;
-        let members = manifest.get("workspace")?.get("members")?;
-        members.as_array().cloned()
-    };
-    if members().is_none_or(|members| members.contains(&"exercises".into())) {
+    if members(&text).is_none_or(|members| members.contains(&"exercises".into())) {
         return Ok(Vec::new());
     }
-    let globs = ["\".backlings/packages/*\"", "'.backlings/packages/*'"];
-    let text = globs.iter().fold(text, |text, glob| {
-        text.replace(glob, &format!("\"exercises\", {glob}"))
-    });
+
+    log::info!("migrating {name}: adding `exercises` to its members");
+    for glob in ["\".backlings/packages/*\"", "'.backlings/packages/*'"] {
+        text = text.replace(glob, &format!("\"exercises\", {glob}"));
+    }
     workspace.write_config_file(File::new(name, text))
+}
+
+fn members(manifest: &str) -> Option<Vec<toml::Value>> {
+    let manifest: toml::Table = manifest.trim_start_matches('\u{feff}').parse().ok()?;
+    let members = manifest.get("workspace")?.get("members")?;
+    members.as_array().cloned()
 }

@@ -1,8 +1,10 @@
 //! An open workspace with its progress store and its course, which most commands start from.
 
+use std::collections::HashSet;
 use std::path::PathBuf;
 
 use backlings_base::exit::{UsageError, bail_usage};
+use backlings_base::logging::LogError;
 use backlings_base::supervise::Supervisor;
 use backlings_course::{Course, Exercise, FULL_ROADMAP, Filter, Status, names};
 use backlings_judge::{Invocation, Judge, Sources, Unreadable};
@@ -27,20 +29,23 @@ impl Context {
     /// Migrates progress recorded under an exercise's former name to its current name.
     pub fn follow_renames(&mut self) {
         let progress = self.store.progress();
-        let known = |name: &String| {
-            let current = progress.current.as_ref() == Some(name);
-            current
+        let is_known = |name: &String| {
+            progress.current.as_ref() == Some(name)
                 || progress.is_done(name)
                 || progress.is_skipped(name)
                 || progress.hints_shown(name) > 0
                 || progress.parts_passed(name) > 0
                 || progress.languages.switched(name).is_some()
         };
+
         let mut renames = current_names(&self.course);
-        renames.retain(|former, _| known(former));
+        renames.retain(|former, _| is_known(former));
         if !renames.is_empty() {
+            log::info!("migrating the progress of renamed exercises: {renames:?}");
             // In a read-only workspace, the progress simply stays under the old name.
-            let _ = self.store.rename(&renames);
+            self.store
+                .rename(&renames)
+                .log_error("renaming exercises in the progress");
         }
     }
 
@@ -53,14 +58,17 @@ impl Context {
                 .or_else(|| self.current())
                 .ok_or_else(|| UsageError("the course has no exercises".into()).into());
         };
+
         self.course.require_intact(&[name])?;
         if let Some(exercise) = self.find_exercise(name) {
             return Ok(exercise);
         }
+
         let stage = backlings_study::reached_stage(&self.course, self.store.progress(), name);
         if let Some(stage) = stage.map(|it| &it.name) {
             bail_usage!("{name} is a project; name one of its stages instead, such as {stage}");
         }
+
         let help = names::suggestion(name, self.course.exercise_names());
         let help = help.unwrap_or("run `backlings list` to see all exercises".into());
         bail_usage!("unknown exercise \"{name}\"; {help}")
@@ -92,16 +100,21 @@ impl Context {
 
     /// Returns the learner's roadmap, or the full roadmap if theirs no longer exists.
     pub fn roadmap(&self) -> &str {
-        match self.store.progress().roadmap.as_str() {
-            name if self.course.roadmap(name).is_some() => name,
-            _ => FULL_ROADMAP,
+        let name = self.store.progress().roadmap.as_str();
+        if self.course.roadmap(name).is_some() {
+            name
+        } else {
+            FULL_ROADMAP
         }
     }
 
     /// Returns the learner's schedule, which is empty if they haven't planned one.
     pub fn schedule(&self) -> Schedule {
         Schedule::of(&self.course, self.store.progress(), |hours| {
-            let activity = self.activity().unwrap_or_default();
+            let activity = self
+                .activity()
+                .log_error("reading the history")
+                .unwrap_or_default();
             LearnerSpeed::of(&self.course, &activity).minutes_in(hours)
         })
     }
@@ -174,17 +187,15 @@ impl Context {
     pub fn select(&self, filters: &[String]) -> anyhow::Result<Vec<&Exercise>> {
         self.course.require_intact(filters)?;
         let filter = self.own_filter(Filter::parse(filters, &self.course)?)?;
+
         let mut order = backlings_study::roadmap_order(&self.course, self.store.progress());
-        let mut seen: std::collections::HashSet<&str> = order
-            .iter()
-            .map(|exercise| exercise.name.as_str())
-            .collect();
-        order.extend(
-            self.course
-                .exercises()
-                .iter()
-                .filter(|exercise| seen.insert(&exercise.name)),
-        );
+        let mut seen: HashSet<&str> = order.iter().map(|it| it.name.as_str()).collect();
+        for exercise in self.course.exercises() {
+            if seen.insert(&exercise.name) {
+                order.push(exercise);
+            }
+        }
+
         order.retain(|exercise| filter.matches(exercise, self.status(exercise)));
         Ok(order)
     }

@@ -188,13 +188,18 @@ impl WorkingCopy<'_> {
         let parts = results.parts.get(&self.exercise.name);
         let parts = parts.map(|number| format!("part {number} passed"));
 
-        match results.done.len() {
-            0 => parts,
-            _ if !self.exercise.is_stage() => Some("passed".into()),
-            stages => match parts {
-                Some(parts) => Some(format!("{} and {parts}", count(stages, "stage"))),
-                None => Some(format!("{} passed", count(stages, "stage"))),
-            },
+        let stages = results.done.len();
+        if stages == 0 {
+            return parts;
+        }
+        if !self.exercise.is_stage() {
+            return Some("passed".into());
+        }
+
+        let stages = count(stages, "stage");
+        match parts {
+            Some(parts) => Some(format!("{stages} and {parts}")),
+            None => Some(format!("{stages} passed")),
         }
     }
 

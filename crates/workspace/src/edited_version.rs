@@ -48,30 +48,42 @@ fn short_path(version: &Exercise) -> String {
 impl WorkingCopy<'_> {
     /// Returns the learner's default version, unless that is untouched and another has a new edit.
     pub fn version_to_judge(&self, progress: &Progress) -> Exercise {
-        let (workspace, course, exercise) = (self.workspace, self.course, self.exercise);
-        let default = default_version(exercise, progress);
-        let edited = other_versions(&default).find(|it| workspace.has_new_edit(course, it));
-        let edited = edited.filter(|_| workspace.may_be_replaced(course, &default, progress));
-        edited.unwrap_or(default)
+        let default = default_version(self.exercise, progress);
+        let edited =
+            other_versions(&default).find(|other| self.workspace.has_new_edit(self.course, other));
+
+        if let Some(edited) = edited
+            && self
+                .workspace
+                .may_be_replaced(self.course, &default, progress)
+        {
+            return edited;
+        }
+        default
     }
 
     /// Returns a note if `judged` isn't the default version, or if the learner seems to expect
     /// another one to be judged.
     pub fn version_note(&self, progress: &Progress) -> Option<Note> {
-        let (workspace, course, judged) = (self.workspace, self.course, self.exercise);
+        let workspace = self.workspace;
+        let course = self.course;
+        let judged = self.exercise;
+
         let default = default_version(judged, progress);
         if default.language() != judged.language() {
-            return workspace
-                .is_started(course, judged)
-                .then(|| Note::EditedVersion {
-                    edited: short_path(judged),
-                    default: short_path(&default),
-                });
+            if !workspace.is_started(course, judged) {
+                return None;
+            }
+            return Some(Note::EditedVersion {
+                edited: short_path(judged),
+                default: short_path(&default),
+            });
         }
+
         let ignored = other_versions(judged).find(|other| {
             workspace.has_new_edit(course, other)
-                || workspace.is_started(course, other)
-                    && workspace.may_be_replaced(course, judged, progress)
+                || (workspace.is_started(course, other)
+                    && workspace.may_be_replaced(course, judged, progress))
         });
         Some(ignored_version_note(judged, &ignored?))
     }
@@ -79,17 +91,19 @@ impl WorkingCopy<'_> {
     /// Returns the version to recheck. That is the one to judge, unless the learner switched the
     /// language after a pass and hasn't passed again since.
     pub fn version_to_recheck(&self, progress: &Progress) -> Exercise {
-        let (workspace, course, exercise) = (self.workspace, self.course, self.exercise);
-        let done = progress.done.get(&exercise.name);
-        let done = done.filter(|_| !progress.in_review(&exercise.name));
-        let is_started = |version: &Exercise| workspace.is_started(course, version);
-        let holds_the_answer = |other: &Exercise| {
-            done.is_some_and(|done| {
-                workspace.current_hashes(other).contains(&done.hash)
-                    || is_started(other) && !is_started(exercise)
-            })
+        let exercise = self.exercise;
+        let Some(done) = progress.done.get(&exercise.name) else {
+            return self.version_to_judge(progress);
         };
-        let answered = other_versions(exercise).find(holds_the_answer);
+        if progress.in_review(&exercise.name) {
+            return self.version_to_judge(progress);
+        }
+
+        let is_started = |version: &Exercise| self.workspace.is_started(self.course, version);
+        let answered = other_versions(exercise).find(|other| {
+            self.workspace.current_hashes(other).contains(&done.hash)
+                || (is_started(other) && !is_started(exercise))
+        });
         answered.unwrap_or_else(|| self.version_to_judge(progress))
     }
 
@@ -98,8 +112,8 @@ impl WorkingCopy<'_> {
     /// # Errors
     /// Fails if the workspace isn't writable.
     pub fn prefer_version(&self) -> Result<(), StateError> {
-        let (workspace, course, exercise) = (self.workspace, self.course, self.exercise);
-        workspace.mark_as_inactive(course, other_versions(exercise))
+        self.workspace
+            .mark_as_inactive(self.course, other_versions(self.exercise))
     }
 }
 
@@ -134,11 +148,17 @@ impl Workspace {
         let mut files = Sources::read(self.root(), version).ok()?.files;
         files.truncate(version.files.len());
         let sources = Sources::from_files(files);
-        (!self.working_copy(course, version).is_untouched(&sources)).then(|| {
-            let bytes = sources.files.into_iter().flat_map(|file| file.bytes);
-            let code = Vec::from_iter(bytes.filter(|it| it.is_ascii_graphic() && *it != b','));
-            ContentHash::of([("", code.as_slice())]).to_string()
-        })
+        if self.working_copy(course, version).is_untouched(&sources) {
+            return None;
+        }
+
+        let code: Vec<u8> = sources
+            .files
+            .into_iter()
+            .flat_map(|file| file.bytes)
+            .filter(|byte| byte.is_ascii_graphic() && *byte != b',')
+            .collect();
+        Some(ContentHash::of([("", code.as_slice())]).to_string())
     }
 
     /// Records that the code in these versions is an inactive answer from now on.
@@ -147,12 +167,16 @@ impl Workspace {
         course: &Course,
         versions: impl IntoIterator<Item = Exercise>,
     ) -> Result<(), StateError> {
-        let versions = versions.into_iter();
-        let hashes = Vec::from_iter(versions.filter_map(|it| self.answer_hash(course, &it)));
+        let hashes: Vec<String> = versions
+            .into_iter()
+            .filter_map(|version| self.answer_hash(course, &version))
+            .collect();
         if hashes.is_empty() && self.tracks_inactive_answers() {
             return Ok(());
         }
-        let (file, lock) = (self.inactive_answers_file(), self.state_dir().lock()?);
+
+        let file = self.inactive_answers_file();
+        let lock = self.state_dir().lock()?;
         let mut inactive = file.read()?.unwrap_or_default();
         inactive.extend(hashes);
         file.write(&lock, &inactive)
@@ -200,10 +224,10 @@ impl Context {
             .course
             .exercise(name)
             .map(|it| self.working_version(it).language());
-        self.course.select_languages(|it| {
-            language
-                .filter(|_| it.name == name)
-                .unwrap_or(it.language())
+
+        self.course.select_languages(|exercise| match language {
+            Some(language) if exercise.name == name => language,
+            _ => exercise.language(),
         });
     }
 

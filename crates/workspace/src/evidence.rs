@@ -5,6 +5,7 @@ use std::time::SystemTime;
 
 use anyhow::Context as _;
 use backlings_base::fs_util;
+use backlings_base::logging::LogError;
 use backlings_course::{Course, Exercise, File};
 use backlings_ops::evidence::{Evidence, PAGE};
 
@@ -32,14 +33,17 @@ impl Workspace {
                 dir.display()
             )
         })?;
+
         // The directory ignores itself, because the learner may have edited the root's .gitignore.
         let own = [(".gitignore", b"*\n".as_slice()), (PAGE, page.as_bytes())];
         let files = own.into_iter().chain(evidence.files());
         let files = files.map(|(name, bytes)| File::new(format!("{relative}/{name}"), bytes));
         let notes = self.write_generated(&files.collect::<Vec<_>>(), "inspect")?;
+
         // `last_inspected` relies on the page's modification time, even if the page is unchanged.
         let page = fs::File::options().write(true).open(dir.join(PAGE));
-        let _ = page.and_then(|page| page.set_modified(SystemTime::now()));
+        page.and_then(|page| page.set_modified(SystemTime::now()))
+            .log_error("updating the evidence's modification time");
         Ok((relative, notes))
     }
 

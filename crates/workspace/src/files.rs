@@ -77,11 +77,13 @@ impl Workspace {
         let read = |skip: &dyn Fn(&str) -> bool| {
             all_files(&dir, &|path| exercise.is_foreign(path) || skip(path))
         };
+
         let is_own = |path: &str| exercise.files.iter().any(|own| own == path);
         let own = read(&|path| !is_own(path));
         let Ok(added) = added_files(exercise, &own, |is_unused| {
             Ok::<_, Infallible>(read(&|path| is_own(path) || is_unused(path)))
         });
+
         let mut files = [own, added].concat();
         files.retain(|file| !stub.contains(file));
         let tests = exercise.tests_file();

@@ -8,6 +8,7 @@ use std::fs;
 use std::path::PathBuf;
 
 use backlings_base::fs_util::write;
+use backlings_base::logging::LogError;
 use backlings_course::{ContentHash, File};
 use backlings_progress::{Snapshot, StateError, Store};
 
@@ -45,7 +46,8 @@ impl Workspace {
                 && !self.has_checksum(name, &checksum)
             {
                 // A missing checksum only causes an unnecessary snapshot.
-                let _ = write(&self.checksum_path(name), checksum.as_bytes());
+                write(&self.checksum_path(name), checksum.as_bytes())
+                    .log_error("saving a checksum");
             }
         }
         Ok(notes)
@@ -73,13 +75,16 @@ impl Workspace {
             // `overwrite` reports why.
             let path = self.root.join(&file.name);
             if path.symlink_metadata().is_err() {
-                let _ = write(&path, &file.bytes);
+                log::debug!("creating {} ({why})", path.display());
+                write(&path, &file.bytes).log_error("creating a generated file");
             }
         }
+
         let is_current = |file: &File| Contents::of(&self.root.join(&file.name)).is(&file.bytes);
         if files.iter().all(is_current) {
             return Ok(Vec::new());
         }
+
         // Some callers run in a background thread, so they can't use the command's store.
         let (mut store, _) = Store::open(&self.state())?;
         let change = Overwrite {

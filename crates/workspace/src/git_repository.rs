@@ -5,6 +5,7 @@ use std::path::PathBuf;
 
 use anyhow::Context as _;
 use backlings_base::fs_util::save;
+use backlings_base::logging::LogError;
 use backlings_base::supervise::{self, git};
 
 use super::{STATE, Workspace, resolved};
@@ -99,7 +100,7 @@ impl Workspace {
             Ok(_) => FirstCommit::Made,
             Err(error) => {
                 // A new repository has no index, so this only unstages what was just added.
-                let _ = fs::remove_file(self.root.join(".git/index"));
+                fs::remove_file(self.root.join(".git/index")).log_error("unstaging the files");
                 FirstCommit::Failed(format!("{error:#}"))
             }
         }

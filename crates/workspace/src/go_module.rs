@@ -19,6 +19,7 @@ pub(super) fn install_go_module(
     if !is_needed || workspace.is_newer_than(course) {
         return Ok(Vec::new());
     }
+
     let mut files = go::test_helpers(course.bundle(), GO_KIT)?;
     files.push(go::shared_module(GO_KIT));
     Ok(workspace.write_generated(&files, "update")?)

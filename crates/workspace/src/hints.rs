@@ -40,8 +40,11 @@ impl StateData for HintOrder {
 
 /// Returns the IDs of one version's hints.
 fn ids(version: &Exercise) -> Range<usize> {
+    if version.subdirectory().is_none() {
+        return 0..version.hints.len();
+    }
+
     let position = match version.language() {
-        _ if version.subdirectory().is_none() => 0,
         Language::Python => 1,
         Language::Go => 2,
         Language::Rust => 3,
@@ -57,6 +60,7 @@ fn first_shown(order: &HintOrder, exercise: &Exercise, count: u32) -> Vec<usize>
     let listed = names.find_map(|name| order.0.get(name));
     let mut all: Vec<usize> = exercise.separate_versions().flat_map(ids).collect();
     all.sort_unstable();
+
     let mut seen = Vec::new();
     for id in listed.into_iter().flatten().chain(&all) {
         if all.contains(id) && !seen.contains(id) {
@@ -80,14 +84,21 @@ pub fn finished_hints(
     sources: &Sources,
     verdict: &Verdict,
 ) -> Vec<usize> {
-    if let Some(part) = verdict.current_part().filter(|_| exercise.is_practical()) {
+    if let Some(part) = verdict.current_part()
+        && exercise.is_practical()
+    {
         // Its steps are its parts, and the stub only has the first one.
-        let is_finished =
-            |steps: &[u32]| steps.iter().max().is_some_and(|it| (*it as usize) < part);
-        let hints = 0..exercise.hint_steps.len();
-        hints
-            .filter(|it| is_finished(&exercise.hint_steps[*it]))
-            .collect()
+        let mut finished = Vec::new();
+        for (index, steps) in exercise.hint_steps.iter().enumerate() {
+            if steps
+                .iter()
+                .max()
+                .is_some_and(|last| (*last as usize) < part)
+            {
+                finished.push(index);
+            }
+        }
+        finished
     } else if only_steps_are_missing(exercise, verdict) {
         implemented_hints(course, exercise, sources)
     } else {
@@ -119,12 +130,13 @@ impl WorkingCopy<'_> {
         // `repair_state` reports a corrupted file.
         let order = self.workspace.hint_order_file().read().ok().flatten();
         let count = store.progress().hints_shown(&exercise.name);
-        let (seen, own) = (
-            first_shown(&order.unwrap_or_default(), exercise, count),
-            ids(exercise),
-        );
-        let seen = seen.into_iter().filter(|id| own.contains(id));
-        seen.map(|id| id - own.start).collect()
+        let seen = first_shown(&order.unwrap_or_default(), exercise, count);
+
+        let own = ids(exercise);
+        seen.into_iter()
+            .filter(|id| own.contains(id))
+            .map(|id| id - own.start)
+            .collect()
     }
 
     /// Counts a hint as shown, unless the learner has seen it before.
@@ -133,10 +145,9 @@ impl WorkingCopy<'_> {
     /// Fails if the progress can't be written.
     pub fn record_hint(&self, index: usize, store: &mut Store) -> Result<(), StateError> {
         let exercise = self.exercise;
-        let (file, id) = (
-            self.workspace.hint_order_file(),
-            ids(exercise).start + index,
-        );
+        let file = self.workspace.hint_order_file();
+        let id = ids(exercise).start + index;
+
         // The order is written first. An ID that is listed but not counted is ignored.
         let shown = store.show_hint_if(&exercise.name, Timestamp::now(), |lock, count| {
             let mut order = file.read()?.unwrap_or_default();
@@ -144,6 +155,7 @@ impl WorkingCopy<'_> {
             if seen.contains(&id) {
                 return Ok(false);
             }
+
             seen.push(id);
             if seen != first_shown(&order, exercise, count.saturating_add(1)) {
                 order.0.insert(exercise.name.clone(), seen);
@@ -178,23 +190,23 @@ impl Context {
         seen: &[usize],
         on: &mut dyn FnMut(JudgeStep),
     ) -> anyhow::Result<HintAdvice> {
-        let (workspace, course) = (&self.workspace, &self.course);
+        let course = &self.course;
         let Ok(sources) = self.sources(exercise) else {
             return Ok(HintAdvice::default());
         };
+
         let finished = implemented_hints(course, exercise, &sources);
         let offered = hints::offered(&exercise.hints, self.open_part(exercise));
         let may_skip = exercise.is_practical()
             || next_hint(&offered, seen, &finished) != next_hint(&offered, seen, &[]);
-        let may_match = exercise.has_hints_for_errors()
-            && !workspace
-                .working_copy(course, exercise)
-                .is_untouched(&sources);
+        let may_match =
+            exercise.has_hints_for_errors() && !self.working_copy(exercise).is_untouched(&sources);
+
         if !may_skip && !may_match {
             return Ok(HintAdvice::default());
         }
-        let judge = self.judge()?.with_plan(TestPlan::interactive(None, false));
 
+        let judge = self.judge()?.with_plan(TestPlan::interactive(None, false));
         let Ok(verdict) = judge.judge(course, exercise, &sources, &Cancel::new(), on) else {
             return Ok(HintAdvice::default());
         };

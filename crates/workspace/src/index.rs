@@ -9,7 +9,7 @@ use backlings_base::text::{count, escape_markdown, minutes};
 use backlings_course::{Course, File};
 use backlings_progress::{Progress, Store, is_conflict_marker};
 use backlings_study::Completion;
-use backlings_study::outline::{Content, Entry, State, outline};
+use backlings_study::outline::{Content, Entry, State, Unit, outline};
 use backlings_study::unfinished::{Unfinished, unfinished};
 
 use super::contents::Contents;
@@ -45,30 +45,33 @@ fn index(course: &Course, progress: &Progress, unfinished: &[Unfinished]) -> Str
     }
 
     for unit in outline(course, progress) {
-        let Completion { done, total } = unit.completion(None);
-        let facts = match (total, unit.minutes()) {
-            (0, 0) => "There is nothing for you to do here.".into(),
-            (0, time) => format!("{} of reading.", minutes(time)),
-            (_, time) => format!(
-                "{done} of {} done, {} in all.",
-                count(total, "step"),
-                minutes(time)
-            ),
-        };
-        let summary = format!("{} {facts}", escape_markdown(&unit.why));
-        let _ = write!(
-            text,
-            "\n## {}\n\n{}\n",
-            escape_markdown(&unit.heading()),
-            summary.trim()
-        );
-        for week in unit.entries.chunk_by(|one, next| one.week == next.week) {
-            if let Some(number) = week[0].week.filter(|_| week.len() < unit.entries.len()) {
-                let _ = write!(text, "\n### Week {number}\n");
-            }
-            text.push('\n');
-            text.extend(week.iter().map(|entry| list_item(entry, unfinished)));
+        text += &unit_section(&unit, unfinished);
+    }
+    text
+}
+
+fn unit_section(unit: &Unit<'_>, unfinished: &[Unfinished]) -> String {
+    let Completion { done, total } = unit.completion(None);
+    let facts = match (total, unit.minutes()) {
+        (0, 0) => "There is nothing for you to do here.".into(),
+        (0, time) => format!("{} of reading.", minutes(time)),
+        (_, time) => format!(
+            "{done} of {} done, {} in all.",
+            count(total, "step"),
+            minutes(time)
+        ),
+    };
+    let heading = escape_markdown(&unit.heading());
+    let summary = format!("{} {facts}", escape_markdown(&unit.why));
+    let mut text = format!("\n## {heading}\n\n{}\n", summary.trim());
+
+    for week in unit.entries.chunk_by(|one, next| one.week == next.week) {
+        let has_several_weeks = week.len() < unit.entries.len();
+        if has_several_weeks && let Some(number) = week[0].week {
+            let _ = write!(text, "\n### Week {number}\n");
         }
+        text.push('\n');
+        text.extend(week.iter().map(|entry| list_item(entry, unfinished)));
     }
     text
 }
@@ -93,23 +96,21 @@ fn started_item(course: &Course, unfinished: &Unfinished) -> Option<String> {
 
 fn list_item(entry: &Entry<'_>, unfinished: &[Unfinished]) -> String {
     let what = match &entry.content {
-        Content::Chapter(it) => format!(
+        Content::Chapter(chapter) => format!(
             "Read: {} (`backlings read {}`)",
-            escape_markdown(&it.title),
-            it.id
+            escape_markdown(&chapter.title),
+            chapter.id
         ),
         Content::Step(exercise, step) => {
             // A part may be named after its file.
-            let file = step
-                .part
-                .as_ref()
-                .filter(|it| exercise.files.contains(&it.title));
-            let path = file.map(|it| format!("{}/{}", exercise.dir(), it.title));
-            let title = link(
-                &exercise.title,
-                &path.unwrap_or_else(|| exercise.main_path()),
-            );
-            let mut text = format!("{title} (`{}`)", exercise.name);
+            let path = match &step.part {
+                Some(part) if exercise.files.contains(&part.title) => {
+                    format!("{}/{}", exercise.dir(), part.title)
+                }
+                _ => exercise.main_path(),
+            };
+
+            let mut text = format!("{} (`{}`)", link(&exercise.title, &path), exercise.name);
             if exercise.is_stage() {
                 let dir = exercise.code_dir();
                 let _ = write!(text, " in {}", link(&dir, &dir));
@@ -124,9 +125,9 @@ fn list_item(entry: &Entry<'_>, unfinished: &[Unfinished]) -> String {
             }
 
             let number = step.part.as_ref().map(|part| part.number);
-            let is_next_step = |it: &Unfinished| {
-                it.name == exercise.name
-                    && number.is_none_or(|number| number == it.parts_passed + 1)
+            let is_next_step = |started: &Unfinished| {
+                started.name == exercise.name
+                    && number.is_none_or(|number| number == started.parts_passed + 1)
             };
             if entry.state == State::Pending && unfinished.iter().any(is_next_step) {
                 text += STARTED_STEP;
@@ -134,6 +135,7 @@ fn list_item(entry: &Entry<'_>, unfinished: &[Unfinished]) -> String {
             text
         }
     };
+
     match entry.state {
         State::Pending => format!("- [ ] {what}, {} min\n", entry.minutes),
         State::Done => format!("- [x] {what}, {} min\n", entry.minutes),
@@ -170,8 +172,11 @@ pub fn refresh_index(
 ) -> anyhow::Result<Vec<String>> {
     let known = fs::read_to_string(workspace.state().join(VERSION_FILE));
     if known.is_ok_and(|version| version == store.version()) {
+        log::debug!("{INDEX} is up to date");
         return Ok(Vec::new());
     }
+
+    log::debug!("{INDEX} is outdated, because the progress has changed");
     write_index(workspace, course, store)
 }
 

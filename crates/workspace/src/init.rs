@@ -6,6 +6,7 @@ use std::path::{Path, PathBuf};
 use anyhow::anyhow;
 use backlings_base::exit::bail_usage;
 use backlings_base::fs_util::write;
+use backlings_base::logging::LogError;
 use backlings_course::project::PROJECTS;
 use backlings_course::{Course, File};
 use backlings_judge::editor_files::AGENTS;
@@ -68,11 +69,13 @@ impl Workspace {
         if Self::is_at(&dir) {
             bail_usage!("{shown} is already a workspace: open it with `backlings -C {shown}`");
         }
+
         let real = resolved(&dir).next().unwrap_or_else(|| dir.clone());
         if let Some(outer) = Self::find(&real) {
             let outer = outer.root.display();
             bail_usage!("{shown} is inside the workspace {outer}: choose a directory outside it");
         }
+
         parent_workspace::check(&real)?;
         match super::is_new_or_empty(&dir) {
             Ok(true) => Ok(dir),
@@ -137,15 +140,54 @@ fn populate(dir: &Path, course: &Course, options: &InitOptions) -> Result<Create
     if options.minimal {
         workspace.save_layout(&InstalledLanguages::default().with(languages))?;
     }
+
     let versions = workspace.versions(course);
     for exercise in &versions {
         for file in workspace.course_files(course, exercise)? {
             workspace.install_file(exercise, &file)?;
         }
     }
-    for starter in missing_starters(&workspace, course, languages.project())? {
+    install_starters(&workspace, course, languages)?;
+    workspace.install_topic_readmes(course)?;
+    fs::create_dir_all(dir.join("exercises"))?;
+    fs::create_dir_all(dir.join("solutions"))?;
+
+    install_configuration(&workspace, course)?;
+    add_readme(&workspace)?;
+    workspace.install_shared_files(course)?;
+    workspace.mark_as_inactive(course, [])?;
+    workspace.record_installed(course)?;
+
+    // Write the progress last, once all other files are in place.
+    let store = create_progress(&workspace, course, options)?;
+    write_index(&workspace, course, &store)?;
+
+    if !options.git {
+        workspace.record_repository_choice()?;
+    }
+    // The workspace works without Git.
+    let git = options.git
+        && workspace.needs_repository()
+        && workspace
+            .create_repository()
+            .log_error("creating the Git repository")
+            .is_some();
+
+    Ok(Created {
+        exercises: versions.chunk_by(|a, b| a.name == b.name).count(),
+        workspace,
+        git,
+    })
+}
+
+fn install_starters(
+    workspace: &Workspace,
+    course: &Course,
+    languages: &Languages,
+) -> anyhow::Result<()> {
+    for starter in missing_starters(workspace, course, languages.project())? {
         for (path, bytes) in starter.paths() {
-            write(&dir.join(path), bytes)?;
+            write(&workspace.root().join(path), bytes)?;
         }
         if languages.project().is_some() {
             // `reset` has to return to the same language.
@@ -154,48 +196,42 @@ fn populate(dir: &Path, course: &Course, options: &InitOptions) -> Result<Create
                 .install(starter.stage, &starter.files.into())?;
         }
     }
-    workspace.install_topic_readmes(course)?;
-    fs::create_dir_all(dir.join("exercises"))?;
-    fs::create_dir_all(dir.join("solutions"))?;
+    Ok(())
+}
+
+fn install_configuration(workspace: &Workspace, course: &Course) -> anyhow::Result<()> {
     for (path, text) in workspace.config_files() {
-        write(&dir.join(path), text.as_bytes())?;
+        write(&workspace.root().join(path), text.as_bytes())?;
         write(&workspace.base_root().join(path), text.as_bytes())?;
     }
-    write(&dir.join(AGENTS), assistants::INSTRUCTIONS)?;
+
+    write(&workspace.root().join(AGENTS), assistants::INSTRUCTIONS)?;
     for stage in first_stages(course) {
-        assistants::configure_project(&workspace, stage)?;
+        assistants::configure_project(workspace, stage)?;
     }
-    add_readme(&workspace)?;
-    workspace.install_shared_files(course)?;
-    workspace.mark_as_inactive(course, [])?;
-    workspace.record_installed(course)?;
-    // Write the progress last, once all other files are in place.
+    Ok(())
+}
+
+fn create_progress(
+    workspace: &Workspace,
+    course: &Course,
+    options: &InitOptions,
+) -> anyhow::Result<Store> {
     let (mut store, _) = Store::open(&workspace.state())?;
-    let source = course
-        .bundle()
-        .dir()
-        .map_or_else(|| "official".to_string(), |dir| dir.display().to_string());
+    let source = match course.bundle().dir() {
+        Some(dir) => dir.display().to_string(),
+        None => "official".to_string(),
+    };
     let revision = course.former_roadmaps()?.revision;
+
     store.update(|progress| {
         progress.roadmap_revision = (revision > 0).then_some(revision);
         progress.course = source.clone();
-        progress.languages = languages.clone();
+        progress.languages = options.languages.clone();
         progress.set_roadmap(&options.roadmap);
         backlings_study::restart_sequence(course, progress);
     })?;
-    write_index(&workspace, course, &store)?;
-
-    if !options.git {
-        workspace.record_repository_choice()?;
-    }
-    // The workspace works without Git.
-    let git = options.git && workspace.needs_repository() && workspace.create_repository().is_ok();
-
-    Ok(Created {
-        exercises: versions.chunk_by(|a, b| a.name == b.name).count(),
-        workspace,
-        git,
-    })
+    Ok(store)
 }
 
 impl Workspace {

@@ -25,18 +25,21 @@ pub fn problem_languages(course: &Course) -> Vec<Language> {
 
 /// Returns the languages that a course has coding exercises or starters in.
 pub fn course_languages(course: &Course) -> Vec<Language> {
-    let mut all = problem_languages(course);
+    let starters = course
+        .projects()
+        .iter()
+        .flat_map(|it| &it.languages)
+        .copied();
     let versions = course.exercises().iter().flat_map(Exercise::versions);
-    let starters = course.projects().iter().flat_map(|it| &it.languages);
-    for language in starters
-        .copied()
-        .chain(versions.map(|it| it.runner().language()))
-    {
-        if !all.contains(&language) {
-            all.push(language);
+    let runners = versions.map(|version| version.runner().language());
+
+    let mut languages = problem_languages(course);
+    for language in starters.chain(runners) {
+        if !languages.contains(&language) {
+            languages.push(language);
         }
     }
-    all
+    languages
 }
 
 /// Finds the language that the user named among `known`, ignoring case.
@@ -94,17 +97,24 @@ impl Context {
                 }
             })?;
         }
+
         let before = Vec::from_iter(self.course.exercises().iter().map(Exercise::language));
         self.select_languages();
         self.install_versions()?;
 
         // A minimal workspace has no directory for an exercise that had no version for the learner.
-        let (course, languages) = (&self.course, &self.store.progress().languages);
-        let gained = (course.exercises().iter().zip(before))
-            .filter(|(it, before)| it.language() != *before && languages.accepts(it.language()))
-            .map(|(it, _)| it)
-            .filter(|it| self.workspace.can_install(course, it));
-        self.workspace.install(course, &Vec::from_iter(gained))
+        let course = &self.course;
+        let languages = &self.store.progress().languages;
+        let mut gained = Vec::new();
+        for (exercise, former_language) in course.exercises().iter().zip(before) {
+            if exercise.language() != former_language
+                && languages.accepts(exercise.language())
+                && self.workspace.can_install(course, exercise)
+            {
+                gained.push(exercise);
+            }
+        }
+        self.workspace.install(course, &gained)
     }
 
     fn select_languages(&mut self) {
@@ -113,10 +123,10 @@ impl Context {
     }
 
     fn install_versions(&self) -> anyhow::Result<()> {
-        let (workspace, course) = (&self.workspace, &self.course);
-        let installed = (workspace.add_languages(course, self.store.progress()))
-            .and_then(|()| workspace.install_selected_versions(course));
-        installed.context("cannot install the exercises in your language")
+        self.workspace
+            .add_languages(&self.course, self.store.progress())
+            .and_then(|()| self.workspace.install_selected_versions(&self.course))
+            .context("cannot install the exercises in your language")
     }
 
     /// Returns whether the learner has worked on an exercise that `languages` gives them in `language`.
@@ -137,21 +147,28 @@ impl Context {
     pub fn choose_languages(&mut self, mut choice: Languages) -> anyhow::Result<Vec<String>> {
         self.require_no_coding_mock()?;
         let before = self.store.progress().languages.clone();
-        let (old, new) = (before.base(), choice.base());
+        let old = before.base();
+        let new = choice.base();
+
         // A list that has coding problems keeps the design exercises that the learner began.
-        let designed = before.accepted().iter().copied();
-        for language in designed.filter(|it| it.has_design_exercises() && new.has_all_problems()) {
+        for &language in before.accepted() {
+            if !language.has_design_exercises() || !new.has_all_problems() {
+                continue;
+            }
+
             let mut longer = choice.clone();
             longer.add(language);
             if longer != choice && self.has_work_in(language, &longer) {
                 choice = longer;
             }
         }
+
         self.store.update(|it| it.languages.choose(choice))?;
         if new != old {
             // Even the problems that have been started move to the new language.
             self.select_languages();
         }
+
         self.follow_list(before.accepted())?;
         self.switch_starters()?;
         Ok(self.describe_starters())
@@ -190,7 +207,9 @@ impl Context {
 
     /// Replaces the unedited starters that aren't in the learner's language.
     fn switch_starters(&mut self) -> anyhow::Result<()> {
-        let (course, workspace) = (&self.course, &self.workspace);
+        let course = &self.course;
+        let workspace = &self.workspace;
+
         for first in first_stages(course) {
             if let Some(language) = self.store.progress().languages.project()
                 && course.project_languages(first).contains(&language)
@@ -208,7 +227,9 @@ impl Context {
         let Some(project) = self.store.progress().languages.project() else {
             return Vec::new();
         };
-        let (mut switched, mut notes) = (Vec::new(), Vec::new());
+
+        let mut switched = Vec::new();
+        let mut notes = Vec::new();
         for first in first_stages(&self.course) {
             if !self.course.project_languages(first).contains(&project) {
                 continue;
@@ -225,6 +246,7 @@ impl Context {
                 ));
             }
         }
+
         notes.extend(match &switched[..] {
             [] => None,
             [dir] => Some(format!("The project in {dir} is in {project}.")),

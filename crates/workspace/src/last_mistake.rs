@@ -32,21 +32,34 @@ impl WorkingCopy<'_> {
     /// Returns the known mistake in the learner's current files, if a verdict found one and its
     /// hint hasn't been shown. If `mark_shown` is set, it won't be returned again.
     pub fn known_mistake(&self, mark_shown: bool) -> Option<KnownMistake> {
-        let (workspace, course, exercise) = (self.workspace, self.course, self.exercise);
+        let workspace = self.workspace;
+        let exercise = self.exercise;
+
         let mut cache = load_mistakes_for(workspace, exercise);
         let known = cache
             .get_mut(&exercise.name)
             .filter(|known| !known.hint_shown)?;
         let sources = Sources::read(&workspace.root, exercise).ok()?;
         if !hashes(exercise, &sources).contains(&known.hash) {
+            log::debug!(
+                "ignoring the cached mistake in {}: the files have changed",
+                exercise.name
+            );
             return None;
         }
+
         let variant = exercise.variant_in(&sources.files)?;
-        let answer = course.wrong_answer(&variant, &known.name).ok()?.ok()?;
+        let answer = self.course.wrong_answer(&variant, &known.name).ok()?.ok()?;
+        log::debug!(
+            "using the cached mistake {} in {}",
+            known.name,
+            exercise.name
+        );
         if mark_shown {
             known.hint_shown = true;
             write_cache(&mistakes_path(workspace), &cache);
         }
+
         Some(KnownMistake {
             name: answer.name,
             why: answer.why,
@@ -79,6 +92,7 @@ pub(super) fn cache_mistake(workspace: &Workspace, exercise: &Exercise, verdict:
         name: found.name.clone(),
         hint_shown: false,
     });
+
     let key = |it: &CachedMistake| (it.hash.clone(), it.name.clone());
     if before.as_ref().map(key) != now.as_ref().map(key) {
         cache.extend(now.map(|now| (exercise.name.clone(), now)));

@@ -6,6 +6,7 @@ use std::io::ErrorKind::{NotADirectory, NotFound};
 use std::path::PathBuf;
 
 use backlings_base::fs_util::create_parent;
+use backlings_base::logging::LogError;
 use backlings_course::python::HELPER_PARTS;
 use backlings_course::{Course, CourseError, Exercise, File, Language};
 use backlings_progress::{Languages, write_atomically};
@@ -87,7 +88,11 @@ impl Workspace {
     pub(super) fn layout(&self) -> Layout {
         match fs::read(self.layout_path()) {
             // If the file is corrupted or unreadable, the next command adds the learner's languages again.
-            Ok(bytes) => Layout::Minimal(toml::from_slice(&bytes).unwrap_or_default()),
+            Ok(bytes) => Layout::Minimal(
+                toml::from_slice(&bytes)
+                    .log_error("parsing the layout")
+                    .unwrap_or_default(),
+            ),
             Err(error) if matches!(error.kind(), NotFound | NotADirectory) => Layout::Full,
             Err(_) => Layout::Minimal(InstalledLanguages::default()),
         }
@@ -95,7 +100,9 @@ impl Workspace {
 
     /// Marks the workspace as a minimal one with these languages.
     pub(super) fn save_layout(&self, languages: &InstalledLanguages) -> anyhow::Result<()> {
-        let (path, text) = (self.layout_path(), toml::to_string(languages)?);
+        let path = self.layout_path();
+        let text = toml::to_string(languages)?;
+
         create_parent(&path)?;
         Ok(write_atomically(&path, text.as_bytes())?)
     }
@@ -110,12 +117,15 @@ impl Workspace {
         course: &Course,
         version: &Exercise,
     ) -> Result<Vec<File>, CourseError> {
-        let (mut files, layout) = (course.original_files(version)?, self.layout());
+        let mut files = course.original_files(version)?;
+        let layout = self.layout();
+
         files.retain(|file| {
             let is_omitted = layout.omits(version, &file.name)
-                || layout != Layout::Full && course.withholds(version, &file.name);
+                || (layout != Layout::Full && course.withholds(version, &file.name));
             !is_omitted || self.has_base_copy(version, &file.name)
         });
+
         for file in &mut files {
             if self.is_forwarder(version, &file.name) {
                 file.bytes = python_kit::forwarder(&file.name);

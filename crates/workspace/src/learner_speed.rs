@@ -36,17 +36,16 @@ impl LearnerSpeed {
     /// Measures the learner's speed on some exercises. Returns the default until enough of them
     /// have passed.
     pub fn on<'c>(exercises: impl IntoIterator<Item = &'c Exercise>, activity: &Activity) -> Self {
-        let percents = exercises.into_iter().filter_map(|exercise| {
-            let effort = activity.exercises.get(&exercise.name)?;
-            effort.first_pass?;
-            let seconds = effort.seconds / effort.rounds.len().max(1) as u64;
-            let percent = seconds * 100 / (u64::from(exercise.minutes.max(1)) * 60);
-            (seconds >= MIN_SECONDS).then(|| percent.clamp(LIMITS.0, LIMITS.1))
-        });
-        let (passes, sum) = percents.fold((0, 0), |(n, sum), percent| (n + 1, sum + percent));
+        let percents: Vec<u64> = exercises
+            .into_iter()
+            .filter_map(|exercise| percent_of_estimate(exercise, activity))
+            .collect();
+        let passes = percents.len() as u64;
         if passes < MIN_PASSES {
             return Self::default();
         }
+
+        let sum: u64 = percents.iter().sum();
         let mean = (sum + 100 * PRIOR_PASSES) / (passes + PRIOR_PASSES);
         Self {
             percent: ((mean + STEP / 2) / STEP * STEP) as u32,
@@ -62,6 +61,18 @@ impl LearnerSpeed {
     pub fn minutes_in(self, hours: Hours) -> u32 {
         (hours.minutes().saturating_mul(100) / self.percent).max(1)
     }
+}
+
+/// Returns the time per round as a percentage of the estimate, if the exercise has a timed pass.
+fn percent_of_estimate(exercise: &Exercise, activity: &Activity) -> Option<u64> {
+    let effort = activity.exercises.get(&exercise.name)?;
+    let seconds = effort.seconds / effort.rounds.len().max(1) as u64;
+    if effort.first_pass.is_none() || seconds < MIN_SECONDS {
+        return None;
+    }
+
+    let percent = seconds * 100 / (u64::from(exercise.minutes.max(1)) * 60);
+    Some(percent.clamp(LIMITS.0, LIMITS.1))
 }
 
 #[cfg(test)]

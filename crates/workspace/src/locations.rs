@@ -31,19 +31,24 @@ impl WorkingCopy<'_> {
     /// stage's test points to its rules, and a line that is of no use to the learner is left out.
     /// JSON keeps the original location.
     pub fn relocate(&self, sources: &Sources, failure: &mut Failure) {
-        let (course, exercise) = (self.course, self.exercise);
+        let course = self.course;
+        let exercise = self.exercise;
+
         if let Some(rules) = broken_rules(course, exercise, &failure.test) {
             let details = failure.details.trim_end().lines().chain([rules.as_str()]);
             failure.details = Vec::from_iter(details).join("\n");
         }
+
         let Some(location) = &failure.location else {
             return;
         };
+
         let dir = exercise.code_dir();
         let mut own = sources.files.iter().map(|it| format!("{dir}/{}:", it.name));
         if own.any(|path| location.starts_with(&path)) {
             return;
         }
+
         let input = failure.context();
         if let Some(function) = input.and_then(|it| called_function(course, exercise, sources, it))
         {
@@ -57,7 +62,7 @@ impl WorkingCopy<'_> {
 
     /// Returns whether the learner has a location's file, and a reason to read it.
     fn is_useful(&self, location: &str, sources: &Sources) -> bool {
-        let (workspace, exercise) = (self.workspace, self.exercise);
+        let exercise = self.exercise;
         let Some((stem, _)) = location.split_once(".rs:") else {
             return true;
         };
@@ -65,21 +70,35 @@ impl WorkingCopy<'_> {
         // A SQL exercise's messages have the line of the learner's own file.
         let is_beside_answer =
             stem.starts_with(&exercise.code_dir()) && !exercise.main_file().ends_with(".sql");
-        (is_in_rust || is_beside_answer) && workspace.root().join(format!("{stem}.rs")).is_file()
+        (is_in_rust || is_beside_answer)
+            && self.workspace.root().join(format!("{stem}.rs")).is_file()
     }
 }
 
 /// Returns the line of bash's error in the script that a failure names, or else its first command.
 fn failed_script(exercise: &Exercise, sources: &Sources, failure: &Failure) -> Option<String> {
-    let words = failure.message.split([' ', '`', '\n']);
-    let mut names = words.filter(|it| it.ends_with(".sh") && !exercise.edits_project());
-    let script = names.find_map(|name| sources.files.iter().find(|it| it.name == name))?;
-    let (text, prefix) = (script.text(), format!("{}: line ", script.name));
-    let reported = [&failure.message, &failure.output].iter().find_map(|it| {
-        let line: usize = it.split_once(&prefix)?.1.split_once(':')?.0.parse().ok()?;
-        // bash reports an unexpected end of file after the last line.
-        Some(line.min(text.lines().count()))
-    });
+    if exercise.edits_project() {
+        return None;
+    }
+
+    let script = failure
+        .message
+        .split([' ', '`', '\n'])
+        .filter(|word| word.ends_with(".sh"))
+        .find_map(|name| sources.files.iter().find(|file| file.name == name))?;
+    let text = script.text();
+
+    let prefix = format!("{}: line ", script.name);
+    let reported = [&failure.message, &failure.output]
+        .iter()
+        .find_map(|output| {
+            let (_, rest) = output.split_once(&prefix)?;
+            let (number, _) = rest.split_once(':')?;
+            let line: usize = number.parse().ok()?;
+            // bash reports an unexpected end of file after the last line.
+            Some(line.min(text.lines().count()))
+        });
+
     let is_command = |line: &str| line.trim_start().starts_with(|it| it != '#');
     let line = reported.or_else(|| find_line(&text, is_command));
     let line = line.unwrap_or_else(|| text.lines().count().max(1));
@@ -117,9 +136,11 @@ fn called_function(
     sources: &Sources,
     input: &str,
 ) -> Option<String> {
-    let (name, path) = (exercise.main_file(), exercise.main_path());
+    let name = exercise.main_file();
+    let path = exercise.main_path();
     let answer = sources.files.iter().find(|it| it.name == name)?;
     let stub = course.bundle().text(&path).ok()?;
+
     let mut functions: Vec<&str> = steps::in_file(exercise, name, &stub)
         .iter()
         .filter_map(|step| {
@@ -131,6 +152,7 @@ fn called_function(
         .filter(|function| !["new", "New", "__init__"].contains(function))
         .collect();
     functions.dedup();
+
     let function = match functions[..] {
         [only] => only,
         _ => named_function(input, &functions)?,
@@ -167,6 +189,7 @@ fn defined_function(line: &str) -> Option<&str> {
         let method = rest.strip_prefix('(').and_then(|it| it.split_once(") "));
         return method.map_or(rest, |it| it.1).split(is_word_break).next();
     }
+
     let mut words = line
         .split_whitespace()
         .skip_while(|word| ["pub", "const", "async"].contains(word));

@@ -84,9 +84,14 @@ impl Saved {
     /// Returns notes that name the saved files and say where they are.
     pub(super) fn notes(&self, workspace: &Workspace) -> Vec<String> {
         let mut notes = Vec::new();
-        if let Some(path) = self.path.as_ref().filter(|_| !self.copied.is_empty()) {
-            let names = self.copied.iter();
-            let names: Vec<String> = names.map(|file| workspace.display_path(file)).collect();
+        if let Some(path) = &self.path
+            && !self.copied.is_empty()
+        {
+            let names: Vec<String> = self
+                .copied
+                .iter()
+                .map(|file| workspace.display_path(file))
+                .collect();
             notes.push(format!(
                 "Your copy of {} was saved in {}",
                 first_few(&names),
@@ -151,9 +156,11 @@ impl Workspace {
                 let to = self
                     .move_away(&from, change.folder)
                     .map_err(failed("move", &from))?;
+                log::info!("moved {} to {}", from.display(), to.display());
                 saved.moved.push((from, to));
             }
         }
+
         if let Some(exercise) = change.answer_to
             && let Some(former) = former
             && !steps.write.is_empty()
@@ -168,6 +175,7 @@ impl Workspace {
             let path = dir.join(&file.name);
             let parent = path.parent().unwrap_or(&dir);
             fs_util::create_dir_all(parent).map_err(failed("create", parent))?;
+            log::debug!("writing {} ({})", path.display(), change.why);
             write_atomically(&path, &file.bytes)?;
         }
         Ok(saved)
@@ -269,24 +277,31 @@ fn log_replaced(
 fn steps<'a>(dir: &Path, change: &Overwrite<'a>) -> Steps<'a> {
     let writes = change.write.iter().map(|file| (&file.name, Some(file)));
     let deletions = change.delete.iter().map(|name| (name, None));
-    let (mut steps, mut room) = (Steps::default(), MAX_COPIED_BYTES);
+    let mut steps = Steps::default();
+    let mut room = MAX_COPIED_BYTES;
+
     for (name, new) in writes.chain(deletions) {
         let current = Contents::of(&dir.join(name));
         if new.is_some_and(|new| current.is(&new.bytes)) {
             continue;
         }
-        match current {
-            Contents::Missing => {}
-            _ if (change.is_untouched)(name, &current) => {}
-            Contents::Bytes(bytes) if bytes.len() as u64 <= room && !Snapshot::reserves(name) => {
-                room -= bytes.len() as u64;
-                let name = name.clone();
-                steps.copy.push(File { name, bytes });
-            }
-            _ => steps.move_away.push(name),
-        }
         steps.write.extend(new);
+
+        if matches!(current, Contents::Missing) || (change.is_untouched)(name, &current) {
+            continue;
+        }
+        if let Contents::Bytes(bytes) = current
+            && bytes.len() as u64 <= room
+            && !Snapshot::reserves(name)
+        {
+            room -= bytes.len() as u64;
+            let name = name.clone();
+            steps.copy.push(File { name, bytes });
+        } else {
+            steps.move_away.push(name);
+        }
     }
+
     steps
 }
 
@@ -294,8 +309,10 @@ fn steps<'a>(dir: &Path, change: &Overwrite<'a>) -> Steps<'a> {
 pub(super) fn delete(dir: &Path, name: &str) -> Result<(), StateError> {
     let path = dir.join(name);
     if path.symlink_metadata().is_ok() {
+        log::debug!("deleting {}", path.display());
         fs::remove_file(&path).map_err(failed("delete", &path))?;
     }
+
     let mut parents = path.ancestors().skip(1).take_while(|above| *above != dir);
     // This stops at the first directory that isn't empty.
     let _ = parents.try_for_each(fs::remove_dir);

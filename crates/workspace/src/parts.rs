@@ -18,7 +18,10 @@ pub fn revealed_parts(
 }
 
 fn passed_parts(exercise: &Exercise, store: &Store) -> usize {
-    let (progress, name, total) = (store.progress(), &exercise.name, exercise.parts.len());
+    let progress = store.progress();
+    let name = &exercise.name;
+    let total = exercise.parts.len();
+
     if progress.is_done(name) && !progress.in_review(name) {
         return total;
     }

@@ -2,9 +2,10 @@
 
 use std::collections::BTreeMap;
 
+use backlings_base::logging::LogError;
 use backlings_course::{Course, Exercise, Guide};
 use backlings_progress::{Activity, InterviewPlan, Progress, Store, TaskKind};
-use backlings_study::interview::{MockKind, Problem};
+use backlings_study::interview::{Mock, MockKind, Problem};
 use backlings_study::plan::{FinishedMock, Planner, Status, kind_of};
 use backlings_study::today;
 use jiff::SignedDuration;
@@ -102,34 +103,45 @@ impl Workspace {
     fn finished_mocks(&self, course: &Course) -> Vec<FinishedMock> {
         let zone = TimeZone::system();
         // `backlings mock` reports an unreadable directory. The plan works without it.
-        let mocks = self.mocks(course).all().unwrap_or_default().into_iter();
-        let finished = mocks.filter_map(|mock| {
-            let ended = mock.ended?;
-            let mut finished = FinishedMock {
-                date: zone.to_datetime(ended).date(),
-                ended,
-                attempted: mock.problems.iter().any(was_attempted),
-                failed: Vec::new(),
-                design: None,
-            };
-            let is_solved = match mock.kind {
-                MockKind::Coding => {
-                    let failed = mock.problems.iter().filter(|problem| was_failed(problem));
-                    finished.failed = failed.map(|problem| problem.name.clone()).collect();
-                    !mock.problems.iter().any(Problem::is_unsolved)
-                }
-                MockKind::Design => {
-                    let attempt = mock.attempt();
-                    finished.attempted = !attempt.blank;
-                    finished.design = Some(mock.problems.first()?.name.clone());
-                    attempt.capacity_problems == Some(0)
-                }
-            };
-            finished.attempted &= is_solved || mock.used() >= SERIOUS_ATTEMPT;
-            Some(finished)
-        });
-        finished.collect()
+        let mocks = self
+            .mocks(course)
+            .all()
+            .log_error("listing the mock interviews");
+        mocks
+            .unwrap_or_default()
+            .iter()
+            .filter_map(|mock| finished_mock(mock, &zone))
+            .collect()
     }
+}
+
+/// Summarizes an interview, if it has ended.
+fn finished_mock(mock: &Mock, zone: &TimeZone) -> Option<FinishedMock> {
+    let ended = mock.ended?;
+    let mut finished = FinishedMock {
+        date: zone.to_datetime(ended).date(),
+        ended,
+        attempted: mock.problems.iter().any(was_attempted),
+        failed: Vec::new(),
+        design: None,
+    };
+
+    let is_solved = match mock.kind {
+        MockKind::Coding => {
+            let failed = mock.problems.iter().filter(|problem| was_failed(problem));
+            finished.failed = failed.map(|problem| problem.name.clone()).collect();
+            !mock.problems.iter().any(Problem::is_unsolved)
+        }
+        MockKind::Design => {
+            let attempt = mock.attempt();
+            finished.attempted = !attempt.blank;
+            finished.design = Some(mock.problems.first()?.name.clone());
+            attempt.capacity_problems == Some(0)
+        }
+    };
+
+    finished.attempted &= is_solved || mock.used() >= SERIOUS_ATTEMPT;
+    Some(finished)
 }
 
 /// Stores a plan, and goes to its next exercise unless the learner is working on another of them.
@@ -183,17 +195,19 @@ fn was_failed(problem: &Problem) -> bool {
 /// Measures the learner's pace for each kind of exercise on its own.
 fn pace(course: &Course, guide: &Guide, activity: &Activity) -> BTreeMap<TaskKind, u32> {
     let mut by_kind: BTreeMap<TaskKind, Vec<&Exercise>> = BTreeMap::new();
-    for exercise in activity
-        .exercises
-        .keys()
-        .filter_map(|name| course.exercise(name))
-    {
-        if let Some(kind) = kind_of(course, guide, exercise) {
+    for name in activity.exercises.keys() {
+        if let Some(exercise) = course.exercise(name)
+            && let Some(kind) = kind_of(course, guide, exercise)
+        {
             by_kind.entry(kind).or_default().push(exercise);
         }
     }
-    let each = by_kind.into_iter().filter_map(|(kind, exercises)| {
-        Some((kind, LearnerSpeed::on(exercises, activity).adjustment()?))
-    });
-    each.collect()
+
+    let mut pace = BTreeMap::new();
+    for (kind, exercises) in by_kind {
+        if let Some(percent) = LearnerSpeed::on(exercises, activity).adjustment() {
+            pace.insert(kind, percent);
+        }
+    }
+    pace
 }

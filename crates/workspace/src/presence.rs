@@ -5,6 +5,7 @@ use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
 use backlings_base::dir_handle::DirHandle;
+use backlings_base::logging::LogError;
 use backlings_base::pinned_dir::PinnedDir;
 use backlings_course::project::{PROJECTS, TICKETS};
 
@@ -110,7 +111,7 @@ impl Presence {
         }
 
         for output in outputs {
-            let _ = fs::remove_dir_all(root.join(&output));
+            fs::remove_dir_all(root.join(&output)).log_error("removing leftover build output");
             for parent in output.ancestors().skip(1) {
                 let _ = fs::remove_dir(root.join(parent));
             }

@@ -1,5 +1,6 @@
 //! Reads chapters, problem statements and explanations in the learner's language.
 
+use backlings_base::logging::LogError;
 use backlings_course::language_tabs::in_language;
 use backlings_course::{Course, CourseError, Language, Section, Topic, questions};
 use backlings_progress::{Progress, Store};
@@ -11,15 +12,17 @@ use crate::WorkingCopy;
 impl WorkingCopy<'_> {
     /// Returns an exercise's problem statement as Markdown.
     pub fn problem(&self) -> Result<String, CourseError> {
-        let (workspace, course, exercise) = (self.workspace, self.course, self.exercise);
-        let text = course.problem_markdown(exercise)?;
-        Ok(in_language(&text, workspace.language_of(exercise)))
+        let text = self.course.problem_markdown(self.exercise)?;
+        Ok(in_language(
+            &text,
+            self.workspace.language_of(self.exercise),
+        ))
     }
 
     /// Returns the explanation that follows a pass, as Markdown.
     pub fn after(&self) -> String {
-        let (workspace, course, exercise) = (self.workspace, self.course, self.exercise);
-        in_language(&course.after(exercise), workspace.language_of(exercise))
+        let text = self.course.after(self.exercise);
+        in_language(&text, self.workspace.language_of(self.exercise))
     }
 }
 
@@ -50,21 +53,23 @@ impl Workspace {
     /// or if it has questions for the quiz.
     pub fn record_reading(&self, course: &Course, store: &mut Store, section: &str) {
         let is_new = reading::is_unread(course, store.progress(), section)
-            || !store.progress().read.contains(section) && has_review_questions(course, section);
+            || (!store.progress().read.contains(section) && has_review_questions(course, section));
         let plan = store.progress().active_interview_plan(today());
         let is_in_plan = plan.is_some_and(|plan| !plan.read.contains(section));
         if !is_new && !is_in_plan {
             return;
         }
+
         // Reading must work even if the progress can't be written. Other operations report that.
-        let _ = store.browse(|progress| {
+        let recorded = store.browse(|progress| {
             if is_new {
                 progress.read.insert(section.into());
             }
-            if let Some(plan) = progress.interview_plan.as_mut().filter(|_| is_in_plan) {
+            if is_in_plan && let Some(plan) = &mut progress.interview_plan {
                 plan.read.insert(section.into());
             }
         });
+        recorded.log_error("recording that a chapter was read");
     }
 }
 

@@ -18,18 +18,26 @@ impl Context {
         selected: &mut Vec<&Exercise>,
         filters: &[String],
     ) -> anyhow::Result<Vec<SkippedLabs>> {
-        let (judge, languages) = (self.judge()?, &self.store.progress().languages);
-        let (first, base) = (languages.first(), languages.base());
-        let runs_first = |it: &Runner| it.language() == first && judge.compiler(*it).is_ok();
-        let required = (first == base || !Runner::ALL.iter().any(runs_first)).then_some(base);
-        let runners = BTreeSet::from_iter(selected.iter().map(|it| it.runner()));
-        let others = runners
-            .into_iter()
-            .filter(|it| Some(it.language()) != required);
-        let missing = BTreeSet::from_iter(others.filter(|it| judge.compiler(*it).is_err()));
-        let reason = |it: &Exercise| {
-            missing.get(&it.runner())?;
-            judge.compiler_for(&self.course, it).err()
+        let judge = self.judge()?;
+        let languages = &self.store.progress().languages;
+        let first = languages.first();
+        let base = languages.base();
+
+        let runs_first =
+            |runner: &Runner| runner.language() == first && judge.compiler(*runner).is_ok();
+        let is_base_required = first == base || !Runner::ALL.iter().any(runs_first);
+
+        let mut missing: BTreeSet<Runner> = selected.iter().map(|it| it.runner()).collect();
+        missing.retain(|runner| {
+            let is_required = is_base_required && runner.language() == base;
+            !is_required && judge.compiler(*runner).is_err()
+        });
+
+        let reason = |exercise: &Exercise| {
+            if !missing.contains(&exercise.runner()) {
+                return None;
+            }
+            judge.compiler_for(&self.course, exercise).err()
         };
         Ok(SkippedLabs::remove_for(selected, filters, reason))
     }
@@ -52,26 +60,18 @@ impl Context {
                 self.workspace.install_version(&self.course, exercise)?;
             }
         }
+
         let mut pass_cache = PassCache::open(&self.workspace.state());
         let known = PassCache::open(&self.workspace.state());
         let mut notes: Vec<Vec<String>> = selected
             .iter()
-            .map(|exercise| {
-                let (workspace, course) = (&self.workspace, &self.course);
-                let mut notes = workspace
-                    .working_copy(course, exercise)
-                    .restore_tests(&mut self.store);
-                let version = workspace
-                    .working_copy(course, exercise)
-                    .version_note(self.store.progress());
-                notes.extend(version.as_ref().map(render));
-                notes
-            })
+            .map(|exercise| self.prepare_recheck(exercise, render))
             .collect();
-
         let mut results: Vec<Option<Rechecked>> = selected.iter().map(|_| None).collect();
 
-        let (workspace, course, store) = (&self.workspace, &self.course, &mut self.store);
+        let workspace = &self.workspace;
+        let course = &self.course;
+        let store = &mut self.store;
         let root = workspace.root();
         let progress = &store.progress().clone();
         let fingerprints = &Fingerprints::new(course);
@@ -112,17 +112,33 @@ impl Context {
                     pass_cache.remember(exercise, std::mem::take(key), verdict.passed.len());
                 }
             }
+
             if let Rechecked::Unreadable(error) = checked {
                 checked = Rechecked::Unreadable(workspace.explain_missing(exercise, error));
             }
             if matches!(checked, Rechecked::Judged { .. }) {
                 disk_use::evict_old_builds(&judge, &Cancel::new());
             }
+
             on(exercise);
             results[index] = Some(checked);
         });
 
         pass_cache.save();
         Ok(results.into_iter().flatten().collect())
+    }
+
+    /// Restores an exercise's tests, and returns the notes to add to its verdict.
+    fn prepare_recheck(
+        &mut self,
+        exercise: &Exercise,
+        render: &dyn Fn(&Note) -> String,
+    ) -> Vec<String> {
+        let copy = self.workspace.working_copy(&self.course, exercise);
+        let mut notes = copy.restore_tests(&mut self.store);
+
+        let version = copy.version_note(self.store.progress());
+        notes.extend(version.as_ref().map(render));
+        notes
     }
 }

@@ -1,5 +1,6 @@
 //! Records verdicts in the progress store. This module decides which ones count, for every command.
 
+use backlings_base::logging::LogError;
 use backlings_judge::{Sources, Verdict, VerdictKind};
 use backlings_progress::{Code, Entry, Passed, Progress, SnapshotContents, StateError, Store};
 use backlings_study::note::{Audience, Note};
@@ -182,7 +183,9 @@ impl WorkingCopy<'_> {
         if self.workspace.mocks(self.course).live_coding().is_some() {
             return Vec::new();
         }
-        let mut notes = Vec::from_iter(project_note(self.course, progress, self.exercise));
+
+        let mut notes = Vec::new();
+        notes.extend(project_note(self.course, progress, self.exercise));
         // Watch mode says so when it arrives at the exercise after the lab.
         if audience != Audience::Watch {
             notes.extend(servers::skipped_lab_note(
@@ -197,14 +200,16 @@ impl WorkingCopy<'_> {
     /// Makes an exercise's dependency group available to rust-analyzer, if the verdict shows that
     /// it was built. Returns notes about the files that were saved.
     pub fn join_group(&self, verdict: &Verdict) -> Vec<String> {
-        let (workspace, course, exercise) = (self.workspace, self.course, self.exercise);
-        if matches!(verdict.kind, VerdictKind::Environment { .. }) || !exercise.is_cargo_target() {
+        let is_environment_error = matches!(verdict.kind, VerdictKind::Environment { .. });
+        if is_environment_error || !self.exercise.is_cargo_target() {
             return Vec::new();
         }
+
         // A failure only affects the editor, and the next verdict tries again.
-        workspace
-            .cargo(course)
-            .activate(course.group(exercise))
+        self.workspace
+            .cargo(self.course)
+            .activate(self.course.group(self.exercise))
+            .log_error("activating the dependency group")
             .unwrap_or_default()
     }
 
@@ -234,8 +239,11 @@ impl WorkingCopy<'_> {
                 store.earlier_pass(&exercise.name, &known, &current_names(course))
         {
             // If this fails, the pass is simply recorded with the current time.
-            let _ = store.restore(&exercise.name, done.as_ref(), Timestamp::now());
+            store
+                .restore(&exercise.name, done.as_ref(), Timestamp::now())
+                .log_error("restoring the earlier pass");
         }
+
         // Reuse the recorded hash if these files already passed under a former exercise name.
         if let Some(done) = store.progress().done.get(&exercise.name)
             && known.contains(&done.hash)

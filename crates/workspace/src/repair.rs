@@ -1,5 +1,6 @@
 //! Checks the state files that the progress store doesn't manage.
 
+use backlings_base::logging::LogError;
 use backlings_course::Course;
 use backlings_progress::{Notice, QuizLog, StateDir, Store, dir_copy_notices};
 
@@ -9,25 +10,32 @@ impl Workspace {
     /// Restores corrupted state files, merges conflict copies, and corrects the timer of a running
     /// interview. Returns a notice for each problem with a file, so readers can skip such files.
     pub fn repair_state(&self, course: &Course, store: &Store) -> Vec<Notice> {
-        let (state, mocks) = (self.state_dir(), self.mocks(course));
+        let state = self.state_dir();
+        let mocks = self.mocks(course);
+
         let mut notices = QuizLog::merge_conflict_copies(&state);
         notices.extend(self.hint_order_file().repair(&state));
         notices.extend(self.tips_file().repair(&state));
         notices.extend(self.inactive_answers_file().repair(&state));
         notices.extend(mocks.repair(&state));
+
         for dir in [self.state(), mocks.dir(), self.state().join("attempts")] {
             notices.extend(dir_copy_notices(&dir, |copy| {
                 // A similar name alone doesn't make a directory a copy of the whole state.
                 dir == self.state() && !copy.join("progress.toml").exists()
             }));
         }
+
         if store.has_unrecorded_merge() {
             // A failure only affects cargo, which names the file.
-            let _ = self.cargo(course).repair_lock_file();
+            self.cargo(course)
+                .repair_lock_file()
+                .log_error("repairing Cargo.lock");
         }
         if let Ok(Some(mock)) = mocks.running() {
             // If this fails, the timer stays at its start until the next command tries again.
-            let _ = mock.resume_timer(&state, store);
+            mock.resume_timer(&state, store)
+                .log_error("resuming the interview's timer");
         }
         notices
     }

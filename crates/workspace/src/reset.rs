@@ -2,6 +2,7 @@
 //! of anything that would be lost.
 
 use backlings_base::exit::bail_usage;
+use backlings_base::logging::LogError;
 use backlings_course::{Exercise, Language};
 use backlings_judge::Sources;
 use backlings_progress::{Operation, OperationKind, Snapshot, StateError, Store, WasReset};
@@ -11,6 +12,7 @@ use jiff::Timestamp;
 use super::error::ResetError;
 use super::notes::is_note;
 use super::overwrite::Saved;
+use super::project::ProjectCode;
 use super::project::replace::Replacement;
 use super::project::snapshot::load as load_project;
 use super::results::ResultChanges;
@@ -78,40 +80,54 @@ impl WorkingCopy<'_> {
 
     /// Replaces the code with what the exercise began from.
     pub(crate) fn restore_start(&self, why: &str, store: &mut Store) -> Result<Saved, ResetError> {
+        match self.project() {
+            Some(project) => self.restore_project_start(project, why, store),
+            None => self.restore_stub(why, store),
+        }
+    }
+
+    fn restore_project_start(
+        &self,
+        project: ProjectCode<'_>,
+        why: &str,
+        store: &mut Store,
+    ) -> Result<Saved, ResetError> {
+        let ticket = self.workspace.ticket(self.course, self.exercise);
+        let starts = project.abandoned_starts(store.progress());
+        let start = Replacement {
+            joins_at: project.join_after_reset(store.progress()),
+            always_save: ticket
+                .as_ref()
+                .is_some_and(TicketRepository::has_work_in_git),
+            ..Replacement::new(project.start_to_restore(store)?, starts, why)
+        };
+
+        let mut saved = project.replace(start, store)?;
+        if let Some(ticket) = ticket {
+            ticket
+                .reset(&mut saved, store)
+                .map_err(ResetError::Ticket)?;
+        }
+        Ok(saved)
+    }
+
+    fn restore_stub(&self, why: &str, store: &mut Store) -> Result<Saved, ResetError> {
         let workspace = self.workspace;
         let exercise = self.exercise;
 
-        if let Some(project) = self.project() {
-            let ticket = workspace.ticket(self.course, exercise);
-            let starts = project.abandoned_starts(store.progress());
-            let start = Replacement {
-                joins_at: project.join_after_reset(store.progress()),
-                always_save: ticket
-                    .as_ref()
-                    .is_some_and(TicketRepository::has_work_in_git),
-                ..Replacement::new(project.start_to_restore(store)?, starts, why)
-            };
-
-            let mut saved = project.replace(start, store)?;
-            if let Some(ticket) = ticket {
-                ticket
-                    .reset(&mut saved, store)
-                    .map_err(ResetError::Ticket)?;
-            }
-            return Ok(saved);
-        }
-
         let originals = self.starting_files()?.files;
         let edited = workspace.edited_files(exercise, &originals);
-        let files = Vec::from_iter(
-            originals
-                .iter()
-                .map(|it| workspace.with_new_seed(exercise, it)),
-        );
+        let files: Vec<_> = originals
+            .iter()
+            .map(|file| workspace.with_new_seed(exercise, file))
+            .collect();
         let saved = workspace.write_exercise_files(exercise, &files, &edited, why, store)?;
+
         for file in &originals {
             // If this fails, the stale base copy only makes the next update more conservative.
-            let _ = workspace.save_base_copy(exercise, file);
+            workspace
+                .save_base_copy(exercise, file)
+                .log_error("saving a base copy");
         }
         Ok(saved)
     }
@@ -137,6 +153,7 @@ impl WorkingCopy<'_> {
     pub fn reset_part(&self, store: &mut Store) -> anyhow::Result<Saved> {
         let name = &self.exercise.name;
         let passed = store.progress().parts_passed(name);
+
         if self.exercise.parts.is_empty() {
             bail_usage!("{name} has no parts; to start it over, run `backlings reset {name}`");
         }
@@ -146,6 +163,7 @@ impl WorkingCopy<'_> {
                  the code with which each part passed"
             );
         }
+
         if passed == 0 {
             return Ok(self.reset(store)?);
         }
@@ -189,12 +207,14 @@ impl WorkingCopy<'_> {
         if exercise.edits_project() {
             return None;
         }
+
         match Sources::read(self.workspace.root(), exercise) {
-            Ok(sources) => {
-                (sources.files.len() > exercise.files.len()).then(|| Note::AddedFilesKept {
+            Ok(sources) if sources.files.len() > exercise.files.len() => {
+                Some(Note::AddedFilesKept {
                     dir: exercise.dir(),
                 })
             }
+            Ok(_) => None,
             Err(error) => Some(Note::AddedFilesUnreadable {
                 error: error.to_string(),
             }),
@@ -217,11 +237,10 @@ impl Context {
         let (later_stages, others): (Vec<_>, Vec<_>) = exercises
             .iter()
             .partition(|it| course.earlier_stages(it).iter().any(is_selected));
-        let later_stages = Vec::from_iter(
-            later_stages
-                .iter()
-                .map(|it| workspace.working_copy(course, it).as_reset()),
-        );
+        let later_stages: Vec<WasReset> = later_stages
+            .iter()
+            .map(|stage| workspace.working_copy(course, stage).as_reset())
+            .collect();
 
         let names = Vec::from_iter(exercises.iter().map(|it| &it.name));
         let operation = Operation::new(OperationKind::Reset, &names);
@@ -283,8 +302,10 @@ impl Context {
 
     /// Returns whether this version's code differs from what it began from, or can't be read.
     pub fn is_started(&self, version: &Exercise) -> bool {
-        if self.workspace.is_left_out(version) || self.ticket(version).is_some_and(|it| it.is_new())
-        {
+        if self.workspace.is_left_out(version) {
+            return false;
+        }
+        if self.ticket(version).is_some_and(|ticket| ticket.is_new()) {
             return false;
         }
 

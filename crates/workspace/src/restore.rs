@@ -91,11 +91,10 @@ impl WorkingCopy<'_> {
 
         // A pass in either language counts. A version with a missing file has no pass to restore.
         let versions = self.workspace.versions_in(exercise, &exercise.shared_dir());
-        hashes.extend(
-            versions
-                .iter()
-                .flat_map(|it| self.workspace.current_hashes(it)),
-        );
+        for version in &versions {
+            hashes.extend(self.workspace.current_hashes(version));
+        }
+
         match store.pass_with(&exercise.name, &hashes, &current_names(self.course))? {
             Some(done) => store.restore(&exercise.name, Some(&done), Timestamp::now())?,
             None => store.restore_parts(&exercise.name, &hashes)?,

@@ -1,6 +1,6 @@
 //! Restores an exercise's tests and provided files, after saving the learner's edits to them.
 
-use backlings_course::Runner;
+use backlings_course::{File, Runner};
 use backlings_progress::Store;
 
 use super::WorkingCopy;
@@ -31,49 +31,60 @@ impl WorkingCopy<'_> {
         let workspace = self.workspace;
         let course = self.course;
         let exercise = self.exercise;
+
         let mut notes = Vec::new();
         let StartingFiles { files, newer } = self.starting_files()?;
         if newer {
             notes.push(older_course_warning(course));
         }
-        if files
+
+        let has_forwarders = files
             .iter()
-            .any(|it| workspace.is_forwarder(exercise, &it.name))
-        {
+            .any(|file| workspace.is_forwarder(exercise, &file.name));
+        if has_forwarders {
             notes.extend(install_python_kit(workspace, course)?);
         } else if exercise.runner() == Runner::Go {
             notes.extend(install_go_module(workspace, course)?);
         }
-        for file in files
-            .iter()
-            .filter(|file| !exercise.files.contains(&file.name))
-        {
-            let name = &file.name;
-            let note = match Contents::of(&workspace.dir(exercise).join(name)) {
-                Contents::Bytes(bytes) if is_equivalent(name, &bytes, &file.bytes) => continue,
-                Contents::Bytes(bytes) if workspace.matches_base(exercise, name, &bytes) => {
-                    workspace.record_installed(course)?;
-                    format!("{name} was updated")
-                }
-                Contents::Missing if !workspace.has_base_copy(exercise, name) => {
-                    format!("{name} was added")
-                }
-                Contents::Missing => format!("{name} was missing and has been restored"),
-                _ => format!("{name} was modified, so the original was restored"),
-            };
-            let write = std::slice::from_ref(file);
-            let saved =
-                workspace.write_exercise_files(exercise, write, &[], EDITED_TESTS, store)?;
-            notes.push(match &saved.path {
-                Some(path) => format!(
-                    "{note}; your copy was saved in {}",
-                    workspace.display_path(path)
-                ),
-                None => note,
-            });
-            notes.extend(saved.moved_notes(workspace));
-            workspace.save_base_copy(exercise, file)?;
+
+        for file in &files {
+            if !exercise.files.contains(&file.name) {
+                notes.extend(self.restore_provided_file(file, store)?);
+            }
         }
+        Ok(notes)
+    }
+
+    /// Writes a test or a provided file, unless the learner's copy is equivalent. Returns notes.
+    fn restore_provided_file(&self, file: &File, store: &mut Store) -> anyhow::Result<Vec<String>> {
+        let workspace = self.workspace;
+        let exercise = self.exercise;
+        let name = &file.name;
+
+        let mut note = match Contents::of(&workspace.dir(exercise).join(name)) {
+            Contents::Bytes(bytes) if is_equivalent(name, &bytes, &file.bytes) => {
+                return Ok(Vec::new());
+            }
+            Contents::Bytes(bytes) if workspace.matches_base(exercise, name, &bytes) => {
+                workspace.record_installed(self.course)?;
+                format!("{name} was updated")
+            }
+            Contents::Missing if !workspace.has_base_copy(exercise, name) => {
+                format!("{name} was added")
+            }
+            Contents::Missing => format!("{name} was missing and has been restored"),
+            _ => format!("{name} was modified, so the original was restored"),
+        };
+
+        let write = std::slice::from_ref(file);
+        let saved = workspace.write_exercise_files(exercise, write, &[], EDITED_TESTS, store)?;
+        workspace.save_base_copy(exercise, file)?;
+
+        if let Some(path) = &saved.path {
+            note += &format!("; your copy was saved in {}", workspace.display_path(path));
+        }
+        let mut notes = vec![note];
+        notes.extend(saved.moved_notes(workspace));
         Ok(notes)
     }
 }

@@ -53,6 +53,7 @@ impl Context {
         if exercise.edits_project() || !workspace.can_install(&self.course, exercise) {
             return Ok(self.sources(exercise)?);
         }
+
         let mut files = self.course.stub(exercise)?;
         for file in &mut files {
             let own = std::fs::read(workspace.dir(exercise).join(&file.name));
@@ -65,7 +66,9 @@ impl Context {
     pub fn install_previewed(&self, exercise: &Exercise, sources: &Sources) -> anyhow::Result<()> {
         let seed = sources.files.iter().find(|it| exercise.is_seed(&it.name));
         let path = self.workspace.dir(exercise).join(SEED);
-        if let Some(seed) = seed.filter(|_| path.symlink_metadata().is_err()) {
+        if let Some(seed) = seed
+            && path.symlink_metadata().is_err()
+        {
             save(&path, &seed.bytes)?;
         }
         self.workspace.install_version(&self.course, exercise)

@@ -56,19 +56,16 @@ impl WorkingCopy<'_> {
 
     /// Returns the solution's files that are in the workspace just as backlings wrote them.
     fn unedited_solution_files(&self) -> Vec<File> {
-        let references = match self.project() {
-            Some(_) => Vec::from_iter(
-                self.course
-                    .project_languages(self.exercise)
-                    .iter()
-                    .copied()
-                    .map(Some),
-            ),
-            None => vec![None],
+        let references = if self.exercise.edits_project() {
+            let languages = self.course.project_languages(self.exercise);
+            languages.iter().copied().map(Some).collect()
+        } else {
+            vec![None]
         };
         // A project's reference may end before this stage in some languages.
-        let originals = references.into_iter();
-        let originals = originals.flat_map(|it| self.solution_files(it).unwrap_or_default());
+        let originals = references
+            .into_iter()
+            .flat_map(|language| self.solution_files(language).unwrap_or_default());
 
         let mut unedited = Vec::new();
         for File { name, bytes } in originals {

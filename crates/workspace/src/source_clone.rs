@@ -68,25 +68,32 @@ impl SourceClone {
     /// Returns `course` with the originals of the stubs that were edited in the clone. They come
     /// from Git, or else from the workspace, which doesn't have to exist yet.
     pub fn without_edits(workspace: &Workspace, course: Course) -> Result<Course, CourseError> {
-        let (Some(dir), Bundle::Embedded(files)) =
-            (Self::find(workspace, &course), course.bundle())
-        else {
+        let Some(dir) = Self::find(workspace, &course) else {
             return Ok(course);
         };
+        let Bundle::Embedded(files) = course.bundle() else {
+            return Ok(course);
+        };
+
         if workspace.was_last_installed(course.bundle()) {
             return Ok(course);
         }
-        let (clone, mut originals) = (Self::read(dir), BTreeMap::new());
+
+        let clone = Self::read(dir);
+        let mut originals = BTreeMap::new();
         for version in course.exercises().iter().flat_map(Exercise::versions) {
-            for (name, path) in stubs(version).filter(|it| clone.is_edited(version, &it.1)) {
+            for (name, path) in stubs(version).filter(|(_, path)| clone.is_edited(version, path)) {
+                log::info!("ignoring the edit to {path} in the clone");
                 let committed = git::query(&clone.dir, &["show", &format!("HEAD:{path}")]).ok();
                 let original = committed.or_else(|| workspace.base_copy(version, name));
                 originals.extend(original.map(|bytes| (path, bytes)));
             }
         }
+
         if originals.is_empty() && clone.changes.is_none_or(|it| it.is_empty()) {
             return Ok(course);
         }
+
         let mut files = files.clone();
         files.original_stubs = Some(originals);
         Course::from_bundle(Bundle::Embedded(files))
@@ -95,6 +102,12 @@ impl SourceClone {
 
 /// Returns the name and the path of each file that the learner edits.
 pub(super) fn stubs(version: &Exercise) -> impl Iterator<Item = (&str, String)> {
-    let names = version.files.iter().filter(|_| !version.edits_project());
-    names.map(|name| (name.as_str(), format!("{}/{name}", version.dir())))
+    let names: &[String] = if version.edits_project() {
+        &[]
+    } else {
+        &version.files
+    };
+    names
+        .iter()
+        .map(|name| (name.as_str(), format!("{}/{name}", version.dir())))
 }

@@ -22,7 +22,7 @@ impl Context {
         let is_done = self.status(exercise) == Status::Done;
         Spoilers {
             chapter: in_interview,
-            concepts: in_interview || exercise.starts_with_fault() && !is_done,
+            concepts: in_interview || (exercise.starts_with_fault() && !is_done),
             complexity: !is_done || self.store.progress().in_review(&exercise.name),
         }
     }

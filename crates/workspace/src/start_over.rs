@@ -78,7 +78,7 @@ fn started_versions(workspace: &Workspace, course: &Course, progress: &Progress)
         // A passed exercise whose file was deleted gets its stub back too.
         None => {
             workspace.is_started(course, version)
-                || progress.is_done(&version.name) && workspace.current_hash(version).is_empty()
+                || (progress.is_done(&version.name) && workspace.current_hash(version).is_empty())
         }
     });
     versions.retain(|version| !workspace.is_left_out(version));

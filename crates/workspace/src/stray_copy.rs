@@ -15,11 +15,14 @@ impl WorkingCopy<'_> {
             let original = own.iter().find(|original| is_copy(copy, original))?;
             Some((&copy.name, &original.name))
         })?;
-        self.is_untouched(&Sources::from_files(own.to_vec()))
-            .then(|| Note::StrayCopy {
-                original: original.clone(),
-                copy: copy.clone(),
-            })
+        if !self.is_untouched(&Sources::from_files(own.to_vec())) {
+            return None;
+        }
+
+        Some(Note::StrayCopy {
+            original: original.clone(),
+            copy: copy.clone(),
+        })
     }
 }
 

@@ -18,7 +18,9 @@ impl Workspace {
     /// # Errors
     /// Fails if the file can't be read or written.
     pub fn record_tip(&self, name: &str) -> Result<(), StateError> {
-        let (file, lock) = (self.tips_file(), self.state_dir().lock()?);
+        let file = self.tips_file();
+        let lock = self.state_dir().lock()?;
+
         let mut seen = file.read()?.unwrap_or_default();
         seen.insert(name.into());
         file.write(&lock, &seen)

@@ -36,7 +36,10 @@ impl Workspace {
             return Ok(());
         }
         self.save_layout(&languages)?;
-        let (layout, renamed) = (Layout::Minimal(languages), self.renamed(course));
+
+        log::info!("installing the exercises in the learner's new languages");
+        let layout = Layout::Minimal(languages);
+        let renamed = self.renamed(course);
         for version in &self.versions(course) {
             if !self.is_installed(&layout, version)
                 && renamed.iter().all(|(_, it)| it.name != version.name)
@@ -71,11 +74,11 @@ impl Workspace {
 
     pub(super) fn install(&self, course: &Course, versions: &[&Exercise]) -> anyhow::Result<()> {
         for version in versions {
-            self.add_files(
-                version,
-                self.working_copy(course, version).starting_files()?.files,
-            )?;
+            log::info!("installing {}", version.dir());
+            let files = self.working_copy(course, version).starting_files()?.files;
+            self.add_files(version, files)?;
         }
+
         if let Layout::Minimal(mut languages) = self.layout()
             && !versions.is_empty()
             && !self.is_newer_than(course)
@@ -97,7 +100,7 @@ impl Workspace {
             if matches!(Contents::of(&path), Contents::Missing) && !path.is_symlink() {
                 self.install_file(version, &file).with_context(failed)?;
             } else if !self.has_base_copy(version, &file.name) {
-                (self.save_base_copy(version, &file)).with_context(failed)?;
+                self.save_base_copy(version, &file).with_context(failed)?;
             }
         }
         Ok(())
@@ -113,10 +116,14 @@ impl Workspace {
     /// Writes what the installed versions need in order to run without backlings. Returns notes
     /// about the files that were saved.
     pub(super) fn install_shared_files(&self, course: &Course) -> anyhow::Result<Vec<String>> {
-        let (layout, mut notes) = (self.layout(), Vec::new());
+        let layout = self.layout();
+        let mut notes = Vec::new();
+
         for runner in Runner::ALL {
+            if !layout.is_configured_for(runner.language()) {
+                continue;
+            }
             match runner {
-                _ if !layout.is_configured_for(runner.language()) => {}
                 Runner::Rust => {
                     self.cargo(course).install_kit()?;
                     notes.extend(self.cargo(course).write_packages()?);
@@ -163,9 +170,11 @@ impl Workspace {
             let subdirectory = version.subdirectory().unwrap_or_default();
             let base = self.base_dir(shared_dir).join(subdirectory);
             layout.always_has(version)
-                || version.language() == exercise.language() && layout.includes(version.language())
+                || (version.language() == exercise.language()
+                    && layout.includes(version.language()))
                 || entries(&base).iter().any(|it| is_course_file(it))
         };
+
         let versions = exercise.separate_versions().filter(belongs);
         let mut versions: Vec<Exercise> = versions
             .filter_map(|it| exercise.in_language(it.language()))

@@ -18,9 +18,8 @@ pub struct WorkingCopy<'a> {
 impl<'a> WorkingCopy<'a> {
     /// Returns `None` unless the exercise is a stage or a ticket.
     pub fn project(&self) -> Option<ProjectCode<'a>> {
-        let (workspace, course, exercise) = (self.workspace, self.course, self.exercise);
-        let project = workspace.project(course, exercise);
-        exercise.edits_project().then_some(project)
+        let project = self.workspace.project(self.course, self.exercise);
+        self.exercise.edits_project().then_some(project)
     }
 
     /// Returns the names of the exercises that the code answers. A project answers all of its stages.
