@@ -3,21 +3,18 @@
 mod help;
 mod rustlings;
 
-use std::path::Path;
 use std::process::ExitCode;
 
-use anyhow::Context as _;
 use backlings_base::exit::Exit;
-use backlings_base::logging;
 use backlings_base::supervise::reaper;
 use clap::builder::{PossibleValuesParser, Styles};
 use clap::{CommandFactory, FromArgMatches, Parser, Subcommand};
 use clap_complete::engine::ArgValueCandidates;
 
-use crate::commands;
 use crate::commands::shared::candidates;
 use crate::commands::shared::filters::Filters;
 use crate::commands::shared::options::{FILTERS, FormatOption, Global};
+use crate::{bug_report, commands};
 
 const AFTER_HELP: &str = "Exit codes:
   0  Success: every exercise that was tested passed
@@ -172,44 +169,32 @@ pub fn main() -> ExitCode {
     if let Some(code) = reaper::dispatch() {
         return code;
     }
+
     clap_complete::CompleteEnv::with_factory(Cli::command).complete();
     backlings_ui::invocation::detect();
+    bug_report::install_panic_hook();
+
     let matches = Cli::command().try_get_matches();
     if let Some(error) = matches.as_ref().err().and_then(rustlings::explain) {
         return commands::report(&error.into()).into();
     }
+
     // Laying out the help takes longer than parsing, so it waits until clap has something to print.
     let matches = matches.unwrap_or_else(|_| help::grouped(Cli::command()).get_matches());
     let cli = Cli::from_arg_matches(&matches).unwrap_or_else(|error| error.exit());
-    match run(cli) {
-        Ok(exit) => exit.into(),
-        Err(error) => commands::report(&error).into(),
-    }
-}
 
-/// Starts the diagnostic log, if the user has asked for one.
-fn start_log() -> anyhow::Result<()> {
-    let Some(path) = std::env::var_os(logging::VARIABLE).filter(|it| !it.is_empty()) else {
-        return Ok(());
-    };
-
-    let path = Path::new(&path);
-    logging::start(path).with_context(|| {
-        format!(
-            "cannot write the log to {}; set {} to a writable file, or unset it",
-            path.display(),
-            logging::VARIABLE
-        )
-    })
+    let result = bug_report::start_log(matches.subcommand_name()).and_then(|()| run(cli));
+    let exit = result.unwrap_or_else(|error| commands::report(&error));
+    log::info!("exit code {}", exit as u8);
+    exit.into()
 }
 
 fn run(cli: Cli) -> anyhow::Result<Exit> {
-    start_log()?;
-
     let global = &cli.global;
     let Some(command) = cli.command else {
         return commands::default::run(global);
     };
+
     match command {
         Command::Init(options) => return commands::init::run(global, &options),
         Command::Watch(options) => {
@@ -231,6 +216,7 @@ fn run(cli: Cli) -> anyhow::Result<Exit> {
         Command::Grade(options) => return commands::grade::run(global, &options),
         Command::Doctor { format } => return commands::doctor::run(global, format.format),
         Command::Dev(command) => return commands::dev::run(global, &command),
+
         // These commands have no exit status of their own.
         Command::Serve(options) => commands::serve::run(global, &options)?,
         Command::Export(options) => commands::export::run(global, &options)?,

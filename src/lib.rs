@@ -6,6 +6,7 @@
 
 #![warn(missing_docs)]
 
+mod bug_report;
 pub mod cli;
 mod commands;
 #[doc(hidden)]

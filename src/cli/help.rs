@@ -35,6 +35,7 @@ pub(super) fn grouped(command: clap::Command) -> clap::Command {
     let width = output::columns().map_or(MAX_WIDTH, |columns| columns.min(MAX_WIDTH));
     let names = GROUPS.iter().flat_map(|(_, names)| *names);
     let column = names.map(|name| name.len()).max().unwrap_or(0);
+
     let mut lines = text::wrap(&invocation::message(START_HERE), width, "", "");
     for (heading, names) in GROUPS {
         lines.extend([String::new(), format!("{heading}:")]);
@@ -45,6 +46,7 @@ pub(super) fn grouped(command: clap::Command) -> clap::Command {
             lines.extend(text::wrap(&about, width, &label, &" ".repeat(label.len())));
         }
     }
+
     command.help_template(format!(
         "{{about-with-newline}}\n{{usage-heading}} {{usage}}\n\n{}\n\nOptions:\n{{options}}{{after-help}}",
         lines.join("\n")

@@ -15,12 +15,12 @@ use backlings_ui::{Mark, Style, Tone, note, output, verdict};
 use backlings_workspace::Context;
 use serde::Serialize;
 
-use super::run::exit;
 use super::shared::filters::Filters;
 use super::shared::json::VerdictJson;
 use super::shared::open;
 use super::shared::options::{Format, FormatOption, Global};
 use super::shared::progress_bar::progress_bar;
+use super::shared::verdict_exit::verdict_exit;
 
 /// Options for `backlings check`.
 #[derive(Debug, clap::Args)]
@@ -37,60 +37,109 @@ pub struct Options {
     format: FormatOption,
 }
 
+/// The exercises to judge, and the selected ones that are skipped.
+#[derive(Default)]
+struct Selection {
+    exercises: Vec<Exercise>,
+    skipped_labs: Vec<SkippedLabs>,
+    /// Project stages and closed tickets, which are only judged on request.
+    skipped_stages: Vec<Exercise>,
+}
+
 pub(crate) fn run(global: &Global, options: &Options) -> anyhow::Result<Exit> {
-    let (filters, format) = (&options.filters.filters, options.format.format);
+    let filters = &options.filters.filters;
+    let format = options.format.format;
     let mut context = open::for_editing(global)?;
-    let mut selected = context.select(filters)?;
-    if selected.is_empty() && is_usage_error(&context, filters)? {
+
+    let matching = context.select(filters)?;
+    if matching.is_empty() && is_usage_error(&context, filters)? {
         if format == Format::Json {
-            print_json(&[], &[], &[], &[])?;
+            print_json(&Selection::default(), &[])?;
         }
         return Err(no_match(filters).into());
     }
-    let absent = labs::remove_unless_requested(&mut selected, filters, |it| {
-        context.workspace.is_left_out(it) || is_for_other_learners(context.store.progress(), it)
+
+    let selection = narrow(&context, matching, filters)?;
+    let results = judge(&mut context, &selection.exercises, options)?;
+    match format {
+        Format::Json => print_json(&selection, &results)?,
+        Format::Text => print(&selection, &results)?,
+    }
+
+    if filters.is_empty() && !context.course.broken_exercises().is_empty() {
+        return Ok(Exit::Environment);
+    }
+    let worst = results.iter().map(exit_of).max_by_key(|exit| *exit as u8);
+    Ok(worst.unwrap_or(Exit::Passed))
+}
+
+/// Skips the exercises that can't run here, or that are only judged if the filters ask for them.
+fn narrow(
+    context: &Context,
+    mut selected: Vec<&Exercise>,
+    filters: &[String],
+) -> anyhow::Result<Selection> {
+    let progress = context.store.progress();
+
+    let absent = labs::remove_unless_requested(&mut selected, filters, |exercise| {
+        context.workspace.is_left_out(exercise) || is_for_other_learners(progress, exercise)
     });
     if !absent.is_empty() {
         let absent = count(absent.len(), "exercise");
         output::note(format!("not checked: {absent} outside your languages"));
     }
+
     // A project is built only on request, because that can take minutes and need the network.
     let mut stages = labs::remove_unless_requested(&mut selected, filters, Exercise::edits_project);
-    let is_extra =
-        |it: &Exercise| why_optional(context.store.progress(), it) == Some(Optional::ExtraStage);
-    labs::remove_unless_requested(&mut selected, filters, is_extra);
+    labs::remove_unless_requested(&mut selected, filters, |exercise| {
+        why_optional(progress, exercise) == Some(Optional::ExtraStage)
+    });
+
     // Opening a ticket would replace the one that the learner is working on.
-    let is_put_aside = |it: &Exercise| context.ticket(it).is_some_and(|it| !it.is_open());
-    stages.extend(labs::remove_unless_requested(
-        &mut selected,
-        filters,
-        is_put_aside,
-    ));
-    let stages: Vec<Exercise> = stages.into_iter().cloned().collect();
-    let mut skipped = SkippedLabs::remove(&mut selected, filters);
-    let progress = context.store.progress();
-    let versions = selected
+    let closed_tickets = labs::remove_unless_requested(&mut selected, filters, |exercise| {
+        context.ticket(exercise).is_some_and(|it| !it.is_open())
+    });
+    stages.extend(closed_tickets);
+
+    let mut skipped_labs = SkippedLabs::remove(&mut selected, filters);
+    let versions: Vec<Exercise> = selected
         .into_iter()
-        .map(|it| context.working_copy(it).version_to_recheck(progress));
-    let versions: Vec<Exercise> = versions.collect();
-    let mut selected = Vec::from_iter(&versions);
-    skipped.extend(context.skip_other_toolchains(&mut selected, filters)?);
-    let selected: Vec<Exercise> = selected.into_iter().cloned().collect();
+        .map(|exercise| context.working_copy(exercise).version_to_recheck(progress))
+        .collect();
+    let mut runnable: Vec<&Exercise> = versions.iter().collect();
+    skipped_labs.extend(context.skip_other_toolchains(&mut runnable, filters)?);
+
+    Ok(Selection {
+        exercises: runnable.into_iter().cloned().collect(),
+        skipped_labs,
+        skipped_stages: stages.into_iter().cloned().collect(),
+    })
+}
+
+/// Judges the exercises behind a progress bar.
+fn judge(
+    context: &mut Context,
+    exercises: &[Exercise],
+    options: &Options,
+) -> anyhow::Result<Vec<Rechecked>> {
+    let format = options.format.format;
     let workers = options.jobs.map_or_else(cores, usize::from);
-    let bar = progress_bar(selected.len(), format);
+    let bar = progress_bar(exercises.len(), format);
+    let line = Mutex::new(StepLine::stderr().announcing_builds(format == Format::Text));
+
     let render = |it: &_| note::render(it, format.audience());
-    let log = Mutex::new(StepLine::stderr().announcing_builds(format == Format::Text));
     let on_step = |step| {
         if matches!(step, JudgeStep::Dependencies { .. }) {
-            lock(&log).announce(&step);
+            lock(&line).announce(&step);
         }
     };
     let on_done = |exercise: &Exercise| {
         bar.set_message(exercise.name.clone());
         bar.inc(1);
     };
+
     let results = context.recheck(
-        &selected,
+        exercises,
         options.force,
         workers,
         &render,
@@ -98,16 +147,7 @@ pub(crate) fn run(global: &Global, options: &Options) -> anyhow::Result<Exit> {
         &on_done,
     );
     bar.finish_and_clear();
-    let results = results?;
-    match format {
-        Format::Json => print_json(&selected, &results, &skipped, &stages)?,
-        Format::Text => print(&selected, &results, &skipped, &stages)?,
-    }
-    if filters.is_empty() && !context.course.broken_exercises().is_empty() {
-        return Ok(Exit::Environment);
-    }
-    let worst = results.iter().map(exit_of).max_by_key(|exit| *exit as u8);
-    Ok(worst.unwrap_or(Exit::Passed))
+    results
 }
 
 /// Returns whether the filters match nothing regardless of progress. It is not an error if a
@@ -121,17 +161,12 @@ fn is_usage_error(context: &Context, filters: &[String]) -> anyhow::Result<bool>
 fn exit_of(checked: &Rechecked) -> Exit {
     match checked {
         Rechecked::Unchanged(_) => Exit::Passed,
-        Rechecked::Judged { verdict, .. } => exit(verdict),
+        Rechecked::Judged { verdict, .. } => verdict_exit(verdict),
         Rechecked::Unreadable(_) | Rechecked::Broken(_) => Exit::Environment,
     }
 }
 
-fn print_json(
-    selected: &[Exercise],
-    results: &[Rechecked],
-    skipped: &[SkippedLabs],
-    stages: &[Exercise],
-) -> anyhow::Result<()> {
+fn print_json(selection: &Selection, results: &[Rechecked]) -> anyhow::Result<()> {
     #[derive(Serialize)]
     struct Check<'a> {
         results: Vec<VerdictJson>,
@@ -140,7 +175,9 @@ fn print_json(
         #[serde(skip_serializing_if = "<[_]>::is_empty")]
         skipped_stages: Vec<&'a str>,
     }
-    let results = selected
+
+    let results = selection
+        .exercises
         .iter()
         .zip(results)
         .map(|(exercise, checked)| match checked {
@@ -156,39 +193,64 @@ fn print_json(
             }
         })
         .collect();
+
     output::json(&Check {
         results,
-        skipped_labs: skipped,
-        skipped_stages: stages.iter().map(|it| it.name.as_str()).collect(),
+        skipped_labs: &selection.skipped_labs,
+        skipped_stages: selection
+            .skipped_stages
+            .iter()
+            .map(|it| it.name.as_str())
+            .collect(),
     })
 }
 
-fn print(
-    selected: &[Exercise],
-    results: &[Rechecked],
-    skipped: &[SkippedLabs],
-    stages: &[Exercise],
-) -> anyhow::Result<()> {
+fn print(selection: &Selection, results: &[Rechecked]) -> anyhow::Result<()> {
     let style = Style::stdout();
     let mut lines = Vec::new();
-    for (exercise, checked) in selected.iter().zip(results) {
-        let failure = match checked {
-            Rechecked::Unchanged(_) => continue,
-            Rechecked::Judged { verdict, .. } if verdict.passed() => continue,
-            Rechecked::Judged { verdict, .. } => match unavailable(exercise) {
-                Some(error) => format!("{}. {}", error.what, error.help),
-                None => verdict::summary(verdict),
-            },
-            Rechecked::Unreadable(error) => error.to_string(),
-            Rechecked::Broken(error) => error.to_string(),
-        };
-        let name = style.paint(Tone::Strong, &exercise.name);
-        lines.push(format!("{} {name}: {failure}", style.sign(Mark::Failed)));
+    for (exercise, checked) in selection.exercises.iter().zip(results) {
+        if let Some(failure) = describe_failure(exercise, checked) {
+            let name = style.paint(Tone::Strong, &exercise.name);
+            lines.push(format!("{} {name}: {failure}", style.sign(Mark::Failed)));
+        }
     }
     let passed = results.len() - lines.len();
+
+    lines.extend(skipped_lines(selection, &style));
+    if !lines.is_empty() {
+        lines.push(String::new());
+    }
+
+    let total = count(selection.exercises.len(), "exercise");
+    lines.push(format!("{passed} of {total} passed"));
+    output::lines(lines)
+}
+
+/// Returns `None` if the exercise passes.
+fn describe_failure(exercise: &Exercise, checked: &Rechecked) -> Option<String> {
+    match checked {
+        Rechecked::Unchanged(_) => None,
+        Rechecked::Judged { verdict, .. } if verdict.passed() => None,
+        Rechecked::Judged { verdict, .. } => match unavailable(exercise) {
+            Some(error) => Some(format!("{}. {}", error.what, error.help)),
+            None => Some(verdict::summary(verdict)),
+        },
+        Rechecked::Unreadable(error) => Some(error.to_string()),
+        Rechecked::Broken(error) => Some(error.to_string()),
+    }
+}
+
+fn skipped_lines(selection: &Selection, style: &Style) -> Vec<String> {
     let pending = style.sign(Mark::Pending);
-    lines.extend(skipped.iter().map(|it| format!("{pending} {}", it.note())));
-    let (tickets, stages): (Vec<_>, Vec<_>) = stages.iter().partition(|it| it.is_ticket());
+    let mut lines = Vec::new();
+    for labs in &selection.skipped_labs {
+        lines.push(format!("{pending} {}", labs.note()));
+    }
+
+    let (tickets, stages): (Vec<_>, Vec<_>) = selection
+        .skipped_stages
+        .iter()
+        .partition(|it| it.is_ticket());
     if !tickets.is_empty() {
         lines.push(format!(
             "{pending} Skipped {}. Run `backlings run NAME` to open and test one.",
@@ -201,12 +263,5 @@ fn print(
             count(stages.len(), "project stage")
         ));
     }
-    if !lines.is_empty() {
-        lines.push(String::new());
-    }
-    lines.push(format!(
-        "{passed} of {} passed",
-        count(selected.len(), "exercise")
-    ));
-    output::lines(lines)
+    lines
 }

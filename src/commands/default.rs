@@ -2,6 +2,7 @@
 
 use backlings_base::exit::{Exit, UsageError};
 use backlings_base::text;
+use backlings_course::Course;
 use backlings_ui::editor::Host;
 use backlings_ui::{Style, Tone, invocation, markdown, output, prompt, terminal};
 use backlings_workspace::SourceClone;
@@ -29,24 +30,32 @@ fn create_workspace(global: &Global) -> anyhow::Result<bool> {
         return init::create(global, course, &init::Options::suggested(), Then::Continue);
     }
     if terminal::is_dumb() {
-        return init::create(global, course, &init::Options::default(), Then::Exit).map(|_| false);
+        init::create(global, course, &init::Options::default(), Then::Exit)?;
+        return Ok(false);
     }
+
+    output::lines(welcome(&course))?;
+    init::create(global, course, &init::Options::default(), Then::Watch)
+}
+
+fn welcome(course: &Course) -> Vec<String> {
     let style = Style::stdout();
     let folder = style.strong(Tone::Info, format!("./{DEFAULT_WORKSPACE_DIR}"));
     let mut lines = markdown::lines(&course.messages().welcome, output::page(), &style);
+
     let next = match Host::current() {
         Some(_) => "Each one opens in this editor.",
         None => "Open that directory in your editor.",
     };
     let place = format!("Your files will be in {folder}. {next}");
     lines.extend(text::wrap(&place, output::page(), "", ""));
+
     if invocation::is_cargo_run() {
         let reminder = "Keep running the `cargo run` commands from this directory.";
         lines.extend(text::wrap(reminder, output::page(), "", ""));
     }
     lines.push(String::new());
-    output::lines(lines)?;
-    init::create(global, course, &init::Options::default(), Then::Watch)
+    lines
 }
 
 /// Runs a command that a new learner may well start with, first creating a workspace if needed.
@@ -62,11 +71,13 @@ pub(crate) fn in_workspace(
     if !prompt::possible() {
         return Err(no_workspace(next).into());
     }
+
     let course = load_course::from_options(global)?;
     output::lines(output::paragraph(&format!(
         "Your results are saved in a workspace, and you don't have one yet. Answer a few \
          questions to create one in ./{DEFAULT_WORKSPACE_DIR}. You can change your answers later."
     )))?;
+
     if !init::create(global, course, &init::Options::default(), Then::Continue)? {
         return Ok(Exit::Passed);
     }

@@ -22,6 +22,7 @@ use serde_json::{Value, json};
 
 use super::shared::json::VerdictJson;
 use super::shared::options::{Global, ReportFormat};
+use super::shared::verdict_exit::verdict_exit;
 use super::shared::wrong_kind::wrong_kind;
 use super::shared::{open, pager};
 
@@ -195,7 +196,7 @@ fn build_failure(failure: &Verdict, options: &Options) -> anyhow::Result<Exit> {
         // Logs and HTML go to a pipe or a file, where the learner wouldn't see the error.
         _ => writeln!(std::io::stderr(), "{}", render(Style::stderr()))?,
     }
-    Ok(super::run::exit(failure))
+    Ok(verdict_exit(failure))
 }
 
 fn check_query(dashboard: &Dashboard, name: &str) -> Result<(), UsageError> {

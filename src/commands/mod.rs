@@ -42,13 +42,22 @@ use backlings_ui::output;
 
 /// Prints an error to stderr and returns the corresponding exit code.
 pub fn report(error: &anyhow::Error) -> Exit {
+    log::error!("{error:#}");
     if output::is_broken_pipe(error) {
         return Exit::Passed;
     }
+
     output::error(error);
     if error.is::<UsageError>() || error.is::<backlings_course::FilterError>() {
         Exit::Usage
     } else {
         Exit::Environment
     }
+}
+
+/// Ends the process right away, with the code that a shell reports for a signal.
+fn exit_for_signal(number: i32) -> ! {
+    let code = 128 + number;
+    log::info!("exit code {code}");
+    std::process::exit(code)
 }

@@ -16,10 +16,11 @@ use serde::Serialize;
 use super::shared::json::VerdictJson;
 use super::shared::options::{Format, FormatOption, Global};
 use super::shared::real_json::RealJson;
+use super::shared::verdict_exit::verdict_exit;
 use super::shared::{interview_help, open};
 
-/// The exit status that a shell reports after Ctrl-C.
-const INTERRUPTED: i32 = 130;
+/// The signal that Ctrl-C sends.
+const SIGINT: i32 = 2;
 
 /// Options for `backlings run`.
 #[derive(Clone, Debug, clap::Args)]
@@ -51,26 +52,41 @@ impl Options {
     }
 }
 
+/// The results of one run.
+struct Attempt {
+    sources: Sources,
+    verdict: Verdict,
+    recorded: Recorded,
+    /// The result of `--real`.
+    real: Option<Report>,
+}
+
+impl Attempt {
+    fn exit(&self) -> Exit {
+        if self.recorded.is_lost {
+            return Exit::Environment;
+        }
+
+        let real_outcome = self.real.as_ref().map(|real| &real.outcome);
+        match (verdict_exit(&self.verdict), real_outcome) {
+            (_, Some(Outcome::Environment(_))) => Exit::Environment,
+            (Exit::Passed, Some(Outcome::Failed | Outcome::Unsupported(_))) => Exit::NotPassed,
+            (exit, _) => exit,
+        }
+    }
+}
+
 pub(crate) fn run(global: &Global, options: &Options) -> anyhow::Result<Exit> {
     let format = options.format.format;
     let mut context = open::for_editing(global)?;
-    let exercise =
-        context.working_version(context.exercise_to_open(options.exercise.as_deref(), "run")?);
-    if options.real && exercise.real.is_none() {
-        return Err(no_real_check(&context, &exercise).into());
-    }
-    if options.seed.is_some() && !exercise.runner().takes_seed() {
-        let language = exercise.language();
-        bail_usage!("the {language} tests always use the same seed, so run them without `--seed`");
-    }
-    if let Some(filter) = &options.test {
-        check_filter(&context, &exercise, filter)?;
-    }
+    let named = context.exercise_to_open(options.exercise.as_deref(), "run")?;
+    let exercise = context.working_version(named);
+    check_options(&context, &exercise, options)?;
+
     context
         .workspace
         .install_version(&context.course, &exercise)?;
-    let sources = open::ticket(&context, &exercise).and_then(|()| Ok(context.sources(&exercise)?));
-    let sources = match sources {
+    let sources = match open_sources(&context, &exercise) {
         Ok(sources) => sources,
         Err(error) if format == Format::Json => {
             output::json(&VerdictJson::environment_error(
@@ -81,41 +97,87 @@ pub(crate) fn run(global: &Global, options: &Options) -> anyhow::Result<Exit> {
         }
         Err(error) => return Err(error),
     };
-    let before = context.store.progress().clone();
-    let (mut verdict, recorded) = judge(&mut context, &exercise, &sources, options)?;
-    interview_help::screen_verdict(&context, &exercise, &mut verdict, format.audience())?;
-    let check = exercise.real.as_ref().filter(|_| options.real);
-    let real = check
-        .map(|check| check_real(&context, &exercise, check, &sources))
-        .transpose()?;
+
+    let progress_before = context.store.progress().clone();
+    let attempt = attempt(&mut context, &exercise, sources, options)?;
+
+    match format {
+        Format::Json => print_json(&attempt)?,
+        Format::Text => print(&context, &exercise, &attempt, options)?,
+    }
+    if format == Format::Text && context.mocks().live_coding().is_none() {
+        let recap = backlings_report::verdict::recap(&context, &progress_before, &Style::stdout())?;
+        output::lines(recap)?;
+    }
+
+    disk_use::evict_old_builds(&context.judge()?, &Cancel::new());
+    Ok(attempt.exit())
+}
+
+/// Rejects the options that don't apply to the exercise, before anything is installed.
+fn check_options(context: &Context, exercise: &Exercise, options: &Options) -> anyhow::Result<()> {
+    if options.real && exercise.real.is_none() {
+        return Err(no_real_check(context, exercise).into());
+    }
+
+    if options.seed.is_some() && !exercise.runner().takes_seed() {
+        let language = exercise.language();
+        bail_usage!("the {language} tests always use the same seed, so run them without `--seed`");
+    }
+
+    if let Some(filter) = &options.test
+        && !context.may_match_test(exercise, filter)?
+    {
+        let tests = context.course.apparent_tests(exercise)?;
+        return Err(no_such_test(exercise, filter, &tests).into());
+    }
+    Ok(())
+}
+
+fn open_sources(context: &Context, exercise: &Exercise) -> anyhow::Result<Sources> {
+    open::ticket(context, exercise)?;
+    Ok(context.sources(exercise)?)
+}
+
+/// Runs the tests, records the verdict, and then runs the real tool if that was requested.
+fn attempt(
+    context: &mut Context,
+    exercise: &Exercise,
+    sources: Sources,
+    options: &Options,
+) -> anyhow::Result<Attempt> {
+    let format = options.format.format;
+    let version_note = context
+        .working_copy(exercise)
+        .version_note(context.store.progress());
+
+    let mut verdict = judge(context, exercise, &sources, options)?;
+    let recorded = annotate_and_record(
+        context,
+        exercise,
+        &sources,
+        &mut verdict,
+        version_note,
+        options,
+    );
+    interview_help::screen_verdict(context, exercise, &mut verdict, format.audience())?;
+
+    let mut real = None;
+    if options.real
+        && let Some(check) = &exercise.real
+    {
+        real = Some(check_real(context, exercise, check, &sources)?);
+    }
+
     // A practical problem's later parts stay hidden.
     if format == Format::Text && options.all && !exercise.is_practical() {
         verdict.parts = backlings_course::Parts::default();
     }
-    let real = real.as_ref();
-    match format {
-        Format::Json => output::json(&RunJson {
-            verdict: VerdictJson::new(&verdict, verdict::summary(&verdict)),
-            recorded: recorded.is_stored,
-            real: real.map(RealJson::new),
-        })?,
-        Format::Text => print(
-            &context, &exercise, &verdict, real, &sources, &recorded, options,
-        )?,
-    }
-    if format == Format::Text && context.mocks().live_coding().is_none() {
-        output::lines(backlings_report::verdict::recap(
-            &context,
-            &before,
-            &Style::stdout(),
-        )?)?;
-    }
-    disk_use::evict_old_builds(&context.judge()?, &Cancel::new());
-    Ok(match (exit(&verdict), real.map(|real| &real.outcome)) {
-        _ if recorded.is_lost => Exit::Environment,
-        (_, Some(Outcome::Environment(_))) => Exit::Environment,
-        (Exit::Passed, Some(Outcome::Failed | Outcome::Unsupported(_))) => Exit::NotPassed,
-        (exit, _) => exit,
+    Ok(Attempt {
+        sources,
+        verdict,
+        recorded,
+        real,
     })
 }
 
@@ -128,41 +190,23 @@ struct RunJson<'a> {
     real: Option<RealJson<'a>>,
 }
 
-/// Rejects a filter that can't match, before that would install an exercise or open a ticket. After
-/// that, only the judge knows the tests, because the learner may have added some.
-fn check_filter(context: &Context, exercise: &Exercise, filter: &str) -> anyhow::Result<()> {
-    let is_closed = context.ticket(exercise).is_some_and(|it| !it.is_open());
-    if context.workspace.is_left_out(exercise) || is_closed {
-        let mut names = String::from("tests");
-        for it in context
-            .course
-            .regression_stages(exercise)
-            .into_iter()
-            .chain([exercise])
-        {
-            names += &format!(" {} {}", it.name, context.course.tests(it)?.text());
-        }
-        if !filter.split([':', '.']).all(|it| names.contains(it)) {
-            let tests = context.course.apparent_tests(exercise)?;
-            return Err(no_such_test(exercise, filter, &tests).into());
-        }
-    }
-    Ok(())
-}
-
 fn no_such_test(exercise: &Exercise, filter: &str, tests: &[String]) -> UsageError {
-    let (name, tests) = (&exercise.name, tests.join(", "));
+    let name = &exercise.name;
+    let tests = tests.join(", ");
     UsageError(format!(
         "no test name contains \"{filter}\"; the tests of {name} are: {tests}"
     ))
 }
 
 fn no_real_check(context: &Context, exercise: &Exercise) -> UsageError {
-    let all = context.course.exercises().iter();
-    let names: Vec<&str> = all
+    let names: Vec<&str> = context
+        .course
+        .exercises()
+        .iter()
         .filter(|exercise| exercise.real.is_some())
         .map(|exercise| exercise.name.as_str())
         .collect();
+
     let mut message = format!(
         "{} has no check with a real tool, so run it without `--real`",
         exercise.name
@@ -187,38 +231,43 @@ fn check_real(
         judge: &context.judge()?,
         state: &context.workspace.state(),
     };
+
     let line = StepLine::stderr();
     // Unlike our child processes, a container would outlive us, so Ctrl-C waits for its removal.
     let cancel = match check {
         RealCheck::Container(_) => backlings_watch::serve::quit_on_signal()?,
         _ => Cancel::new(),
     };
+
     let report = request.run(&cancel, &|step| line.show_text(step.into()));
     drop(line);
-    Ok(report.unwrap_or_else(|_| std::process::exit(INTERRUPTED)))
+    Ok(report.unwrap_or_else(|_| super::exit_for_signal(SIGINT)))
 }
 
 fn judge(
-    context: &mut Context,
+    context: &Context,
     exercise: &Exercise,
     sources: &Sources,
     options: &Options,
-) -> anyhow::Result<(Verdict, Recorded)> {
-    let (workspace, course) = (&context.workspace, &context.course);
-    let working_copy = workspace.working_copy(course, exercise);
-    let version = working_copy.version_note(context.store.progress());
+) -> anyhow::Result<Verdict> {
     let filter = options.test.clone().map(TestFilter::Contains);
     let plan = TestPlan::interactive(filter, options.shows_everything());
-    let judge = context.judge()?.with_plan(plan);
-    let judge = judge.with_seed(options.seed);
+    let judge = context.judge()?.with_plan(plan).with_seed(options.seed);
+
     let is_text = options.format.format == Format::Text;
-    let line = StepLine::stderr().announcing_builds(is_text);
-    let line = line.announcing_steps(is_text && exercise.edits_project());
-    let verdict = judge.judge(course, exercise, sources, &Cancel::new(), &mut |step| {
-        line.show(&step)
-    });
+    let line = StepLine::stderr()
+        .announcing_builds(is_text)
+        .announcing_steps(is_text && exercise.edits_project());
+    let verdict = judge.judge(
+        &context.course,
+        exercise,
+        sources,
+        &Cancel::new(),
+        &mut |step| line.show(&step),
+    );
     line.clear();
-    let mut verdict = verdict.context("the run was canceled")?;
+    let verdict = verdict.context("the run was canceled")?;
+
     if let Some(filter) = &options.test
         && matches!(verdict.kind, VerdictKind::NoTests { .. })
         && !verdict.expected.is_empty()
@@ -226,51 +275,73 @@ fn judge(
         verdict.notes.iter().for_each(output::note);
         return Err(no_such_test(exercise, filter, &verdict.expected).into());
     }
-    // The judge has used the course's own tests, so this can wait until the options are known to be valid.
-    verdict
-        .notes
-        .extend(working_copy.restore_tests(&mut context.store));
+    Ok(verdict)
+}
+
+/// Adds the notes for the learner to a verdict, and records it unless it is for a single seed.
+fn annotate_and_record(
+    context: &mut Context,
+    exercise: &Exercise,
+    sources: &Sources,
+    verdict: &mut Verdict,
+    version_note: Option<Note>,
+    options: &Options,
+) -> Recorded {
+    let Context {
+        workspace,
+        course,
+        store,
+        ..
+    } = context;
+    let working_copy = workspace.working_copy(course, exercise);
     let audience = options.format.format.audience();
-    let mut notes = annotate(workspace, course, exercise, sources, &mut verdict, audience);
-    notes.retain(|it| !(options.real && matches!(it, Note::RealCheck { .. })));
-    notes.extend(version);
+
+    // The judge has used the course's own tests, so this can wait until the options are known to be valid.
+    verdict.notes.extend(working_copy.restore_tests(store));
+
+    let mut notes = annotate(workspace, course, exercise, sources, verdict, audience);
+    if options.real {
+        notes.retain(|note| !matches!(note, Note::RealCheck { .. }));
+    }
+    notes.extend(version_note);
     if options.test.is_some() && verdict.passed() {
         let exercise = exercise.name.clone();
         notes.push(Note::Filtered { exercise });
     }
-    let recorded = match options.seed {
-        Some(_) => Recorded::default(),
-        None => working_copy.record(&verdict, sources, Occasion::Attempt, &mut context.store),
-    };
-    notes.extend(options.seed.map(Note::Seeded).or(recorded.note.clone()));
-    if verdict.passed() && recorded.is_stored {
-        notes.extend(working_copy.notes_after_pass(context.store.progress(), audience));
+
+    let mut recorded = Recorded::default();
+    if let Some(seed) = options.seed {
+        notes.push(Note::Seeded(seed));
+    } else {
+        recorded = working_copy.record(verdict, sources, Occasion::Attempt, store);
+        notes.extend(recorded.note.clone());
     }
-    verdict
-        .notes
-        .extend(notes.iter().map(|it| note::render(it, audience)));
+    if verdict.passed() && recorded.is_stored {
+        notes.extend(working_copy.notes_after_pass(store.progress(), audience));
+    }
+
+    let rendered = notes.iter().map(|it| note::render(it, audience));
+    verdict.notes.extend(rendered);
     verdict.notes.extend_from_slice(&recorded.warnings);
-    Ok((verdict, recorded))
+    recorded
 }
 
-/// Returns the exit code for a verdict.
-pub(super) fn exit(verdict: &Verdict) -> Exit {
-    match verdict.kind {
-        VerdictKind::Passed => Exit::Passed,
-        VerdictKind::Environment { .. } => Exit::Environment,
-        _ => Exit::NotPassed,
-    }
+fn print_json(attempt: &Attempt) -> anyhow::Result<()> {
+    output::json(&RunJson {
+        verdict: VerdictJson::new(&attempt.verdict, verdict::summary(&attempt.verdict)),
+        recorded: attempt.recorded.is_stored,
+        real: attempt.real.as_ref().map(RealJson::new),
+    })
 }
 
 fn print(
     context: &Context,
     exercise: &Exercise,
-    verdict: &Verdict,
-    real: Option<&Report>,
-    sources: &Sources,
-    recorded: &Recorded,
+    attempt: &Attempt,
     options: &Options,
 ) -> anyhow::Result<()> {
+    let verdict = &attempt.verdict;
+    let real = attempt.real.as_ref();
     let style = Style::stdout();
     let viewport = if options.shows_everything() {
         Viewport::UNBOUNDED
@@ -282,19 +353,28 @@ fn print(
             more: "use --all to see everything",
         }
     };
-    let mut lines =
-        backlings_report::verdict::lines(context, exercise, sources, verdict, viewport, &style);
+
+    let mut lines = backlings_report::verdict::lines(
+        context,
+        exercise,
+        &attempt.sources,
+        verdict,
+        viewport,
+        &style,
+    );
     if let Some(real) = real {
         lines.push(String::new());
         let width = output::columns();
         lines.extend(real_report::lines(real, options.all, width, &style));
     }
+
     let passed = verdict.passed() && real.is_none_or(|real| real.outcome == Outcome::Passed);
-    if passed && recorded.is_stored {
+    if passed && attempt.recorded.is_stored {
         lines.extend(backlings_report::verdict::after_pass(
             context, exercise, &style,
         ));
     }
+
     // Printed verbatim, because the lines include the output of the learner's code.
     output::text(&(lines.join("\n") + "\n"))
 }

@@ -1,13 +1,15 @@
 //! `backlings watch`: starts watch mode.
 
 use backlings_base::exit::{Exit, bail_usage};
+use backlings_base::logging::LogError;
+use backlings_course::Exercise;
 use backlings_study::agenda::Agenda;
 use backlings_study::interview::{Mock, MockKind};
 use backlings_study::labs;
 use backlings_ui::terminal::Terminal;
 use backlings_ui::{agenda, output};
 use backlings_watch::{End, Presentation};
-use backlings_workspace::{AutoOpen, Context, Settings};
+use backlings_workspace::{AutoOpen, Context, Settings, Workspace};
 use jiff::Timestamp;
 
 use super::shared::options::Global;
@@ -15,6 +17,9 @@ use super::shared::{git_repository, interview_result, open};
 
 /// The name under which the offer of the Go exercises is recorded as seen.
 const GO_OFFER: &str = "go_exercises";
+
+/// The signal that a process gets when its terminal is closed.
+const SIGHUP: i32 = 1;
 
 /// What to run instead of full-screen watch mode.
 pub(crate) const WITHOUT_TERMINAL: &str =
@@ -75,14 +80,21 @@ impl Options {
 }
 
 pub(crate) fn run(global: &Global, options: &Options) -> anyhow::Result<Exit> {
-    let plain = options.plain.then_some(Presentation::Plain);
-    start(global, options, plain.unwrap_or_default())
+    let presentation = if options.plain {
+        Presentation::Plain
+    } else {
+        Presentation::default()
+    };
+    start(global, options, presentation)
 }
 
 /// Starts watch mode or, if the terminal doesn't allow that, prints the current exercise.
 pub(crate) fn by_default(global: &Global) -> anyhow::Result<Exit> {
-    let once = Terminal::unsupported_reason().map(|_| Presentation::Once);
-    start(global, &Options::default(), once.unwrap_or_default())
+    let presentation = match Terminal::unsupported_reason() {
+        Some(_) => Presentation::Once,
+        None => Presentation::default(),
+    };
+    start(global, &Options::default(), presentation)
 }
 
 /// Runs a mock coding interview that has just begun.
@@ -99,52 +111,87 @@ pub(crate) fn interview(global: &Global, context: Context, mock: Mock) -> anyhow
 fn start(global: &Global, options: &Options, presentation: Presentation) -> anyhow::Result<Exit> {
     let mut context = open::context(global)?.into_inner();
     let word = options.exercise.as_deref();
-    let unsupported =
-        Terminal::unsupported_reason().filter(|_| presentation == Presentation::FullScreen);
+    let unsupported = match presentation {
+        Presentation::FullScreen => Terminal::unsupported_reason(),
+        Presentation::Plain | Presentation::Once => None,
+    };
+
     // The plan decides the current exercise, but a usage error must leave it as it is.
     if unsupported.is_none() && word.is_none_or(|word| context.exercise(Some(word)).is_ok()) {
         open::adapt_plan(&mut context);
     }
-    let in_cwd = context
-        .workspace
-        .exercise_containing(&context.course, &context.cwd);
-    let named = match word {
-        Some(word) => Some(context.exercise(Some(word))?),
-        None => in_cwd.or_else(|| context.current()),
-    };
-    named.map(labs::require_server).transpose()?;
-    let start = named.map(|exercise| exercise.name.clone());
+
+    let exercise = first_exercise(&context, word)?;
+    if let Some(exercise) = exercise {
+        labs::require_server(exercise)?;
+    }
     if let Some(reason) = unsupported {
         bail_usage!("{reason}, so watch mode cannot start; {WITHOUT_TERMINAL}");
     }
+
     let (settings, ignored_settings) = context.workspace.settings();
     let mut session = backlings_watch::Options {
         presentation,
-        start,
+        start: exercise.map(|exercise| exercise.name.clone()),
         is_named: word.is_some(),
         settings: options.apply_to(settings, presentation),
         edit_command: options.edit_cmd.clone(),
         ..Default::default()
     };
+
     if let Some(mock) = context.mocks().live_coding() {
         session.interview = Some(mock);
         session.notice = Some("Resumed your mock interview. Press q to leave or end it.".into());
         return run_session(global, context, session);
     }
-    let mut notices = Vec::from_iter(end_expired_interview(&context));
-    notices.extend(ignored_settings.iter().map(ToString::to_string));
-    session.notice = (!notices.is_empty()).then(|| notices.join(" "));
-    if session.notice.is_none() && presentation == Presentation::FullScreen {
-        session.notice = git_repository::offer(&context)?;
-    }
-    session.notice = session.notice.or_else(|| {
-        let (course, progress) = (&context.course, context.store.progress());
-        // Watch mode has a more specific note for some exercises.
-        let has_note =
-            named.is_some_and(|it| backlings_study::arrival_note(course, progress, it).is_some());
-        backlings_study::servers::reminder(course, progress).filter(|_| !has_note)
-    });
+
+    let mut warnings = Vec::new();
+    warnings.extend(end_expired_interview(&context));
+    warnings.extend(ignored_settings.iter().map(ToString::to_string));
+    session.notice = opening_notice(&context, exercise, presentation, &warnings)?;
     run_session(global, context, session)
+}
+
+/// Returns the exercise that `word` names, or else the one in the working directory or the current one.
+fn first_exercise<'a>(
+    context: &'a Context,
+    word: Option<&str>,
+) -> anyhow::Result<Option<&'a Exercise>> {
+    if word.is_some() {
+        return Ok(Some(context.exercise(word)?));
+    }
+
+    let in_cwd = context
+        .workspace
+        .exercise_containing(&context.course, &context.cwd);
+    Ok(in_cwd.or_else(|| context.current()))
+}
+
+/// Returns the most important notice, because the first screen only has room for one.
+fn opening_notice(
+    context: &Context,
+    exercise: Option<&Exercise>,
+    presentation: Presentation,
+    warnings: &[String],
+) -> anyhow::Result<Option<String>> {
+    if !warnings.is_empty() {
+        return Ok(Some(warnings.join(" ")));
+    }
+    if presentation == Presentation::FullScreen
+        && let Some(notice) = git_repository::offer(context)?
+    {
+        return Ok(Some(notice));
+    }
+
+    // Watch mode has a more specific note for some exercises.
+    let course = &context.course;
+    let progress = context.store.progress();
+    if let Some(exercise) = exercise
+        && backlings_study::arrival_note(course, progress, exercise).is_some()
+    {
+        return Ok(None);
+    }
+    Ok(backlings_study::servers::reminder(course, progress))
 }
 
 /// Says how far the learner is and what is still due.
@@ -165,7 +212,10 @@ fn goodbye(agenda: Option<&Agenda>, presentation: Presentation) -> Vec<String> {
 /// Ends a coding interview whose time ran out while watch mode wasn't running, and returns a notice
 /// about it.
 fn end_expired_interview(context: &Context) -> Option<String> {
-    let mock = context.mocks().running().ok()??;
+    let mock = context
+        .mocks()
+        .running()
+        .log_error("looking for a mock interview")??;
     if mock.kind != MockKind::Coding || Timestamp::now() <= mock.deadline() {
         return None;
     }
@@ -186,11 +236,11 @@ fn run_session(
     let reopen = || open::again(&workspace, global);
     let may_offer_go = backlings_report::language::new_versions_offer(&context).is_some();
     let presentation = options.presentation;
+
     let summary = backlings_watch::run(context, options, &reopen)?;
     match (summary.end, summary.interview) {
-        // This follows the shell convention of 128 + the signal number.
-        (End::Signal(number), _) => std::process::exit(128 + i32::from(number)),
-        (End::TerminalClosed, _) => std::process::exit(129),
+        (End::Signal(number), _) => super::exit_for_signal(number.into()),
+        (End::TerminalClosed, _) => super::exit_for_signal(SIGHUP),
         // `backlings mock` has told the learner how to resume it.
         (End::InterviewLeft, _) => {}
         (End::InterviewOver, Some(mock)) => {
@@ -202,15 +252,33 @@ fn run_session(
         ])?,
         (End::Quit | End::InterviewOver, None) => {
             // This is shown once, so it waits until no other notice can replace it.
-            if may_offer_go
-                && !workspace.seen_tips().contains(GO_OFFER)
-                && let Some(offer) = backlings_report::language::new_versions_offer(&reopen()?)
-                && workspace.record_tip(GO_OFFER).is_ok()
-            {
-                output::lines([output::paragraph(&offer), vec![String::new()]].concat())?;
+            if may_offer_go {
+                offer_go_once(global, &workspace)?;
             }
             output::lines(goodbye(summary.agenda.as_ref(), presentation))?;
         }
     }
     Ok(Exit::Passed)
+}
+
+fn offer_go_once(global: &Global, workspace: &Workspace) -> anyhow::Result<()> {
+    if workspace.seen_tips().contains(GO_OFFER) {
+        return Ok(());
+    }
+    let context = open::again(workspace, global)?;
+    let Some(offer) = backlings_report::language::new_versions_offer(&context) else {
+        return Ok(());
+    };
+
+    // An offer that can't be recorded would be repeated every time.
+    let recorded = workspace
+        .record_tip(GO_OFFER)
+        .log_error("recording the offer of the Go exercises");
+    if recorded.is_none() {
+        return Ok(());
+    }
+
+    let mut lines = output::paragraph(&offer);
+    lines.push(String::new());
+    output::lines(lines)
 }

@@ -1,5 +1,6 @@
 //! Adapts the findings to one learner's projects and roadmap.
 
+use backlings_base::logging::LogError;
 use backlings_base::supervise::Supervisor;
 use backlings_base::text::count;
 use backlings_course::project::config::ProjectConfig;
@@ -10,40 +11,68 @@ use backlings_study::servers::Waiting;
 use backlings_study::{is_optional, roadmap_exercises};
 use backlings_workspace::Context;
 
-use super::{Finding, State, python};
+use super::checks::python;
+use super::finding::{Finding, State};
+
+/// A project whose language the learner has chosen.
+struct LearnerProject<'a> {
+    first_stage: &'a Exercise,
+    language: Language,
+}
 
 /// Requires the toolchains of the learner's projects, and marks the servers that their roadmap needs.
 pub(crate) fn add_needs(context: &Context, findings: &mut Vec<Finding>) {
-    let projects = projects(context);
-    let stage_in = |language| projects.iter().find(|it| it.1 == language).map(|it| it.0);
-    let mut own = Vec::from_iter(stage_in(Language::Go).and_then(|it| go(context, it)));
-    own.extend(go_exercises(context));
-    own.extend(
-        stage_in(Language::Python).map(|_| python(context.workspace.root(), State::Missing)),
-    );
-    let others = projects
-        .iter()
-        .filter(|it| matches!(it.1, Language::Other(_)));
-    own.extend(others.filter_map(|(stage, language)| other_language(context, stage, *language)));
-    for finding in own.into_iter().chain(needed_products(context)) {
-        match findings.iter_mut().find(|it| it.name == finding.name) {
+    for finding in toolchains(context)
+        .into_iter()
+        .chain(needed_products(context))
+    {
+        match findings
+            .iter_mut()
+            .find(|general| general.name == finding.name)
+        {
             Some(general) => *general = finding,
             None => findings.push(finding),
         }
     }
 }
 
+/// Checks the toolchains of the learner's projects and Go exercises.
+fn toolchains(context: &Context) -> Vec<Finding> {
+    let projects = projects(context);
+    let project_in = |language| projects.iter().find(|project| project.language == language);
+
+    let mut findings = Vec::new();
+    if let Some(project) = project_in(Language::Go) {
+        findings.extend(go(context, project.first_stage));
+    }
+    findings.extend(go_exercises(context));
+    if project_in(Language::Python).is_some() {
+        findings.push(python(context.workspace.root(), State::Missing));
+    }
+
+    for project in &projects {
+        if matches!(project.language, Language::Other(_)) {
+            findings.extend(other_language(
+                context,
+                project.first_stage,
+                project.language,
+            ));
+        }
+    }
+    findings
+}
+
 /// Puts the learner's languages first, followed by whatever else they have to install.
 pub(crate) fn sort_by_relevance(context: &Context, findings: &mut [Finding]) {
     let mut languages = context.store.progress().languages.accepted().to_vec();
-    languages.splice(1..1, projects(context).into_iter().map(|it| it.1));
+    let project_languages = projects(context)
+        .into_iter()
+        .map(|project| project.language);
+    languages.splice(1..1, project_languages);
+
     findings.sort_by_key(|finding| {
-        let is_named = |it: &Language| {
-            finding
-                .name
-                .trim_end_matches(" exercises")
-                .eq_ignore_ascii_case(it.name())
-        };
+        let name = finding.name.trim_end_matches(" exercises");
+        let is_named = |language: &Language| name.eq_ignore_ascii_case(language.name());
         let rank = languages.iter().position(is_named).unwrap_or(usize::MAX);
         (
             rank,
@@ -54,18 +83,26 @@ pub(crate) fn sort_by_relevance(context: &Context, findings: &mut [Finding]) {
 }
 
 /// Returns the first stage and the language of each project that can run on this system.
-fn projects(context: &Context) -> Vec<(&Exercise, Language)> {
+fn projects(context: &Context) -> Vec<LearnerProject<'_>> {
+    if !cfg!(unix) {
+        return Vec::new();
+    }
+
     let chosen = context.store.progress().languages.project();
-    let projects = context.course.projects().iter().filter(|_| cfg!(unix));
-    let found = projects.filter_map(|project| {
-        let stage = *context.course.stages(&project.name).first()?;
-        let planned = chosen.filter(|it| project.languages.contains(it));
-        Some((
-            stage,
-            context.workspace.project_language(stage).or(planned)?,
-        ))
-    });
-    found.collect()
+    let mut projects = Vec::new();
+    for project in context.course.projects() {
+        let Some(&first_stage) = context.course.stages(&project.name).first() else {
+            continue;
+        };
+        let planned = chosen.filter(|language| project.languages.contains(language));
+        if let Some(language) = context.workspace.project_language(first_stage).or(planned) {
+            projects.push(LearnerProject {
+                first_stage,
+                language,
+            });
+        }
+    }
+    projects
 }
 
 fn go(context: &Context, stage: &Exercise) -> Option<Finding> {
@@ -73,25 +110,29 @@ fn go(context: &Context, stage: &Exercise) -> Option<Finding> {
     let dir = root.join(stage.code_dir());
     let (dir, files) = match context.sources(stage) {
         Ok(sources) if dir.is_dir() => (&*dir, sources.files),
-        _ => (
-            root,
-            context
-                .course
-                .starter(stage, Language::Go)
-                .unwrap_or_default(),
-        ),
+        _ => {
+            let starter = context.course.starter(stage, Language::Go);
+            (root, starter.unwrap_or_default())
+        }
     };
-    let supervisor = Supervisor::from_current_exe().ok()?;
+
+    let supervisor = Supervisor::from_current_exe().log_error("finding our own executable")?;
     let found = Go::find(dir, &files).and_then(|go| go.check(&supervisor));
-    let found = found.map_err(|it| EnvironmentError::new(it.what.replace('\n', " "), it.help));
+    let found =
+        found.map_err(|error| EnvironmentError::new(error.what.replace('\n', " "), error.help));
     Some(Finding::of("Go", State::Missing, found))
 }
 
 /// Checks Go for the learner's exercises, which need a newer release than the projects.
 fn go_exercises(context: &Context) -> Option<Finding> {
     const NAME: &str = "Go exercises";
-    let mut exercises = context.course.exercises().iter();
-    exercises.find(|it| it.runner() == Runner::Go && !is_optional(context.store.progress(), it))?;
+    let progress = context.store.progress();
+    let is_required_go =
+        |exercise: &Exercise| exercise.runner() == Runner::Go && !is_optional(progress, exercise);
+    if !context.course.exercises().iter().any(is_required_go) {
+        return None;
+    }
+
     Some(match GoToolchain::find(context.workspace.root()) {
         Ok(go) if go.c_compiler.is_none() && !cfg!(target_os = "macos") => {
             let detail = "data races aren't checked without a C compiler";
@@ -104,9 +145,14 @@ fn go_exercises(context: &Context) -> Option<Finding> {
 
 /// Looks for the first program that a project runs, unless that is one of its own files.
 fn other_language(context: &Context, stage: &Exercise, language: Language) -> Option<Finding> {
-    let config = ProjectConfig::among(&context.sources(stage).ok()?.files).ok()?;
-    let program = config.build.first().or(config.start.first());
-    let program = program.filter(|it| !it.contains('/'))?;
+    let sources = context.sources(stage).log_error("reading the project")?;
+    let config =
+        ProjectConfig::among(&sources.files).log_error("reading the project's settings")?;
+    let program = config.build.first().or(config.start.first())?;
+    if program.contains('/') {
+        return None;
+    }
+
     Some(match which::which(program) {
         Ok(path) => Finding::good(language.name(), path.display().to_string()),
         Err(_) => Finding::problem(

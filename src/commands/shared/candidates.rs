@@ -84,6 +84,7 @@ pub(crate) fn filters() -> Vec<CompletionCandidate> {
     let topics = course.iter().flat_map(Course::topics);
     let roadmaps = course.iter().flat_map(Course::roadmaps);
     let levels = Difficulty::ALL.map(|it| format!("difficulty={}", it.name()));
+
     let mut all = plain([
         "status=done",
         "status=pending",

@@ -33,13 +33,14 @@ pub(crate) fn screen_verdict(
     if !context.unsolved_problems().contains(&exercise.name) {
         return Ok(());
     }
-    let for_script = verdict.known_mistake.take().filter(|_| !prompt::possible());
+
+    let known_mistake = verdict.known_mistake.take();
     if audience != Audience::Script {
         hide_help(verdict);
     }
-    if for_script.is_some() {
+    if known_mistake.is_some() && !prompt::possible() {
         allow(context, exercise, Help::KnownMistake)?;
-        verdict.known_mistake = for_script;
+        verdict.known_mistake = known_mistake;
     }
     Ok(())
 }
@@ -49,10 +50,12 @@ fn allow_for(
     help: Help,
     applies: impl Fn(&Exercise) -> bool,
 ) -> anyhow::Result<bool> {
-    let (mocks, course) = (context.mocks(), &context.course);
+    let mocks = context.mocks();
+    let course = &context.course;
     let Some(mock) = mocks.live_coding() else {
         return Ok(true);
     };
+
     let mut problems = mock.locked_problems(context.store.progress());
     problems.retain(|problem| {
         !problem.help.contains(&help) && course.exercise(&problem.name).is_some_and(&applies)
@@ -60,12 +63,14 @@ fn allow_for(
     if problems.is_empty() {
         return Ok(true);
     }
+
     if prompt::possible() {
         output::lines(["A mock interview is in progress, and its result lists any help you use."])?;
         if prompt::yes_or_no(&format!("Show the {} anyway?", help.name()))? != Some(true) {
             return Ok(false);
         }
     }
+
     for problem in problems {
         let recorded = mocks.update_problem(&mock, &problem.name, |problem| {
             problem.help.insert(help);

@@ -26,19 +26,9 @@ fn summary(course: &Course, mock: &Mock) -> Vec<String> {
         ),
         String::new(),
     ];
+
     for problem in &mock.problems {
-        let (mark, state) = match problem.passed {
-            Some(_) => (Mark::Passed, "solved"),
-            None if problem.parts > Some(0) => (Mark::Current, "partly solved"),
-            None => (Mark::Failed, "not solved"),
-        };
-        let state = style.paint(Tone::Dim, state);
-        lines.push(format!("  {} {}  {state}", style.sign(mark), problem.name));
-        lines.extend(details(problem, &style));
-        if let Some(path) = &problem.earlier_work {
-            lines.push("    Your code from before the interview is saved in".into());
-            lines.push(format!("    {}", path.display()));
-        }
+        lines.extend(problem_lines(problem, &style));
     }
     lines.push(String::new());
 
@@ -46,6 +36,7 @@ fn summary(course: &Course, mock: &Mock) -> Vec<String> {
         lines.extend(output::paragraph(complexity::DISCLAIMER));
         lines.push(String::new());
     }
+
     lines.extend(output::paragraph(
         if mock.problems.iter().any(Problem::is_unsolved) {
             "Your work is saved. Finish a problem with `backlings watch NAME`. Until you do, \
@@ -54,6 +45,23 @@ fn summary(course: &Course, mock: &Mock) -> Vec<String> {
             "Compare your code with `backlings solution NAME`."
         },
     ));
+    lines
+}
+
+fn problem_lines(problem: &Problem, style: &Style) -> Vec<String> {
+    let (mark, state) = match problem.passed {
+        Some(_) => (Mark::Passed, "solved"),
+        None if problem.parts > Some(0) => (Mark::Current, "partly solved"),
+        None => (Mark::Failed, "not solved"),
+    };
+    let state = style.paint(Tone::Dim, state);
+
+    let mut lines = vec![format!("  {} {}  {state}", style.sign(mark), problem.name)];
+    lines.extend(details(problem, style));
+    if let Some(path) = &problem.earlier_work {
+        lines.push("    Your code from before the interview is saved in".into());
+        lines.push(format!("    {}", path.display()));
+    }
     lines
 }
 
@@ -72,20 +80,23 @@ fn outcome(course: &Course, mock: &Mock) -> String {
 pub(crate) fn details(problem: &Problem, style: &Style) -> Vec<String> {
     const INDENT: &str = "    ";
     let mut facts = Vec::new();
-    facts.extend(
-        problem
-            .parts
-            .map(|parts| format!("{} passed", count(parts, "part"))),
-    );
-    let duration = |time: u64| format!("{} min {} s", time / 60, time % 60);
-    facts.extend(problem.seconds.map(duration));
-    facts.extend(problem.attempts.map(|attempts| count(attempts, "attempt")));
+    if let Some(parts) = problem.parts {
+        facts.push(format!("{} passed", count(parts, "part")));
+    }
+    if let Some(seconds) = problem.seconds {
+        facts.push(format!("{} min {} s", seconds / 60, seconds % 60));
+    }
+    if let Some(attempts) = problem.attempts {
+        facts.push(count(attempts, "attempt"));
+    }
+
     let help: Vec<&str> = problem.help.iter().map(|help| help.name()).collect();
     if !help.is_empty() {
         facts.push(format!("help used: {}", help.join(", ")));
     } else if !facts.is_empty() {
         facts.push("no help used".into());
     }
+
     let mut lines = Vec::new();
     if !facts.is_empty() {
         let facts = facts.join(&format!(" {} ", style.mark(Mark::Dot)));

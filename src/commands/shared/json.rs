@@ -3,6 +3,7 @@
 
 use std::collections::HashMap;
 
+use backlings_base::logging::LogError;
 use backlings_course::{Exercise, LabServer, Language};
 use backlings_judge::{Failure, Verdict, VerdictKind};
 use backlings_progress::Activity;
@@ -51,7 +52,10 @@ pub(crate) struct ExerciseJson<'a> {
 impl<'a> ExerciseJson<'a> {
     pub(crate) fn new(context: &'a Context, exercise: &'a Exercise) -> Self {
         let language = context.workspace.language_of(exercise);
-        let activity = context.activity().unwrap_or_default();
+        let activity = context
+            .activity()
+            .log_error("reading the history")
+            .unwrap_or_default();
         Self::in_language(
             context,
             &activity,
@@ -64,15 +68,23 @@ impl<'a> ExerciseJson<'a> {
     /// Describes several exercises, and reads each project only once.
     pub(crate) fn list(context: &'a Context, exercises: &[&'a Exercise]) -> Vec<Self> {
         let current = context.current();
-        let activity = context.activity().unwrap_or_default();
+        let activity = context
+            .activity()
+            .log_error("reading the history")
+            .unwrap_or_default();
         let mut languages = HashMap::new();
-        let describe = |&exercise: &&'a Exercise| {
-            let known = languages.entry(exercise.code_dir());
-            let language = known.or_insert_with(|| context.workspace.language_of(exercise));
+
+        let mut described = Vec::new();
+        for &exercise in exercises {
+            let language = *languages
+                .entry(exercise.code_dir())
+                .or_insert_with(|| context.workspace.language_of(exercise));
             let is_current = current.is_some_and(|it| it.name == exercise.name);
-            Self::in_language(context, &activity, exercise, is_current, *language)
-        };
-        exercises.iter().map(describe).collect()
+            described.push(Self::in_language(
+                context, &activity, exercise, is_current, language,
+            ));
+        }
+        described
     }
 
     fn in_language(
@@ -150,6 +162,18 @@ struct FailureJson {
     details: String,
 }
 
+impl FailureJson {
+    fn new(failure: &Failure) -> Self {
+        Self {
+            test: failure.test.clone(),
+            message: failure.message.clone(),
+            location: failure.location.clone(),
+            context: failure.context().map(str::to_string),
+            details: failure.details.clone(),
+        }
+    }
+}
+
 impl VerdictJson {
     /// Returns the verdict for an exercise that hasn't changed since it passed.
     pub(crate) fn unchanged(exercise: &str, passed: usize) -> Self {
@@ -172,29 +196,27 @@ impl VerdictJson {
     }
 
     pub(crate) fn new(verdict: &Verdict, summary: String) -> Self {
-        let failure = |failure: &Failure| FailureJson {
-            test: failure.test.clone(),
-            message: failure.message.clone(),
-            location: failure.location.clone(),
-            context: failure.context().map(str::to_string),
-            details: failure.details.clone(),
-        };
         let mut messages = Vec::new();
         if !verdict.passed() && verdict.failures.is_empty() && verdict.diagnostics.is_empty() {
             messages.push(summary);
         }
-        if let VerdictKind::Environment { help, .. } = &verdict.kind {
-            messages.extend((!help.is_empty()).then(|| help.clone()));
+        if let VerdictKind::Environment { help, .. } = &verdict.kind
+            && !help.is_empty()
+        {
+            messages.push(help.clone());
         }
-        let plain = |text: &str| console::strip_ansi_codes(text).trim_end().to_string();
-        messages.extend(verdict.diagnostics.iter().map(|it| plain(&it.rendered)));
+        for diagnostic in &verdict.diagnostics {
+            let plain = console::strip_ansi_codes(&diagnostic.rendered);
+            messages.push(plain.trim_end().to_string());
+        }
         messages.extend(verdict.notes.iter().cloned());
+
         Self {
             exercise: verdict.exercise.clone(),
             verdict: verdict.kind.name(),
             passed: verdict.passed.len(),
             failed: verdict.failures.len(),
-            failures: verdict.failures.iter().map(failure).collect(),
+            failures: verdict.failures.iter().map(FailureJson::new).collect(),
             part: verdict.current_part(),
             compile_ms: verdict.compile.as_millis(),
             run_ms: verdict.run.as_millis(),

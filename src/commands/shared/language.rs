@@ -31,11 +31,8 @@ pub struct LanguageOptions {
 
 fn candidates(languages: &'static [Language]) -> ArgValueCandidates {
     ArgValueCandidates::new(move || {
-        Vec::from_iter(
-            languages
-                .iter()
-                .map(|it| CompletionCandidate::new(it.name())),
-        )
+        let names = languages.iter().map(|language| language.name());
+        names.map(CompletionCandidate::new).collect::<Vec<_>>()
     })
 }
 
@@ -71,37 +68,74 @@ impl LanguageOptions {
             },
         };
         let project = accepted[0];
-        let mut others = problem_languages(course);
-        others.sort_by_key(|it| it.is_rust());
-        // A script that names only Go has always been given a second language.
-        let is_enough = accepted.len() > 1
-            || others.contains(&project)
-            || prompt::possible() && has_problems(course, project);
-        let second = match &self.problem_language {
-            Some(name) if name.eq_ignore_ascii_case(NONE) => None,
-            Some(_) if accepted.len() > 1 => {
-                bail_usage!("`--language` already has a list, so leave out `--problem-language`");
-            }
-            Some(name) => Some(find_language(name, &others)?),
-            None if is_enough => None,
-            None if current.is_some() && !prompt::possible() => current,
-            None if others.len() == 1 => others.pop(),
-            None => {
-                let rows = second_languages(course, project, &others);
-                match pick("And for the other exercises?", &rows)? {
-                    Some(index) => others.get(index).copied(),
-                    None => return Ok(None),
-                }
-            }
+
+        let second = match self.second_language(course, &accepted, current)? {
+            SecondLanguage::Chosen(language) => Some(language),
+            SecondLanguage::Declined => None,
+            SecondLanguage::Canceled => return Ok(None),
         };
         if second.is_some() {
             // The second language is for the coding problems, so nothing may rank above it for those.
             accepted.retain(|it| !it.has_all_problems());
         }
+
         accepted.extend(second);
         accepted.dedup();
         Ok(Some(Languages::new(&accepted, project)))
     }
+
+    /// Decides on the language for the exercises that don't exist in the `accepted` ones.
+    fn second_language(
+        &self,
+        course: &Course,
+        accepted: &[Language],
+        current: Option<Language>,
+    ) -> anyhow::Result<SecondLanguage> {
+        let first = accepted[0];
+        let mut others = problem_languages(course);
+        others.sort_by_key(|it| it.is_rust());
+
+        if let Some(name) = &self.problem_language {
+            if name.eq_ignore_ascii_case(NONE) {
+                return Ok(SecondLanguage::Declined);
+            }
+            if accepted.len() > 1 {
+                bail_usage!("`--language` already has a list, so leave out `--problem-language`");
+            }
+            return Ok(SecondLanguage::Chosen(find_language(name, &others)?));
+        }
+
+        // A script that names only Go has always been given a second language.
+        let is_enough = accepted.len() > 1
+            || others.contains(&first)
+            || (prompt::possible() && has_problems(course, first));
+        if is_enough {
+            return Ok(SecondLanguage::Declined);
+        }
+        if let Some(current) = current
+            && !prompt::possible()
+        {
+            return Ok(SecondLanguage::Chosen(current));
+        }
+        if let [only] = others[..] {
+            return Ok(SecondLanguage::Chosen(only));
+        }
+
+        let rows = second_languages(course, first, &others);
+        let Some(index) = pick("And for the other exercises?", &rows)? else {
+            return Ok(SecondLanguage::Canceled);
+        };
+        Ok(match others.get(index) {
+            Some(&language) => SecondLanguage::Chosen(language),
+            None => SecondLanguage::Declined,
+        })
+    }
+}
+
+enum SecondLanguage {
+    Chosen(Language),
+    Declined,
+    Canceled,
 }
 
 /// Saves the languages and says what changed.
@@ -110,18 +144,20 @@ pub(crate) fn switch(
     choice: Languages,
     format: CalendarFormat,
 ) -> anyhow::Result<()> {
-    let (old, new) = (context.store.progress().languages.base(), choice.base());
+    let old = context.store.progress().languages.base();
     let problems = about_problems(&context.course, &choice);
     let mut sentences = vec![problems.unwrap_or_else(|advice| advice)];
-    if new != old {
+    if choice.base() != old {
         sentences.push(format!(
             "Your passes still count, and your {old} code is kept."
         ));
     }
+
     sentences.extend(context.choose_languages(choice)?);
     if !prompt::possible() {
         backlings_workspace::install_former_versions(context)?;
     }
+
     let message = sentences.join(" ");
     match format {
         CalendarFormat::Text => {
@@ -137,15 +173,18 @@ fn ask_language(course: &Course, mut all: Vec<Language>) -> anyhow::Result<Optio
     let has_rust = Toolchain::find(&current_dir()?).is_ok();
     let is_missing = |language: &Language| language.is_rust() && !has_rust;
     all.sort_by_key(is_missing);
-    let rows = all.iter().map(|it| {
-        let note = if is_missing(it) {
-            "; install or update Rust first"
-        } else {
-            ""
-        };
-        describe(course, *it) + note
-    });
-    Ok(pick("Which language?", &Vec::from_iter(rows))?.map(|index| all[index]))
+
+    let mut rows = Vec::new();
+    for language in &all {
+        let mut row = describe(course, *language);
+        if is_missing(language) {
+            row += "; install or update Rust first";
+        }
+        rows.push(row);
+    }
+
+    let picked = pick("Which language?", &rows)?;
+    Ok(picked.map(|index| all[index]))
 }
 
 /// Parses a list such as `go,python`. The result has at least one language, and no duplicates.
@@ -175,7 +214,8 @@ fn has_problems(course: &Course, language: Language) -> bool {
 
 /// Says what a language is available for.
 fn describe(course: &Course, language: Language) -> String {
-    let (own, total) = (coverage(course, &[language]), course.exercises().len());
+    let own = coverage(course, &[language]);
+    let total = course.exercises().len();
     let scope = if own == total {
         "every exercise".into()
     } else {

@@ -3,6 +3,7 @@
 use std::path::{Path, PathBuf};
 
 use anyhow::{Context as _, ensure};
+use backlings_base::logging::LogError;
 use backlings_course::{BrokenExercise, Bundle, Course};
 use backlings_progress::Store;
 use backlings_ui::{output, prompt};
@@ -40,9 +41,12 @@ pub(crate) fn for_workspace(
         }
         dir => PathBuf::from(dir),
     };
+
     let Err(error) = Bundle::folder(&old_dir) else {
         return open(Some(global.track.as_deref().unwrap_or(&old_dir)));
     };
+
+    log::info!("the course is no longer in {}", old_dir.display());
     let found = global
         .track
         .clone()
@@ -53,11 +57,14 @@ pub(crate) fn for_workspace(
              new location"
         )
     })?;
+
     let course = open(Some(&dir))?;
     let dir = std::path::absolute(dir)?.display().to_string();
     if workspace.belongs_to(&course) {
         // If the workspace is read-only, the next command looks for the course again.
-        let _ = store.browse(|progress| progress.course = dir.clone());
+        store
+            .browse(|progress| progress.course = dir.clone())
+            .log_error("saving the course's new location");
         output::note(format!("the course has moved to {dir}"));
     } else {
         ensure!(
@@ -70,17 +77,23 @@ pub(crate) fn for_workspace(
 }
 
 fn prompt_location(old_dir: &Path) -> Option<PathBuf> {
+    if !prompt::possible() {
+        return None;
+    }
+
     let question = format!(
         "The course is no longer in {}.\nNew location:",
         old_dir.display()
     );
-    let answer = prompt::possible().then(|| prompt::line(&question))?.ok()?;
-    match answer.trim().trim_matches(['\'', '"']) {
-        "" => None,
-        dir => match dir.strip_prefix("~/") {
-            Some(rest) => Some(std::env::home_dir()?.join(rest)),
-            None => Some(dir.into()),
-        },
+    let answer = prompt::line(&question).log_error("asking for the course's location")?;
+    let dir = answer.trim().trim_matches(['\'', '"']);
+    if dir.is_empty() {
+        return None;
+    }
+
+    match dir.strip_prefix("~/") {
+        Some(rest) => Some(std::env::home_dir()?.join(rest)),
+        None => Some(dir.into()),
     }
 }
 

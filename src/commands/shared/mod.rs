@@ -15,4 +15,5 @@ pub(crate) mod pager;
 pub(crate) mod progress_bar;
 pub(crate) mod project;
 pub(crate) mod real_json;
+pub(crate) mod verdict_exit;
 pub(crate) mod wrong_kind;

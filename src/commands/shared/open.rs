@@ -4,6 +4,7 @@ use std::path::{Path, PathBuf};
 
 use anyhow::Context as _;
 use backlings_base::exit::UsageError;
+use backlings_base::logging::LogError;
 use backlings_course::Course;
 use backlings_judge::Invocation;
 use backlings_progress::Store;
@@ -67,12 +68,16 @@ pub(crate) fn created(
 fn at(workspace: Workspace, global: &Global, cwd: PathBuf) -> anyhow::Result<Context> {
     let mut store = open_store(&workspace, global)?;
     let course = load_course::for_workspace(&workspace, &mut store, global)?;
-    let notices = workspace.repair_state(&course, &store);
-    notices.iter().for_each(output::note);
+
+    workspace
+        .repair_state(&course, &store)
+        .iter()
+        .for_each(output::note);
     workspace
         .recover_projects(&course)
         .iter()
         .for_each(output::note);
+
     let mut context = Context {
         invocation: describe_invocation(&workspace, global),
         workspace,
@@ -80,18 +85,28 @@ fn at(workspace: Workspace, global: &Global, cwd: PathBuf) -> anyhow::Result<Con
         course,
         cwd,
     };
+
     context.follow_renames();
-    let failed = context.open_in_languages().err();
-    for error in failed.into_iter().chain(migrate(&mut context)) {
-        output::note(output::describe_error(&error));
+    let mut errors = Vec::new();
+    errors.extend(context.open_in_languages().err());
+    errors.extend(migrate(&mut context));
+    for error in &errors {
+        output::note(output::describe_error(error));
     }
     context.recover_bypassed_stages();
+
     // A failure only affects cargo and the editor, and the next command tries again.
-    let _ = context.workspace.cargo(&context.course).follow_move();
+    context
+        .workspace
+        .cargo(&context.course)
+        .follow_move()
+        .log_error("updating cargo's files after a move");
     Ok(context)
 }
 
 fn open_store(workspace: &Workspace, global: &Global) -> anyhow::Result<Store> {
+    log::info!("workspace: {}", workspace.root().display());
+
     // Even the first notices can name files.
     paths::set_workspace(workspace.root(), describe_invocation(workspace, global));
     let (store, notices) = Store::open(&workspace.state())?;
@@ -102,23 +117,29 @@ fn open_store(workspace: &Workspace, global: &Global) -> anyhow::Result<Store> {
 /// Describes what another command needs to open the same workspace from the current directory.
 fn describe_invocation(workspace: &Workspace, global: &Global) -> Invocation {
     let dir = current_dir().ok();
-    let is_found = || {
-        let found = dir
+
+    let mut options = Vec::new();
+    if let Some(path) = &global.workspace
+        && !dir
             .as_ref()
-            .and_then(|dir| find_workspace(&Global::default(), dir));
-        found.is_some_and(|it| it.root() == workspace.root())
-    };
-    let paths = [
-        ("-C", global.workspace.as_ref().filter(|_| !is_found())),
-        ("--track", global.track.as_ref()),
-    ];
-    let option =
-        |(name, path): (_, Option<&PathBuf>)| Some(format!("{name} {}", invocation::quoted(path?)));
+            .is_some_and(|dir| is_found_from(dir, workspace))
+    {
+        options.push(format!("-C {}", invocation::quoted(path)));
+    }
+    if let Some(path) = &global.track {
+        options.push(format!("--track {}", invocation::quoted(path)));
+    }
+
     Invocation {
         program: invocation::prefix(),
-        options: paths.into_iter().filter_map(option).collect(),
+        options,
         dir,
     }
+}
+
+/// Returns whether a command that runs in `dir` finds `workspace` without `--workspace`.
+fn is_found_from(dir: &Path, workspace: &Workspace) -> bool {
+    find_workspace(&Global::default(), dir).is_some_and(|found| found.root() == workspace.root())
 }
 
 /// Like [`context`], but first moves the files of exercises that the course has renamed. Use
@@ -152,12 +173,15 @@ pub(crate) const DEFAULT_WORKSPACE_DIR: &str = "my-backlings";
 /// subdirectory.
 pub(crate) fn find_workspace(global: &Global, cwd: &Path) -> Option<Workspace> {
     let dir = global.workspace.as_deref().unwrap_or(cwd);
+    if let Some(workspace) = Workspace::find(dir) {
+        return Some(workspace);
+    }
+
     let default_dir = dir.join(DEFAULT_WORKSPACE_DIR);
-    Workspace::find(dir).or_else(|| {
-        Workspace::is_at(&default_dir)
-            .then(|| Workspace::find(&default_dir))
-            .flatten()
-    })
+    if !Workspace::is_at(&default_dir) {
+        return None;
+    }
+    Workspace::find(&default_dir)
 }
 
 /// Returns the working directory.

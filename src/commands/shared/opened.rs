@@ -3,6 +3,7 @@
 
 use std::ops::{Deref, DerefMut};
 
+use backlings_base::logging::LogError;
 use backlings_ui::output;
 use backlings_workspace::{Context, refresh_index};
 
@@ -39,7 +40,9 @@ impl Drop for Opened {
         if let Some(context) = &self.0 {
             let notes = refresh_index(&context.workspace, &context.course, &context.store);
             // A read-only workspace works with an outdated index.
-            notes.unwrap_or_default().iter().for_each(output::note);
+            if let Some(notes) = notes.log_error("updating ROADMAP.md") {
+                notes.iter().for_each(output::note);
+            }
         }
     }
 }

@@ -2,7 +2,9 @@
 
 use std::io::Write as _;
 use std::process::Stdio;
+use std::time::Instant;
 
+use backlings_base::logging::LogError;
 use backlings_ui::editor::command_line;
 use backlings_ui::{output, terminal};
 
@@ -14,12 +16,15 @@ pub(crate) fn page(lines: &[String]) -> anyhow::Result<()> {
         && !terminal::is_dumb()
         && let Some(mut pager) = pager()
     {
+        let started = Instant::now();
         let text = lines.join("\n") + "\n";
         if let Some(mut input) = pager.stdin.take() {
             // The write fails if the user quits the pager early, which is not an error.
             let _ = input.write_all(text.as_bytes());
         }
-        pager.wait()?;
+
+        let status = pager.wait()?;
+        log::info!("the pager ended after {:.1?}: {status}", started.elapsed());
         return Ok(());
     }
     output::lines(lines)
@@ -34,5 +39,7 @@ fn pager() -> Option<std::process::Child> {
         // Pass colors through (R) and leave the text on the screen after quitting (X).
         command.env("LESS", "RX");
     }
-    command.spawn().ok()
+
+    log::info!("starting the pager");
+    command.spawn().log_error("starting the pager")
 }

@@ -36,6 +36,7 @@ impl<'a> RealJson<'a> {
             Outcome::Environment(error) => ("environment", vec![&error.what, &error.help]),
         };
         messages.extend(&report.notes);
+
         let tools = report.tools.iter().map(|tool| ToolJson {
             name: tool.name,
             version: tool.version.map(|version| version.to_string()),
@@ -45,6 +46,7 @@ impl<'a> RealJson<'a> {
             passed: step.passed,
             output: console::strip_ansi_codes(&step.output).into_owned(),
         });
+
         Self {
             verdict,
             tools: tools.collect(),

@@ -10,11 +10,17 @@ pub(crate) fn wrong_kind(
     [one, many]: [&str; 2],
     is_of_kind: impl Fn(&Exercise) -> bool,
 ) -> UsageError {
-    let all = course.exercises().iter().filter(|it| is_of_kind(it));
-    let others = match Vec::from_iter(all.map(|it| it.name.as_str())).as_slice() {
+    let names: Vec<&str> = course
+        .exercises()
+        .iter()
+        .filter(|other| is_of_kind(other))
+        .map(|other| other.name.as_str())
+        .collect();
+    let others = match names.as_slice() {
         [] => format!("This course has no {many}."),
         names => format!("These exercises are {many}: {}", names.join(", ")),
     };
+
     let name = &exercise.name;
     UsageError(format!(
         "{name} is not {one}; run its tests with `backlings run {name}`\n{others}"

@@ -1,9 +1,12 @@
 //! `backlings solution`: prints an exercise's solution, optionally as a diff.
 
+mod options;
 mod stage;
 
+pub use options::Options;
+
 use backlings_base::exit::bail_usage;
-use backlings_course::{Afterword, Exercise, escape_controls};
+use backlings_course::{Afterword, Exercise, Language, escape_controls};
 use backlings_progress::{Entry, Event};
 use backlings_study::interview::Help;
 use backlings_ui::{Style, Tone, diff, markdown, output};
@@ -13,29 +16,6 @@ use jiff::Timestamp;
 use super::shared::options::Global;
 use super::shared::{interview_help, open, project};
 
-/// Options for `backlings solution`.
-#[derive(Clone, Debug, clap::Args)]
-pub struct Options {
-    /// Exercise name or path [default: the current exercise]
-    #[arg(add = clap_complete::engine::ArgValueCandidates::new(super::shared::candidates::exercises))]
-    exercise: Option<String>,
-    /// Show a diff between your code and the solution
-    #[arg(long)]
-    diff: bool,
-    /// Show the solution even if you haven't completed the exercise
-    #[arg(long)]
-    spoil: bool,
-    /// Replace your project with the reference's code as of this stage, saving a snapshot first
-    #[arg(long, conflicts_with = "diff")]
-    take: bool,
-    /// Show only the explanation, with the answer to its follow-up question
-    #[arg(long, conflicts_with_all = ["diff", "take"])]
-    answer: bool,
-    /// Language of a project's reference [default: your project's]
-    #[arg(long, value_name = "NAME")]
-    language: Option<String>,
-}
-
 pub(crate) fn run(global: &Global, options: &Options) -> anyhow::Result<()> {
     let mut context = if options.diff || options.take {
         open::for_editing(global)?
@@ -43,19 +23,9 @@ pub(crate) fn run(global: &Global, options: &Options) -> anyhow::Result<()> {
         open::context(global)?
     };
     let exercise = context.working_version(context.exercise(options.exercise.as_deref())?);
-    if options.take || options.language.is_some() {
-        let option = if options.take { "--take" } else { "--language" };
-        project::required_for(&context.course, &exercise, option)?;
-    }
-    let is_done = context.store.progress().is_done(&exercise.name);
-    require_unlocked(&exercise, is_done || options.spoil)?;
-    let language = exercise
-        .edits_project()
-        .then(|| stage::language(&context, &exercise, options));
-    let language = language.transpose()?;
-    if options.take {
-        stage::check_take(&context, &exercise)?;
-    }
+    let has_passed = context.store.progress().is_done(&exercise.name);
+    let language = check_options(&context, &exercise, has_passed, options)?;
+
     // An incident's solution depends on the cause that is drawn when it is installed.
     if options.diff || options.take || exercise.is_incident() {
         context
@@ -63,46 +33,90 @@ pub(crate) fn run(global: &Global, options: &Options) -> anyhow::Result<()> {
             .install_version(&context.course, &exercise)?;
     }
     let exercise = context.workspace.variant(&exercise)?;
-    let done = is_done && !has_new_cause(&exercise, context.store.progress());
-    require_unlocked(&exercise, done || options.spoil)?;
+    let is_done = has_passed && !has_new_cause(&exercise, context.store.progress());
+    require_unlocked(&exercise, is_done || options.spoil)?;
+
     if !interview_help::allow(&context, &exercise, Help::Solution)? {
         return Ok(());
     }
-    if !done {
-        context.store.record(&Entry::event(
-            Timestamp::now(),
-            &exercise.name,
-            Event::Solution,
-        ))?;
+    if !is_done {
+        let entry = Entry::event(Timestamp::now(), &exercise.name, Event::Solution);
+        context.store.record(&entry)?;
     }
-    let afterword = Afterword::parse(&context.working_copy(&exercise).after());
+
     if options.answer {
-        output::text(&rendered(&afterword.with_answer()))?;
-        if afterword.answer.is_none() {
-            output::note(format!(
-                "the course has no follow-up answer for {}",
-                exercise.name
-            ));
-        }
+        return print_answer(&context, &exercise);
+    }
+    print_or_take(&mut context, &exercise, language, is_done, options)
+}
+
+/// Rejects options that can't be applied, before anything is installed. For a project, returns the
+/// language of its reference.
+fn check_options(
+    context: &Context,
+    exercise: &Exercise,
+    has_passed: bool,
+    options: &Options,
+) -> anyhow::Result<Option<Language>> {
+    if options.take || options.language.is_some() {
+        let option = if options.take { "--take" } else { "--language" };
+        project::required_for(&context.course, exercise, option)?;
+    }
+    require_unlocked(exercise, has_passed || options.spoil)?;
+
+    let mut language = None;
+    if exercise.edits_project() {
+        language = Some(stage::language(context, exercise, options)?);
+    }
+    if options.take {
+        stage::check_take(context, exercise)?;
+    }
+    Ok(language)
+}
+
+fn print_answer(context: &Context, exercise: &Exercise) -> anyhow::Result<()> {
+    let afterword = Afterword::parse(&context.working_copy(exercise).after());
+    output::text(&rendered(&afterword.with_answer()))?;
+
+    if afterword.answer.is_none() {
+        let name = &exercise.name;
+        output::note(format!("the course has no follow-up answer for {name}"));
+    }
+    Ok(())
+}
+
+fn print_or_take(
+    context: &mut Context,
+    exercise: &Exercise,
+    language: Option<Language>,
+    is_done: bool,
+    options: &Options,
+) -> anyhow::Result<()> {
+    let afterword = Afterword::parse(&context.working_copy(exercise).after());
+    let notes = match language {
+        Some(language) => stage::notes(context, exercise, language, options),
+        None => Vec::new(),
+    };
+
+    if options.take
+        && let Some(language) = language
+    {
+        stage::take(context, exercise, language)?;
+        notes.iter().for_each(output::note);
         return Ok(());
     }
-    let notes = language.map(|it| stage::notes(&context, &exercise, it, options));
-    let notes = notes.unwrap_or_default();
+
     let mut text = match language {
-        Some(language) if options.take => {
-            stage::take(&mut context, &exercise, language)?;
-            notes.iter().for_each(output::note);
-            return Ok(());
-        }
-        Some(language) => stage::text(&context, &exercise, language, options)?,
-        None => text(&context, &exercise, options.diff)?,
+        Some(language) => stage::text(context, exercise, language, options)?,
+        None => text(context, exercise, options.diff)?,
     };
     // A ticket's fix says little without the explanation of how to find it.
-    if (done || exercise.is_ticket()) && !options.diff {
+    if (is_done || exercise.is_ticket()) && !options.diff {
         text.push('\n');
         text += &rendered(&afterword.with_answer_command(&exercise.name));
     }
     output::text(&text)?;
+
     // Above a long diff, the notes would scroll out of sight.
     notes.iter().for_each(output::note);
     Ok(())
@@ -123,6 +137,7 @@ fn text(context: &Context, exercise: &Exercise, diff: bool) -> anyhow::Result<St
         let differences = code.map(|it| diff::with_solution(&yours, it, &style));
         return Ok(differences.collect());
     }
+
     let mut text = String::new();
     for file in context.course.changed_by_solution(exercise)? {
         if exercise.files.len() > 1 {

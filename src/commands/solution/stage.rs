@@ -2,11 +2,11 @@
 
 use backlings_base::exit::bail_usage;
 use backlings_course::{Exercise, Language};
-use backlings_study::note::{Audience, StartingCode};
+use backlings_study::note::Audience;
 use backlings_ui::{Style, diff, note, output};
-use backlings_workspace::Context;
+use backlings_workspace::{Context, Saved};
 
-use super::Options;
+use super::options::Options;
 use crate::commands::shared::project;
 
 /// Returns the language of the reference to use. Showing another language than the learner's only
@@ -17,32 +17,38 @@ pub(super) fn language(
     options: &Options,
 ) -> anyhow::Result<Language> {
     let course = &context.course;
-    let progress = context.store.progress();
-    let fallback = context.project(stage).reference_language(progress);
+    let fallback = context
+        .project(stage)
+        .reference_language(context.store.progress());
     let wanted = match &options.language {
         Some(name) => {
             let project = project::required_for(course, stage, "--language")?;
             project::language(project, name)?
         }
-        None => match context.workspace.project_language(stage) {
-            Some(own) if own != fallback => own,
-            _ => return Ok(fallback),
-        },
+        None => context
+            .workspace
+            .project_language(stage)
+            .unwrap_or(fallback),
     };
-    let (wanted_name, fallback_name) = (wanted.name(), fallback.name());
+
+    let is_named = options.language.is_some();
+    if !is_named && wanted == fallback {
+        return Ok(fallback);
+    }
+
+    let wanted_name = wanted.name();
+    let fallback_name = fallback.name();
     if stage.is_ticket() && wanted != fallback && (options.take || options.diff) {
         bail_usage!(
             "{0} is in {fallback_name}; to switch, run `backlings reset {0} --language {wanted_name}`",
             stage.name
         );
     }
-    if options.language.is_some() && course.has_reference(stage, wanted) {
+    if is_named && course.has_reference(stage, wanted) {
         return Ok(wanted);
     }
     let missing = format!("there is no {wanted_name} reference for {}", stage.name);
-    let may_switch = progress.languages.accepts(fallback)
-        && joined_stage(context, stage).is_some_and(|(_, offer)| !offer.replaces_work);
-    if (options.take && !may_switch) || options.language.is_some() {
+    if is_named || (options.take && !may_switch_to(context, stage, fallback)) {
         let advice = format!("use `--language {fallback_name}` for the one in that language");
         bail_usage!("{missing}; {advice}");
     }
@@ -50,15 +56,14 @@ pub(super) fn language(
     Ok(fallback)
 }
 
-/// Returns the name of the stage after `stage` and its offer, if the learner joins the project there.
-fn joined_stage(context: &Context, stage: &Exercise) -> Option<(String, StartingCode)> {
-    let (course, progress) = (&context.course, context.store.progress());
-    let next = course
-        .next_stage(stage)
-        .filter(|_| !backlings_study::is_in_roadmap(course, progress, stage))?;
-    let offer = context.project(next).starting_code(progress)?;
-    Some((next.name.clone(), offer))
-        .filter(|_| backlings_study::is_in_roadmap(course, progress, next))
+/// Returns whether the learner writes `language`, and joins the project after `stage` with no work to lose.
+fn may_switch_to(context: &Context, stage: &Exercise, language: Language) -> bool {
+    if !context.store.progress().languages.accepts(language) {
+        return false;
+    }
+
+    let entry = context.project_entry_after(stage);
+    entry.is_some_and(|entry| !entry.starting_code.replaces_work)
 }
 
 /// Returns what the learner should know about the reference.
@@ -68,12 +73,14 @@ pub(super) fn notes(
     language: Language,
     options: &Options,
 ) -> Vec<String> {
-    let (workspace, course) = (&context.workspace, &context.course);
-    let caption =
-        (!options.diff && !options.take && stage.is_stage()).then(|| diff::stage_caption(language));
-    let framework = workspace.project(course, stage).framework_note(language);
-    let framework = framework.map(|it| note::render(&it, Audience::CommandLine));
-    caption.into_iter().chain(framework).collect()
+    let mut notes = Vec::new();
+    if stage.is_stage() && !options.diff && !options.take {
+        notes.push(diff::stage_caption(language));
+    }
+    if let Some(framework) = context.project(stage).framework_note(language) {
+        notes.push(note::render(&framework, Audience::CommandLine));
+    }
+    notes
 }
 
 /// Returns the reference's changes or, with `--diff`, its differences from the learner's project.
@@ -88,12 +95,14 @@ pub(super) fn text(
         let changes = context.course.changes(stage, language)?;
         return Ok(diff::lines(&changes, &style).join("\n") + "\n");
     }
+
     let yours = context.sources_without_opening(stage)?;
     let mut reference = context.course.reference_after(stage, language)?;
     reference.retain(|file| !file.name.ends_with(".lock"));
+
     let differences = reference
         .iter()
-        .map(|it| diff::with_solution(&yours, it, &style));
+        .map(|file| diff::with_solution(&yours, file, &style));
     Ok(differences.collect())
 }
 
@@ -109,45 +118,57 @@ pub(super) fn check_take(context: &Context, stage: &Exercise) -> anyhow::Result<
     Ok(())
 }
 
+/// Puts the reference's code in the learner's project, and says what to do next.
 pub(super) fn take(
     context: &mut Context,
     stage: &Exercise,
     language: Language,
 ) -> anyhow::Result<()> {
-    let joined = joined_stage(context, stage);
-    let (workspace, course, store) = (&context.workspace, &context.course, &mut context.store);
-    let project = workspace.project(course, stage);
-    let added = (stage.is_side_stage() && !stage.is_optional_stage())
-        .then(|| project.add_reference_files(language, store));
-    let (saved, what) = match added.transpose()?.flatten() {
-        Some(saved) => (
-            saved,
-            format!("files for {}, next to your own code", stage.name),
-        ),
-        None => (
-            project.take_reference(language, store)?,
-            if stage.starts_with_fault() {
-                format!("fix for {}", stage.name)
-            } else {
-                format!("code as of the end of {}", stage.name)
-            },
-        ),
-    };
-    let dir = stage.code_dir();
+    let name = &stage.name;
+    let entry = context.project_entry_after(stage);
+    let (saved, description) = copy_reference(context, stage, language)?;
+
     let mut lines = vec![format!(
-        "{dir} now has the {} reference's {what}.",
+        "{} now has the {} reference's {description}.",
+        stage.code_dir(),
         language.name()
     )];
-    lines.extend(saved.describe(workspace));
+    lines.extend(saved.describe(&context.workspace));
     lines.push(crate::commands::reset::WAY_BACK.into());
-    if let Some((next, _)) = joined {
+
+    if let Some(entry) = entry {
+        let next = entry.stage;
         lines.push(format!("Run `backlings watch {next}` to begin your stage."));
-    } else if !store.progress().is_done(&stage.name) {
-        let name = &stage.name;
+    } else if !context.store.progress().is_done(name) {
+        let kind = stage.kind.name();
         lines.push(format!(
-            "Run `backlings run {name}` to complete the {}.",
-            stage.kind.name()
+            "Run `backlings run {name}` to complete the {kind}."
         ));
     }
     output::lines(lines)
+}
+
+/// Returns the snapshot of the learner's code, and a description of what was copied.
+fn copy_reference(
+    context: &mut Context,
+    stage: &Exercise,
+    language: Language,
+) -> anyhow::Result<(Saved, String)> {
+    let name = &stage.name;
+    let project = context.workspace.project(&context.course, stage);
+
+    let may_add_files = stage.is_side_stage() && !stage.is_optional_stage();
+    if may_add_files
+        && let Some(saved) = project.add_reference_files(language, &mut context.store)?
+    {
+        return Ok((saved, format!("files for {name}, next to your own code")));
+    }
+
+    let saved = project.take_reference(language, &mut context.store)?;
+    let description = if stage.starts_with_fault() {
+        format!("fix for {name}")
+    } else {
+        format!("code as of the end of {name}")
+    };
+    Ok((saved, description))
 }
