@@ -6,6 +6,7 @@ use std::time::Duration;
 use std::{env, fs};
 
 use anyhow::{Context as _, bail};
+use backlings_base::logging::LogError;
 use backlings_course::Course;
 use backlings_judge::EnvironmentError;
 use backlings_report::book::mdbook::{self, DownloadError, Step};
@@ -35,39 +36,49 @@ pub(crate) fn run(global: &Global, options: &Options) -> anyhow::Result<()> {
     let workspace = find_workspace(global, &env::current_dir().unwrap_or_default());
     let cache = cache::dir(workspace.as_ref())?;
     let _lock = cache::lock(&cache).with_context(|| mdbook::cannot_write(&cache))?;
-    match (build(&course, &cache), destination) {
-        (Ok(site), Some(dir)) => {
-            dir.replace_with(&site)?;
-            announce("Built the book. To read it", &dir.path().join("index.html"))?;
-        }
-        (Ok(site), None) => {
-            open("The book is ready", &site.join("index.html"))?;
-            // A sandboxed browser, such as a snap, can't read hidden directories.
-            output::lines(output::paragraph(
-                "If your browser can't read that file, run `backlings book DIR` to put a copy elsewhere.",
-            ))?;
-        }
-        (Err(error), None) if error.is::<DownloadError>() => {
-            let remedy = "run `backlings book` again when you are online";
-            open_single_page(&course, &cache, &error.to_string(), remedy)?;
-        }
-        (Err(error), Some(_)) if error.is::<DownloadError>() => bail!(
-            "{error}; check your network connection and try again, or export a single page with \
-             `backlings read --format html`"
-        ),
-        (Err(error), destination) => {
-            // The only such error is a missing toolchain.
-            let EnvironmentError { what, help } = error.downcast()?;
-            let reason = format!("mdBook has to be compiled, but {what}");
-            if destination.is_some() {
-                bail!(
-                    "{reason}; {help}, or export a single page with `backlings read --format html`"
-                );
-            }
-            open_single_page(&course, &cache, &reason, &help)?;
-        }
+
+    let site = match build(&course, &cache) {
+        Ok(site) => site,
+        Err(error) => return fall_back(&course, &cache, error, destination.is_some()),
+    };
+
+    if let Some(dir) = destination {
+        dir.replace_with(&site)?;
+        return announce("Built the book. To read it", &dir.path().join("index.html"));
     }
-    Ok(())
+
+    open("The book is ready", &site.join("index.html"))?;
+    // A sandboxed browser, such as a snap, can't read hidden directories.
+    output::lines(output::paragraph(
+        "If your browser can't read that file, run `backlings book DIR` to put a copy elsewhere.",
+    ))
+}
+
+/// Handles a website that couldn't be built. A reader gets the single-page book, and an export fails.
+fn fall_back(
+    course: &Course,
+    cache: &Path,
+    error: anyhow::Error,
+    is_export: bool,
+) -> anyhow::Result<()> {
+    if error.is::<DownloadError>() {
+        if is_export {
+            bail!(
+                "{error}; check your network connection and try again, or export a single page with \
+                 `backlings read --format html`"
+            );
+        }
+        let remedy = "run `backlings book` again when you are online";
+        return open_single_page(course, cache, &error.to_string(), remedy);
+    }
+
+    // The only such error is a missing toolchain.
+    let EnvironmentError { what, help } = error.downcast()?;
+    let reason = format!("mdBook has to be compiled, but {what}");
+    if is_export {
+        bail!("{reason}; {help}, or export a single page with `backlings read --format html`");
+    }
+    open_single_page(course, cache, &reason, &help)
 }
 
 /// Opens the course as one page, and says why the website couldn't be built.
@@ -91,6 +102,7 @@ fn open_single_page(
 fn build(course: &Course, cache: &Path) -> anyhow::Result<PathBuf> {
     let files = site::files(course)?;
     let bar = progress_bar(1, Format::Text);
+
     let site = mdbook::build(&files, &official::bundle(), cache, &mut |step| {
         bar.enable_steady_tick(Duration::from_millis(200));
         let message = match step {
@@ -108,6 +120,7 @@ fn build(course: &Course, cache: &Path) -> anyhow::Result<PathBuf> {
         }
         bar.set_message(message);
     });
+
     bar.finish_and_clear();
     site
 }
@@ -117,14 +130,16 @@ fn open(ready: &str, page: &Path) -> anyhow::Result<()> {
     let configured = env::var("BROWSER")
         .ok()
         .filter(|name| !name.trim().is_empty());
-    match (start_browser(configured.as_deref(), page), configured) {
-        (Ok(()), _) => return announce(&format!("{ready}. If it doesn't appear"), page),
-        (Err(error), Some(browser)) => {
-            output::note(format!(
-                "cannot start \"{browser}\": {error}; check the BROWSER variable"
-            ));
-        }
-        (Err(_), None) => {}
+
+    let started = start_browser(configured.as_deref(), page);
+    if let (Err(error), Some(browser)) = (&started, &configured) {
+        output::note(format!(
+            "cannot start \"{browser}\": {error}; check the BROWSER variable"
+        ));
+    }
+
+    if started.log_error("starting the browser").is_some() {
+        return announce(&format!("{ready}. If it doesn't appear"), page);
     }
     announce(&format!("{ready}. To read it"), page)
 }
@@ -148,5 +163,7 @@ fn start_browser(browser: Option<&str>, page: &Path) -> std::io::Result<()> {
     let mut command = command_line::command(browser);
     command.arg(page).stdin(Stdio::null());
     command.stdout(Stdio::null()).stderr(Stdio::null());
+
+    log::info!("starting the browser for {}", page.display());
     command.spawn().map(drop)
 }

@@ -1,10 +1,12 @@
 //! `backlings export`: writes an exercise out as a standalone project.
 
-use std::path::PathBuf;
+use std::path::{Path, PathBuf};
 
 use backlings_base::exit::bail_usage;
+use backlings_course::Exercise;
+use backlings_judge::Sources;
 use backlings_ui::{Mark, Style, invocation, output};
-use backlings_workspace::{Project, check_export_dir};
+use backlings_workspace::{Context, Project, check_export_dir};
 
 use super::shared::open;
 use super::shared::options::Global;
@@ -27,14 +29,29 @@ pub struct Options {
 pub(crate) fn run(global: &Global, options: &Options) -> anyhow::Result<()> {
     let context = open::for_editing(global)?;
     let exercise = &context.working_version(context.exercise(Some(&options.exercise))?);
+    check_options(&context, exercise, options)?;
+
+    context
+        .workspace
+        .install_version(&context.course, exercise)?;
+    let sources = context.sources(exercise)?;
+    if exercise.edits_project() {
+        export_stage(&context, exercise, sources, options)
+    } else {
+        export_exercise(&context, exercise, &sources, &options.dir)
+    }
+}
+
+fn check_options(context: &Context, exercise: &Exercise, options: &Options) -> anyhow::Result<()> {
     if options.history && !exercise.edits_project() {
         bail_usage!(
             "{} isn't a stage of a project, so export it without `--history`",
             exercise.name
         );
     }
-    let dir = &options.dir;
-    check_export_dir(&context.workspace, dir)?;
+
+    check_export_dir(&context.workspace, &options.dir)?;
+
     if exercise.is_ticket() {
         bail_usage!(
             "a ticket can't be exported; its code is a Git repository in {}",
@@ -47,38 +64,59 @@ pub(crate) fn run(global: &Global, options: &Options) -> anyhow::Result<()> {
             exercise.dir()
         );
     }
-    context
-        .workspace
-        .install_version(&context.course, exercise)?;
-    let sources = context.sources(exercise)?;
-    let (name, done) = (&exercise.name, Style::stdout().sign(Mark::Passed));
-    if exercise.edits_project() {
-        let notes = context.export_stage(exercise, sources, dir, options.history)?;
-        let (from, to) = (exercise.code_dir(), invocation::quoted(dir));
-        output::lines([
-            format!("{done} Copied {from} to {to}."),
-            "Editing the copy doesn't change your workspace.".into(),
-        ])?;
-        return output::lines(notes);
-    }
-    let project = Project::new(&context.course, &official::bundle(), exercise, &sources)?;
+    Ok(())
+}
+
+fn export_stage(
+    context: &Context,
+    stage: &Exercise,
+    sources: Sources,
+    options: &Options,
+) -> anyhow::Result<()> {
+    let notes = context.export_stage(stage, sources, &options.dir, options.history)?;
+
+    let done = Style::stdout().sign(Mark::Passed);
+    let from = stage.code_dir();
+    let to = invocation::quoted(&options.dir);
+    output::lines([
+        format!("{done} Copied {from} to {to}."),
+        "Editing the copy doesn't change your workspace.".into(),
+    ])?;
+    output::lines(notes)
+}
+
+fn export_exercise(
+    context: &Context,
+    exercise: &Exercise,
+    sources: &Sources,
+    dir: &Path,
+) -> anyhow::Result<()> {
+    let project = Project::new(&context.course, &official::bundle(), exercise, sources)?;
     project.write(dir)?;
+
     let judge = context.judge()?;
-    if exercise.runner().uses_cargo()
-        && !judge
+    if exercise.runner().uses_cargo() {
+        let is_locked = judge
             .toolchain()
-            .is_ok_and(|tools| Project::lock(dir, tools))
-    {
-        output::note("cargo will finish writing Cargo.lock the first time you build the project");
+            .is_ok_and(|tools| Project::lock(dir, tools));
+        if !is_locked {
+            output::note(
+                "cargo will finish writing Cargo.lock the first time you build the project",
+            );
+        }
     }
 
+    let done = Style::stdout().sign(Mark::Passed);
+    let name = &exercise.name;
     let mut lines = vec![
         format!("{done} Exported {name}. To try it, run:"),
         String::new(),
         format!("  cd {}", invocation::quoted(dir)),
         format!("  {}", exercise.runner().test_command()),
     ];
-    lines.extend(project.is_server().then(|| "  cargo run".into()));
+    if project.is_server() {
+        lines.push("  cargo run".into());
+    }
     lines.push(String::new());
     lines.push("The project is a copy, so editing it doesn't change your workspace.".into());
     output::lines(lines)

@@ -43,38 +43,46 @@ pub(crate) fn run(global: &Global, word: &str, format: Format) -> anyhow::Result
         let help = help.unwrap_or("run `backlings glossary` to list all terms".into());
         bail_usage!("unknown term \"{word}\"; {help}");
     }
-    let matches = matches.into_iter();
-    let terms: Vec<TermJson<'_>> = matches.map(|term| TermJson::new(&course, term)).collect();
+
+    let terms: Vec<TermJson<'_>> = matches
+        .into_iter()
+        .map(|term| TermJson::new(&course, term))
+        .collect();
     if format == Format::Json {
         return output::json_field("terms", &terms);
     }
+
     let style = Style::stdout();
     let mut lines = Vec::new();
     for term in &terms {
         if !lines.is_empty() {
             lines.push(String::new());
         }
-        let aliases = match term.aliases {
-            [] => String::new(),
-            aliases => style.paint(Tone::Dim, format!("  ({})", aliases.join(", "))),
-        };
-        lines.push(format!(
-            "{}{aliases}",
-            style.strong(Tone::Strong, term.term)
-        ));
-        lines.extend(text::wrap(&term.text, output::page(), "  ", "  "));
-        if let Some(chapter) = term.chapter {
-            let more = style.paint(Tone::Dim, "  chapter: ");
-            lines.push(format!("{more}`backlings read {chapter}`"));
-        }
-        if !term.exercises.is_empty() {
-            lines.extend(text::wrap(
-                &term.exercises.join(", "),
-                output::page(),
-                &style.paint(Tone::Dim, "  exercises: "),
-                "    ",
-            ));
-        }
+        lines.extend(term_lines(term, &style));
     }
     output::lines(lines)
+}
+
+fn term_lines(term: &TermJson<'_>, style: &Style) -> Vec<String> {
+    let aliases = match term.aliases {
+        [] => String::new(),
+        aliases => style.paint(Tone::Dim, format!("  ({})", aliases.join(", "))),
+    };
+    let name = style.strong(Tone::Strong, term.term);
+    let mut lines = vec![format!("{name}{aliases}")];
+    lines.extend(text::wrap(&term.text, output::page(), "  ", "  "));
+
+    if let Some(chapter) = term.chapter {
+        let more = style.paint(Tone::Dim, "  chapter: ");
+        lines.push(format!("{more}`backlings read {chapter}`"));
+    }
+    if !term.exercises.is_empty() {
+        lines.extend(text::wrap(
+            &term.exercises.join(", "),
+            output::page(),
+            &style.paint(Tone::Dim, "  exercises: "),
+            "    ",
+        ));
+    }
+    lines
 }

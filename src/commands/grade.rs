@@ -99,15 +99,18 @@ pub(crate) fn run(global: &Global, options: &Options) -> anyhow::Result<Exit> {
     if let Some(dir) = &options.feedback {
         feedback::check_location(dir, path)?;
     }
+
     let mut course = load_course::from_options(global)?;
     course.select_languages(|it| it.pick_version(&[options.language]));
     let exercises = assigned(&course, &options.filters.filters, options.language)?;
+
     let supervisor = Supervisor::from_current_exe()?;
     let finder = Finder::new(&course, &exercises, &supervisor, !options.no_sandbox)?;
     let class = read(path, &finder, options)?;
     if options.dry_run {
         return dry_run::print(&class, &exercises, &finder, options.format);
     }
+
     check_format(Some(class.layout), options)?;
     let journal = grade(&course, &exercises, &finder, &supervisor, &class, options)?;
     let exit = publish(&Results::of_partition(&journal)?, options)?;
@@ -142,14 +145,21 @@ fn assigned<'a>(
         return Err(no_match(filters).into());
     }
     keep_language(&mut exercises, filters, language)?;
-    let mut leave_out = |is_of_kind: fn(&Exercise) -> bool, kind, why| {
-        leave_out(&mut exercises, filters, is_of_kind, kind, why)
-    };
+
     let why = "a submission could escape the sandbox through the lab's server";
-    leave_out(|it| it.lab_server().is_some(), "lab", why)?;
+    let is_lab = |exercise: &Exercise| exercise.lab_server().is_some();
+    leave_out(&mut exercises, filters, is_lab, "lab", why)?;
+
     let why = "a project chooses its own build commands and dependencies";
-    leave_out(Exercise::is_ticket, "ticket", why)?;
-    leave_out(Exercise::edits_project, "project stage", why)?;
+    leave_out(&mut exercises, filters, Exercise::is_ticket, "ticket", why)?;
+    leave_out(
+        &mut exercises,
+        filters,
+        Exercise::edits_project,
+        "project stage",
+        why,
+    )?;
+
     labs::require_requested(&exercises, filters)?;
     for skipped in labs::SkippedLabs::remove(&mut exercises, filters) {
         output::note(skipped.note());
@@ -161,19 +171,23 @@ fn assigned<'a>(
 /// Handles the exercises whose versions all have tests in Rust, such as a Dockerfile for each
 /// language. Grading a class in Python only needs Rust if the filters ask for one.
 fn separate_shared_tests(exercises: &mut Vec<&Exercise>, filters: &[String], language: Language) {
-    let shares_tests = |exercise: &Exercise| {
-        let mut others = exercise.separate_versions().skip(1);
-        others.any(|it| it.runner() == exercise.runner())
-    };
-    if language == Language::Python {
-        let removed = labs::remove_unless_requested(exercises, filters, shares_tests);
-        let names = Vec::from_iter(removed.iter().map(|it| it.name.as_str())).join(", ");
-        if !names.is_empty() {
-            output::note(format!(
-                "not graded: {names}, whose tests need Rust; name an exercise to grade it"
-            ));
-        }
+    if language != Language::Python {
+        return;
     }
+
+    let removed = labs::remove_unless_requested(exercises, filters, shares_tests);
+    let names: Vec<&str> = removed.iter().map(|it| it.name.as_str()).collect();
+    if !names.is_empty() {
+        let names = names.join(", ");
+        output::note(format!(
+            "not graded: {names}, whose tests need Rust; name an exercise to grade it"
+        ));
+    }
+}
+
+fn shares_tests(exercise: &Exercise) -> bool {
+    let mut others = exercise.separate_versions().skip(1);
+    others.any(|other| other.runner() == exercise.runner())
 }
 
 /// Removes the exercises that have no version in `language`, and says so. Fails if the filters name
@@ -184,21 +198,27 @@ fn keep_language(
     language: Language,
 ) -> Result<(), UsageError> {
     // A version in no language is graded along with Rust, unless it replaces a Rust version.
-    let replaces_rust =
-        |it: &Exercise| it.language() == Language::Any && it.has_version(Language::Rust);
+    let replaces_rust = |exercise: &Exercise| {
+        exercise.language() == Language::Any && exercise.has_version(Language::Rust)
+    };
     let others: Vec<&Exercise> = exercises
-        .extract_if(.., |it| {
-            it.listed_language() != language && !replaces_rust(it)
+        .extract_if(.., |exercise| {
+            exercise.listed_language() != language && !replaces_rust(exercise)
         })
         .collect();
-    let named = others.iter().find(|it| filters.contains(&it.name));
-    if let Some(other) = named.or(others.first().filter(|_| exercises.is_empty())) {
+
+    let mut rejected = others.iter().find(|other| filters.contains(&other.name));
+    if rejected.is_none() && exercises.is_empty() {
+        rejected = others.first();
+    }
+    if let Some(other) = rejected {
         return Err(UsageError(format!(
             "{} has no {language} version; grade it with `--language {}`",
             other.name,
             other.listed_language().name()
         )));
     }
+
     if !others.is_empty() {
         let others = count(others.len(), "exercise");
         output::note(format!("not graded: {others} without a {language} version"));
@@ -222,6 +242,7 @@ fn leave_out(
             requested.name
         );
     }
+
     let skipped = exercises.extract_if(.., |exercise| is_of_kind(exercise));
     let skipped: Vec<&str> = skipped.map(|exercise| exercise.name.as_str()).collect();
     if !skipped.is_empty() {
@@ -240,6 +261,7 @@ fn read(path: &Path, finder: &Finder<'_>, options: &Options) -> Result<Class, Us
             path.display()
         ))
     })?;
+
     let mut location = path.to_path_buf();
     location.extend(&class.wrappers);
     output::note(format!(
@@ -254,10 +276,15 @@ fn read(path: &Path, finder: &Finder<'_>, options: &Options) -> Result<Class, Us
             class.ignored.join(", ")
         ));
     }
+
     if let Some(due) = options.due {
         class.mark_late(due);
-        let undated = class.submissions.iter().filter(|it| it.submitted.is_none());
-        if let undated @ 1.. = undated.count() {
+        let undated = class
+            .submissions
+            .iter()
+            .filter(|it| it.submitted.is_none())
+            .count();
+        if undated > 0 {
             output::note(format!(
                 "--due has no effect on {} without a submission time",
                 count(undated, "submission")
@@ -276,25 +303,16 @@ fn grade(
     class: &Class,
     options: &Options,
 ) -> anyhow::Result<PathBuf> {
-    let path = match (&options.journal, options.partition) {
-        (Some(path), _) => path.clone(),
-        (None, Partition { of: 1, .. }) => "grades.jsonl".into(),
-        (None, Partition { number, of }) => format!("grades-{number}-of-{of}.jsonl").into(),
-    };
+    let path = journal_path(options);
     let cache = options
         .cache
         .clone()
         .unwrap_or(path.with_extension("cache"));
-    let judge = Judge::new(
-        supervisor.clone(),
-        &std::env::current_dir()?,
-        &std::path::absolute(cache)?.join("backlings"),
-    );
-    let runners = Runner::ALL
-        .into_iter()
-        .filter(|runner| exercises.iter().any(|it| it.runner() == *runner));
-    let compilers: Result<Vec<_>, _> = runners.map(|it| judge.compiler(it)).collect();
-    let compiler = compilers?.join(", ");
+    let cwd = std::env::current_dir()?;
+    let state = std::path::absolute(cache)?.join("backlings");
+    let judge = Judge::new(supervisor.clone(), &cwd, &state);
+    let compiler = describe_compilers(&judge, exercises)?;
+
     let journal = Journal::open(&path).with_context(|| {
         format!(
             "cannot save the grades to {} (use --journal to choose a different file)",
@@ -305,6 +323,7 @@ fn grade(
         let gaps = [Sandbox::gap(), Sandbox::network_gap()];
         gaps.into_iter().flatten().for_each(output::note);
     }
+
     let cores = backlings_base::supervise::cores();
     let grader = Grader {
         course,
@@ -317,6 +336,7 @@ fn grade(
         force: options.force,
         jobs: options.jobs.map_or(cores, usize::from),
     };
+
     let bar = progress_bar(class.submissions.len(), Format::Text);
     bar.tick();
     let judged = grader.grade(class, journal, &|name| {
@@ -324,6 +344,7 @@ fn grade(
         bar.inc(1);
     });
     bar.finish_and_clear();
+
     output::note(format!(
         "judged {} against the course \"{}\"; grades saved to {}",
         count(judged?, "answer"),
@@ -331,4 +352,23 @@ fn grade(
         path.display()
     ));
     Ok(path)
+}
+
+fn journal_path(options: &Options) -> PathBuf {
+    match (&options.journal, options.partition) {
+        (Some(path), _) => path.clone(),
+        (None, Partition { of: 1, .. }) => "grades.jsonl".into(),
+        (None, Partition { number, of }) => format!("grades-{number}-of-{of}.jsonl").into(),
+    }
+}
+
+/// Names the compilers that the exercises use.
+fn describe_compilers(judge: &Judge, exercises: &[&Exercise]) -> anyhow::Result<String> {
+    let mut compilers = Vec::new();
+    for runner in Runner::ALL {
+        if exercises.iter().any(|exercise| exercise.runner() == runner) {
+            compilers.push(judge.compiler(runner)?);
+        }
+    }
+    Ok(compilers.join(", "))
 }

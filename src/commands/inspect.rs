@@ -78,8 +78,10 @@ pub(crate) fn run(global: &Global, options: &Options) -> anyhow::Result<Exit> {
     if options.format == ReportFormat::Html && !has_page {
         bail_usage!("`--format html` only works for the dashboard and `--query`");
     }
+
     let context = open::for_editing(global)?;
     let exercise = incident(&context, options.exercise.as_deref())?;
+
     // Only the workload knows its scenarios and metrics, so it runs before anything is installed.
     let sources = context.preview_sources(exercise)?;
     let evidence = match collect(&context, exercise, &sources, options)? {
@@ -92,20 +94,23 @@ pub(crate) fn run(global: &Global, options: &Options) -> anyhow::Result<Exit> {
         Err(CollectError::Rejected(why)) => return Err(UsageError(why).into()),
         Err(error) => return Err(error.into()),
     };
+
     if options.query.is_some() {
         check_query(&evidence.dashboard, &exercise.name)?;
     }
     let arguments = replay_arguments(exercise, options);
-    let trace = options.trace.as_deref();
-    let trace = trace
-        .map(|id| find_trace(&evidence, id, &arguments))
-        .transpose()?;
+    let trace = match &options.trace {
+        Some(id) => Some(find_trace(&evidence, id, &arguments)?),
+        None => None,
+    };
+
     context.install_previewed(exercise, &sources)?;
     let page = html::page(&evidence.dashboard);
     let (dir, notes) = context
         .workspace
         .save_evidence(exercise, &evidence, &page)?;
     notes.iter().for_each(output::note);
+
     let report = Report {
         name: &exercise.name,
         arguments,
@@ -115,8 +120,11 @@ pub(crate) fn run(global: &Global, options: &Options) -> anyhow::Result<Exit> {
         width: output::columns().unwrap_or_else(output::page),
         style: Style::stdout(),
     };
+    if options.logs {
+        output::text(&evidence.printable_logs())?;
+        return Ok(Exit::Passed);
+    }
     match options.format {
-        _ if options.logs => output::text(&evidence.printable_logs())?,
         ReportFormat::Html => output::text(&page)?,
         ReportFormat::Json => output::json(&report.json(options)?)?,
         ReportFormat::Text => pager::page(&report.lines(options)?)?,
@@ -127,26 +135,44 @@ pub(crate) fn run(global: &Global, options: &Options) -> anyhow::Result<Exit> {
 /// Finds the incident to inspect. Incidents are optional, so the one that the learner is working on
 /// often isn't the current exercise.
 fn incident<'a>(context: &'a Context, name: Option<&str>) -> anyhow::Result<&'a Exercise> {
+    let course = &context.course;
     let exercise = context.exercise(name)?;
-    let last = context.workspace.last_inspected(&context.course);
-    let last = last.filter(|it| name.is_none() && it.name != exercise.name);
-    if context.course.can_inspect(exercise) {
-        let is_in_its_directory = context
+    let last = match name {
+        Some(_) => None,
+        None => context
             .workspace
-            .exercise_containing(&context.course, &context.cwd)
-            .is_some();
-        let last =
-            last.filter(|it| !is_in_its_directory && !context.store.progress().is_done(&it.name));
-        if let Some(last) = last {
-            let (last, current) = (&last.name, &exercise.name);
-            output::note(format!(
-                "this is {last}, which you inspected last; `backlings inspect {current}` switches"
-            ));
-        }
-        return Ok(last.unwrap_or(exercise));
+            .last_inspected(course)
+            .filter(|last| last.name != exercise.name),
+    };
+
+    if !course.can_inspect(exercise) {
+        let error = || {
+            wrong_kind(
+                course,
+                exercise,
+                ["an incident", "incidents"],
+                Exercise::is_incident,
+            )
+        };
+        return Ok(last.ok_or_else(error)?);
     }
-    let (course, kind) = (&context.course, ["an incident", "incidents"]);
-    Ok(last.ok_or_else(|| wrong_kind(course, exercise, kind, Exercise::is_incident))?)
+    let Some(last) = last else {
+        return Ok(exercise);
+    };
+
+    let is_in_an_exercise = context
+        .workspace
+        .exercise_containing(course, &context.cwd)
+        .is_some();
+    if is_in_an_exercise || context.store.progress().is_done(&last.name) {
+        return Ok(exercise);
+    }
+
+    output::note(format!(
+        "this is {}, which you inspected last; `backlings inspect {}` switches",
+        last.name, exercise.name
+    ));
+    Ok(last)
 }
 
 fn collect(
@@ -231,64 +257,92 @@ struct Report<'a> {
 
 impl Report<'_> {
     fn lines(&self, options: &Options) -> anyhow::Result<Vec<String>> {
-        let (name, width, style) = (self.arguments.as_str(), self.width, &self.style);
         let board = &self.evidence.dashboard;
-        let replay = Replay {
-            name: self.name,
-            dashboard: board,
-            response: &self.evidence.response,
-            width,
-            style,
-        };
-        let wrap = |message: String| text::wrap(&invocation::message(&message), width, "", "");
-        let with_advice = |mut lines: Vec<String>, advice: String| {
-            lines.push(String::new());
-            lines.extend(wrap(advice));
-            lines
-        };
-        Ok(if let Some(panel) = board.query_panel() {
+        let name = &self.arguments;
+        let width = self.width;
+        let style = &self.style;
+
+        if let Some(panel) = board.query_panel() {
             let lines = dashboard::query(board, panel, width, style);
             if panel.series.is_empty() {
-                with_advice(lines, metrics_advice(name))
-            } else {
-                lines
+                return Ok(self.with_advice(lines, &metrics_advice(name)));
             }
-        } else if options.scenarios {
+            return Ok(lines);
+        }
+        if options.metrics {
+            let advice = format!("To graph one, run `backlings inspect {name} --query 'PROMQL'`.");
+            return Ok(self.with_advice(dashboard::metrics(board, width, style), &advice));
+        }
+        if let Some(trace) = &self.trace {
+            return Ok(waterfall::lines(trace, width, style));
+        }
+        if options.traces {
+            return self.trace_list();
+        }
+
+        Ok(self.replay_lines(options))
+    }
+
+    fn trace_list(&self) -> anyhow::Result<Vec<String>> {
+        let recorded = self.evidence.traces()?;
+        if recorded.is_empty() {
+            return Ok(self.wrap("The service recorded no traces."));
+        }
+
+        let lines = traces::lines(&recorded, self.width, &self.style);
+        let advice = format!(
+            "To see one, run `backlings inspect {} --trace ID`.",
+            self.arguments
+        );
+        Ok(self.with_advice(lines, &advice))
+    }
+
+    /// Renders the views of the replay as a whole.
+    fn replay_lines(&self, options: &Options) -> Vec<String> {
+        let replay = Replay {
+            name: self.name,
+            dashboard: &self.evidence.dashboard,
+            response: &self.evidence.response,
+            width: self.width,
+            style: &self.style,
+        };
+
+        if options.scenarios {
             replay.scenarios()
         } else if options.actions {
             replay.available_actions()
-        } else if options.metrics {
-            with_advice(
-                dashboard::metrics(board, width, style),
-                format!("To graph one, run `backlings inspect {name} --query 'PROMQL'`."),
-            )
-        } else if let Some(trace) = &self.trace {
-            waterfall::lines(trace, width, style)
-        } else if options.traces {
-            match self.evidence.traces()?.as_slice() {
-                [] => wrap("The service recorded no traces.".into()),
-                all => with_advice(
-                    traces::lines(all, width, style),
-                    format!("To see one, run `backlings inspect {name} --trace ID`."),
-                ),
-            }
         } else if options.all {
             let mut lines = replay.overview();
-            let (dir, has_traces) = (self.typed_dir(), self.evidence.has_traces());
-            lines.extend(dashboard::next_steps(name, &dir, has_traces, width, style));
+            lines.extend(dashboard::next_steps(
+                &self.arguments,
+                &self.typed_dir(),
+                self.evidence.has_traces(),
+                self.width,
+                &self.style,
+            ));
             lines
         } else if options.take.is_empty() {
-            with_advice(
-                replay.summary(self.evidence.has_traces()),
-                format!("Saved {PAGE} and the raw data in {}.", self.typed_dir()),
-            )
+            let advice = format!("Saved {PAGE} and the raw data in {}.", self.typed_dir());
+            self.with_advice(replay.summary(self.evidence.has_traces()), &advice)
         } else {
             replay.outcome()
-        })
+        }
+    }
+
+    fn with_advice(&self, mut lines: Vec<String>, advice: &str) -> Vec<String> {
+        lines.push(String::new());
+        lines.extend(self.wrap(advice));
+        lines
+    }
+
+    fn wrap(&self, message: &str) -> Vec<String> {
+        text::wrap(&invocation::message(message), self.width, "", "")
     }
 
     fn json(&self, options: &Options) -> anyhow::Result<Value> {
-        let (board, response) = (&self.evidence.dashboard, &self.evidence.response);
+        let board = &self.evidence.dashboard;
+        let response = &self.evidence.response;
+
         let mut value = if let Some(panel) = board.query_panel() {
             json!({"start": board.start, "step_seconds": board.step_seconds, "query": panel})
         } else if options.scenarios {
@@ -313,6 +367,7 @@ impl Report<'_> {
             value["response"] = serde_json::to_value(response)?;
             value
         };
+
         value["exercise"] = self.name.into();
         value["directory"] = self.dir.to_string_lossy().into();
         Ok(value)
@@ -332,6 +387,7 @@ impl Report<'_> {
 fn find_trace(evidence: &Evidence, prefix: &str, arguments: &str) -> anyhow::Result<Trace> {
     let mut found = evidence.traces()?;
     found.retain(|trace| trace.id().starts_with(prefix));
+
     let exact = found.iter().position(|trace| trace.id() == prefix);
     let message = match (exact, found.len()) {
         (Some(index), _) => return Ok(found.swap_remove(index)),

@@ -36,11 +36,13 @@ pub(crate) fn run(global: &Global, options: &Options) -> anyhow::Result<Exit> {
             "this course has no placement test; use `backlings skip` to skip what you know"
         );
     }
+
     if options.restart {
         context
             .store
             .update(|progress| progress.placement.clear())?;
     }
+
     let is_json = options.format.format == Format::Json;
     let is_interactive = prompt::possible() && !is_json && !options.apply;
     if is_interactive && !take_test(&mut context, &subjects)? {
@@ -50,29 +52,57 @@ pub(crate) fn run(global: &Global, options: &Options) -> anyhow::Result<Exit> {
         ))?;
         return Ok(Exit::Passed);
     }
-    let (course, progress) = (&context.course, context.store.progress());
-    let scores = Vec::from_iter(subjects.iter().map(|of| score(course, progress, of)));
+
+    conclude(&mut context, &subjects, options, is_interactive)?;
+    Ok(Exit::Passed)
+}
+
+/// Shows the scores, and skips the suggestions that the learner accepts.
+fn conclude(
+    context: &mut Context,
+    subjects: &[Subject],
+    options: &Options,
+    is_interactive: bool,
+) -> anyhow::Result<()> {
+    let is_json = options.format.format == Format::Json;
+    let scores: Vec<_> = subjects
+        .iter()
+        .map(|subject| score(&context.course, context.store.progress(), subject))
+        .collect();
     if !is_json {
         output::lines(results(&scores))?;
     }
-    let mut offered = Vec::from_iter(scores.iter().filter(|it| !it.suggested.is_empty()));
-    if is_interactive && !offered.is_empty() {
-        offered = confirm(&context, &offered)?;
-    } else if !options.apply {
-        offered.clear();
-    }
-    let accepted = Vec::from_iter(offered.iter().flat_map(|it| it.suggested.clone()));
-    let skipped = context.set_skipped(&accepted, true)?;
-    if is_json {
-        output::json(&serde_json::json!({ "subjects": scores, "skipped": skipped }))?;
-    } else if !skipped.is_empty() {
-        let kept: Vec<String> = offered.iter().flat_map(|it| it.kept.clone()).collect();
-        output::lines(kept_note(&context, &kept))?;
-        output::lines(skip::confirmation(&context, &skipped))?;
+
+    let offered: Vec<_> = scores
+        .iter()
+        .filter(|score| !score.suggested.is_empty())
+        .collect();
+    let accepted = if is_interactive && !offered.is_empty() {
+        confirm(context, &offered)?
+    } else if options.apply {
+        offered
     } else {
-        output::lines(paragraph(next_step(&scores, is_interactive)))?;
+        Vec::new()
+    };
+    let names: Vec<String> = accepted
+        .iter()
+        .flat_map(|score| score.suggested.clone())
+        .collect();
+    let skipped = context.set_skipped(&names, true)?;
+
+    if is_json {
+        return output::json(&serde_json::json!({ "subjects": scores, "skipped": skipped }));
     }
-    Ok(Exit::Passed)
+    if skipped.is_empty() {
+        return output::lines(paragraph(next_step(&scores, is_interactive)));
+    }
+
+    let kept: Vec<String> = accepted
+        .iter()
+        .flat_map(|score| score.kept.clone())
+        .collect();
+    output::lines(kept_note(context, &kept))?;
+    output::lines(skip::confirmation(context, &skipped))
 }
 
 fn next_step(scores: &[Score<'_>], is_interactive: bool) -> &'static str {
@@ -89,28 +119,22 @@ fn next_step(scores: &[Score<'_>], is_interactive: bool) -> &'static str {
 /// quits.
 fn take_test(context: &mut Context, subjects: &[Subject]) -> anyhow::Result<bool> {
     let style = Style::stdout();
-    let total: usize = subjects.iter().map(|of| of.questions.len()).sum();
+    let total: usize = subjects.iter().map(|subject| subject.questions.len()).sum();
     let mut answered: usize = subjects
         .iter()
-        .map(|of| answers(context.store.progress(), of).len())
+        .map(|subject| answers(context.store.progress(), subject).len())
         .sum();
     if answered < total {
-        output::lines(paragraph(&format!(
-            "{} to go, about {}. If you answer all the questions on a subject correctly, you can \
-             choose to skip it at the end, so don't guess. You can quit at any time and continue \
-             later.",
-            count(total - answered, "question"),
-            count(
-                ((total - answered) * SECONDS_PER_QUESTION).div_ceil(60),
-                "minute"
-            )
-        )))?;
+        output::lines(introduction(total - answered))?;
     }
+
     for subject in subjects {
-        for question in &subject.questions[answers(context.store.progress(), subject).len()..] {
+        let next = answers(context.store.progress(), subject).len();
+        for question in &subject.questions[next..] {
             answered += 1;
             let heading = format!("Question {answered} of {total}: {}", subject.title);
             output::lines([String::new(), style.strong(Tone::Strong, heading)])?;
+
             let Some(is_correct) = ask(question, &style)? else {
                 return Ok(false);
             };
@@ -123,10 +147,23 @@ fn take_test(context: &mut Context, subjects: &[Subject]) -> anyhow::Result<bool
     Ok(true)
 }
 
+fn introduction(questions_left: usize) -> Vec<String> {
+    let minutes = (questions_left * SECONDS_PER_QUESTION).div_ceil(60);
+    paragraph(&format!(
+        "{} to go, about {}. If you answer all the questions on a subject correctly, you can \
+         choose to skip it at the end, so don't guess. You can quit at any time and continue \
+         later.",
+        count(questions_left, "question"),
+        count(minutes, "minute")
+    ))
+}
+
 /// Asks a question and explains the answer. Returns whether the learner was right, or `None` if
 /// they quit.
 fn ask(question: &Question, style: &Style) -> anyhow::Result<Option<bool>> {
-    let (page, choices) = (output::page(), question.choices());
+    let page = output::page();
+    let choices = question.choices();
+
     let mut lines = paragraph(&question.text);
     let mut correct = 0;
     for (number, choice) in (1..).zip(&choices) {
@@ -136,9 +173,11 @@ fn ask(question: &Question, style: &Style) -> anyhow::Result<Option<bool>> {
         }
     }
     output::lines(lines)?;
+
     let Some(is_correct) = read_reply(choices.len(), correct)? else {
         return Ok(None);
     };
+
     let sign = style.sign(Mark::passed_if(is_correct));
     let first = if is_correct {
         format!("{sign} Correct. ")
@@ -152,9 +191,14 @@ fn ask(question: &Question, style: &Style) -> anyhow::Result<Option<bool>> {
 /// Prompts until the reply is valid, and returns whether it is the `correct` choice.
 fn read_reply(choices: usize, correct: usize) -> std::io::Result<Option<bool>> {
     let question = format!("Your answer (1-{choices}, ? if you don't know, q to quit):");
-    prompt::ask_until_valid(&question, |reply| match reply.parse() {
-        Ok(number) if (1..=choices).contains(&number) => Some(number == correct),
-        _ => (reply == "?").then_some(false),
+    prompt::ask_until_valid(&question, |reply| {
+        if reply == "?" {
+            return Some(false);
+        }
+        match reply.parse() {
+            Ok(number) if (1..=choices).contains(&number) => Some(number == correct),
+            _ => None,
+        }
     })
 }
 
@@ -199,33 +243,37 @@ fn confirm<'s, 'c>(
         output::lines(text::wrap(&titles, output::page(), &first, "    "))?;
     }
     output::lines([""])?;
+
     let total = offered.iter().map(|score| score.suggested.len()).sum();
-    let some = if offered.len() > 1 {
+    let alternative = if offered.len() > 1 {
         ", or the numbers of the subjects to skip"
     } else {
         ""
     };
-    let question = format!("Skip {}? [y/N{some}]", count(total, "exercise"));
+    let question = format!("Skip {}? [y/N{alternative}]", count(total, "exercise"));
     loop {
         let reply = prompt::line(&question)?.trim().to_lowercase();
-        let words = reply.split([',', ' ']).filter(|word| !word.is_empty());
-        let subject = |word: &str| {
-            offered
-                .get(word.parse::<usize>().ok()?.checked_sub(1)?)
-                .copied()
-        };
-        match (
-            reply.as_str(),
-            words.map(subject).collect::<Option<Vec<_>>>(),
-        ) {
-            ("y" | "yes", _) => return Ok(offered.to_vec()),
-            ("n" | "no" | "q", _) => return Ok(Vec::new()),
-            (_, Some(mut chosen)) => {
-                chosen.sort_by_key(|score| score.subject);
-                chosen.dedup_by_key(|score| score.subject);
-                return Ok(chosen);
-            }
-            (_, None) => {}
+        if let Some(chosen) = parse_choice(&reply, offered) {
+            return Ok(chosen);
         }
     }
+}
+
+/// Parses yes, no or a list of numbers. Returns `None` if the reply is invalid.
+fn parse_choice<'s, 'c>(reply: &str, offered: &[&'s Score<'c>]) -> Option<Vec<&'s Score<'c>>> {
+    match reply {
+        "y" | "yes" => return Some(offered.to_vec()),
+        "n" | "no" | "q" => return Some(Vec::new()),
+        _ => {}
+    }
+
+    let mut chosen = Vec::new();
+    for word in reply.split([',', ' ']).filter(|word| !word.is_empty()) {
+        let number: usize = word.parse().ok()?;
+        chosen.push(*offered.get(number.checked_sub(1)?)?);
+    }
+
+    chosen.sort_by_key(|score| score.subject);
+    chosen.dedup_by_key(|score| score.subject);
+    Some(chosen)
 }

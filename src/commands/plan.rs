@@ -2,7 +2,7 @@
 
 use backlings_base::exit::bail_usage;
 use backlings_base::text::wrap;
-use backlings_course::{DaysOff, Hours, Level};
+use backlings_course::{DaysOff, Guide, Hours, Level};
 use backlings_report::plan::{Report, ics, text};
 use backlings_study::plan::{Settings, example_command};
 use backlings_study::today;
@@ -47,6 +47,18 @@ pub struct Options {
     format: CalendarFormat,
 }
 
+impl Options {
+    fn settings(&self) -> Settings {
+        Settings {
+            until: self.until,
+            hours: self.hours,
+            days_off: self.days_off.clone(),
+            company: self.company.clone(),
+            level: self.level.clone(),
+        }
+    }
+}
+
 fn level_candidates() -> Vec<CompletionCandidate> {
     Vec::from(Level::ALL.map(|level| CompletionCandidate::new(level.name())))
 }
@@ -56,14 +68,9 @@ pub(crate) fn run(global: &Global, options: &Options) -> anyhow::Result<()> {
     if options.clear {
         return clear(context);
     }
+
     let guide = context.course.guide()?;
-    let settings = Settings {
-        until: options.until,
-        hours: options.hours,
-        days_off: options.days_off.clone(),
-        company: options.company.clone(),
-        level: options.level.clone(),
-    };
+    let settings = options.settings();
     let is_only_a_switch = options.language.is_given() && settings == Settings::default();
     if guide.plan.is_none() && !is_only_a_switch {
         bail_usage!(
@@ -71,11 +78,13 @@ pub(crate) fn run(global: &Global, options: &Options) -> anyhow::Result<()> {
                     `backlings roadmap --hours N`"
         );
     }
+
     let mut changed = settings.apply(&guide, context.store.progress(), context.roadmap())?;
     let has_plan = changed.is_some() || context.store.progress().interview_plan.is_some();
     if !has_plan && options.format == CalendarFormat::Ics {
         return no_plan(options.format);
     }
+
     if options.language.is_given() {
         let Some(choice) = options.language.ask(context)? else {
             return Ok(());
@@ -87,20 +96,32 @@ pub(crate) fn run(global: &Global, options: &Options) -> anyhow::Result<()> {
             return Ok(());
         }
     }
-    let (workspace, course, store) = (&context.workspace, &context.course, &mut context.store);
+
     match &changed {
-        Some(plan) => workspace.rebuild_plan(course, store, plan)?,
+        Some(plan) => context
+            .workspace
+            .rebuild_plan(&context.course, &mut context.store, plan)?,
         None => open::adapt_plan(context),
     }
+    print(context, &guide, options, changed.is_some())
+}
+
+fn print(
+    context: &Context,
+    guide: &Guide,
+    options: &Options,
+    has_changed: bool,
+) -> anyhow::Result<()> {
     let Some(plan) = &context.store.progress().interview_plan else {
         return no_plan(options.format);
     };
-    let report = Report::new(context, &guide, plan)?;
+
+    let report = Report::new(context, guide, plan)?;
     match options.format {
         CalendarFormat::Json => output::json(&serde_json::json!({ "plan": report })),
         CalendarFormat::Ics => output::text(&ics::calendar(context.course.name(), &report)),
         CalendarFormat::Text if options.all => output::lines(text::all(&report)),
-        CalendarFormat::Text if changed.is_some() => output::lines(text::overview(&report)),
+        CalendarFormat::Text if has_changed => output::lines(text::overview(&report)),
         CalendarFormat::Text => output::lines(text::today(&report)),
     }
 }
@@ -134,12 +155,12 @@ fn clear(context: &mut Context) -> anyhow::Result<()> {
         }
         existed
     })?;
-    output::lines([if existed {
-        format!(
-            "Deleted the plan. You're back on the {} roadmap, and your work still counts.",
-            context.roadmap()
-        )
-    } else {
-        "You don't have an interview plan.".into()
-    }])
+    if !existed {
+        return output::lines(["You don't have an interview plan."]);
+    }
+
+    let roadmap = context.roadmap();
+    output::lines([format!(
+        "Deleted the plan. You're back on the {roadmap} roadmap, and your work still counts."
+    )])
 }

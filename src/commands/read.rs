@@ -30,61 +30,83 @@ pub struct Options {
 
 pub(crate) fn run(global: &Global, options: &Options) -> anyhow::Result<()> {
     let context = &mut *open::context(global)?;
-    let course = &context.course;
-    let (word, format) = (&*options.what.join(" "), options.format);
-    let topic = course.find_topic(word);
-    if format == ReportFormat::Html {
-        let only = match topic {
-            None if !word.is_empty() => Some(find(context, word)?.1),
-            _ => None,
-        };
-        if let Some(section) = only
-            && !allow_chapter(context, section)?
-        {
-            return Ok(());
-        }
-        let only = only.map(|section| section.id.as_str());
-        let wanted = course.sections().filter(|(of, section)| {
-            topic.is_none_or(|topic| topic.id == of.id) && only.is_none_or(|id| id == section.id)
-        });
-        return output::text(&SinglePage::new(course, wanted)?.render());
+    let word = options.what.join(" ");
+    let topic = context.course.find_topic(&word);
+    if options.format == ReportFormat::Html {
+        return export(context, &word, topic);
     }
     if let Some(topic) = topic {
-        return contents(context, topic, format);
+        return contents(context, topic, options.format);
     }
-    let (topic, section) = find(context, word)?;
+
+    let (topic, section) = find(context, &word)?;
     if !allow_chapter(context, section)? {
         return Ok(());
     }
-    if format == ReportFormat::Json {
-        #[derive(Serialize)]
-        struct Chapter<'a> {
-            section: SectionJson<'a>,
-            markdown: Option<String>,
-        }
-        return output::json(&Chapter {
+    if options.format == ReportFormat::Json {
+        return output::json(&ChapterJson {
             section: SectionJson::new(topic, section),
-            markdown: course.chapter(topic, section)?,
+            markdown: context.course.chapter(topic, section)?,
         });
     }
-    let exercise = named_exercise(context, word)?;
-    let language = reading::language(course, context.store.progress(), section, exercise);
-    let workspace = &context.workspace;
-    let Some(chapter) =
-        workspace.chapter(course, context.store.progress(), (topic, section), language)?
-    else {
-        let title = &section.title;
-        bail_usage!("the chapter \"{title}\" has not been written yet");
-    };
-    let style = Style::stdout();
-    let mut lines = markdown::lines(&chapter, output::page(), &style);
-    lines.push(String::new());
-    lines.extend(exercises(context, section, &style));
+
+    let lines = chapter_lines(context, &word, topic, section)?;
     let id = section.id.clone();
     context
         .workspace
         .record_reading(&context.course, &mut context.store, &id);
     page(&lines)
+}
+
+/// Prints a topic, a chapter or the whole course as one HTML page.
+fn export(context: &Context, word: &str, topic: Option<&Topic>) -> anyhow::Result<()> {
+    let mut only_section = None;
+    if topic.is_none() && !word.is_empty() {
+        let (_, section) = find(context, word)?;
+        if !allow_chapter(context, section)? {
+            return Ok(());
+        }
+        only_section = Some(section);
+    }
+
+    let wanted = context.course.sections().filter(|(parent, section)| {
+        topic.is_none_or(|topic| topic.id == parent.id)
+            && only_section.is_none_or(|only| only.id == section.id)
+    });
+    output::text(&SinglePage::new(&context.course, wanted)?.render())
+}
+
+/// Renders a chapter in the learner's language, followed by its exercises.
+fn chapter_lines(
+    context: &Context,
+    word: &str,
+    topic: &Topic,
+    section: &Section,
+) -> anyhow::Result<Vec<String>> {
+    let course = &context.course;
+    let progress = context.store.progress();
+
+    let exercise = named_exercise(context, word)?;
+    let language = reading::language(course, progress, section, exercise);
+    let Some(chapter) = context
+        .workspace
+        .chapter(course, progress, (topic, section), language)?
+    else {
+        let title = &section.title;
+        bail_usage!("the chapter \"{title}\" has not been written yet");
+    };
+
+    let style = Style::stdout();
+    let mut lines = markdown::lines(&chapter, output::page(), &style);
+    lines.push(String::new());
+    lines.extend(exercises(context, section, &style));
+    Ok(lines)
+}
+
+#[derive(Serialize)]
+struct ChapterJson<'a> {
+    section: SectionJson<'a>,
+    markdown: Option<String>,
 }
 
 /// A section in the JSON output.
@@ -132,6 +154,7 @@ fn find<'t>(context: &'t Context, word: &str) -> anyhow::Result<(&'t Topic, &'t 
         let section = course.section_of(exercise)?;
         Some((course.topic(exercise), section))
     });
+
     if let Some(found) = course
         .section(word)
         .or(of_exercise)
@@ -140,6 +163,7 @@ fn find<'t>(context: &'t Context, word: &str) -> anyhow::Result<(&'t Topic, &'t 
     {
         return Ok(found);
     }
+
     if let Some(exercise) = exercise {
         let name = &exercise.name;
         bail_usage!("the exercise \"{name}\" has no chapter");
@@ -153,21 +177,23 @@ fn contents(context: &Context, topic: &Topic, format: ReportFormat) -> anyhow::R
         let sections = topic.sections.iter().map(|it| SectionJson::new(topic, it));
         return output::json_field("sections", &Vec::from_iter(sections));
     }
+
     let style = Style::stdout();
     let readme = format!("exercises/{}/README.md", topic.dir());
     let mut lines = match context.course.bundle().text(&readme) {
         Ok(text) => markdown::lines(&text, output::page(), &style),
         Err(_) => vec![style.strong(Tone::Strong, &topic.title)],
     };
+
     if !topic.sections.is_empty() {
         lines.extend([String::new(), style.strong(Tone::Strong, "Chapters")]);
     }
     let progress = context.store.progress();
-    for section in topic
-        .sections
-        .iter()
-        .filter(|it| !teaches_other_language(&context.course, progress, it))
-    {
+    for section in &topic.sections {
+        if teaches_other_language(&context.course, progress, section) {
+            continue;
+        }
+
         let written = context.course.chapter(topic, section)?.is_some();
         let length = if written {
             count(section.minutes as usize, "minute")
@@ -185,39 +211,50 @@ fn contents(context: &Context, topic: &Topic, format: ReportFormat) -> anyhow::R
 
 /// Formats the list of a chapter's exercises.
 fn exercises(context: &Context, section: &Section, style: &Style) -> Vec<String> {
+    let in_roadmap = extra_exercises(context);
+    let (required, further): (Vec<_>, Vec<_>) = section
+        .deeper
+        .iter()
+        .partition(|name| in_roadmap.contains(name));
+    let core = section.core.iter().chain(required).collect();
+
     let mut lines = Vec::new();
-    let phases = context
-        .course
-        .roadmap(context.roadmap())
-        .into_iter()
-        .flat_map(|roadmap| &roadmap.phases);
-    let also: Vec<_> = phases
-        .flat_map(|phase| &phase.blocks)
-        .flat_map(|block| &block.also)
-        .collect();
-    let (asked, deeper): (Vec<_>, Vec<_>) =
-        section.deeper.iter().partition(|name| also.contains(name));
-    let core = section.core.iter().chain(asked).collect();
-    for (title, names) in [("Exercises", core), ("Further practice", deeper)] {
+    for (title, names) in [("Exercises", core), ("Further practice", further)] {
         if names.is_empty() {
             continue;
         }
         lines.push(style.strong(Tone::Strong, title));
-        for exercise in names
+        let exercises = names
             .iter()
-            .filter_map(|name| context.course.exercise(name))
-        {
-            let mark = Mark::done_if(context.status(exercise) == Status::Done);
-            let (sign, name) = (style.sign(mark), &exercise.name);
-            let mut title = exercise.title.clone();
-            if let Some(mark) = language_mark(context.store.progress(), exercise) {
-                title += &format!(" ({mark})");
-            }
-            lines.push(format!(
-                "  {sign} {name}  {}",
-                style.paint(Tone::Dim, title)
-            ));
-        }
+            .filter_map(|name| context.course.exercise(name));
+        lines.extend(exercises.map(|exercise| exercise_line(context, exercise, style)));
     }
     lines
+}
+
+/// Returns the exercises that the learner's roadmap adds to the core ones.
+fn extra_exercises(context: &Context) -> Vec<&String> {
+    let Some(roadmap) = context.course.roadmap(context.roadmap()) else {
+        return Vec::new();
+    };
+    roadmap
+        .phases
+        .iter()
+        .flat_map(|phase| &phase.blocks)
+        .flat_map(|block| &block.also)
+        .collect()
+}
+
+fn exercise_line(context: &Context, exercise: &Exercise, style: &Style) -> String {
+    let mut title = exercise.title.clone();
+    if let Some(mark) = language_mark(context.store.progress(), exercise) {
+        title += &format!(" ({mark})");
+    }
+
+    let sign = style.sign(Mark::done_if(context.status(exercise) == Status::Done));
+    format!(
+        "  {sign} {}  {}",
+        exercise.name,
+        style.paint(Tone::Dim, title)
+    )
 }

@@ -46,11 +46,15 @@ pub(crate) fn run(global: &Global, options: &Options) -> anyhow::Result<()> {
             bail_usage!("to start the whole course over, run `backlings reset --all`");
         }
         [word] if !is_filter(context, word) => context.exercise(Some(word))?.clone(),
-        _ if options.language.is_some() => {
-            bail_usage!("`--language` needs the name of one exercise or stage");
+        words => {
+            if options.language.is_some() {
+                bail_usage!("`--language` needs the name of one exercise or stage");
+            }
+            if options.part {
+                bail_usage!("`--part` needs the name of one exercise or stage");
+            }
+            return reset_several(context, words, options.yes);
         }
-        _ if options.part => bail_usage!("`--part` needs the name of one exercise or stage"),
-        words => return reset_several(context, words, options.yes),
     };
 
     match &options.language {
@@ -203,12 +207,11 @@ fn describe_bulk(context: &Context, headline: String, reset: &Reset) -> Vec<Stri
     if reset.code.iter().any(|code| code.saved.path.is_some()) {
         lines.push(format!("Your code was saved in {STATE}/attempts"));
     }
-    let mut notes = Vec::from_iter(
-        reset
-            .code
-            .iter()
-            .flat_map(|it| it.saved.moved_notes(&context.workspace)),
-    );
+    let mut notes: Vec<_> = reset
+        .code
+        .iter()
+        .flat_map(|code| code.saved.moved_notes(&context.workspace))
+        .collect();
     notes.dedup();
     lines.extend(notes);
 
@@ -242,12 +245,14 @@ fn switch_language(
     let message = if exercise.language() == language {
         format!("{name} is already in {version}. To start over, run `backlings reset {name}`.")
     } else {
-        let kept = context
-            .is_started(exercise)
-            .then(|| format!(" Your {} code is kept.", exercise.language()));
+        let mut message = format!("Switched {name} to {version}.");
+        if context.is_started(exercise) {
+            message += &format!(" Your {} code is kept.", exercise.language());
+        }
         context.switch_exercise(exercise, language)?;
-        format!("Switched {name} to {version}.{}", kept.unwrap_or_default())
+        message
     };
+
     let switched = context.installed_exercise(Some(name))?;
     context.working_copy(switched).prefer_version()?;
     open::ticket(context, switched)?;
@@ -280,7 +285,8 @@ fn is_filter(context: &Context, word: &str) -> bool {
 
 /// Returns the exercises that `words` select, except those that a reset wouldn't change.
 fn select_started(context: &Context, words: &[String]) -> anyhow::Result<Vec<Exercise>> {
-    let (mut filters, mut names) = (Vec::new(), Vec::new());
+    let mut filters = Vec::new();
+    let mut names = Vec::new();
     for word in words {
         if is_filter(context, word) {
             filters.push(word.clone())
@@ -288,11 +294,13 @@ fn select_started(context: &Context, words: &[String]) -> anyhow::Result<Vec<Exe
             names.push(&context.exercise(Some(word))?.name)
         }
     }
+
     let mut selected = context.select(&filters)?;
     selected.retain(|exercise| names.is_empty() || names.contains(&&exercise.name));
     if selected.is_empty() {
         return Err(no_match(words).into());
     }
+
     selected.retain(|it| context.has_anything_to_reset(it));
     Ok(selected.into_iter().cloned().collect())
 }
@@ -302,6 +310,7 @@ fn confirm(context: &Context, exercises: &[Exercise]) -> anyhow::Result<bool> {
     if !prompt::possible() {
         bail_usage!("this would reset {total}; add --yes to confirm");
     }
+
     let names: Vec<&str> = exercises.iter().map(|one| one.name.as_str()).collect();
     let mut lines = text::wrap(&names.join(", "), output::page(), "  ", "  ");
     let passed = exercises
@@ -312,5 +321,6 @@ fn confirm(context: &Context, exercises: &[Exercise]) -> anyhow::Result<bool> {
         count(passed.count(), "passed exercise")
     ));
     output::lines(lines)?;
+
     Ok(prompt::confirm(&format!("Reset {total}?"))?)
 }

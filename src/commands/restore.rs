@@ -63,21 +63,22 @@ fn list(
 
     let mut rows = Vec::new();
     for (code, number) in earlier.iter().zip(1..) {
-        rows.push((format!("{number}"), copy.describe(code), &code.snapshot));
+        rows.push(Row {
+            number: Some(number),
+            description: copy.describe(code),
+            snapshot: &code.snapshot,
+        });
     }
     for snapshot in &edited_tests {
-        rows.push(("-".into(), snapshot.why.clone(), snapshot));
+        rows.push(Row {
+            number: None,
+            description: snapshot.why.clone(),
+            snapshot,
+        });
     }
 
-    let width = rows
-        .iter()
-        .map(|(_, what, _)| what.len())
-        .max()
-        .unwrap_or(0);
-    let lines = rows
-        .iter()
-        .map(|(number, what, snapshot)| row(number, &format!("{what:width$}"), snapshot));
-    output::lines(lines)?;
+    let width = rows.iter().map(|row| row.description.len()).max();
+    output::lines(rows.iter().map(|row| row.render(width.unwrap_or(0))))?;
 
     if !earlier.is_empty() && output::columns().is_some() {
         output::lines([format!(
@@ -87,16 +88,28 @@ fn list(
     Ok(())
 }
 
-fn row(number: &str, what: &str, snapshot: &Snapshot) -> String {
-    let at = snapshot.at.to_zoned(TimeZone::system());
-    let row = format!("{number:>3}  {}  {what}", at.strftime("%Y-%m-%d %H:%M:%S"));
-    let path = snapshot.path.display().to_string();
+/// A line of `--list`.
+struct Row<'a> {
+    /// The value for `--version`. A snapshot of the tests has none.
+    number: Option<usize>,
+    description: String,
+    snapshot: &'a Snapshot,
+}
 
-    // A path that wraps would bury the rest. The tests' snapshots can only be copied by hand.
-    let fits = output::columns().is_none_or(|columns| row.len() + 1 + path.len() <= columns);
-    if fits || number == "-" {
-        format!("{row} {}", Style::stdout().paint(Tone::Dim, path))
-    } else {
-        row.trim_end().into()
+impl Row<'_> {
+    fn render(&self, width: usize) -> String {
+        let number = self.number.map_or("-".into(), |it| it.to_string());
+        let at = self.snapshot.at.to_zoned(TimeZone::system());
+        let time = at.strftime("%Y-%m-%d %H:%M:%S");
+        let row = format!("{number:>3}  {time}  {:width$}", self.description);
+        let path = self.snapshot.path.display().to_string();
+
+        // A path that wraps would bury the rest. The tests' snapshots can only be copied by hand.
+        let fits = output::columns().is_none_or(|columns| row.len() + 1 + path.len() <= columns);
+        if fits || self.number.is_none() {
+            format!("{row} {}", Style::stdout().paint(Tone::Dim, path))
+        } else {
+            row.trim_end().into()
+        }
     }
 }

@@ -6,10 +6,18 @@ use backlings_study::reviews::Reviews;
 use backlings_study::{labs, today};
 use backlings_ui::{agenda, output};
 use jiff::Timestamp;
+use jiff::civil::Date;
 use serde::Serialize;
 
 use super::shared::open;
 use super::shared::options::{Format, Global};
+
+#[derive(Serialize)]
+struct ReviewsJson<'a> {
+    begun: Vec<&'a str>,
+    exercises: Vec<DueJson<'a>>,
+    quiz_cards_due: usize,
+}
 
 #[derive(Serialize)]
 struct DueJson<'a> {
@@ -34,36 +42,12 @@ pub(crate) fn list(global: &Global, all: bool, format: Format) -> anyhow::Result
     let today = today();
     let progress = context.store.progress();
     let reviews = Reviews::of(&context.course, progress, &activity, today);
-    let upcoming = reviews.upcoming.iter().filter(|_| all);
-    let shown: Vec<&Due<'_>> = reviews.due.iter().chain(upcoming).collect();
     let quiz_cards_due = super::quiz::due_count(&context).unwrap_or_else(|error| {
         output::note(output::describe_error(&error));
         0
     });
     if format == Format::Json {
-        #[derive(Serialize)]
-        struct Review<'a> {
-            begun: Vec<&'a str>,
-            exercises: Vec<DueJson<'a>>,
-            quiz_cards_due: usize,
-        }
-        let suggested = reviews.suggested();
-        let exercises = shown.iter().map(|due| DueJson {
-            exercise: due.exercise,
-            due: due.at,
-            now: due.day <= today,
-            last_pass: due.last,
-            rating: due.rating.name(),
-            repetitions: due.repetitions,
-            minutes: due.minutes,
-            suggested: suggested.contains(due),
-            queued: due.is_queued,
-        });
-        return output::json(&Review {
-            begun: reviews.begun.iter().map(|due| due.exercise).collect(),
-            exercises: exercises.collect(),
-            quiz_cards_due,
-        });
+        return print_json(&reviews, all, today, quiz_cards_due);
     }
 
     let mut lines = backlings_report::reviews::lines(&context, &reviews, all);
@@ -72,6 +56,36 @@ pub(crate) fn list(global: &Global, all: bool, format: Format) -> anyhow::Result
         lines.push(format!("{cards} due. Run `backlings quiz` to start."));
     }
     output::lines(lines)
+}
+
+fn print_json(
+    reviews: &Reviews<'_>,
+    all: bool,
+    today: Date,
+    quiz_cards_due: usize,
+) -> anyhow::Result<()> {
+    let mut shown: Vec<&Due<'_>> = reviews.due.iter().collect();
+    if all {
+        shown.extend(&reviews.upcoming);
+    }
+
+    let suggested = reviews.suggested();
+    let exercises = shown.iter().map(|due| DueJson {
+        exercise: due.exercise,
+        due: due.at,
+        now: due.day <= today,
+        last_pass: due.last,
+        rating: due.rating.name(),
+        repetitions: due.repetitions,
+        minutes: due.minutes,
+        suggested: suggested.contains(due),
+        queued: due.is_queued,
+    });
+    output::json(&ReviewsJson {
+        begun: reviews.begun.iter().map(|due| due.exercise).collect(),
+        exercises: exercises.collect(),
+        quiz_cards_due,
+    })
 }
 
 /// Queues an exercise for review tomorrow.
@@ -94,6 +108,7 @@ pub(crate) fn start(global: &Global, word: &str) -> anyhow::Result<()> {
     let exercise = context.exercise(Some(word))?.clone();
     labs::require_server(&exercise)?;
     let saved = context.reset_for_review(&exercise)?;
+
     let mut lines = vec![format!(
         "Reset {} for review. It still counts as done.",
         exercise.name

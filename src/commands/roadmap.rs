@@ -82,32 +82,20 @@ pub(crate) fn run(global: &Global, options: &Options) -> anyhow::Result<()> {
     let context = &mut *open::context(global)?;
     let name = options.name.as_deref().unwrap_or(context.roadmap());
     let name = context.course.require_roadmap(name)?.name.clone();
-    let confirmation = if options.show {
-        None
-    } else {
+
+    let mut confirmation = None;
+    if !options.show {
         let mut choice = None;
         if options.language.is_given() {
-            choice = options.language.ask(context)?;
-            if choice.is_none() {
+            let Some(languages) = options.language.ask(context)? else {
                 return Ok(());
-            }
+            };
+            choice = Some(languages);
         }
         validate(context, &name, options, choice.as_ref())?;
-        if let Some(choice) = choice {
-            language::switch(context, choice, options.format)?;
-        }
-        let warm_up = apply_rust(context, options)? || options.warm_up;
-        apply_order(context, options, warm_up)?;
-        let is_new_list = options.language.is_given() || options.rust || options.no_rust;
-        if is_new_list || warm_up || options.no_warm_up {
-            (context.workspace).rebuild_active_plan(&context.course, &mut context.store)?;
-        }
-        if options.resume {
-            Some(resume(context)?)
-        } else {
-            apply_changes(context, &name, options)?
-        }
-    };
+        confirmation = apply(context, &name, options, choice)?;
+    }
+
     let all = options.all || output::columns().is_none();
     let roadmap = || RoadmapJson::new(context, &name);
     match options.format {
@@ -116,6 +104,32 @@ pub(crate) fn run(global: &Global, options: &Options) -> anyhow::Result<()> {
         CalendarFormat::Text => output::lines(text::lines(context, &roadmap(), confirmation, all))?,
     }
     Ok(())
+}
+
+/// Makes every requested change. Returns a confirmation message, if there is one.
+fn apply(
+    context: &mut Context,
+    name: &str,
+    options: &Options,
+    choice: Option<Languages>,
+) -> anyhow::Result<Option<String>> {
+    if let Some(choice) = choice {
+        language::switch(context, choice, options.format)?;
+    }
+    let warm_up = apply_rust(context, options)? || options.warm_up;
+    apply_order(context, options, warm_up)?;
+
+    let is_new_list = options.language.is_given() || options.rust || options.no_rust;
+    if is_new_list || warm_up || options.no_warm_up {
+        context
+            .workspace
+            .rebuild_active_plan(&context.course, &mut context.store)?;
+    }
+
+    if options.resume {
+        return Ok(Some(resume(context)?));
+    }
+    apply_changes(context, name, options)
 }
 
 /// Rejects options that can't be applied, before any of them is.
@@ -138,6 +152,7 @@ fn validate(
     if options.warm_up {
         super::init::require_warm_up(&context.course)?;
     }
+
     if options.resume {
         ics::require_schedule(&context.course, name, progress.plan.as_ref())?;
     }
@@ -159,13 +174,15 @@ fn apply_rust(context: &mut Context, options: &Options) -> anyhow::Result<bool> 
     if !options.rust || context.store.progress().languages.accepts(language) {
         return Ok(false);
     }
+
     let may_ask = !(options.warm_up || options.no_warm_up)
         && options.format == CalendarFormat::Text
         && prompt::possible();
-    let warm_up = match context.course.warm_up().filter(|_| may_ask) {
-        Some(topic) => prompt::confirm(&format!("Start with \"{}\"?", topic.title))?,
-        None => false,
-    };
+    let mut warm_up = false;
+    if may_ask && let Some(topic) = context.course.warm_up() {
+        warm_up = prompt::confirm(&format!("Start with \"{}\"?", topic.title))?;
+    }
+
     context.add_language(language)?;
     Ok(warm_up)
 }
@@ -175,9 +192,14 @@ fn apply_order(context: &mut Context, options: &Options, warm_up: bool) -> anyho
     if warm_up {
         context.add_language(backlings_study::warm_up_language(&context.course))?;
     }
-    let (course, store) = (&context.course, &mut context.store);
+
+    let Context { course, store, .. } = context;
     if options.project_first || options.no_project_first {
-        let project = backlings_study::main_project(course).filter(|_| options.project_first);
+        let project = if options.project_first {
+            backlings_study::main_project(course)
+        } else {
+            None
+        };
         store.update(|progress| backlings_study::set_first_project(course, progress, project))?;
     }
     if warm_up || options.no_warm_up {
@@ -206,22 +228,27 @@ fn apply_changes(
     name: &str,
     options: &Options,
 ) -> anyhow::Result<Option<String>> {
-    let choose = options.name.is_some() && name != context.store.progress().roadmap;
-    if !choose && !options.sets_schedule() && !options.no_plan {
+    let switches = options.name.is_some() && name != context.store.progress().roadmap;
+    if !switches && !options.sets_schedule() && !options.no_plan {
         return Ok(None);
     }
+
     let Context { course, store, .. } = context;
     store.update(|progress| {
-        if choose {
+        if switches {
             progress.set_roadmap(name);
             backlings_study::follow_sequence(course, progress);
         }
         options.reschedule(progress);
     })?;
+    if !switches {
+        return Ok(None);
+    }
+
     let today = backlings_study::today();
     let note = match store.progress().active_interview_plan(today) {
         Some(_) => "Your interview plan comes first.",
         None => "Your completed exercises still count.",
     };
-    Ok(choose.then(|| format!("Switched to the {name} roadmap. {note}")))
+    Ok(Some(format!("Switched to the {name} roadmap. {note}")))
 }

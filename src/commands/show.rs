@@ -44,19 +44,14 @@ fn print_json(context: &Context, exercise: &Exercise) -> anyhow::Result<()> {
         #[serde(skip_serializing_if = "Option::is_none")]
         parts: Option<Vec<PartJson<'a>>>,
     }
-    let parts = if exercise.is_practical() {
-        let revealed = revealed_parts(&context.course, exercise, &context.store)?;
-        revealed.into_iter().map(PartJson::Revealed).collect()
-    } else {
-        let numbered = exercise.parts.iter().zip(1..);
-        Vec::from_iter(numbered.map(|(part, number)| PartJson::Status {
-            title: &part.title,
-            minutes: part.minutes,
-            passed: number <= context.passed_parts(exercise),
-        }))
-    };
+
+    let parts = parts_json(context, exercise)?;
     output::json(&Show {
-        parts: (!exercise.parts.is_empty()).then_some(parts),
+        parts: if exercise.parts.is_empty() {
+            None
+        } else {
+            Some(parts)
+        },
         exercise: ExerciseJson::new(context, exercise),
         tests: &context.course.apparent_tests(exercise)?,
         covers: &exercise.covers,
@@ -68,4 +63,21 @@ fn print_json(context: &Context, exercise: &Exercise) -> anyhow::Result<()> {
             .seen_hints(&context.store)
             .len(),
     })
+}
+
+fn parts_json<'a>(context: &Context, exercise: &'a Exercise) -> anyhow::Result<Vec<PartJson<'a>>> {
+    if exercise.is_practical() {
+        let revealed = revealed_parts(&context.course, exercise, &context.store)?;
+        return Ok(revealed.into_iter().map(PartJson::Revealed).collect());
+    }
+
+    let mut parts = Vec::new();
+    for (part, number) in exercise.parts.iter().zip(1..) {
+        parts.push(PartJson::Status {
+            title: &part.title,
+            minutes: part.minutes,
+            passed: number <= context.passed_parts(exercise),
+        });
+    }
+    Ok(parts)
 }

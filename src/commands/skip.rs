@@ -43,6 +43,7 @@ pub(crate) fn run(global: &Global, options: &Options) -> anyhow::Result<()> {
         [] => Vec::new(),
         words => select(&context, words, skip)?,
     };
+
     let may_ask = skip && options.format.format == Format::Text && prompt::possible();
     if may_ask && leaves_nothing(&context, &names) {
         let question = format!(
@@ -53,6 +54,7 @@ pub(crate) fn run(global: &Global, options: &Options) -> anyhow::Result<()> {
             return output::lines(["Canceled. Nothing was skipped."]);
         }
     }
+
     let changed = context.set_skipped(&names, skip)?;
     let skipped = skipped(&context);
     if options.format.format == Format::Json {
@@ -61,6 +63,7 @@ pub(crate) fn run(global: &Global, options: &Options) -> anyhow::Result<()> {
             skipped: &skipped,
         });
     }
+
     let lines = match (skip, changed.len()) {
         (true, _) if options.what.is_empty() => {
             [list(&context, &skipped), bypassed_note(&context)].concat()
@@ -85,28 +88,23 @@ fn leaves_nothing(context: &Context, names: &[String]) -> bool {
 fn select(context: &Context, words: &[String], skip: bool) -> anyhow::Result<Vec<String>> {
     let course = &context.course;
     course.require_intact(words)?;
+
     let mut expanded = Vec::new();
     for word in words {
-        let names: Vec<String> = if let Some(exercise) = context.find_exercise(word) {
-            vec![exercise.name.clone()]
-        } else if let Some((_, section)) = course.section(word) {
-            section.exercises().cloned().collect()
-        } else if let Some(topic) = course.topic_of_id(&word.replace('-', "_")) {
-            topic.exercises.clone()
-        } else {
-            vec![word.clone()]
-        };
+        let names = expand(context, word);
         if names.is_empty() {
             bail_usage!("\"{word}\" has no exercises to skip");
         }
         expanded.extend(names);
     }
+
     let filter = Filter::by_whole_names(&expanded, course)?;
     let filter = context.own_filter(filter)?;
     // Someone who skips Rust means the exercises in which they would write it.
     let is_about_rust = skip && filter.asks_for_rust();
-    let exercises = course.exercises().iter();
-    let names: Vec<String> = exercises
+    let names: Vec<String> = course
+        .exercises()
+        .iter()
         .filter(|exercise| !is_about_rust || exercise.needs().writes_rust())
         .filter(|exercise| filter.matches(exercise, context.status(exercise)))
         .map(|exercise| exercise.name.clone())
@@ -118,13 +116,31 @@ fn select(context: &Context, words: &[String], skip: bool) -> anyhow::Result<Vec
     }
 }
 
+/// Replaces a path, a section or a topic with the names of its exercises. A filter stays as it is.
+fn expand(context: &Context, word: &str) -> Vec<String> {
+    let course = &context.course;
+    if let Some(exercise) = context.find_exercise(word) {
+        vec![exercise.name.clone()]
+    } else if let Some((_, section)) = course.section(word) {
+        section.exercises().cloned().collect()
+    } else if let Some(topic) = course.topic_of_id(&word.replace('-', "_")) {
+        topic.exercises.clone()
+    } else {
+        vec![word.to_string()]
+    }
+}
+
 /// Returns the names of the exercises that the learner marked as skipped, in course order.
 fn skipped(context: &Context) -> Vec<String> {
-    let exercises = context.course.exercises().iter();
     let progress = context.store.progress();
-    let skipped =
-        exercises.filter(|it| progress.is_skipped(&it.name) && !progress.is_bypassed(&it.name));
-    skipped.map(|exercise| exercise.name.clone()).collect()
+    context
+        .course
+        .exercises()
+        .iter()
+        .map(|exercise| &exercise.name)
+        .filter(|name| progress.is_skipped(name) && !progress.is_bypassed(name))
+        .cloned()
+        .collect()
 }
 
 /// Joins the titles of exercises with semicolons, because a title may contain commas.
@@ -140,7 +156,9 @@ pub(super) fn titles(context: &Context, names: &[String]) -> String {
 pub(super) fn confirmation(context: &Context, changed: &[String]) -> Vec<String> {
     /// Longer lists are left to `backlings skip`.
     const MAX_NAMED: usize = 12;
-    let (style, page) = (Style::stdout(), output::page());
+    let style = Style::stdout();
+    let page = output::page();
+
     let mut what = count(changed.len(), "exercise");
     let roadmap = backlings_study::roadmap_exercises(&context.course, context.store.progress());
     let in_roadmap = roadmap
@@ -150,18 +168,20 @@ pub(super) fn confirmation(context: &Context, changed: &[String]) -> Vec<String>
     if in_roadmap < changed.len() {
         what += &format!(" ({in_roadmap} in your roadmap)");
     }
+
     let summary = match changed.len() {
         ..=MAX_NAMED => format!("Skipped {what}: {}.", titles(context, changed)),
         _ => format!("Skipped {what}. `backlings skip` lists them."),
     };
     let mut lines = text::wrap(&summary, page, "", "  ");
+
     let hint = "Skipping doesn't count as passing. Reverse it with `backlings undo`, or later with \
                 `backlings skip --undo WHAT`.";
     let hint = text::wrap(hint, page, "", "");
     lines.extend(hint.iter().map(|line| style.paint(Tone::Dim, line)));
-    if let Some(current) = context
-        .current()
-        .filter(|next| !is_skipped(context.store.progress(), next))
+
+    if let Some(current) = context.current()
+        && !is_skipped(context.store.progress(), current)
     {
         lines.push(format!(
             "current: {}",
@@ -186,25 +206,33 @@ fn bypassed_note(context: &Context) -> Vec<String> {
 
 /// Lists the skipped exercises by section.
 fn list(context: &Context, skipped: &[String]) -> Vec<String> {
-    let (course, page) = (&context.course, output::page());
+    let course = &context.course;
+    let page = output::page();
     if skipped.is_empty() {
         let message = "You haven't skipped anything. Name an exercise, a section or a topic to \
                        skip it, or run `backlings placement` for suggestions.";
         return output::paragraph(message);
     }
+
     let style = Style::stdout();
     let mut lines = Vec::new();
     let mut previous = None;
     for exercise in skipped.iter().filter_map(|name| course.exercise(name)) {
-        let (topic, section) = (course.topic(exercise), course.section_of(exercise));
-        let (title, id) = section.map_or((&topic.title, &topic.id), |it| (&it.title, &it.id));
-        if previous.replace(id) != Some(id) {
+        let topic = course.topic(exercise);
+        let (title, id) = match course.section_of(exercise) {
+            Some(section) => (&section.title, &section.id),
+            None => (&topic.title, &topic.id),
+        };
+        if previous != Some(id) {
+            previous = Some(id);
             let heading = text::wrap(&format!("{title} ({id})"), page, "", "");
             lines.extend(heading.iter().map(|line| style.strong(Tone::Strong, line)));
         }
+
         let row = format!("{} ({})", exercise.title, exercise.name);
         lines.extend(text::wrap(&row, page, "  ", "    "));
     }
+
     lines.push(String::new());
     lines.push(format!("{} skipped", count(skipped.len(), "exercise")));
     lines

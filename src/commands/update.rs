@@ -3,7 +3,7 @@
 use backlings_base::text::count;
 use backlings_course::escape_controls;
 use backlings_ui::{Style, Tone, invocation, output, prompt};
-use backlings_workspace::{Change, OutdatedScript, Workspace, plan_update, update};
+use backlings_workspace::{Change, Context, OutdatedScript, Workspace, plan_update, update};
 
 use super::shared::open;
 use super::shared::options::Global;
@@ -18,28 +18,9 @@ pub(crate) fn run(global: &Global, dry_run: bool, yes: bool) -> anyhow::Result<(
              is meant for the course, commit it or add `--track .`",
         );
     }
-    let style = Style::stdout();
-    // List changes that affect the learner's own work last, so that hundreds of new files don't
-    // push them off the screen.
-    let mut changes = Vec::from_iter(&plan.changes);
-    changes.sort_by_key(|change| !matches!(change, Change::Add(_) | Change::Replace(_)));
-    let mut lines: Vec<String> = changes
-        .iter()
-        .map(|change| escape_controls(&format!("  {change}")).into_owned())
-        .collect();
-    let changes = count(lines.len(), "change");
+
     let scripts = context.workspace.outdated_scripts(&context.course);
-    if lines.is_empty() && scripts.is_empty() {
-        lines.push("The workspace is up to date.".into());
-    } else if lines.is_empty() {
-        lines.push("The exercises are up to date.".into());
-    } else if dry_run {
-        lines.insert(0, "Pending changes:".into());
-        lines.push(style.paint(
-            Tone::Dim,
-            format!("{changes}. Run `backlings update` to apply. None of your work will be lost."),
-        ));
-    }
+    let mut lines = describe_changes(&plan.changes, !scripts.is_empty(), dry_run);
     if !dry_run {
         let mut notes = Vec::new();
         let result = update(context, &plan, &mut notes);
@@ -49,6 +30,7 @@ pub(crate) fn run(global: &Global, dry_run: bool, yes: bool) -> anyhow::Result<(
             return Err(error);
         }
         lines.extend(notes);
+
         let command = invocation::task_command(context.workspace.root());
         context.workspace.add_start_task(&command)?;
         if !plan.changes.is_empty() {
@@ -56,15 +38,50 @@ pub(crate) fn run(global: &Global, dry_run: bool, yes: bool) -> anyhow::Result<(
         }
     }
     output::lines(lines)?;
+
     for script in &scripts {
         offer(&context.workspace, script, dry_run, yes)?;
     }
-    if let Some(offer) = backlings_report::language::new_versions_offer(context) {
-        output::lines(output::paragraph(&offer))?;
-        if !dry_run && !yes && prompt::possible() && prompt::confirm("Switch now?")? {
-            context.accept_new_versions()?;
-            output::lines(["Your roadmap now has the exercises in Go."])?;
-        }
+    offer_new_versions(context, !dry_run && !yes)
+}
+
+fn describe_changes(changes: &[Change], has_outdated_scripts: bool, dry_run: bool) -> Vec<String> {
+    if changes.is_empty() && has_outdated_scripts {
+        return vec!["The exercises are up to date.".into()];
+    }
+    if changes.is_empty() {
+        return vec!["The workspace is up to date.".into()];
+    }
+
+    // List changes that affect the learner's own work last, so that hundreds of new files don't
+    // push them off the screen.
+    let mut sorted: Vec<&Change> = changes.iter().collect();
+    sorted.sort_by_key(|change| !matches!(change, Change::Add(_) | Change::Replace(_)));
+    let mut lines: Vec<String> = sorted
+        .iter()
+        .map(|change| escape_controls(&format!("  {change}")).into_owned())
+        .collect();
+
+    if dry_run {
+        let total = count(changes.len(), "change");
+        let footer =
+            format!("{total}. Run `backlings update` to apply. None of your work will be lost.");
+        lines.insert(0, "Pending changes:".into());
+        lines.push(Style::stdout().paint(Tone::Dim, footer));
+    }
+    lines
+}
+
+/// Mentions the exercises that now exist in the learner's language, and switches if they agree.
+fn offer_new_versions(context: &mut Context, may_ask: bool) -> anyhow::Result<()> {
+    let Some(offer) = backlings_report::language::new_versions_offer(context) else {
+        return Ok(());
+    };
+    output::lines(output::paragraph(&offer))?;
+
+    if may_ask && prompt::possible() && prompt::confirm("Switch now?")? {
+        context.accept_new_versions()?;
+        output::lines(["Your roadmap now has the exercises in Go."])?;
     }
     Ok(())
 }
@@ -78,18 +95,19 @@ fn offer(
 ) -> anyhow::Result<()> {
     let path = escape_controls(&workspace.display_path(&script.path)).into_owned();
     output::lines([format!("There is an update for {path}.")])?;
-    let agrees = || {
-        let question = "You haven't edited yours. Replace it?";
-        anyhow::Ok(yes || prompt::possible() && prompt::confirm(question)?)
-    };
+
     let outcome = if script.is_in_ticket {
         "A ticket keeps the script in its Git history. Tickets that you open for the first time \
          get the new one."
-    } else if !dry_run && agrees()? {
+    } else if !dry_run && (yes || confirm_replacement()?) {
         output::lines(script.replace(workspace)?)?;
         "It has replaced your copy, which you hadn't edited."
     } else {
         "Your copy was left as it is. Run `backlings update --yes` to replace it."
     };
     output::lines([outcome])
+}
+
+fn confirm_replacement() -> anyhow::Result<bool> {
+    Ok(prompt::possible() && prompt::confirm("You haven't edited yours. Replace it?")?)
 }

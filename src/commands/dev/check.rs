@@ -1,5 +1,7 @@
 //! `backlings dev check`: validates a course and prints the findings.
 
+use std::path::Path;
+
 use backlings_base::exit::Exit;
 use backlings_base::text::count;
 use backlings_course::{Course, escape_controls};
@@ -8,7 +10,7 @@ use backlings_study::labs::{self, SkippedLabs};
 use backlings_ui::{Mark, Style, Tone, output};
 use serde::Serialize;
 
-use super::{course_dir, jobs, state_dir};
+use super::setup::{self, course_dir, jobs, state_dir};
 use crate::commands::shared::filters::Filters;
 use crate::commands::shared::options::{Format, FormatOption, Global};
 use crate::commands::shared::progress_bar::with_progress;
@@ -69,9 +71,32 @@ pub struct Options {
     verbose: bool,
 }
 
+impl Options {
+    fn scope(&self, course_dir: &Path) -> Scope {
+        if self.records {
+            Scope::Records
+        } else if self.solutions {
+            Scope::Solutions
+        } else if self.full {
+            Scope::Full {
+                restart: self.force,
+            }
+        } else if self.force {
+            Scope::Force
+        } else {
+            match self.sample.as_deref() {
+                Some("") => Scope::Sample(check::default_seed(course_dir)),
+                Some(seed) => Scope::Sample(seed.into()),
+                None => Scope::Changed,
+            }
+        }
+    }
+}
+
 pub(super) fn run(global: &Global, options: &Options) -> anyhow::Result<Exit> {
     let dir = course_dir(global)?;
     let course = Course::from_dir_lenient(&dir)?;
+
     let terms = &options.filters.filters;
     let whole = terms.is_empty();
     let (selected, broken_exercises) = check::select(&course, terms)?;
@@ -80,22 +105,14 @@ pub(super) fn run(global: &Global, options: &Options) -> anyhow::Result<Exit> {
         labs::require_requested(&selected, terms)?;
         skipped = SkippedLabs::among(&selected);
     }
+
     backlings_dev::scaffold::groups::make(&course, &dir)?;
-    let mut judge = super::judge(&dir)?;
+    let mut judge = setup::judge(&dir)?;
     if options.solutions || (options.sample.is_some() && !options.write) {
         judge = judge.without_incremental();
     }
-    let scope = match &options.sample {
-        _ if options.records => Scope::Records,
-        _ if options.solutions => Scope::Solutions,
-        _ if options.full => Scope::Full {
-            restart: options.force,
-        },
-        _ if options.force => Scope::Force,
-        Some(seed) if seed.is_empty() => Scope::Sample(check::default_seed(&dir)),
-        Some(seed) => Scope::Sample(seed.clone()),
-        None => Scope::Changed,
-    };
+
+    let scope = options.scope(&dir);
     let skips_parity = options.no_agree || options.records || options.solutions;
     let check_options = check::Options {
         languages: check::languages(&course, terms),
@@ -113,6 +130,7 @@ pub(super) fn run(global: &Global, options: &Options) -> anyhow::Result<Exit> {
         state: &state_dir(&dir),
         options: check_options,
     };
+
     let format = options.format.format;
     let report = with_progress(format, |on| {
         checker.check(&selected, &broken_exercises, whole, on)
@@ -157,6 +175,7 @@ fn print_json(report: &Report, scope: &Scope, skipped: &[SkippedLabs]) -> anyhow
         judged: bool,
         wrong_answers: Option<usize>,
     }
+
     let exercises = report.exercises.iter().map(|checked| ExerciseJson {
         checked,
         judged: checked.judged > 0,
@@ -185,10 +204,11 @@ fn notes(report: &Report, scope: &Scope, verbose: bool, course: &Course) -> Vec<
             "Sample seed: {seed}. Run `backlings dev check --sample={seed}` to repeat this sample."
         ));
     }
+
     let outdated = report
         .exercises
         .iter()
-        .filter(|each| !each.outdated.is_empty())
+        .filter(|checked| !checked.outdated.is_empty())
         .count();
     // With `--records`, these are findings.
     if outdated > 0 && *scope != Scope::Records {
@@ -197,7 +217,8 @@ fn notes(report: &Report, scope: &Scope, verbose: bool, course: &Course) -> Vec<
             count(outdated, "exercise")
         ));
     }
-    let slow = wrong_answers(report, |each| &each.near_limit);
+
+    let slow = wrong_answers(report, |checked| &checked.near_limit);
     if !slow.is_empty() {
         notes.push(format!(
             "{} used more than half of the time limit and may time out on a slower machine. \
@@ -206,7 +227,8 @@ fn notes(report: &Report, scope: &Scope, verbose: bool, course: &Course) -> Vec<
         ));
         notes.extend(slow);
     }
-    let unseen = wrong_answers(report, |each| &each.unseen_hints);
+
+    let unseen = wrong_answers(report, |checked| &checked.unseen_hints);
     if !unseen.is_empty() {
         let more = if verbose {
             ""
@@ -218,8 +240,11 @@ fn notes(report: &Report, scope: &Scope, verbose: bool, course: &Course) -> Vec<
              tests{more}.",
             count(unseen.len(), "hint")
         ));
-        notes.extend(unseen.into_iter().filter(|_| verbose));
+        if verbose {
+            notes.extend(unseen);
+        }
     }
+
     if report.exercises.len() == course.exercises().len()
         && let Some(last) = check::last_full_run(course.bundle())
     {
@@ -230,13 +255,15 @@ fn notes(report: &Report, scope: &Scope, verbose: bool, course: &Course) -> Vec<
     notes
 }
 
-/// Returns one line for each wrong answer that `these` selects, across all exercises.
-fn wrong_answers(report: &Report, these: fn(&Checked) -> &[String]) -> Vec<String> {
-    let lines = report.exercises.iter().flat_map(|each| {
-        let names = these(each).iter();
-        names.map(move |name| format!("    {}: {name}", each.name))
-    });
-    lines.collect()
+/// Returns one line for each wrong answer that `select` selects, across all exercises.
+fn wrong_answers(report: &Report, select: fn(&Checked) -> &[String]) -> Vec<String> {
+    let mut lines = Vec::new();
+    for checked in &report.exercises {
+        for name in select(checked) {
+            lines.push(format!("    {}: {name}", checked.name));
+        }
+    }
+    lines
 }
 
 fn lines(report: &Report, scope: &Scope, skipped: &[SkippedLabs], style: &Style) -> Vec<String> {
@@ -245,11 +272,12 @@ fn lines(report: &Report, scope: &Scope, skipped: &[SkippedLabs], style: &Style)
     for checked in &report.exercises {
         group(&mut lines, &checked.name, &checked.findings, style);
     }
+
     let findings = report.findings().count();
     let judged = report
         .exercises
         .iter()
-        .filter(|each| each.judged > 0)
+        .filter(|checked| checked.judged > 0)
         .count();
     let all = report.exercises.len();
     let (mark, result) = match findings {
@@ -257,6 +285,7 @@ fn lines(report: &Report, scope: &Scope, skipped: &[SkippedLabs], style: &Style)
         some => (Mark::Failed, count(some, "finding")),
     };
     let mut summary = format!("{} {}: {result}", style.sign(mark), count(all, "exercise"));
+
     // `--records` never judges anything, so these counts would be misleading.
     if *scope != Scope::Records {
         let skipped: usize = skipped.iter().map(|labs| labs.exercises.len()).sum();
@@ -275,11 +304,13 @@ fn group(lines: &mut Vec<String>, name: &str, findings: &[Finding], style: &Styl
     if findings.is_empty() {
         return;
     }
+
     lines.push(format!(
         "{} {}",
         style.sign(Mark::Failed),
         style.strong(Tone::Strong, name)
     ));
+
     for finding in findings {
         lines.push(format!(
             "    {:<10} {}",

@@ -8,7 +8,7 @@ use backlings_study::labs::{self, SkippedLabs};
 use backlings_ui::{Mark, Style, Tone, output};
 use serde::Serialize;
 
-use super::{course_dir, state_dir};
+use super::setup::{self, course_dir, state_dir};
 use crate::commands::shared::filters::Filters;
 use crate::commands::shared::options::{Format, FormatOption, Global};
 use crate::commands::shared::progress_bar::with_progress;
@@ -31,6 +31,7 @@ pub struct Options {
 pub(super) fn run(global: &Global, options: &Options) -> anyhow::Result<Exit> {
     let dir = course_dir(global)?;
     let course = Course::from_dir(&dir)?;
+
     let terms = &options.filters.filters;
     let mut selected = Filter::parse(terms, &course)?.select(&course);
     // cargo-mutants only knows Rust.
@@ -42,15 +43,17 @@ pub(super) fn run(global: &Global, options: &Options) -> anyhow::Result<Exit> {
     for labs in SkippedLabs::remove(&mut selected, terms) {
         output::note(labs.note());
     }
+
     let runner = MutantRunner {
         course: &course,
-        judge: &super::judge(&dir)?,
+        judge: &setup::judge(&dir)?,
         state: &state_dir(&dir),
         jobs: options
             .jobs
             .map_or_else(backlings_base::supervise::cores, usize::from),
         force: options.force,
     };
+
     let format = options.format.format;
     let judged = with_progress(format, |on| runner.run(&selected, on))?;
     match format {
@@ -61,7 +64,7 @@ pub(super) fn run(global: &Global, options: &Options) -> anyhow::Result<Exit> {
 }
 
 fn exit(judged: &[MutationReport]) -> Exit {
-    if judged.iter().any(|each| each.score.is_err()) {
+    if judged.iter().any(|report| report.score.is_err()) {
         return Exit::Environment;
     }
     Exit::passed_if(judged.iter().all(MutationReport::is_clean))
@@ -69,10 +72,10 @@ fn exit(judged: &[MutationReport]) -> Exit {
 
 /// Returns the total number of test gaps and of viable mutants.
 fn tally(judged: &[MutationReport]) -> (usize, usize) {
-    let holes = judged.iter().map(|each| each.holes.len()).sum();
+    let holes = judged.iter().map(|report| report.holes.len()).sum();
     let viable = judged
         .iter()
-        .filter_map(|each| each.score.as_ref().ok())
+        .filter_map(|report| report.score.as_ref().ok())
         .map(|score| score.viable())
         .sum();
     (holes, viable)
@@ -97,24 +100,26 @@ fn print_json(judged: &[MutationReport]) -> anyhow::Result<()> {
         stale: &'a [String],
         error: Option<&'a str>,
     }
+
     let (holes, viable) = tally(judged);
     let exercises = judged
         .iter()
-        .map(|each| {
-            let score = each.score.as_ref().ok();
+        .map(|report| {
+            let score = report.score.as_ref().ok();
             ExerciseJson {
-                name: &each.name,
+                name: &report.name,
                 caught: score.map_or(0, |score| score.caught),
                 timeouts: score.map_or(0, |score| score.timeouts),
                 given: score.map_or(0, |score| score.given),
                 unviable: score.map_or(0, |score| score.unviable),
-                equivalent: score.map_or(0, |score| score.survivors.len() - each.holes.len()),
-                holes: &each.holes,
-                stale: &each.stale,
-                error: each.score.as_ref().err().map(String::as_str),
+                equivalent: score.map_or(0, |score| score.survivors.len() - report.holes.len()),
+                holes: &report.holes,
+                stale: &report.stale,
+                error: report.score.as_ref().err().map(String::as_str),
             }
         })
         .collect();
+
     output::json(&Json {
         holes,
         viable,
@@ -125,57 +130,10 @@ fn print_json(judged: &[MutationReport]) -> anyhow::Result<()> {
 fn print(judged: &[MutationReport]) -> anyhow::Result<()> {
     let style = Style::stdout();
     let mut lines = Vec::new();
-    for each in judged {
-        let score = match &each.score {
-            Ok(score) => score,
-            Err(what) => {
-                lines.push(format!(
-                    "{} {}: {what}",
-                    style.sign(Mark::Failed),
-                    style.strong(Tone::Strong, &each.name)
-                ));
-                continue;
-            }
-        };
-        let mark = Mark::passed_if(each.is_clean());
-        let equivalent = score.survivors.len() - each.holes.len();
-        lines.push(format!(
-            "{} {}: {} of {} survived, {equivalent} equivalent, {} timed out {}",
-            style.sign(mark),
-            style.strong(Tone::Strong, &each.name),
-            each.holes.len(),
-            score.viable(),
-            score.timeouts,
-            style.paint(
-                Tone::Dim,
-                format!(
-                    "({} in provided code, {} failed to compile)",
-                    score.given, score.unviable
-                )
-            )
-        ));
-        for hole in &each.holes {
-            lines.push(format!(
-                "    {} {}",
-                style.paint(Tone::Dim, &hole.place),
-                hole.name
-            ));
-            lines.extend(hole.diff.lines().skip(2).map(|line| {
-                let tone = match line.chars().next() {
-                    Some('-') => Tone::Bad,
-                    Some('+') => Tone::Good,
-                    _ => Tone::Dim,
-                };
-                format!("        {}", style.paint(tone, line))
-            }));
-        }
-        lines.extend(each.stale.iter().map(|mutant| {
-            format!(
-                "    stale entry in `equivalent_mutants` (no such mutant survives in the \
-                 learner's code): {mutant}"
-            )
-        }));
+    for report in judged {
+        lines.extend(report_lines(report, &style));
     }
+
     let (holes, viable) = tally(judged);
     let share = 100.0 * holes as f64 / viable.max(1) as f64;
     lines.push(String::new());
@@ -185,4 +143,52 @@ fn print(judged: &[MutationReport]) -> anyhow::Result<()> {
         count(viable, "mutant")
     ));
     output::lines(lines)
+}
+
+fn report_lines(report: &MutationReport, style: &Style) -> Vec<String> {
+    let name = style.strong(Tone::Strong, &report.name);
+    let score = match &report.score {
+        Ok(score) => score,
+        Err(error) => return vec![format!("{} {name}: {error}", style.sign(Mark::Failed))],
+    };
+
+    let sign = style.sign(Mark::passed_if(report.is_clean()));
+    let survived = report.holes.len();
+    let equivalent = score.survivors.len() - survived;
+    let ignored = format!(
+        "({} in provided code, {} failed to compile)",
+        score.given, score.unviable
+    );
+    let mut lines = vec![format!(
+        "{sign} {name}: {survived} of {} survived, {equivalent} equivalent, {} timed out {}",
+        score.viable(),
+        score.timeouts,
+        style.paint(Tone::Dim, ignored)
+    )];
+
+    for hole in &report.holes {
+        lines.extend(survivor_lines(hole, style));
+    }
+    for mutant in &report.stale {
+        lines.push(format!(
+            "    stale entry in `equivalent_mutants` (no such mutant survives in the \
+             learner's code): {mutant}"
+        ));
+    }
+    lines
+}
+
+fn survivor_lines(survivor: &Survivor, style: &Style) -> Vec<String> {
+    let place = style.paint(Tone::Dim, &survivor.place);
+    let mut lines = vec![format!("    {place} {}", survivor.name)];
+
+    for line in survivor.diff.lines().skip(2) {
+        let tone = match line.chars().next() {
+            Some('-') => Tone::Bad,
+            Some('+') => Tone::Good,
+            _ => Tone::Dim,
+        };
+        lines.push(format!("        {}", style.paint(tone, line)));
+    }
+    lines
 }

@@ -8,7 +8,7 @@ use backlings_dev::scaffold::exercise::{self, NewExercise, Template};
 use backlings_dev::scaffold::{course, groups};
 use backlings_ui::output;
 
-use super::course_dir;
+use super::setup::course_dir;
 use crate::commands::shared::options::Global;
 
 /// Options for `dev new`.
@@ -35,6 +35,7 @@ pub(super) fn run(global: &Global, options: &Options) -> anyhow::Result<Exit> {
     if let Some(dir) = &options.course {
         return new_course(dir);
     }
+
     let dir = course_dir(global)?;
     let new = NewExercise {
         topic: options.topic.as_deref().unwrap_or_default(),
@@ -46,6 +47,7 @@ pub(super) fn run(global: &Global, options: &Options) -> anyhow::Result<Exit> {
     if options.kind == Template::Go {
         written.extend(exercise::add_go_kit(&dir, &crate::official::bundle())?);
     }
+
     print(&written)?;
     output::lines([format!(
         "Run `backlings dev check {}` to see what is left to write.",

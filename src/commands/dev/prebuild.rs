@@ -8,7 +8,7 @@ use backlings_course::Course;
 use backlings_judge::prebuilt;
 use backlings_ui::output;
 
-use super::course_dir;
+use super::setup::{self, course_dir};
 use crate::commands::shared::options::Global;
 
 /// Options for `dev prebuild`.
@@ -22,7 +22,7 @@ pub struct Options {
 pub(super) fn run(global: &Global, options: &Options) -> anyhow::Result<Exit> {
     let dir = course_dir(global)?;
     let course = Course::from_dir(&dir)?;
-    let summary = prebuilt::build(&super::judge(&dir)?, &course, &options.dir)?;
+    let summary = prebuilt::build(&setup::judge(&dir)?, &course, &options.dir)?;
     output::lines(summary.notes)?;
     output::lines([format!(
         "Wrote the tests of {} to {}.",

@@ -5,7 +5,7 @@ use backlings_course::{Course, Filter, escape_controls, no_match};
 use backlings_dev::rebase::{self, History, Outcome};
 use backlings_ui::{Mark, Style, output};
 
-use super::course_dir;
+use super::setup::course_dir;
 use crate::commands::shared::filters::Filters;
 use crate::commands::shared::options::Global;
 
@@ -26,12 +26,15 @@ pub(super) fn run(global: &Global, options: &Options) -> anyhow::Result<Exit> {
     for broken in course.broken_exercises() {
         output::note(format!("skipping {}: {}", broken.name, broken.error));
     }
+
     let terms = &options.filters.filters;
     let filter = Filter::parse(terms, &course)?;
-    let (selected, languages) = (filter.select(&course), filter.languages());
+    let selected = filter.select(&course);
+    let languages = filter.languages();
     if selected.is_empty() && !terms.is_empty() {
         return Err(no_match(terms).into());
     }
+
     let from = options.from.as_deref();
     let history = History::open(&dir, from)?.ok_or_else(|| {
         UsageError(format!(
@@ -43,26 +46,46 @@ pub(super) fn run(global: &Global, options: &Options) -> anyhow::Result<Exit> {
     })?;
 
     let style = Style::stdout();
-    let (mut rebased, mut up_to_date, mut failed) = (0, 0, 0);
+    let mut tally = Tally::default();
     for exercise in selected.iter().flat_map(|it| it.variants_in(&languages)) {
         for (path, outcome) in rebase::exercise(&dir, &course, &exercise, &history)? {
             let (mark, line) = match outcome {
                 Outcome::UpToDate => {
-                    up_to_date += 1;
+                    tally.up_to_date += 1;
                     continue;
                 }
                 Outcome::Rebased => {
-                    rebased += 1;
+                    tally.rebased += 1;
                     (Mark::Passed, path)
                 }
                 Outcome::Failed(error) => {
-                    failed += 1;
+                    tally.failed += 1;
                     (Mark::Failed, format!("{path}: {error}"))
                 }
             };
             output::lines([format!("{} {}", style.sign(mark), escape_controls(&line))])?;
         }
     }
+
+    output::lines(summary(&tally))?;
+    Ok(Exit::passed_if(tally.failed == 0))
+}
+
+/// The number of diffs with each outcome.
+#[derive(Default)]
+struct Tally {
+    rebased: usize,
+    up_to_date: usize,
+    failed: usize,
+}
+
+fn summary(
+    &Tally {
+        rebased,
+        up_to_date,
+        failed,
+    }: &Tally,
+) -> Vec<String> {
     let mut lines = vec![format!(
         "{rebased} rebased, {up_to_date} up to date, {failed} failed"
     )];
@@ -75,6 +98,5 @@ pub(super) fn run(global: &Global, options: &Options) -> anyhow::Result<Exit> {
                 .into(),
         );
     }
-    output::lines(lines)?;
-    Ok(Exit::passed_if(failed == 0))
+    lines
 }

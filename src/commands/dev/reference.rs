@@ -5,11 +5,11 @@ use std::path::PathBuf;
 
 use backlings_base::exit::Exit;
 use backlings_base::text::count;
-use backlings_course::Course;
+use backlings_course::{Course, Exercise};
 use backlings_dev::reference::{Reference, ticket};
 use backlings_ui::output;
 
-use super::course_dir;
+use super::setup::course_dir;
 use crate::commands::shared::options::Global;
 use crate::commands::shared::project;
 
@@ -32,6 +32,7 @@ pub struct Options {
 pub(super) fn run(global: &Global, options: &Options) -> anyhow::Result<Exit> {
     let dir = course_dir(global)?;
     let course = Course::from_dir(&dir)?;
+
     let exercise = course.exercise(&options.project);
     let ticket = exercise.filter(|it| it.is_ticket());
     let optional = exercise.filter(|it| it.is_optional_stage());
@@ -41,25 +42,25 @@ pub(super) fn run(global: &Global, options: &Options) -> anyhow::Result<Exit> {
         Some(name) => project::language(project, name)?,
         None => project.default_language(),
     };
+
     if let Some(ticket) = ticket {
-        output::lines([if options.write {
+        let message = if options.write {
             ticket::write(ticket, language, &options.dir, &dir)?;
             "Wrote the history and the fix. Run `backlings dev check` to test them."
         } else {
             ticket::check_out(&course, ticket, language, &options.dir)?;
             "Created the repository. Edit its commits, then run this command again with `--write`."
-        }])?;
+        };
+        output::lines([message])?;
         return Ok(Exit::Passed);
     }
-    let stages = course.all_stages(&project.name).into_iter();
-    let stages = stages.take_while(|it| optional.is_none_or(|last| last.name != it.name));
-    let stages = stages.filter(|it| !it.is_optional_stage()).chain(optional);
+
     let reference = Reference {
         course: &course,
-        stages: stages.collect(),
+        stages: stages_to_edit(&course, &project.name, optional),
         language,
     };
-    output::lines([if options.write {
+    let message = if options.write {
         let stages = count(reference.write(&options.dir, &dir)?, "stage");
         format!("Wrote the starter and {stages}. Run `backlings dev check` to test them.")
     } else {
@@ -69,6 +70,22 @@ pub(super) fn run(global: &Global, options: &Options) -> anyhow::Result<Exit> {
              again with `--write`.",
             options.dir.display()
         )
-    }])?;
+    };
+    output::lines([message])?;
     Ok(Exit::Passed)
+}
+
+/// Returns a project's required stages. With an `optional` stage, returns those before it and then that stage.
+fn stages_to_edit<'c>(
+    course: &'c Course,
+    project: &str,
+    optional: Option<&'c Exercise>,
+) -> Vec<&'c Exercise> {
+    course
+        .all_stages(project)
+        .into_iter()
+        .take_while(|stage| optional.is_none_or(|last| last.name != stage.name))
+        .filter(|stage| !stage.is_optional_stage())
+        .chain(optional)
+        .collect()
 }

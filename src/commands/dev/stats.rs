@@ -10,7 +10,7 @@ use backlings_dev::stats::{self, Counts, Stats};
 use backlings_ui::table::{Column, Table};
 use backlings_ui::{Style, Tone, output};
 
-use super::{course_dir, state_dir};
+use super::setup::{course_dir, state_dir};
 use crate::commands::shared::options::{Format, FormatOption, Global};
 
 /// Options for `dev stats`.
@@ -27,14 +27,15 @@ pub(super) fn run(global: &Global, options: &Options) -> anyhow::Result<Exit> {
     let dir = course_dir(global)?;
     let course = Course::from_dir(&dir)?;
     let cache = LocalCache::open(&state_dir(&dir));
-    let mut guide = Vec::new();
+
+    let mut guide = None;
     for path in &options.guide {
         let text = std::fs::read_to_string(path)
             .with_context(|| format!("cannot read {}", path.display()))?;
         let lines = stats::guide_lines(&text).with_context(|| path.display().to_string())?;
-        guide.extend(lines);
+        guide.get_or_insert_with(Vec::new).extend(lines);
     }
-    let guide = (!options.guide.is_empty()).then_some(guide);
+
     let stats = stats::count(&course, &cache, guide.as_deref());
     match options.format.format {
         Format::Json => output::json(&stats)?,
@@ -56,50 +57,64 @@ fn print(stats: &Stats) -> anyhow::Result<()> {
         ("slowest ms", Column::Right),
         ("edit to verdict", Column::Left),
     ]);
-    let mut row = |name: &str, counts: &Counts| {
-        table.row([
-            name.to_string(),
-            counts.exercises.to_string(),
-            counts.minutes.to_string(),
-            counts.tests.to_string(),
-            counts.wrong_answers.to_string(),
-            counts.recognised.to_string(),
-            counts.lines.to_string(),
-            counts
-                .slowest_ms
-                .map_or_else(|| "?".into(), |time| time.to_string()),
-            counts
-                .slowest_verdict
-                .as_ref()
-                .map_or_else(|| "?".into(), |(time, name)| format!("{time} ms, {name}")),
-        ]);
-    };
     for (topic, counts) in &stats.topics {
-        row(topic, counts);
+        table.row(cells(topic, counts));
     }
-    row("total", &stats.total);
+    table.row(cells("total", &stats.total));
+
     let mut lines = table.lines(None, &style);
+    lines.extend(coverage_lines(stats, &style));
+    output::lines(lines)
+}
+
+fn cells(name: &str, counts: &Counts) -> [String; 9] {
+    let slowest = match counts.slowest_ms {
+        Some(time) => time.to_string(),
+        None => "?".into(),
+    };
+    let slowest_verdict = match &counts.slowest_verdict {
+        Some((time, exercise)) => format!("{time} ms, {exercise}"),
+        None => "?".into(),
+    };
+
+    [
+        name.to_string(),
+        counts.exercises.to_string(),
+        counts.minutes.to_string(),
+        counts.tests.to_string(),
+        counts.wrong_answers.to_string(),
+        counts.recognised.to_string(),
+        counts.lines.to_string(),
+        slowest,
+        slowest_verdict,
+    ]
+}
+
+/// Lists the items of the guide, the roadmaps and the checklists that have no exercise.
+fn coverage_lines(stats: &Stats, style: &Style) -> Vec<String> {
+    let mut lines = Vec::new();
     if let Some(covered) = stats.covered {
+        let total = covered + stats.missing.len();
         lines.push(String::new());
-        let all = covered + stats.missing.len();
-        lines.push(format!("{covered} of {all} guide items are covered"));
-        lines.extend(
-            stats
-                .missing
-                .iter()
-                .map(|line| format!("  {} {line}", style.paint(Tone::Warn, "missing"))),
-        );
+        lines.push(format!("{covered} of {total} guide items are covered"));
+        for line in &stats.missing {
+            lines.push(format!("  {} {line}", style.paint(Tone::Warn, "missing")));
+        }
     }
-    if stats.written + stats.planned.len() > 0 {
-        let all = stats.written + stats.planned.len();
+
+    let written = stats.written;
+    let total = written + stats.planned.len();
+    if total > 0 {
         lines.push(String::new());
         lines.push(format!(
-            "{} of {all} roadmap and checklist items have exercises",
-            stats.written
+            "{written} of {total} roadmap and checklist items have exercises"
         ));
-        lines.extend(stats.planned.iter().map(|(place, line)| {
-            format!("  {} {place}: {line}", style.paint(Tone::Warn, "planned"))
-        }));
+        for (place, line) in &stats.planned {
+            lines.push(format!(
+                "  {} {place}: {line}",
+                style.paint(Tone::Warn, "planned")
+            ));
+        }
     }
-    output::lines(lines)
+    lines
 }

@@ -7,7 +7,7 @@ use backlings_dev::walk::{self, WalkOptions};
 use backlings_study::labs::{self, SkippedLabs};
 use backlings_ui::output;
 
-use super::{course_dir, state_dir};
+use super::setup::{course_dir, state_dir};
 use crate::commands::shared::options::{Format, Global};
 use crate::commands::shared::progress_bar::with_progress;
 
@@ -32,14 +32,16 @@ pub(super) fn run(global: &Global, options: &Options) -> anyhow::Result<Exit> {
     let dir = course_dir(global)?;
     let course = Course::from_dir(&dir)?;
     course.require_roadmap(&options.roadmap)?;
-    let from = options
-        .from
-        .as_deref()
-        .and_then(|name| course.exercise(name));
-    from.map(labs::require_server).transpose()?;
+
+    if let Some(name) = &options.from
+        && let Some(first) = course.exercise(name)
+    {
+        labs::require_server(first)?;
+    }
     for labs in SkippedLabs::among(&course.exercises_in_order(&options.roadmap)) {
         output::note(labs.note());
     }
+
     let walk_options = WalkOptions {
         roadmap: options.roadmap.clone(),
         from: options.from.clone(),
@@ -50,6 +52,7 @@ pub(super) fn run(global: &Global, options: &Options) -> anyhow::Result<Exit> {
     let report = with_progress(Format::Text, |on| {
         walk::walk(&program, &dir, &course, &walk_options, on)
     })?;
+
     let mut lines = vec![format!(
         "{} passed in order; {} opened",
         count(report.exercises, "exercise"),

@@ -1,19 +1,20 @@
 //! `backlings dev wrong`: creates or edits a wrong answer and reports how it fails.
 
 use std::io::IsTerminal;
-use std::path::PathBuf;
+use std::path::{Path, PathBuf};
 
 use backlings_base::exit::{Exit, UsageError, bail_usage};
+use backlings_base::logging::LogError;
 use backlings_base::text::count;
 use backlings_course::{Course, Exercise, Language, names};
 use backlings_dev::check::{
-    Checked, Checker, Options as CheckOptions, Rule, Scope, checks_shadowing_by_default,
+    Checked, Checker, Options as CheckOptions, Report, Rule, Scope, checks_shadowing_by_default,
 };
 use backlings_dev::scaffold::wrong_answer::Draft;
 use backlings_study::labs;
 use backlings_ui::{Mark, Style, output};
 
-use super::{course_dir, jobs, state_dir};
+use super::setup::{self, course_dir, jobs, state_dir};
 use crate::commands::shared::options::{Format, Global};
 use crate::commands::shared::progress_bar::with_progress;
 
@@ -48,13 +49,7 @@ pub(super) fn run(global: &Global, options: &Options) -> anyhow::Result<Exit> {
     let dir = course_dir(global)?;
     // Tolerate broken exercises, because the author may still be working on others.
     let course = Course::from_dir_lenient(&dir)?;
-    if let Some(own) = course.broken_exercise(&options.exercise) {
-        anyhow::bail!("{}", own.error);
-    }
-    let exercise = course.exercise(&options.exercise).ok_or_else(|| {
-        let hint = names::hint(&options.exercise, course.exercise_names());
-        UsageError(format!("unknown exercise \"{}\"{hint}", options.exercise))
-    })?;
+    let exercise = find_exercise(&course, &options.exercise)?;
     let language = match options.language.as_deref().map(Language::from_name) {
         Some(language) if language != exercise.listed_language() => language,
         _ => exercise.language(),
@@ -64,10 +59,11 @@ pub(super) fn run(global: &Global, options: &Options) -> anyhow::Result<Exit> {
     };
     let exercise = &with_cause(exercise, options.cause.as_deref())?;
     labs::require_server(exercise)?;
-    let state = state_dir(&dir);
+
     let mut draft = Draft::new(&course, exercise, &options.name)?;
-    let edit_dir = state.join("wrong").join(exercise.version_key());
-    let edit_dir = edit_dir
+    let edit_dir = state_dir(&dir)
+        .join("wrong")
+        .join(exercise.version_key())
         .join(exercise.cause_name().unwrap_or_default())
         .join(&options.name);
     if !options.files.is_empty() {
@@ -80,49 +76,75 @@ pub(super) fn run(global: &Global, options: &Options) -> anyhow::Result<Exit> {
         output::lines(lines)?;
         return Ok(Exit::Passed);
     }
-    let known = draft.existing();
-    let (why, hint) = known.map_or((None, None), |known| (Some(known.why), Some(known.hint)));
-    let why = value_or_prompt(
-        &options.why,
-        why,
-        "why",
-        "One sentence that describes the mistake",
-    )?;
-    let hint = value_or_prompt(
-        &options.hint,
-        hint,
-        "hint",
-        "The hint for a learner who makes this mistake",
-    )?;
-    draft.write(&why, &hint)?;
-    let _ = std::fs::remove_dir_all(&edit_dir);
 
-    let check_options = CheckOptions {
+    write_draft(&mut draft, options)?;
+    if edit_dir.exists() {
+        std::fs::remove_dir_all(&edit_dir).log_error("removing the edited copies");
+    }
+
+    let report = check(&dir, &course, exercise, language, options.write)?;
+    let Some(checked) = report.exercises.first() else {
+        return Ok(Exit::Environment);
+    };
+    let name = options.name.trim_end_matches(".diff");
+    let (lines, exit) = describe_result(checked, name, &draft.path(), options.write);
+    output::lines(lines)?;
+    Ok(exit)
+}
+
+fn find_exercise<'c>(course: &'c Course, name: &str) -> anyhow::Result<&'c Exercise> {
+    if let Some(broken) = course.broken_exercise(name) {
+        anyhow::bail!("{}", broken.error);
+    }
+
+    let Some(exercise) = course.exercise(name) else {
+        let hint = names::hint(name, course.exercise_names());
+        bail_usage!("unknown exercise \"{name}\"{hint}");
+    };
+    Ok(exercise)
+}
+
+/// Writes the wrong answer with its description and its hint.
+fn write_draft(draft: &mut Draft<'_>, options: &Options) -> anyhow::Result<()> {
+    let (old_why, old_hint) = draft.existing().map(|old| (old.why, old.hint)).unzip();
+
+    let question = "One sentence that describes the mistake";
+    let why = value_or_prompt(&options.why, old_why, "why", question)?;
+    let question = "The hint for a learner who makes this mistake";
+    let hint = value_or_prompt(&options.hint, old_hint, "hint", question)?;
+
+    draft.write(&why, &hint)?;
+    Ok(())
+}
+
+/// Runs `dev check` on one version of the exercise.
+fn check(
+    dir: &Path,
+    course: &Course,
+    exercise: &Exercise,
+    language: Language,
+    write: bool,
+) -> anyhow::Result<Report> {
+    let options = CheckOptions {
         languages: vec![language],
         repeat: 2,
         load: false,
         scope: Scope::Changed,
         jobs: jobs(None),
         agree: false,
-        names: checks_shadowing_by_default(&course),
-        write: options.write,
+        names: checks_shadowing_by_default(course),
+        write,
     };
     let checker = Checker {
-        course: &course,
-        judge: &super::judge(&dir)?,
-        state: &state,
-        options: check_options,
+        course,
+        judge: &setup::judge(dir)?,
+        state: &state_dir(dir),
+        options,
     };
-    let report = with_progress(Format::Text, |on| {
+
+    with_progress(Format::Text, |on| {
         checker.check(&[exercise], &[], false, on)
-    })?;
-    let name = options.name.trim_end_matches(".diff");
-    let Some(checked) = report.exercises.first() else {
-        return Ok(Exit::Environment);
-    };
-    let (lines, exit) = describe_result(checked, name, &draft.path(), options.write);
-    output::lines(lines)?;
-    Ok(exit)
+    })
 }
 
 fn with_cause(exercise: &Exercise, cause: Option<&str>) -> Result<Exercise, UsageError> {
@@ -162,11 +184,10 @@ fn describe_result(
     written: bool,
 ) -> (Vec<String>, Exit) {
     let style = Style::stdout();
-    let own = |rule: Rule, place: &str| place == path || rule == Rule::Environment;
     let found: Vec<String> = checked
         .findings
         .iter()
-        .filter(|finding| own(finding.rule, &finding.place))
+        .filter(|finding| finding.place == path || finding.rule == Rule::Environment)
         .map(|finding| format!("  {}", finding.what))
         .collect();
     let mut lines = vec![format!(
@@ -177,16 +198,14 @@ fn describe_result(
         lines.extend(found);
         return (lines, Exit::NotPassed);
     }
+
     if let Some(known) = &checked.expected_failures
         && let Some(outcome) = known.wrong.get(name)
     {
-        lines.push(format!(
-            "  {}:",
-            match outcome.verdict.as_str() {
-                "tests_failed" => format!("Fails {}", count(outcome.tests.len(), "test")),
-                verdict => format!("Verdict \"{verdict}\""),
-            }
-        ));
+        lines.push(match outcome.verdict.as_str() {
+            "tests_failed" => format!("  Fails {}:", count(outcome.tests.len(), "test")),
+            verdict => format!("  Verdict \"{verdict}\":"),
+        });
         lines.extend(outcome.tests.iter().map(|test| format!("    {test}")));
         lines.push(match known.failing_like(name).as_slice() {
             [] => "  Nothing else fails the same tests, so a learner who makes this mistake will \
@@ -199,6 +218,7 @@ fn describe_result(
             ),
         });
     }
+
     if !written {
         lines.push(format!(
             "Run `backlings dev check {} --write` to record the result.",

@@ -8,7 +8,8 @@ use backlings_study::servers;
 use backlings_ui::{Style, Tone, invocation, markdown, output, prompt, terminal};
 use backlings_workspace::{Context, Created};
 
-use super::{DEFAULT_WORKSPACE_DIR, Then};
+use super::options::Then;
+use crate::commands::shared::open::DEFAULT_WORKSPACE_DIR;
 
 /// Returns `false` if the learner wants to come back later.
 pub(super) fn print(
@@ -18,36 +19,34 @@ pub(super) fn print(
     notes: &[String],
     then: Then,
 ) -> anyhow::Result<bool> {
-    let (course, roadmap, style) = (&context.course, context.roadmap(), Style::stdout());
+    let style = Style::stdout();
     let mut contents = count(created.exercises, "exercise");
     if created.git {
         contents += " and a Git repository";
     }
     let shown = style.strong(Tone::Info, dir.display().to_string());
+
     let mut paragraphs = vec![vec![format!("Created {shown} with {contents}.")]];
     if then == Then::Exit {
-        let welcome = &course.messages().welcome;
+        let welcome = &context.course.messages().welcome;
         paragraphs.push(markdown::lines(welcome, output::page(), &style));
     }
-    let names = course.roadmaps().iter().map(|it| it.name.as_str());
-    let others = Vec::from_iter(names.filter(|it| *it != roadmap)).join(", ");
-    if !prompt::possible() && !others.is_empty() {
-        paragraphs.push(output::paragraph(&format!(
-            "You are on the {roadmap} roadmap. To switch to another ({others}), run \
-             `backlings roadmap NAME`."
-        )));
+    if !prompt::possible() {
+        paragraphs.push(other_roadmaps(context));
     }
     paragraphs.extend(notes.iter().map(|note| output::paragraph(note)));
+
     let overview = overview(context)?;
     let waits = then == Then::Watch && !overview.is_empty();
     paragraphs.extend(overview);
-    paragraphs.retain(|it| !it.concat().is_empty());
+    paragraphs.retain(|paragraph| !paragraph.concat().is_empty());
+
     let mut lines = paragraphs.join(&String::new());
     lines.push(String::new());
     if then == Then::Exit {
         lines.push("To get started, run:".into());
         let commands = next_commands(dir).into_iter();
-        lines.extend(commands.map(|it| format!("  {}", style.paint(Tone::Info, it))));
+        lines.extend(commands.map(|command| format!("  {}", style.paint(Tone::Info, command))));
     } else if waits {
         lines.push("Press Enter to start, or Esc to come back later.".into());
     }
@@ -55,9 +54,32 @@ pub(super) fn print(
     Ok(!waits || prompt::enter()?)
 }
 
+/// Names the roadmaps that the learner isn't on, if there are any.
+fn other_roadmaps(context: &Context) -> Vec<String> {
+    let roadmap = context.roadmap();
+    let others: Vec<&str> = context
+        .course
+        .roadmaps()
+        .iter()
+        .map(|other| other.name.as_str())
+        .filter(|name| *name != roadmap)
+        .collect();
+    if others.is_empty() {
+        return Vec::new();
+    }
+
+    let others = others.join(", ");
+    output::paragraph(&format!(
+        "You are on the {roadmap} roadmap. To switch to another ({others}), run \
+         `backlings roadmap NAME`."
+    ))
+}
+
 /// Returns the paragraphs about the learner's interview plan and the missing servers.
 fn overview(context: &Context) -> anyhow::Result<Vec<Vec<String>>> {
-    let (course, progress) = (&context.course, context.store.progress());
+    let course = &context.course;
+    let progress = context.store.progress();
+
     let mut paragraphs = Vec::new();
     if let Some(stored) = &progress.interview_plan {
         let guide = course.guide()?;

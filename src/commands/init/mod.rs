@@ -1,80 +1,22 @@
 //! `backlings init`: creates a workspace.
 
 mod closing;
+mod options;
 mod questions;
 
-use std::path::PathBuf;
+pub use options::Options;
+pub(super) use options::Then;
 
 use backlings_base::exit::{Exit, UsageError};
 use backlings_course::{Course, Language};
 use backlings_report::language;
 use backlings_ui::{invocation, output, prompt};
-use backlings_workspace::{InitOptions, SourceClone, Workspace};
-use clap_complete::engine::ArgValueCandidates;
+use backlings_workspace::{Context, InitOptions, SourceClone, Workspace};
 
-use super::shared::language::LanguageOptions;
-use super::shared::open::{self, DEFAULT_WORKSPACE_DIR};
+use super::shared::open;
 use super::shared::options::Global;
-use super::shared::{candidates, git_repository, load_course};
-use questions::FirstStep;
-
-/// Options for `backlings init`.
-#[derive(Debug, clap::Args)]
-pub struct Options {
-    /// Directory to create
-    #[arg(default_value = DEFAULT_WORKSPACE_DIR, value_hint = clap::ValueHint::DirPath)]
-    dir: PathBuf,
-    /// Roadmap to follow: junior, mid, senior or full [default: prompt if interactive,
-    /// otherwise full]
-    #[arg(long, value_name = "NAME", add = ArgValueCandidates::new(candidates::roadmaps))]
-    roadmap: Option<String>,
-    #[command(flatten)]
-    language: LanguageOptions,
-    /// Start with the course's warm-up exercises
-    #[arg(long)]
-    warm_up: bool,
-    /// Don't initialize a Git repository
-    #[arg(long)]
-    no_git: bool,
-    /// Install only the exercises in your languages, and others when you open them [default if
-    /// interactive]
-    #[arg(long)]
-    minimal: bool,
-}
-
-impl Default for Options {
-    fn default() -> Self {
-        Self {
-            dir: DEFAULT_WORKSPACE_DIR.into(),
-            roadmap: None,
-            language: LanguageOptions::default(),
-            warm_up: false,
-            no_git: false,
-            minimal: false,
-        }
-    }
-}
-
-impl Options {
-    /// Returns the answers that the questions suggest, for when they can't be asked.
-    pub(super) fn suggested() -> Self {
-        Self {
-            roadmap: Some("junior".into()),
-            minimal: true,
-            ..Self::default()
-        }
-    }
-}
-
-/// What happens once the workspace exists.
-#[derive(Clone, Copy, PartialEq)]
-pub(super) enum Then {
-    Exit,
-    /// Watch mode covers the screen.
-    Watch,
-    /// Another command prints below.
-    Continue,
-}
+use super::shared::{git_repository, load_course};
+use questions::{Choices, FirstStep};
 
 pub(crate) fn run(global: &Global, options: &Options) -> anyhow::Result<Exit> {
     let course = load_course::from_options(global)?;
@@ -108,6 +50,7 @@ pub(super) fn create(
         output::lines(["Canceled. No workspace was created."])?;
         return Ok(false);
     };
+
     let languages = &choices.languages;
     course.select_languages(|it| languages.version_of(it));
     let init = InitOptions {
@@ -118,38 +61,65 @@ pub(super) fn create(
     };
     let created = Workspace::init(&options.dir, &course, &init)?;
     let context = &mut *open::created(created.workspace.clone(), course, global)?;
-    if !prompt::possible() {
-        backlings_workspace::install_former_versions(context)?;
-    }
-    if prompt::possible() {
-        context.workspace.create_settings()?;
-    }
-    let command = invocation::task_command(context.workspace.root());
-    context.workspace.add_start_task(&command)?;
-    let mut sentences = Vec::new();
-    let is_default = |it: Language| it == Language::default();
-    if !languages.project().is_none_or(is_default) || !is_default(languages.base()) {
-        sentences = context.describe_starters();
-        if choices.first == FirstStep::Roadmap {
-            sentences.extend(language::roadmap_note(context, &choices.roadmap));
-        }
-    }
-    let (course, store) = (&context.course, &mut context.store);
-    match &choices.first {
-        FirstStep::Roadmap => {}
-        FirstStep::WarmUp => {
-            store.update(|progress| backlings_study::set_warm_up(course, progress, true))?
-        }
-        FirstStep::Project(name) => store
-            .update(|progress| backlings_study::set_first_project(course, progress, Some(name)))?,
-        FirstStep::Interview(plan) => context.workspace.rebuild_plan(course, store, plan)?,
-    }
+    set_up(context)?;
+
+    let mut notes = vec![language_note(context, &choices)];
+    apply_first_step(context, &choices.first)?;
 
     // This comes last, so that the editor shows no changes until the learner makes one.
-    let mut notes = vec![sentences.join(" ")];
     if created.git && prompt::possible() {
         notes.extend(git_repository::commit_or_explain(context));
     }
 
     closing::print(context, &created, &options.dir, &notes, then)
+}
+
+/// Adds the files that depend on how backlings was started.
+fn set_up(context: &mut Context) -> anyhow::Result<()> {
+    if prompt::possible() {
+        context.workspace.create_settings()?;
+    } else {
+        backlings_workspace::install_former_versions(context)?;
+    }
+
+    let command = invocation::task_command(context.workspace.root());
+    context.workspace.add_start_task(&command)?;
+    Ok(())
+}
+
+/// Says what the learner's languages mean for the course. It is empty for the default language.
+fn language_note(context: &Context, choices: &Choices) -> String {
+    let languages = &choices.languages;
+    let is_default = |language: Language| language == Language::default();
+    if is_default(languages.base()) && languages.project().is_none_or(is_default) {
+        return String::new();
+    }
+
+    let mut sentences = context.describe_starters();
+    if choices.first == FirstStep::Roadmap {
+        sentences.extend(language::roadmap_note(context, &choices.roadmap));
+    }
+    sentences.join(" ")
+}
+
+fn apply_first_step(context: &mut Context, step: &FirstStep) -> anyhow::Result<()> {
+    let Context {
+        workspace,
+        course,
+        store,
+        ..
+    } = context;
+    match step {
+        FirstStep::Roadmap => {}
+        FirstStep::WarmUp => {
+            store.update(|progress| backlings_study::set_warm_up(course, progress, true))?;
+        }
+        FirstStep::Project(name) => {
+            store.update(|progress| {
+                backlings_study::set_first_project(course, progress, Some(name))
+            })?;
+        }
+        FirstStep::Interview(plan) => workspace.rebuild_plan(course, store, plan)?,
+    }
+    Ok(())
 }

@@ -13,7 +13,7 @@ use backlings_ui::terminal::Terminal;
 use backlings_ui::{Style, prompt};
 use backlings_workspace::course_languages;
 
-use super::Options;
+use super::options::Options;
 use crate::commands::shared::options::parse_date;
 
 /// What a new learner has chosen to work on.
@@ -42,12 +42,12 @@ enum Answer {
 /// Asks for what the options leave open. With `--roadmap`, the defaults apply instead. Returns
 /// `None` if the learner cancels.
 pub(super) fn ask(course: &Course, options: &Options) -> anyhow::Result<Option<Choices>> {
-    let named = options
-        .roadmap
-        .as_ref()
-        .map(|name| course.require_roadmap(name));
-    let named = named.transpose()?.map(|roadmap| roadmap.name.as_str());
+    let named = match &options.roadmap {
+        Some(name) => Some(course.require_roadmap(name)?.name.as_str()),
+        None => None,
+    };
     let may_ask = named.is_none() && prompt::possible();
+
     let mut languages = Languages::default();
     if options.language.is_given() || (may_ask && course_languages(course).len() > 1) {
         let Some(choice) = options.language.choice(course, None)? else {
@@ -58,13 +58,16 @@ pub(super) fn ask(course: &Course, options: &Options) -> anyhow::Result<Option<C
     if options.warm_up {
         languages.add(warm_up_language(course));
     }
-    let roadmap = match named {
-        None if may_ask && course.roadmaps().len() > 1 => ask_roadmap(course, &languages)?,
-        _ => Some(named.unwrap_or(FULL_ROADMAP)),
+
+    let roadmap = if may_ask && course.roadmaps().len() > 1 {
+        ask_roadmap(course, &languages)?
+    } else {
+        Some(named.unwrap_or(FULL_ROADMAP))
     };
     let Some(roadmap) = roadmap else {
         return Ok(None);
     };
+
     let first = if options.warm_up {
         Some(FirstStep::WarmUp)
     } else if may_ask {
@@ -82,9 +85,11 @@ pub(super) fn ask(course: &Course, options: &Options) -> anyhow::Result<Option<C
 fn ask_roadmap<'a>(course: &'a Course, languages: &Languages) -> anyhow::Result<Option<&'a str>> {
     let mut progress = Progress::default();
     progress.languages = languages.clone();
+
     // List the full course last, because beginners are better served by a focused roadmap.
     let mut roadmaps = Vec::from_iter(course.roadmaps());
     roadmaps.sort_by_key(|roadmap| roadmap.name == FULL_ROADMAP);
+
     let rows = roadmaps.iter().map(|roadmap| {
         let blocks = backlings_study::blocks(course, &progress, &roadmap.name);
         let exercises = Vec::from_iter(blocks.into_iter().flat_map(|it| it.exercises));
@@ -143,31 +148,11 @@ fn ask_first_step(
     roadmap: &str,
     languages: &Languages,
 ) -> anyhow::Result<Option<FirstStep>> {
-    let mut answers = vec![("My roadmap".to_string(), Answer::Step(FirstStep::Roadmap))];
-    let is_open = |it: &&Project| open_stage(course, &Progress::default(), &it.name).is_some();
-    let projects = Vec::from_iter(course.projects().iter().filter(is_open));
-    if !projects.is_empty() {
-        let article = if projects.len() == 1 { "The" } else { "A" };
-        let language = languages.project().map(|it| format!(", in {it}"));
-        let row = format!("{article} project{}", language.unwrap_or_default());
-        // Their language is only available there.
-        let is_first = languages
-            .project()
-            .is_some_and(|it| it != problem_language(course, languages).unwrap_or(it));
-        answers.insert(usize::from(!is_first), (row, Answer::Project));
-    }
-    if course.guide().is_ok_and(|guide| guide.plan.is_some()) {
-        answers.push(("An interview that is coming up".into(), Answer::Interview));
-    }
-    let is_own_language = languages.base() == warm_up_language(course);
-    if let Some(topic) = course.warm_up().filter(|_| is_own_language) {
-        let chapters = topic.sections.iter().map(|it| it.minutes).sum();
-        let size = size(&Vec::from_iter(course.warm_up_exercises()), chapters);
-        answers.push((
-            format!("{} ({size})", topic.title),
-            Answer::Step(FirstStep::WarmUp),
-        ));
-    }
+    let is_open =
+        |project: &&Project| open_stage(course, &Progress::default(), &project.name).is_some();
+    let projects: Vec<&Project> = course.projects().iter().filter(is_open).collect();
+    let answers = first_step_answers(course, languages, projects.len());
+
     let (rows, mut answers): (Vec<String>, Vec<Answer>) = answers.into_iter().unzip();
     let picked = match rows.len() {
         1 => Some(0),
@@ -181,10 +166,47 @@ fn ask_first_step(
     }
 }
 
+/// Returns the answers to "What comes first?", each with its row in the menu.
+fn first_step_answers(
+    course: &Course,
+    languages: &Languages,
+    open_projects: usize,
+) -> Vec<(String, Answer)> {
+    let mut answers = vec![("My roadmap".to_string(), Answer::Step(FirstStep::Roadmap))];
+
+    if open_projects > 0 {
+        let article = if open_projects == 1 { "The" } else { "A" };
+        let mut row = format!("{article} project");
+        let mut position = 1;
+        if let Some(language) = languages.project() {
+            row += &format!(", in {language}");
+            // The project comes first if their language is only available there.
+            if problem_language(course, languages).is_some_and(|other| other != language) {
+                position = 0;
+            }
+        }
+        answers.insert(position, (row, Answer::Project));
+    }
+
+    if course.guide().is_ok_and(|guide| guide.plan.is_some()) {
+        answers.push(("An interview that is coming up".into(), Answer::Interview));
+    }
+
+    if languages.base() == warm_up_language(course)
+        && let Some(topic) = course.warm_up()
+    {
+        let reading_minutes = topic.sections.iter().map(|it| it.minutes).sum();
+        let size = size(&Vec::from_iter(course.warm_up_exercises()), reading_minutes);
+        let row = format!("{} ({size})", topic.title);
+        answers.push((row, Answer::Step(FirstStep::WarmUp)));
+    }
+    answers
+}
+
 fn ask_project(course: &Course, projects: &[&Project]) -> anyhow::Result<Option<FirstStep>> {
-    let rows = projects.iter().map(|it| {
-        let stages = count(course.stages(&it.name).len(), "stage");
-        [it.name.clone(), it.about.clone(), stages]
+    let rows = projects.iter().map(|project| {
+        let stages = count(course.stages(&project.name).len(), "stage");
+        [project.name.clone(), project.about.clone(), stages]
     });
     let picked = match projects.len() {
         1 => Some(0),
@@ -200,11 +222,13 @@ fn ask_interview(course: &Course, roadmap: &str) -> anyhow::Result<Option<FirstS
     else {
         return Ok(None);
     };
+
     let question = "How many hours a week can you study?";
     let Some(hours) = prompt::value(question, Settings::SUGGESTED_HOURS, str::parse::<Hours>)?
     else {
         return Ok(None);
     };
+
     let settings = Settings {
         until: Some(until),
         hours: Some(hours),

@@ -11,7 +11,7 @@ use backlings_ui::output;
 use backlings_ui::terminal::Terminal;
 use backlings_workspace::Context;
 
-use super::ensure_none_running;
+use super::running::ensure_none_running;
 use crate::commands::shared::options::Global;
 use crate::commands::watch;
 
@@ -33,6 +33,7 @@ pub(super) struct Options {
 pub(super) fn run(global: &Global, context: Context, options: &Options) -> anyhow::Result<Exit> {
     about_problems(&context.course, &context.store.progress().languages).map_err(UsageError)?;
     ensure_none_running(&context)?;
+
     let activity = context.activity()?;
     let progress = context.store.progress();
     if options.practical {
@@ -46,6 +47,7 @@ pub(super) fn run(global: &Global, context: Context, options: &Options) -> anyho
         let minutes = options.minutes.unwrap_or(exercise.minutes);
         return start(global, context, &[exercise], minutes, None);
     }
+
     let minutes = options.minutes.unwrap_or(DEFAULT_MINUTES);
     let draw = |company: Option<&str>| draw(&context.course, progress, &activity, company, minutes);
     let company = match options.company.as_deref().map(str::to_lowercase) {
@@ -58,6 +60,7 @@ pub(super) fn run(global: &Global, context: Context, options: &Options) -> anyho
             company.filter(|name| !draw(Some(name)).is_empty())
         }
     };
+
     let company = company.as_deref();
     let drawn: Vec<Exercise> = draw(company).into_iter().cloned().collect();
     if drawn.is_empty() {

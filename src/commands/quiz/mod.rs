@@ -34,11 +34,12 @@ pub struct Options {
 
 pub(crate) fn run(global: &Global, options: &Options) -> anyhow::Result<()> {
     let context = open::context(global)?;
-    let word = options.topic.as_deref();
-    let topic = word
-        .map(|word| find_topic(&context.course, word))
-        .transpose()?;
+    let topic = match &options.topic {
+        Some(word) => Some(find_topic(&context.course, word)?),
+        None => None,
+    };
     let flashcards = flashcards(&context.course, topic)?;
+
     let log = QuizLog::read(&context.workspace.state())?;
     if log.malformed_lines() > 0 {
         output::note(format!(
@@ -50,11 +51,14 @@ pub(crate) fn run(global: &Global, options: &Options) -> anyhow::Result<()> {
     if options.undo {
         return undo(&flashcards, log);
     }
+
     let mut deck = quiz::deck(flashcards, &log);
     let due = quiz::due(&deck, today());
-    let (progress, activity) = (context.store.progress(), context.activity()?);
+    let progress = context.store.progress();
+    let activity = context.activity()?;
     let new = quiz::new_cards(&context.course, &deck, progress, &activity, topic.is_some());
     let cards = quiz::session(&due, &new, options.count.map(usize::from));
+
     if options.format.format == Format::Json {
         report::json(&deck, &cards)?;
     } else if cards.is_empty() || !prompt::possible() {
@@ -72,15 +76,16 @@ pub(crate) fn run(global: &Global, options: &Options) -> anyhow::Result<()> {
 
 /// Asks for a rating to replace the most recent one.
 fn undo(cards: &[Flashcard<'_>], mut log: QuizLog) -> anyhow::Result<()> {
-    let error = |message: &str| UsageError(message.into());
-    let mut last = log
-        .last()
-        .ok_or_else(|| error("there is nothing to undo, because you haven't rated a card yet"))?;
-    let card = cards.iter().find(|card| card.id == last.card);
-    let card = card.ok_or_else(|| error("the card that you rated last has left the course"))?;
+    let Some(mut last) = log.last() else {
+        bail_usage!("there is nothing to undo, because you haven't rated a card yet");
+    };
+    let Some(card) = cards.iter().find(|card| card.id == last.card) else {
+        bail_usage!("the card that you rated last has left the course");
+    };
     if !prompt::possible() {
-        return Err(error("`--undo` asks for a new rating, so run it in a terminal").into());
+        bail_usage!("`--undo` asks for a new rating, so run it in a terminal");
     }
+
     session::rate_again(&mut log, card, &mut last)?;
     Ok(())
 }

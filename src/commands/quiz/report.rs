@@ -31,6 +31,7 @@ pub(super) fn json(deck: &[Card<'_>], session: &[&Card<'_>]) -> anyhow::Result<(
         session: Vec<&'a str>,
         cards: Vec<CardJson<'a>>,
     }
+
     let today = today();
     let cards = deck.iter().map(|card| CardJson {
         id: &card.content.id,
@@ -59,14 +60,19 @@ pub(super) fn overview(deck: &[Card<'_>], new: usize, topic: Option<&Topic>) -> 
     ]);
     for Card { content, schedule } in &due {
         let day = schedule.map(|schedule| schedule.due.to_string());
-        let (topic, question) = (content.topic.id.clone(), content.question.clone());
-        table.row([day.unwrap_or_default(), topic, question]);
+        table.row([
+            day.unwrap_or_default(),
+            content.topic.id.clone(),
+            content.question.clone(),
+        ]);
     }
+
     let mut lines = Vec::new();
     if !table.is_empty() {
         lines.extend(table.lines(output::columns(), &Style::stdout()));
         lines.push(String::new());
     }
+
     let mut sentences = vec![due_status(deck)];
     if new > 0 {
         sentences.push(format!("{} available.", count(new, "new card")));

@@ -11,6 +11,12 @@ use jiff::Timestamp;
 
 use super::report::relative_day;
 
+/// The rating that the learner can still undo.
+struct LastRating<'a> {
+    card: &'a Flashcard<'a>,
+    entry: RatedCard,
+}
+
 /// Asks the cards until the learner quits, and returns the number that they rated.
 pub(super) fn run(context: &Context, cards: &[&Card<'_>]) -> anyhow::Result<usize> {
     let style = Style::stdout();
@@ -22,64 +28,86 @@ pub(super) fn run(context: &Context, cards: &[&Card<'_>]) -> anyhow::Result<usiz
         count(cards.len(), "card"),
         cards.len() - new
     )))?;
+
     let mut rated = 0;
-    let mut previous: Option<(&Flashcard<'_>, RatedCard)> = None;
-    'cards: for (number, card) in (1..).zip(cards) {
+    let mut previous: Option<LastRating<'_>> = None;
+    for (number, card) in (1..).zip(cards) {
         let mut log = QuizLog::read(&context.workspace.state())?;
         if quiz::schedule(&card.content, &log) != card.schedule {
             let skipped = format!("Skipped card {number}, which you rated in another session.");
             output::lines([String::new(), style.paint(Tone::Dim, skipped)])?;
             continue;
         }
-        let (total, topic) = (cards.len(), &card.content.topic.title);
-        let label = card.schedule.map_or(" (new)", |_| "");
-        let mut lines = vec![String::new()];
-        let heading = format!("Card {number} of {total}{label}: {topic}");
-        lines.extend(
-            paragraph(&heading)
-                .iter()
-                .map(|line| style.paint(Tone::Info, line)),
-        );
-        let question = paragraph(&card.content.question);
-        lines.extend(question.iter().map(|line| style.strong(Tone::Strong, line)));
-        let keys = match previous {
-            Some(_) => "u to undo your last rating, q to quit",
-            None => "q to quit",
-        };
-        output::lines(lines.clone())?;
-        loop {
-            let question = format!("Press Enter to see the model answer ({keys}):");
-            let wants_undo = prompt::ask_until_valid(&question, |reply| Some(is_undo(reply)))?;
-            match (wants_undo, &mut previous) {
-                (None, _) => break 'cards,
-                (Some(true), Some((card, earlier))) => {
-                    if !rate_again(&mut log, card, earlier)? {
-                        break 'cards;
-                    }
-                    output::lines(&lines)?;
-                }
-                (Some(true), None) => output::lines(["You haven't rated a card yet."])?,
-                (Some(false), _) => break,
-            }
+
+        let question = question_lines(card, number, cards.len(), &style);
+        if !ask(&question, &mut log, &mut previous)? {
+            break;
         }
         output::lines(model_answer(&card.content, &style))?;
         let Some(rating) = read_rating()? else {
             break;
         };
-        let (id, at) = (card.content.id.clone(), Timestamp::now());
-        log.record(&id, rating, at)?;
+
+        let entry = RatedCard {
+            card: card.content.id.clone(),
+            at: Timestamp::now(),
+            rating,
+        };
+        log.record(&entry.card, rating, entry.at)?;
         rated += 1;
-        previous = Some((
-            &card.content,
-            RatedCard {
-                card: id,
-                at,
-                rating,
-            },
-        ));
+        previous = Some(LastRating {
+            card: &card.content,
+            entry,
+        });
         confirm_rating(&log, &card.content, rating)?;
     }
     Ok(rated)
+}
+
+fn question_lines(card: &Card<'_>, number: usize, total: usize, style: &Style) -> Vec<String> {
+    let label = if card.schedule.is_none() {
+        " (new)"
+    } else {
+        ""
+    };
+    let topic = &card.content.topic.title;
+    let heading = paragraph(&format!("Card {number} of {total}{label}: {topic}"));
+    let question = paragraph(&card.content.question);
+
+    let mut lines = vec![String::new()];
+    lines.extend(heading.iter().map(|line| style.paint(Tone::Info, line)));
+    lines.extend(question.iter().map(|line| style.strong(Tone::Strong, line)));
+    lines
+}
+
+/// Shows a question until the learner wants its answer. Meanwhile, they can undo the previous rating.
+/// Returns `false` if they quit.
+fn ask(
+    question: &[String],
+    log: &mut QuizLog,
+    previous: &mut Option<LastRating<'_>>,
+) -> anyhow::Result<bool> {
+    let keys = match previous {
+        Some(_) => "u to undo your last rating, q to quit",
+        None => "q to quit",
+    };
+    let request = format!("Press Enter to see the model answer ({keys}):");
+
+    output::lines(question)?;
+    while let Some(wants_undo) = prompt::ask_until_valid(&request, |reply| Some(is_undo(reply)))? {
+        if !wants_undo {
+            return Ok(true);
+        }
+        let Some(last) = previous else {
+            output::lines(["You haven't rated a card yet."])?;
+            continue;
+        };
+        if !rate_again(log, last.card, &mut last.entry)? {
+            return Ok(false);
+        }
+        output::lines(question)?;
+    }
+    Ok(false)
 }
 
 /// Asks for a rating to replace an earlier one. Returns `false` if the learner quits instead, which
@@ -96,6 +124,7 @@ pub(super) fn rate_again(
         earlier.rating.name()
     ));
     output::lines(lines)?;
+
     let Some(rating) = read_rating()? else {
         return Ok(false);
     };
@@ -109,7 +138,9 @@ fn confirm_rating(log: &QuizLog, card: &Flashcard<'_>, rating: Rating) -> anyhow
     let Some(schedule) = quiz::schedule(card, log) else {
         return Ok(());
     };
-    let (rating, day) = (rating.name(), relative_day(schedule.due));
+
+    let rating = rating.name();
+    let day = relative_day(schedule.due);
     let saved = format!("You chose \"{rating}\". This card is due {day}.");
     output::lines([Style::stdout().paint(Tone::Dim, saved)])
 }

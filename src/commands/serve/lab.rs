@@ -11,8 +11,10 @@ use backlings_watch::serve::{QUIT_INTERVAL, guard_workspace, quit_on_signal};
 use backlings_workspace::Context;
 
 pub(super) fn run(context: &Context, lab: &Exercise, server: LabServer) -> anyhow::Result<()> {
-    let (judge, quit) = (context.judge()?, quit_on_signal()?);
+    let judge = context.judge()?;
+    let quit = quit_on_signal()?;
     let mut guard = guard_workspace(&context.workspace, lab, &quit)?;
+
     let mut lease = judge.servers().lease(server)?;
     let line = StepLine::stderr();
     let endpoints = match lease.ready(&quit, &mut |step| line.show(&step)) {
@@ -21,8 +23,10 @@ pub(super) fn run(context: &Context, lab: &Exercise, server: LabServer) -> anyho
         Err(JudgeError::Environment(error)) => return Err(error.into()),
     };
     line.clear();
+
     // Printed verbatim, because wrapping would break the commands.
     output::text(&instructions(lab, server, &endpoints))?;
+
     while !quit.is_cancelled() {
         if let Err(error) = lease.check() {
             // The guard stops the server too.
@@ -48,12 +52,14 @@ fn instructions(lab: &Exercise, server: LabServer, endpoints: &[Endpoint]) -> St
         Style::stdout().sign(Mark::Passed),
         server.product()
     );
+
     for Endpoint { variable, url } in endpoints {
         text += &format!("  export {variable}={url}\n");
     }
     if uses_cargo {
         text += &format!("  cargo test --test {}\n", lab.name);
     }
+
     if let Some(client) = client_command(server) {
         text += "\nTo connect with a client:\n\n";
         for Endpoint { variable, .. } in endpoints {

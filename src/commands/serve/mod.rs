@@ -6,7 +6,8 @@ use std::io::ErrorKind;
 use std::net::{Ipv4Addr, TcpListener};
 use std::sync::Arc;
 
-use backlings_course::Exercise;
+use backlings_base::exit::UsageError;
+use backlings_course::{Course, Exercise};
 use backlings_ops::serve::own_port;
 use backlings_study::labs;
 use backlings_ui::Style;
@@ -40,26 +41,15 @@ pub(crate) fn run(global: &Global, options: &Options) -> anyhow::Result<()> {
     }
     labs::require_server(&exercise)?;
     if !context.course.can_serve(&exercise)? {
-        let course = &context.course;
-        let is_server =
-            |it: &Exercise| !it.edits_project() && course.is_server(it).unwrap_or(false);
-        let mut error = wrong_kind(course, &exercise, ["a server", "servers"], is_server);
-        if exercise.main_file().ends_with(".sql") {
-            error.0 += "\nTo see a query's rows, write it below a `-- name: scratch` line at the end of \
-                        your file, and save.";
-        } else if !course.projects().is_empty() {
-            error.0 += "\nYou can also serve any stage that `backlings list kind=stage` shows.";
-        }
-        return Err(error.into());
+        return Err(not_a_server(&context.course, &exercise).into());
     }
-    let port = (exercise.lab_server().map(|_| 0))
-        .or(options.port)
-        .or(own_port().filter(|_| exercise.edits_project()));
-    let port = free_port(port.unwrap_or(DEFAULT_PORT), &exercise)?;
+
+    let port = free_port(wanted_port(&exercise, options), &exercise)?;
     context
         .workspace
         .install_version(&context.course, &exercise)?;
     open::ticket(&context, &exercise)?;
+
     let session = Session {
         port,
         judge: context.judge()?,
@@ -70,6 +60,33 @@ pub(crate) fn run(global: &Global, options: &Options) -> anyhow::Result<()> {
         style: Style::stdout(),
     };
     session.serve()
+}
+
+fn not_a_server(course: &Course, exercise: &Exercise) -> UsageError {
+    let is_server =
+        |other: &Exercise| !other.edits_project() && course.is_server(other).unwrap_or(false);
+    let UsageError(mut message) = wrong_kind(course, exercise, ["a server", "servers"], is_server);
+
+    if exercise.main_file().ends_with(".sql") {
+        message += "\nTo see a query's rows, write it below a `-- name: scratch` line at the end of \
+                    your file, and save.";
+    } else if !course.projects().is_empty() {
+        message += "\nYou can also serve any stage that `backlings list kind=stage` shows.";
+    }
+    UsageError(message)
+}
+
+/// Returns the port to listen on, or 0 for any free port.
+fn wanted_port(exercise: &Exercise, options: &Options) -> u16 {
+    if exercise.lab_server().is_some() {
+        0
+    } else if let Some(port) = options.port {
+        port
+    } else if exercise.edits_project() {
+        own_port().unwrap_or(DEFAULT_PORT)
+    } else {
+        DEFAULT_PORT
+    }
 }
 
 /// Checks that the port can be bound. Resolves port 0 once, so that restarts keep the same port.

@@ -47,6 +47,7 @@ pub(super) fn language(
     if is_named && course.has_reference(stage, wanted) {
         return Ok(wanted);
     }
+
     let missing = format!("there is no {wanted_name} reference for {}", stage.name);
     if is_named || (options.take && !may_switch_to(context, stage, fallback)) {
         let advice = format!("use `--language {fallback_name}` for the one in that language");

@@ -55,6 +55,7 @@ pub(super) fn run(global: &Global, options: &Options) -> anyhow::Result<Exit> {
         bar.set_message(what.to_string());
     });
     bar.finish_and_clear();
+
     let results = results?;
     match format {
         Format::Json => output::json(&results)?,
@@ -66,17 +67,24 @@ pub(super) fn run(global: &Global, options: &Options) -> anyhow::Result<Exit> {
 fn measure(global: &Global, options: &Options, on: &mut dyn FnMut(&str)) -> anyhow::Result<Bench> {
     // Benchmark the running executable, so the results describe this exact build.
     let program = std::env::current_exe()?;
-    let (rows, sample) = match (options.sample.plan(options.quick), &options.project) {
-        (_, Some(name)) => (measure_project(global, &program, name, options, on)?, None),
-        (Some(plan), None) => {
-            let mut course = load_course::from_options(global)?;
-            course.select_languages(|_| plan.language);
-            let report = bench::sample::measure(&program, &course, &plan, on)?;
-            (Vec::new(), Some(report))
-        }
-        (None, None) if options.quick => (bench::run(&program, &Plan::QUICK, on)?, None),
-        (None, None) => (bench::run(&program, &Plan::FULL, on)?, None),
-    };
+
+    let mut rows = Vec::new();
+    let mut sample = None;
+    if let Some(name) = &options.project {
+        rows = measure_project(global, &program, name, options, on)?;
+    } else if let Some(plan) = options.sample.plan(options.quick) {
+        let mut course = load_course::from_options(global)?;
+        course.select_languages(|_| plan.language);
+        sample = Some(bench::sample::measure(&program, &course, &plan, on)?);
+    } else {
+        let plan = if options.quick {
+            Plan::QUICK
+        } else {
+            Plan::FULL
+        };
+        rows = bench::run(&program, &plan, on)?;
+    }
+
     Ok(Bench {
         held: rows.iter().all(|row| row.holds != Some(false)),
         debug_build: env!("OPT_LEVEL") == "0",
@@ -105,6 +113,7 @@ fn measure_project(
         let terms = options.stages.join(" ");
         bail_usage!("no stage matches {terms}");
     }
+
     let runs = if options.quick { 1 } else { 3 };
     if options.parts {
         return bench::parts::measure(program, &course, &stages, runs, on);
@@ -132,10 +141,16 @@ fn lines(rows: &[Row], style: &Style) -> Vec<String> {
         ("target", Column::Right),
         ("", Column::Left),
     ]);
+
     for row in rows {
         let mark = match row.holds {
             Some(true) => style.sign(Mark::Passed),
             Some(false) => style.sign(Mark::Failed),
+            None => String::new(),
+        };
+        let target = match row.bar {
+            Some(bar) if row.bar_of_p95 => format!("p95 {bar}"),
+            Some(bar) => bar.to_string(),
             None => String::new(),
         };
         let number = |value: f64| format!("{value:.2}");
@@ -144,10 +159,7 @@ fn lines(rows: &[Row], style: &Style) -> Vec<String> {
             row.label.clone(),
             number(row.value),
             row.p95.map_or_else(String::new, number),
-            row.bar.map_or_else(String::new, |bar| {
-                let of = if row.bar_of_p95 { "p95 " } else { "" };
-                format!("{of}{bar}")
-            }),
+            target,
             row.unit.to_string(),
         ]);
     }
@@ -161,6 +173,7 @@ fn print(results: &Bench) -> anyhow::Result<()> {
         None => lines(&results.rows, &style),
     };
     lines.push(String::new());
+
     if results.debug_build {
         let what = "This is a debug build, so the numbers are not representative. Use `cargo run \
             --release -- dev bench`.";

@@ -55,7 +55,7 @@ pub(super) fn lines(report: &SampleReport, style: &Style) -> Vec<String> {
 
 /// Lists the exercises from fastest to slowest.
 fn exercises(report: &SampleReport) -> Table {
-    let compared = |header| report.other.as_ref().map_or("", |_| header);
+    let compared = |header| if report.other.is_some() { header } else { "" };
     let mut table = Table::new([
         ("exercise (times in ms)", Column::Left),
         ("compiler", Column::Right),
@@ -64,6 +64,7 @@ fn exercises(report: &SampleReport) -> Table {
         (compared("other"), Column::Right),
         (compared("ratio"), Column::Right),
     ]);
+
     let mut exercises: Vec<_> = report.this.exercises.iter().enumerate().collect();
     exercises.sort_by(|(_, one), (_, two)| one.total_ms.total_cmp(&two.total_ms));
     for (index, times) in exercises {
@@ -92,6 +93,7 @@ fn summary(report: &SampleReport) -> Table {
         ("p90", Column::Right),
         ("max", Column::Right),
     ]);
+
     add_binary(&mut table, "this binary", &report.this);
     match &report.other {
         Some(go) if report.is_against_go => {

@@ -5,11 +5,12 @@ use backlings_base::text::{self, count};
 use backlings_study::interview::design::DesignProblem;
 use backlings_study::interview::design::documents::{MODEL_ANSWER, REVIEW, checklists, headline};
 use backlings_study::interview::{Mock, MockKind, Report, SHEET};
-use backlings_ui::{Mark, Style, Tone, output, prompt};
+use backlings_ui::output::{self, paragraph};
+use backlings_ui::{Mark, Style, Tone, prompt};
 use backlings_workspace::Context;
 
+use super::lines::{marked, shown_path};
 use super::review::{rubric_lines, score_text};
-use super::{marked, paragraph, shown_path};
 
 /// Checks the capacity sheet of the latest design interview without recording the result.
 pub(crate) fn check(context: &Context) -> anyhow::Result<Exit> {
@@ -57,10 +58,12 @@ pub(crate) fn end(context: &Context, mock: &Mock) -> anyhow::Result<Vec<String>>
         text::hours(u64::try_from(took).unwrap_or(0)),
         count(mock.minutes as usize, "minute")
     )];
+
     // The course may have dropped the problem since the interview started.
     if context.course.guide()?.design(mock.design_name()).is_none() {
         return Ok(lines);
     }
+
     let problem = DesignProblem::load(&context.course, mock.design_name())?;
     let (report, blank) = context.mocks().design(&mock, &problem).finish()?;
     if blank {
@@ -69,6 +72,7 @@ pub(crate) fn end(context: &Context, mock: &Mock) -> anyhow::Result<Vec<String>>
         lines.push(String::new());
         lines.extend(report_lines(report, true));
     }
+
     let Some(material) = &problem.material else {
         lines.extend(checklist_lines(&problem));
         let path = shown_path(context, &mock, REVIEW);
@@ -106,12 +110,13 @@ fn checklist_lines(problem: &DesignProblem) -> Vec<String> {
 pub(crate) fn summary(context: &Context, mock: &Mock) -> Vec<String> {
     let attempt = mock.attempt();
     let mut lines = vec![format!("answers: {}", shown_path(context, mock, ""))];
-    match attempt.capacity_problems {
-        _ if attempt.blank => lines.push("left blank".into()),
-        Some(problems) => lines.push(format!("capacity check: {}", headline(problems))),
-        None => {}
+    if attempt.blank {
+        lines.push("left blank".into());
+    } else if let Some(problems) = attempt.capacity_problems {
+        lines.push(format!("capacity check: {}", headline(problems)));
     }
-    let score = attempt.self_score.map(score_text);
-    lines.extend(score.map(|score| format!("self-score: {score}")));
+    if let Some(score) = attempt.self_score {
+        lines.push(format!("self-score: {}", score_text(score)));
+    }
     lines
 }

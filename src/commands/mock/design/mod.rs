@@ -3,6 +3,7 @@
 
 mod export;
 mod feedback;
+mod lines;
 mod practice;
 mod review;
 
@@ -19,14 +20,15 @@ use backlings_base::exit::{Exit, bail_usage};
 use backlings_base::text::{self, count};
 use backlings_course::Step;
 use backlings_study::interview::design::DesignProblem;
-use backlings_study::interview::design::problem::{self, CLARIFYING_TITLE, step_file};
-use backlings_study::interview::{Mock, MockKind, SHEET, Stopwatch};
+use backlings_study::interview::design::problem::{self, step_file};
+use backlings_study::interview::{Mock, MockKind, Report, SHEET, Stopwatch};
 use backlings_ui::output::{self, paragraph};
 use backlings_ui::{Mark, Style, Tone, prompt};
 use backlings_workspace::{Context, Workspace};
 use indicatif::{ProgressBar, ProgressStyle};
 
-use super::ensure_none_running;
+use super::running::ensure_none_running;
+use lines::{interviewer_lines, marked, shown_path};
 
 /// How often the timer is redrawn.
 const TICK: Duration = Duration::from_secs(1);
@@ -41,6 +43,7 @@ pub(super) fn choose(
     if let Some(name) = name {
         return Ok(Some(name.into()));
     }
+
     let designs = context.course.guide()?.designs;
     let Some(width) = designs.iter().map(|design| design.name.len()).max() else {
         bail_usage!("this course has no design problems");
@@ -53,6 +56,7 @@ pub(super) fn choose(
         }
     });
     let rows: Vec<String> = rows.collect();
+
     if command == "design" {
         output::lines(paragraph(
             "The interview is timed. To learn its capacity sheet without a clock first, run \
@@ -63,6 +67,7 @@ pub(super) fn choose(
         let picked = prompt::pick("Problem", &rows)?;
         return Ok(picked.map(|index| designs[index].name.clone()));
     }
+
     output::lines(paragraph(&format!(
         "Run `backlings mock {command} NAME` with one of these problems:"
     )))?;
@@ -76,59 +81,25 @@ pub(super) fn run(context: &Context, name: &str) -> anyhow::Result<Exit> {
         bail_usage!("this course does not define the steps of a design interview");
     }
     ensure_none_running(context)?;
+
     let mock = context.mocks().begin_design(&problem, &context.store)?;
-    let interview = context.mocks().design(&mock, &problem);
-    let mut lines = vec![Style::stdout().strong(Tone::Strong, &problem.design.title)];
-    lines.extend(text::wrap(&problem.design.task, output::page(), "  ", "  "));
-    if problem.material.is_some() && context.store.progress().capacity_sheets.is_empty() {
-        lines.push(String::new());
-        lines.extend(paragraph(
-            "You will fill in a capacity sheet. To learn it without a clock first, leave with \
-             `backlings mock end` and run `backlings mock practice`. A blank interview doesn't count.",
-        ));
-    }
-    output::lines(lines)?;
+    output::lines(introduction(context, &problem))?;
     if !prompt::possible() {
         // Scripts expect every file from the start.
-        interview.reveal_steps(problem.steps.len())?;
+        context
+            .mocks()
+            .design(&mock, &problem)
+            .reveal_steps(problem.steps.len())?;
         output::lines(schedule(context, &mock, &problem))?;
         return Ok(Exit::Passed);
     }
-    let mut stopwatch = Stopwatch::start(&mock);
-    let mut response = Vec::new();
-    for (index, step) in problem.steps.iter().enumerate() {
-        interview.reveal_steps(index + 1)?;
-        let instructions = step_lines(context, &mock, &problem, index);
-        if !show_step(&std::mem::take(&mut response), &instructions)?
-            || !wait_with_timer(&context.workspace, &mock, &mut stopwatch, step)?
-        {
-            output::lines(paragraph(
-                "The interview is still in progress. Run `backlings mock ask` for the next step, \
-                 or `backlings mock end` to finish it.",
-            ))?;
-            return Ok(Exit::Passed);
-        }
-        let running = context.mocks().running()?;
-        if running.is_none_or(|running| running.path != mock.path) {
-            output::lines(["This interview has already ended."])?;
-            return Ok(Exit::Passed);
-        }
-        if problem::is_clarifying(step) {
-            response.extend(interviewer_lines(&problem));
-        }
-        if let Some(report) = step.checks.and_then(|scope| interview.check_sheet(scope)) {
-            response.push(String::new());
-            response.extend(feedback::report_lines(&report, false));
-            if !report.findings.is_empty() {
-                response.extend(paragraph(&format!(
-                    "You can fix {SHEET} until the interview ends."
-                )));
-            }
-        }
+
+    if !run_steps(context, &mock, &problem)? {
+        return Ok(Exit::Passed);
     }
-    output::lines(response)?;
     output::lines([""])?;
     output::lines(end(context, &mock)?)?;
+
     if problem.material.is_some() {
         output::lines(["Press Enter to do that now, or Esc to do it later."])?;
         if prompt::enter()? {
@@ -138,6 +109,71 @@ pub(super) fn run(context: &Context, name: &str) -> anyhow::Result<Exit> {
     Ok(Exit::Passed)
 }
 
+fn introduction(context: &Context, problem: &DesignProblem) -> Vec<String> {
+    let mut lines = vec![Style::stdout().strong(Tone::Strong, &problem.design.title)];
+    lines.extend(text::wrap(&problem.design.task, output::page(), "  ", "  "));
+    if problem.material.is_some() && context.store.progress().capacity_sheets.is_empty() {
+        lines.push(String::new());
+        lines.extend(paragraph(
+            "You will fill in a capacity sheet. To learn it without a clock first, leave with \
+             `backlings mock end` and run `backlings mock practice`. A blank interview doesn't count.",
+        ));
+    }
+    lines
+}
+
+/// Times each step. Returns `false` if the learner leaves, or another command has ended the interview.
+fn run_steps(context: &Context, mock: &Mock, problem: &DesignProblem) -> anyhow::Result<bool> {
+    let interview = context.mocks().design(mock, problem);
+    let mut stopwatch = Stopwatch::start(mock);
+    let mut response = Vec::new();
+
+    for (index, step) in problem.steps.iter().enumerate() {
+        interview.reveal_steps(index + 1)?;
+        let instructions = step_lines(context, mock, problem, index);
+        let is_finished = show_step(&response, &instructions)?
+            && wait_with_timer(&context.workspace, mock, &mut stopwatch, step)?;
+        if !is_finished {
+            output::lines(paragraph(
+                "The interview is still in progress. Run `backlings mock ask` for the next step, \
+                 or `backlings mock end` to finish it.",
+            ))?;
+            return Ok(false);
+        }
+
+        let running = context.mocks().running()?;
+        if running.is_none_or(|running| running.path != mock.path) {
+            output::lines(["This interview has already ended."])?;
+            return Ok(false);
+        }
+
+        let report = step.checks.and_then(|scope| interview.check_sheet(scope));
+        response = response_lines(problem, step, report.as_ref());
+    }
+
+    output::lines(response)?;
+    Ok(true)
+}
+
+/// Returns what the interviewer says after a step, and the result of its capacity check.
+fn response_lines(problem: &DesignProblem, step: &Step, report: Option<&Report>) -> Vec<String> {
+    let mut lines = Vec::new();
+    if problem::is_clarifying(step) {
+        lines.extend(interviewer_lines(problem));
+    }
+
+    if let Some(report) = report {
+        lines.push(String::new());
+        lines.extend(feedback::report_lines(report, false));
+        if !report.findings.is_empty() {
+            lines.extend(paragraph(&format!(
+                "You can fix {SHEET} until the interview ends."
+            )));
+        }
+    }
+    lines
+}
+
 /// Prints the response to the previous step, and then the next step's instructions. It waits
 /// wherever something would scroll off the screen. Returns `false` if the learner cancels.
 fn show_step(mut response: &[String], instructions: &[String]) -> anyhow::Result<bool> {
@@ -145,21 +181,25 @@ fn show_step(mut response: &[String], instructions: &[String]) -> anyhow::Result
     let rows = usize::from(console::Term::stdout().size().0)
         .saturating_sub(2)
         .max(1);
+
     while !backlings_ui::terminal::is_dumb()
         && !response.is_empty()
         && response.len() + instructions.len() > rows
     {
+        // End the page at its last blank line.
         let is_blank = |at: &usize| response.get(*at).is_none_or(String::is_empty);
         let end = (1..=rows.min(response.len()))
             .rfind(is_blank)
             .unwrap_or(rows);
         output::lines(&response[..end])?;
         response = &response[end..];
+
         output::lines([Style::stdout().paint(Tone::Dim, "Press Enter to continue.")])?;
         if !prompt::enter()? {
             return Ok(false);
         }
     }
+
     output::lines(response.iter().chain(instructions))?;
     Ok(true)
 }
@@ -170,6 +210,7 @@ pub(super) fn ask(context: &Context) -> anyhow::Result<Exit> {
     let Some(mock) = running.filter(|mock| mock.kind == MockKind::Design) else {
         bail_usage!("no design interview is in progress; start one with `backlings mock design`");
     };
+
     let name = mock.design_name();
     let problem = DesignProblem::load(&context.course, name)?;
     let mut lines = interviewer_lines(&problem);
@@ -177,6 +218,7 @@ pub(super) fn ask(context: &Context) -> anyhow::Result<Exit> {
         let file = shown_path(context, &mock, &step_file(index, &problem.steps[index]));
         lines.extend([String::new(), format!("Step {} is in {file}.", index + 1)]);
     }
+
     if lines.is_empty() {
         bail_usage!("this course has no answers for \"{name}\"; state your own assumptions");
     }
@@ -209,15 +251,22 @@ fn step_lines(
     problem: &DesignProblem,
     index: usize,
 ) -> Vec<String> {
-    let (style, step) = (Style::stdout(), &problem.steps[index]);
-    let (number, of) = (index + 1, problem.steps.len());
+    let style = Style::stdout();
+    let step = &problem.steps[index];
+    let number = index + 1;
+    let total = problem.steps.len();
+
     let heading = format!(
         "{} {}",
-        style.strong(Tone::Info, format!("Step {number} of {of}: {}", step.title)),
+        style.strong(
+            Tone::Info,
+            format!("Step {number} of {total}: {}", step.title)
+        ),
         style.paint(Tone::Dim, count(step.minutes as usize, "minute"))
     );
     let mut lines = vec![String::new(), heading];
     lines.extend(marked(Mark::Bullet, &problem.prompts(step)));
+
     let instruction = format!(
         "Write your answer in {}.{} Then press Enter (or Esc to leave).",
         shown_path(context, mock, &step_file(index, step)),
@@ -243,6 +292,8 @@ fn wait_with_timer(
         step.minutes / 60,
         step.minutes % 60
     ));
+
+    // A thread keeps the time until `stop` is dropped.
     let (stop, stopped) = mpsc::channel::<()>();
     let done = thread::scope(|scope| {
         let bar = &bar;
@@ -258,49 +309,7 @@ fn wait_with_timer(
         drop(stop);
         done
     });
+
     bar.finish_and_clear();
     Ok(done?)
-}
-
-/// Returns the path of one of an interview's files, relative to the workspace.
-fn shown_path(context: &Context, mock: &Mock, file: &str) -> String {
-    let path = context.mocks().answers_dir(mock).join(file);
-    context.workspace.display_path(&path)
-}
-
-/// Formats a list in which every item has the same mark.
-fn marked(mark: Mark, items: &[String]) -> Vec<String> {
-    let first = format!("  {} ", Style::stdout().sign(mark));
-    let wrap = |item: &String| text::wrap(item, output::page(), &first, "    ");
-    items.iter().flat_map(wrap).collect()
-}
-
-/// Lists the clarifying questions, each with the interviewer's answer if the course has one.
-fn clarifying_lines(problem: &DesignProblem) -> Vec<String> {
-    let (style, mut answers) = (Style::stdout(), problem.clarifying_answers().iter());
-    let mut lines = Vec::new();
-    for question in problem.clarifying_questions() {
-        lines.extend(marked(Mark::Bullet, std::slice::from_ref(question)));
-        if let Some(answer) = answers.next() {
-            let answer = text::wrap(answer, output::page(), "    Interviewer: ", "    ");
-            lines.extend(answer.iter().map(|line| style.paint(Tone::Info, line)));
-        }
-    }
-    if !lines.is_empty() {
-        lines.splice(..0, [String::new(), CLARIFYING_TITLE.into()]);
-    }
-    lines
-}
-
-/// Lists the interviewer's answers and numbers, after a blank line.
-fn interviewer_lines(problem: &DesignProblem) -> Vec<String> {
-    let (mut lines, numbers) = (clarifying_lines(problem), problem.numbers());
-    if !numbers.is_empty() {
-        lines.extend([
-            String::new(),
-            "The interviewer gives you these numbers:".into(),
-        ]);
-        lines.extend(marked(Mark::Bullet, &numbers));
-    }
-    lines
 }

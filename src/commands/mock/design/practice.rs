@@ -14,16 +14,19 @@ pub(crate) fn practice(context: &Context, name: &str, spoil: bool) -> anyhow::Re
     let Some(material) = &problem.material else {
         bail_usage!("this course has no capacity sheet for \"{name}\"");
     };
+
     let sheet = PracticeSheet::new(&context.workspace, name);
     let shown = context.workspace.display_path(&sheet.path);
     if sheet.path.exists() {
         return print_report(&shown, &sheet.check(material), spoil);
     }
+
     let command = format!("backlings mock practice {name}");
     let text = material
         .workload
         .blank_sheet(&problem.design.title, &command);
     sheet.create(&text)?;
+
     output::lines([format!("Created {shown}")])?;
     output::lines(paragraph(&format!(
         "Its comments explain the syntax. Fill it in at your own pace, and run `{command}` to \

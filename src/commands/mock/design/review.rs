@@ -1,17 +1,19 @@
 //! Shows the model answer and records the score that learners give their own answer.
 
-use backlings_base::exit::{Exit, UsageError, bail_usage};
+use backlings_base::exit::{Exit, bail_usage};
 use backlings_base::text;
 use backlings_study::interview::design::DesignProblem;
 use backlings_study::interview::design::documents::{MODEL_ANSWER, model_answer};
 use backlings_study::interview::{Answer, Mock, MockKind, Rubric, SelfScore, closest_passages};
-use backlings_ui::{Style, Tone, markdown, output, prompt, sanitize};
+use backlings_ui::output::{self, paragraph};
+use backlings_ui::{Style, Tone, markdown, prompt, sanitize};
 use backlings_workspace::Context;
 
-use super::{clarifying_lines, paragraph, shown_path};
+use super::lines::{clarifying_lines, shown_path};
 use crate::commands::shared::pager;
 
 const MAX_QUOTE_LINES: usize = 6;
+const MAX_SUGGESTED_POINTS: usize = 3;
 
 /// Reviews the latest interview, optionally about a given problem. `covered` lists the numbers of
 /// the rubric points that the answer covers. Without it, the learner is asked about each point.
@@ -30,6 +32,7 @@ pub(crate) fn review(
     if let Some(covered) = covered {
         return record(context, &mock, rubric, covered);
     }
+
     let answer = model_answer(material);
     let mocks = context.mocks();
     mocks
@@ -40,22 +43,10 @@ pub(crate) fn review(
         String::new(),
         format!("Your answers are in {}", shown_path(context, &mock, "")),
     ])?;
-    let mut answers = Vec::new();
-    for answer in problem.answers(&mocks.answers_dir(&mock)) {
-        match answer {
-            Ok(answer) => answers.push(answer),
-            Err(error) => output::note(error.to_string()),
-        }
-    }
-    let words = answers
-        .iter()
-        .flat_map(|answer| answer.text.split_whitespace());
-    output::lines(paragraph(&format!(
-        "You wrote {}. Each point below quotes the passages that share the most words with it. For \
-         a second opinion, send a friend the file from `backlings mock review --export FILE`.",
-        text::count(words.count(), "word")
-    )))?;
+
+    let answers = read_answers(context, &mock, &problem)?;
     output::lines(clarifying_lines(&problem))?;
+
     if !prompt::possible() {
         output::lines(rubric_lines(rubric, Some(&answers)))?;
         output::lines([
@@ -74,24 +65,51 @@ pub(crate) fn review(
     }
 }
 
+/// Reads the learner's answers, and says how they will be quoted.
+fn read_answers(
+    context: &Context,
+    mock: &Mock,
+    problem: &DesignProblem,
+) -> anyhow::Result<Vec<Answer>> {
+    let mut answers = Vec::new();
+    for answer in problem.answers(&context.mocks().answers_dir(mock)) {
+        match answer {
+            Ok(answer) => answers.push(answer),
+            Err(error) => output::note(error.to_string()),
+        }
+    }
+
+    let words = answers
+        .iter()
+        .flat_map(|answer| answer.text.split_whitespace());
+    output::lines(paragraph(&format!(
+        "You wrote {}. Each point below quotes the passages that share the most words with it. For \
+         a second opinion, send a friend the file from `backlings mock review --export FILE`.",
+        text::count(words.count(), "word")
+    )))?;
+    Ok(answers)
+}
+
 /// Finds the interview to review, which must have ended.
 pub(super) fn latest(context: &Context, name: Option<&str>) -> anyhow::Result<Mock> {
     let mut mocks = context.mocks().all()?.into_iter();
     let wanted =
         |mock: &Mock| mock.kind == MockKind::Design && name.is_none_or(|name| mock.is_design(name));
-    let error = match (mocks.rfind(wanted), name) {
-        (Some(mock), _) if mock.ended.is_some() => return Ok(mock),
-        (Some(_), _) => "the interview is still in progress; run `backlings mock end` first".into(),
-        (None, Some(name)) => {
-            DesignProblem::load(&context.course, name)?;
-            format!("you haven't attempted this problem yet; run `backlings mock design {name}`")
+    if let Some(mock) = mocks.rfind(wanted) {
+        if mock.ended.is_none() {
+            bail_usage!("the interview is still in progress; run `backlings mock end` first");
         }
-        (None, None) => {
+        return Ok(mock);
+    }
+
+    let Some(name) = name else {
+        bail_usage!(
             "there is no design interview to review; start one with `backlings mock design NAME`"
-                .into()
-        }
+        );
     };
-    Err(UsageError(error).into())
+    // An unknown name has a better error.
+    DesignProblem::load(&context.course, name)?;
+    bail_usage!("you haven't attempted this problem yet; run `backlings mock design {name}`");
 }
 
 fn heading(title: &str) -> [String; 2] {
@@ -145,6 +163,7 @@ fn ask(rubric: &Rubric, answers: &[Answer]) -> anyhow::Result<Option<Vec<usize>>
         "Score your own answer. Only count what you wrote down during the interview. Press Esc to \
          stop.",
     ))?;
+
     let mut covered = Vec::new();
     let mut numbers = 1..;
     for (title, points) in rubric.levels() {
@@ -173,14 +192,20 @@ fn record(
     context
         .mocks()
         .update_attempt(mock, |attempt| attempt.self_score = Some(score))?;
+
     let mut lines = vec![format!("Recorded your self-score: {}.", score_text(score))];
     let points = (1..).zip(rubric.mid.iter().chain(&rubric.senior));
-    let mut missed = points.filter(|(number, _)| !covered.contains(number));
-    if let Some(first) = missed.next() {
+    let missed: Vec<_> = points
+        .filter(|(number, _)| !covered.contains(number))
+        .take(MAX_SUGGESTED_POINTS)
+        .collect();
+    if !missed.is_empty() {
         lines.extend(heading("Start with these points in your next attempt:"));
-        let next = std::iter::once(first).chain(missed.take(2));
-        lines.extend(next.flat_map(|(number, point)| point_lines(number, point)));
     }
+    for (number, point) in missed {
+        lines.extend(point_lines(number, point));
+    }
+
     output::lines(lines)?;
     Ok(Exit::Passed)
 }
