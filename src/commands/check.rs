@@ -8,11 +8,10 @@ use backlings_base::sync::lock;
 use backlings_base::text::count;
 use backlings_course::{Exercise, no_match};
 use backlings_judge::{JudgeStep, Rechecked, unavailable};
-use backlings_study::labs::{self, SkippedLabs};
-use backlings_study::{Optional, is_for_other_learners, why_optional};
+use backlings_study::labs::SkippedLabs;
 use backlings_ui::status_line::StepLine;
 use backlings_ui::{Mark, Style, Tone, note, output, verdict};
-use backlings_workspace::Context;
+use backlings_workspace::{CheckSelection, Context};
 use serde::Serialize;
 
 use super::shared::filters::Filters;
@@ -37,15 +36,6 @@ pub struct Options {
     format: FormatOption,
 }
 
-/// The exercises to judge, and the selected ones that are skipped.
-#[derive(Default)]
-struct Selection {
-    exercises: Vec<Exercise>,
-    skipped_labs: Vec<SkippedLabs>,
-    /// Project stages and closed tickets, which are only judged on request.
-    skipped_stages: Vec<Exercise>,
-}
-
 pub(crate) fn run(global: &Global, options: &Options) -> anyhow::Result<Exit> {
     let filters = &options.filters.filters;
     let format = options.format.format;
@@ -54,12 +44,12 @@ pub(crate) fn run(global: &Global, options: &Options) -> anyhow::Result<Exit> {
     let matching = context.select(filters)?;
     if matching.is_empty() && is_usage_error(&context, filters)? {
         if format == Format::Json {
-            print_json(&Selection::default(), &[])?;
+            print_json(&CheckSelection::default(), &[])?;
         }
         return Err(no_match(filters).into());
     }
 
-    let selection = narrow(&context, matching, filters)?;
+    let selection = context.narrow_check(matching, filters, output::note)?;
     let results = judge(&mut context, &selection.exercises, options)?;
     match format {
         Format::Json => print_json(&selection, &results)?,
@@ -71,49 +61,6 @@ pub(crate) fn run(global: &Global, options: &Options) -> anyhow::Result<Exit> {
     }
     let worst = results.iter().map(exit_of).max_by_key(|exit| *exit as u8);
     Ok(worst.unwrap_or(Exit::Passed))
-}
-
-/// Skips the exercises that can't run here, or that are only judged if the filters ask for them.
-fn narrow(
-    context: &Context,
-    mut selected: Vec<&Exercise>,
-    filters: &[String],
-) -> anyhow::Result<Selection> {
-    let progress = context.store.progress();
-
-    let absent = labs::remove_unless_requested(&mut selected, filters, |exercise| {
-        context.workspace.is_left_out(exercise) || is_for_other_learners(progress, exercise)
-    });
-    if !absent.is_empty() {
-        let absent = count(absent.len(), "exercise");
-        output::note(format!("not checked: {absent} outside your languages"));
-    }
-
-    // A project is built only on request, because that can take minutes and need the network.
-    let mut stages = labs::remove_unless_requested(&mut selected, filters, Exercise::edits_project);
-    labs::remove_unless_requested(&mut selected, filters, |exercise| {
-        why_optional(progress, exercise) == Some(Optional::ExtraStage)
-    });
-
-    // Opening a ticket would replace the one that the learner is working on.
-    let closed_tickets = labs::remove_unless_requested(&mut selected, filters, |exercise| {
-        context.ticket(exercise).is_some_and(|it| !it.is_open())
-    });
-    stages.extend(closed_tickets);
-
-    let mut skipped_labs = SkippedLabs::remove(&mut selected, filters);
-    let versions: Vec<Exercise> = selected
-        .into_iter()
-        .map(|exercise| context.working_copy(exercise).version_to_recheck(progress))
-        .collect();
-    let mut runnable: Vec<&Exercise> = versions.iter().collect();
-    skipped_labs.extend(context.skip_other_toolchains(&mut runnable, filters)?);
-
-    Ok(Selection {
-        exercises: runnable.into_iter().cloned().collect(),
-        skipped_labs,
-        skipped_stages: stages.into_iter().cloned().collect(),
-    })
 }
 
 /// Judges the exercises behind a progress bar.
@@ -166,7 +113,7 @@ fn exit_of(checked: &Rechecked) -> Exit {
     }
 }
 
-fn print_json(selection: &Selection, results: &[Rechecked]) -> anyhow::Result<()> {
+fn print_json(selection: &CheckSelection, results: &[Rechecked]) -> anyhow::Result<()> {
     #[derive(Serialize)]
     struct Check<'a> {
         results: Vec<VerdictJson>,
@@ -205,7 +152,7 @@ fn print_json(selection: &Selection, results: &[Rechecked]) -> anyhow::Result<()
     })
 }
 
-fn print(selection: &Selection, results: &[Rechecked]) -> anyhow::Result<()> {
+fn print(selection: &CheckSelection, results: &[Rechecked]) -> anyhow::Result<()> {
     let style = Style::stdout();
     let mut lines = Vec::new();
     for (exercise, checked) in selection.exercises.iter().zip(results) {
@@ -240,7 +187,7 @@ fn describe_failure(exercise: &Exercise, checked: &Rechecked) -> Option<String> 
     }
 }
 
-fn skipped_lines(selection: &Selection, style: &Style) -> Vec<String> {
+fn skipped_lines(selection: &CheckSelection, style: &Style) -> Vec<String> {
     let pending = style.sign(Mark::Pending);
     let mut lines = Vec::new();
     for labs in &selection.skipped_labs {

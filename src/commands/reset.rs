@@ -2,7 +2,7 @@
 
 use backlings_base::exit::{UsageError, bail_usage};
 use backlings_base::text::{self, count, first_few};
-use backlings_course::{Course, Exercise, Language, no_match};
+use backlings_course::{Course, Exercise, Language};
 use backlings_study::note::Audience;
 use backlings_ui::{note, output, prompt};
 use backlings_workspace::{Context, MAP, Reset, ResetCode, STATE, find_language};
@@ -45,7 +45,7 @@ pub(crate) fn run(global: &Global, options: &Options) -> anyhow::Result<()> {
         [word] if word == "all" && context.find_exercise(word).is_none() => {
             bail_usage!("to start the whole course over, run `backlings reset --all`");
         }
-        [word] if !is_filter(context, word) => context.exercise(Some(word))?.clone(),
+        [word] if !context.is_reset_filter(word) => context.exercise(Some(word))?.clone(),
         words => {
             if options.language.is_some() {
                 bail_usage!("`--language` needs the name of one exercise or stage");
@@ -96,7 +96,7 @@ fn reset_several(
     words: &[String],
     is_confirmed: bool,
 ) -> anyhow::Result<()> {
-    let exercises = select_started(context, words)?;
+    let exercises = context.select_to_reset(words)?;
     if exercises.is_empty() {
         return output::lines(["Nothing to reset: you haven't started any of these exercises."]);
     }
@@ -275,34 +275,6 @@ fn starting_language(
         ))),
         _ => Ok(language),
     }
-}
-
-/// Unlike in other commands, part of a name isn't a filter here, because a typo must not reset
-/// other exercises.
-fn is_filter(context: &Context, word: &str) -> bool {
-    word.contains('=') && context.find_exercise(word).is_none()
-}
-
-/// Returns the exercises that `words` select, except those that a reset wouldn't change.
-fn select_started(context: &Context, words: &[String]) -> anyhow::Result<Vec<Exercise>> {
-    let mut filters = Vec::new();
-    let mut names = Vec::new();
-    for word in words {
-        if is_filter(context, word) {
-            filters.push(word.clone())
-        } else {
-            names.push(&context.exercise(Some(word))?.name)
-        }
-    }
-
-    let mut selected = context.select(&filters)?;
-    selected.retain(|exercise| names.is_empty() || names.contains(&&exercise.name));
-    if selected.is_empty() {
-        return Err(no_match(words).into());
-    }
-
-    selected.retain(|it| context.has_anything_to_reset(it));
-    Ok(selected.into_iter().cloned().collect())
 }
 
 fn confirm(context: &Context, exercises: &[Exercise]) -> anyhow::Result<bool> {

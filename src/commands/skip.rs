@@ -1,8 +1,7 @@
 //! `backlings skip`: marks exercises as known, so that watch mode and plans pass over them.
 
-use backlings_base::exit::bail_usage;
 use backlings_base::text::{self, count};
-use backlings_course::{Filter, no_match};
+use backlings_study::is_skipped;
 use backlings_ui::{Style, Tone, output, prompt};
 use backlings_workspace::Context;
 use clap_complete::engine::ArgValueCandidates;
@@ -10,7 +9,6 @@ use serde::Serialize;
 
 use super::shared::options::{Format, FormatOption, Global};
 use super::shared::{candidates, open};
-use backlings_study::is_skipped;
 
 /// Options for `backlings skip`.
 #[derive(Debug, clap::Args)]
@@ -39,13 +37,13 @@ pub(crate) fn run(global: &Global, options: &Options) -> anyhow::Result<()> {
     let mut context = open::context(global)?;
     let skip = !(options.undo || options.clear);
     let names = match options.what.as_slice() {
-        [] if options.clear => skipped(&context),
+        [] if options.clear => context.marked_as_skipped(),
         [] => Vec::new(),
-        words => select(&context, words, skip)?,
+        words => context.select_to_skip(words, skip)?,
     };
 
     let may_ask = skip && options.format.format == Format::Text && prompt::possible();
-    if may_ask && leaves_nothing(&context, &names) {
+    if may_ask && context.skipping_leaves_nothing(&names) {
         let question = format!(
             "This skips {}, which leaves nothing to do. Skip them?",
             count(names.len(), "exercise")
@@ -56,7 +54,7 @@ pub(crate) fn run(global: &Global, options: &Options) -> anyhow::Result<()> {
     }
 
     let changed = context.set_skipped(&names, skip)?;
-    let skipped = skipped(&context);
+    let skipped = context.marked_as_skipped();
     if options.format.format == Format::Json {
         return output::json(&SkipJson {
             changed: &changed,
@@ -74,73 +72,6 @@ pub(crate) fn run(global: &Global, options: &Options) -> anyhow::Result<()> {
         (false, number) => vec![format!("No longer skipping {}.", count(number, "exercise"))],
     };
     output::lines(lines)
-}
-
-/// Returns whether `names` has all of the exercises that the learner still has to do.
-fn leaves_nothing(context: &Context, names: &[String]) -> bool {
-    let sequence = backlings_study::Sequence::of(&context.course, context.store.progress());
-    let mut pending = sequence.pending().peekable();
-    pending.peek().is_some() && pending.all(|it| names.contains(&it.exercise))
-}
-
-/// Resolves the arguments to exercise names. Exercises, sections and topics are added together, and
-/// filters narrow them down.
-fn select(context: &Context, words: &[String], skip: bool) -> anyhow::Result<Vec<String>> {
-    let course = &context.course;
-    course.require_intact(words)?;
-
-    let mut expanded = Vec::new();
-    for word in words {
-        let names = expand(context, word);
-        if names.is_empty() {
-            bail_usage!("\"{word}\" has no exercises to skip");
-        }
-        expanded.extend(names);
-    }
-
-    let filter = Filter::by_whole_names(&expanded, course)?;
-    let filter = context.own_filter(filter)?;
-    // Someone who skips Rust means the exercises in which they would write it.
-    let is_about_rust = skip && filter.asks_for_rust();
-    let names: Vec<String> = course
-        .exercises()
-        .iter()
-        .filter(|exercise| !is_about_rust || exercise.needs().writes_rust())
-        .filter(|exercise| filter.matches(exercise, context.status(exercise)))
-        .map(|exercise| exercise.name.clone())
-        .collect();
-    if names.is_empty() {
-        Err(no_match(words).into())
-    } else {
-        Ok(names)
-    }
-}
-
-/// Replaces a path, a section or a topic with the names of its exercises. A filter stays as it is.
-fn expand(context: &Context, word: &str) -> Vec<String> {
-    let course = &context.course;
-    if let Some(exercise) = context.find_exercise(word) {
-        vec![exercise.name.clone()]
-    } else if let Some((_, section)) = course.section(word) {
-        section.exercises().cloned().collect()
-    } else if let Some(topic) = course.topic_of_id(&word.replace('-', "_")) {
-        topic.exercises.clone()
-    } else {
-        vec![word.to_string()]
-    }
-}
-
-/// Returns the names of the exercises that the learner marked as skipped, in course order.
-fn skipped(context: &Context) -> Vec<String> {
-    let progress = context.store.progress();
-    context
-        .course
-        .exercises()
-        .iter()
-        .map(|exercise| &exercise.name)
-        .filter(|name| progress.is_skipped(name) && !progress.is_bypassed(name))
-        .cloned()
-        .collect()
 }
 
 /// Joins the titles of exercises with semicolons, because a title may contain commas.

@@ -28,12 +28,12 @@ pub(super) fn run(global: &Global, options: &Options) -> anyhow::Result<Exit> {
     let course = Course::from_dir(&dir)?;
     let cache = LocalCache::open(&state_dir(&dir));
 
-    let mut guide = None;
+    let mut guide: Option<Vec<_>> = None;
     for path in &options.guide {
         let text = std::fs::read_to_string(path)
             .with_context(|| format!("cannot read {}", path.display()))?;
         let lines = stats::guide_lines(&text).with_context(|| path.display().to_string())?;
-        guide.get_or_insert_with(Vec::new).extend(lines);
+        guide.get_or_insert_default().extend(lines);
     }
 
     let stats = stats::count(&course, &cache, guide.as_deref());

@@ -12,7 +12,7 @@ use backlings_study::interview::MockKind;
 use backlings_ui::output;
 use backlings_workspace::Context;
 
-use super::shared::options::{Format, FormatOption, Global};
+use super::shared::options::{FormatOption, Global};
 use super::shared::{interview_result, open};
 
 /// Options for `backlings mock`. Without a subcommand, it lists past interviews.

@@ -1,0 +1,64 @@
+//! Decides which of the selected exercises `backlings check` judges.
+
+use backlings_base::text::count;
+use backlings_course::Exercise;
+use backlings_study::labs::{self, SkippedLabs};
+use backlings_study::{Optional, is_for_other_learners, why_optional};
+
+use crate::Context;
+
+/// The exercises to judge, and the selected ones that are skipped.
+#[derive(Default)]
+pub struct CheckSelection {
+    pub exercises: Vec<Exercise>,
+    pub skipped_labs: Vec<SkippedLabs>,
+    /// Project stages and closed tickets, which are only judged on request.
+    pub skipped_stages: Vec<Exercise>,
+}
+
+impl Context {
+    /// Skips the exercises that can't run here, or that are only judged if the filters ask for them.
+    pub fn narrow_check(
+        &self,
+        mut selected: Vec<&Exercise>,
+        filters: &[String],
+        on_note: impl Fn(String),
+    ) -> anyhow::Result<CheckSelection> {
+        let progress = self.store.progress();
+
+        let absent = labs::remove_unless_requested(&mut selected, filters, |exercise| {
+            self.workspace.is_left_out(exercise) || is_for_other_learners(progress, exercise)
+        });
+        if !absent.is_empty() {
+            let absent = count(absent.len(), "exercise");
+            on_note(format!("not checked: {absent} outside your languages"));
+        }
+
+        // A project is built only on request, because that can take minutes and need the network.
+        let mut stages =
+            labs::remove_unless_requested(&mut selected, filters, Exercise::edits_project);
+        labs::remove_unless_requested(&mut selected, filters, |exercise| {
+            why_optional(progress, exercise) == Some(Optional::ExtraStage)
+        });
+
+        // Opening a ticket would replace the one that the learner is working on.
+        let closed_tickets = labs::remove_unless_requested(&mut selected, filters, |exercise| {
+            self.ticket(exercise).is_some_and(|it| !it.is_open())
+        });
+        stages.extend(closed_tickets);
+
+        let mut skipped_labs = SkippedLabs::remove(&mut selected, filters);
+        let versions: Vec<Exercise> = selected
+            .into_iter()
+            .map(|exercise| self.working_copy(exercise).version_to_recheck(progress))
+            .collect();
+        let mut runnable: Vec<&Exercise> = versions.iter().collect();
+        skipped_labs.extend(self.skip_other_toolchains(&mut runnable, filters)?);
+
+        Ok(CheckSelection {
+            exercises: runnable.into_iter().cloned().collect(),
+            skipped_labs,
+            skipped_stages: stages.into_iter().cloned().collect(),
+        })
+    }
+}
