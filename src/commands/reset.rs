@@ -2,7 +2,7 @@
 
 use backlings_base::exit::{UsageError, bail_usage};
 use backlings_base::text::{self, count, first_few};
-use backlings_course::{Course, Exercise, Language, no_match};
+use backlings_course::{Course, Exercise, Language};
 use backlings_study::note::Audience;
 use backlings_ui::{note, output, prompt};
 use backlings_workspace::{Context, MAP, Reset, ResetCode, STATE, find_language};
@@ -45,12 +45,16 @@ pub(crate) fn run(global: &Global, options: &Options) -> anyhow::Result<()> {
         [word] if word == "all" && context.find_exercise(word).is_none() => {
             bail_usage!("to start the whole course over, run `backlings reset --all`");
         }
-        [word] if !is_filter(context, word) => context.exercise(Some(word))?.clone(),
-        _ if options.language.is_some() => {
-            bail_usage!("`--language` needs the name of one exercise or stage");
+        [word] if !context.is_reset_filter(word) => context.exercise(Some(word))?.clone(),
+        words => {
+            if options.language.is_some() {
+                bail_usage!("`--language` needs the name of one exercise or stage");
+            }
+            if options.part {
+                bail_usage!("`--part` needs the name of one exercise or stage");
+            }
+            return reset_several(context, words, options.yes);
         }
-        _ if options.part => bail_usage!("`--part` needs the name of one exercise or stage"),
-        words => return reset_several(context, words, options.yes),
     };
 
     match &options.language {
@@ -92,7 +96,7 @@ fn reset_several(
     words: &[String],
     is_confirmed: bool,
 ) -> anyhow::Result<()> {
-    let exercises = select_started(context, words)?;
+    let exercises = context.select_to_reset(words)?;
     if exercises.is_empty() {
         return output::lines(["Nothing to reset: you haven't started any of these exercises."]);
     }
@@ -203,12 +207,11 @@ fn describe_bulk(context: &Context, headline: String, reset: &Reset) -> Vec<Stri
     if reset.code.iter().any(|code| code.saved.path.is_some()) {
         lines.push(format!("Your code was saved in {STATE}/attempts"));
     }
-    let mut notes = Vec::from_iter(
-        reset
-            .code
-            .iter()
-            .flat_map(|it| it.saved.moved_notes(&context.workspace)),
-    );
+    let mut notes: Vec<_> = reset
+        .code
+        .iter()
+        .flat_map(|code| code.saved.moved_notes(&context.workspace))
+        .collect();
     notes.dedup();
     lines.extend(notes);
 
@@ -242,12 +245,14 @@ fn switch_language(
     let message = if exercise.language() == language {
         format!("{name} is already in {version}. To start over, run `backlings reset {name}`.")
     } else {
-        let kept = context
-            .is_started(exercise)
-            .then(|| format!(" Your {} code is kept.", exercise.language()));
+        let mut message = format!("Switched {name} to {version}.");
+        if context.is_started(exercise) {
+            message += &format!(" Your {} code is kept.", exercise.language());
+        }
         context.switch_exercise(exercise, language)?;
-        format!("Switched {name} to {version}.{}", kept.unwrap_or_default())
+        message
     };
+
     let switched = context.installed_exercise(Some(name))?;
     context.working_copy(switched).prefer_version()?;
     open::ticket(context, switched)?;
@@ -272,36 +277,12 @@ fn starting_language(
     }
 }
 
-/// Unlike in other commands, part of a name isn't a filter here, because a typo must not reset
-/// other exercises.
-fn is_filter(context: &Context, word: &str) -> bool {
-    word.contains('=') && context.find_exercise(word).is_none()
-}
-
-/// Returns the exercises that `words` select, except those that a reset wouldn't change.
-fn select_started(context: &Context, words: &[String]) -> anyhow::Result<Vec<Exercise>> {
-    let (mut filters, mut names) = (Vec::new(), Vec::new());
-    for word in words {
-        if is_filter(context, word) {
-            filters.push(word.clone())
-        } else {
-            names.push(&context.exercise(Some(word))?.name)
-        }
-    }
-    let mut selected = context.select(&filters)?;
-    selected.retain(|exercise| names.is_empty() || names.contains(&&exercise.name));
-    if selected.is_empty() {
-        return Err(no_match(words).into());
-    }
-    selected.retain(|it| context.has_anything_to_reset(it));
-    Ok(selected.into_iter().cloned().collect())
-}
-
 fn confirm(context: &Context, exercises: &[Exercise]) -> anyhow::Result<bool> {
     let total = count(exercises.len(), "exercise");
     if !prompt::possible() {
         bail_usage!("this would reset {total}; add --yes to confirm");
     }
+
     let names: Vec<&str> = exercises.iter().map(|one| one.name.as_str()).collect();
     let mut lines = text::wrap(&names.join(", "), output::page(), "  ", "  ");
     let passed = exercises
@@ -312,5 +293,6 @@ fn confirm(context: &Context, exercises: &[Exercise]) -> anyhow::Result<bool> {
         count(passed.count(), "passed exercise")
     ));
     output::lines(lines)?;
+
     Ok(prompt::confirm(&format!("Reset {total}?"))?)
 }
