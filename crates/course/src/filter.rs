@@ -171,7 +171,11 @@ impl Filter {
     /// Makes `roadmap=` select what the roadmap has for a learner who does or doesn't prefer Rust.
     #[must_use]
     pub fn for_learner(mut self, prefers_rust: bool) -> Self {
-        for condition in self.conditions.iter_mut().filter(|_| !prefers_rust) {
+        if prefers_rust {
+            return self;
+        }
+
+        for condition in &mut self.conditions {
             if let Condition::Roadmap {
                 names,
                 without_rust,
@@ -252,7 +256,7 @@ impl Filter {
 
     /// Returns the languages that the filter doesn't rule out.
     pub fn languages(&self) -> Vec<Language> {
-        let mut languages = Vec::from_iter(Language::for_versions());
+        let mut languages: Vec<_> = Language::for_versions().collect();
         for condition in &self.conditions {
             match condition {
                 Condition::Language(wanted, _) => {
@@ -289,6 +293,7 @@ impl Condition {
                 .iter()
                 .any(|want| have.iter().any(|has| has.eq_ignore_ascii_case(want)))
         };
+
         match self {
             Self::Name(substring) => exercise.name.contains(substring.as_str()),
             Self::Search(text) => [&exercise.name, &exercise.title]
@@ -325,13 +330,14 @@ fn condition(key: &str, list: &str, course: &Course) -> Result<Condition, Filter
             "the filter \"{key}={list}\" has no value after `=`"
         )));
     }
+
     match key {
         "topic" => {
             let topics = values.iter().map(|value| topic(value, course));
             topics.collect::<Result<_, _>>().map(Condition::Topic)
         }
         "section" => {
-            let known = Vec::from_iter(course.sections().map(|(_, section)| section));
+            let known: Vec<_> = course.sections().map(|(_, section)| section).collect();
             let sections = choose(key, &values, &known, |it| &it.id)?;
             let names = sections.into_iter().flat_map(|section| section.exercises());
             Ok(Condition::OneOf(names.cloned().collect()))
@@ -339,17 +345,7 @@ fn condition(key: &str, list: &str, course: &Course) -> Result<Condition, Filter
         "difficulty" => {
             choose(key, &values, &Difficulty::ALL, |it| it.name()).map(Condition::Difficulty)
         }
-        "status" => {
-            let statuses = [Status::Done, Status::Pending];
-            let known = [Status::Done.name(), Status::Pending.name(), STARTED];
-            let chosen = choose(key, &values, &known, |it| it)?;
-
-            let is_chosen = |status: &Status| chosen.contains(&status.name());
-            Ok(Condition::Status {
-                wanted: statuses.into_iter().filter(is_chosen).collect(),
-                started: chosen.contains(&STARTED).then(HashSet::new),
-            })
-        }
+        "status" => status_condition(key, &values),
         "week" => Ok(Condition::Week {
             weeks: values.into_iter().map(weeks).collect::<Result<_, _>>()?,
             names: HashSet::new(),
@@ -360,43 +356,78 @@ fn condition(key: &str, list: &str, course: &Course) -> Result<Condition, Filter
             let stages = projects.iter().flat_map(|it| course.all_stages(&it.name));
             Ok(Condition::OneOf(stages.map(|it| it.name.clone()).collect()))
         }
-        "language" => {
-            let languages = choose(key, &values, &Language::KNOWN, |it| it.name())?;
-            // `language=go` has always included the projects that offer Go.
-            let is_wanted = |it: &Language| languages.contains(it) && *it == Language::Go;
-            let projects = course.projects().iter();
-            let projects = projects.filter(|project| project.languages.iter().any(is_wanted));
-            let stages = projects.flat_map(|project| course.stages(&project.name));
-            let stages = stages.map(|stage| stage.name.clone()).collect();
-            Ok(Condition::Language(languages, stages))
-        }
+        "language" => language_condition(key, &values, course),
         "version" => {
-            let known = Vec::from_iter(Language::for_versions());
+            let known: Vec<_> = Language::for_versions().collect();
             choose(key, &values, &known, |it| it.name()).map(Condition::Version)
         }
         "company" => {
             choose(key, &values, &COMPANIES.map(String::from), |it| it).map(Condition::Company)
         }
         "concept" => {
-            let known = course.exercises().iter().flat_map(|it| it.concepts.clone());
-            choose(key, &values, &Vec::from_iter(known), |it| it).map(Condition::Concept)
+            let known: Vec<String> = course
+                .exercises()
+                .iter()
+                .flat_map(|exercise| exercise.concepts.clone())
+                .collect();
+            choose(key, &values, &known, |it| it).map(Condition::Concept)
         }
-        "roadmap" => {
-            let (mut names, mut without_rust) = (HashSet::new(), Vec::new());
-            for roadmap in choose(key, &values, course.roadmaps(), |it| &it.name)? {
-                let mut walk = course.exercises_in_order(&roadmap.name);
-                walk.retain(|exercise| !course.is_warm_up(exercise));
-                names.extend(walk.iter().map(|exercise| exercise.name.clone()));
-                let added = course.exercises_without_rust(&roadmap.name);
-                without_rust.extend(added.iter().map(|exercise| exercise.name.clone()));
-            }
-            Ok(Condition::Roadmap {
-                names,
-                without_rust,
-            })
-        }
+        "roadmap" => roadmap_condition(key, &values, course),
         _ => Err(unknown("filter", key, KEYS)),
     }
+}
+
+fn status_condition(key: &str, values: &[&str]) -> Result<Condition, FilterError> {
+    let statuses = [Status::Done, Status::Pending];
+    let known = [Status::Done.name(), Status::Pending.name(), STARTED];
+    let chosen = choose(key, values, &known, |it| it)?;
+
+    let is_chosen = |status: &Status| chosen.contains(&status.name());
+    Ok(Condition::Status {
+        wanted: statuses.into_iter().filter(is_chosen).collect(),
+        started: chosen.contains(&STARTED).then(HashSet::new),
+    })
+}
+
+fn language_condition(
+    key: &str,
+    values: &[&str],
+    course: &Course,
+) -> Result<Condition, FilterError> {
+    let languages = choose(key, values, &Language::KNOWN, |it| it.name())?;
+
+    // `language=go` has always included the projects that offer Go.
+    let wants_go = languages.contains(&Language::Go);
+    let stages = course
+        .projects()
+        .iter()
+        .filter(|project| wants_go && project.languages.contains(&Language::Go))
+        .flat_map(|project| course.stages(&project.name))
+        .map(|stage| stage.name.clone())
+        .collect();
+    Ok(Condition::Language(languages, stages))
+}
+
+fn roadmap_condition(
+    key: &str,
+    values: &[&str],
+    course: &Course,
+) -> Result<Condition, FilterError> {
+    let mut names = HashSet::new();
+    let mut without_rust = Vec::new();
+
+    for roadmap in choose(key, values, course.roadmaps(), |it| &it.name)? {
+        let mut exercises = course.exercises_in_order(&roadmap.name);
+        exercises.retain(|exercise| !course.is_warm_up(exercise));
+        names.extend(exercises.iter().map(|exercise| exercise.name.clone()));
+
+        let added = course.exercises_without_rust(&roadmap.name);
+        without_rust.extend(added.iter().map(|exercise| exercise.name.clone()));
+    }
+    Ok(Condition::Roadmap {
+        names,
+        without_rust,
+    })
 }
 
 /// Parses a week's number, or a range such as `5-6`.
@@ -446,8 +477,11 @@ fn require_match(
 
 /// Finds a topic's index by its id, number or directory name.
 fn topic(value: &str, course: &Course) -> Result<usize, FilterError> {
-    let (topics, number) = (course.topics(), value.parse::<u32>().ok());
-    let is_named = |it: &Topic| it.id == value || it.dir() == value || Some(it.number) == number;
+    let topics = course.topics();
+    let number = value.parse::<u32>().ok();
+    let is_named =
+        |topic: &Topic| topic.id == value || topic.dir() == value || Some(topic.number) == number;
+
     let index = topics.iter().position(is_named);
     index.ok_or_else(|| unknown("topic", value, topics.iter().map(|it| it.id.as_str())))
 }

@@ -204,8 +204,11 @@ impl Course {
 
     /// Returns the exercises that match any of the filters, in course order.
     pub fn matching_exercises(&self, filters: &[String]) -> Vec<&Exercise> {
-        let (filters, all) = (self.valid_filters(filters), self.exercises().iter());
-        all.filter(|it| matches_any(&filters, it)).collect()
+        let filters = self.valid_filters(filters);
+        self.exercises()
+            .iter()
+            .filter(|exercise| matches_any(&filters, exercise))
+            .collect()
     }
 
     /// Returns the exercises that teach a term, in course order.
@@ -225,41 +228,69 @@ impl Course {
             Ok(guide) => guide,
             Err(error) => return vec![error.to_string()],
         };
+
         let mut errors = self.plan_guide_errors(&guide);
         errors.extend(self.skill_errors(&guide));
-        for Company { name, topics, .. } in &guide.companies {
-            let place = format!("company \"{name}\"");
-            let unknown = topics.iter().filter(|id| self.topic_of_id(id).is_none());
-            errors.extend(unknown.map(|id| names::dangling(&place, "topic", id)));
-            if !COMPANIES.contains(&name.as_str()) {
-                errors.push(format!(
-                    "{place} is not one of the companies that exercises can be tagged with"
-                ));
-            }
+        for company in &guide.companies {
+            errors.extend(self.company_errors(company));
         }
+
         for list in &guide.checklists {
             let place = format!("checklist \"{}\"", list.name);
             errors.extend(self.practice_errors(&place, &list.items));
-            let designs = list.items.iter().filter_map(|item| item.mock.as_ref());
-            let unknown = designs.filter(|mock| guide.design(&mock.design).is_none());
-            errors.extend(unknown.map(|mock| names::dangling(&place, "design", &mock.design)));
+            for mock in list.items.iter().filter_map(|item| item.mock.as_ref()) {
+                if guide.design(&mock.design).is_none() {
+                    errors.push(names::dangling(&place, "design", &mock.design));
+                }
+            }
         }
+
         for metric in &guide.metrics {
-            let place = format!("metric \"{}\"", metric.line);
-            errors.extend(self.filter_errors(&place, &metric.filters));
-            let is_unknown = |name: &&String| self.exercise(name).is_none();
-            let substitutes = metric.substitutes.iter().flat_map(|(from, to)| [from, to]);
-            let equivalents = metric.equivalents.values().flatten();
-            let equivalents = metric.equivalents.keys().chain(equivalents);
-            let names = metric.requires.iter().chain(substitutes).chain(equivalents);
-            errors.extend(names.filter(is_unknown).map(|name| {
-                format!("{place} requires the exercise \"{name}\", which does not exist")
-            }));
-            if !(metric.share > 0.0 && metric.share <= 1.0) {
+            errors.extend(self.metric_errors(metric));
+        }
+        errors
+    }
+
+    fn company_errors(&self, company: &Company) -> Vec<String> {
+        let place = format!("company \"{}\"", company.name);
+
+        let mut errors = Vec::new();
+        for id in &company.topics {
+            if self.topic_of_id(id).is_none() {
+                errors.push(names::dangling(&place, "topic", id));
+            }
+        }
+        if !COMPANIES.contains(&company.name.as_str()) {
+            errors.push(format!(
+                "{place} is not one of the companies that exercises can be tagged with"
+            ));
+        }
+        errors
+    }
+
+    fn metric_errors(&self, metric: &Metric) -> Vec<String> {
+        let place = format!("metric \"{}\"", metric.line);
+        let mut errors = Vec::new();
+        errors.extend(self.filter_errors(&place, &metric.filters));
+
+        let names = metric
+            .requires
+            .iter()
+            .chain(metric.substitutes.iter().flat_map(|(from, to)| [from, to]))
+            .chain(metric.equivalents.keys())
+            .chain(metric.equivalents.values().flatten());
+        for name in names {
+            if self.exercise(name).is_none() {
                 errors.push(format!(
-                    "{place}: `share` must be greater than 0 and at most 1"
+                    "{place} requires the exercise \"{name}\", which does not exist"
                 ));
             }
+        }
+
+        if !(metric.share > 0.0 && metric.share <= 1.0) {
+            errors.push(format!(
+                "{place}: `share` must be greater than 0 and at most 1"
+            ));
         }
         errors
     }

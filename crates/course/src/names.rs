@@ -58,7 +58,7 @@ pub fn hint<'a>(input: &str, known: impl IntoIterator<Item = &'a str>) -> String
 
 /// Returns an error for an unknown name that suggests a close match or lists the valid names.
 pub fn unknown<'a>(what: &str, name: &str, known: impl IntoIterator<Item = &'a str>) -> UsageError {
-    let known = Vec::from_iter(known);
+    let known: Vec<&str> = known.into_iter().collect();
     let help = suggestion(name, known.iter().copied());
     let help = help.unwrap_or_else(|| format!("choose one of: {}", known.join(", ")));
     UsageError(format!("unknown {what} \"{name}\"; {help}"))

@@ -47,8 +47,10 @@ impl SkillSet {
         exercises: &[&'c Exercise],
     ) -> Vec<(&Skill, Vec<&'c Exercise>)> {
         let skills = || self.skills.iter();
-        let filters = Vec::from_iter(skills().map(|skill| course.valid_filters(&skill.filters)));
-        let mut groups = Vec::from_iter(skills().map(|skill| (skill, Vec::new())));
+        let filters: Vec<_> = skills()
+            .map(|skill| course.valid_filters(&skill.filters))
+            .collect();
+        let mut groups: Vec<_> = skills().map(|skill| (skill, Vec::new())).collect();
 
         for &exercise in exercises {
             let by_name = skills().position(|skill| skill.exercises.contains(&exercise.name));
@@ -76,8 +78,11 @@ impl Course {
     }
 
     fn skill_set_errors(&self, roadmap: &str, set: &SkillSet) -> Vec<String> {
-        let blocks = self.all_exercises_by_block(roadmap).into_iter();
-        let on_roadmap = Vec::from_iter(blocks.flat_map(|block| block.exercises));
+        let on_roadmap: Vec<_> = self
+            .all_exercises_by_block(roadmap)
+            .into_iter()
+            .flat_map(|block| block.exercises)
+            .collect();
 
         let mut errors = Vec::new();
         let mut names = HashSet::new();

@@ -130,30 +130,41 @@ impl Roadmap {
     /// order of the other roadmaps, so that terms are explained before they are used. The remaining
     /// sections come next, followed by the exercises that aren't in any section.
     pub(super) fn full(topics: &[Topic], others: &[Self], warm_up: Option<&str>) -> Self {
-        let all = || topics.iter().flat_map(|topic| &topic.sections);
-        let warm_up = topics.iter().filter(|topic| Some(&*topic.id) == warm_up);
-        let taught = warm_up
+        let sections: Vec<_> = topics.iter().flat_map(|topic| &topic.sections).collect();
+
+        // The warm-up comes first, then what the other roadmaps teach, and then the rest.
+        let mut unplaced: HashSet<&String> = sections.iter().map(|section| &section.id).collect();
+        let ordered_ids = topics
+            .iter()
+            .filter(|topic| Some(&*topic.id) == warm_up)
             .flat_map(|topic| &topic.sections)
             .map(|section| &section.id)
-            .chain(others.iter().flat_map(Self::sections));
-        let mut left: HashSet<&String> = all().map(|section| &section.id).collect();
-        let sections = taught
-            .chain(all().map(|section| &section.id))
-            .filter(|id| left.remove(id));
+            .chain(others.iter().flat_map(Self::sections))
+            .chain(sections.iter().map(|section| &section.id))
+            .filter(|id| unplaced.remove(id));
+
         let by_topic = Block {
             topics: topics.iter().map(|topic| topic.id.clone()).collect(),
             ..Block::default()
         };
         let mut blocks = vec![Block {
-            sections: sections.cloned().collect(),
-            also: all().flat_map(|section| section.deeper.clone()).collect(),
+            sections: ordered_ids.cloned().collect(),
+            also: sections
+                .iter()
+                .flat_map(|section| section.deeper.clone())
+                .collect(),
             ..by_topic.clone()
         }];
-        let in_sections = all().flat_map(|section| section.exercises()).count();
+
+        let in_sections = sections
+            .iter()
+            .flat_map(|section| section.exercises())
+            .count();
         let exercises: usize = topics.iter().map(|topic| topic.exercises.len()).sum();
-        if all().next().is_some() && in_sections < exercises {
+        if !sections.is_empty() && in_sections < exercises {
             blocks.push(by_topic);
         }
+
         Self {
             name: FULL_ROADMAP.into(),
             title: "The whole course".into(),
@@ -221,8 +232,11 @@ impl Block {
             .weeks
             .split_once('-')
             .unwrap_or((&self.weeks, &self.weeks));
-        let (first, last) = (first.trim().parse().ok()?, last.trim().parse().ok()?);
-        (1 <= first && first <= last && last < 1000).then_some(first..=last)
+        let first = first.trim().parse().ok()?;
+        let last = last.trim().parse().ok()?;
+
+        let is_valid = 1 <= first && first <= last && last < 1000;
+        is_valid.then_some(first..=last)
     }
 }
 
@@ -264,43 +278,54 @@ impl Course {
         let Some(roadmap) = self.roadmap(roadmap) else {
             return Vec::new();
         };
+
+        // An exercise belongs to the first block that has it.
         let mut seen = HashSet::new();
-        let mut select = |block: &Block| {
-            if !block.sections.is_empty() || !block.steps.is_empty() {
-                let mut exercises = self.block_exercises(block);
-                exercises.retain(|exercise| seen.insert(exercise.name.as_str()));
-                return exercises;
-            }
-            let filters = self.valid_filters(&block.exercises);
-            let mut exercises: Vec<&Exercise> = Vec::new();
-            for topic in &block.topics {
-                exercises.extend(self.exercises().iter().filter(|exercise| {
-                    self.topic(exercise).id == *topic
-                        && (filters.is_empty() || matches_any(&filters, exercise))
-                        && !block.except.contains(&exercise.name)
-                        && seen.insert(exercise.name.as_str())
-                }));
-            }
+        let mut claim_exercises = |block: &Block| {
+            let mut exercises = if block.sections.is_empty() && block.steps.is_empty() {
+                self.topic_exercises(block)
+            } else {
+                self.block_exercises(block)
+            };
+            exercises.retain(|exercise| seen.insert(exercise.name.as_str()));
             exercises
         };
-        let mut blocks: Vec<BlockExercises<'_>> = roadmap
-            .blocks()
-            .map(|block| BlockExercises {
+
+        let mut blocks = Vec::new();
+        for block in roadmap.blocks() {
+            blocks.push(BlockExercises {
                 block: Some(block),
-                exercises: select(block),
-            })
-            .collect();
+                exercises: claim_exercises(block),
+            });
+        }
+
         if !roadmap.beside.is_empty() {
+            let beside = Block {
+                topics: roadmap.beside.clone(),
+                sections: roadmap.beside_sections.clone(),
+                ..Block::default()
+            };
             blocks.push(BlockExercises {
                 block: None,
-                exercises: select(&Block {
-                    topics: roadmap.beside.clone(),
-                    sections: roadmap.beside_sections.clone(),
-                    ..Block::default()
-                }),
+                exercises: claim_exercises(&beside),
             });
         }
         blocks
+    }
+
+    /// Returns the exercises of a block that only lists topics.
+    fn topic_exercises(&self, block: &Block) -> Vec<&Exercise> {
+        let filters = self.valid_filters(&block.exercises);
+
+        let mut exercises = Vec::new();
+        for topic in &block.topics {
+            exercises.extend(self.exercises().iter().filter(|exercise| {
+                self.topic(exercise).id == *topic
+                    && (filters.is_empty() || matches_any(&filters, exercise))
+                    && !block.except.contains(&exercise.name)
+            }));
+        }
+        exercises
     }
 
     /// Returns the exercises in a block that is defined by its steps or sections. Any exercises that

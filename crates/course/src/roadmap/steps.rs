@@ -45,14 +45,19 @@ impl BlockStep {
 
 /// Fills in the `sections` and `also` of each block that has steps, and returns the errors.
 pub(crate) fn derive_sections(roadmaps: &mut [Roadmap], topics: &[Topic]) -> Vec<String> {
-    let sections = topics.iter().flat_map(|topic| &topic.sections);
-    let section_of: HashMap<&String, &Section> = sections
+    let section_of: HashMap<&String, &Section> = topics
+        .iter()
+        .flat_map(|topic| &topic.sections)
         .flat_map(|section| section.exercises().map(move |name| (name, section)))
         .collect();
-    let phases = roadmaps.iter_mut().flat_map(|it| &mut it.phases);
-    let blocks = phases.flat_map(|it| &mut it.blocks);
+    let blocks = roadmaps
+        .iter_mut()
+        .flat_map(|roadmap| &mut roadmap.phases)
+        .flat_map(|phase| &mut phase.blocks)
+        .filter(|block| !block.steps.is_empty());
+
     let mut errors = Vec::new();
-    for block in blocks.filter(|it| !it.steps.is_empty()) {
+    for block in blocks {
         if !(block.sections.is_empty() && block.also.is_empty() && block.exercises.is_empty()) {
             errors.push(format!(
                 "the block of weeks \"{}\" has `steps`, so remove its `sections`, `also` and \
@@ -60,6 +65,7 @@ pub(crate) fn derive_sections(roadmaps: &mut [Roadmap], topics: &[Topic]) -> Vec
                 block.weeks
             ));
         }
+
         for step in &block.steps {
             let id = match step {
                 BlockStep::Chapter(id) => id,
@@ -84,11 +90,17 @@ pub(crate) fn derive_sections(roadmaps: &mut [Roadmap], topics: &[Topic]) -> Vec
 impl Course {
     /// Reports the steps that don't exist, are repeated or come before something they build on.
     pub(super) fn step_errors(&self, roadmap: &Roadmap) -> Vec<String> {
-        let blocks = self.all_exercises_by_block(&roadmap.name).into_iter();
-        let order = Vec::from_iter(blocks.flat_map(|it| it.exercises));
-        let position = |name: &str| order.iter().position(|it| it.name == name);
-        let (mut errors, mut seen) = (Vec::new(), HashSet::new());
+        let order: Vec<_> = self
+            .all_exercises_by_block(&roadmap.name)
+            .into_iter()
+            .flat_map(|block| block.exercises)
+            .collect();
+        let position = |name: &str| order.iter().position(|exercise| exercise.name == name);
+
+        let mut errors = Vec::new();
         let mut add = |what| errors.push(format!("roadmap \"{}\": {what}", roadmap.name));
+
+        let mut seen = HashSet::new();
         let steps = roadmap.blocks().flat_map(|block| &block.steps);
         for name in steps.filter_map(BlockStep::exercise) {
             let Some(exercise) = self.exercise(name) else {
@@ -96,9 +108,11 @@ impl Course {
                 add(format!("there is no exercise \"{name}\"{hint}"));
                 continue;
             };
+
             if !seen.insert(name) {
                 add(format!("\"{name}\" is listed twice; remove one"));
             }
+
             let previous = self.previous_stage(exercise).map(|it| &it.name);
             for needed in exercise.prerequisites.iter().chain(previous) {
                 if position(needed) > position(name) {
