@@ -6,8 +6,11 @@
 
 use std::collections::BTreeMap;
 use std::io;
+use std::mem;
 use std::path::Path;
 
+use backlings_base::fs_util;
+use backlings_base::logging::LogError;
 use jiff::civil::Date;
 use jiff::tz::TimeZone;
 use jiff::{SignedDuration, Timestamp, ToSpan};
@@ -15,7 +18,7 @@ use serde::{Deserialize, Serialize};
 
 use super::change::Key;
 use super::history::{self, Entry, Event, Line, Names};
-use super::storage::atomic_write::replace_without_sync;
+use super::storage::atomic_write::{self, log_unless_missing, replace_without_sync};
 use super::storage::disk::{Disk, RealDisk};
 
 /// A gap between events that is longer than this counts as a break.
@@ -95,14 +98,18 @@ impl Activity {
 
     /// Returns the total number of attempts.
     pub fn attempts(&self) -> u64 {
-        let each = self.exercises.values();
-        each.map(|effort| u64::from(effort.attempts)).sum()
+        self.exercises
+            .values()
+            .map(|effort| u64::from(effort.attempts))
+            .sum()
     }
 
     /// Returns the total number of hints shown.
     pub fn hints(&self) -> u64 {
-        let each = self.exercises.values();
-        each.map(|effort| u64::from(effort.hints)).sum()
+        self.exercises
+            .values()
+            .map(|effort| u64::from(effort.hints))
+            .sum()
     }
 
     /// Returns the current streak of consecutive active days. The streak still counts if there has
@@ -115,7 +122,7 @@ impl Activity {
 
     /// Returns the longest streak of consecutive active days.
     pub fn longest_streak(&self) -> u32 {
-        let days = Vec::from_iter(self.days.keys().copied());
+        let days: Vec<Date> = self.days.keys().copied().collect();
         let streaks = days.chunk_by(|day, next| day.tomorrow().ok() == Some(*next));
         streaks.map(|days| days.len() as u32).max().unwrap_or(0)
     }
@@ -142,6 +149,7 @@ impl Activity {
             .last
             .map_or(SignedDuration::ZERO, |last| at.duration_since(last));
         self.last = Some(at);
+
         let name = entry.exercise.to_string();
         let effort = self.exercises.entry(name).or_default();
         let passed = effort.apply(entry, at, self.last_milestone);
@@ -151,11 +159,13 @@ impl Activity {
         }
 
         // If the clock was set back, count the gap as zero.
-        let seconds = match gap {
-            gap if gap > PAUSE || gap.is_negative() => 0,
-            gap => u64::try_from(gap.as_secs()).unwrap_or(0),
+        let seconds = if gap > PAUSE {
+            0
+        } else {
+            u64::try_from(gap.as_secs()).unwrap_or(0)
         };
         effort.seconds += seconds;
+
         if judged || seconds > 0 {
             let day = self.days.entry(day).or_default();
             day.seconds += seconds;
@@ -193,9 +203,11 @@ impl Effort {
             self.open = None;
             return false;
         }
+
         if self.rounds.is_empty() {
             self.open.get_or_insert_default();
         }
+
         if entry.is(Event::Hint) {
             let shown = entry.shown.unwrap_or(0);
             if let Some(round) = &mut self.open {
@@ -204,27 +216,31 @@ impl Effort {
             self.unlocked = self.unlocked.max(shown);
             self.hints = self.hints.max(shown);
         }
+
         let Some(round) = &mut self.open else {
             return false;
         };
         if entry.is(Event::Solution) || entry.is(Event::Take) {
             round.solution = true;
         }
+
         if !entry.event.is_empty() {
             return false;
         }
+
         if round.attempts == 0 {
             round.began = milestone;
         }
         self.last = Some(at);
         self.attempts = self.attempts.saturating_add(1);
         round.attempts = round.attempts.saturating_add(1);
+
         if !entry.passed() {
             return false;
         }
-        if let Some(round) = self.open.take() {
-            self.rounds.push(Round { at, ..round });
-        }
+        let round = mem::take(round);
+        self.open = None;
+        self.rounds.push(Round { at, ..round });
         self.first_pass.get_or_insert(at);
         true
     }
@@ -243,12 +259,25 @@ struct Cache {
     activity: Activity,
 }
 
+impl Cache {
+    fn load(path: &Path) -> Option<Self> {
+        let bytes = log_unless_missing(std::fs::read(path), "reading", path)?;
+        serde_json::from_slice(&bytes).log_error("parsing the activity cache")
+    }
+
+    fn save(&self, dir: &Path) -> io::Result<()> {
+        let bytes = serde_json::to_vec(self)?;
+        fs_util::create_dir_all(dir)?;
+        replace_without_sync(&RealDisk, &dir.join(CACHE_FILE), &bytes)
+    }
+}
+
 const CACHE_FILE: &str = "activity.json";
 
 /// Removes the cached statistics, after entries were inserted into the history.
 pub(super) fn discard_cache(disk: &dyn Disk, cache_dir: &Path) {
-    // There may be no cache.
-    let _ = disk.remove(&cache_dir.join(CACHE_FILE));
+    log::debug!("discarding the activity cache, because the history was replayed");
+    atomic_write::discard(disk, &cache_dir.join(CACHE_FILE));
 }
 
 /// Computes the statistics and caches them. Only the entries added since the last call are read.
@@ -259,23 +288,34 @@ pub(super) fn read(
     zone: &TimeZone,
     names: &Names,
 ) -> io::Result<Activity> {
-    let cache_path = cache_dir.join(CACHE_FILE);
     let len = history::length(disk, path)?;
     let zone_name = zone_key(zone);
-    let known = std::fs::read(&cache_path).ok();
-    let known = known.and_then(|bytes| serde_json::from_slice::<Cache>(&bytes).ok());
-    let known = known.filter(|cache| {
-        cache.version == VERSION
-            && cache.zone == zone_name
-            && cache.names == *names
-            && cache.bytes <= len
-            && tail(disk, path, cache.bytes).is_ok_and(|tail| tail == cache.tail)
-    });
-    let (from, mut activity) =
-        known.map_or_else(Default::default, |cache| (cache.bytes, cache.activity));
+
+    let cached = match Cache::load(&cache_dir.join(CACHE_FILE)) {
+        None => Err("there is no readable cache"),
+        Some(cache) if cache.version != VERSION => Err("its format has changed"),
+        Some(cache) if cache.zone != zone_name => Err("the time zone has changed"),
+        Some(cache) if cache.names != *names => Err("exercises were renamed"),
+        Some(cache) if cache.bytes > len => Err("the history has become shorter"),
+        Some(cache) => match tail(disk, path, cache.bytes) {
+            Ok(tail) if tail == cache.tail => Ok(cache),
+            _ => Err("the history was replaced"),
+        },
+    };
+    let (from, mut activity) = match cached {
+        Ok(cache) => {
+            log::debug!("activity cache hit for {} of {len} bytes", cache.bytes);
+            (cache.bytes, cache.activity)
+        }
+        Err(reason) => {
+            log::debug!("activity cache miss: {reason}");
+            (0, Activity::default())
+        }
+    };
     if from == len {
         return Ok(activity);
     }
+
     history::read_from(disk, path, from, |line| {
         if line.entry.exercise.is_empty() {
             activity.follow_hints(line);
@@ -283,8 +323,10 @@ pub(super) fn read(
             activity.apply(&line.entry.with_current_name(names), zone);
         }
     })?;
+
     let Ok(tail) = tail(disk, path, len) else {
         // The last line is torn or still being written, so there is no safe offset to resume from.
+        log::debug!("not caching the activity: the history's last line is incomplete");
         return Ok(activity);
     };
     let cache = Cache {
@@ -296,10 +338,9 @@ pub(super) fn read(
         activity,
     };
     // The cache is only an optimization, so a failure to write it is harmless.
-    if let Ok(bytes) = serde_json::to_vec(&cache) {
-        let _ = backlings_base::fs_util::create_dir_all(cache_dir);
-        let _ = replace_without_sync(&RealDisk, &cache_path, &bytes);
-    }
+    cache
+        .save(cache_dir)
+        .log_error("writing the activity cache");
     Ok(cache.activity)
 }
 

@@ -1,6 +1,6 @@
 //! The formulas of FSRS 5, with its default weights and a desired retention of 90%.
 
-use crate::Rating;
+use crate::rating::Rating;
 
 const W: [f64; 17] = [
     0.4072, 1.1829, 3.1262, 15.4722, 7.2102, 0.5316, 1.0651, 0.0234, 1.616, 0.1544, 1.0824, 1.9813,
@@ -39,10 +39,12 @@ impl Memory {
     }
 
     fn after(self, days: f64, rating: Rating) -> Self {
-        let (d, s) = (self.difficulty, self.stability);
+        let d = self.difficulty;
+        let s = self.stability;
         let forgotten = 1.0 - (1.0 + 19.0 / 81.0 * days / s).powf(-0.5);
         let growth = W[8].exp() * (11.0 - d) * s.powf(-W[9]) * (forgotten * W[10]).exp_m1();
         let lapse = W[11] * d.powf(-W[12]) * ((s + 1.0).powf(W[13]) - 1.0);
+
         let (d, stability) = match rating {
             // Without the cap, forgetting a long-overdue item would increase its stability.
             Rating::Again => (d + 2.0 * W[6], (lapse * (forgotten * W[14]).exp()).min(s)),
@@ -50,6 +52,7 @@ impl Memory {
             Rating::Good => (d, s * (1.0 + growth)),
             Rating::Easy => (d - W[6], s * (1.0 + growth * W[16])),
         };
+
         let reverted = W[7] * Self::new(Rating::Easy).difficulty + (1.0 - W[7]) * d;
         Self {
             difficulty: reverted.clamp(1.0, 10.0),

@@ -145,7 +145,10 @@ impl Task {
 
     /// Returns the name of the exercise to pass, if this is that kind of task.
     pub fn exercise(&self) -> Option<&str> {
-        self.name.as_deref().filter(|_| self.kind.is_exercise())
+        if !self.kind.is_exercise() {
+            return None;
+        }
+        self.name.as_deref()
     }
 }
 

@@ -175,18 +175,23 @@ impl Languages {
     pub(super) fn merge(&mut self, mut later: Self) {
         if !later.order.is_empty() {
             // A question that the later copy leaves open may have been answered in this one.
-            match later.implied {
-                _ if self.order.is_empty() || self.implied.is_some() => {}
-                Some(language) if self.accepts(language) => later.add(language),
-                Some(language) => later.remove(language),
-                None => {}
+            let is_answered = !self.order.is_empty() && self.implied.is_none();
+            if is_answered && let Some(language) = later.implied {
+                if self.accepts(language) {
+                    later.add(language);
+                } else {
+                    later.remove(language);
+                }
             }
+
             self.held_back = match (self.held_back, later.held_back) {
                 (Some(own), Some(other)) => Some(max_by_key(own, other, |it| it.since_revision)),
                 (_, other) => other.filter(|it| !self.accepts(it.language)),
             };
-            (self.order, self.implied) = (later.order, later.implied);
+            self.order = later.order;
+            self.implied = later.implied;
         }
+
         self.project = later.project.or(self.project);
         self.exercises.extend(later.exercises);
     }

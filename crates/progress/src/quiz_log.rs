@@ -6,6 +6,7 @@
 use std::collections::{BTreeSet, HashMap, HashSet};
 use std::path::{Path, PathBuf};
 
+use backlings_base::logging::LogError;
 use jiff::Timestamp;
 use jiff::civil::Date;
 use jiff::tz::TimeZone;
@@ -13,7 +14,8 @@ use serde::{Deserialize, Serialize};
 
 use super::error::{Notice, StateError};
 use super::history::append;
-use super::spaced_repetition::{Rating, next_due};
+use super::rating::Rating;
+use super::spaced_repetition::next_due;
 use super::storage::disk::{Disk, RealDisk};
 use super::storage::state_file::StateDir;
 use super::storage::{atomic_write, conflict_copies, git_merge, merge_logs};
@@ -70,6 +72,7 @@ impl QuizLog {
             dir: dir.into(),
             ..Self::default()
         };
+
         let bytes = merge_logs::read(&RealDisk, &log.path())?;
         let text = String::from_utf8_lossy(&bytes);
         let lines = text.trim_start_matches('\u{feff}').lines();
@@ -82,10 +85,13 @@ impl QuizLog {
         }
 
         if git_merge::has_markers(&text)
-            && let Ok(_lock) = StateDir(dir.into()).lock()
+            && let Some(_lock) = StateDir(dir.into())
+                .lock()
+                .log_error("locking the quiz log")
         {
             // The markers are harmless to us, so a read-only workspace can keep them.
-            let _ = merge_logs::remove_markers(&RealDisk, &log.path());
+            merge_logs::remove_markers(&RealDisk, &log.path())
+                .log_error("removing the quiz log's conflict markers");
         }
         Ok(log)
     }
@@ -102,11 +108,13 @@ impl QuizLog {
             merge_logs::merge(&RealDisk, &path, copy)?;
             conflict_copies::retire(&RealDisk, copy, &path).map(Some)
         };
-        let copies = conflict_copies::of_file(&RealDisk, &path);
-        let notices = copies.iter().filter_map(|copy| {
-            merge(copy).unwrap_or_else(|error| Some(conflict_copies::not_merged(copy, &error)))
-        });
-        notices.collect()
+
+        conflict_copies::of_file(&RealDisk, &path)
+            .iter()
+            .filter_map(|copy| {
+                merge(copy).unwrap_or_else(|error| Some(conflict_copies::not_merged(copy, &error)))
+            })
+            .collect()
     }
 
     pub fn path(&self) -> PathBuf {

@@ -5,6 +5,7 @@ use std::path::{Component, Path, PathBuf};
 use std::{io, iter};
 
 use backlings_base::attributes::Attributes;
+use backlings_base::logging::LogError;
 use jiff::{SignedDuration, Timestamp};
 use serde::{Deserialize, Serialize};
 
@@ -123,16 +124,25 @@ pub(super) fn save(
     let dirs = create_dirs(disk, state, folder)?;
     let exercise_dir = &dirs[dirs.len() - 1];
     remove_leftovers(disk, exercise_dir);
+
     let newest = names(disk, exercise_dir)?.pop();
-    let path = match newest.as_ref().map(|it| exercise_dir.join(it.to_string())) {
-        Some(path) if has_contents(disk, &path, contents) => path,
+    let newest_path = newest
+        .as_ref()
+        .map(|name| exercise_dir.join(name.to_string()));
+    let path = match newest_path {
+        Some(path) if has_contents(disk, &path, contents) => {
+            log::debug!("reusing the identical snapshot {}", path.display());
+            path
+        }
         _ => {
             let path = exercise_dir.join(Name::after(newest, at).to_string());
             let meta = Meta::new(why, at, hash, &contents.attributes);
             write(disk, &path, &contents.files, &meta).map_err(StateError::io("write", &path))?;
+            log::debug!("saved the snapshot {} ({why})", path.display());
             path
         }
     };
+
     // Sync from the innermost directory outward. Do so even for existing directories, because a
     // crashed writer may have created them without syncing.
     for folder in dirs.iter().rev() {
@@ -214,8 +224,12 @@ fn collect(
 }
 
 fn meta(disk: &dyn Disk, snapshot: &Path) -> Option<Meta> {
-    let bytes = atomic_write::read(disk, &snapshot.join(META), Snapshot::MAX_FILE_BYTES).ok()?;
-    toml::from_slice(&bytes).ok()
+    let path = snapshot.join(META);
+    let read = atomic_write::read(disk, &path, Snapshot::MAX_FILE_BYTES);
+    let bytes = atomic_write::log_unless_missing(read, "reading", &path)?;
+    toml::from_slice(&bytes)
+        .map_err(|error| error.message().to_string())
+        .log_error(format_args!("parsing {}", path.display()))
 }
 
 /// Returns whether a snapshot contains exactly these files.
@@ -235,15 +249,20 @@ fn write(disk: &dyn Disk, path: &Path, files: &Files<'_>, meta: &Meta) -> io::Re
     let staging = path.with_file_name(format!("{STAGING}{}", std::process::id()));
     fill(disk, &staging, files, meta)
         .and_then(|()| disk.rename(&staging, path))
-        .inspect_err(|_| drop(remove_tree(disk, &staging)))
+        .inspect_err(|_| discard_staging(disk, &staging))
+}
+
+fn discard_staging(disk: &dyn Disk, staging: &Path) {
+    atomic_write::log_unless_missing(remove_tree(disk, staging), "removing", staging);
 }
 
 fn fill(disk: &dyn Disk, staging: &Path, files: &Files<'_>, meta: &Meta) -> io::Result<()> {
     disk.create_dir(staging)?;
     let mut folders = vec![staging.to_path_buf()];
     let text = toml::to_string(meta).map_err(io::Error::other)?;
-    let all = files.iter().map(|(path, bytes)| (path.as_str(), *bytes));
-    for (name, bytes) in all.chain([(META, text.as_bytes())]) {
+
+    let files = files.iter().map(|(path, bytes)| (path.as_str(), *bytes));
+    for (name, bytes) in files.chain([(META, text.as_bytes())]) {
         let path = staging.join(name);
         // Create the missing parent directories below `staging`, outermost first.
         for (end, _) in name.match_indices('/') {
@@ -253,6 +272,7 @@ fn fill(disk: &dyn Disk, staging: &Path, files: &Files<'_>, meta: &Meta) -> io::
                 folders.push(folder);
             }
         }
+
         disk.create(&path)?;
         if let Some(mode) = meta.modes.get(name) {
             // The copy of a private file is private too.
@@ -261,6 +281,7 @@ fn fill(disk: &dyn Disk, staging: &Path, files: &Files<'_>, meta: &Meta) -> io::
         disk.append(&path, bytes)?;
         disk.sync(&path)?;
     }
+
     for (name, mode) in &meta.dirs {
         disk.set_mode(&staging.join(name), mode | 0o700);
     }
@@ -297,7 +318,7 @@ fn ensure_dir(disk: &dyn Disk, path: &Path) -> io::Result<()> {
 fn remove_leftovers(disk: &dyn Disk, exercise_dir: &Path) {
     for item in disk.list(exercise_dir).unwrap_or_default() {
         if item.folder && item.name.to_string_lossy().starts_with(STAGING) {
-            let _ = remove_tree(disk, &exercise_dir.join(&item.name));
+            discard_staging(disk, &exercise_dir.join(&item.name));
         }
     }
 }
@@ -316,7 +337,7 @@ fn remove_tree(disk: &dyn Disk, dir: &Path) -> io::Result<()> {
 
 /// Splits a relative path into components, rejecting paths that could escape their directory.
 pub(super) fn parts(path: &str) -> Result<Vec<&str>, StateError> {
-    let parts = Vec::from_iter(path.split('/'));
+    let parts: Vec<&str> = path.split('/').collect();
     let plain = parts.iter().map(|part| Component::Normal(part.as_ref()));
     if Path::new(path).components().ne(plain) {
         let why = "it must be a plain relative path inside the exercise directory";

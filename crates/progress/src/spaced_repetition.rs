@@ -4,66 +4,17 @@
 //! Dynamics of Memory", IEEE TKDE 2023), with its default weights and without short-term learning
 //! steps. FSRS needs a recall rating for each review. For exercises, we derive it from the
 //! history. In the quiz, the learner chooses it.
-//!
-//! A round's rating ignores its failed attempts, because an editor that saves automatically makes
-//! many more of them for the same work.
 
 use jiff::civil::{self, Date};
 use jiff::tz::TimeZone;
 use jiff::{SignedDuration, Timestamp, ToSpan};
-use serde::{Deserialize, Serialize};
 
-use super::activity::{Activity, Effort, Round};
+use super::activity::{Activity, Effort};
 use super::fsrs::Memory;
-
-/// How well the learner remembered something. The variants describe how a round of work on an
-/// exercise is rated.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
-#[serde(rename_all = "lowercase")]
-pub enum Rating {
-    /// The learner viewed the solution.
-    Again,
-    /// The learner needed at least two hints.
-    Hard,
-    /// The learner needed one hint, or took long.
-    Good,
-    /// The learner passed quickly and without hints.
-    Easy,
-}
-
-/// A round is quick if it takes at most this many times the exercise's estimate, in wall-clock time.
-/// A longer one may have included a break, so the time alone never makes a round hard.
-const QUICK_FACTOR: i64 = 2;
+use super::rating::Rating;
 
 /// How far in the future a rating may be, because two machines' clocks or time zones differ.
 const MAX_SKEW: SignedDuration = SignedDuration::from_hours(24);
-
-impl Rating {
-    /// Rates a round of an exercise that is estimated at `minutes`.
-    pub fn of(round: &Round, minutes: u32) -> Self {
-        let limit = SignedDuration::from_mins(QUICK_FACTOR * i64::from(minutes));
-        let is_quick = round
-            .began
-            .is_none_or(|began| round.at.duration_since(began) <= limit);
-
-        match round.hints {
-            _ if round.solution => Self::Again,
-            2.. => Self::Hard,
-            0 if is_quick => Self::Easy,
-            _ => Self::Good,
-        }
-    }
-
-    /// Returns the name used in output.
-    pub fn name(self) -> &'static str {
-        match self {
-            Self::Again => "again",
-            Self::Hard => "hard",
-            Self::Good => "good",
-            Self::Easy => "easy",
-        }
-    }
-}
 
 /// An exercise's next review.
 #[derive(Clone, Debug, PartialEq)]
@@ -157,7 +108,10 @@ pub(super) fn next_due(
         // There is no telling how long ago the ratings were given.
         return ratings.first().map(|_| zone.to_datetime(now));
     };
-    let (mut last, mut memory, mut interval) = (first, None, 0);
+
+    let mut last = first;
+    let mut memory = None;
+    let mut interval = 0;
     for (&(_, rating), at) in ratings.iter().zip(trusted) {
         let before = zone.to_datetime(last).date();
         // A rating with a wrong time counts as given together with the one before it.

@@ -5,14 +5,13 @@ use std::collections::{BTreeMap, BTreeSet};
 use backlings_course::{DaysOff, Hours};
 use jiff::Timestamp;
 use jiff::civil::Date;
-use serde::{Deserialize, Serialize};
+use serde::{Deserialize, Serialize, Serializer};
 
 use super::done::Done;
 use super::history::record::Record;
 use super::history::{Entry, Event};
 use super::interview_plan::InterviewPlan;
 use super::languages::Languages;
-use super::storage::format;
 
 /// The learner's results and settings. Unknown keys and exercise names are preserved.
 #[derive(Clone, Debug, Default, PartialEq, Serialize)]
@@ -35,7 +34,7 @@ pub struct Progress {
     #[serde(skip_serializing_if = "std::ops::Not::not")]
     pub warm_up: bool,
     /// The project whose stages the learner has chosen to do before their roadmap.
-    #[serde(flatten, serialize_with = "format::first_project_keys")]
+    #[serde(flatten, serialize_with = "first_project_keys")]
     pub first_project: Option<FirstProject>,
     /// The names of the exercises that the learner has marked as known.
     #[serde(skip_serializing_if = "BTreeSet::is_empty")]
@@ -86,6 +85,19 @@ pub enum FirstProject {
     /// The course's main project, whatever its name is.
     Main,
     Named(String),
+}
+
+/// Any project but the main one has its own key, because earlier releases take `project_first` to
+/// mean the main one.
+fn first_project_keys<S: Serializer>(
+    project: &Option<FirstProject>,
+    serializer: S,
+) -> Result<S::Ok, S::Error> {
+    match project {
+        None => serializer.serialize_none(),
+        Some(FirstProject::Main) => serializer.collect_map([("project_first", true)]),
+        Some(FirstProject::Named(name)) => serializer.collect_map([("other_project_first", name)]),
+    }
 }
 
 /// How a learner's roadmap differs from the course's, which was rearranged after they started it.
@@ -291,18 +303,21 @@ impl Progress {
         if let Some(passed) = self.parts.remove(old) {
             self.pass_parts(new, passed);
         }
+
         if let Some(since) = self.review.remove(old) {
             self.review.entry(new.to_string()).or_insert(since);
         }
         if let Some(day) = self.queued_reviews.remove(old) {
             self.queued_reviews.entry(new.to_string()).or_insert(day);
         }
+
         if self.skipped.remove(old) {
             self.skipped.insert(new.to_string());
         }
         if self.bypassed.remove(old) {
             self.bypassed.insert(new.to_string());
         }
+
         self.languages.rename(old, new);
         if let Some(plan) = &mut self.interview_plan {
             plan.rename(old, new);

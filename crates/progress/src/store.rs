@@ -13,6 +13,7 @@ use std::path::{Path, PathBuf};
 use std::time::Duration;
 
 use backlings_base::attributes::Attributes;
+use backlings_base::logging::LogError;
 use jiff::Timestamp;
 use jiff::tz::TimeZone;
 
@@ -287,8 +288,9 @@ impl Store {
     /// # Errors
     /// Fails if the history is unreadable.
     pub fn activity(&self, zone: &TimeZone, names: &Names) -> Result<Activity, StateError> {
-        let (path, cache) = (&self.paths.history, self.cache_dir());
-        activity::read(&*self.disk, path, &cache, zone, names).map_err(StateError::io("read", path))
+        let path = &self.paths.history;
+        activity::read(&*self.disk, path, &self.cache_dir(), zone, names)
+            .map_err(StateError::io("read", path))
     }
 
     /// Calls `each` for every history entry about an exercise, in order, and returns the number of
@@ -337,8 +339,15 @@ impl Store {
         hash: &str,
     ) -> Result<PathBuf, StateError> {
         let _lock = self.lock()?;
-        let (disk, dir) = (&*self.disk, &self.paths.dir);
-        snapshots::save(disk, dir, folder, contents, why, at, hash)
+        snapshots::save(
+            &*self.disk,
+            &self.paths.dir,
+            folder,
+            contents,
+            why,
+            at,
+            hash,
+        )
     }
 
     /// Lists the snapshots of the exercise in `folder` (`NN_topic/NAME`), oldest first.
@@ -419,7 +428,8 @@ impl Store {
             && write::is_far_behind(stored, self.loaded.seen.history_bytes())
         {
             // This only speeds up the next start, so it may fail, for example in a read-only workspace.
-            let _ = self.save();
+            self.save()
+                .log_error("bringing the progress file up to date");
         }
 
         self.merge_conflict_copies();

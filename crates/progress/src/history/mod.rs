@@ -16,9 +16,10 @@ use jiff::Timestamp;
 use serde::{Deserialize, Serialize};
 
 use super::done::Done;
+use super::id::id_of;
 use super::storage::disk::Disk;
 use super::storage::{atomic_write, git_merge};
-use record::{Details, Record, id_of};
+use record::{Details, Record};
 
 /// The maximum line length, which leaves room for a year's interview plan. Longer lines are skipped
 /// without being buffered.

@@ -1,17 +1,14 @@
 //! What a line of the history holds besides its [`Entry`]. Releases up to 0.14 ignore these keys.
 
-use backlings_course::ContentHash;
 use jiff::Timestamp;
 use serde::{Deserialize, Serialize};
 use serde_json::Value;
 
 use super::Entry;
 use crate::change::{Change, json};
+use crate::id::id_of;
 use crate::operation::Operation;
 use crate::saved_code::SavedCode;
-
-/// The number of hexadecimal digits in an ID.
-const ID_LENGTH: usize = 12;
 
 /// The event of a record that is about no exercise, and only has [`Details`].
 const CHANGE: &str = "change";
@@ -113,11 +110,4 @@ impl From<&Entry<'_>> for Record {
             details: Details::default(),
         }
     }
-}
-
-/// Returns a short hash of `contents`.
-pub(crate) fn id_of(contents: &[u8]) -> String {
-    // FNV carries a change toward the high digits, so the last bytes barely affect them.
-    let hash = ContentHash::of([("", contents), ("end", b"")]).to_string();
-    hash[..ID_LENGTH].into()
 }

@@ -4,6 +4,7 @@ use std::io::{self, Read};
 use std::path::{Path, PathBuf};
 use std::time::{Duration, SystemTime};
 
+use backlings_base::logging::LogError;
 use jiff::Timestamp;
 
 use super::disk::{Disk, RealDisk, Stat};
@@ -44,11 +45,17 @@ pub fn stage(disk: &dyn Disk, path: &Path, bytes: &[u8]) -> Result<PathBuf, Stat
 /// Renames a staged file into place and syncs its directory.
 pub fn commit(disk: &dyn Disk, temporary: &Path, path: &Path) -> Result<(), StateError> {
     // This fails harmlessly if the file is new or the file system has no permissions.
-    let _ = disk.copy_mode(path, temporary);
+    log_unless_missing(
+        disk.copy_mode(path, temporary),
+        "copying the permissions of",
+        path,
+    );
+
     if let Err(error) = disk.rename(temporary, path) {
-        let _ = disk.remove(temporary);
+        discard(disk, temporary);
         return Err(StateError::io("write", path)(error));
     }
+
     let folder = parent_dir(path);
     disk.sync_dir(folder)
         .map_err(StateError::io("write", folder))
@@ -69,8 +76,22 @@ fn write_temporary(
     let temporary = create_temporary(disk, parent_dir(path))?;
     disk.append(&temporary, bytes)
         .and_then(|()| finish(&temporary))
-        .inspect_err(|_| drop(disk.remove(&temporary)))?;
+        .inspect_err(|_| discard(disk, &temporary))?;
     Ok(temporary)
+}
+
+/// Removes a file that is harmless if it stays.
+pub(crate) fn discard(disk: &dyn Disk, path: &Path) {
+    log_unless_missing(disk.remove(path), "removing", path);
+}
+
+/// Like [`LogError::log_error`], for an action on a file that doesn't have to exist.
+#[track_caller]
+pub(crate) fn log_unless_missing<T>(result: io::Result<T>, action: &str, path: &Path) -> Option<T> {
+    match result {
+        Err(error) if error.kind() == io::ErrorKind::NotFound => None,
+        result => result.log_error(format_args!("{action} {}", path.display())),
+    }
 }
 
 fn create_temporary(disk: &dyn Disk, folder: &Path) -> io::Result<PathBuf> {
@@ -95,11 +116,13 @@ pub(crate) fn remove_leftovers(disk: &dyn Disk, folder: &Path, age: Duration) {
         if item.folder || !item.name.to_string_lossy().ends_with(TEMPORARY) {
             continue;
         }
+
         let path = folder.join(&item.name);
         let modified = disk.stat(&path).ok().and_then(|stat| stat.modified);
         let old = modified.is_some_and(|at| now.duration_since(at).unwrap_or_default() >= age);
         if old {
-            let _ = disk.remove(&path);
+            log::info!("removing the abandoned file {}", path.display());
+            discard(disk, &path);
         }
     }
 }
@@ -136,7 +159,9 @@ pub(crate) fn rename_with(disk: &dyn Disk, path: &Path, label: &str) -> io::Resu
         aside = path.with_file_name(format!("{name}.{label}-{time}-{number}"));
         number += 1;
     }
+
     disk.rename(path, &aside)?;
+    log::info!("renamed {} to {}", path.display(), aside.display());
     disk.sync_dir(parent_dir(path))?;
     Ok(aside)
 }

@@ -3,6 +3,7 @@
 
 use std::io;
 
+use backlings_base::logging::LogError;
 use jiff::Timestamp;
 use serde::{Deserialize, Serialize};
 
@@ -35,8 +36,13 @@ impl Browsing {
     /// since, for example through `git pull`, are dropped.
     pub(crate) fn load_into(disk: &dyn Disk, paths: &Paths, progress: &mut Progress) -> Self {
         // Without the file, the learner is where they last worked.
-        let bytes = atomic_write::read(disk, &paths.browsing, MAX_BYTES).unwrap_or_default();
-        let mut browsing: Self = serde_json::from_slice(&bytes).unwrap_or_default();
+        let bytes = atomic_write::read(disk, &paths.browsing, MAX_BYTES)
+            .log_error("reading the browsing state");
+        let mut browsing: Self = bytes
+            .and_then(|bytes| {
+                serde_json::from_slice(&bytes).log_error("parsing the browsing state")
+            })
+            .unwrap_or_default();
 
         let applies = |change: &Change| progress.get(change.key, &change.name) == change.from;
         browsing.changes.retain(applies);

@@ -65,6 +65,8 @@ fn is_labeled(stem: &str, original: &str) -> bool {
 
 /// Renames a copy after it has been merged into `original`, so that it isn't merged again.
 pub fn retire(disk: &dyn Disk, copy: &Path, original: &Path) -> Result<Notice, StateError> {
+    log::info!("merged {} into {}", copy.display(), original.display());
+
     let kept =
         atomic_write::rename_with(disk, copy, "merged").map_err(StateError::io("rename", copy))?;
     Ok(Notice(format!(
@@ -76,6 +78,7 @@ pub fn retire(disk: &dyn Disk, copy: &Path, original: &Path) -> Result<Notice, S
 
 /// Names a copy that couldn't be merged.
 pub(crate) fn not_merged(copy: &Path, error: &StateError) -> Notice {
+    log::warn!("merging {} failed: {error}", copy.display());
     Notice(format!(
         "the conflict copy \"{}\" was not merged and doesn't count yet: {error}",
         copy.display()

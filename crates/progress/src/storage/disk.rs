@@ -6,6 +6,7 @@ use std::io::{self, Read, Seek, SeekFrom, Write};
 use std::path::Path;
 use std::time::SystemTime;
 
+use backlings_base::logging::LogError;
 use backlings_base::pinned_dir;
 
 /// A file system. Each method is one possible point of failure, so that tests can substitute an
@@ -79,7 +80,7 @@ impl Drop for Lock {
         if let Some(file) = &self.0 {
             // Closing the file isn't enough, because a child process that another thread is
             // spawning holds a copy of the descriptor until it calls `exec`.
-            let _ = file.unlock();
+            file.unlock().log_error("releasing the progress lock");
         }
     }
 }
@@ -199,12 +200,16 @@ impl Disk for RealDisk {
             Err(TryLockError::WouldBlock) => return Ok(None),
             // The file system doesn't support locks. Writes are still atomic, and the history is
             // still complete.
-            Err(TryLockError::Error(error)) if no_locks(&error) => return Ok(Some(Lock(None))),
+            Err(TryLockError::Error(error)) if no_locks(&error) => {
+                log::debug!("writing without the lock {}: {error}", path.display());
+                return Ok(Some(Lock(None)));
+            }
             Err(TryLockError::Error(error)) => return Err(error),
         }
+
         // The process ID only improves error messages. The lock works without it, for example on a
         // full disk.
-        let _ = write_pid(&mut file);
+        write_pid(&mut file).log_error("writing the process ID to the lock file");
         Ok(Some(Lock(Some(file))))
     }
 }

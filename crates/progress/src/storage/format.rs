@@ -1,13 +1,13 @@
 //! Serializes and parses `progress.toml`. The parser detects truncation and salvages as much as it
 //! can from a corrupted file.
 
+use serde::Serialize;
 use serde::de::DeserializeOwned;
-use serde::{Serialize, Serializer};
 use toml::Spanned;
 use toml::de::{DeTable, DeValue, ValueDeserializer};
 
 use crate::done::Done;
-use crate::history::record::id_of;
+use crate::id::id_of;
 use crate::state::{FirstProject, Progress};
 
 /// The format version that is written, and the newest one that can be read.
@@ -143,19 +143,6 @@ fn has_last_line(text: &str) -> bool {
     text.lines().rev().any(|line| line.trim() == LAST_LINE)
 }
 
-/// Any project but the main one has its own key, because earlier releases take `project_first` to
-/// mean the main one.
-pub(crate) fn first_project_keys<S: Serializer>(
-    project: &Option<FirstProject>,
-    serializer: S,
-) -> Result<S::Ok, S::Error> {
-    match project {
-        None => serializer.serialize_none(),
-        Some(FirstProject::Main) => serializer.collect_map([("project_first", true)]),
-        Some(FirstProject::Named(name)) => serializer.collect_map([("other_project_first", name)]),
-    }
-}
-
 /// Parses a progress file. This never fails: in the worst case, it returns [`Parsed::Damaged`] with
 /// no data.
 pub fn parse(bytes: &[u8]) -> Parsed {
@@ -254,7 +241,8 @@ impl Parser {
 
     fn done(&mut self, name: String, value: Spanned<DeValue<'_>>) {
         let mut done = Done::default();
-        let (mut at, mut hash) = (None, None);
+        let mut at = None;
+        let mut hash = None;
         self.each(&name, value, |parser, key, value| match key.as_str() {
             "at" => at = parser.time(value),
             "hash" => hash = parser.get(&key, value),
@@ -264,8 +252,10 @@ impl Parser {
                 }
             }
         });
+
         if let (Some(at), Some(hash)) = (at, hash) {
-            (done.at, done.hash) = (at, hash);
+            done.at = at;
+            done.hash = hash;
             self.progress.done.insert(name, done);
         } else {
             self.report(&format!("`{name}` is missing its timestamp or hash"));

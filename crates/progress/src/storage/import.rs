@@ -40,7 +40,7 @@ impl Import {
 
         Self {
             versions: vec![file.progress.clone()],
-            bases: Vec::from_iter(base),
+            bases: base.into_iter().collect(),
             trust: Trust::Everything,
         }
     }
@@ -64,14 +64,17 @@ impl Import {
 
         // A pass's lines may have ended up under another exercise's header, but its time identifies it.
         let known = graph.pass_times();
-        let mut versions = Vec::from_iter(sides.iter().map(|side| side.progress.clone()));
+        let mut versions: Vec<Progress> = sides.iter().map(|side| side.progress.clone()).collect();
         for version in &mut versions {
             version.done.retain(|_, pass| !known.contains(&pass.at));
         }
 
         Self {
             versions,
-            bases: Vec::from_iter(sides.iter().filter_map(|side| base_of(side, graph))),
+            bases: sides
+                .iter()
+                .filter_map(|side| base_of(side, graph))
+                .collect(),
             trust,
         }
     }
@@ -102,8 +105,11 @@ impl Import {
     }
 
     fn trusts(&self, key: Key) -> bool {
+        if key == Key::Done {
+            return true;
+        }
+
         match self.trust {
-            _ if key == Key::Done => true,
             Trust::Everything => true,
             Trust::Choices => !key.is_result(),
             Trust::OnlyPasses => false,
@@ -122,8 +128,11 @@ impl Import {
     }
 
     fn apply_edit(&self, progress: &mut Progress, change: &Change, later: Side) {
-        let bases = self.bases.iter();
-        let before = Vec::from_iter(bases.map(|base| base.get(change.key, &change.name)));
+        let before: Vec<_> = self
+            .bases
+            .iter()
+            .map(|base| base.get(change.key, &change.name))
+            .collect();
 
         if before.contains(&change.to) {
             // It is the history that has changed.

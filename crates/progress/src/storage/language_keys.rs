@@ -36,24 +36,38 @@ struct Keys {
 impl<'de> Deserialize<'de> for Languages {
     fn deserialize<D: Deserializer<'de>>(deserializer: D) -> Result<Self, D::Error> {
         let keys = Keys::deserialize(deserializer)?;
+
         let mut order = keys.order;
         if order.is_empty() && keys.problems.or(keys.project).is_some() {
             // Those releases had exercises in Rust and Python, so a learner who chose one of them
             // only for the projects has declined it for the exercises.
-            order.extend(keys.project.filter(|it| !matches!(it, Rust | Python)));
+            order.extend(
+                keys.project
+                    .filter(|language| !matches!(language, Rust | Python)),
+            );
             order.push(keys.problems.unwrap_or_default());
             order.dedup();
+            log::debug!("converted the language keys of release 0.12 or earlier to {order:?}");
         }
-        let mut languages = Self {
-            held_back: (order.contains(&Go) && !keys.go_problems).then_some(HeldBack {
+
+        let mut held_back = None;
+        if order.contains(&Go) && !keys.go_problems {
+            let since_revision = if keys.go_exercises { GO_PROBLEMS } else { 0 };
+            log::debug!("holding back the Go exercises since roadmap revision {since_revision}");
+            held_back = Some(HeldBack {
                 language: Go,
-                since_revision: if keys.go_exercises { GO_PROBLEMS } else { 0 },
-            }),
+                since_revision,
+            });
+        }
+
+        let mut languages = Self {
+            held_back,
             implied: None,
             order,
             project: keys.project,
             exercises: keys.exercises,
         };
+
         if keys.rust_exercises != Some(false) && !languages.accepts(Rust) {
             languages.add(Rust);
             languages.implied = keys.rust_exercises.is_none().then_some(Rust);
@@ -64,13 +78,16 @@ impl<'de> Deserialize<'de> for Languages {
 
 impl Serialize for Languages {
     fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
-        let (mut order, is_chosen) = (self.order.clone(), !self.order.is_empty());
-        order.retain(|it| Some(*it) != self.implied);
+        let mut order = self.order.clone();
+        order.retain(|language| Some(*language) != self.implied);
+
+        let is_chosen = !self.order.is_empty();
+        let is_rust_explicit = is_chosen && self.implied.is_none();
         let keys = Keys {
             order,
             problems: is_chosen.then(|| self.base()),
             project: self.project,
-            rust_exercises: (is_chosen && self.implied.is_none()).then(|| self.accepts(Rust)),
+            rust_exercises: is_rust_explicit.then(|| self.accepts(Rust)),
             go_exercises: self.accepts(Go) && self.held_back.is_none_or(|it| it.since_revision > 0),
             go_problems: self.accepts(Go) && self.held_back.is_none(),
             exercises: self.exercises.clone(),

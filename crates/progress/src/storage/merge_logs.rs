@@ -25,16 +25,24 @@ pub fn read(disk: &dyn Disk, path: &Path) -> Result<Vec<u8>, StateError> {
 /// Adds the entries that only `copy` has to `log`. The two are interleaved by time, and each keeps
 /// its own order. Merging again changes nothing. The caller must hold the lock.
 pub fn merge(disk: &dyn Disk, log: &Path, copy: &Path) -> Result<(), StateError> {
-    let (ours, theirs) = (read(disk, log)?, read(disk, copy)?);
+    let ours = read(disk, log)?;
+    let theirs = read(disk, copy)?;
+
     let mut known: HashSet<&[u8]> = lines(&ours).collect();
-    let new = lines(&theirs).filter(|line| known.insert(line));
-    let mut new = new.filter_map(|line| Some((time(line)?, line))).peekable();
+    let mut new = lines(&theirs)
+        .filter(|line| known.insert(line))
+        .filter_map(|line| Some((time(line)?, line)))
+        .peekable();
     if new.peek().is_none() {
         return Ok(());
     }
+
     // The new entries were written after everything that the two logs share, whatever their times.
-    let shared = lines(&ours).zip(lines(&theirs));
-    let shared = shared.take_while(|(one, other)| one == other).count();
+    let shared = lines(&ours)
+        .zip(lines(&theirs))
+        .take_while(|(one, other)| one == other)
+        .count();
+
     let mut merged = Vec::new();
     for (index, line) in lines(&ours).enumerate() {
         if index >= shared
@@ -47,13 +55,18 @@ pub fn merge(disk: &dyn Disk, log: &Path, copy: &Path) -> Result<(), StateError>
         merged.push(line);
     }
     merged.extend(new.map(|(_, line)| line));
+
     write(disk, log, &merged)
 }
 
 /// Removes Git's conflict markers, which keeps the entries of both sides. The caller must hold the lock.
 pub fn remove_markers(disk: &dyn Disk, log: &Path) -> Result<(), StateError> {
+    log::info!("removing Git's conflict markers from {}", log.display());
+
     let bytes = read(disk, log)?;
-    let entries = Vec::from_iter(lines(&bytes).filter(|line| !git_merge::is_marker(line)));
+    let entries: Vec<&[u8]> = lines(&bytes)
+        .filter(|line| !git_merge::is_marker(line))
+        .collect();
     write(disk, log, &entries)
 }
 

@@ -108,6 +108,17 @@ impl ProgressFile {
         })
     }
 
+    /// Describes the file's condition for the log.
+    pub(crate) fn condition(&self) -> String {
+        match self {
+            Self::Absent => "missing".into(),
+            Self::Good { .. } => "valid".into(),
+            Self::Merged { .. } => "merged by Git".into(),
+            Self::Newer { version, .. } => format!("in the newer format {version}"),
+            Self::Damaged { why, .. } => format!("corrupted ({why})"),
+        }
+    }
+
     /// Returns the progress that the file is known to have had. That of a merged file is unreliable.
     pub(crate) fn progress(&self) -> Option<&Progress> {
         match self {
@@ -125,7 +136,7 @@ impl ProgressFile {
             Self::Merged {
                 sides, is_logged, ..
             } => Import::merged(sides.as_slice(), *is_logged, graph),
-            _ => Import::salvaged(Vec::from_iter(self.progress().cloned())),
+            _ => Import::salvaged(self.progress().into_iter().cloned().collect()),
         }
     }
 }

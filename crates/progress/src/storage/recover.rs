@@ -79,6 +79,11 @@ impl Stamp {
 pub(crate) fn load(disk: &dyn Disk, paths: &Paths) -> Result<Loaded, StateError> {
     let seen = Stamp::read(disk, paths)?;
     let mut loaded = Loaded::new(ProgressFile::read(disk, &paths.progress)?, seen);
+    log::debug!(
+        "{} is {}",
+        paths.progress.display(),
+        loaded.file.condition()
+    );
 
     let unreadable = |error| StateError::io("read", &paths.history)(error);
     if !loaded.continue_file(disk, paths).map_err(unreadable)? {
@@ -119,13 +124,17 @@ impl Loaded {
             return Ok(false);
         };
         let (Some(head), Some(checksum)) = (&stored.history_head, &stored.history_checksum) else {
+            log::debug!("the progress file was edited, or written by an earlier release");
             return Ok(false);
         };
         if stored.history_bytes > self.seen.history_bytes() {
+            log::debug!("the history is shorter than the progress file expects");
             return Ok(false);
         }
+
         let tail = history::tail(disk, &paths.history, stored.history_bytes)?;
         if format::checksum(&tail) != *checksum {
+            log::debug!("the history doesn't match the progress file's checksum");
             return Ok(false);
         }
 
@@ -140,6 +149,7 @@ impl Loaded {
             }
         })?;
         if !is_linear || unreadable.markers > 0 {
+            log::debug!("the history has another branch or conflict markers");
             return Ok(false);
         }
 
@@ -181,6 +191,13 @@ impl Loaded {
         self.unrecorded = diff(&self.recorded, &self.progress);
         self.recorded.other = import.unknown_keys();
         self.progress.other = import.unknown_keys();
+
+        log::info!(
+            "replayed the history: {} branches, {} unrecorded changes, {} malformed lines, {replay:?}",
+            self.heads.len(),
+            self.unrecorded.len(),
+            graph.unreadable.malformed
+        );
         self.replay = Some(replay);
         Ok(())
     }
@@ -193,6 +210,10 @@ impl Loaded {
         replay: &mut Replay,
     ) -> Result<Import, StateError> {
         let backup = ProgressFile::read(disk, &paths.backup)?;
+        log::info!(
+            "recovering with the backup, which is {}",
+            backup.condition()
+        );
         replay.from_backup = backup
             .progress()
             .is_some_and(|it| *it != Progress::default());
@@ -271,6 +292,7 @@ fn upgrade(
         return Ok(None);
     }
 
+    log::info!("converting the progress of release 0.14 or earlier");
     let mut progress = stored.progress.clone();
     if stored.are_parts_stale {
         history::read_from(disk, &paths.history, 0, |line| {

@@ -6,6 +6,7 @@ use std::io;
 use std::marker::PhantomData;
 use std::path::{Path, PathBuf};
 
+use backlings_base::logging::LogError;
 use serde::Serialize;
 use serde::de::DeserializeOwned;
 
@@ -81,8 +82,11 @@ impl<T: StateData> StateFile<T> {
             .render(data)
             .map_err(StateError::io("write", &self.path))?;
         atomic_write::write_atomically(&self.path, text.as_bytes())?;
+
         // The backup is only a safety net, and the data has been saved.
-        let _ = atomic_write::replace_without_sync(&RealDisk, &self.backup(), text.as_bytes());
+        let backup = self.backup();
+        atomic_write::replace_without_sync(&RealDisk, &backup, text.as_bytes())
+            .log_error(format_args!("writing {}", backup.display()));
         Ok(())
     }
 
@@ -93,15 +97,19 @@ impl<T: StateData> StateFile<T> {
             let failure = self.remove_markers(state).err();
             return failure.map(|error| Notice(error.to_string()));
         };
+
         let path = self.path.display();
         if error.kind() != io::ErrorKind::InvalidData {
             let error = StateError::io("read", &self.path)(error);
             return Some(Notice(error.to_string()));
         }
+
         let outcome = match self.restore_backup(state) {
-            Ok(outcome) => outcome?,
+            Ok(Some(outcome)) => outcome,
+            Ok(None) => return None,
             Err(error) => format!("it is ignored until it can be repaired: {error}"),
         };
+        log::info!("{path} was corrupted; {outcome}");
         Some(Notice(format!("{path} was corrupted ({error}); {outcome}")))
     }
 
@@ -112,6 +120,7 @@ impl<T: StateData> StateFile<T> {
             return Ok(());
         }
 
+        log::info!("resolving a Git conflict in {}", self.path.display());
         let lock = state.lock()?;
         match self.read()? {
             Some(merged) => self.write(&lock, &merged),
@@ -125,9 +134,11 @@ impl<T: StateData> StateFile<T> {
         if self.read().is_ok() {
             return Ok(None);
         }
+
         let aside = atomic_write::move_aside(&RealDisk, &self.path)
             .map_err(StateError::io("rename", &self.path))?;
         let aside = aside.file_name().unwrap_or_default().display();
+
         let Ok(Some(backup)) = self.load(&self.backup()) else {
             return Ok(Some(format!(
                 "renamed to {aside}; it has no backup, so fix it and rename it back if you need it"
@@ -142,27 +153,32 @@ impl<T: StateData> StateFile<T> {
     /// Merges a conflict copy into the file, which may be missing. Returns a notice about the
     /// outcome, unless another process got there first.
     pub fn merge_copy(&self, state: &StateDir, copy: &Path) -> Option<Notice> {
-        let merge = || {
-            let lock = state.lock()?;
-            let Some(theirs) = Self::at(copy).read()? else {
-                return Ok(None);
-            };
-            let merged = match self.read()? {
-                Some(mut ours) => {
-                    ours.merge(theirs);
-                    ours
-                }
-                None => theirs,
-            };
-            self.write(&lock, &merged)?;
-            conflict_copies::retire(&RealDisk, copy, &self.path).map(Some)
+        self.try_merge_copy(state, copy)
+            .unwrap_or_else(|error| Some(conflict_copies::not_merged(copy, &error)))
+    }
+
+    fn try_merge_copy(&self, state: &StateDir, copy: &Path) -> Result<Option<Notice>, StateError> {
+        let lock = state.lock()?;
+        let Some(theirs) = Self::at(copy).read()? else {
+            return Ok(None);
         };
-        merge().unwrap_or_else(|error| Some(conflict_copies::not_merged(copy, &error)))
+
+        let merged = match self.read()? {
+            Some(mut ours) => {
+                ours.merge(theirs);
+                ours
+            }
+            None => theirs,
+        };
+        self.write(&lock, &merged)?;
+        conflict_copies::retire(&RealDisk, copy, &self.path).map(Some)
     }
 
     /// Recovers the file and its conflict copies from corruption, then merges the copies.
     pub fn repair(&self, state: &StateDir) -> Vec<Notice> {
-        let mut notices = Vec::from_iter(self.recover(state));
+        let mut notices = Vec::new();
+        notices.extend(self.recover(state));
+
         for copy in conflict_copies::of_file(&RealDisk, &self.path) {
             let corrupted = Self::at(&copy).recover(state);
             notices.extend(corrupted.or_else(|| self.merge_copy(state, &copy)));
@@ -201,8 +217,11 @@ impl<T: StateData> StateFile<T> {
 
     /// Reads a file in which Git has kept the lines of both sides of a merge.
     fn parse_merged(text: &str) -> Option<T> {
-        let sides = if T::IS_JSON {
-            Vec::from_iter(git_merge::union(text).into_iter().map(String::from))
+        let sides: Vec<String> = if T::IS_JSON {
+            git_merge::union(text)
+                .into_iter()
+                .map(String::from)
+                .collect()
         } else {
             git_merge::toml_sides(text)?.into()
         };

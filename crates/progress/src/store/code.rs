@@ -3,6 +3,7 @@
 use std::collections::HashMap;
 use std::path::{Path, PathBuf};
 
+use backlings_base::logging::LogError;
 use backlings_course::VerdictName;
 use jiff::Timestamp;
 
@@ -44,9 +45,11 @@ impl SnapshotLog {
         number: usize,
         snapshots: &'s [Snapshot],
     ) -> Option<&'s Snapshot> {
-        let newest_first = self.passed_parts.iter().rev();
-        let mut matching = newest_first.filter(|(_, part)| *part == number);
-        matching.find_map(|(path, _)| snapshots.iter().find(|it| it.path == *path))
+        self.passed_parts
+            .iter()
+            .rev()
+            .filter(|(_, part)| *part == number)
+            .find_map(|(path, _)| snapshots.iter().find(|snapshot| snapshot.path == *path))
     }
 }
 
@@ -115,6 +118,7 @@ impl Store {
         change: impl FnOnce(&mut Progress),
     ) -> Result<Option<StateError>, StateError> {
         let at = entry.time().unwrap_or_else(Timestamp::now);
+
         let lock = self.lock()?;
         let disk = &*self.disk;
         let saved = snapshots::save(
@@ -155,6 +159,7 @@ impl Store {
                     transaction.change(|progress| progress.bypassed.remove(name));
                 }
             }
+
             for (name, &parts) in &results.parts {
                 let progress = transaction.progress();
                 if progress.awaits_pass(name) && parts > progress.parts_passed(name) {
@@ -175,13 +180,17 @@ impl Store {
         let graph = self.graph()?;
 
         let mut log = SnapshotLog::default();
-        for saved in graph
-            .records()
-            .filter_map(|it| it.details.snapshot.as_ref())
-        {
-            let Ok(path) = self.snapshot_path(&saved.path) else {
+        for record in graph.records() {
+            let Some(saved) = &record.details.snapshot else {
                 continue;
             };
+            let Some(path) = self
+                .snapshot_path(&saved.path)
+                .log_error("locating a snapshot")
+            else {
+                continue;
+            };
+
             if let Some(number) = saved.passed_part {
                 log.passed_parts.push((path.clone(), number));
             }
@@ -198,7 +207,7 @@ impl Store {
     pub fn snapshot_name(&self, path: &Path) -> String {
         let attempts = self.paths.dir.join(snapshots::DIR);
         let relative = path.strip_prefix(attempts).unwrap_or(path);
-        let parts = Vec::from_iter(relative.iter().map(|part| part.to_string_lossy()));
+        let parts: Vec<_> = relative.iter().map(|part| part.to_string_lossy()).collect();
         parts.join("/")
     }
 

@@ -26,8 +26,13 @@ impl Store {
     }
 
     fn remove_markers(&mut self) -> Result<(), StateError> {
+        log::info!("resolving a Git conflict in {}", self.paths.dir.display());
         let _lock = self.lock()?;
-        if self.loaded.replay.is_some_and(|it| it.history_has_markers) {
+        if self
+            .loaded
+            .replay
+            .is_some_and(|replay| replay.history_has_markers)
+        {
             merge_logs::remove_markers(&*self.disk, &self.paths.history)?;
         }
 
@@ -45,9 +50,9 @@ impl Store {
 
         // Releases up to 0.14 take a file that Git has merged for a corrupted one, and lose its choices.
         let mut rejected = conflict_copies::moved_aside(disk, &progress);
-        rejected.retain(|it| {
+        rejected.retain(|path| {
             matches!(
-                ProgressFile::read(disk, it),
+                ProgressFile::read(disk, path),
                 Ok(ProgressFile::Merged { .. })
             )
         });
@@ -125,12 +130,18 @@ impl Store {
 
 /// Compares the settings that the learner chose. The tasks follow from those.
 fn have_different_plans(ours: &Progress, theirs: &Progress) -> bool {
-    let schedules = ours.plan.as_ref().zip(theirs.plan.as_ref());
-    let plan = ours.interview_plan.as_ref();
-    let plans = plan.zip(theirs.interview_plan.as_ref());
-    schedules.is_some_and(|(one, other)| one != other)
-        || plans.is_some_and(|(one, other)| {
-            (one.until, one.weekly(), one.level) != (other.until, other.weekly(), other.level)
-                || (&one.company, &one.days_off) != (&other.company, &other.days_off)
-        })
+    if let (Some(one), Some(other)) = (&ours.plan, &theirs.plan)
+        && one != other
+    {
+        return true;
+    }
+
+    let (Some(one), Some(other)) = (&ours.interview_plan, &theirs.interview_plan) else {
+        return false;
+    };
+    one.until != other.until
+        || one.weekly() != other.weekly()
+        || one.level != other.level
+        || one.company != other.company
+        || one.days_off != other.days_off
 }

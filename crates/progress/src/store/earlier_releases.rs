@@ -41,17 +41,20 @@ impl Store {
     ) -> Result<Option<Done>, StateError> {
         let mut replayed = Progress::default();
         let mut found = None;
+
         self.history(|entry| {
             let entry = entry.with_current_name(names);
             if entry.exercise != exercise {
                 return;
             }
+
             let matches = hashes.iter().any(|hash| *hash == entry.hash);
             let mut check = |replayed: &Progress| {
                 if matches && !replayed.in_review(exercise) {
                     found = replayed.done.get(exercise).cloned().or(found.take());
                 }
             };
+
             // These events carry the hash of the files that they replaced.
             if entry.is(Event::Reset) || entry.is(Event::Review) || entry.is(Event::Update) {
                 check(&replayed);

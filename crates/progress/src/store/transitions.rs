@@ -81,6 +81,10 @@ impl Store {
     /// # Errors
     /// See [`Self::update`].
     pub fn rename(&mut self, names: &Names) -> Result<(), StateError> {
+        log::info!(
+            "moving the progress of {} former exercise names",
+            names.len()
+        );
         self.update(|progress| {
             for (old, new) in names {
                 progress.rename(old, new);

@@ -38,8 +38,9 @@ impl Undoable {
     /// Returns whether the interview plan has changed since the operation changed it. It then can't be
     /// put back, and has to be planned again.
     pub fn has_outdated_plan(&self, progress: &Progress) -> bool {
-        let mut changes = self.changes.iter();
-        changes.any(|it| it.key == Key::InterviewPlan && progress.get(it.key, &it.name) != it.to)
+        self.changes.iter().any(|change| {
+            change.key == Key::InterviewPlan && progress.get(change.key, &change.name) != change.to
+        })
     }
 }
 
@@ -95,9 +96,10 @@ impl Store {
             return Ok(None);
         };
 
-        let records = graph.records();
-        let steps =
-            Vec::from_iter(records.filter(|it| it.details.operation == last.details.operation));
+        let steps: Vec<&Record> = graph
+            .records()
+            .filter(|record| record.details.operation == last.details.operation)
+            .collect();
         let replaced = steps.iter().map(|step| step.details.replaces.clone());
         Ok(last.details.operation.clone().map(|operation| Undoable {
             operation,
@@ -191,9 +193,11 @@ fn log_results(transaction: &mut Transaction, target: &Progress, restored: &[Str
     let now = Timestamp::now();
     let before = transaction.progress().clone();
 
-    let changes = diff(&before, target).into_iter();
-    let changed = changes.filter(|it| matches!(it.key, Key::Done | Key::Review | Key::Parts));
-    let mut names = Vec::from_iter(changed.map(|change| change.name));
+    let mut names: Vec<String> = diff(&before, target)
+        .into_iter()
+        .filter(|change| matches!(change.key, Key::Done | Key::Review | Key::Parts))
+        .map(|change| change.name)
+        .collect();
     names.extend_from_slice(restored);
     names.sort();
     names.dedup();

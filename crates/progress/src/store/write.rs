@@ -3,6 +3,8 @@
 use std::io;
 use std::time::Duration;
 
+use backlings_base::logging::LogError;
+
 use super::Store;
 use super::transaction::Transaction;
 use crate::error::{Notice, StateError};
@@ -111,7 +113,7 @@ impl Store {
         let has_changes = transaction
             .records
             .iter()
-            .any(|it| !it.details.id.is_empty());
+            .any(|record| !record.details.id.is_empty());
 
         // A failed attempt isn't worth waiting for the disk.
         if history_bytes > 0 && (rewrites_file || has_changes) {
@@ -121,6 +123,7 @@ impl Store {
                 .sync(history)
                 .map_err(StateError::io("write", history))?;
         }
+
         let file = if rewrites_file {
             self.replace_file(&loaded, &transaction, history_bytes)?
         } else {
@@ -130,14 +133,16 @@ impl Store {
 
         if loaded.seen.browsing.is_some() {
             // If the file stays, its changes no longer apply, because their old values are gone.
-            let _ = self.disk.remove(&self.paths.browsing);
+            atomic_write::discard(&*self.disk, &self.paths.browsing);
         }
         if loaded.replay.is_some() {
             activity::discard_cache(&*self.disk, &self.cache_dir());
         }
 
         // Without the new metadata, the next call reads the files again.
-        let seen = Stamp::read(&*self.disk, &self.paths).unwrap_or_default();
+        let seen = Stamp::read(&*self.disk, &self.paths)
+            .log_error("reading the progress files' metadata")
+            .unwrap_or_default();
         self.loaded = Loaded::new(file, seen);
         self.loaded
             .set_recorded(transaction.head, transaction.progress);
@@ -194,8 +199,12 @@ impl Store {
         let temporary = atomic_write::stage(disk, &paths.progress, &bytes)?;
         let notice = self
             .back_up(loaded, &bytes)
-            .inspect_err(|_| drop(disk.remove(&temporary)))?;
+            .inspect_err(|_| atomic_write::discard(disk, &temporary))?;
         atomic_write::commit(disk, &temporary, &paths.progress)?;
+        log::debug!(
+            "wrote {} as of byte {history_bytes} of the history",
+            paths.progress.display()
+        );
 
         self.notices.extend(notice.map(Notice));
         Ok(ProgressFile::Good { bytes, stored })
@@ -216,11 +225,10 @@ impl Store {
                     .map_err(StateError::io("rename", &paths.progress))?;
                 return Ok(Some(loaded.recovery_message(paths, Some(&aside))));
             }
-            ProgressFile::Absent | ProgressFile::Newer { .. } => {
-                return Ok(loaded
-                    .is_broken()
-                    .then(|| loaded.recovery_message(paths, None)));
+            ProgressFile::Absent if loaded.is_broken() => {
+                return Ok(Some(loaded.recovery_message(paths, None)));
             }
+            ProgressFile::Absent | ProgressFile::Newer { .. } => return Ok(None),
         };
 
         if atomic_write::is_dir(disk, &paths.backup) {

@@ -1,6 +1,7 @@
 //! Tests of ratings and review scheduling.
 
 use super::*;
+use crate::activity::Round;
 
 /// The estimate of every exercise.
 const MINUTES: u32 = 15;
