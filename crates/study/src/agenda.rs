@@ -177,26 +177,44 @@ pub struct AgendaSources<'a> {
 
 impl AgendaSources<'_> {
     pub fn agenda(&self) -> Agenda {
-        let (course, progress) = (self.course, self.progress);
+        let course = self.course;
+        let progress = self.progress;
         let reviews = Reviews::of(course, progress, self.activity, self.today);
         let tasks = self.pending_tasks(&reviews);
-        let due = || tasks.iter().filter(|(task, _)| task.in_days == 0);
-        let planned_mock = due().find_map(|(task, _)| match &task.work {
+        let due_tasks = tasks.iter().filter(|(task, _)| task.in_days == 0);
+
+        let mut mock = due_tasks.clone().find_map(|(task, _)| match &task.work {
             Work::Mock(MockChoice::CapacitySheet { .. }) => None,
             Work::Mock(mock) => Some(mock.clone()),
             _ => None,
         });
-        let suggested = reviews.suggested().into_iter();
-        let begun = reviews.begun.iter();
+        if mock.is_none() && self.guide.plan.is_some() {
+            mock = self.coding_mock();
+        }
+
+        // A rehearsal is never ticked off, so it would be due all day.
+        let tasks_due = due_tasks
+            .filter(|(task, _)| !matches!(task.work, Work::Rehearsal(_)))
+            .map(|(_, items)| items)
+            .sum();
         let has_cards = !progress.done.is_empty() && !self.guide.terms.is_empty();
+
         Agenda {
             today: self.today,
             focus: self.focus(),
             completion: Sequence::of(course, progress).completion(),
             streak: self.activity.streak(self.today),
             reviews_due: reviews.due.len(),
-            reviews_today: suggested.filter_map(|due| self.review(due)).collect(),
-            reviews_begun: begun.filter_map(|due| self.review(due)).collect(),
+            reviews_today: reviews
+                .suggested()
+                .into_iter()
+                .filter_map(|due| self.review(due))
+                .collect(),
+            reviews_begun: reviews
+                .begun
+                .iter()
+                .filter_map(|due| self.review(due))
+                .collect(),
             days_away: self.days_away(),
             unfinished: unfinished(course, progress, self.activity),
             next_review_in: reviews
@@ -204,13 +222,8 @@ impl AgendaSources<'_> {
                 .first()
                 .map(|due| days(self.today, due.day)),
             cards_due: (has_cards || self.cards_due > 0).then_some(self.cards_due),
-            // A rehearsal is never ticked off, so it would be due all day.
-            tasks_due: due()
-                .filter(|(task, _)| !matches!(task.work, Work::Rehearsal(_)))
-                .map(|(_, items)| items)
-                .sum(),
-            mock: planned_mock
-                .or_else(|| self.guide.plan.as_ref().and_then(|_| self.coding_mock())),
+            tasks_due,
+            mock,
             tasks: tasks.into_iter().map(|(task, _)| task).collect(),
         }
     }
@@ -222,14 +235,20 @@ impl AgendaSources<'_> {
     }
 
     fn focus(&self) -> Focus {
-        let (course, progress) = (self.course, self.progress);
+        let course = self.course;
+        let progress = self.progress;
         if let (Some(plan), Some(status)) = (&progress.interview_plan, &self.plan) {
-            let (until, standing) = (plan.until, status.to_string());
-            return Focus::Interview { until, standing };
+            return Focus::Interview {
+                until: plan.until,
+                standing: status.to_string(),
+            };
         }
-        let mut sequels = course.roadmaps().iter().filter(|it| !it.after.is_empty());
-        let next = sequels.find(|it| it.after == progress.roadmap);
-        let next_roadmap = next.map(|it| it.name.clone());
+
+        let next_roadmap = course
+            .roadmaps()
+            .iter()
+            .find(|roadmap| !roadmap.after.is_empty() && roadmap.after == progress.roadmap)
+            .map(|roadmap| roadmap.name.clone());
         match Week::of(course, progress, &self.schedule, self.today) {
             Some(week) => Focus::Week(Box::new(week)),
             None => Focus::Finished {
@@ -269,12 +288,13 @@ impl AgendaSources<'_> {
     /// out, because watch mode offers it next to the exercise.
     fn reading(&self, task: &Task) -> Option<(Work, u32)> {
         let read = &self.progress.active_interview_plan(self.today)?.read;
-        let name = task.name.as_deref().filter(|_| task.kind.is_exercise());
-        let own = name.and_then(|name| self.course.section_of(self.course.exercise(name)?));
-        let is_pending = |id: &&String| !read.contains(*id) && own.is_none_or(|it| it.id != **id);
-        let (_, section) = self
-            .course
-            .section(task.chapters.iter().find(is_pending)?)?;
+        let exercise = task.exercise().and_then(|name| self.course.exercise(name));
+        let own = exercise.and_then(|exercise| self.course.section_of(exercise));
+
+        let is_pending = |id: &&String| !read.contains(*id) && own.is_none_or(|own| own.id != **id);
+        let id = task.chapters.iter().find(is_pending)?;
+        let (_, section) = self.course.section(id)?;
+
         let work = Work::Reading {
             section: section.id.clone(),
             title: section.title.clone(),
@@ -285,25 +305,33 @@ impl AgendaSources<'_> {
     /// Returns `None` if there is nothing to do for the task.
     fn work(&self, task: &Task, reviews: &Reviews<'_>) -> Option<Work> {
         let name = task.name.as_deref();
-        Some(match task.kind {
-            TaskKind::Review if reviewed_for(self.activity, task).is_some() => return None,
+        let work = match task.kind {
             TaskKind::Review => {
-                Work::Review(self.review(reviews.for_task(self.course, self.progress, task)?)?)
+                if reviewed_for(self.activity, task).is_some() {
+                    return None;
+                }
+                let due = reviews.for_task(self.course, self.progress, task)?;
+                Work::Review(self.review(due)?)
             }
             TaskKind::Rehearsal => {
                 let specific = self.guide.emphasis(name).map(|it| &it.rehearsal);
                 let general = self.guide.plan.as_ref().map(|plan| &plan.rehearsal);
                 Work::Rehearsal(specific.or(general)?.clone())
             }
-            TaskKind::Draft if self.progress.is_done(name?) => return None,
-            TaskKind::Draft => Work::Rehearsal(format!(
-                "Write some of your stories today: run `backlings watch {}`.",
-                name?
-            )),
+            TaskKind::Draft => {
+                let name = name?;
+                if self.progress.is_done(name) {
+                    return None;
+                }
+                Work::Rehearsal(format!(
+                    "Write some of your stories today: run `backlings watch {name}`."
+                ))
+            }
             TaskKind::MockCoding => Work::Mock(self.coding_mock()?),
             TaskKind::MockDesign | TaskKind::CapacitySheet => {
                 let design = self.guide.design(name?)?;
-                let (name, title) = (design.name.clone(), design.title.clone());
+                let name = design.name.clone();
+                let title = design.title.clone();
                 Work::Mock(match task.kind {
                     TaskKind::MockDesign => MockChoice::Design { name, title },
                     _ => MockChoice::CapacitySheet { name, title },
@@ -323,7 +351,8 @@ impl AgendaSources<'_> {
                     title: exercise.title.clone(),
                 }
             }
-        })
+        };
+        Some(work)
     }
 
     fn coding_mock(&self) -> Option<MockChoice> {

@@ -1,30 +1,12 @@
 //! Lets a learner who is behind on a project continue from the starting code of a later block.
 
-use std::collections::HashSet;
-
 use backlings_course::{Course, Exercise};
 use backlings_progress::Progress;
 
+use super::entry_stages::{entry_stages, entry_stages_in};
 use super::inclusion::is_included;
 use super::note::Note;
 use super::{Sequence, blocks, roadmap_order};
-
-/// Returns the *entry stages* of the learner's roadmap: each project's first stage in each block.
-/// They offer their starting code, so nobody has to pass the earlier stages first.
-pub(crate) fn entry_stages<'c>(course: &'c Course, progress: &Progress) -> Vec<&'c Exercise> {
-    let blocks = blocks(course, progress, &progress.roadmap);
-    blocks
-        .iter()
-        .flat_map(|it| entries(progress, &it.exercises))
-        .collect()
-}
-
-fn entries<'c>(progress: &Progress, block: &[&'c Exercise]) -> Vec<&'c Exercise> {
-    let (mut stages, mut projects) = (block.to_vec(), HashSet::new());
-    stages.retain(|it| it.is_stage() && !it.is_side_stage() && is_included(progress, it));
-    stages.retain(|it| projects.insert(it.project()));
-    stages
-}
 
 /// Returns the entry stage that the learner could skip ahead to from `current`: the next one in its
 /// own project, or another project's in the same block. At the start of a block, the latter wins.
@@ -34,19 +16,23 @@ pub fn stage_ahead<'c>(
     current: &Exercise,
 ) -> Option<&'c Exercise> {
     let block = block_of(course, progress, current)?;
-    let is_current = |it: &&Exercise| it.name == current.name;
-    let (mut own, mut others) = (entry_stages(course, progress), entries(progress, &block));
-    own.retain(|it| course.earlier_stages(it).iter().any(is_current));
-    others.retain(|it| !current.is_stage() || it.project() != current.project());
+    let is_current = |exercise: &&Exercise| exercise.name == current.name;
+
+    let mut own = entry_stages(course, progress);
+    own.retain(|stage| course.earlier_stages(stage).iter().any(is_current));
+    let mut others = entry_stages_in(progress, &block);
+    others.retain(|stage| !current.is_stage() || stage.project() != current.project());
     let stages = if block.first().is_some_and(is_current) {
         [others, own]
     } else {
         [own, others]
     };
+
     let sequence = Sequence::of(course, progress);
-    let is_pending = |name: &str| sequence.contains(name) && !sequence.is_done(name);
-    let mut stages = stages.into_iter().flatten();
-    stages.find(|it| is_pending(&it.name) && sequence.blocked_by(&it.name).is_some())
+    stages.into_iter().flatten().find(|stage| {
+        let name = &stage.name;
+        sequence.contains(name) && !sequence.is_done(name) && sequence.blocked_by(name).is_some()
+    })
 }
 
 /// Returns the exercises that the learner has in the block of `exercise`.
@@ -55,9 +41,10 @@ fn block_of<'c>(
     progress: &Progress,
     exercise: &Exercise,
 ) -> Option<Vec<&'c Exercise>> {
-    let blocks = blocks(course, progress, &progress.roadmap);
-    let mut blocks = blocks.into_iter().map(|it| it.exercises);
-    let mut block = blocks.find(|block| block.iter().any(|it| it.name == exercise.name))?;
+    let mut block = blocks(course, progress, &progress.roadmap)
+        .into_iter()
+        .map(|block| block.exercises)
+        .find(|block| block.iter().any(|other| other.name == exercise.name))?;
     block.retain(|it| is_included(progress, it));
     Some(block)
 }
@@ -69,31 +56,63 @@ pub(crate) fn behind_note(
     current: &Exercise,
 ) -> Option<Note> {
     let block = block_of(course, progress, current)?;
-    block.first().filter(|it| it.name == current.name)?;
+    if block.first()?.name != current.name {
+        return None;
+    }
+
     let sequence = Sequence::of(course, progress);
     if sequence.blocked_by(&current.name).is_some() {
         return None;
     }
+
     let stage = stage_ahead(course, progress, current)?.name.clone();
-    block
-        .iter()
-        .any(|it| it.name == stage)
-        .then_some(Note::SkipAhead { stage })
+    let is_in_block = block.iter().any(|exercise| exercise.name == stage);
+    is_in_block.then_some(Note::SkipAhead { stage })
 }
 
 /// Notes that the project now has the starting code of `stage`. The earlier stages that the learner
 /// hasn't passed are bypassed, and the others aren't.
 pub fn bypass_stages_before(course: &Course, progress: &mut Progress, stage: &Exercise) {
+    let were_bypassed = progress.bypassed.clone();
+    update_bypassed(course, progress, stage);
+
+    // A learner who is at the project and gets their code back returns to the stage that they left.
+    let current = progress
+        .current
+        .as_deref()
+        .and_then(|name| course.exercise(name));
+    let is_at_project =
+        current.is_some_and(|current| current.is_stage() && current.project() == stage.project());
+    let stage_left = roadmap_order(course, progress)
+        .into_iter()
+        .find(|exercise| were_bypassed.contains(&exercise.name) && is_pending(progress, exercise));
+    if is_at_project && let Some(stage_left) = stage_left {
+        progress.set_current(&stage_left.name);
+    }
+
+    // The other exercises before `stage` still come first.
+    if let Some(current) = progress.current.clone()
+        && progress.is_bypassed(&current)
+    {
+        let next = roadmap_order(course, progress)
+            .into_iter()
+            .skip_while(|exercise| exercise.name != current)
+            .find(|exercise| is_pending(progress, exercise));
+        progress.set_current(&next.unwrap_or(stage).name);
+    }
+}
+
+/// Marks the unfinished stages before `stage` as bypassed, and unmarks the stages from there on.
+fn update_bypassed(course: &Course, progress: &mut Progress, stage: &Exercise) {
+    let Some(project) = stage.project() else {
+        return;
+    };
     let is_behind = course
         .previous_stage(stage)
-        .is_some_and(|it| !progress.is_done(&it.name));
+        .is_some_and(|previous| !progress.is_done(&previous.name));
+
     let mut is_earlier = true;
-    let were_bypassed = progress.bypassed.clone();
-    for other in stage
-        .project()
-        .into_iter()
-        .flat_map(|it| course.all_stages(it))
-    {
+    for other in course.all_stages(project) {
         is_earlier &= other.name != stage.name;
         if !is_earlier {
             progress.bypassed.remove(&other.name);
@@ -101,29 +120,10 @@ pub fn bypass_stages_before(course: &Course, progress: &mut Progress, stage: &Ex
             progress.bypassed.insert(other.name.clone());
         }
     }
-    // A learner who is at the project and gets their code back returns to the stage that they left.
-    let current = progress
-        .current
-        .as_deref()
-        .and_then(|it| course.exercise(it));
-    let is_back = |it: &&Exercise| {
-        were_bypassed.contains(&it.name) && is_included(progress, it) && !progress.is_done(&it.name)
-    };
-    let left = roadmap_order(course, progress).into_iter().find(is_back);
-    if current.is_some_and(|it| it.is_stage() && it.project() == stage.project())
-        && let Some(left) = left
-    {
-        progress.set_current(&left.name);
-    }
-    // The other exercises before `stage` still come first.
-    if let Some(current) = progress.current.clone()
-        && progress.is_bypassed(&current)
-    {
-        let order = roadmap_order(course, progress).into_iter();
-        let mut later = order.skip_while(|it| it.name != current);
-        let next = later.find(|it| is_included(progress, it) && !progress.is_done(&it.name));
-        progress.set_current(&next.unwrap_or(stage).name);
-    }
+}
+
+fn is_pending(progress: &Progress, exercise: &Exercise) -> bool {
+    is_included(progress, exercise) && !progress.is_done(&exercise.name)
 }
 
 #[cfg(all(test, unix))]

@@ -74,7 +74,9 @@ pub fn other_language(progress: &Progress, exercise: &Exercise) -> Option<Langua
     if let Some(language) = exercise.needs().writes.filter(unexpected) {
         return Some(language);
     }
-    let (first, language) = (progress.languages.first(), exercise.language());
+
+    let first = progress.languages.first();
+    let language = exercise.language();
     let is_second = !first.has_all_problems() && ![first, Language::Any].contains(&language);
     (is_second && !exercise.is_stage()).then_some(language)
 }

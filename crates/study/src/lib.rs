@@ -5,6 +5,7 @@ pub mod agenda;
 pub mod catch_up;
 mod choices;
 mod completion;
+mod entry_stages;
 #[cfg(test)]
 mod fixture;
 mod inclusion;

@@ -83,8 +83,9 @@ impl<'c> Entry<'c> {
 impl Unit<'_> {
     /// Returns the label and the theme, as in "Weeks 5-6: Databases".
     pub fn heading(&self) -> String {
-        let parts = [&*self.label, &self.theme].into_iter();
-        Vec::from_iter(parts.filter(|it| !it.is_empty())).join(": ")
+        let mut parts = vec![&*self.label, &self.theme];
+        parts.retain(|part| !part.is_empty());
+        parts.join(": ")
     }
 
     /// Returns the heading of one of its weeks, as in "Week 5: Databases".
@@ -124,7 +125,9 @@ impl Unit<'_> {
     fn assign_weeks(&mut self) {
         let Some(weeks) = &self.weeks else { return };
         let total: u32 = self.entries.iter().map(|it| it.minutes).sum();
-        let (length, mut before) = (weeks.end() - weeks.start() + 1, 0);
+        let length = weeks.end() - weeks.start() + 1;
+
+        let mut before = 0;
         // A chapter stays with the step that follows it.
         for group in self.entries.chunk_by_mut(|one, next| {
             matches!(
@@ -143,22 +146,26 @@ impl Unit<'_> {
 
 /// Returns a block's theme. A course that has none gets the block's focus, or else its topics.
 pub fn theme(course: &Course, block: &Block) -> String {
+    if !block.theme.is_empty() {
+        return block.theme.clone();
+    }
+
+    let focus = capitalized(&block.focus.join(", "));
+    if !focus.is_empty() {
+        return focus;
+    }
+
     let topics = block.topics.iter().filter_map(|id| course.topic_of_id(id));
-    let topics = Vec::from_iter(topics.map(|it| it.title.as_str())).join(", ");
-    let themes = [block.theme.clone(), capitalized(&block.focus.join(", "))];
-    themes
-        .into_iter()
-        .find(|it| !it.is_empty())
-        .unwrap_or(topics)
+    let titles: Vec<&str> = topics.map(|topic| topic.title.as_str()).collect();
+    titles.join(", ")
 }
 
 /// Returns the units of the learner's roadmap, in the order in which they take them.
 pub fn outline<'c>(course: &'c Course, progress: &Progress) -> Vec<Unit<'c>> {
-    let included = roadmap_order(course, progress)
+    let needed = roadmap_order(course, progress)
         .into_iter()
-        .filter(|it| is_included(progress, it));
-    let needed = included
-        .filter_map(|it| Some(&course.section_of(it)?.id))
+        .filter(|exercise| is_included(progress, exercise))
+        .filter_map(|exercise| Some(&course.section_of(exercise)?.id))
         .collect();
     let mut builder = Builder {
         course,
@@ -167,10 +174,16 @@ pub fn outline<'c>(course: &'c Course, progress: &Progress) -> Vec<Unit<'c>> {
         units: Vec::new(),
         chapters: HashSet::new(),
     };
-    let is_first = |it: &&Exercise| comes_first(course, progress, it);
-    let warm_up = course.warm_up_exercises().filter(|_| progress.warm_up);
-    let before = warm_up.chain(course.exercises().iter().filter(is_first));
-    for exercise in before.filter(|it| !is_optional(progress, it)) {
+
+    let is_first = |exercise: &&Exercise| comes_first(course, progress, exercise);
+    let mut before_roadmap = Vec::new();
+    if progress.warm_up {
+        before_roadmap.extend(course.warm_up_exercises());
+    }
+    before_roadmap.extend(course.exercises().iter().filter(is_first));
+    before_roadmap.retain(|exercise| !is_optional(progress, exercise));
+
+    for exercise in before_roadmap {
         let theme = match exercise.project() {
             Some(project) => format!("The {project} project"),
             None => course.topic(exercise).title.clone(),
@@ -178,11 +191,14 @@ pub fn outline<'c>(course: &'c Course, progress: &Progress) -> Vec<Unit<'c>> {
         let entries = builder.entries(reading::Step::Exercise(exercise));
         builder.extend("", theme, entries);
     }
+
     let roadmap = course
         .roadmap(&progress.roadmap)
         .map_or(FULL_ROADMAP, |it| &it.name);
     for reading::BlockSteps { block, mut steps } in reading::steps(course, progress, roadmap) {
-        steps.retain(|it| !matches!(it, reading::Step::Exercise(it) if is_first(it)));
+        steps.retain(
+            |step| !matches!(step, reading::Step::Exercise(exercise) if is_first(exercise)),
+        );
         match block {
             Some(block) if block.span().is_some() => builder.add_block(block, steps),
             Some(_) => builder.add_by_topic("", steps),
@@ -195,7 +211,7 @@ pub fn outline<'c>(course: &'c Course, progress: &Progress) -> Vec<Unit<'c>> {
 /// Returns the names of the exercises that have a step in each week, including the skipped ones.
 pub fn exercises_by_week(units: &[Unit<'_>]) -> BTreeMap<u32, Vec<String>> {
     let all_weeks = units.iter().filter_map(|unit| unit.weeks.clone()).flatten();
-    let mut weeks = BTreeMap::from_iter(all_weeks.map(|week| (week, Vec::new())));
+    let mut weeks: BTreeMap<u32, Vec<String>> = all_weeks.map(|week| (week, Vec::new())).collect();
 
     for entry in units.iter().flat_map(|unit| &unit.entries) {
         if let (Some(week), Some(exercise)) = (entry.week, entry.exercise()) {
@@ -266,14 +282,18 @@ impl<'c> Builder<'c, '_> {
         let exercise = match step {
             reading::Step::Reading(section) => {
                 let is_skipped = reading::is_section_skipped(self.progress, section);
-                return Vec::from_iter(self.chapter(section, is_skipped));
+                return self.chapter(section, is_skipped).into_iter().collect();
             }
             reading::Step::Exercise(exercise) => exercise,
         };
+
+        let mut entries = Vec::new();
+        if let Some(section) = self.course.section_of(exercise) {
+            let is_needed = self.needed.contains(&section.id);
+            entries.extend(self.chapter(section, !is_needed));
+        }
+
         let is_skipped = is_skipped(self.progress, exercise);
-        let section = self.course.section_of(exercise);
-        let chapter = section.and_then(|it| self.chapter(it, !self.needed.contains(&it.id)));
-        let mut entries = Vec::from_iter(chapter);
         for step in Step::of(exercise) {
             let is_done = step.is_done(self.progress);
             entries.push(Entry::new(
@@ -288,10 +308,12 @@ impl<'c> Builder<'c, '_> {
     /// Returns `None` if the chapter isn't written, or has an entry already. It counts as read once
     /// the learner has passed a step of its exercises.
     fn chapter(&mut self, section: &'c Section, is_skipped: bool) -> Option<Entry<'c>> {
-        let (course, progress) = (self.course, self.progress);
+        let course = self.course;
+        let progress = self.progress;
         if !self.chapters.insert(&section.id) {
             return None;
         }
+
         let path = section.chapter_path(course.section(&section.id)?.0);
         let has_pass = |name: &String| progress.is_done(name) || progress.parts_passed(name) > 0;
         let is_read = progress.read.contains(&section.id) || section.exercises().any(has_pass);

@@ -30,8 +30,14 @@ pub fn score<'a>(course: &Course, progress: &Progress, subject: &'a Subject) -> 
     let answers = answers(progress, subject);
     let correct = answers.iter().filter(|correct| **correct).count();
     let is_known = correct > 0 && correct == subject.questions.len();
-    let sections = subject.sections.iter().filter(|_| is_known);
-    let (mut kept, suggested): (Vec<_>, _) = sections
+
+    let known_sections = if is_known {
+        subject.sections.as_slice()
+    } else {
+        &[]
+    };
+    let (mut kept, suggested): (Vec<_>, _) = known_sections
+        .iter()
         .filter_map(|id| course.section(id))
         .flat_map(|(_, section)| section.exercises())
         .filter(|name| !progress.is_done(name) && !progress.is_skipped(name))
@@ -42,6 +48,7 @@ pub fn score<'a>(course: &Course, progress: &Progress, subject: &'a Subject) -> 
             .exercise(name)
             .is_some_and(|it| !crate::is_optional(progress, it))
     });
+
     Score {
         subject: &subject.id,
         title: &subject.title,

@@ -46,14 +46,22 @@ pub fn current_project<'c>(
     let stages = course.exercises().iter().filter(|it| it.is_stage());
     let passes = stages.filter_map(|it| Some((progress.done.get(&it.name)?.at, it.project()?)));
     let latest = passes.max().map(|(_, project)| project);
-    let own = exercise.project().filter(|_| exercise.is_stage());
-    let all = course.projects().iter().map(|it| it.name.as_str());
-    let likely = [own, first_project(course, progress), latest]
-        .into_iter()
-        .flatten();
+    let own = if exercise.is_stage() {
+        exercise.project()
+    } else {
+        None
+    };
+
+    let likely = [own, first_project(course, progress), latest];
+    let others = course
+        .projects()
+        .iter()
+        .map(|project| project.name.as_str());
     likely
-        .chain(all)
-        .find(|it| open_stage(course, progress, it).is_some())
+        .into_iter()
+        .flatten()
+        .chain(others)
+        .find(|project| open_stage(course, progress, project).is_some())
 }
 
 /// Puts a project first or, with `None`, returns to the roadmap's order. The current exercise moves
@@ -92,13 +100,18 @@ pub(crate) fn detour_note(
     progress: &Progress,
     current: &Exercise,
 ) -> Option<Note> {
-    let (project, roadmap) = (current.project()?, &progress.roadmap);
-    let is_on_roadmap = || {
-        offered_exercises(course, progress, roadmap)
-            .iter()
-            .any(|it| it.name == current.name)
-    };
-    (comes_first(course, progress, current) && !is_on_roadmap()).then(|| Note::Detour {
+    let project = current.project()?;
+    if !comes_first(course, progress, current) {
+        return None;
+    }
+
+    let roadmap = &progress.roadmap;
+    let offered = offered_exercises(course, progress, roadmap);
+    if offered.iter().any(|exercise| exercise.name == current.name) {
+        return None;
+    }
+
+    Some(Note::Detour {
         project: project.into(),
         roadmap: roadmap.clone(),
     })
@@ -107,20 +120,25 @@ pub(crate) fn detour_note(
 /// Returns the note that follows a recorded pass if it finishes a project, or if the learner could
 /// continue one but the sequence doesn't take them there.
 pub fn project_note(course: &Course, progress: &Progress, passed: &Exercise) -> Option<Note> {
-    let Some(project) = passed.project().filter(|_| passed.is_stage()) else {
-        return blocked_stage_note(course, progress, passed);
+    let project = match passed.project() {
+        Some(project) if passed.is_stage() => project,
+        _ => return blocked_stage_note(course, progress, passed),
     };
     if course.stages(project).last()?.name == passed.name {
         let project = project.into();
         return Some(Note::ProjectFinished { project });
     }
+
     let stage = open_stage(course, progress, project)?;
     let sequence = Sequence::of(course, progress);
     let next = sequence
         .next(Some(&passed.name))
         .and_then(|it| course.exercise(&it.exercise));
-    let stays = next.is_some_and(|it| it.is_stage() && it.project() == Some(project));
-    (!stays).then(|| Note::NextStage {
+    if next.is_some_and(|next| next.is_stage() && next.project() == Some(project)) {
+        return None;
+    }
+
+    Some(Note::NextStage {
         stage: stage.name.clone(),
         in_main_project: Some(project) == main_project(course),
     })

@@ -44,7 +44,9 @@ pub fn due_count(course: &Course, log: &QuizLog, today: Date) -> Result<usize, C
     if rated.is_empty() {
         return Ok(0);
     }
-    let (cards, zone) = (course.find_flashcards(&rated)?, TimeZone::system());
+
+    let cards = course.find_flashcards(&rated)?;
+    let zone = TimeZone::system();
     let schedules = cards.iter().filter_map(|ids| log.schedule(ids, &zone));
     Ok(schedules.filter(|schedule| schedule.due <= today).count())
 }
@@ -85,12 +87,15 @@ pub fn new_cards<'d, 'c>(
     let is_reached = |section: &Section| {
         progress.read.contains(&section.id) || section.exercises().any(is_started)
     };
+
     let mut turns = HashMap::new();
     let mut new = Vec::new();
     for card in deck {
-        let (topic, kind) = (card.content.topic, card.content.kind);
-        let is_foreign = |section| teaches_other_language(course, progress, section);
+        let topic = card.content.topic;
+        let kind = card.content.kind;
         let section = card.content.section;
+
+        let is_foreign = |section| teaches_other_language(course, progress, section);
         let is_ahead = !section.is_none_or(is_reached);
         let is_studied = match kind {
             FlashcardKind::Review => !is_ahead,
@@ -99,6 +104,7 @@ pub fn new_cards<'d, 'c>(
         if !(any_topic || is_studied) || section.is_some_and(is_foreign) {
             continue;
         }
+
         // Rated cards use up a turn too, so the rotation continues from one session to the next.
         let turn = turns.entry((&topic.id, kind, is_ahead)).or_insert(0_usize);
         *turn += 1;
@@ -107,6 +113,7 @@ pub fn new_cards<'d, 'c>(
             new.push(((is_ahead, needs_chapter, *turn), card));
         }
     }
+
     new.sort_by_key(|(order, _)| *order);
     new.into_iter().map(|(_, card)| card).collect()
 }

@@ -31,14 +31,25 @@ fn requirement<'c>(
     name: &str,
 ) -> Option<&'c Exercise> {
     let required = course.exercise(name)?;
-    let substitute = metric.substitutes.get(name);
-    let substitute = substitute.and_then(|name| course.exercise(name));
-    let equivalents = metric.equivalents.get(name).into_iter().flatten();
-    let equivalents = Vec::from_iter(equivalents.filter_map(|name| course.exercise(name)));
+    let substitute = metric
+        .substitutes
+        .get(name)
+        .and_then(|name| course.exercise(name));
+    let equivalents: Vec<_> = metric
+        .equivalents
+        .get(name)
+        .into_iter()
+        .flatten()
+        .filter_map(|name| course.exercise(name))
+        .collect();
 
-    let own = [required].into_iter().chain(substitute);
-    let mut accepted = own.chain(equivalents.iter().copied());
-    if let Some(passed) = accepted.find(|it| progress.is_done(&it.name)) {
+    let mut accepted = vec![required];
+    accepted.extend(substitute);
+    accepted.extend(&equivalents);
+    if let Some(passed) = accepted
+        .into_iter()
+        .find(|exercise| progress.is_done(&exercise.name))
+    {
         return Some(passed);
     }
 
@@ -50,7 +61,9 @@ fn requirement<'c>(
         return Some(chosen);
     }
 
-    let is_open = |it: &&Exercise| !is_optional(progress, it) && !progress.is_bypassed(&it.name);
+    let is_open = |exercise: &&Exercise| {
+        !is_optional(progress, exercise) && !progress.is_bypassed(&exercise.name)
+    };
     equivalents.into_iter().find(is_open).or(Some(chosen))
 }
 

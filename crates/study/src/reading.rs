@@ -48,39 +48,65 @@ impl<'c> Step<'c> {
 /// none of them is left.
 pub fn steps<'c>(course: &'c Course, progress: &Progress, roadmap: &str) -> Vec<BlockSteps<'c>> {
     let blocks = offered_blocks(course, progress, roadmap);
-    let required = blocks.iter().flat_map(|block| &block.exercises);
-    let required = required.filter(|it| !is_optional(progress, it));
-    let mut covered: HashSet<&str> = required
-        .filter_map(|it| Some(course.section_of(it)?.id.as_str()))
+    let mut covered: HashSet<&str> = blocks
+        .iter()
+        .flat_map(|block| &block.exercises)
+        .filter(|exercise| !is_optional(progress, exercise))
+        .filter_map(|exercise| Some(course.section_of(exercise)?.id.as_str()))
         .collect();
-    let mut reading = |id: &str| {
-        let (topic, section) = course.section(id)?;
-        let is_useful = is_chapter_for(section, progress.languages.accepted());
-        let is_reading = is_useful && course.bundle().contains(&section.chapter_path(topic));
-        (is_reading && covered.insert(&section.id)).then_some(Step::Reading(section))
-    };
-    let listed = blocks.iter().filter_map(|it| it.block);
-    let listed = listed
-        .flat_map(|it| &it.steps)
-        .filter_map(BlockStep::chapter);
-    let listed: HashSet<&str> = listed.collect();
-    let each = blocks.iter().map(|entry| {
-        let mut steps = Vec::from_iter(entry.exercises.iter().copied().map(Step::Exercise));
+    let listed: HashSet<&str> = blocks
+        .iter()
+        .filter_map(|entry| entry.block)
+        .flat_map(|block| &block.steps)
+        .filter_map(BlockStep::chapter)
+        .collect();
+
+    let mut block_steps = Vec::new();
+    for entry in &blocks {
+        let mut candidates: Vec<_> = entry
+            .exercises
+            .iter()
+            .copied()
+            .map(Step::Exercise)
+            .collect();
         if let Some(block) = entry.block {
-            insert_chapters(course, progress, block, &mut steps);
+            insert_chapters(course, progress, block, &mut candidates);
         }
-        let steps = steps.into_iter().filter_map(|step| match step {
-            Step::Exercise(it) if !is_optional(progress, it) => Some(step),
-            // A chapter that has a step of its own is read there.
-            Step::Exercise(_) if listed.contains(&*step.section(course)?.id) => None,
-            _ => reading(&step.section(course)?.id),
-        });
-        BlockSteps {
+
+        let mut steps = Vec::new();
+        for step in candidates {
+            if matches!(step, Step::Exercise(exercise) if !is_optional(progress, exercise)) {
+                steps.push(step);
+                continue;
+            }
+
+            // An optional exercise leaves only its chapter, unless that has a step of its own.
+            let Some(section) = step.section(course) else {
+                continue;
+            };
+            if matches!(step, Step::Exercise(_)) && listed.contains(&*section.id) {
+                continue;
+            }
+            if let Some(section) = useful_chapter(course, progress, &section.id)
+                && covered.insert(&section.id)
+            {
+                steps.push(Step::Reading(section));
+            }
+        }
+        block_steps.push(BlockSteps {
             block: entry.block,
-            steps: steps.collect(),
-        }
-    });
-    each.collect()
+            steps,
+        });
+    }
+    block_steps
+}
+
+/// Returns a section if it has a chapter that suits the learner's languages.
+fn useful_chapter<'c>(course: &'c Course, progress: &Progress, id: &str) -> Option<&'c Section> {
+    let (topic, section) = course.section(id)?;
+    let is_useful = is_chapter_for(section, progress.languages.accepted())
+        && course.bundle().contains(&section.chapter_path(topic));
+    is_useful.then_some(section)
 }
 
 /// Adds the chapters that a block lists as steps. A block of sections gets the chapters of the
@@ -91,15 +117,25 @@ fn insert_chapters<'c>(
     block: &Block,
     steps: &mut Vec<Step<'c>>,
 ) {
-    let chapters = if block.steps.is_empty() {
-        let left_out = block.except.iter().filter(|it| !progress.is_done(it));
-        let left_out = left_out.filter_map(|it| course.exercise(it));
-        let left_out = left_out.filter(|it| !is_for_other_learners(progress, it));
-        Vec::from_iter(left_out.filter_map(|it| course.section_of(it)))
+    let chapters: Vec<&Section> = if block.steps.is_empty() {
+        block
+            .except
+            .iter()
+            .filter(|name| !progress.is_done(name))
+            .filter_map(|name| course.exercise(name))
+            .filter(|exercise| !is_for_other_learners(progress, exercise))
+            .filter_map(|exercise| course.section_of(exercise))
+            .collect()
     } else {
-        let ids = block.steps.iter().filter_map(BlockStep::chapter);
-        Vec::from_iter(ids.filter_map(|id| Some(course.section(id)?.1)))
+        block
+            .steps
+            .iter()
+            .filter_map(BlockStep::chapter)
+            .filter_map(|id| course.section(id))
+            .map(|(_, section)| section)
+            .collect()
     };
+
     let position = |step: &Step<'c>| {
         if block.steps.is_empty() {
             let section = step.section(course)?;
@@ -110,6 +146,7 @@ fn insert_chapters<'c>(
             Step::Reading(it) => listed.chapter() == Some(&it.id),
         })
     };
+
     for chapter in chapters.into_iter().map(Step::Reading) {
         let own = position(&chapter);
         let before = steps.iter().rposition(|it| position(it) < own);
@@ -184,7 +221,9 @@ pub fn leading_to<'c>(
     if let Some(plan) = progress.active_interview_plan(today()) {
         return planned_before(course, plan, exercise);
     }
-    let (mut unread, mut is_found) = (Vec::new(), false);
+
+    let mut unread = Vec::new();
+    let mut is_found = false;
     let mut own = Vec::new();
     for step in own_steps(course, progress) {
         match step {
@@ -192,15 +231,16 @@ pub fn leading_to<'c>(
             Step::Reading(section) if is_section_skipped(progress, section) => {}
             Step::Reading(section) => unread.push(section),
             // The learner doesn't stop here, so the chapters carry over to the next exercise.
-            Step::Exercise(it) if is_skipped(progress, it) || comes_first(course, progress, it) => {
-            }
+            Step::Exercise(other)
+                if is_skipped(progress, other) || comes_first(course, progress, other) => {}
             Step::Exercise(_) if is_found => return own,
-            Step::Exercise(it) => {
-                is_found = it.name == exercise.name;
+            Step::Exercise(other) => {
+                is_found = other.name == exercise.name;
                 own = mem::take(&mut unread);
             }
         }
     }
+
     if is_found {
         [own, unread].concat()
     } else {

@@ -28,7 +28,7 @@ pub struct Recap {
 impl Recap {
     pub fn of_roadmap(course: &Course, progress: &Progress) -> Self {
         let units = outline(course, progress);
-        let entries = Vec::from_iter(units.iter().flat_map(|unit| &unit.entries));
+        let entries: Vec<_> = units.iter().flat_map(|unit| &unit.entries).collect();
         let roadmap = course.roadmap(&progress.roadmap);
 
         Self {
@@ -56,7 +56,7 @@ impl Recap {
         let is_new = |entry: &&Entry<'_>| {
             entry.state == State::Done && entry.step().is_some_and(|step| !step.is_done(before))
         };
-        let passed = Vec::from_iter(entries().filter(is_new));
+        let passed: Vec<_> = entries().filter(is_new).collect();
 
         let is_pending =
             |entry: &Entry<'_>| entry.state == State::Pending && entry.step().is_some();
@@ -64,22 +64,29 @@ impl Recap {
             return Some(Self::of_roadmap(course, after));
         }
 
-        passed.iter().rev().find_map(|entry| {
-            let week = entry.week?;
+        for entry in passed.iter().rev() {
+            let Some(week) = entry.week else {
+                continue;
+            };
             let steps = steps_in(&units, week);
             let is_last = steps.last().is_some_and(|last| last.step() == entry.step());
-            let is_complete = steps.iter().all(|it| it.state == State::Done);
+            let is_complete = steps.iter().all(|step| step.state == State::Done);
 
-            let ends_week = is_complete || is_last && has_ended(&units, week);
-            ends_week.then(|| Self::of_week(&units, week))
-        })
+            if is_complete || (is_last && has_ended(&units, week)) {
+                return Some(Self::of_week(&units, week));
+            }
+        }
+        None
     }
 
     fn of_week(units: &[Unit<'_>], week: u32) -> Self {
         let has_week = |unit: &&Unit<'_>| unit.weeks.as_ref().is_some_and(|it| it.contains(&week));
         let unit = units.iter().find(has_week);
-        let entries = unit.iter().flat_map(|unit| &unit.entries);
-        let entries = Vec::from_iter(entries.filter(|entry| entry.week == Some(week)));
+        let entries: Vec<_> = unit
+            .iter()
+            .flat_map(|unit| &unit.entries)
+            .filter(|entry| entry.week == Some(week))
+            .collect();
 
         Self {
             week: Some(week),
@@ -91,7 +98,7 @@ impl Recap {
     fn of(entries: &[&Entry<'_>]) -> Self {
         let exercises_with = |state: State| {
             let entries = entries.iter().filter(|entry| entry.state == state);
-            let mut exercises = Vec::from_iter(entries.filter_map(|entry| entry.exercise()));
+            let mut exercises: Vec<_> = entries.filter_map(|entry| entry.exercise()).collect();
             exercises.dedup_by_key(|exercise| &exercise.name);
             exercises
         };
@@ -134,27 +141,29 @@ fn built(entries: &[&Entry<'_>], mut exercises: Vec<&Exercise>) -> Vec<String> {
             step.exercise == exercise.name && is_last && entry.state == State::Done
         })
     };
+
     exercises.sort_by_key(|exercise| Reverse(exercise.minutes));
     let (stages, others): (Vec<_>, Vec<_>) = exercises.into_iter().partition(|it| it.is_stage());
 
-    let mut projects = Vec::from_iter(stages.iter().filter_map(|stage| stage.project()));
+    let mut projects: Vec<_> = stages.iter().filter_map(|stage| stage.project()).collect();
     projects.sort_unstable();
     projects.dedup();
 
     let mut built = Vec::new();
     for project in projects {
-        let own = stages.iter().filter(|it| it.project() == Some(project));
-        let whole = Vec::from_iter(own.clone().filter(|stage| is_whole(stage)));
+        let own: Vec<_> = stages
+            .iter()
+            .filter(|stage| stage.project() == Some(project))
+            .collect();
+        let whole: Vec<_> = own.iter().filter(|stage| is_whole(stage)).collect();
         let what = match whole[..] {
-            [] => own
-                .take(1)
-                .map(|it| format!("part of {}", it.title))
-                .collect(),
+            [] => format!("part of {}", own[0].title),
             [stage] => stage.title.clone(),
             _ => count(whole.len(), "stage"),
         };
         built.push(format!("The {project} project: {what}"));
     }
+
     for exercise in others {
         built.push(if is_whole(exercise) {
             exercise.title.clone()

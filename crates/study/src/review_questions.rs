@@ -18,10 +18,12 @@ pub fn review_questions(
     if questions::under(questions::REVIEW, &chapter).is_empty() {
         chapter += &term_questions(course, progress, section, &chapter)?;
     }
+
     let questions = questions::under(questions::REVIEW, &chapter);
     let Some(mut copied) = questions.first().map(|first| first.range.start) else {
         return Ok(chapter);
     };
+
     let mut text = format!(
         "{}Answer from memory before you read on.\n\n",
         &chapter[..copied]
@@ -33,7 +35,9 @@ pub fn review_questions(
         answers += &list_item(number, question.answer);
         copied = question.range.end;
     }
-    let (topic, rest) = (&topic.id, &chapter[copied..]);
+
+    let topic = &topic.id;
+    let rest = &chapter[copied..];
     Ok(format!(
         "{text}To keep practicing these, run `backlings quiz {topic}`.\n\n\
          ### Answers\n\n{answers}{rest}"

@@ -67,7 +67,7 @@ impl<'a> Reviews<'a> {
     /// Returns the due reviews, most useful first: those that the learner asked for, then those that
     /// took the most help, and then the most overdue.
     pub fn by_usefulness(&self) -> Vec<&Due<'a>> {
-        let mut due = Vec::from_iter(&self.due);
+        let mut due: Vec<_> = self.due.iter().collect();
         due.sort_by_key(|due| (!due.is_queued, due.rating, due.day));
         due
     }

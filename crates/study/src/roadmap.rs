@@ -42,12 +42,17 @@ pub fn comes_first(course: &Course, progress: &Progress, exercise: &Exercise) ->
 /// Returns the warm-up if the learner has accepted it, the project that they have put first, and
 /// then the rest of their roadmap. Skipped and optional exercises are included.
 pub fn roadmap_order<'c>(course: &'c Course, progress: &Progress) -> Vec<&'c Exercise> {
-    let warm_up = course.warm_up_exercises().filter(|_| progress.warm_up);
+    let mut order = Vec::new();
+    if progress.warm_up {
+        order.extend(course.warm_up_exercises());
+    }
+
     let is_first = |exercise: &&Exercise| comes_first(course, progress, exercise);
-    let project = course.exercises().iter().filter(is_first);
+    order.extend(course.exercises().iter().filter(is_first));
+
     let roadmap = offered_exercises(course, progress, &progress.roadmap);
-    let rest = roadmap.into_iter().filter(|exercise| !is_first(exercise));
-    warm_up.chain(project).chain(rest).collect()
+    order.extend(roadmap.into_iter().filter(|exercise| !is_first(exercise)));
+    order
 }
 
 /// Returns the ids of the topics in a roadmap's blocks that don't count for this learner, because

@@ -22,28 +22,37 @@ pub fn migrate(
     was_installed: impl Fn(&Exercise) -> bool,
 ) {
     let revision = progress.roadmap_revision.replace(former.revision);
+    log::info!(
+        "migrating the roadmaps from revision {revision:?} to {}",
+        former.revision
+    );
+
     for roadmap in course.roadmaps().iter().map(|it| &it.name) {
         let earlier = progress.kept_places.remove(roadmap).unwrap_or_default();
         let blocks = offered_blocks(course, progress, roadmap);
+
         let mut old = blocks.clone();
         for block in &mut old {
-            let names = former
-                .blocks_at(revision.unwrap_or(0))
-                .filter(|it| it.roadmap == *roadmap && it.weeks == weeks(block));
-            let names = names.flat_map(|it| {
-                let own = if progress.languages.accepts(Language::Rust) {
-                    &it.with_rust
+            let mut names = Vec::new();
+            for former_block in former.blocks_at(revision.unwrap_or(0)) {
+                if former_block.roadmap != *roadmap || former_block.weeks != weeks(block) {
+                    continue;
+                }
+                names.extend(&former_block.exercises);
+                if progress.languages.accepts(Language::Rust) {
+                    names.extend(&former_block.with_rust);
                 } else {
-                    &it.without_rust
-                };
-                it.exercises.iter().chain(own)
-            });
+                    names.extend(&former_block.without_rust);
+                }
+            }
             block.exercises = names
-                .filter_map(|it| course.exercise(it))
-                .filter(|it| was_installed(it))
+                .into_iter()
+                .filter_map(|name| course.exercise(name))
+                .filter(|exercise| was_installed(exercise))
                 .collect();
         }
         keep_places(course, &earlier, &mut old);
+
         let place = if *roadmap == progress.roadmap {
             current_block(progress, &old).unwrap_or(0)
         } else {
@@ -51,6 +60,7 @@ pub fn migrate(
         };
         let kept = compare(course, progress, &old, &blocks, place);
         if kept != KeptPlaces::default() {
+            log::debug!("roadmap {roadmap} keeps {kept:?}");
             progress.kept_places.insert(roadmap.clone(), kept);
         }
     }
@@ -81,7 +91,10 @@ fn compare(
     new: &[BlockExercises<'_>],
     place: usize,
 ) -> KeptPlaces {
-    let finished = Vec::from_iter(old.iter().map(|block| is_finished(progress, block)));
+    let finished: Vec<bool> = old
+        .iter()
+        .map(|block| is_finished(progress, block))
+        .collect();
 
     // The exercises that each block starts with.
     let mut first = Vec::new();
@@ -94,7 +107,7 @@ fn compare(
         needed.push(with_prerequisites(course, progress, exercises.collect()));
     }
     let staying: HashSet<String> = first.iter().flatten().cloned().collect();
-    let open = Vec::from_iter((0..old.len()).filter(|&index| !finished[index]));
+    let open: Vec<usize> = (0..old.len()).filter(|&index| !finished[index]).collect();
 
     let mut kept = KeptPlaces::default();
     for (index, block) in new.iter().enumerate() {
@@ -134,7 +147,7 @@ fn compare(
 /// order, and then the current exercise. What they passed over in a finished block, such as a stage
 /// without its server, stays too.
 fn reached(progress: &Progress, block: &BlockExercises<'_>, is_finished: bool) -> Vec<String> {
-    let mut names = Vec::from_iter(block.exercises.iter().map(|it| it.name.clone()));
+    let mut names: Vec<_> = block.exercises.iter().map(|it| it.name.clone()).collect();
     names.retain(|name| {
         is_finished || progress.is_done(name) || progress.current.as_ref() == Some(name)
     });

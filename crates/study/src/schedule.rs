@@ -40,6 +40,7 @@ impl Schedule {
         let Some(plan) = &progress.plan else {
             return schedule;
         };
+
         let calendar = Calendar {
             start: plan.start,
             days_off: &plan.days_off,
@@ -47,11 +48,13 @@ impl Schedule {
         let minutes_per_week = plan.weekly().map(minutes_in);
         let reading = reading::minutes(course, progress, &progress.roadmap);
         let blocks = blocks(course, progress, &progress.roadmap);
+
         let mut first = 0;
         for (block_index, (mut entry, reading)) in blocks.into_iter().zip(reading).enumerate() {
             let Some(span) = entry.block.and_then(|block| block.span()) else {
                 continue;
             };
+
             // A bypassed stage keeps its days, or skipping ahead would bring the later dates forward.
             entry
                 .exercises
@@ -59,31 +62,35 @@ impl Schedule {
             if entry.exercises.is_empty() && reading == 0 {
                 continue;
             }
-            let steps = Vec::from_iter(entry.exercises.into_iter().flat_map(Step::of));
+
+            let steps: Vec<_> = entry.exercises.into_iter().flat_map(Step::of).collect();
             let minutes: u32 = steps.iter().map(|step| step.minutes).sum();
-            let given = span.end() - span.start() + 1;
-            let length = minutes_per_week.map_or(given * calendar.days_per_week(), |weekly| {
-                calendar.days_for(minutes + reading, weekly)
-            });
-            let mut so_far = 0;
-            let due = steps.into_iter().map(|step| {
-                so_far += step.minutes;
-                // Round up, so that the last step is due on the last day.
-                let day =
-                    (u64::from(so_far) * u64::from(length)).div_ceil(u64::from(minutes.max(1)));
-                let day = u32::try_from(day).unwrap_or(length).clamp(1, length);
-                let date = calendar.day(first + day - 1);
-                match plan.earliest_due {
-                    Some(earliest) if !step.is_done(progress) => (step, date.max(earliest)),
-                    _ => (step, date),
+            let weeks = span.end() - span.start() + 1;
+            let length = match minutes_per_week {
+                Some(weekly) => calendar.days_for(minutes + reading, weekly),
+                None => weeks * calendar.days_per_week(),
+            };
+
+            let mut due = Vec::new();
+            let mut minutes_so_far = 0;
+            for step in steps {
+                minutes_so_far += step.minutes;
+                let mut date = calendar.day(first + due_day(minutes_so_far, minutes, length) - 1);
+                if let Some(earliest) = plan.earliest_due
+                    && !step.is_done(progress)
+                {
+                    date = date.max(earliest);
                 }
-            });
-            let due = due.filter(|(step, _)| !progress.is_bypassed(&step.exercise));
+                if !progress.is_bypassed(&step.exercise) {
+                    due.push((step, date));
+                }
+            }
+
             schedule.blocks.push(ScheduledBlock {
                 block_index,
                 first: calendar.day(first),
                 last: calendar.day(first + length - 1),
-                due: due.collect(),
+                due,
             });
             first += length;
         }
@@ -111,7 +118,7 @@ impl Schedule {
         let day_number = |day: Date| calendar_from(plan.start).days_before(day).len();
 
         // These steps would be done if the learner had worked in order.
-        let steps = Vec::from_iter(self.steps());
+        let steps: Vec<_> = self.steps().collect();
         let done = steps.iter().filter(|(step, _)| step.is_done(progress));
         let mut minutes_done: u32 = done.map(|(step, _)| step.minutes).sum();
         let mut in_order = 0;
@@ -143,15 +150,19 @@ impl Schedule {
 
     /// Returns the learner's status as of `today`, or `None` if the schedule is empty.
     pub fn status(&self, progress: &Progress, today: Date) -> Option<ScheduleStatus> {
-        let (start, end) = (self.blocks.first()?.first, self.blocks.last()?.last);
+        let start = self.blocks.first()?.first;
+        let end = self.blocks.last()?.last;
         if today < start {
             return Some(ScheduleStatus::Before { start });
         }
+
         let week_of = |day: Date| {
             let days = start.until(day).map_or(0, |span| span.get_days());
             u32::try_from(days / 7).unwrap_or(0) + 1
         };
-        let (week, weeks) = (week_of(today), week_of(end));
+        let week = week_of(today);
+        let weeks = week_of(end);
+
         let (done, pending): (Vec<_>, Vec<_>) =
             self.steps().partition(|(it, _)| it.is_done(progress));
         let behind = Amount::of(pending.into_iter().filter(|(_, day)| *day < today));
@@ -161,6 +172,7 @@ impl Schedule {
                 left: behind,
             });
         }
+
         let ahead = Amount::of(done.into_iter().filter(|(_, day)| *day > today));
         let pace = match (behind.exercises, ahead.exercises) {
             (0, 0) => Pace::OnSchedule,
@@ -169,6 +181,14 @@ impl Schedule {
         };
         Some(ScheduleStatus::During { week, weeks, pace })
     }
+}
+
+/// Returns the day of a block, counting from 1, by which `minutes_so_far` of its minutes are due.
+fn due_day(minutes_so_far: u32, total_minutes: u32, days: u32) -> u32 {
+    // Round up, so that the last step is due on the last day.
+    let day =
+        (u64::from(minutes_so_far) * u64::from(days)).div_ceil(u64::from(total_minutes.max(1)));
+    u32::try_from(day).unwrap_or(days).clamp(1, days)
 }
 
 /// Creates or changes the roadmap's schedule. Settings that are `None` keep their values.

@@ -7,7 +7,7 @@ use backlings_course::{Course, Exercise};
 use backlings_judge::unavailable;
 use backlings_progress::Progress;
 
-use super::catch_up::entry_stages;
+use super::entry_stages::entry_stages;
 use super::inclusion::is_included;
 use super::{Completion, Step, roadmap_exercises, today};
 
@@ -34,13 +34,15 @@ impl Sequence {
     /// server. It follows the interview plan until the day of the interview, and otherwise the
     /// roadmap.
     pub fn of(course: &Course, progress: &Progress) -> Self {
-        let plan = progress.active_interview_plan(today());
-        let planned = plan.into_iter().flat_map(|plan| plan.exercises());
-        let mut planned = Vec::from_iter(planned.filter_map(|name| course.exercise(name)));
+        let mut planned = Vec::new();
+        if let Some(plan) = progress.active_interview_plan(today()) {
+            planned.extend(plan.exercises().filter_map(|name| course.exercise(name)));
+        }
         if planned.is_empty() {
             return Self::of_roadmap(course, progress);
         }
-        planned.retain(|it| is_included(progress, it));
+
+        planned.retain(|exercise| is_included(progress, exercise));
         let roadmap = roadmap_exercises(course, progress);
         Self::from_steps(planned.into_iter().map(Step::of)).for_learner(course, progress, &roadmap)
     }
@@ -77,17 +79,25 @@ impl Sequence {
     fn for_learner(mut self, course: &Course, progress: &Progress, roadmap: &[&Exercise]) -> Self {
         self.done.extend(progress.done.keys().cloned());
         self.parts.clone_from(&progress.parts);
-        let entries = entry_stages(course, progress).into_iter();
-        self.entry_stages.extend(entries.map(|it| it.name.clone()));
+
+        for stage in entry_stages(course, progress) {
+            self.entry_stages.insert(stage.name.clone());
+        }
+
         for stage in course.exercises() {
-            if let Some(previous) = course.previous_stage(stage)
-                && !progress.is_bypassed(&previous.name)
-                && roadmap.iter().any(|it| it.name == previous.name)
-            {
-                self.require(&stage.name, &previous.name);
-                if progress.is_skipped(&previous.name) {
-                    self.entry_stages.insert(stage.name.clone());
-                }
+            let Some(previous) = course.previous_stage(stage) else {
+                continue;
+            };
+            let is_in_roadmap = roadmap
+                .iter()
+                .any(|exercise| exercise.name == previous.name);
+            if !is_in_roadmap || progress.is_bypassed(&previous.name) {
+                continue;
+            }
+
+            self.require(&stage.name, &previous.name);
+            if progress.is_skipped(&previous.name) {
+                self.entry_stages.insert(stage.name.clone());
             }
         }
         self
@@ -136,7 +146,10 @@ impl Sequence {
     /// the sequence.
     pub fn blocked_by(&self, exercise: &str) -> Option<&str> {
         let prerequisite = self.prerequisites.get(exercise)?;
-        (!self.is_done(prerequisite)).then_some(prerequisite)
+        if self.is_done(prerequisite) {
+            return None;
+        }
+        Some(prerequisite)
     }
 
     /// Returns whether an exercise is blocked, and has no starting code to offer instead.
@@ -153,11 +166,15 @@ impl Sequence {
     /// end. If `after` is `None` or not in the sequence, the search starts at the beginning. A
     /// postponed step comes last, so that an unfinished project holds nobody up.
     pub fn next(&self, after: Option<&str>) -> Option<&Step> {
-        let position = after.and_then(|it| self.positions.get(it));
-        let (earlier, later) = self.steps.split_at(position.map_or(0, |it| it.end));
-        let steps = later.iter().chain(earlier);
-        let pending = steps.filter(|it| !self.has_passed(it));
-        pending.min_by_key(|it| self.is_postponed(&it.exercise))
+        let position = after.and_then(|name| self.positions.get(name));
+        let start = position.map_or(0, |steps| steps.end);
+        let (earlier, later) = self.steps.split_at(start);
+
+        later
+            .iter()
+            .chain(earlier)
+            .filter(|step| !self.has_passed(step))
+            .min_by_key(|step| self.is_postponed(&step.exercise))
     }
 
     /// Like [`Self::next`], but returns the first step if all of them are done.
@@ -174,11 +191,15 @@ impl Sequence {
 /// Returns the learner's current exercise or, if that can't run or no longer exists, the next one.
 pub fn current_exercise<'c>(course: &'c Course, progress: &Progress) -> Option<&'c Exercise> {
     let name = progress.current.as_deref();
-    let current = name.and_then(|name| course.exercise(name));
-    current.filter(|it| unavailable(it).is_none()).or_else(|| {
-        let sequence = Sequence::of(course, progress);
-        course.exercise(&sequence.next_or_first(name)?.exercise)
-    })
+    if let Some(current) = name.and_then(|name| course.exercise(name))
+        && unavailable(current).is_none()
+    {
+        return Some(current);
+    }
+
+    let sequence = Sequence::of(course, progress);
+    let next = sequence.next_or_first(name)?;
+    course.exercise(&next.exercise)
 }
 
 /// Makes the step that follows the exercise `after` the current one, if any step is pending.

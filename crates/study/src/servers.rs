@@ -22,18 +22,17 @@ pub struct MissingProduct<'c> {
 impl<'c> Waiting<'c> {
     /// Returns `None` if none of the exercises is waiting.
     pub fn among(progress: &Progress, exercises: &[&'c Exercise]) -> Option<Self> {
-        let waiting = Vec::from_iter(
-            exercises
-                .iter()
-                .copied()
-                .filter(|it| is_waiting(progress, it)),
-        );
-        (!waiting.is_empty()).then_some(Self(waiting))
+        let mut waiting = exercises.to_vec();
+        waiting.retain(|exercise| is_waiting(progress, exercise));
+        if waiting.is_empty() {
+            return None;
+        }
+        Some(Self(waiting))
     }
 
     /// Says how much work is left out, and what to install.
     pub fn summary(&self) -> String {
-        let mut products = Vec::from_iter(self.products().into_iter().map(|it| it.product));
+        let mut products: Vec<_> = self.products().into_iter().map(|it| it.product).collect();
         let last = products.pop().unwrap_or_default();
         let and = if products.is_empty() { "" } else { " and " };
         format!(
@@ -45,11 +44,16 @@ impl<'c> Waiting<'c> {
 
     /// Says for each product what is wrong, how much depends on it and how to install it.
     pub fn instructions(&self) -> Vec<String> {
-        let each = self.products().into_iter().map(|missing| {
-            let (error, amount) = (missing.error, amount(&missing.exercises));
-            format!("{}. It is needed for {amount}. {}", error.what, error.help)
-        });
-        each.collect()
+        let mut instructions = Vec::new();
+        for missing in self.products() {
+            let error = missing.error;
+            let amount = amount(&missing.exercises);
+            instructions.push(format!(
+                "{}. It is needed for {amount}. {}",
+                error.what, error.help
+            ));
+        }
+        instructions
     }
 
     /// Returns the missing servers and programs, in the order in which they are needed.
@@ -102,8 +106,11 @@ pub fn waiting<'c>(course: &'c Course, progress: &Progress) -> Option<Waiting<'c
 /// every server, so it only gets a note when the learner reaches one. Someone who hasn't passed
 /// anything yet has just been told by `init`.
 pub fn reminder(course: &Course, progress: &Progress) -> Option<String> {
-    let is_due = progress.roadmap != FULL_ROADMAP && !progress.done.is_empty();
-    let waiting = waiting(course, progress).filter(|_| is_due)?;
+    if progress.roadmap == FULL_ROADMAP || progress.done.is_empty() {
+        return None;
+    }
+
+    let waiting = waiting(course, progress)?;
     Some(format!(
         "{} `backlings roadmap` shows how.",
         waiting.summary()
@@ -132,9 +139,14 @@ pub fn skipped_lab_note(course: &Course, progress: &Progress, passed: &Exercise)
 }
 
 fn note_if_waiting(progress: &Progress, exercise: &Exercise, all: &[&Exercise]) -> Option<Note> {
+    let error = missing_software(exercise)?;
+    if !is_waiting(progress, exercise) {
+        return None;
+    }
+
     Some(Note::PassedOver {
         exercise: exercise.name.clone(),
-        error: missing_software(exercise).filter(|_| is_waiting(progress, exercise))?,
+        error,
         waiting: Waiting::among(progress, all)?.summary(),
     })
 }

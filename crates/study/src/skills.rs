@@ -253,7 +253,7 @@ impl Learner<'_> {
     }
 
     fn measure(&self, skill: &Skill, exercises: &[&Exercise]) -> SkillProgress {
-        let counts = Counts::from_iter(exercises.iter().map(|it| self.outcome(it)));
+        let counts: Counts = exercises.iter().map(|it| self.outcome(it)).collect();
         let met = counts.meet_skill();
 
         let outcomes = exercises.iter().map(|exercise| ExerciseOutcome {

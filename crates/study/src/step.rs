@@ -34,14 +34,14 @@ impl Step {
         if !exercise.parts.are_steps() {
             return vec![step(None, exercise.minutes)];
         }
-        let steps = exercise.parts.iter().zip(1..).map(|(it, number)| {
-            let (total, title) = (exercise.parts.len(), it.title.clone());
-            let part = StepPart {
+
+        let steps = exercise.parts.iter().zip(1..).map(|(part, number)| {
+            let step_part = StepPart {
                 number,
-                total,
-                title,
+                total: exercise.parts.len(),
+                title: part.title.clone(),
             };
-            step(Some(part), it.minutes.unwrap_or_default())
+            step(Some(step_part), part.minutes.unwrap_or_default())
         });
         steps.collect()
     }

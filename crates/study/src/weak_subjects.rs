@@ -65,7 +65,9 @@ pub fn weak_subjects<'c>(
 
     let total = |group: &[Helped<'_, '_>]| group.iter().map(|it| weight(it.round)).sum::<u32>();
     let latest = |group: &[Helped<'_, '_>]| group.iter().map(|it| it.round.began).max();
-    let mut groups = Vec::from_iter(helped.chunk_by(|one, next| one.subject == next.subject));
+    let mut groups: Vec<_> = helped
+        .chunk_by(|one, next| one.subject == next.subject)
+        .collect();
     groups.retain(|group| total(group) >= MIN_WEIGHT);
     groups.sort_by_key(|group| Reverse((total(group), latest(group))));
     groups.truncate(MAX_SUBJECTS);

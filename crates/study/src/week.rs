@@ -4,7 +4,7 @@ use backlings_course::Course;
 use backlings_progress::Progress;
 use jiff::civil::Date;
 
-use super::outline::{Content, Entry, State, Unit, outline};
+use super::outline::{Content, Entry, State, outline};
 use super::recap::Recap;
 use super::schedule::{Schedule, ScheduleStatus};
 use super::{Completion, Sequence, Step, catch_up, current_exercise};
@@ -63,25 +63,33 @@ impl Week {
         today: Date,
     ) -> Option<Self> {
         let units = outline(course, progress);
-        let entries = Vec::from_iter(units.iter().flat_map(|it| &it.entries));
+        let entries: Vec<_> = units.iter().flat_map(|unit| &unit.entries).collect();
         let current = current_exercise(course, progress)?;
         let names = next_exercises(course, progress);
+
+        let next_name = names.first()?;
         let (unit, next) = units.iter().find_map(|unit| {
-            let name = names.first()?;
-            Some((
-                unit,
-                unit.entries.iter().find(|it| is_pending_in(it, name))?,
-            ))
+            let entry = unit
+                .entries
+                .iter()
+                .find(|entry| is_pending_in(entry, next_name))?;
+            Some((unit, entry))
         })?;
-        let same = units.iter().filter(|it| it.heading() == unit.heading());
-        let left = same
-            .flat_map(|it| &it.entries)
-            .filter(|it| it.week == next.week && it.state == State::Pending);
-        let earlier = entries
+
+        let minutes_left = units
             .iter()
-            .filter(|it| it.week.is_some() && it.week < next.week);
-        let earlier = earlier.filter(|it| it.state == State::Pending);
-        let last_week = |unit: &Unit<'_>| unit.weeks.as_ref().map(|it| *it.end());
+            .filter(|other| other.heading() == unit.heading())
+            .flat_map(|other| &other.entries)
+            .filter(|entry| entry.week == next.week && entry.state == State::Pending)
+            .map(|entry| entry.minutes)
+            .sum();
+        let left_behind = entries
+            .iter()
+            .filter(|entry| entry.week.is_some() && entry.week < next.week)
+            .filter(|entry| entry.state == State::Pending)
+            .filter_map(|entry| entry.step().cloned())
+            .collect();
+        let last_weeks = units.iter().rev().find_map(|unit| unit.weeks.as_ref());
 
         let steps = unit.completion(next.week);
         let previous = match next.week {
@@ -93,11 +101,11 @@ impl Week {
             number: next.week,
             steps,
             previous,
-            left_behind: earlier.filter_map(|it| it.step().cloned()).collect(),
-            total: units.iter().rev().find_map(last_week).unwrap_or(0),
+            left_behind,
+            total: last_weeks.map_or(0, |weeks| *weeks.end()),
             theme: unit.theme.clone(),
             why: unit.why.clone(),
-            minutes_left: left.map(|it| it.minutes).sum(),
+            minutes_left,
             upcoming: names
                 .iter()
                 .flat_map(|it| upcoming(&entries, it, schedule))

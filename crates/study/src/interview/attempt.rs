@@ -1,5 +1,6 @@
 //! The result of a design interview: its capacity check and the learner's own score.
 
+use backlings_base::logging::LogError;
 use backlings_progress::{StateData, StateFile};
 use serde::{Deserialize, Serialize};
 
@@ -49,7 +50,8 @@ impl StateData for DesignAttempt {
         // Prefer the result of an interview that ended with answers.
         let rank = |one: &Self| (one.capacity_problems.is_some(), !one.blank);
         if rank(&copy) > rank(self) {
-            (self.blank, self.capacity_problems) = (copy.blank, copy.capacity_problems);
+            self.blank = copy.blank;
+            self.capacity_problems = copy.capacity_problems;
         }
         self.folder = self.folder.take().or(copy.folder);
         self.self_score = self.self_score.or(copy.self_score);
@@ -71,7 +73,10 @@ impl Mock {
     /// file.
     pub fn attempt(&self) -> DesignAttempt {
         let attempt = self.attempt_file().read();
-        attempt.ok().flatten().unwrap_or_default()
+        attempt
+            .log_error("reading a design interview's results")
+            .flatten()
+            .unwrap_or_default()
     }
 
     pub fn attempt_file(&self) -> StateFile<DesignAttempt> {

@@ -36,62 +36,85 @@ pub fn draw<'c>(
     company: Option<&str>,
     minutes: u32,
 ) -> Vec<&'c Exercise> {
-    let fits_company = |exercise: &&Exercise| {
-        company.is_none_or(|company| exercise.companies.iter().any(|name| name == company))
-    };
-    let all = || {
-        course
-            .exercises()
-            .iter()
-            .filter(|exercise| exercise.is_self_contained() && is_in_language(progress, exercise))
-            .filter(|exercise| !exercise.is_practical())
-            .filter(fits_company)
-    };
-    let mut exercises: Vec<&Exercise> = all().filter(|e| course.topic(e).id == POOL).collect();
-    if exercises.is_empty() {
-        exercises = all().collect();
-    }
-    let mut exercises = by_preference(progress, activity, exercises);
-    // An interview doesn't fall back on the base language while the preferred one has problems.
-    let languages = &progress.languages;
-    let preferred = problem_language(course, languages).filter(|it| *it != languages.base());
-    let is_preferred = |it: &&Exercise| Some(it.language()) == preferred;
-    if exercises.iter().any(is_preferred) {
-        exercises.retain(is_preferred);
-    }
-    let is_solved = |exercise: &&Exercise| progress.is_done(&exercise.name);
     let pool = Pool {
         course,
-        exercises,
+        exercises: candidates(course, progress, activity, company),
         minutes,
     };
     let level = match progress.active_interview_plan(today()) {
         Some(plan) => plan.level,
         None => Level::of_roadmap(&progress.roadmap),
     };
+
+    let is_solved = |exercise: &&Exercise| progress.is_done(&exercise.name);
     let allows_hard = pool.allows_hard();
-    let draws = mixes(level).iter();
-    let draws = draws.filter(|mix| allows_hard || !mix.contains(&Hard));
-    let draws = draws.filter_map(|mix| pool.fill(mix));
-    let best = draws.min_by_key(|drawn| drawn.iter().any(is_solved));
-    let mut drawn = best.unwrap_or_default();
+    let mut drawn = mixes(level)
+        .iter()
+        .filter(|mix| allows_hard || !mix.contains(&Hard))
+        .filter_map(|mix| pool.fill(mix))
+        .min_by_key(|drawn| drawn.iter().any(is_solved))
+        .unwrap_or_default();
+
     let extras: &[Difficulty] = match level {
         Level::Junior => &[Easy, Medium],
         Level::Mid | Level::Senior => &[Medium, Easy],
     };
-    while drawn.len() < MAX_PROBLEMS
-        && let Some(extra) = extras
+    while drawn.len() < MAX_PROBLEMS {
+        let extra = extras
             .iter()
             .filter_map(|&difficulty| pool.pick(difficulty, &drawn, 0))
-            .min_by_key(is_solved)
-    {
+            .min_by_key(is_solved);
+        let Some(extra) = extra else {
+            break;
+        };
         drawn.push(extra);
     }
+
     if drawn.is_empty() {
-        drawn.extend(pool.exercises.iter().copied().min_by_key(|e| e.minutes));
+        let shortest = pool
+            .exercises
+            .iter()
+            .copied()
+            .min_by_key(|exercise| exercise.minutes);
+        drawn.extend(shortest);
     }
     drawn.sort_by_key(|exercise| (exercise.difficulty, exercise.minutes));
     drawn
+}
+
+/// Returns the exercises that an interview may use, in order of preference.
+fn candidates<'c>(
+    course: &'c Course,
+    progress: &Progress,
+    activity: &Activity,
+    company: Option<&str>,
+) -> Vec<&'c Exercise> {
+    let matches_company = |exercise: &&Exercise| {
+        company.is_none_or(|company| exercise.companies.iter().any(|name| name == company))
+    };
+    let mut exercises: Vec<&Exercise> = course
+        .exercises()
+        .iter()
+        .filter(|exercise| exercise.is_self_contained() && is_in_language(progress, exercise))
+        .filter(|exercise| !exercise.is_practical())
+        .filter(matches_company)
+        .collect();
+
+    let is_in_pool = |exercise: &&Exercise| course.topic(exercise).id == POOL;
+    if exercises.iter().any(is_in_pool) {
+        exercises.retain(is_in_pool);
+    }
+    let mut exercises = by_preference(progress, activity, exercises);
+
+    // An interview doesn't fall back on the base language while the preferred one has problems.
+    let languages = &progress.languages;
+    let preferred =
+        problem_language(course, languages).filter(|language| *language != languages.base());
+    let is_preferred = |exercise: &&Exercise| Some(exercise.language()) == preferred;
+    if exercises.iter().any(is_preferred) {
+        exercises.retain(is_preferred);
+    }
+    exercises
 }
 
 /// Draws one practical problem. It prefers one that is due in the learner's plan, and avoids those
@@ -158,7 +181,10 @@ impl<'c> Pool<'c> {
     /// Returns the shortest time in which there is a choice of problems: enough of them, or half of
     /// those with this difficulty.
     fn time_for_a_choice(&self, difficulty: Difficulty) -> Option<u32> {
-        let mut minutes = Vec::from_iter(self.of_difficulty(difficulty).map(|it| it.minutes));
+        let mut minutes: Vec<u32> = self
+            .of_difficulty(difficulty)
+            .map(|it| it.minutes)
+            .collect();
         minutes.sort_unstable();
         let choices = (minutes.len() / 2).clamp(1, ENOUGH_CHOICES);
         minutes.get(choices - 1).copied()

@@ -3,6 +3,7 @@
 use std::collections::BTreeSet;
 use std::path::{Path, PathBuf};
 
+use backlings_base::logging::LogError;
 use backlings_progress::{Progress, StateData, StateDir, StateError, StateFile};
 use jiff::Timestamp;
 use serde::{Deserialize, Serialize};
@@ -152,7 +153,10 @@ impl Mock {
 
     /// Reads a record, unless its file is missing or corrupted.
     pub fn read(path: &Path) -> Option<Self> {
-        let mut mock: Self = StateFile::at(path).read().ok()??;
+        let stored = StateFile::at(path)
+            .read()
+            .log_error("reading a mock interview's record")?;
+        let mut mock: Self = stored?;
         mock.path = path.to_path_buf();
         Some(mock)
     }
@@ -163,7 +167,9 @@ impl Mock {
         state: &StateDir,
         change: impl FnOnce(&mut Self) -> Result<(), StateError>,
     ) -> Result<Self, StateError> {
-        let (lock, file) = (state.lock()?, StateFile::at(&self.path));
+        let lock = state.lock()?;
+        let file = StateFile::at(&self.path);
+
         let mut latest = file.read()?.unwrap_or_else(|| self.clone());
         latest.path.clone_from(&self.path);
         change(&mut latest)?;
@@ -189,7 +195,8 @@ impl Mock {
     /// Returns the path of the original if this record is a conflict copy. The original may be
     /// missing.
     pub fn original(&self) -> Option<PathBuf> {
-        let (own, stem) = (self.path.file_stem()?.to_str()?, self.file_stem());
+        let own = self.path.file_stem()?.to_str()?;
+        let stem = self.file_stem();
         let rest = own.strip_prefix(&stem)?;
         let first_part = rest.strip_prefix('-').unwrap_or_default();
         let first_part = first_part.split(|c: char| !c.is_alphanumeric()).next()?;
@@ -197,7 +204,11 @@ impl Mock {
             Ok(number) => format!("{stem}-{number}"),
             Err(_) => stem,
         };
-        (own != stem).then(|| self.path.with_file_name(format!("{stem}.toml")))
+
+        if own == stem {
+            return None;
+        }
+        Some(self.path.with_file_name(format!("{stem}.toml")))
     }
 
     /// Returns the time by which interviews are ordered.

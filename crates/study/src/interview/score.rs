@@ -1,7 +1,7 @@
 //! Scores a coding interview from the learner's history.
 
-use backlings_progress::{Activity, Event, Names, StateError, Store};
-use jiff::SignedDuration;
+use backlings_progress::{Activity, Entry, Event, Names, StateError, Store};
+use jiff::{SignedDuration, Timestamp};
 
 use super::{Mock, Problem};
 
@@ -15,49 +15,83 @@ impl Mock {
     ) -> Result<(), StateError> {
         let limit = self.limit();
         let mut problems = self.problems.clone();
-        let mut seconds = vec![0; problems.len()];
-        let mut hashes: Vec<Vec<String>> = vec![Vec::new(); problems.len()];
-        let (mut active, mut since) = (0, 0);
-        let mut spend = |index: usize, problem: &Problem, until: SignedDuration| {
-            if problem.is_unsolved() {
-                seconds[index] += (until.as_secs() - since).max(0).unsigned_abs();
-            }
-            since = until.as_secs();
+        let mut stopwatch = Stopwatch {
+            seconds: vec![0; problems.len()],
+            since: 0,
         };
+        let mut hashes: Vec<Vec<String>> = vec![Vec::new(); problems.len()];
+        let mut active = 0;
+
         self.history(store, |entry, used| {
+            if used > limit {
+                return;
+            }
             let entry = entry.with_current_name(names);
-            let index = problems.iter().position(|one| one.name == entry.exercise);
-            let Some(index) = index.filter(|_| used <= limit) else {
+            let Some(index) = problems
+                .iter()
+                .position(|problem| problem.name == entry.exercise)
+            else {
                 return;
             };
+
             if entry.is(Event::Open) {
-                spend(active, &problems[active], used);
+                stopwatch.charge(active, &problems[active], used);
                 active = index;
             } else if entry.event.is_empty() && problems[index].is_unsolved() {
-                spend(index, &problems[index], used);
+                let problem = &mut problems[index];
+                stopwatch.charge(index, problem, used);
                 active = index;
+
                 hashes[index].push(entry.hash.to_string());
-                problems[index].parts = problems[index].parts.max(entry.parts);
-                let effort = activity.exercises.get(&*entry.exercise);
-                let rounds = effort.into_iter().flat_map(|effort| &effort.rounds);
-                let mut passes = rounds.map(|round| round.at);
-                problems[index].passed = passes.find(|at| Some(*at) == entry.time());
+                problem.parts = problem.parts.max(entry.parts);
+                problem.passed = pass_time(activity, &entry);
             }
         })?;
-        let mut unsolved = std::iter::once(active).chain(0..problems.len());
-        if let Some(index) =
-            unsolved.find(|&index| problems.get(index).is_some_and(Problem::is_unsolved))
-        {
-            spend(index, &problems[index], self.used().min(limit));
+
+        // The remaining time goes to the active problem, or else to the first unsolved one.
+        let unsolved = std::iter::once(active)
+            .chain(0..problems.len())
+            .find(|&index| problems.get(index).is_some_and(Problem::is_unsolved));
+        if let Some(index) = unsolved {
+            stopwatch.charge(index, &problems[index], self.used().min(limit));
         }
-        for ((problem, seconds), mut hashes) in problems.iter_mut().zip(seconds).zip(hashes) {
+
+        for (index, problem) in problems.iter_mut().enumerate() {
             // Testing the same code again, for example from a second terminal, isn't a new attempt.
-            hashes.dedup();
-            problem.parts = problem.parts.filter(|_| problem.is_unsolved());
-            problem.seconds = Some(seconds);
-            problem.attempts = Some(hashes.len());
+            hashes[index].dedup();
+            problem.attempts = Some(hashes[index].len());
+            problem.seconds = Some(stopwatch.seconds[index]);
+            if !problem.is_unsolved() {
+                problem.parts = None;
+            }
         }
         self.problems = problems;
         Ok(())
     }
+}
+
+/// Divides an interview's time among its problems.
+struct Stopwatch {
+    /// The time spent on each problem.
+    seconds: Vec<u64>,
+    /// The second of the interview up to which the time has been divided.
+    since: i64,
+}
+
+impl Stopwatch {
+    /// Adds the time up to `until` to a problem, unless it is solved.
+    fn charge(&mut self, index: usize, problem: &Problem, until: SignedDuration) {
+        if problem.is_unsolved() {
+            self.seconds[index] += (until.as_secs() - self.since).max(0).unsigned_abs();
+        }
+        self.since = until.as_secs();
+    }
+}
+
+/// Returns the time of a verdict if it completed a round.
+fn pass_time(activity: &Activity, entry: &Entry<'_>) -> Option<Timestamp> {
+    let effort = activity.exercises.get(&*entry.exercise)?;
+    entry
+        .time()
+        .filter(|at| effort.rounds.iter().any(|round| round.at == *at))
 }

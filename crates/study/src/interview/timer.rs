@@ -68,21 +68,23 @@ impl Mock {
     ) -> Result<(), StateError> {
         // Times can repeat after the clock was set back, so an entry's position decides which
         // corrections apply to it.
-        let all = self.corrections();
-        let (mut first_entries, mut count) = (vec![0; all.len()], 0);
+        let corrections = self.corrections();
+        let mut first_entries = vec![0; corrections.len()];
+        let mut count = 0;
         store.history(|entry| {
             count += 1;
             let at = entry.time();
-            for (first, correction) in first_entries.iter_mut().zip(&all) {
+            for (first, correction) in first_entries.iter_mut().zip(&corrections) {
                 if at.is_some() && correction.after == at {
                     *first = count;
                 }
             }
         })?;
+
         let mut index = 0;
         store.history(|entry| {
             let known = first_entries.iter().take_while(|first| **first <= index);
-            let known = &all[..known.count()];
+            let known = &corrections[..known.count()];
             index += 1;
             if let Some(used) = entry.time().and_then(|at| self.measure(known, at)) {
                 each(entry, used);
@@ -128,7 +130,8 @@ pub struct Stopwatch {
 impl Stopwatch {
     /// Continues from the time that the interview has used so far.
     pub fn start(mock: &Mock) -> Self {
-        let (instant, at) = (Instant::now(), Timestamp::now());
+        let instant = Instant::now();
+        let at = Timestamp::now();
         let used = mock.used_at(at);
         Self { instant, at, used }
     }

@@ -31,22 +31,27 @@ impl Days {
         };
         let daily = calendar.minutes_per_day(plan.weekly().minutes());
         let dates = calendar.days_before(plan.until);
+
         let mut days = Self {
             free: Vec::new(),
             recurring: Vec::new(),
         };
+
         // With very few hours, the recurring tasks of one day take time from the following days.
         let mut debt = 0;
         for (&date, study_days) in dates.iter().zip((1..=dates.len() as u32).rev()) {
             let recurring = recurring(planner, plan, date, study_days);
-            let tasks = completed.iter().chain(&recurring);
-            let tasks = tasks.filter(|task| task.date == date);
-            let (extra, own): (Vec<&Task>, Vec<&Task>) =
-                tasks.partition(|task| task.kind.is_recurring());
+            let (extra, own): (Vec<&Task>, Vec<&Task>) = completed
+                .iter()
+                .chain(&recurring)
+                .filter(|task| task.date == date)
+                .partition(|task| task.kind.is_recurring());
             let minutes = |tasks: Vec<&Task>| tasks.iter().map(|task| task.minutes).sum::<u32>();
+
             // Working ahead today doesn't shorten the other days.
             let available = daily.saturating_sub(minutes(own));
             debt += minutes(extra);
+
             // The last day is for rest, unless the plan has no other day.
             if plan.days_left(date) > 1 || date == plan.calendar().day(0) {
                 days.free.push((date, available.saturating_sub(debt)));
@@ -68,45 +73,77 @@ impl Days {
         let work: u32 = pending.iter().map(|task| task.minutes).sum();
         let load = f64::from(work) / f64::from(self.free_minutes().max(1));
         let mut tasks = self.recurring;
-        // The minutes by which the tasks assigned so far fall short of an even spread.
+
         let mut credit = 0.0;
-        for (at, &(date, free)) in self.free.iter().enumerate() {
-            credit += f64::from(free) * load;
-            let is_last = at + 1 == self.free.len();
-            let mut used = 0;
-            loop {
-                let fits = |task: &Task| {
-                    let starts_today = at == 0 && used == 0 && free > 0;
-                    // A task that is longer than a day starts first and is paid off afterward.
-                    let needed = match used {
-                        0 if free > 0 => task.minutes.min(free),
-                        _ => task.minutes,
-                    };
-                    let is_due = f64::from(needed) / 2.0 <= credit;
-                    let has_room = used == 0 || used + task.minutes <= free + free / 4;
-                    let is_drafted_today = (tasks.iter()).any(|it| {
-                        it.date == date && it.kind == TaskKind::Draft && it.name == task.name
-                    });
-                    is_last || starts_today || (is_due && has_room && !is_drafted_today)
-                };
-                let may_start = |index: usize| {
-                    let mut earlier = pending[..index].iter();
-                    earlier.all(|earlier| may_overtake(&pending[index], earlier))
-                };
-                // On an empty day, wait for the first task, so that a long one isn't starved.
-                let reach = if used == 0 { 1 } else { LOOKAHEAD };
-                let mut next = 0..pending.len().min(reach);
-                let Some(index) = next.find(|&index| may_start(index) && fits(&pending[index]))
-                else {
-                    break;
-                };
-                let task = pending.remove(index);
-                used += task.minutes;
-                credit -= f64::from(task.minutes);
+        for (index, &(date, free)) in self.free.iter().enumerate() {
+            let mut day = OpenDay {
+                date,
+                is_first: index == 0,
+                is_last: index + 1 == self.free.len(),
+                free,
+                used: 0,
+                credit: credit + f64::from(free) * load,
+            };
+
+            while let Some(next) = day.next_task(&pending, &tasks) {
+                let task = pending.remove(next);
+                day.used += task.minutes;
+                day.credit -= f64::from(task.minutes);
                 tasks.push(Task { date, ..task });
             }
+            credit = day.credit;
         }
         tasks
+    }
+}
+
+/// A day that is being filled with tasks.
+struct OpenDay {
+    date: Date,
+    is_first: bool,
+    is_last: bool,
+    /// The minutes that are available for tasks.
+    free: u32,
+    /// The minutes of the tasks that it has so far.
+    used: u32,
+    /// The minutes by which all tasks assigned so far fall short of an even spread.
+    credit: f64,
+}
+
+impl OpenDay {
+    /// Returns the index of the next pending task to add, or `None` if the day is full.
+    fn next_task(&self, pending: &[Task], assigned: &[Task]) -> Option<usize> {
+        // On an empty day, wait for the first task, so that a long one isn't starved.
+        let reach = if self.used == 0 { 1 } else { LOOKAHEAD };
+
+        (0..pending.len().min(reach)).find(|&index| {
+            let task = &pending[index];
+            let may_start = pending[..index]
+                .iter()
+                .all(|earlier| may_overtake(task, earlier));
+            may_start && self.accepts(task, assigned)
+        })
+    }
+
+    fn accepts(&self, task: &Task, assigned: &[Task]) -> bool {
+        let is_unused = self.used == 0 && self.free > 0;
+        if self.is_last || (self.is_first && is_unused) {
+            return true;
+        }
+
+        // A task that is longer than a day starts first and is paid off afterward.
+        let needed = if is_unused {
+            task.minutes.min(self.free)
+        } else {
+            task.minutes
+        };
+        let is_due = f64::from(needed) / 2.0 <= self.credit;
+        let has_room = self.used == 0 || self.used + task.minutes <= self.free + self.free / 4;
+        let is_drafted_today = assigned.iter().any(|other| {
+            other.date == self.date && other.kind == TaskKind::Draft && other.name == task.name
+        });
+
+        is_due && has_room && !is_drafted_today
     }
 }
 
@@ -132,8 +169,10 @@ fn recurring(
     study_days: u32,
 ) -> Vec<Task> {
     let daily = plan.calendar().minutes_per_day(plan.weekly().minutes());
-    let (left, length) = (plan.days_left(date), plan.days_left(plan.start));
+    let left = plan.days_left(date);
+    let length = plan.days_left(plan.start);
     let task = |kind, name, minutes| Task::new(date, kind, name, minutes);
+
     let mut tasks = Vec::new();
     let interval = (REVIEW_MINUTES * 100).div_ceil((daily * REVIEW_PERCENT).max(1));
     let is_review_day = (study_days - 1).is_multiple_of(interval);
@@ -141,6 +180,7 @@ fn recurring(
     if is_due && (date > planner.today || !planner.progress.done.is_empty()) {
         tasks.push(task(TaskKind::Review, None, REVIEW_MINUTES));
     }
+
     // The stories are written in the first half of the plan.
     if left * 2 <= length.max(4) {
         let guide = planner.guide;
@@ -148,6 +188,7 @@ fn recurring(
         let general = guide.plan.as_ref();
         let has_general = general.is_some_and(|plan| !plan.rehearsal.is_empty());
         let has_specific = emphasis.is_some_and(|emphasis| !emphasis.rehearsal.is_empty());
+
         let week = plan.calendar().days_per_week();
         if has_general && study_days % week == 2 % week {
             tasks.push(task(TaskKind::Rehearsal, None, REHEARSAL_MINUTES));

@@ -42,7 +42,10 @@ pub fn left_out<'c>(
         let name = &exercise.name;
         !(progress.is_done(name) || plan.includes(name) || course.is_warm_up(exercise))
     });
-    let skipped = Vec::from_iter(rest.extract_if(.., |it| progress.is_skipped(&it.name)));
+    let skipped = rest
+        .extract_if(.., |exercise| progress.is_skipped(&exercise.name))
+        .collect();
+
     let mut groups = Vec::new();
     let mut add = |reason, kind, exercises| {
         groups.push(LeftOut {
@@ -51,6 +54,7 @@ pub fn left_out<'c>(
             exercises,
         })
     };
+
     for (kind, ranked) in [
         (TaskKind::Coding, ranking.coding),
         (TaskKind::Design, [ranking.design, ranking.sql].concat()),
@@ -62,12 +66,14 @@ pub fn left_out<'c>(
         });
         add(Reason::NoTime, Some(kind), exercises.collect());
     }
+
     let others = ranking.in_other_languages;
-    let needs_rust = |it: &&Exercise| others.iter().any(|other| other.name == it.name);
+    let needs_rust = |exercise: &&Exercise| others.iter().any(|other| other.name == exercise.name);
     let (in_rust, rest) = rest.into_iter().partition(needs_rust);
     add(Reason::NeedsRust, None, in_rust);
     add(Reason::Skipped, None, skipped);
     add(Reason::OutOfScope, None, rest);
+
     groups.retain(|group| !group.exercises.is_empty());
     groups
 }

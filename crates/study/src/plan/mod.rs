@@ -9,6 +9,7 @@
 mod layout;
 mod left_out;
 mod order;
+mod planner;
 mod rank;
 mod retry;
 mod select;
@@ -19,31 +20,17 @@ mod tests;
 mod tickets;
 
 pub use left_out::{LeftOut, Reason, left_out};
+pub use planner::Planner;
 pub(crate) use rank::Ranking;
 pub use rank::{kind_of, rank};
 pub use settings::{NO_COMPANY, Settings, example_command};
 pub use status::{FinishedMock, Status};
 
-use std::collections::BTreeMap;
-
-use backlings_course::{Course, Exercise, Guide};
-use backlings_progress::{Adjustment, InterviewPlan, Progress, Task, TaskKind};
+use backlings_course::Exercise;
+use backlings_progress::{Adjustment, InterviewPlan, Task, TaskKind};
 use jiff::civil::Date;
 
 use crate::is_in_language;
-
-/// Everything that a plan is built from, other than its own settings.
-#[derive(Clone, Copy)]
-pub struct Planner<'a> {
-    pub course: &'a Course,
-    pub guide: &'a Guide,
-    pub progress: &'a Progress,
-    /// The mock interviews that the learner has finished, oldest first.
-    pub mocks: &'a [FinishedMock],
-    /// The learner's time for each kind of task, as a percentage of the course's estimates.
-    pub pace: &'a BTreeMap<TaskKind, u32>,
-    pub today: Date,
-}
 
 impl Planner<'_> {
     /// Keeps the plan's completed tasks and plans the remaining days from scratch.
@@ -54,30 +41,40 @@ impl Planner<'_> {
                 return Planner { today, ..*self }.rebuild(plan);
             }
         }
+
         let status = Status::of(plan, self.progress, self.mocks, self.today);
-        let mut tasks: Vec<Task> = status
-            .tasks()
-            .filter_map(|(task, completed)| {
-                // Either date may come from a wrong clock, so a task completed in the future stays put.
-                let date = Some(completed?).filter(|date| *date <= self.today);
-                let date = date.unwrap_or(task.date);
-                Some(Task {
-                    date,
-                    ..task.clone()
-                })
-            })
-            .collect();
+        let mut tasks = Vec::new();
+        for (task, completed) in status.tasks() {
+            let Some(completed) = completed else {
+                continue;
+            };
+            // Either date may come from a wrong clock, so a task completed in the future stays put.
+            let date = if completed <= self.today {
+                completed
+            } else {
+                task.date
+            };
+            tasks.push(Task {
+                date,
+                ..task.clone()
+            });
+        }
         tasks.extend(retry::retries(self, plan));
+
         let days = layout::Days::new(self, plan, &tasks);
         let pending = select::select(self, plan, &tasks, days.free_minutes());
         tasks.extend(days.assign(pending));
         tasks.sort_by_key(|task| (task.date, task.kind));
+
+        let pace_changed = if *self.pace == plan.pace {
+            plan.pace_changed
+        } else {
+            Some(self.today)
+        };
         InterviewPlan {
             scheduled_on: Some(self.today),
             pace: self.pace.clone(),
-            pace_changed: (*self.pace != plan.pace)
-                .then_some(self.today)
-                .or(plan.pace_changed),
+            pace_changed,
             adjustment: None,
             tasks,
             ..plan.clone()
@@ -90,24 +87,26 @@ impl Planner<'_> {
     /// Returns `None` if the plan can stay as it is.
     pub fn adapt(&self, plan: &InterviewPlan) -> Option<InterviewPlan> {
         let status = Status::of(plan, self.progress, self.mocks, self.today);
-        let (missed, early) = (status.missed(), status.early());
-        let is_unusable = |name: &str| {
-            let found = self.course.exercise(name);
-            let is_usable =
-                |found: &Exercise| found.name == name && is_in_language(self.progress, found);
-            !self.progress.is_done(name) && !found.is_some_and(is_usable)
-        };
-        let is_outdated = missed > 0 || early > 0 || plan.exercises().any(is_unusable);
+        let missed = status.missed();
+        let early = status.early();
+        let has_unusable_exercise = plan.exercises().any(|name| self.is_unusable(name));
+
         let mut retries = retry::retries(self, plan);
         retries.retain(|retry| {
             let is_same = |task: &Task| task.kind == retry.kind && task.name == retry.name;
             let mut upcoming = plan.tasks.iter().filter(|task| task.date >= self.today);
             !upcoming.any(is_same)
         });
-        let is_outdated = is_outdated || !retries.is_empty() || self.today < scheduled_on(plan);
+
+        let is_outdated = missed > 0
+            || early > 0
+            || has_unusable_exercise
+            || !retries.is_empty()
+            || self.today < scheduled_on(plan);
         if !is_outdated || self.today >= plan.until || self.is_clock_reset(plan) {
             return None;
         }
+
         let mut new = self.rebuild(plan);
         let only_in = |one: &InterviewPlan, other: &InterviewPlan| {
             let names = one.exercises().filter(|name| !other.includes(name));
@@ -122,6 +121,14 @@ impl Planner<'_> {
             retries: retries.into_iter().filter_map(|task| task.name).collect(),
         });
         Some(new)
+    }
+
+    /// Returns whether a pending exercise was removed or renamed, or isn't in the learner's languages.
+    fn is_unusable(&self, name: &str) -> bool {
+        let is_offered = self.course.exercise(name).is_some_and(|exercise| {
+            exercise.name == name && is_in_language(self.progress, exercise)
+        });
+        !self.progress.is_done(name) && !is_offered
     }
 
     /// Returns the time that an exercise takes at the learner's pace.

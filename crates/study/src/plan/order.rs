@@ -2,7 +2,7 @@
 
 use std::collections::HashMap;
 
-use backlings_course::{Course, Difficulty, Exercise, FULL_ROADMAP, Guide};
+use backlings_course::{Course, Difficulty, Exercise, FULL_ROADMAP, Guide, Syllabus};
 use backlings_progress::TaskKind;
 
 use super::rank::checklist_items;
@@ -17,75 +17,135 @@ pub(super) fn teaching_order<'c>(
     kind: TaskKind,
     ranked: &[&'c Exercise],
 ) -> Vec<&'c Exercise> {
-    let in_order = course.exercises_in_order(FULL_ROADMAP);
-    let names = in_order.iter().map(|exercise| exercise.name.as_str());
-    let positions: HashMap<&str, usize> = names.zip(0..).collect();
-    let position = |exercise: &Exercise| {
-        let found = positions.get(exercise.name.as_str());
-        found.copied().unwrap_or(positions.len())
+    let sorter = Sorter::new(course, ranked);
+    let Some(plan) = &guide.plan else {
+        return sorter.in_course_order();
     };
-    let first_pass = (ranked.len() * 2).div_ceil(3);
-    let mut ordered = ranked.to_vec();
-    let rank = |exercise: &Exercise| {
-        ranked
+
+    let ordered = match kind {
+        TaskKind::Coding => sorter.by_pattern(guide, &plan.coding),
+        TaskKind::Design => sorter.by_section(&plan.design),
+        _ => sorter.in_course_order(),
+    };
+
+    // Another round's exercise can take hours, which suits neither the first days nor the last.
+    let is_round = |exercise: &&Exercise| {
+        plan.coding
+            .rounds
             .iter()
-            .take_while(|of| of.name != exercise.name)
-            .count()
+            .chain(&plan.design.rounds)
+            .any(|round| round.contains(&exercise.name))
     };
-    match (kind, &guide.plan) {
-        (TaskKind::Coding, Some(plan)) => {
-            let patterns = checklist_items(course, guide, &plan.coding);
-            // A problem belongs with the last of its patterns that the course introduces.
-            let pattern = |exercise: &&Exercise| {
-                let own = patterns.iter();
-                let own = own.filter(|pattern| pattern.iter().any(|of| of.name == exercise.name));
-                let introduced = own.filter_map(|own| own.iter().map(|of| position(of)).min());
-                introduced.max().unwrap_or_else(|| position(exercise))
-            };
-            let groups: Vec<usize> = ranked.iter().map(pattern).collect();
-            ordered.sort_by_cached_key(|exercise| {
-                let group = groups[rank(exercise)];
-                // An easier problem is a stepping stone, so it never follows a harder one.
-                let leads_in = (0..first_pass)
-                    .any(|at| groups[at] == group && ranked[at].difficulty > exercise.difficulty);
-                let is_essential = plan.coding.exercises.contains(&exercise.name);
-                let is_later = rank(exercise) >= first_pass && !leads_in && !is_essential;
-                let is_later = is_later || exercise.difficulty == Difficulty::Hard;
-                // Among equals, a classic comes before its variants.
-                let is_classic = [&plan.coding.exercises, &plan.coding.classics]
-                    .iter()
-                    .any(|names| names.contains(&exercise.name));
-                (
-                    is_later,
-                    group,
-                    exercise.difficulty,
-                    !is_classic,
-                    position(exercise),
-                )
-            });
+    let (rounds, mut ordered): (Vec<_>, Vec<_>) = ordered.into_iter().partition(is_round);
+    let middle = (ordered.len() * 2).div_ceil(3);
+    ordered.splice(middle..middle, rounds);
+    ordered
+}
+
+struct Sorter<'r, 'c> {
+    course: &'c Course,
+    /// The exercises to sort, most valuable first.
+    ranked: &'r [&'c Exercise],
+    /// Each exercise's position in the whole course.
+    positions: HashMap<&'c str, usize>,
+    /// How many of the ranked exercises are in the first pass.
+    first_pass: usize,
+}
+
+impl<'r, 'c> Sorter<'r, 'c> {
+    fn new(course: &'c Course, ranked: &'r [&'c Exercise]) -> Self {
+        let in_order = course.exercises_in_order(FULL_ROADMAP);
+        let names = in_order.into_iter().map(|exercise| exercise.name.as_str());
+        Self {
+            course,
+            ranked,
+            positions: names.zip(0..).collect(),
+            first_pass: (ranked.len() * 2).div_ceil(3),
         }
-        (TaskKind::Design, Some(plan)) => ordered.sort_by_cached_key(|exercise| {
-            let (section, essential) = (course.section_of(exercise), &plan.design.sections);
-            let listed = section.and_then(|of| essential.iter().position(|id| *id == of.id));
+    }
+
+    fn position(&self, exercise: &Exercise) -> usize {
+        let position = self.positions.get(exercise.name.as_str());
+        position.copied().unwrap_or(self.positions.len())
+    }
+
+    fn rank(&self, exercise: &Exercise) -> usize {
+        self.ranked
+            .iter()
+            .take_while(|other| other.name != exercise.name)
+            .count()
+    }
+
+    fn in_course_order(&self) -> Vec<&'c Exercise> {
+        let mut ordered = self.ranked.to_vec();
+        ordered.sort_by_key(|exercise| self.position(exercise));
+        ordered
+    }
+
+    fn by_pattern(&self, guide: &Guide, coding: &Syllabus) -> Vec<&'c Exercise> {
+        let patterns = checklist_items(self.course, guide, coding);
+        let groups: Vec<usize> = self
+            .ranked
+            .iter()
+            .map(|exercise| self.group(&patterns, exercise))
+            .collect();
+
+        let mut ordered = self.ranked.to_vec();
+        ordered.sort_by_cached_key(|exercise| {
+            let rank = self.rank(exercise);
+            let group = groups[rank];
+            let difficulty = exercise.difficulty;
+
+            // An easier problem is a stepping stone, so it never follows a harder one.
+            let leads_in = (0..self.first_pass)
+                .any(|index| groups[index] == group && self.ranked[index].difficulty > difficulty);
+            let is_essential = coding.exercises.contains(&exercise.name);
+            let can_wait = rank >= self.first_pass && !leads_in && !is_essential;
+            let is_later = can_wait || difficulty == Difficulty::Hard;
+
+            // Among equals, a classic comes before its variants.
+            let is_classic = is_essential || coding.classics.contains(&exercise.name);
+            (
+                is_later,
+                group,
+                difficulty,
+                !is_classic,
+                self.position(exercise),
+            )
+        });
+        ordered
+    }
+
+    /// Returns the position at which the course introduces the last of a problem's patterns.
+    fn group(&self, patterns: &[Vec<&Exercise>], exercise: &Exercise) -> usize {
+        patterns
+            .iter()
+            .filter(|pattern| pattern.iter().any(|other| other.name == exercise.name))
+            .filter_map(|pattern| pattern.iter().map(|other| self.position(other)).min())
+            .max()
+            .unwrap_or_else(|| self.position(exercise))
+    }
+
+    fn by_section(&self, design: &Syllabus) -> Vec<&'c Exercise> {
+        let essential = &design.sections;
+
+        let mut ordered = self.ranked.to_vec();
+        ordered.sort_by_cached_key(|exercise| {
+            let section = self.course.section_of(exercise);
+            let listed =
+                section.and_then(|section| essential.iter().position(|id| *id == section.id));
+
             // The mock interviews rely on the chapters of the essential sections.
-            let opens = section.and_then(|of| of.exercises().next()) == Some(&exercise.name);
-            let is_later = rank(exercise) >= first_pass && !(opens && listed.is_some());
+            let opens_section =
+                section.and_then(|section| section.exercises().next()) == Some(&exercise.name);
+            let is_later =
+                self.rank(exercise) >= self.first_pass && !(opens_section && listed.is_some());
             (
                 is_later,
                 listed.unwrap_or(essential.len()),
-                position(exercise),
+                self.position(exercise),
             )
-        }),
-        _ => ordered.sort_by_key(|exercise| position(exercise)),
+        });
+        ordered
     }
-    // Another round's exercise can take hours, which suits neither the first days nor the last.
-    let rounds = guide
-        .plan
-        .iter()
-        .flat_map(|it| it.coding.rounds.iter().chain(&it.design.rounds));
-    let is_round = |it: &&Exercise| rounds.clone().any(|round| round.contains(&it.name));
-    let (others, mut ordered): (Vec<_>, Vec<_>) = ordered.into_iter().partition(is_round);
-    let middle = (ordered.len() * 2).div_ceil(3);
-    ordered.splice(middle..middle, others);
-    ordered
 }

@@ -79,10 +79,13 @@ pub(super) fn required_exercises<'c>(
     level: Level,
     progress: &Progress,
 ) -> HashSet<&'c str> {
-    let metrics = guide.metrics.iter();
-    let required = metrics.flat_map(|metric| requirements(course, progress, metric));
-    let at_level = required.filter(|exercise| !is_advanced(course, exercise, level));
-    at_level.map(|exercise| exercise.name.as_str()).collect()
+    guide
+        .metrics
+        .iter()
+        .flat_map(|metric| requirements(course, progress, metric))
+        .filter(|exercise| !is_advanced(course, exercise, level))
+        .map(|exercise| exercise.name.as_str())
+        .collect()
 }
 
 struct Candidate<'c> {
@@ -103,83 +106,31 @@ pub fn rank<'c>(
     learner: &Languages,
     languages: &[Language],
 ) -> Ranking<'c> {
-    let is_offered = |it: &Exercise| learner.pick_version(it, languages).is_some();
-    let has_design_exercises = languages.iter().any(|it| it.has_design_exercises());
     let no_plan = PlanGuide::default();
     let plan = guide.plan.as_ref().unwrap_or(&no_plan);
-    let company_topics = company
-        .and_then(|name| guide.company(name))
-        .map_or(&[][..], |company| &company.topics);
-    let mut design = plan.design.clone();
-    if let Some(emphasis) = guide.emphasis(company) {
-        design.sections.extend(emphasis.sections.iter().cloned());
-    }
-    if !has_design_exercises {
-        let more = plan.design_without_rust.clone();
-        design.topics.extend(more.topics);
-        design.sections.extend(more.sections);
-        design.exercises.extend(more.exercises);
-    }
-    // A company's topics are system design material, unless they serve another kind of interview.
-    let serves_another = |id: &String| {
-        course.exercises().iter().any(|exercise| {
-            course.topic(exercise).id == *id
-                && (includes(course, &plan.coding, exercise)
-                    || includes(course, &plan.behavioral, exercise))
-        })
+    let ranker = Ranker {
+        course,
+        guide,
+        level,
+        company,
+        learner,
+        languages,
     };
-    let added = company_topics.iter().filter(|id| !serves_another(id));
-    design.topics.extend(added.cloned());
+    let design = ranker.design_syllabus(plan);
 
-    let factor = |applies: bool, factor: f64| if applies { factor } else { 1.0 };
-    let candidates = |material: &Syllabus, weight: &dyn Fn(&Exercise) -> f64| {
-        let items = checklist_items(course, guide, material);
-        let exercises = course
-            .exercises()
-            .iter()
-            .filter(|it| !teaches_its_language(it) || is_offered(it))
-            .filter(|it| it.is_self_contained() && !material.excluded.contains(&it.name));
-        let exercises = exercises.filter(|exercise| includes(course, material, exercise));
-        let each = exercises.map(|exercise| {
-            let is_tagged = exercise.companies.iter().any(|tag| Some(&**tag) == company);
-            let length = f64::from(TYPICAL_MINUTES) / f64::from(exercise.minutes.max(1));
-            let is_on = |item: &usize| items[*item].iter().any(|on| on.name == exercise.name);
-            Candidate {
-                exercise,
-                section_id: course.section_of(exercise).map(|it| it.id.as_str()),
-                value: weight(exercise)
-                    * length.min(1.0).sqrt()
-                    * factor(is_tagged, EMPHASIZED)
-                    * importance(course, material, exercise),
-                items: (0..items.len()).filter(is_on).collect(),
-            }
-        });
-        each.collect::<Vec<_>>()
-    };
-    let has_second = problem_language(course, learner).is_some_and(|it| it != learner.base());
-    let coding = candidates(&plan.coding, &|exercise| {
-        let is_second = has_second && learner.version_of(exercise) == Some(learner.base());
-        coding_fit(level, exercise.difficulty) * factor(is_second, SECOND_LANGUAGE)
-    });
-    let design_candidates = candidates(&design, &|exercise| {
-        let is_emphasized = company_topics.contains(&course.topic(exercise).id);
-        design_fit(exercise.difficulty)
-            * factor(is_advanced(course, exercise, level), ADVANCED)
-            * factor(is_emphasized, EMPHASIZED)
-            * factor(!is_essential(course, &design, exercise), SUPPLEMENTARY)
-    });
     let sql = plan.sql.get(&level).into_iter().flatten();
     let mut ranking = Ranking {
-        coding: with_hard_problems(pick_greedily(coding, false), &plan.coding, level),
-        design: pick_greedily(design_candidates, true),
-        behavioral: pick_greedily(candidates(&plan.behavioral, &|_| 1.0), true),
+        coding: ranker.rank_coding(&plan.coding),
+        design: ranker.rank_design(&design),
+        behavioral: pick_greedily(ranker.candidates(&plan.behavioral, |_| 1.0), true),
         sql: sql.filter_map(|name| course.exercise(name)).collect(),
         reading: Vec::new(),
         further_reading: Vec::new(),
         in_other_languages: Vec::new(),
     };
+
     let is_sql = |name| plan.sql.values().any(|names| names.contains(name));
-    ranking.design.retain(|it| !is_sql(&it.name));
+    ranking.design.retain(|exercise| !is_sql(&exercise.name));
     if guide.plan.is_some() {
         super::tickets::insert(course, languages, &mut ranking.coding);
     }
@@ -187,27 +138,176 @@ pub fn rank<'c>(
         append_rounds(course, &plan.coding, &mut ranking.coding);
         append_rounds(course, &plan.design, &mut ranking.design);
     }
-    let essential = design.sections.iter().filter_map(|id| course.section(id));
-    let mut sections: Vec<&Section> = essential.map(|(_, section)| section).collect();
-    if !has_design_exercises {
-        sections.extend(ranking.design.iter().filter_map(|it| course.section_of(it)));
-        sections.retain(|section| is_chapter_for(section, languages));
-    }
+
+    (ranking.reading, ranking.further_reading) = ranker
+        .chapters(&design, &ranking.design)
+        .into_iter()
+        .partition(|section| design.sections.contains(&section.id));
+
     for list in [
         &mut ranking.coding,
         &mut ranking.design,
         &mut ranking.behavioral,
     ] {
-        ranking
-            .in_other_languages
-            .extend(list.extract_if(.., |it| !is_offered(it)));
+        let not_offered = list.extract_if(.., |exercise| !ranker.is_offered(exercise));
+        ranking.in_other_languages.extend(not_offered);
     }
-    let mut seen = HashSet::new();
-    sections.retain(|section| seen.insert(&section.id));
-    (ranking.reading, ranking.further_reading) = sections
-        .into_iter()
-        .partition(|it| design.sections.contains(&it.id));
     ranking
+}
+
+/// What the value of an exercise depends on. See [`rank`].
+struct Ranker<'a, 'c> {
+    course: &'c Course,
+    guide: &'a Guide,
+    level: Level,
+    company: Option<&'a str>,
+    learner: &'a Languages,
+    languages: &'a [Language],
+}
+
+impl<'c> Ranker<'_, 'c> {
+    fn is_offered(&self, exercise: &Exercise) -> bool {
+        self.learner
+            .pick_version(exercise, self.languages)
+            .is_some()
+    }
+
+    fn has_design_exercises(&self) -> bool {
+        self.languages
+            .iter()
+            .any(|language| language.has_design_exercises())
+    }
+
+    fn company_topics(&self) -> &[String] {
+        let company = self.company.and_then(|name| self.guide.company(name));
+        company.map_or(&[], |company| &company.topics)
+    }
+
+    /// Returns the guide's system design material, extended for the company and the languages.
+    fn design_syllabus(&self, plan: &PlanGuide) -> Syllabus {
+        let course = self.course;
+
+        let mut design = plan.design.clone();
+        if let Some(emphasis) = self.guide.emphasis(self.company) {
+            design.sections.extend(emphasis.sections.iter().cloned());
+        }
+        if !self.has_design_exercises() {
+            let more = plan.design_without_rust.clone();
+            design.topics.extend(more.topics);
+            design.sections.extend(more.sections);
+            design.exercises.extend(more.exercises);
+        }
+
+        // A company's topics are system design material, unless they serve another kind of interview.
+        for id in self.company_topics() {
+            let serves_another = course.exercises().iter().any(|exercise| {
+                course.topic(exercise).id == *id
+                    && (includes(course, &plan.coding, exercise)
+                        || includes(course, &plan.behavioral, exercise))
+            });
+            if !serves_another {
+                design.topics.push(id.clone());
+            }
+        }
+        design
+    }
+
+    fn rank_coding(&self, coding: &Syllabus) -> Vec<&'c Exercise> {
+        let base = self.learner.base();
+        let prefers_another =
+            problem_language(self.course, self.learner).is_some_and(|language| language != base);
+
+        let candidates = self.candidates(coding, |exercise| {
+            let is_second = prefers_another && self.learner.version_of(exercise) == Some(base);
+            coding_fit(self.level, exercise.difficulty) * factor_if(is_second, SECOND_LANGUAGE)
+        });
+        with_hard_problems(pick_greedily(candidates, false), coding, self.level)
+    }
+
+    fn rank_design(&self, design: &Syllabus) -> Vec<&'c Exercise> {
+        let course = self.course;
+        let company_topics = self.company_topics();
+
+        let candidates = self.candidates(design, |exercise| {
+            let is_emphasized = company_topics.contains(&course.topic(exercise).id);
+            design_fit(exercise.difficulty)
+                * factor_if(is_advanced(course, exercise, self.level), ADVANCED)
+                * factor_if(is_emphasized, EMPHASIZED)
+                * factor_if(!is_essential(course, design, exercise), SUPPLEMENTARY)
+        });
+        pick_greedily(candidates, true)
+    }
+
+    /// Returns the material's exercises in course order, with their base values.
+    fn candidates(
+        &self,
+        material: &Syllabus,
+        weight: impl Fn(&Exercise) -> f64,
+    ) -> Vec<Candidate<'c>> {
+        let course = self.course;
+        let items = checklist_items(course, self.guide, material);
+        let exercises = course
+            .exercises()
+            .iter()
+            .filter(|exercise| !teaches_its_language(exercise) || self.is_offered(exercise))
+            .filter(|exercise| {
+                exercise.is_self_contained() && !material.excluded.contains(&exercise.name)
+            })
+            .filter(|exercise| includes(course, material, exercise));
+
+        let mut candidates = Vec::new();
+        for exercise in exercises {
+            let is_tagged = exercise
+                .companies
+                .iter()
+                .any(|tag| Some(&**tag) == self.company);
+            let brevity = f64::from(TYPICAL_MINUTES) / f64::from(exercise.minutes.max(1));
+            let value = weight(exercise)
+                * brevity.min(1.0).sqrt()
+                * factor_if(is_tagged, EMPHASIZED)
+                * importance(course, material, exercise);
+
+            let counts_toward =
+                |item: &usize| items[*item].iter().any(|other| other.name == exercise.name);
+            candidates.push(Candidate {
+                exercise,
+                section_id: course
+                    .section_of(exercise)
+                    .map(|section| section.id.as_str()),
+                value,
+                items: (0..items.len()).filter(counts_toward).collect(),
+            });
+        }
+        candidates
+    }
+
+    /// Returns the essential sections. Without design exercises, those of the `ranked` ones follow.
+    fn chapters(&self, design: &Syllabus, ranked: &[&'c Exercise]) -> Vec<&'c Section> {
+        let course = self.course;
+
+        let mut sections: Vec<&Section> = design
+            .sections
+            .iter()
+            .filter_map(|id| course.section(id))
+            .map(|(_, section)| section)
+            .collect();
+        if !self.has_design_exercises() {
+            sections.extend(
+                ranked
+                    .iter()
+                    .filter_map(|exercise| course.section_of(exercise)),
+            );
+            sections.retain(|section| is_chapter_for(section, self.languages));
+        }
+
+        let mut seen = HashSet::new();
+        sections.retain(|section| seen.insert(&section.id));
+        sections
+    }
+}
+
+fn factor_if(applies: bool, factor: f64) -> f64 {
+    if applies { factor } else { 1.0 }
 }
 
 /// Adds the exercises for the material's rounds that aren't ranked yet.
@@ -243,12 +343,14 @@ fn with_hard_problems<'c>(
         Level::Mid => 6,
         Level::Senior => 5,
     };
+
     let is_hard = |exercise: &Exercise| exercise.difficulty == Difficulty::Hard;
     let fame = |exercise: &Exercise| {
         let mut known = material.exercises.iter().chain(&material.classics);
         let at = known.position(|name| *name == exercise.name);
         at.unwrap_or(usize::MAX)
     };
+
     for end in (stretch..ranked.len()).step_by(stretch) {
         if ranked[end - stretch..end].iter().any(|it| is_hard(it)) {
             continue;
@@ -270,14 +372,16 @@ pub fn kind_of(course: &Course, guide: &Guide, exercise: &Exercise) -> Option<Ta
     if exercise.ticket().is_some() {
         return Some(TaskKind::Coding);
     }
+
     let kinds = [
         (TaskKind::Coding, &plan.coding),
         (TaskKind::Behavioral, &plan.behavioral),
         (TaskKind::Design, &plan.design),
     ];
-    let mut kinds = kinds.into_iter();
-    let found = kinds.find(|(_, material)| includes(course, material, exercise));
-    found.map(|(kind, _)| kind)
+    kinds
+        .into_iter()
+        .find(|(_, material)| includes(course, material, exercise))
+        .map(|(kind, _)| kind)
 }
 
 /// Returns the exercises of each item on the material's checklists.
@@ -348,11 +452,13 @@ fn pick_greedily(mut left: Vec<Candidate<'_>>, sequential: bool) -> Vec<&Exercis
     const UNCOVERED_ITEM: f64 = 1.5;
     /// The extra value of an exercise that is on a checklist at all.
     const ON_CHECKLIST: f64 = 0.3;
+
     // How much each earlier pick from the same section counts against an exercise.
     let repeat_penalty = if sequential { 1.0 } else { 0.5 };
     let mut by_section: HashMap<Option<&str>, f64> = HashMap::new();
     let mut by_item: HashMap<usize, f64> = HashMap::new();
     let mut ranked = Vec::new();
+
     loop {
         let value = |candidate: &Candidate<'_>| {
             let repeats = by_section.get(&candidate.section_id).unwrap_or(&0.0);
@@ -365,6 +471,7 @@ fn pick_greedily(mut left: Vec<Candidate<'_>>, sequential: bool) -> Vec<&Exercis
             let section = left[*at].section_id;
             !sequential || *at == 0 || section.is_none() || left[at - 1].section_id != section
         };
+
         // `max_by` returns the last of equal values, so reversing breaks ties by course order.
         let values = (0..left.len()).rev().filter(is_ready);
         let best = values
@@ -373,6 +480,7 @@ fn pick_greedily(mut left: Vec<Candidate<'_>>, sequential: bool) -> Vec<&Exercis
         let Some((at, _)) = best else {
             return ranked;
         };
+
         let picked = left.remove(at);
         *by_section.entry(picked.section_id).or_default() += 1.0;
         for item in picked.items {

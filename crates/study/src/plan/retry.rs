@@ -18,6 +18,7 @@ pub(super) fn retries(planner: &Planner<'_>, plan: &InterviewPlan) -> Vec<Task> 
     };
     let days = calendar.days_before(plan.until);
     let first_day = plan.first_day();
+
     let mut tasks: Vec<Task> = Vec::new();
     for mock in planner.mocks.iter().filter(|mock| mock.date >= first_day) {
         for exercise in mock.failed.iter().filter_map(|name| course.exercise(name)) {
@@ -32,12 +33,20 @@ pub(super) fn retries(planner: &Planner<'_>, plan: &InterviewPlan) -> Vec<Task> 
             {
                 continue;
             }
-            let mut free = days.iter().copied();
-            let free = free.find(|day| *day > mock.date && tasks.iter().all(|it| it.date != *day));
-            let Some(date) = free.or(days.last().copied()) else {
+
+            let free_day = days
+                .iter()
+                .copied()
+                .find(|day| *day > mock.date && tasks.iter().all(|task| task.date != *day));
+            let Some(date) = free_day.or(days.last().copied()) else {
                 continue;
             };
-            let kind = pass.map_or(TaskKind::Coding, |_| TaskKind::Review);
+
+            let kind = if pass.is_some() {
+                TaskKind::Review
+            } else {
+                TaskKind::Coding
+            };
             let minutes = planner.minutes(TaskKind::Coding, exercise);
             tasks.push(Task::new(date, kind, Some(name), minutes));
         }

@@ -5,7 +5,7 @@
 
 use std::collections::HashSet;
 
-use backlings_course::{Exercise, Level};
+use backlings_course::{Exercise, Level, Section};
 use backlings_progress::{InterviewPlan, Task, TaskKind};
 
 use super::order::teaching_order;
@@ -54,18 +54,17 @@ pub(super) fn select(
     minutes: u32,
 ) -> Vec<Task> {
     let Planner { course, guide, .. } = planner;
-    let language = planner.progress.languages.base();
     let ranking = Ranking::of_plan(course, guide, plan, planner.progress);
-    let exercises = course.exercises().iter();
-    let started = exercises.filter(|exercise| planner.progress.is_done(&exercise.name));
-    let sections = started.filter_map(|exercise| course.section_of(exercise));
-    let mut read: HashSet<String> = sections.map(|section| section.id.clone()).collect();
-    read.extend(plan.read.iter().cloned());
+    let material = Material::new(planner, plan, &ranking);
+
+    let mut read = read_sections(planner, plan);
     let company_chapter = guide
         .emphasis(plan.company.as_deref())
         .and_then(|emphasis| course.section(emphasis.chapter.as_ref()?))
         .map(|(_, section)| section)
-        .filter(|section| read.insert(section.id.clone()));
+        .filter(|section| !read.contains(&section.id));
+    read.extend(company_chapter.map(|section| section.id.clone()));
+
     let mut selection = Selection {
         planner,
         plan,
@@ -76,93 +75,84 @@ pub(super) fn select(
     };
     let total = minutes + completed.iter().map(|task| task.minutes).sum::<u32>();
 
-    let warm_up: Vec<&Exercise> = course.warm_up_exercises().collect();
-    if planner.progress.warm_up && language == crate::warm_up_language(course) {
-        selection.fill(TaskKind::WarmUp, &names(&warm_up), total);
+    selection.choose_basics(&material, total);
+    let mut placed = selection.mocks(total);
+    selection.choose_other_rounds(&material, total);
+    selection.choose_design(&material);
+    selection.use_spare_time(&material, total);
+    placed.extend(selection.arrange(&material));
+
+    // Each chapter goes with the first task that needs it in the final order.
+    selection.read = read;
+    let mut tasks = selection.in_order(placed);
+    if let Some(section) = company_chapter {
+        start_with_chapter(&mut tasks, section);
     }
-    let stories = total * MAX_BEHAVIORAL_PERCENT / 100;
-    selection.fill(TaskKind::Behavioral, &names(&ranking.behavioral), stories);
-    let mocks = selection.mocks(total);
-    let (practical, problems): (Vec<_>, Vec<_>) = ranking
-        .coding
+    tasks
+}
+
+/// Returns the IDs of the sections that the learner has read, or has passed an exercise in.
+fn read_sections(planner: &Planner<'_>, plan: &InterviewPlan) -> HashSet<String> {
+    let course = planner.course;
+    course
+        .exercises()
         .iter()
-        .copied()
-        .partition(|it| it.is_practical());
-    let sql = names(&ranking.sql);
-    selection.sql(&sql, total * SQL_PERCENT / 100);
-    if plan.level > Level::Junior {
-        selection.rounds(&ranking, total * MAX_ROUNDS_PERCENT / 100);
-        if total >= SECOND_PRACTICAL_MINUTES {
-            let two = Vec::from_iter(names(&practical).into_iter().take(2));
-            selection.fill(TaskKind::Coding, &two, total);
+        .filter(|exercise| planner.progress.is_done(&exercise.name))
+        .filter_map(|exercise| course.section_of(exercise))
+        .map(|section| section.id.clone())
+        .chain(plan.read.iter().cloned())
+        .collect()
+}
+
+/// The company's chapter comes first, because it says what the rest of the plan prepares for.
+fn start_with_chapter(tasks: &mut [Task], section: &Section) {
+    if let Some(first) = tasks.iter_mut().find(|task| task.kind != TaskKind::WarmUp) {
+        first.chapters.insert(0, section.id.clone());
+        first.minutes += section.minutes;
+    }
+}
+
+/// What a plan can choose from. Each list has the most valuable entry first.
+struct Material<'a> {
+    ranking: &'a Ranking<'a>,
+    warm_up: Vec<&'a Exercise>,
+    /// The practical problems among the coding exercises.
+    practical: Vec<&'a Exercise>,
+    /// The other coding exercises.
+    problems: Vec<&'a Exercise>,
+    /// The names of the design problems whose capacity sheets stand in for design exercises.
+    sheets: Vec<&'a str>,
+    /// The IDs of the sections to read, starting with the essential ones.
+    chapters: Vec<&'a str>,
+}
+
+impl<'a> Material<'a> {
+    fn new(planner: &Planner<'a>, plan: &InterviewPlan, ranking: &'a Ranking<'a>) -> Self {
+        let (practical, problems) = ranking
+            .coding
+            .iter()
+            .copied()
+            .partition(|exercise| exercise.is_practical());
+        let sheets = if planner.progress.languages.base().has_design_exercises() {
+            Vec::new()
+        } else {
+            sheet_order(planner, plan)
+        };
+        let sections = ranking.reading.iter().chain(&ranking.further_reading);
+
+        Self {
+            ranking,
+            warm_up: planner.course.warm_up_exercises().collect(),
+            practical,
+            problems,
+            sheets,
+            chapters: sections.map(|section| section.id.as_str()).collect(),
         }
     }
 
-    let shared = selection.left + selection.spent(TaskKind::Coding) + selection.spent_on_design();
-    let design = shared * (100 - selection.coding_percent()) / 100;
-    let (exercises, mut sheets) = (names(&ranking.design), Vec::new());
-    let sections = ranking.reading.iter().chain(&ranking.further_reading);
-    let mut chapters = Vec::from_iter(sections.map(|section| section.id.as_str()));
-    let essential = &chapters[..ranking.reading.len()];
-
-    let required = required_exercises(course, guide, plan.level, planner.progress);
-    let required = Vec::from_iter(exercises.iter().copied().filter(|it| required.contains(it)));
-    let free = design.saturating_sub(selection.spent_on_design());
-    let for_required = selection.spent(TaskKind::Design) + free * REQUIRED_PERCENT / 100;
-    selection.fill(TaskKind::Design, &required, for_required);
-
-    if !language.has_design_exercises() {
-        sheets = sheet_order(planner, plan);
-        let share = |percent: u32| design * percent / 100;
-        selection.fill(TaskKind::CapacitySheet, &sheets, share(SHEET_PERCENT));
-        selection.fill(TaskKind::Design, &exercises, share(EXERCISE_PERCENT));
+    fn essential_chapters(&self) -> &[&'a str] {
+        &self.chapters[..self.ranking.reading.len()]
     }
-    let for_reading = selection.design_limit(TaskKind::Reading, design);
-    selection.fill(TaskKind::Reading, essential, for_reading);
-    let for_exercises = selection.design_limit(TaskKind::Design, design);
-    selection.fill(TaskKind::Design, &exercises, for_exercises);
-    // Each kind may use the time that the others have no material for.
-    selection.fill(TaskKind::Coding, &names(&ranking.coding), total);
-    selection.fill(TaskKind::Design, &exercises, total);
-    selection.fill(TaskKind::CapacitySheet, &sheets, total);
-    selection.fill(TaskKind::Design, &sql, total);
-    if selection.left >= MIN_SPARE_MINUTES {
-        selection.fill(TaskKind::Reading, &chapters, total);
-    }
-    selection.fill(TaskKind::Reading, essential, total);
-
-    let mut placed = mocks;
-    placed.extend(selection.place(TaskKind::WarmUp, &warm_up, (-1.0, 0.0)));
-    placed.extend(selection.place(TaskKind::Coding, &problems, (0.0, 1.0)));
-    // The first practical problem leaves time to work on the weaknesses that it shows.
-    placed.extend(selection.place(TaskKind::Coding, &practical, (0.3, 1.0)));
-    placed.extend(selection.place(TaskKind::Design, &ranking.design, (0.0, 0.95)));
-    placed.extend(selection.spread(TaskKind::Design, &sql, (0.25, 0.9)));
-    // Design exercises bring their own chapters and teach the basics, so the other chapters can wait.
-    let mut reading_from = 0.0;
-    if language.has_design_exercises() {
-        reading_from = 0.3;
-        chapters.retain(|id| !selection.has_exercise_in(id));
-    }
-    placed.extend(selection.spread(TaskKind::Reading, &chapters, (reading_from, 0.9)));
-    placed.extend(selection.spread(TaskKind::CapacitySheet, &sheets, (0.2, 0.9)));
-    // Stories come early, which leaves time to rehearse them.
-    placed.extend(selection.place(TaskKind::Behavioral, &ranking.behavioral, (0.1, 0.5)));
-    placed.sort_by(|one, other| one.0.total_cmp(&other.0));
-    selection.read = read;
-    let placed = placed.into_iter();
-    let placed = placed.flat_map(|(at, task)| in_sittings(at, selection.with_chapters(task)));
-    let mut placed: Vec<Placed> = placed.collect();
-    placed.sort_by(|one, other| one.0.total_cmp(&other.0));
-    let mut tasks: Vec<Task> = placed.into_iter().map(|(_, task)| task).collect();
-    tasks.retain(|task| task.kind != TaskKind::Reading || !task.chapters.is_empty());
-    // The company's chapter comes first, because it says what the rest of the plan prepares for.
-    let first = tasks.iter_mut().find(|task| task.kind != TaskKind::WarmUp);
-    if let Some((task, section)) = first.zip(company_chapter) {
-        task.chapters.insert(0, section.id.clone());
-        task.minutes += section.minutes;
-    }
-    tasks
 }
 
 /// Spreads a long behavioral exercise over several drafts and a final sitting.
@@ -171,6 +161,7 @@ fn in_sittings(position: f64, task: Task) -> Vec<Placed> {
     if task.kind != TaskKind::Behavioral || sittings < 2 {
         return vec![(position, task)];
     }
+
     let place = |number: u32| {
         let mut sitting = task.clone();
         sitting.minutes /= sittings;
@@ -191,10 +182,12 @@ fn names<'c>(exercises: &[&'c Exercise]) -> Vec<&'c str> {
 
 /// Returns the design problems in the order that mock interviews use them.
 fn design_order<'a>(planner: &Planner<'a>, plan: &InterviewPlan) -> Vec<&'a str> {
-    let emphasis = planner.guide.emphasis(plan.company.as_deref());
     // The guide's order starts with the basics, which suits a junior candidate better.
-    let emphasis = emphasis.filter(|_| plan.level != Level::Junior);
-    let first = emphasis.map_or(&[][..], |emphasis| &emphasis.designs);
+    let first = match planner.guide.emphasis(plan.company.as_deref()) {
+        Some(emphasis) if plan.level != Level::Junior => emphasis.designs.as_slice(),
+        _ => &[],
+    };
+
     let others = planner.guide.designs.iter().map(|design| &design.name);
     let others = others.filter(|name| !first.contains(name));
     first.iter().chain(others).map(String::as_str).collect()
@@ -227,6 +220,141 @@ struct Selection<'a> {
 }
 
 impl Selection<'_> {
+    /// Adds the warm-up and the behavioral stories. `total` is the length of the whole plan in minutes.
+    fn choose_basics(&mut self, material: &Material<'_>, total: u32) {
+        let progress = self.planner.progress;
+        if progress.warm_up
+            && progress.languages.base() == crate::warm_up_language(self.planner.course)
+        {
+            self.fill(TaskKind::WarmUp, &names(&material.warm_up), total);
+        }
+
+        let limit = total * MAX_BEHAVIORAL_PERCENT / 100;
+        self.fill(
+            TaskKind::Behavioral,
+            &names(&material.ranking.behavioral),
+            limit,
+        );
+    }
+
+    /// Adds SQL and, above the junior level, the guide's other rounds and practical problems.
+    fn choose_other_rounds(&mut self, material: &Material<'_>, total: u32) {
+        self.sql(&names(&material.ranking.sql), total * SQL_PERCENT / 100);
+        if self.plan.level <= Level::Junior {
+            return;
+        }
+
+        self.rounds(material.ranking, total * MAX_ROUNDS_PERCENT / 100);
+        if total >= SECOND_PRACTICAL_MINUTES {
+            let mut practical = names(&material.practical);
+            practical.truncate(2);
+            self.fill(TaskKind::Coding, &practical, total);
+        }
+    }
+
+    /// Fills system design's share of the time with exercises, capacity sheets and chapters.
+    fn choose_design(&mut self, material: &Material<'_>) {
+        let planner = self.planner;
+        let shared = self.left + self.spent(TaskKind::Coding) + self.spent_on_design();
+        let minutes = shared * (100 - self.coding_percent()) / 100;
+        let exercises = names(&material.ranking.design);
+
+        let all_required = required_exercises(
+            planner.course,
+            planner.guide,
+            self.plan.level,
+            planner.progress,
+        );
+        let mut required = exercises.clone();
+        required.retain(|name| all_required.contains(name));
+        let free = minutes.saturating_sub(self.spent_on_design());
+        let for_required = self.spent(TaskKind::Design) + free * REQUIRED_PERCENT / 100;
+        self.fill(TaskKind::Design, &required, for_required);
+
+        if !planner.progress.languages.base().has_design_exercises() {
+            let share = |percent: u32| minutes * percent / 100;
+            self.fill(
+                TaskKind::CapacitySheet,
+                &material.sheets,
+                share(SHEET_PERCENT),
+            );
+            self.fill(TaskKind::Design, &exercises, share(EXERCISE_PERCENT));
+        }
+
+        let for_reading = self.design_limit(TaskKind::Reading, minutes);
+        self.fill(
+            TaskKind::Reading,
+            material.essential_chapters(),
+            for_reading,
+        );
+        let for_exercises = self.design_limit(TaskKind::Design, minutes);
+        self.fill(TaskKind::Design, &exercises, for_exercises);
+    }
+
+    /// Lets each kind use the time that the others have no material for. Coding goes first.
+    fn use_spare_time(&mut self, material: &Material<'_>, total: u32) {
+        let ranking = material.ranking;
+        self.fill(TaskKind::Coding, &names(&ranking.coding), total);
+        self.fill(TaskKind::Design, &names(&ranking.design), total);
+        self.fill(TaskKind::CapacitySheet, &material.sheets, total);
+        self.fill(TaskKind::Design, &names(&ranking.sql), total);
+
+        if self.left >= MIN_SPARE_MINUTES {
+            self.fill(TaskKind::Reading, &material.chapters, total);
+        }
+        self.fill(TaskKind::Reading, material.essential_chapters(), total);
+    }
+
+    /// Gives each chosen task, apart from the mock interviews, its position in the plan.
+    fn arrange(&self, material: &Material<'_>) -> Vec<Placed> {
+        let ranking = material.ranking;
+
+        let mut placed = Vec::new();
+        placed.extend(self.place(TaskKind::WarmUp, &material.warm_up, (-1.0, 0.0)));
+        placed.extend(self.place(TaskKind::Coding, &material.problems, (0.0, 1.0)));
+        // The first practical problem leaves time to work on the weaknesses that it shows.
+        placed.extend(self.place(TaskKind::Coding, &material.practical, (0.3, 1.0)));
+        placed.extend(self.place(TaskKind::Design, &ranking.design, (0.0, 0.95)));
+        placed.extend(self.spread(TaskKind::Design, &names(&ranking.sql), (0.25, 0.9)));
+
+        // Design exercises bring their own chapters and teach the basics, so the other chapters can wait.
+        let mut chapters = material.chapters.clone();
+        let mut reading_from = 0.0;
+        if self
+            .planner
+            .progress
+            .languages
+            .base()
+            .has_design_exercises()
+        {
+            reading_from = 0.3;
+            chapters.retain(|id| !self.has_exercise_in(id));
+        }
+        placed.extend(self.spread(TaskKind::Reading, &chapters, (reading_from, 0.9)));
+        placed.extend(self.spread(TaskKind::CapacitySheet, &material.sheets, (0.2, 0.9)));
+
+        // Stories come early, which leaves time to rehearse them.
+        placed.extend(self.place(TaskKind::Behavioral, &ranking.behavioral, (0.1, 0.5)));
+        placed
+    }
+
+    /// Sorts the tasks by position, gives them their chapters, and splits long stories into sittings.
+    fn in_order(&mut self, mut placed: Vec<Placed>) -> Vec<Task> {
+        placed.sort_by(|one, other| one.0.total_cmp(&other.0));
+
+        let mut sittings = Vec::new();
+        for (position, task) in placed {
+            sittings.extend(in_sittings(position, self.with_chapters(task)));
+        }
+        sittings.sort_by(|one, other| one.0.total_cmp(&other.0));
+
+        sittings
+            .into_iter()
+            .map(|(_, task)| task)
+            .filter(|task| task.kind != TaskKind::Reading || !task.chapters.is_empty())
+            .collect()
+    }
+
     fn all(&self) -> impl Iterator<Item = &Task> {
         self.completed.iter().chain(&self.tasks)
     }
@@ -238,9 +366,11 @@ impl Selection<'_> {
 
     fn has_exercise_in(&self, section: &str) -> bool {
         let course = self.planner.course;
-        let names = self.tasks.iter().filter_map(Task::exercise);
-        let mut sections = names.filter_map(|name| course.section_of(course.exercise(name)?));
-        sections.any(|it| it.id == section)
+        self.tasks
+            .iter()
+            .filter_map(Task::exercise)
+            .filter_map(|name| course.section_of(course.exercise(name)?))
+            .any(|own| own.id == section)
     }
 
     fn spent_on_design(&self) -> u32 {
@@ -281,10 +411,12 @@ impl Selection<'_> {
             if is_settled || self.all().any(is_same) {
                 continue;
             }
+
             let task = self.task(kind, Some(name));
             if task.minutes > self.left.min(limit.saturating_sub(self.spent(kind))) {
                 return;
             }
+
             self.left -= task.minutes;
             self.read.extend(task.chapters.iter().cloned());
             self.tasks.push(task);
@@ -315,25 +447,31 @@ impl Selection<'_> {
         let Some(plan) = &guide.plan else {
             return;
         };
+
         let floor = self.left.saturating_sub(limit);
         for (kind, material, ranked) in [
             (TaskKind::Coding, &plan.coding, &ranking.coding),
             (TaskKind::Design, &plan.design, &ranking.design),
         ] {
             for round in &material.rounds {
-                let is_planned = |name: &String| self.all().any(|it| it.exercise() == Some(name));
+                if round
+                    .iter()
+                    .any(|name| self.all().any(|task| task.exercise() == Some(name)))
+                {
+                    continue;
+                }
+
                 let is_open = |name: &&String| {
                     !(progress.is_done(name) || progress.is_skipped(name))
-                        && ranked.iter().any(|it| it.name == **name)
+                        && ranked.iter().any(|exercise| exercise.name == **name)
                 };
                 // The first one that is short enough for this plan, or else the shortest.
+                let short_enough = limit * ROUND_PERCENT / MAX_ROUNDS_PERCENT;
                 let length = |name: &&String| {
-                    let exercise = self.planner.course.exercise(name);
-                    exercise.map(|it| it.minutes.max(limit * ROUND_PERCENT / MAX_ROUNDS_PERCENT))
+                    let exercise = self.planner.course.exercise(name)?;
+                    Some(exercise.minutes.max(short_enough))
                 };
-                if let Some(name) = round.iter().filter(is_open).min_by_key(length)
-                    && !round.iter().any(is_planned)
-                {
+                if let Some(name) = round.iter().filter(is_open).min_by_key(length) {
                     self.fill(kind, &[name], self.spent(kind) + self.left - floor);
                 }
             }
@@ -342,46 +480,72 @@ impl Selection<'_> {
 
     /// Creates a task with its unread chapters and its time.
     fn task(&self, kind: TaskKind, name: Option<&str>) -> Task {
+        let course = self.planner.course;
         let mut task = Task::new(self.planner.today, kind, name, 0);
-        let Planner {
-            course,
-            guide,
-            progress,
-            ..
-        } = self.planner;
-        let (minutes, ids) = match task.exercise().and_then(|name| course.exercise(name)) {
-            Some(exercise) => {
-                let section = course.section_of(exercise);
-                let minutes = self.planner.minutes(task.kind, exercise);
-                (minutes, Vec::from_iter(section.map(|section| &section.id)))
-            }
-            None if task.kind == TaskKind::Reading => (0, Vec::from_iter(&task.name)),
-            None => {
-                let ids = guide.plan.iter().flat_map(|plan| {
-                    let (material, own) = match &task.name {
-                        Some(design) => (&plan.design, plan.before_design.get(design)),
-                        None => (&plan.coding, None),
-                    };
-                    material.before_mock.iter().chain(own.into_iter().flatten())
-                });
-                let minutes = if task.kind.is_mock() {
-                    MOCK_MINUTES
-                } else {
-                    SHEET_MINUTES
-                };
-                (minutes, ids.collect())
-            }
-        };
-        let unread = ids.into_iter().filter(|id| !self.read.contains(*id));
-        let mut sections: Vec<_> = unread.filter_map(|id| course.section(id)).collect();
-        sections.retain(|(_, section)| {
-            let mut exercises = section.exercises().peekable();
-            exercises.peek().is_none() || !exercises.all(|name| progress.is_skipped(name))
-        });
-        let sections = sections.iter().map(|(_, section)| section);
-        task.minutes = minutes + sections.clone().map(|section| section.minutes).sum::<u32>();
-        task.chapters = sections.map(|section| section.id.clone()).collect();
+
+        let mut section_ids = Vec::new();
+        if let Some(exercise) = task.exercise().and_then(|name| course.exercise(name)) {
+            task.minutes = self.planner.minutes(kind, exercise);
+            section_ids.extend(
+                course
+                    .section_of(exercise)
+                    .map(|section| section.id.as_str()),
+            );
+        } else if kind == TaskKind::Reading {
+            section_ids.extend(name);
+        } else {
+            task.minutes = if kind.is_mock() {
+                MOCK_MINUTES
+            } else {
+                SHEET_MINUTES
+            };
+            section_ids = self.sections_before_mock(name);
+        }
+
+        for section in section_ids
+            .into_iter()
+            .filter_map(|id| self.unread_section(id))
+        {
+            task.minutes += section.minutes;
+            task.chapters.push(section.id.clone());
+        }
         task
+    }
+
+    /// Returns the IDs of the sections that prepare for a design problem, or else for a coding interview.
+    fn sections_before_mock(&self, design: Option<&str>) -> Vec<&str> {
+        let Some(plan) = &self.planner.guide.plan else {
+            return Vec::new();
+        };
+        let Some(design) = design else {
+            return plan.coding.before_mock.iter().map(String::as_str).collect();
+        };
+
+        let own = plan.before_design.get(design).into_iter().flatten();
+        plan.design
+            .before_mock
+            .iter()
+            .chain(own)
+            .map(String::as_str)
+            .collect()
+    }
+
+    /// Returns a section, unless its chapter is accounted for or all of its exercises are skipped.
+    fn unread_section(&self, id: &str) -> Option<&Section> {
+        if self.read.contains(id) {
+            return None;
+        }
+
+        let (_, section) = self.planner.course.section(id)?;
+        let has_exercises = section.exercises().next().is_some();
+        if has_exercises
+            && section
+                .exercises()
+                .all(|name| self.planner.progress.is_skipped(name))
+        {
+            return None;
+        }
+        Some(section)
     }
 
     /// Like [`Self::task`], and marks the chapters as read, so that only the first task that
@@ -400,6 +564,7 @@ impl Selection<'_> {
         let at_least = (total / 2 / MOCK_MINUTES).min(2);
         let count = (total * MOCK_PERCENT / 100 / MOCK_MINUTES).max(at_least);
         let count = count.min(days.saturating_sub(1));
+
         let mut designs = design_order(self.planner, self.plan).into_iter().cycle();
         let design_every = if self.plan.level == Level::Junior {
             3
@@ -410,25 +575,30 @@ impl Selection<'_> {
             course, progress, ..
         } = self.planner;
         let has_problems = problem_language(course, &progress.languages).is_some();
+
         let mut done: Vec<&Task> = self.completed.iter().collect();
         let mut placed = Vec::new();
         for number in 0..count {
             let is_design = number % design_every == 1;
-            let task = match is_design.then(|| designs.next()).flatten() {
+            let design = if is_design { designs.next() } else { None };
+            let task = match design {
                 Some(name) => self.task(TaskKind::MockDesign, Some(name)),
                 None if has_problems => self.task(TaskKind::MockCoding, None),
                 None => continue,
             };
+
             let is_same = |done: &&Task| done.kind == task.kind && done.name == task.name;
             if let Some(at) = done.iter().position(is_same) {
                 done.remove(at);
                 continue;
             }
+
             let Some(left) = self.left.checked_sub(task.minutes) else {
                 break;
             };
             self.left = left;
             self.read.extend(task.chapters.iter().cloned());
+
             let share = (f64::from(number) + 0.5) / (f64::from(count) - 0.5);
             placed.push((0.05 + 0.95 * share.powf(0.7), task));
         }

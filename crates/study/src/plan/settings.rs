@@ -53,16 +53,19 @@ impl Settings {
         if *self == Self::default() {
             return Ok(None);
         }
-        let (until, hours, today) = (self.until, self.hours, today());
+
+        let today = today();
         let known = progress.active_interview_plan(today);
-        let until = until.or(known.map(|plan| plan.until));
-        let (Some(until), Some(hours)) = (until, hours.or(known.map(InterviewPlan::weekly))) else {
+        let until = self.until.or(known.map(|plan| plan.until));
+        let hours = self.hours.or(known.map(InterviewPlan::weekly));
+        let (Some(until), Some(hours)) = (until, hours) else {
             return Err(UsageError(format!(
                 "a new plan needs the date of the interview and your hours per week, as in {}",
                 example_command()
             )));
         };
         Self::check_date(until)?;
+
         let company = match self.company.as_deref().map(str::to_lowercase) {
             None => known.and_then(|plan| plan.company.clone()),
             Some(name) if name == NO_COMPANY => None,
@@ -72,6 +75,7 @@ impl Settings {
                 return Err(unknown("company", &name, names.chain([NO_COMPANY])));
             }
         };
+
         let mut plan = known.cloned().unwrap_or_else(|| {
             InterviewPlan::new(today, until, hours.whole, Level::of_roadmap(roadmap))
         });
@@ -79,14 +83,18 @@ impl Settings {
             plan.level = level(guide, company.as_deref(), name)?;
         }
         if let Some(days_off) = &self.days_off {
-            let start = today;
-            if (Calendar { start, days_off }).day(0) >= until {
+            let calendar = Calendar {
+                start: today,
+                days_off,
+            };
+            if calendar.day(0) >= until {
                 let what =
                     "every day before the interview is a day off; choose fewer with --days-off";
                 return Err(UsageError(what.into()));
             }
             plan.days_off = days_off.clone();
         }
+
         Ok(Some(InterviewPlan {
             until,
             hours: hours.whole,
@@ -121,6 +129,7 @@ fn level(guide: &Guide, company: Option<&str>, name: &str) -> Result<Level, Usag
 
 /// Returns a command, in backticks, that creates a four-week plan.
 pub fn example_command() -> String {
-    let (until, hours) = (Settings::suggested_date(), Settings::SUGGESTED_HOURS);
+    let until = Settings::suggested_date();
+    let hours = Settings::SUGGESTED_HOURS;
     format!("`backlings plan --until {until} --hours {hours}`")
 }

@@ -39,30 +39,32 @@ impl<'p> Status<'p> {
         let mut unmatched: Vec<&FinishedMock> = mocks.iter().collect();
         let first_day = plan.first_day();
         unmatched.retain(|mock| mock.attempted && mock.date >= first_day);
+
         let completed = plan.tasks.iter().map(|task| {
             if task.kind.is_mock() {
-                let at = unmatched.iter().position(|mock| mock.design == task.name)?;
-                return Some(unmatched.remove(at).date);
+                let index = unmatched.iter().position(|mock| mock.design == task.name)?;
+                return Some(unmatched.remove(index).date);
             }
+
             let name = task.name.as_ref()?;
             match task.kind {
-                TaskKind::Reading => {
-                    return plan
-                        .read
-                        .contains(name)
-                        .then(|| task.date.min(today).max(first_day));
+                TaskKind::Reading if plan.read.contains(name) => {
+                    Some(task.date.min(today).max(first_day))
                 }
+                TaskKind::Reading => None,
                 TaskKind::CapacitySheet => {
-                    let checked = progress.capacity_sheets.get(name);
-                    return checked.map(|day| *day.clamp(&first_day, &task.date));
+                    let checked = progress.capacity_sheets.get(name)?;
+                    Some(*checked.clamp(&first_day, &task.date))
                 }
-                _ => {}
+                _ => {
+                    let pass = progress.done.get(task.exercise()?)?;
+                    // A review updates the time of the pass, but doesn't move the task. Only a wrong
+                    // clock puts a pass before the plan.
+                    Some(zone.to_datetime(pass.at).date().clamp(first_day, task.date))
+                }
             }
-            let passed = zone.to_datetime(progress.done.get(task.exercise()?)?.at);
-            // A review updates the time of the pass, but doesn't move the task. Only a wrong clock
-            // puts a pass before the plan.
-            Some(passed.date().clamp(first_day, task.date))
         });
+
         Self {
             plan,
             completed: completed.collect(),

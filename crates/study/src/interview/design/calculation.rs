@@ -305,13 +305,15 @@ fn unit_length(text: &str) -> usize {
         // The last letter of "max" isn't an operator.
         let is_in_word = previous.is_alphabetic() && character.is_alphabetic();
         let is_operator = !is_in_word && Operator::split(&text[at..]).is_some();
-        match character {
-            '(' => depth += 1,
-            ')' if depth > 0 => depth -= 1,
-            _ if depth > 0 => {}
-            ')' | '0'..='9' => return at,
-            _ if is_operator => return at,
-            _ => {}
+
+        if character == '(' {
+            depth += 1;
+        } else if depth > 0 {
+            if character == ')' {
+                depth -= 1;
+            }
+        } else if character == ')' || character.is_ascii_digit() || is_operator {
+            return at;
         }
         previous = character;
     }

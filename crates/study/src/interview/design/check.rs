@@ -1,6 +1,6 @@
 //! Checks a capacity sheet by routing the workload's peak traffic through the learner's components.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 
 use backlings_base::invisible;
 use backlings_course::{Scope, did_you_mean};
@@ -155,14 +155,18 @@ impl Workload {
     fn check_estimates(&self, sheet: &Sheet, report: &mut Report) {
         let estimates = self.estimates();
         let mut correct = 0;
+
         for estimate in &estimates {
-            let (name, exact, measure) = (&estimate.name, estimate.exact, estimate.measure);
+            let name = &estimate.name;
+            let exact = estimate.exact;
+            let measure = estimate.measure;
+
             let (category, message) = match sheet.estimates.get(name) {
                 None => {
                     let extra = sheet
                         .estimates
                         .keys()
-                        .filter(|key| estimates.iter().all(|each| each.name != **key));
+                        .filter(|key| estimates.iter().all(|known| known.name != **key));
                     (
                         Category::Missing,
                         format!("`{name}` has no estimate.{}", misspelling(name, extra)),
@@ -180,63 +184,32 @@ impl Workload {
                     (Category::Estimate, message)
                 }
             };
-            let (formula, exact) = (&estimate.formula, measure.format(exact));
+
+            let formula = &estimate.formula;
+            let exact = measure.format(exact);
             report.findings.push(Finding {
                 category,
                 message,
                 solution: Some(format!("It is {formula} = {exact}.")),
             });
         }
+
         if correct > 0 {
-            let all = estimates.len();
-            let passed = format!("Estimates within 20%: {correct} of {all}.");
+            let total = estimates.len();
+            let passed = format!("Estimates within 20%: {correct} of {total}.");
             report.passed.push(passed);
         }
     }
 
     fn check_architecture(&self, sheet: &Sheet, report: &mut Report) {
-        let earlier = report.findings.len();
+        let earlier_findings = report.findings.len();
+        let mut extra_paths = sheet.paths.clone();
+        extra_paths.retain(|name, _| self.flows.iter().all(|flow| flow.name != *name));
+
         let mut demands = vec![Demand::default(); sheet.components.len()];
-        let mut extra = sheet.paths.clone();
-        extra.retain(|name, _| self.flows.iter().all(|flow| flow.name != *name));
-        for flow in &self.flows {
-            let name = &flow.name;
-            let Some(path) = sheet.paths.get(name) else {
-                let hint = misspelling(name, extra.keys());
-                report.add(
-                    Category::Missing,
-                    format!("the flow `{name}` has no path.{hint}"),
-                );
-                continue;
-            };
-            let is_write = flow.reads.is_none();
-            sheet.route(path, is_write, flow.peak(), flow.gb_per_day(), &mut demands);
-            if is_write {
-                for at in sheet.stores(self, flow) {
-                    demands[at].gb += flow.stored_gb();
-                }
-            }
-            if let Some(error) = sheet.path_error(self, flow, path) {
-                report.add(Category::Path, format!("`{name}` {error}."));
-            }
-        }
-        let mut unchecked = Vec::new();
-        for (name, path) in &extra {
-            let rate = sheet
-                .estimates
-                .get(&format!("{name}_qps"))
-                .copied()
-                .flatten();
-            if rate.is_none() {
-                unchecked.push(format!("The load of `{name}` isn't checked. To check it, add `{name}_qps` to [estimates]."));
-            }
-            // Only a write can pass through a queue. Anything else may be a read, which costs less.
-            let is_write = sheet.kinds(path).contains(&Kind::Queue);
-            sheet.route(path, is_write, rate.unwrap_or(0.0), 0.0, &mut demands);
-            if let Some(error) = sheet.extra_path_error(path) {
-                report.add(Category::Path, format!("`{name}` {error}."));
-            }
-        }
+        self.route_flows(sheet, &extra_paths, &mut demands, report);
+        let mut unchecked = route_extra_paths(sheet, &extra_paths, &mut demands, report);
+
         self.check_targets(sheet, report);
         for (component, demand) in sheet.components.iter().zip(&demands) {
             if demand.used {
@@ -248,24 +221,55 @@ impl Workload {
                 ));
             }
         }
+
         let machines: f64 = sheet.components.iter().map(Component::machines).sum();
         let budget = self.machines;
         if machines > budget.into() {
             let message = format!("you use {machines} machines, but the budget is {budget}.");
             report.add(Category::Budget, message);
         }
-        let usage = sheet.components.iter().zip(&demands).map(|(part, demand)| {
-            let load = part.load(demand.reads, demand.writes);
-            (&part.name, 100.0 * load / part.kind.limits().rate)
-        });
-        if report.findings.len() == earlier
-            && let Some((name, usage)) = usage.max_by(|one, two| one.1.total_cmp(&two.1))
+
+        if report.findings.len() == earlier_findings
+            && let Some((name, usage)) = busiest_component(sheet, &demands)
         {
             report.passed.push(format!(
                 "The architecture meets every target with {machines} of {budget} machines. The \
                  busiest component is `{name}`, at {usage:.0}% of its request rate."
             ));
             report.passed.extend(unchecked);
+        }
+    }
+
+    /// Adds each flow's load to `demands`, and checks its path.
+    fn route_flows(
+        &self,
+        sheet: &Sheet,
+        extra_paths: &BTreeMap<String, Vec<usize>>,
+        demands: &mut [Demand],
+        report: &mut Report,
+    ) {
+        for flow in &self.flows {
+            let name = &flow.name;
+            let Some(path) = sheet.paths.get(name) else {
+                let hint = misspelling(name, extra_paths.keys());
+                report.add(
+                    Category::Missing,
+                    format!("the flow `{name}` has no path.{hint}"),
+                );
+                continue;
+            };
+
+            let is_write = flow.reads.is_none();
+            sheet.route(path, is_write, flow.peak(), flow.gb_per_day(), demands);
+            if is_write {
+                for index in sheet.stores(self, flow) {
+                    demands[index].gb += flow.stored_gb();
+                }
+            }
+
+            if let Some(error) = sheet.path_error(self, flow, path) {
+                report.add(Category::Path, format!("`{name}` {error}."));
+            }
         }
     }
 
@@ -278,19 +282,23 @@ impl Workload {
             let Some(path) = sheet.paths.get(&flow.name) else {
                 continue;
             };
+
             let queue = path.iter().position(|at| component(at).kind == Kind::Queue);
             let synchronous = match queue {
                 Some(queue) if flow.reads.is_none() => &path[..=queue],
                 _ => path.as_slice(),
             };
+
             let latency = |at: &usize| component(at).kind.limits().p99_ms;
-            let (name, target) = (flow.name.as_str(), flow.p99_ms);
+            let name = flow.name.as_str();
+            let target = flow.p99_ms;
             let p99: f64 = synchronous.iter().map(latency).sum();
             if !at_most(p99, target) {
                 let message =
                     format!("`{name}` has a p99 of {p99} ms, but the target is {target} ms.");
                 report.add(Category::Target, message);
             }
+
             let availability: f64 = BTreeSet::from_iter(synchronous)
                 .into_iter()
                 .map(component)
@@ -301,9 +309,11 @@ impl Workload {
                 worst = (name, availability);
             }
         }
+
         let (name, availability) = worst;
         if !at_most(self.availability, availability) {
-            let (actual, target) = (percent(availability), percent(self.availability));
+            let actual = percent(availability);
+            let target = percent(self.availability);
             let message = format!("`{name}` is {actual} available, but the target is {target}.");
             report.add(Category::Target, message);
         }
@@ -334,12 +344,14 @@ impl Sheet {
     ) {
         let mut share = 1.0;
         for (hop, at) in (1..).zip(path) {
-            let (component, demand) = (&self.components[*at], &mut demands[*at]);
+            let component = &self.components[*at];
+            let demand = &mut demands[*at];
             demand.used = true;
             if is_write {
                 demand.writes += peak;
                 continue;
             }
+
             demand.reads += peak * share;
             if hop < path.len() {
                 demand.gb += component.working_set_gb(gb_per_day * share);
@@ -354,30 +366,91 @@ fn check_component(component: &Component, demand: &Demand, report: &mut Report) 
     let load = component.load(demand.reads, demand.writes);
     let limit = component.safe_load();
     if !at_most(load, limit) {
-        let (each, advice) = match component.kind {
-            Kind::Balancer | Kind::Service => (" per machine", "Add replicas."),
-            Kind::Cdn | Kind::Blob => ("", "Serve more of the reads from a cdn."),
-            _ if at_most(component.load(0.0, demand.writes), limit) => {
-                (" per machine", "Add shards or read replicas.")
-            }
-            _ => (
-                " per machine",
-                "Add shards, because replicas don't share writes.",
-            ),
+        let per_machine = match component.kind {
+            Kind::Cdn | Kind::Blob => "",
+            _ => " per machine",
         };
-        let (load, limit) = (count(load), count(limit));
+        let advice = bottleneck_advice(component, demand);
+        let load = count(load);
+        let limit = count(limit);
         let message = format!(
-            "`{name}` gets {load} requests/s{each}, but the safe limit is {limit}. {advice}"
+            "`{name}` gets {load} requests/s{per_machine}, but the safe limit is {limit}. {advice}"
         );
         report.add(Category::Bottleneck, message);
     }
+
     if !component.kind.is_managed() && component.replicas < 2.0 {
         let message = format!("`{name}` has only one replica.");
         report.add(Category::SinglePointOfFailure, message);
     }
+
     if !at_most(demand.gb, component.gb()) {
-        let (needed, available) = (size(demand.gb * 1e9), size(component.gb() * 1e9));
+        let needed = size(demand.gb * 1e9);
+        let available = size(component.gb() * 1e9);
         let message = format!("`{name}` must hold {needed}, but its shards hold {available}.");
         report.add(Category::Storage, message);
     }
+}
+
+fn bottleneck_advice(component: &Component, demand: &Demand) -> &'static str {
+    match component.kind {
+        Kind::Balancer | Kind::Service => "Add replicas.",
+        Kind::Cdn | Kind::Blob => "Serve more of the reads from a cdn.",
+        _ => {
+            let write_load = component.load(0.0, demand.writes);
+            if at_most(write_load, component.safe_load()) {
+                "Add shards or read replicas."
+            } else {
+                "Add shards, because replicas don't share writes."
+            }
+        }
+    }
+}
+
+/// Adds the load of the paths that the problem doesn't ask for to `demands`, and checks them. Returns
+/// a note for each one whose load is unknown.
+fn route_extra_paths(
+    sheet: &Sheet,
+    extra_paths: &BTreeMap<String, Vec<usize>>,
+    demands: &mut [Demand],
+    report: &mut Report,
+) -> Vec<String> {
+    let mut unchecked = Vec::new();
+    for (name, path) in extra_paths {
+        let rate = sheet
+            .estimates
+            .get(&format!("{name}_qps"))
+            .copied()
+            .flatten();
+        if rate.is_none() {
+            unchecked.push(format!(
+                "The load of `{name}` isn't checked. To check it, add `{name}_qps` to [estimates]."
+            ));
+        }
+
+        // Only a write can pass through a queue. Anything else may be a read, which costs less.
+        let is_write = sheet.kinds(path).contains(&Kind::Queue);
+        sheet.route(path, is_write, rate.unwrap_or(0.0), 0.0, demands);
+
+        if let Some(error) = sheet.extra_path_error(path) {
+            report.add(Category::Path, format!("`{name}` {error}."));
+        }
+    }
+    unchecked
+}
+
+/// Returns the name of the component that uses the most of its request rate, and that percentage.
+fn busiest_component<'s>(sheet: &'s Sheet, demands: &[Demand]) -> Option<(&'s str, f64)> {
+    sheet
+        .components
+        .iter()
+        .zip(demands)
+        .map(|(component, demand)| {
+            let load = component.load(demand.reads, demand.writes);
+            (
+                component.name.as_str(),
+                100.0 * load / component.kind.limits().rate,
+            )
+        })
+        .max_by(|one, other| one.1.total_cmp(&other.1))
 }

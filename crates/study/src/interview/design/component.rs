@@ -148,11 +148,13 @@ impl Component {
             .split([' ', '\t', '='])
             .flat_map(split_at_commas)
             .filter(|word| !word.is_empty());
+
         let word = words.next().unwrap_or_default();
         let Some(kind) = Kind::ALL.into_iter().find(|kind| kind.is_called(word)) else {
             let kinds = Kind::ALL.map(Kind::name).join(", ");
             return Err(format!("expected a type ({kinds}), found `{word}`"));
         };
+
         let mut component = Self {
             name: name.into(),
             kind,
@@ -162,13 +164,14 @@ impl Component {
         };
         while let Some(option) = words.next() {
             let value = words.next().unwrap_or_default();
+            if kind.options().is_empty() {
+                return Err(format!("a {word} has no options, so remove `{option}`"));
+            }
+
             match (option, kind.options().contains(&option)) {
                 ("shards", true) => component.shards = parse_count(option, value)?,
                 ("replicas", true) => component.replicas = parse_count(option, value)?,
                 ("hit", true) => component.hit = parse_hit(value)?,
-                _ if kind.options().is_empty() => {
-                    return Err(format!("a {word} has no options, so remove `{option}`"));
-                }
                 _ => {
                     let options = kind.options().join("=N ");
                     return Err(format!(

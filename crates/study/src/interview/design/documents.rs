@@ -74,6 +74,7 @@ pub fn critique(problem: &DesignProblem, dir: &Path) -> anyhow::Result<String> {
         let answer = answer?;
         text += &format!("\n## {}\n\n{}", answer.step, quoted(&answer.text));
     }
+
     let sheet = match read_answer_file(&dir.join(SHEET)) {
         Err(error) if error.kind() == io::ErrorKind::NotFound => None,
         sheet => Some(sheet.with_context(|| format!("cannot read {SHEET}"))?),
@@ -83,11 +84,14 @@ pub fn critique(problem: &DesignProblem, dir: &Path) -> anyhow::Result<String> {
         let blank = problem.blank_sheet().unwrap_or_default();
         let is_instruction =
             |line: &str| line.starts_with('#') && blank.lines().any(|it| it == line);
-        let entries = sheet.trim_start_matches('\u{feff}').lines();
-        let entries = entries.filter(|line| !is_instruction(line) && !line.trim().is_empty());
-        let entries: Vec<&str> = entries.collect();
+        let entries: Vec<&str> = sheet
+            .trim_start_matches('\u{feff}')
+            .lines()
+            .filter(|line| !is_instruction(line) && !line.trim().is_empty())
+            .collect();
         text += &format!("\n## Capacity sheet\n\n{}", quoted(&entries.join("\n")));
     }
+
     let levels = problem
         .material
         .iter()
@@ -100,12 +104,12 @@ pub fn critique(problem: &DesignProblem, dir: &Path) -> anyhow::Result<String> {
         ),
     ];
     text += "\n## Rubric\n";
-    for (title, points) in levels
-        .chain(others)
-        .filter(|(_, points)| !points.is_empty())
-    {
-        text += &format!("\n### {title}\n\n{}", markdown_list("- [ ] ", points));
+    for (title, points) in levels.chain(others) {
+        if !points.is_empty() {
+            text += &format!("\n### {title}\n\n{}", markdown_list("- [ ] ", points));
+        }
     }
+
     Ok(text + "\n## Your comments\n")
 }
 

@@ -69,12 +69,14 @@ pub struct Rubric {
 impl Rubric {
     /// Scores an answer that covers the points with these numbers, which run across both levels.
     pub fn score(&self, covered: &[usize]) -> Result<SelfScore, UsageError> {
-        let (mid, senior) = (self.mid.len(), self.senior.len());
+        let mid = self.mid.len();
+        let senior = self.senior.len();
         let last = mid + senior;
         if let Some(number) = covered.iter().find(|number| !(1..=last).contains(*number)) {
             let what = format!("the rubric has no point {number}; use numbers from 1 to {last}");
             return Err(UsageError(what));
         }
+
         let tally = |before: usize, total: usize| {
             let numbers = before + 1..=before + total;
             let covered = numbers.filter(|number| covered.contains(number)).count();
@@ -138,6 +140,7 @@ impl Material {
             Err(error) => return vec![error.to_string()],
         };
         let [interview, answer, sheet] = Self::paths(design);
+
         let mut errors = Vec::new();
         for name in material.asks.keys() {
             if guide.steps.iter().all(|step| step.name != *name) {
@@ -146,6 +149,7 @@ impl Material {
                 ));
             }
         }
+
         let questions = material
             .asks
             .get(problem::CLARIFYING_STEP)
@@ -156,6 +160,7 @@ impl Material {
                 problem::CLARIFYING_STEP
             ));
         }
+
         let report = material.workload.check(&material.sheet, Scope::All);
         errors.extend(report.findings.iter().map(|finding| {
             format!(
@@ -163,6 +168,7 @@ impl Material {
                 finding.with_solution()
             )
         }));
+
         let diagram_error = material.diagram_error(course);
         errors.extend(diagram_error.map(|error| format!("{answer}: {error}")));
         errors

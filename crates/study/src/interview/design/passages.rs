@@ -47,17 +47,21 @@ impl Answer {
         let mut passages: Vec<String> = Vec::new();
         let mut continues = false;
         for line in self.text.lines().map(str::trim) {
+            if line.is_empty() {
+                continues = false;
+                continue;
+            }
+
             let first = line.split(' ').next().unwrap_or_default();
             let is_item = matches!(
                 first.trim_start_matches(char::is_numeric),
                 "-" | "*" | "." | "|"
             );
             match passages.last_mut() {
-                _ if line.is_empty() => {}
                 Some(last) if continues && !is_item => *last += &format!(" {line}"),
                 _ => passages.push(line.into()),
             }
-            continues = !line.is_empty() && !line.ends_with(['.', '?', '!']);
+            continues = !line.ends_with(['.', '?', '!']);
         }
         passages
     }

@@ -91,16 +91,17 @@ impl Sheet {
     }
 
     fn balancer_error(&self, path: &[usize]) -> Option<String> {
-        path.windows(2).find_map(|pair| {
-            let (from, to) = (&self.components[pair[0]], &self.components[pair[1]]);
-            let forwards = matches!(to.kind, Kind::Service | Kind::Balancer);
-            (from.kind == Kind::Balancer && !forwards).then(|| {
-                format!(
+        for pair in path.windows(2) {
+            let from = &self.components[pair[0]];
+            let to = &self.components[pair[1]];
+            if from.kind == Kind::Balancer && !matches!(to.kind, Kind::Service | Kind::Balancer) {
+                return Some(format!(
                     "goes from `{}` to `{}`, but a balancer forwards requests to a service",
                     from.name, to.name
-                )
-            })
-        })
+                ));
+            }
+        }
+        None
     }
 
     /// A read has no reason to return to a store, but a service may write to one again.

@@ -142,7 +142,11 @@ impl DesignProblem {
     /// Says which part of the capacity sheet belongs to a step. Unless it is empty, the sentence
     /// starts with a space.
     pub fn sheet_instruction(&self, step: &Step) -> String {
-        match step.checks.filter(|_| self.material.is_some()) {
+        if self.material.is_none() {
+            return String::new();
+        }
+
+        match step.checks {
             Some(Scope::Estimates) => format!(" Fill in [estimates] in {SHEET}."),
             Some(Scope::Architecture) => format!(" Fill in [components] and [flows] in {SHEET}."),
             Some(Scope::All) => format!(" Complete {SHEET}."),

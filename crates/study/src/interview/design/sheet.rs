@@ -101,13 +101,21 @@ impl Sheet {
                 let flow = name.strip_suffix("_qps").unwrap_or_default();
                 let is_used = self.paths.contains_key(flow)
                     || workload.estimates().iter().any(|it| it.name == *name);
-                (!is_used).then(|| format!("`{name}` isn't checked, because nothing asks for it."))
+                if is_used {
+                    return None;
+                }
+                Some(format!(
+                    "`{name}` isn't checked, because nothing asks for it."
+                ))
             }
             Section::Components => {
                 let value = entry.value.to_lowercase();
                 let component = self.components.iter().find(|it| it.name == *name)?;
-                let mut options = component.kind.options().iter();
-                let option = options.find(|it| value.matches(**it).count() > 1)?;
+                let option = component
+                    .kind
+                    .options()
+                    .iter()
+                    .find(|option| value.matches(**option).count() > 1)?;
                 Some(format!(
                     "`{option}` is set twice, and only the last value counts."
                 ))
@@ -224,15 +232,18 @@ impl Sheet {
 
 impl<'a> Entry<'a> {
     fn parse(line: usize, section: Option<Section>, text: &'a str) -> Result<Self, &'static str> {
-        let Some(section) = section.filter(|_| !text.starts_with('[')) else {
-            return Err("expected [estimates], [components] or [flows]");
+        let section = match section {
+            Some(section) if !text.starts_with('[') => section,
+            _ => return Err("expected [estimates], [components] or [flows]"),
         };
+
         let (name, value) = text.split_once('=').unwrap_or_default();
         let name = name.trim().to_lowercase();
         let allowed = |each: char| each.is_alphanumeric() || "_-".contains(each);
         if name.is_empty() || !name.chars().all(allowed) {
             return Err("expected `name = value` with a one-word name; start comments with `#`");
         }
+
         Ok(Self {
             line,
             section,
@@ -265,7 +276,7 @@ fn position(name: &str, known: &[&str]) -> Result<usize, String> {
         Some(similar) => format!("unknown component `{name}`; did you mean `{similar}`?"),
         None if known.is_empty() => format!("unknown component `{name}`; none are defined"),
         None if known.len() > MAX_LISTED => {
-            let names = Vec::from_iter(known.iter().map(ToString::to_string));
+            let names: Vec<String> = known.iter().map(ToString::to_string).collect();
             format!(
                 "unknown component `{name}`; use one of {}",
                 first_few(&names)

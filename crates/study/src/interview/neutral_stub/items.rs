@@ -30,29 +30,38 @@ pub(super) struct Item {
 impl Item {
     fn new(tokens: &[TokenTree]) -> Option<Self> {
         const NAMED: [&str; 5] = ["fn", "struct", "enum", "type", "trait"];
-        let idents = tokens
+
+        let header: Vec<String> = tokens
             .iter()
-            .filter(|token| matches!(token, TokenTree::Ident(_)));
-        let header: Vec<String> = idents.map(ToString::to_string).collect();
+            .filter(|token| matches!(token, TokenTree::Ident(_)))
+            .map(ToString::to_string)
+            .collect();
         let is_keyword =
             |word: &String| NAMED.contains(&word.as_str()) || word == "impl" || word == "use";
         let at = header.iter().position(is_keyword).unwrap_or(0);
         let keyword = header.get(at)?.clone();
-        let name = header
-            .get(at + 1)
-            .filter(|_| NAMED.contains(&keyword.as_str()));
+        let name = if NAMED.contains(&keyword.as_str()) {
+            header.get(at + 1)
+        } else {
+            None
+        };
+
         let body = tokens.last().and_then(braces).cloned();
-        let block = body.as_ref().filter(|_| keyword == "impl");
-        let mut members = block.map_or_else(Vec::new, |body| items(body.stream()));
+        let mut members = match &body {
+            Some(body) if keyword == "impl" => items(body.stream()),
+            _ => Vec::new(),
+        };
         if header.iter().any(|word| word == "for") {
             // A trait's methods are public without saying so.
-            members
-                .iter_mut()
-                .for_each(|member| member.is_private = false);
+            for member in &mut members {
+                member.is_private = false;
+            }
         }
+
+        let start = tokens.first()?.span().byte_range().start;
+        let end = tokens.last()?.span().byte_range().end;
         Some(Self {
-            range: tokens.first()?.span().byte_range().start
-                ..tokens.last()?.span().byte_range().end,
+            range: start..end,
             name: name.cloned().unwrap_or_default(),
             is_private: header[0] != "pub",
             uses: identifiers(tokens.iter().cloned().collect()),
@@ -76,11 +85,15 @@ impl Item {
 
     /// Returns the names of a struct's fields, unless one of them is public.
     pub(super) fn private_fields(&self) -> Vec<String> {
-        let body = self.body.iter().filter(|_| self.keyword == "struct");
-        let tokens: Vec<TokenTree> = body.flat_map(Group::stream).collect();
+        if self.keyword != "struct" {
+            return Vec::new();
+        }
+
+        let tokens: Vec<TokenTree> = self.body.iter().flat_map(Group::stream).collect();
         if tokens.iter().any(|token| token.to_string() == "pub") {
             return Vec::new();
         }
+
         let fields = tokens.windows(3).filter_map(|window| match window {
             [TokenTree::Ident(name), colon, next]
                 if is_punct(colon, ':') && !is_punct(next, ':') =>
@@ -94,10 +107,13 @@ impl Item {
 
     /// Returns the names that the item provides, if it can be removed once they are unused.
     pub(super) fn removable_names(&self) -> Vec<&String> {
+        if !self.is_private || self.uses.contains("cfg") {
+            return Vec::new();
+        }
+
         let is_collection = self.uses.contains("collections") || self.uses.contains("Reverse");
         let is_type = |name: &&String| name.starts_with(char::is_uppercase);
         match self.keyword.as_str() {
-            _ if !self.is_private || self.uses.contains("cfg") => Vec::new(),
             "use" if is_collection => self.uses.iter().filter(is_type).collect(),
             "fn" | "struct" | "enum" | "type" if self.name != "main" => vec![&self.name],
             _ => Vec::new(),

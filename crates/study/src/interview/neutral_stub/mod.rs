@@ -198,7 +198,9 @@ fn find_unused(all: &[Item], needed: &HashSet<String>) -> Option<Vec<Range<usize
 fn remove_lines(text: &mut String, range: Range<usize>) {
     let before = text[..range.start].trim_end().len();
     let after = text.len() - text[range.end..].trim_start().len();
-    let (above, below) = (&text[before..range.start], &text[range.end..after]);
+    let above = &text[before..range.start];
+    let below = &text[range.end..after];
+
     let keep_below = text[after..].starts_with('}') || below.len() > above.len();
     let gap = if keep_below { below } else { above }.to_string();
     text.replace_range(before..after, &gap);
