@@ -49,7 +49,9 @@ struct Page<'a> {
 impl Page<'_> {
     /// Adds the rules of the part that the learner has reached.
     fn current_part(&mut self) -> Result<(), CourseError> {
-        let (context, exercise) = (self.context, self.exercise);
+        let context = self.context;
+        let exercise = self.exercise;
+
         let number = context.passed_parts(exercise) + 1;
         if let Some(part) = exercise.parts.get(number - 1)
             && !context.unsolved_problems().contains(&exercise.name)
@@ -65,14 +67,20 @@ impl Page<'_> {
     }
 
     fn basics(&mut self) {
-        let (context, exercise) = (self.context, self.exercise);
+        let context = self.context;
+        let exercise = self.exercise;
         self.row("topic", &context.course.topic(exercise).title);
-        let chapter = match context.course.section_of(exercise) {
-            _ if context.spoilers(exercise).chapter => "hidden during the mock interview".into(),
-            Some(section) => format!("{} (run `backlings read {}`)", section.title, section.id),
-            None => "none".into(),
+
+        let chapter = if context.spoilers(exercise).chapter {
+            "hidden during the mock interview".into()
+        } else {
+            match context.course.section_of(exercise) {
+                Some(section) => format!("{} (run `backlings read {}`)", section.title, section.id),
+                None => "none".into(),
+            }
         };
         self.row("chapter", &chapter);
+
         let status = if is_skipped(context.store.progress(), exercise) {
             "skipped"
         } else {
@@ -84,6 +92,7 @@ impl Page<'_> {
             ""
         };
         self.row("status", &format!("{status}{current}"));
+
         let time = count(exercise.minutes as usize, "minute");
         self.row(
             "difficulty",
@@ -104,11 +113,12 @@ impl Page<'_> {
                 value += &format!(" It can't run yet: {}. {}", error.what, error.help);
             }
             self.wrapped_row("lab", &value);
-        } else if let Some(error) =
-            missing_software(exercise).filter(|_| exercise.is_self_contained())
+        } else if exercise.is_self_contained()
+            && let Some(error) = missing_software(exercise)
         {
             self.wrapped_row("skipped", &format!("{}. {}", error.what, error.help));
         }
+
         if exercise.edits_project() {
             self.row("project", &exercise.code_dir());
         }
@@ -128,11 +138,13 @@ impl Page<'_> {
         let progress = self.context.store.progress();
         let exercise = self.exercise;
         let spoilers = self.context.spoilers(exercise);
+
         let mut prerequisites = exercise.prerequisites.clone();
         prerequisites.retain(|name| {
             let needed = self.context.course.exercise(name);
             is_optional(progress, exercise) || !needed.is_some_and(|it| is_optional(progress, it))
         });
+
         for (name, values, is_hidden) in [
             ("aliases", &exercise.other_titles, false),
             ("concepts", &exercise.concepts, spoilers.concepts),
@@ -142,10 +154,9 @@ impl Page<'_> {
                 self.row(name, &values.join(", "));
             }
         }
-        if let Some(table) = exercise
-            .complexity
-            .as_ref()
-            .filter(|_| !spoilers.complexity)
+
+        if !spoilers.complexity
+            && let Some(table) = &exercise.complexity
         {
             let [time, space] = Resource::ALL.map(|resource| table.reference(resource));
             let value = format!("{time} time, {space} space, where {}", table.variables);
@@ -168,10 +179,12 @@ impl Page<'_> {
 
     /// Adds the hints, and the tests by part. A practical problem hides its later parts.
     fn tests(&mut self) -> Result<(), CourseError> {
-        let (context, exercise) = (self.context, self.exercise);
+        let context = self.context;
+        let exercise = self.exercise;
         if exercise.runner().uses_cargo() {
             self.row("uses", &context.course.group(exercise).about);
         }
+
         let shown = context
             .working_copy(exercise)
             .seen_hints(&context.store)
@@ -180,6 +193,7 @@ impl Page<'_> {
             "hints",
             &format!("{shown} of {} shown", exercise.hints.len()),
         );
+
         self.row("tests", "");
         let tests = context.course.apparent_tests(exercise)?;
         let names = |part, indent: &'static str| {
@@ -189,6 +203,7 @@ impl Page<'_> {
             tests.map(move |test| format!("{indent}{}", test.replace('_', " ")))
         };
         self.lines.extend(names(None, "    "));
+
         let passed = context.passed_parts(exercise);
         for (part, number) in exercise.parts.iter().zip(1..) {
             if !exercise.is_practical() || number <= passed + 1 {
@@ -202,10 +217,12 @@ impl Page<'_> {
 
     /// Adds a practical problem's statement, up to the part that the learner has reached.
     fn parts(&mut self, revealed: &[String]) -> Result<(), CourseError> {
-        let (context, exercise) = (self.context, self.exercise);
+        let context = self.context;
+        let exercise = self.exercise;
         if !exercise.is_practical() {
             return Ok(());
         }
+
         let mut text = vec![context.working_copy(exercise).problem()?];
         text.extend_from_slice(revealed);
         if revealed.len() < context.course.later_parts(exercise)?.len() {
@@ -214,6 +231,7 @@ impl Page<'_> {
                 "The next part appears here once the tests of part {part} pass."
             ));
         }
+
         self.lines.push(String::new());
         self.lines.extend(markdown::lines(
             &text.join("\n\n"),
@@ -232,7 +250,8 @@ impl Page<'_> {
     }
 
     fn wrapped_row(&mut self, name: &str, value: &str) {
-        let (first, rest) = (self.label(name), self.label(""));
+        let first = self.label(name);
+        let rest = self.label("");
         self.lines
             .extend(text::wrap(value, output::page(), &first, &rest));
     }

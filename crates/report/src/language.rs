@@ -24,37 +24,51 @@ pub(crate) fn alternative_to(course: &Course, own: Language) -> Option<Language>
 
 /// Names the languages that some exercises exist in, such as "Rust or Python".
 pub(crate) fn offered_in(exercises: &[&Exercise]) -> String {
-    let languages = BTreeSet::from_iter(exercises.iter().flat_map(|it| it.languages()));
-    Vec::from_iter(languages.iter().map(Language::to_string)).join(" or ")
+    let languages: BTreeSet<_> = exercises
+        .iter()
+        .flat_map(|exercise| exercise.languages())
+        .collect();
+    let names: Vec<String> = languages.iter().map(Language::to_string).collect();
+    names.join(" or ")
 }
 
 /// Describes a roadmap's languages. Returns `None` if there is nothing to choose.
 pub fn roadmap_note(context: &Context, roadmap: &str) -> Option<String> {
     let progress = context.store.progress();
-    let (course, languages) = (&context.course, &progress.languages);
+    let course = &context.course;
+    let languages = &progress.languages;
     let exercises = backlings_study::offered_exercises(course, progress, roadmap);
     let (optional, own): (Vec<_>, Vec<_>) = exercises
         .into_iter()
         .filter(|it| why_optional(progress, it) != Some(Optional::ExtraStage))
         .partition(|it| is_optional(progress, it));
+
     // This is the only language that every course has exercises in.
-    let (accepted, main) = (languages.accepted(), Language::Rust);
+    let main = Language::Rust;
+    let accepted = languages.accepted();
     let alternative = alternative_to(course, main);
     if alternative.is_none() && optional.is_empty() {
         return None;
     }
+
     let mut sentences = Vec::new();
     if accepted != [main] {
-        let names = Vec::from_iter(accepted.iter().map(Language::to_string));
+        let names: Vec<String> = accepted.iter().map(Language::to_string).collect();
         sentences.push(format!(
             "The exercises are in {}.",
             names.join(", or else in ")
         ));
     }
-    let (rust, total) = (count_rust(own.iter().copied()), own.len());
+
+    let rust = count_rust(own.iter().copied());
+    let total = own.len();
     let needed = format!("Rust is needed for {rust} of this roadmap's {total} exercises");
-    if let Some(other) = alternative.filter(|_| languages.base() == main) {
-        let has_both = |it: &&&Exercise| it.needs().writes == Some(main) && it.has_version(other);
+    if languages.base() == main
+        && let Some(other) = alternative
+    {
+        let has_both = |exercise: &&&Exercise| {
+            exercise.needs().writes == Some(main) && exercise.has_version(other)
+        };
         let switch = match own.iter().filter(has_both).count() {
             0 => format!("To switch to {other}"),
             number => format!("To write {number} of those in {other}"),
@@ -69,6 +83,7 @@ pub fn roadmap_note(context: &Context, roadmap: &str) -> Option<String> {
             "{needed}, which `backlings roadmap --no-rust` makes optional."
         ));
     }
+
     sentences.extend(left_out(accepted, &optional));
     sentences.extend(new_versions_offer(context));
     Some(sentences.join(" "))
@@ -110,29 +125,32 @@ pub fn about_problems(course: &Course, languages: &Languages) -> Result<String, 
 
 /// Says what the learner's languages leave out, and what each other language would add.
 fn left_out(accepted: &[Language], optional: &[&Exercise]) -> Option<String> {
-    let offers = Language::KNOWN.into_iter().rev().filter_map(|language| {
-        let added = match optional
+    if optional.is_empty() {
+        return None;
+    }
+
+    let mut text = format!(
+        "That leaves out {} in {}, whose chapters you read instead.",
+        count(optional.len(), "exercise"),
+        offered_in(optional)
+    );
+    for language in Language::KNOWN.into_iter().rev() {
+        let number = optional
             .iter()
-            .filter(|it| it.has_version(language))
-            .count()
-        {
-            0 => return None,
-            number if number == optional.len() => "them all".into(),
-            number => format!("{number} of them"),
+            .filter(|exercise| exercise.has_version(language))
+            .count();
+        if number == 0 {
+            continue;
+        }
+
+        let added = if number == optional.len() {
+            "them all".into()
+        } else {
+            format!("{number} of them")
         };
-        Some(format!(
-            " `{}` adds {added}.",
-            command_to_add(accepted, language)
-        ))
-    });
-    (!optional.is_empty()).then(|| {
-        format!(
-            "That leaves out {} in {}, whose chapters you read instead.{}",
-            count(optional.len(), "exercise"),
-            offered_in(optional),
-            String::from_iter(offers)
-        )
-    })
+        text += &format!(" `{}` adds {added}.", command_to_add(accepted, language));
+    }
+    Some(text)
 }
 
 /// Returns the command that appends a language to `accepted`.
@@ -140,8 +158,11 @@ fn command_to_add(accepted: &[Language], language: Language) -> String {
     if language.is_rust() {
         return "backlings roadmap --rust".into();
     }
-    let added = Some(&language).filter(|it| !accepted.contains(it));
-    let names = Vec::from_iter(accepted.iter().chain(added).map(|it| it.name()));
+
+    let mut names: Vec<_> = accepted.iter().map(|it| it.name()).collect();
+    if !accepted.contains(&language) {
+        names.push(language.name());
+    }
     format!("backlings roadmap --language {}", names.join(","))
 }
 

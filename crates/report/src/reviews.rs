@@ -104,7 +104,7 @@ fn summary(reviews: &Reviews<'_>, suggested: &[&Due<'_>]) -> Vec<String> {
             "None fits in what is left of today's {DAILY_MINUTES} minutes of reviews, so they can wait."
         ));
     } else if suggested.len() < reviews.due.len() {
-        let names = Vec::from_iter(suggested.iter().map(|due| due.exercise));
+        let names: Vec<_> = suggested.iter().map(|due| due.exercise).collect();
         let time = minutes(suggested.iter().map(|due| due.minutes).sum());
         sentences.push(format!(
             "Today, do {} ({time}). The rest can wait.",

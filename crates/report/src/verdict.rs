@@ -20,7 +20,9 @@ pub fn lines(
 ) -> Vec<String> {
     let mut lines = verdict::lines(verdict, viewport, style);
     let course = &context.course;
-    let (sign, name) = (style.sign(Mark::Current), &exercise.name);
+    let sign = style.sign(Mark::Current);
+    let name = &exercise.name;
+
     let failed = verdict.kind == VerdictKind::TestsFailed;
     if failed && let Some(runbook) = exercise.runbook_path() {
         lines.extend(paragraph(&format!(
@@ -38,6 +40,7 @@ pub fn lines(
             lines.insert(1, invocation::message(&read).into_owned());
         }
     }
+
     if let Some(advice) = next_step(context, exercise, verdict) {
         lines.extend(paragraph(&advice));
     }
@@ -51,18 +54,21 @@ pub fn after_pass(context: &Context, exercise: &Exercise, style: &Style) -> Vec<
     if context.mocks().live_coding().is_some() {
         return lines;
     }
+
     let name = &exercise.name;
     let ending = match exercise.kind {
         ExerciseKind::Incident(_) => Some("the postmortem"),
         ExerciseKind::Ticket(_) => Some("an experienced engineer's approach"),
         ExerciseKind::Code(_) | ExerciseKind::Files | ExerciseKind::Stage(_) => {
-            (!context.course.after(exercise).trim().is_empty()).then_some("an explanation")
+            let has_explanation = !context.course.after(exercise).trim().is_empty();
+            has_explanation.then_some("an explanation")
         }
     };
     if let Some(ending) = ending {
         let advice = format!("`backlings solution {name}` ends with {ending}.");
         lines.extend([String::new(), invocation::message(&advice).into_owned()]);
     }
+
     let sequence = backlings_study::Sequence::of(&context.course, context.store.progress());
     // Suggest the next exercise after this one, which may not be the learner's current one.
     let next = sequence.next(Some(name));

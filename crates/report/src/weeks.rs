@@ -29,7 +29,7 @@ struct Row {
 /// Adds a line for each unit, and marks the one that has the exercise `next`. To fit in `max_rows`, the
 /// blocks that are furthest from that one share a line.
 pub(crate) fn add(page: &mut Page, units: &[Unit<'_>], next: Option<&str>, max_rows: usize) {
-    let mut rows = Vec::from_iter(units.iter().map(|unit| Row::of(unit, next)));
+    let mut rows: Vec<Row> = units.iter().map(|unit| Row::of(unit, next)).collect();
     while rows.len() > max_rows
         && let Some(index) = pair_to_merge(&rows)
     {
@@ -45,16 +45,22 @@ pub(crate) fn add(page: &mut Page, units: &[Unit<'_>], next: Option<&str>, max_r
     let label_width = widest(&|row| row.label.clone());
     let tally_width = widest(&Row::tally);
     let room = page.width.saturating_sub(label_width + tally_width + 7);
-    let bars_width = Some(widest(&|row| row.bars(style))).filter(|it| it + MIN_THEME_WIDTH <= room);
-    let theme_width = room - bars_width.unwrap_or(0);
+    let bars_width = widest(&|row| row.bars(style));
+    let has_bars = bars_width + MIN_THEME_WIDTH <= room;
+    let theme_width = if has_bars { room - bars_width } else { room };
 
     for row in &rows {
+        let bars = if has_bars {
+            text::pad(&row.bars(style), bars_width)
+        } else {
+            String::new()
+        };
         page.lines.push(format!(
             "  {} {}  {}{} {}",
             style.sign(row.mark()),
             text::pad(&row.label, label_width),
             text::pad(&style.cut(&row.theme, theme_width), theme_width),
-            bars_width.map_or(String::new(), |it| text::pad(&row.bars(style), it)),
+            bars,
             style.paint(Tone::Dim, text::pad_left(&row.tally(), tally_width))
         ));
     }
@@ -119,8 +125,11 @@ impl Row {
     }
 
     fn mark(&self) -> Mark {
+        if self.is_current {
+            return Mark::Current;
+        }
+
         match self.completion() {
-            _ if self.is_current => Mark::Current,
             Completion { done: 0, .. } => Mark::Pending,
             Completion { done, total } if done < total => Mark::Started,
             _ => Mark::Passed,

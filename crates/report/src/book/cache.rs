@@ -15,9 +15,11 @@ pub fn dir(workspace: Option<&Workspace>) -> anyhow::Result<PathBuf> {
             workspace.state().join("cache").join("book"),
         )?);
     }
-    let configured = ["XDG_CACHE_HOME", "LOCALAPPDATA"].into_iter();
-    let mut configured = configured.filter_map(env::var_os).map(PathBuf::from);
-    let cache = configured
+
+    let cache = ["XDG_CACHE_HOME", "LOCALAPPDATA"]
+        .into_iter()
+        .filter_map(env::var_os)
+        .map(PathBuf::from)
         .find(|dir| dir.is_absolute())
         .or_else(|| Some(env::home_dir()?.join(".cache")))
         .context("cannot find a cache directory; set XDG_CACHE_HOME, or run this in a workspace")?;

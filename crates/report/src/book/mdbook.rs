@@ -53,24 +53,38 @@ pub fn build(
     let driver_files = driver_files(official)?;
     let inputs = files.iter().chain(&driver_files);
     let hash = ContentHash::of(inputs.map(|file| (file.name.as_str(), &*file.bytes))).to_string();
+
     let project = cache.join("project");
-    let (site, stamp) = (project.join("book"), project.join("hash"));
-    if fs::read_to_string(&stamp).is_ok_and(|old| old == hash) && site.join("index.html").is_file()
-    {
+    let site = project.join("book");
+    let stamp = project.join("hash");
+
+    let is_unchanged = fs::read_to_string(&stamp).is_ok_and(|old| old == hash);
+    if is_unchanged && site.join("index.html").is_file() {
+        log::debug!("book cache hit in {}", site.display());
         return Ok(site);
     }
+    let reason = if is_unchanged {
+        "the website is missing"
+    } else {
+        "no finished build has these sources"
+    };
+    log::debug!("book cache miss: {reason}");
+
     if project.exists() {
         fs::remove_dir_all(&project).with_context(|| cannot_write(&project))?;
     }
     write(&project, files).with_context(|| cannot_write(&project))?;
+
     let supervisor = Supervisor::from_current_exe()?;
     let driver = cache.join("driver");
     write(&driver, &driver_files).with_context(|| cannot_write(&driver))?;
     let program = compile(&supervisor, &driver, &cache.join("target"), on)?;
+
     on(Step::Rendering);
     // These variables would override book.toml.
-    let names = env::vars_os().map(|(name, _)| name);
-    let overrides = names.filter(|name| name.to_string_lossy().starts_with("MDBOOK_"));
+    let overrides = env::vars_os()
+        .map(|(name, _)| name)
+        .filter(|name| name.to_string_lossy().starts_with("MDBOOK_"));
     let job = Job {
         program,
         args: vec![project.clone().into(), driver.join("plots").into()],
@@ -79,12 +93,14 @@ pub fn build(
         scratch: None,
         limits: LIMITS,
     };
+
     let retry = format!("delete {}, then try again", cache.display());
     run(&supervisor, &job, &mut |_| {})
         .with_context(|| format!("cannot run mdBook; {retry}"))?
         .map_err(|message| {
             anyhow!("mdBook failed: {message}\nCheck the free disk space, or {retry}")
         })?;
+
     fs::write(&stamp, hash).with_context(|| cannot_write(&stamp))?;
     Ok(site)
 }
@@ -119,6 +135,7 @@ fn compile(
     // By default, cargo retries for more than ten seconds when there is no network.
     let retries = env::var_os("CARGO_NET_RETRY").unwrap_or("1".into());
     set_env(&mut env, "CARGO_NET_RETRY", retries);
+
     let cargo = |args: &str, on_line: &mut dyn FnMut(&str)| {
         let job = Job {
             program: toolchain.cargo.clone(),
@@ -143,7 +160,8 @@ fn compile(
 
     let total = crates.len();
     on(Step::Compiling { done: 0, total });
-    let (mut compiled, mut executable) = (HashSet::new(), None);
+    let mut compiled = HashSet::new();
+    let mut executable = None;
     let build = "build --locked --quiet --message-format=json-render-diagnostics";
     cargo(build, &mut |line| {
         if let Ok(artifact) = serde_json::from_str::<Artifact>(line) {

@@ -6,6 +6,7 @@ use std::{fs, io};
 
 use anyhow::Context as _;
 use backlings_base::exit::UsageError;
+use backlings_base::logging::LogError;
 use backlings_workspace::is_new_or_empty;
 
 use super::mdbook::cannot_write;
@@ -28,6 +29,7 @@ impl OutputDir {
                 "cannot use {shown}: {error}; choose another directory"
             ))
         })?;
+
         let manifest = if is_empty {
             String::new()
         } else {
@@ -38,6 +40,7 @@ impl OutputDir {
                 ))
             })?
         };
+
         let is_inside = |file: &&str| {
             let mut parts = Path::new(file).components();
             parts.all(|part| matches!(part, Component::Normal(_)))
@@ -54,22 +57,26 @@ impl OutputDir {
 
     /// Replaces the previous website with a copy of `site`. Files that the user added are kept.
     pub fn replace_with(&self, site: &Path) -> anyhow::Result<()> {
-        let copy = || -> io::Result<()> {
-            let files = backlings_base::fs_util::list_files(site, |_| false)?;
-            for old in &self.old_files {
-                // The user may have deleted it already.
-                let _ = fs::remove_file(self.path.join(old));
-            }
-            // The manifest comes first, so that an interrupted run can be repeated.
-            fs::create_dir_all(&self.path)?;
-            fs::write(self.path.join(MANIFEST), files.join("\n"))?;
-            for file in &files {
-                let to = self.path.join(file);
-                fs::create_dir_all(to.parent().unwrap_or(&self.path))?;
-                fs::copy(site.join(file), to)?;
-            }
-            Ok(())
-        };
-        copy().with_context(|| cannot_write(&self.path))
+        self.copy_from(site)
+            .with_context(|| cannot_write(&self.path))
+    }
+
+    fn copy_from(&self, site: &Path) -> io::Result<()> {
+        let files = backlings_base::fs_util::list_files(site, |_| false)?;
+        for old in &self.old_files {
+            // The user may have deleted it already.
+            fs::remove_file(self.path.join(old)).log_error(format_args!("removing {old}"));
+        }
+
+        // The manifest comes first, so that an interrupted run can be repeated.
+        fs::create_dir_all(&self.path)?;
+        fs::write(self.path.join(MANIFEST), files.join("\n"))?;
+
+        for file in &files {
+            let to = self.path.join(file);
+            fs::create_dir_all(to.parent().unwrap_or(&self.path))?;
+            fs::copy(site.join(file), to)?;
+        }
+        Ok(())
     }
 }

@@ -46,11 +46,13 @@ impl<'t> SinglePage<'t> {
              <meta name=\"color-scheme\" content=\"light dark\">\n<title>{title}</title>\n<style>\n{CSS}{BLOCKS_CSS}</style>\n</head>\n\
              <body>\n<header>\n<h1>{title}</h1>\n</header>\n<nav aria-label=\"Chapters\">\n"
         );
+
         for part in self.chapters.chunk_by(|one, two| one.0.id == two.0.id) {
             // Writing to a string cannot fail.
             let _ = writeln!(page, "<h2>{}</h2>\n<ol>", escape(&part[0].0.title));
             for (_, section, _) in part {
-                let (id, title) = (&section.id, escape(&section.title));
+                let id = &section.id;
+                let title = escape(&section.title);
                 let time = count(section.minutes as usize, "minute");
                 let _ = writeln!(
                     page,
@@ -60,6 +62,7 @@ impl<'t> SinglePage<'t> {
             page.push_str("</ol>\n");
         }
         page.push_str("</nav>\n<main>\n");
+
         let renderer = Renderer::new(self.course, self);
         for (topic, section, text) in &self.chapters {
             let _ = writeln!(page, "<article id=\"{}\">", section.id);

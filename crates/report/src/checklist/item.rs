@@ -111,8 +111,11 @@ impl<'a> ItemJson<'a> {
         let mut lacking = required.to_vec();
         lacking.retain(|it| is_optional(progress, it) && !is_for_other_learners(progress, it));
 
-        let unsolved = found.iter().filter(|it| !progress.is_done(&it.name));
-        let unsolved = Counts::from_iter(unsolved.map(|it| Outcome::without_pass(progress, it)));
+        let unsolved: Counts = found
+            .iter()
+            .filter(|exercise| !progress.is_done(&exercise.name))
+            .map(|exercise| Outcome::without_pass(progress, exercise))
+            .collect();
         Self {
             done: found.len() - unsolved.total,
             skipped: unsolved.total - unsolved.pending,
@@ -126,41 +129,52 @@ impl<'a> ItemJson<'a> {
 
     /// Describes how far the learner is.
     pub(crate) fn state(&self) -> String {
-        let (done, needed, written) = (self.done, self.needed, self.exercises.len());
-        let mut state = match &self.mocks {
-            _ if self.planned && written == 0 => "not available yet".to_string(),
-            _ if self.planned => format!("{done} of {needed} done, {written} available so far"),
-            Some(mocks) if needed == 0 => format!(
-                "{} of {}",
-                mocks.done,
-                text::count(mocks.needed, "mock interview")
-            ),
-            Some(mocks) => format!(
-                "{} of {}, {done} of {}",
-                mocks.done,
-                text::count(mocks.needed, "mock interview"),
-                text::count(needed, "exercise")
-            ),
-            None => format!("{done} of {needed} done"),
-        };
+        if self.optional {
+            return format!("can't be met without {}", self.other_languages);
+        }
+
+        let mut state = self.tally();
         if self.in_plan {
             state += " in your plan";
         }
         if self.is_capped {
             state += " in your language";
         }
-        if self.optional {
-            return format!("can't be met without {}", self.other_languages);
-        }
-        if let lacking @ 1.. = self.in_other_languages.len()
-            && needed > 0
-        {
+
+        let lacking = self.in_other_languages.len();
+        if lacking > 0 && self.needed > 0 {
             state += &format!(", {lacking} more in {}", self.other_languages);
         }
         for exception in skills::exceptions(&self.unsolved) {
             state += &format!(", {exception}");
         }
         state
+    }
+
+    /// Says how much is done, such as "2 of 5 done".
+    fn tally(&self) -> String {
+        let done = self.done;
+        let needed = self.needed;
+
+        if self.planned {
+            return match self.exercises.len() {
+                0 => "not available yet".to_string(),
+                written => format!("{done} of {needed} done, {written} available so far"),
+            };
+        }
+        let Some(mocks) = &self.mocks else {
+            return format!("{done} of {needed} done");
+        };
+
+        let mut tally = format!(
+            "{} of {}",
+            mocks.done,
+            text::count(mocks.needed, "mock interview")
+        );
+        if needed > 0 {
+            tally += &format!(", {done} of {}", text::count(needed, "exercise"));
+        }
+        tally
     }
 
     pub(super) fn is_met(&self) -> bool {

@@ -55,10 +55,22 @@ impl<'a> Checklists<'a> {
         let checklists = lists.map(|list| ListJson {
             name: &list.name,
             title: &list.title,
-            items: Vec::from_iter(list.items.iter().map(|it| ItemJson::new(context, it))),
+            items: list
+                .items
+                .iter()
+                .map(|item| ItemJson::new(context, item))
+                .collect(),
         });
-        let readiness = wanted(READINESS).then(|| readiness(context, guide));
-        let countdown = guide.countdowns.iter().filter(|_| wanted(COUNTDOWN));
+        let readiness = if wanted(READINESS) {
+            readiness(context, guide)
+        } else {
+            Vec::new()
+        };
+        let countdown = if wanted(COUNTDOWN) {
+            guide.countdowns.iter().collect()
+        } else {
+            Vec::new()
+        };
 
         let skills = if wanted(SKILLS) || wanted(READINESS) {
             let progress = context.store.progress();
@@ -69,8 +81,8 @@ impl<'a> Checklists<'a> {
 
         Ok(Self {
             checklists: checklists.collect(),
-            readiness: readiness.unwrap_or_default(),
-            countdown: countdown.collect(),
+            readiness,
+            countdown,
             skills,
             name,
         })

@@ -68,13 +68,14 @@ fn add_readiness(page: &mut Page, items: &[ItemJson<'_>], with_exercises: bool) 
     if items.is_empty() {
         return;
     }
+
     let met = items.iter().filter(|item| item.is_met()).count();
     let total = items.len();
     page.heading(&format!(
         "The whole course (readiness): {met} of {total} met"
     ));
 
-    let rows = Vec::from_iter(items.iter().map(row));
+    let rows: Vec<_> = items.iter().map(row).collect();
     let table = GoalTable::new(page, &rows);
     let indent = table.indent();
     for (item, row) in items.iter().zip(&rows) {

@@ -118,12 +118,16 @@ impl<'a> Listing<'a> {
         } else {
             Mark::Pending
         };
-        let time = match unfinished {
-            _ if portion.is_done => Status::Done.name().into(),
-            Some(unfinished) => unfinished.state(),
-            None if is_optional(progress, exercise) => "optional".into(),
-            None if is_skipped(progress, exercise) => "skipped".into(),
-            None => format!("{} min", portion.minutes),
+        let time = if portion.is_done {
+            Status::Done.name().into()
+        } else if let Some(unfinished) = unfinished {
+            unfinished.state()
+        } else if is_optional(progress, exercise) {
+            "optional".into()
+        } else if is_skipped(progress, exercise) {
+            "skipped".into()
+        } else {
+            format!("{} min", portion.minutes)
         };
 
         let language = language_mark(progress, exercise).map(|_| exercise.language().to_string());
@@ -165,11 +169,15 @@ impl<'a> Listing<'a> {
     /// terminal, that part of the table is repeated at the end.
     fn lines(&self) -> Vec<String> {
         let mut rows = self.table.lines(output::columns(), &self.style).into_iter();
-        let mut lines = Vec::from_iter(rows.next());
+        let mut lines = Vec::new();
+        // The first row is the table's header.
+        lines.extend(rows.next());
+
         let mut previous = None;
         let mut current = None;
         for (index, (row, heading)) in rows.zip(&self.headings).enumerate() {
-            if previous.replace(heading) != Some(heading) {
+            if previous != Some(heading) {
+                previous = Some(heading);
                 lines.extend([String::new(), self.style.strong(Tone::Strong, heading)]);
             }
             if self.current_row == Some(index) {
@@ -177,6 +185,7 @@ impl<'a> Listing<'a> {
             }
             lines.push(row);
         }
+
         let room = Terminal::size().height.saturating_sub(NOTE_ROWS);
         if let Some(current) = current
             && stdout().is_terminal()
@@ -188,6 +197,7 @@ impl<'a> Listing<'a> {
             lines.extend([String::new(), self.style.strong(Tone::Info, title)]);
             lines.extend_from_within(start..end);
         }
+
         lines.push(String::new());
         lines
     }

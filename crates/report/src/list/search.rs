@@ -24,15 +24,19 @@ pub fn search_results(
     let headings = rank_for_company(context, filters, &mut selected)?;
     let unsolved = context.unsolved_problems();
     selected.sort_by_key(|exercise| !unsolved.contains(&exercise.name));
+
     let mut listing = Listing::new(context);
     for exercise in &selected {
-        let heading = match &headings {
-            _ if unsolved.contains(&exercise.name) => MOCK_INTERVIEW,
-            Some(headings) => headings.get(&*exercise.name).unwrap_or(&UNRANKED),
-            None => chapter(&context.course, exercise),
+        let heading = if unsolved.contains(&exercise.name) {
+            MOCK_INTERVIEW
+        } else if let Some(headings) = &headings {
+            headings.get(&*exercise.name).unwrap_or(&UNRANKED)
+        } else {
+            chapter(&context.course, exercise)
         };
         listing.exercise(heading, exercise);
     }
+
     let mut lines = emphasis(&context.course, filters, &listing.style)?;
     lines.extend(listing.lines());
     lines.extend(summary(&listing, &selected));
@@ -58,14 +62,21 @@ pub(super) fn summary(listing: &Listing<'_>, selected: &[&Exercise]) -> Vec<Stri
         done.count()
     );
     let is_selected = |name: &str| selected.iter().any(|it| it.name == name);
-    let started = listing.unfinished.iter().filter(|it| is_selected(&it.name));
-    if let started @ 1.. = started.count() {
+    let started = listing
+        .unfinished
+        .iter()
+        .filter(|unfinished| is_selected(&unfinished.name))
+        .count();
+    if started > 0 {
         summary += &format!(", {started} started");
     }
 
-    let with_reason = |reason| {
-        let exercises = selected.iter().copied();
-        Vec::from_iter(exercises.filter(|it| why_optional(progress, it) == reason))
+    let with_reason = |reason| -> Vec<&Exercise> {
+        selected
+            .iter()
+            .copied()
+            .filter(|exercise| why_optional(progress, exercise) == reason)
+            .collect()
     };
     let required = with_reason(None);
     let skipped = required
@@ -106,6 +117,7 @@ fn rank_for_company<'c>(
     if guide.plan.is_none() {
         return Ok(None);
     }
+
     let plan = context.store.progress().active_interview_plan(today());
     let level = plan.map_or_else(|| Level::of_roadmap(context.roadmap()), |plan| plan.level);
     let ranking = rank(
@@ -116,6 +128,7 @@ fn rank_for_company<'c>(
         &context.store.progress().languages,
         &Language::KNOWN,
     );
+
     let lists = [
         ("Coding, most valuable first", &ranking.coding),
         ("System design, most valuable first", &ranking.design),
@@ -126,6 +139,7 @@ fn rank_for_company<'c>(
             .map(|exercise| (exercise.name.as_str(), *heading))
     });
     let ranked: Vec<(&str, &str)> = ranked.collect();
+
     exercises.sort_by_cached_key(|exercise| {
         let position = ranked.iter().position(|(name, _)| *name == exercise.name);
         position.unwrap_or(ranked.len())

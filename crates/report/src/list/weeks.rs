@@ -21,13 +21,18 @@ pub fn by_week(context: &Context) -> Option<Vec<String>> {
     let course = &context.course;
     let progress = context.store.progress();
     let units = outline(course, progress);
-    units.iter().find(|unit| unit.weeks.is_some())?;
+    if units.iter().all(|unit| unit.weeks.is_none()) {
+        return None;
+    }
 
     // The other chapters are offered along with their exercises.
     let blocks = steps(course, progress, context.roadmap());
-    let chapters = blocks.iter().flat_map(|block| &block.steps);
-    let chapters = chapters.filter_map(|step| step.reading());
-    let chapters: HashSet<&str> = chapters.map(|section| section.id.as_str()).collect();
+    let chapters: HashSet<&str> = blocks
+        .iter()
+        .flat_map(|block| &block.steps)
+        .filter_map(|step| step.reading())
+        .map(|section| section.id.as_str())
+        .collect();
 
     let mut listing = Listing::new(context);
     let unsolved = context.unsolved_problems();
@@ -40,9 +45,13 @@ pub fn by_week(context: &Context) -> Option<Vec<String>> {
         Content::Step(exercise, _) => !unsolved.contains(&exercise.name),
     });
 
-    let outside = listing.unfinished.iter().filter(|it| !it.is_on_roadmap);
-    let mut outside = Vec::from_iter(outside.filter_map(|it| course.exercise(&it.name)));
-    outside.retain(|exercise| !unsolved.contains(&exercise.name));
+    let outside: Vec<_> = listing
+        .unfinished
+        .iter()
+        .filter(|unfinished| !unfinished.is_on_roadmap)
+        .filter_map(|unfinished| course.exercise(&unfinished.name))
+        .filter(|exercise| !unsolved.contains(&exercise.name))
+        .collect();
     for exercise in outside {
         listing.exercise(OUTSIDE, exercise);
     }
@@ -159,7 +168,7 @@ fn notes(listing: &Listing<'_>, has_reading: bool) -> Vec<String> {
         current.unwrap_or_default()
     )];
 
-    let unfinished = Vec::from_iter(listing.unfinished.iter().map(agenda::unfinished));
+    let unfinished: Vec<_> = listing.unfinished.iter().map(agenda::unfinished).collect();
     if !unfinished.is_empty() {
         notes.push(format!("Unfinished: {}.", first_few(&unfinished)));
     }

@@ -114,14 +114,17 @@ impl<'a> Report<'a> {
         guide: &'a Guide,
         plan: &'a InterviewPlan,
     ) -> anyhow::Result<Self> {
-        let (course, progress) = (&context.course, context.store.progress());
+        let course = &context.course;
+        let progress = context.store.progress();
         let status = context.workspace.plan_status(course, progress, plan);
         let activity = context.activity()?;
         let company = plan.company.as_deref();
+
         let dates = plan.first_day().series(1.day());
         let days = dates.take_while(|date| *date < plan.until).map(|date| {
-            let tasks = status.tasks().filter(|(task, _)| task.date == date);
-            let tasks: Vec<TaskJson<'_>> = tasks
+            let tasks: Vec<TaskJson<'_>> = status
+                .tasks()
+                .filter(|(task, _)| task.date == date)
                 .map(|(task, completed)| match task.kind {
                     TaskKind::Review => review(context, &activity, task),
                     _ => describe(course, guide, plan, task, completed.is_some()),
@@ -134,16 +137,21 @@ impl<'a> Report<'a> {
                 countdown: countdown(guide, plan, date),
             }
         });
+
         let languages = &progress.languages;
         let language = problem_language(course, languages).unwrap_or(languages.base());
         let exercises = || plan.exercises().filter_map(|name| course.exercise(name));
-        let stages = course
-            .projects()
-            .iter()
-            .flat_map(|it| course.stages(&it.name));
-        let mut stages = stages
-            .filter(|it| !languages.base().has_design_exercises() && !progress.is_done(&it.name));
+        let suggested_stage = if languages.base().has_design_exercises() {
+            None
+        } else {
+            course
+                .projects()
+                .iter()
+                .flat_map(|project| course.stages(&project.name))
+                .find(|stage| !progress.is_done(&stage.name))
+        };
         let left_out = left_out(course, progress, plan, guide);
+
         Ok(Self {
             start: plan.first_day(),
             until: plan.until,
@@ -161,7 +169,7 @@ impl<'a> Report<'a> {
             base_language: languages.base(),
             about_problems: about_problems(course, languages).unwrap_or_else(|advice| advice),
             in_rust: count_rust(exercises()),
-            suggested_stage: stages.next().map(|stage| stage.name.as_str()),
+            suggested_stage: suggested_stage.map(|stage| stage.name.as_str()),
             level: plan.level,
             company_level: guide
                 .emphasis(company)
@@ -224,6 +232,7 @@ fn describe<'a>(
     let exercise = task.exercise().and_then(|name| course.exercise(name));
     let exercise_title = course.exercise(name).map_or(name, |it| &it.title);
     let design_title = guide.design(name).map_or(name, |it| &it.title);
+
     let title = match task.kind {
         TaskKind::MockCoding => "Mock coding interview".into(),
         TaskKind::MockDesign => format!("Mock design interview: {design_title}"),
@@ -238,6 +247,7 @@ fn describe<'a>(
         }
         _ => exercise_title.into(),
     };
+
     let arguments = match (task.kind, &plan.company) {
         (TaskKind::MockCoding, Some(company)) => Some(format!("mock coding --company {company}")),
         (TaskKind::MockCoding, None) => Some("mock coding".into()),
@@ -245,9 +255,15 @@ fn describe<'a>(
         (TaskKind::CapacitySheet, _) => Some(format!("mock practice {name}")),
         (TaskKind::Reading, _) => Some(format!("read {name}")),
         (TaskKind::Rehearsal, _) => None,
-        _ if exercise.is_some_and(|it| it.is_practical()) => Some("mock coding --practical".into()),
-        _ => Some(format!("watch {name}")),
+        _ => {
+            if exercise.is_some_and(|exercise| exercise.is_practical()) {
+                Some("mock coding --practical".into())
+            } else {
+                Some(format!("watch {name}"))
+            }
+        }
     };
+
     let sections = task.chapters.iter().filter_map(|id| course.section(id));
     let chapters = sections.map(|(_, section)| Chapter {
         section: &section.id,
@@ -255,12 +271,13 @@ fn describe<'a>(
         minutes: section.minutes,
         read: plan.read.contains(&section.id),
     });
+
     TaskJson {
         kind: task.kind,
-        name: task
-            .name
-            .as_deref()
-            .filter(|_| task.kind != TaskKind::Rehearsal),
+        name: match task.kind {
+            TaskKind::Rehearsal => None,
+            _ => task.name.as_deref(),
+        },
         title,
         difficulty: exercise.map(|exercise| exercise.difficulty.name()),
         minutes: task.minutes,
@@ -272,16 +289,18 @@ fn describe<'a>(
 
 /// Describes a review. Unless it is a retry, its exercise is only chosen on the day.
 fn review<'a>(context: &'a Context, activity: &Activity, task: &Task) -> TaskJson<'a> {
-    let (course, progress) = (&context.course, context.store.progress());
+    let course = &context.course;
+    let progress = context.store.progress();
     let retry = task.name.as_ref().and_then(|name| course.exercise(name));
     let reviewed = reviewed_for(activity, task).and_then(|name| course.exercise(name));
-    let next = || {
+
+    let mut exercise = retry.or(reviewed);
+    if exercise.is_none() && task.date == today() {
         let reviews = Reviews::of(course, progress, activity, task.date);
-        course.exercise(reviews.for_task(course, progress, task)?.exercise)
-    };
-    let exercise = retry
-        .or(reviewed)
-        .or_else(|| (task.date == today()).then(next).flatten());
+        let next = reviews.for_task(course, progress, task);
+        exercise = next.and_then(|due| course.exercise(due.exercise));
+    }
+
     let title = exercise.map(|it| format!("Solve again: {}", it.title));
     let name = exercise.map(|it| it.name.as_str());
     TaskJson {

@@ -23,7 +23,7 @@ const FACTS: usize = 16;
 pub fn today(report: &Report<'_>) -> Vec<String> {
     let mut page = title_page(report);
     page.bar("  ", report.steps);
-    let mut upcoming = report.days.iter().filter(|day| day.date > report.today);
+
     let Some(today) = report.days.iter().find(|day| day.date == report.today) else {
         page.blank();
         page.paragraph(match report.days_left {
@@ -36,6 +36,7 @@ pub fn today(report: &Report<'_>) -> Vec<String> {
         });
         return page.lines;
     };
+
     let adjustment = report.adjustment.filter(|made| made.date == report.today);
     if let Some(adjustment) = adjustment {
         page.blank();
@@ -44,12 +45,15 @@ pub fn today(report: &Report<'_>) -> Vec<String> {
     if report.pace_changed == Some(report.today) {
         add_pace(&mut page, report);
     }
+
     add_day(&mut page, report, today);
     let begun = report.days.iter().filter(|day| day.date <= report.today);
     if let Some(stage) = begun.flat_map(|day| &day.countdown).last() {
         add_stage(&mut page, stage);
     }
+
     let has_work = |day: &&Day<'_>| day.tasks.iter().any(|task| !task.done);
+    let mut upcoming = report.days.iter().filter(|day| day.date > report.today);
     if let Some(next) = upcoming.find(has_work) {
         add_preview(&mut page, report, next);
     }
@@ -141,6 +145,7 @@ fn add_contents(page: &mut Page, report: &Report<'_>) {
     let days = report.days.iter();
     let tasks = days.clone().flat_map(|day| &day.tasks);
     let chapters: usize = tasks.clone().map(|task| task.chapters.len()).sum();
+
     let mut counts: Vec<(TaskKind, &str, usize)> = Vec::new();
     for (kind, noun) in tasks.filter_map(|task| Some((task.kind, task_noun(report, task)?))) {
         match counts.iter_mut().find(|(_, known, _)| *known == noun) {
@@ -148,12 +153,19 @@ fn add_contents(page: &mut Page, report: &Report<'_>) {
             None => counts.push((kind, noun, 1)),
         }
     }
+
     let position = |kind| NOUNS.iter().position(|(known, _)| *known == kind);
     counts.sort_by_key(|&(kind, _, number)| (position(kind), Reverse(number)));
-    let mut parts = Vec::from_iter(counts.iter().map(|&(_, noun, number)| count(number, noun)));
-    parts.extend((chapters > 0).then(|| count(chapters, "chapter")));
+    let mut parts: Vec<_> = counts
+        .iter()
+        .map(|&(_, noun, number)| count(number, noun))
+        .collect();
+    if chapters > 0 {
+        parts.push(count(chapters, "chapter"));
+    }
     let minutes = days.map(|day| day.minutes).sum();
     page.paragraph(&format!("{}: {}.", duration(minutes), parts.join(", ")));
+
     add_language(page, report);
     if !report.days_off.is_empty() {
         page.paragraph(&format!("Days off: {}.", report.days_off));
@@ -165,8 +177,11 @@ fn add_contents(page: &mut Page, report: &Report<'_>) {
 
 /// Returns what the summary counts a task as. Chapters and drafts aren't counted as tasks.
 fn task_noun(report: &Report<'_>, task: &TaskJson<'_>) -> Option<&'static str> {
-    let name = task.name.filter(|_| task.kind == TaskKind::Coding);
-    match name.and_then(|name| report.course.exercise(name)) {
+    if task.kind != TaskKind::Coding {
+        return noun(task.kind);
+    }
+
+    match task.name.and_then(|name| report.course.exercise(name)) {
         Some(exercise) if exercise.ticket().is_some() => Some("ticket"),
         Some(exercise) if exercise.is_practical() => Some("practical problem"),
         _ => noun(task.kind),
@@ -255,9 +270,16 @@ fn add_task(page: &mut Page, report: &Report<'_>, task: &TaskJson<'_>, is_today:
             page.painted(Tone::Info, &format!("`{command}`"), &" ".repeat(INDENT));
         }
     };
+
     let course = report.course;
-    let exercise = task.name.filter(|_| task.kind.is_exercise() && !task.done);
-    let offered = exercise.and_then(|name| course.section_of(course.exercise(name)?));
+    // Watch mode offers a pending exercise's own chapter, so that one needs no command.
+    let offered = match task.name {
+        Some(name) if task.kind.is_exercise() && !task.done => course
+            .exercise(name)
+            .and_then(|exercise| course.section_of(exercise)),
+        _ => None,
+    };
+
     let mut minutes = task.minutes;
     for chapter in &task.chapters {
         add_row(
@@ -273,6 +295,7 @@ fn add_task(page: &mut Page, report: &Report<'_>, task: &TaskJson<'_>, is_today:
         }
         minutes = minutes.saturating_sub(chapter.minutes);
     }
+
     let named = task.name.and_then(|name| course.exercise(name));
     let label = match task.kind {
         // The chapter is the whole task.
@@ -285,8 +308,11 @@ fn add_task(page: &mut Page, report: &Report<'_>, task: &TaskJson<'_>, is_today:
         TaskKind::Draft | TaskKind::Behavioral | TaskKind::Rehearsal => "stories",
         TaskKind::MockCoding | TaskKind::MockDesign => "mock",
     };
-    let difficulty = task.difficulty.filter(|_| task.kind == TaskKind::Coding);
-    let difficulty = difficulty.unwrap_or_default();
+    let difficulty = match task.kind {
+        TaskKind::Coding => task.difficulty.unwrap_or_default(),
+        _ => "",
+    };
+
     add_row(page, task.done, label, &task.title, difficulty, minutes);
     if let Some(text) = &task.command
         && !task.done

@@ -29,6 +29,7 @@ pub fn page(progress: &Progress<'_>, today: Date) -> String {
         progress.title, progress.tally.shown.done, progress.tally.shown.total
     );
     let mut html = head(&title, CSS);
+
     // Writing to a string cannot fail.
     let _ = write!(html, "<header>\n<h1>{}</h1>\n", text(progress.title));
     html.push_str(&bar("Overall", progress.tally.shown));
@@ -43,6 +44,7 @@ pub fn page(progress: &Progress<'_>, today: Date) -> String {
         "<p>As of {}.</p>\n</header>\n<main>\n",
         today.strftime("%B %-d, %Y")
     );
+
     html.push_str(&recap(progress));
     html.push_str(&next_steps(progress));
     html.push_str(&reviews(progress));
@@ -51,12 +53,14 @@ pub fn page(progress: &Progress<'_>, today: Date) -> String {
     html.push_str(&statistics(progress));
     html.extend(progress.skills.iter().map(crate::skills::html::section));
     html.push_str(&roadmap(progress));
+
     let topics = progress.topics.iter().map(|it| (it.title, it.tally));
     html.push_str(&bars("topics", "Topics", topics));
     html.push_str(&bars("difficulty", "Difficulty", progress.levels()));
     html.push_str(&readiness(progress));
     html.push_str(&calendar(&progress.days, today));
     html.push_str(&exercises(progress));
+
     html.push_str("</main>\n</body>\n</html>\n");
     html
 }
@@ -136,7 +140,8 @@ fn next_steps(progress: &Progress<'_>) -> String {
         };
         format!("{what} ({})", minutes(next.minutes))
     });
-    list_section("next", "Next steps", &paragraphs, &Vec::from_iter(steps))
+    let steps: Vec<_> = steps.collect();
+    list_section("next", "Next steps", &paragraphs, &steps)
 }
 
 fn reviews(progress: &Progress<'_>) -> String {
@@ -149,14 +154,21 @@ fn reviews(progress: &Progress<'_>) -> String {
         )),
     };
 
-    let today = agenda.reviews_today.iter();
-    let today = Vec::from_iter(today.map(|it| format!("{} ({})", it.name, minutes(it.minutes))));
+    let today: Vec<_> = agenda
+        .reviews_today
+        .iter()
+        .map(|review| format!("{} ({})", review.name, minutes(review.minutes)))
+        .collect();
     list_section("reviews", "Reviews for today", waiting.as_slice(), &today)
 }
 
 fn unfinished(progress: &Progress<'_>) -> String {
-    let all = progress.agenda.unfinished.iter();
-    let items = Vec::from_iter(all.map(|it| format!("{}: {}", agenda::unfinished(it), it.title)));
+    let items: Vec<_> = progress
+        .agenda
+        .unfinished
+        .iter()
+        .map(|exercise| format!("{}: {}", agenda::unfinished(exercise), exercise.title))
+        .collect();
     list_section("unfinished", "Unfinished", &[], &items)
 }
 
@@ -170,7 +182,8 @@ fn weak_subjects(progress: &Progress<'_>) -> String {
             weak.remedy
         )
     });
-    list_section("weak", "Weak spots", &[], &Vec::from_iter(items))
+    let items: Vec<_> = items.collect();
+    list_section("weak", "Weak spots", &[], &items)
 }
 
 fn statistics(progress: &Progress<'_>) -> String {
@@ -199,6 +212,7 @@ fn roadmap(progress: &Progress<'_>) -> String {
     if progress.blocks.is_empty() || progress.is_project_only {
         return String::new();
     }
+
     let mut body = String::from("<ol class=\"map\">\n");
     let mut phase = None;
     for block in &progress.blocks {
@@ -209,12 +223,14 @@ fn roadmap(progress: &Progress<'_>) -> String {
             let _ = write!(body, "<li><h3>{}</h3>\n<ol>\n", text(block.phase));
             phase = Some(block.phase);
         }
+
         let (class, state) = match block.tally {
             Tally { total: 0, .. } => ("planned", "not available yet"),
             Tally { done, total, .. } if done == total => ("done", "done"),
             Tally { done: 0, .. } => ("open", "not started"),
             _ => ("begun", "in progress"),
         };
+
         let topics = block.topics.join(", ");
         let weeks = format!("Weeks {}", block.weeks);
         let _ = write!(
@@ -229,6 +245,7 @@ fn roadmap(progress: &Progress<'_>) -> String {
             }
         );
     }
+
     body.push_str("</ol></li>\n</ol>\n");
     section("roadmap", "Roadmap", &body)
 }
@@ -257,6 +274,7 @@ fn calendar(days: &[DayJson], today: Date) -> String {
          six months\">\n<table class=\"heat\">\n<caption>Minutes spent per day. Each column is \
          a week.</caption>\n",
     );
+
     for row in 0..7_i64 {
         let name = first.saturating_add(row.days()).strftime("%A").to_string();
         let _ = write!(
@@ -270,6 +288,7 @@ fn calendar(days: &[DayJson], today: Date) -> String {
                 body.push_str("<td></td>");
                 continue;
             }
+
             let seconds = days
                 .iter()
                 .find(|known| known.date == day)
@@ -278,6 +297,7 @@ fn calendar(days: &[DayJson], today: Date) -> String {
                 0 => format!("{day}: no activity"),
                 seconds => format!("{day}: {}", hours(seconds)),
             };
+
             let _ = write!(
                 body,
                 "<td class=\"h{}\" title=\"{label}\"><span class=\"hidden\">{label}</span></td>",
@@ -286,6 +306,7 @@ fn calendar(days: &[DayJson], today: Date) -> String {
         }
         body.push_str("</tr>\n");
     }
+
     body.push_str("</table>\n</div>\n");
     section("calendar", "Calendar", &body)
 }

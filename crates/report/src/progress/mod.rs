@@ -194,29 +194,41 @@ pub struct Progress<'a> {
 
 impl<'a> Progress<'a> {
     pub fn new(context: &'a Context, guide: &'a Guide) -> anyhow::Result<Self> {
-        let (course, activity) = (&context.course, &context.activity()?);
+        let course = &context.course;
+        let activity = &context.activity()?;
         let progress = context.store.progress();
         let ordered = backlings_study::roadmap_exercises(course, progress);
-        let of = |keep: &dyn Fn(&Exercise) -> bool| {
+
+        let tally_where = |keep: &dyn Fn(&Exercise) -> bool| {
             Tally::count(context, ordered.iter().copied().filter(|it| keep(it)))
         };
         let topics = course.topics().iter().map(|topic| TopicTally {
             topic: &topic.id,
             title: &topic.title,
-            tally: of(&|exercise| course.topic(exercise).id == topic.id),
+            tally: tally_where(&|exercise| course.topic(exercise).id == topic.id),
         });
+
         let is_on_roadmap = |name: &str| ordered.iter().any(|it| it.name == name);
         let sequence = Sequence::of(course, progress);
-        let planned = sequence.exercises().filter(|name| !is_on_roadmap(name));
-        let planned = planned.filter_map(|name| course.exercise(name));
-        let listed = ordered.iter().copied().chain(planned);
-        let efforts = Vec::from_iter(listed.map(|it| effort(context, activity, it)));
+        let planned = sequence
+            .exercises()
+            .filter(|name| !is_on_roadmap(name))
+            .filter_map(|name| course.exercise(name));
+        let efforts: Vec<_> = ordered
+            .iter()
+            .copied()
+            .chain(planned)
+            .map(|exercise| effort(context, activity, exercise))
+            .collect();
         let other_exercises = other_efforts(context, activity, &efforts);
+
         let agenda = context.workspace.agenda(course, &context.store)?;
-        let mut unfinished = agenda
+        let has_unfinished_stage = agenda
             .unfinished
             .iter()
-            .filter_map(|it| course.exercise(&it.name));
+            .filter_map(|unfinished| course.exercise(&unfinished.name))
+            .any(|exercise| exercise.is_stage());
+
         let days = activity.days.iter().map(|(date, day)| DayJson {
             date: *date,
             seconds: day.seconds,
@@ -227,22 +239,29 @@ impl<'a> Progress<'a> {
             .exercises
             .values()
             .map(|effort| effort.repetitions());
-        let is_bypassed = |it: &&Exercise| progress.is_bypassed(&it.name);
-        let is_marked = |it: &&Exercise| progress.is_skipped(&it.name) && !is_bypassed(it);
+
+        let is_bypassed = |exercise: &&Exercise| progress.is_bypassed(&exercise.name);
+        let is_marked =
+            |exercise: &&Exercise| progress.is_skipped(&exercise.name) && !is_bypassed(exercise);
         let unmarked = ordered.iter().filter(|it| !progress.is_skipped(&it.name));
+
         // Opening the workspace has already reported any problem with the records.
         let mut mocks = context.mocks().all().unwrap_or_default();
         mocks.retain(|mock| mock.ended.is_some());
-        let mut passed = ordered.iter().filter(|it| progress.is_done(&it.name));
+        let has_only_passed_stages = ordered
+            .iter()
+            .filter(|exercise| progress.is_done(&exercise.name))
+            .all(|exercise| exercise.is_stage());
+
         Ok(Self {
             mocks,
             is_interviewing: !context.unsolved_problems().is_empty(),
             is_project_only: backlings_study::first_project(course, progress).is_some()
-                && passed.all(|it| it.is_stage()),
+                && has_only_passed_stages,
             skipped_by_learner: course.exercises().iter().filter(is_marked).count(),
             bypassed: ordered.iter().copied().filter(is_bypassed).count(),
             without_server: unmarked.filter(|it| is_skipped(progress, it)).count(),
-            tally: of(&|_| true),
+            tally: tally_where(&|_| true),
             current: context.current().map(|exercise| exercise.name.as_str()),
             roadmap: context.roadmap(),
             title: course
@@ -263,7 +282,12 @@ impl<'a> Progress<'a> {
             blocks: blocks(context),
             difficulty: Difficulty::ALL
                 .into_iter()
-                .map(|level| (level.name(), of(&|exercise| exercise.difficulty == level)))
+                .map(|level| {
+                    (
+                        level.name(),
+                        tally_where(&|exercise| exercise.difficulty == level),
+                    )
+                })
                 .collect(),
             readiness: readiness(context, guide),
             skills: Skills::of(course, guide, progress, activity),
@@ -271,7 +295,7 @@ impl<'a> Progress<'a> {
             exercises: efforts,
             other_exercises,
             details: StandingJson::new(context, activity, &agenda),
-            has_unfinished_stage: unfinished.any(|it| it.is_stage()),
+            has_unfinished_stage,
             agenda,
             units: outline(course, progress),
             next: next_exercises(course, progress).into_iter().next(),
@@ -292,7 +316,7 @@ impl<'a> Progress<'a> {
 }
 
 fn recent_passes(context: &Context) -> Vec<&str> {
-    let mut done = Vec::from_iter(&context.store.progress().done);
+    let mut done: Vec<_> = context.store.progress().done.iter().collect();
     done.sort_by_key(|(_, pass)| std::cmp::Reverse(pass.at));
     let exercises = done
         .iter()
@@ -302,10 +326,12 @@ fn recent_passes(context: &Context) -> Vec<&str> {
 }
 
 fn blocks(context: &Context) -> Vec<BlockTally<'_>> {
-    let (course, progress) = (&context.course, context.store.progress());
+    let course = &context.course;
+    let progress = context.store.progress();
     let Some(roadmap) = course.roadmap(context.roadmap()) else {
         return Vec::new();
     };
+
     let phases = roadmap.phases.iter().flat_map(|phase| {
         phase
             .blocks

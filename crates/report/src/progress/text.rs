@@ -127,7 +127,7 @@ fn ending(progress: &Progress<'_>, all: bool, exercises: bool) -> Page {
 
 /// Adds a bar for each topic. If they don't fit in `rows`, those that are under way take precedence.
 fn add_topics(page: &mut Page, progress: &Progress<'_>, rows: usize) {
-    let mut topics = Vec::from_iter(progress.topics.iter().enumerate());
+    let mut topics: Vec<_> = progress.topics.iter().enumerate().collect();
     topics.retain(|(_, topic)| topic.tally.shown.total > 0);
     let total = topics.len();
 
@@ -184,14 +184,14 @@ fn mock_result(mock: &Mock) -> String {
         }
         MockKind::Design => {
             let attempt = mock.attempt();
-            let result = match attempt.self_score {
-                _ if attempt.blank => "left blank".into(),
-                Some(score) => format!(
-                    "covered {} of {} rubric points",
-                    score.mid.covered + score.senior.covered,
-                    score.mid.total + score.senior.total
-                ),
-                None => "not scored yet".into(),
+            let result = if attempt.blank {
+                "left blank".into()
+            } else if let Some(score) = attempt.self_score {
+                let covered = score.mid.covered + score.senior.covered;
+                let total = score.mid.total + score.senior.total;
+                format!("covered {covered} of {total} rubric points")
+            } else {
+                "not scored yet".into()
             };
             format!("{}: {result}", mock.design_name())
         }
@@ -202,7 +202,12 @@ fn add_readiness(page: &mut Page, progress: &Progress<'_>) {
     if let Some(skills) = &progress.skills {
         return crate::skills::text::add(page, skills, false);
     }
-    let goals = Vec::from_iter(progress.readiness.iter().filter(|line| !line.planned));
+
+    let goals: Vec<_> = progress
+        .readiness
+        .iter()
+        .filter(|line| !line.planned)
+        .collect();
     if !goals.is_empty() {
         page.heading("Interview readiness");
     }
@@ -218,6 +223,7 @@ fn statistics(progress: &Progress<'_>, all: bool) -> String {
         count(progress.attempts as usize, "attempt"),
         count(progress.hints as usize, "hint"),
     ];
+
     if progress.skipped_by_learner > 0 {
         let mut skipped = format!("{} skipped", progress.skipped_by_learner);
         let in_roadmap = progress.tally.skipped - progress.without_server - progress.bypassed;
@@ -236,6 +242,7 @@ fn statistics(progress: &Progress<'_>, all: bool) -> String {
             count(progress.without_server, "exercise")
         ));
     }
+
     if progress.repetitions > 0 {
         parts.push(count(progress.repetitions, "review"));
     }
@@ -249,10 +256,11 @@ fn statistics(progress: &Progress<'_>, all: bool) -> String {
 }
 
 fn add_bars<'a>(page: &mut Page, title: &str, rows: impl Iterator<Item = (&'a str, Tally)>) {
-    let rows = Vec::from_iter(rows.filter(|(_, tally)| tally.shown.total > 0));
+    let rows: Vec<_> = rows.filter(|(_, tally)| tally.shown.total > 0).collect();
     let Some(widest) = rows.iter().map(|(name, _)| text::width(name)).max() else {
         return;
     };
+
     page.heading(title);
     let width = widest.min(MAX_LABEL_WIDTH).min(page.width / 2);
     for (name, tally) in rows {

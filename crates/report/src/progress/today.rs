@@ -114,13 +114,15 @@ impl Today {
     }
 
     fn add_reviews(&mut self, agenda: &Agenda) {
-        let begun = agenda.reviews_begun.iter();
-        let begun = begun.map(|review| format!("{} (in progress)", review.name));
+        let begun = agenda
+            .reviews_begun
+            .iter()
+            .map(|review| format!("{} (in progress)", review.name));
         let suggested = agenda
             .reviews_today
             .iter()
             .map(|review| review.name.clone());
-        let names = Vec::from_iter(begun.chain(suggested));
+        let names: Vec<_> = begun.chain(suggested).collect();
         let waiting = agenda.reviews_due - agenda.reviews_today.len();
 
         if !names.is_empty() {
@@ -150,7 +152,7 @@ impl Today {
     }
 
     fn add_unfinished(&mut self, agenda: &Agenda) {
-        let names = Vec::from_iter(agenda.unfinished.iter().map(words::unfinished));
+        let names: Vec<_> = agenda.unfinished.iter().map(words::unfinished).collect();
         if names.is_empty() {
             return self.add(
                 Priority::Medium,

@@ -3,20 +3,27 @@
 use backlings_base::exit::bail_usage;
 use backlings_course::{BlockExercises, Course};
 use backlings_progress::Plan;
-use backlings_study::ScheduledBlock;
 use backlings_study::outline::theme;
+use backlings_study::{Schedule, ScheduledBlock};
 use backlings_workspace::Context;
 
 use crate::ics::{self, Event};
 
 /// Returns a calendar with one all-day event per roadmap block, which lists the day of each step.
 pub fn calendar(context: &Context, roadmap: &str) -> anyhow::Result<String> {
-    let (course, progress) = (&context.course, context.store.progress());
+    let course = &context.course;
+    let progress = context.store.progress();
     require_schedule(course, roadmap, progress.plan.as_ref())?;
+
     let blocks = backlings_study::blocks(course, progress, roadmap);
     // Only the learner's own roadmap has dates.
-    let schedule = (roadmap == context.roadmap()).then(|| context.schedule());
-    let events = schedule.iter().flat_map(|it| &it.blocks).map(|scheduled| {
+    let schedule = if roadmap == context.roadmap() {
+        context.schedule()
+    } else {
+        Schedule::default()
+    };
+
+    let events = schedule.blocks.iter().map(|scheduled| {
         let entry = &blocks[scheduled.block_index];
         let theme = entry.block.map(|it| theme(&context.course, it));
         Event {
@@ -58,16 +65,19 @@ fn uid(context: &Context, entry: &BlockExercises<'_>) -> String {
 
 fn description(entry: &BlockExercises<'_>, scheduled: &ScheduledBlock) -> String {
     let goals = entry.block.iter().flat_map(|block| &block.practice);
-    let mut lines = Vec::from_iter(goals.map(|it| it.line.clone()));
+    let mut lines: Vec<_> = goals.map(|goal| goal.line.clone()).collect();
+
     for exercise in &entry.exercises {
-        let due = scheduled
-            .due
-            .iter()
-            .filter(|it| it.0.exercise == exercise.name);
         let title = format!("{}: {}", exercise.name, exercise.title);
-        lines.extend(
-            due.map(|(step, day)| format!("{day} {} ({} min)", step.title(&title), step.minutes)),
-        );
+        for (step, day) in &scheduled.due {
+            if step.exercise == exercise.name {
+                lines.push(format!(
+                    "{day} {} ({} min)",
+                    step.title(&title),
+                    step.minutes
+                ));
+            }
+        }
     }
     lines.join("\n")
 }

@@ -116,7 +116,8 @@ pub struct RoadmapJson<'a> {
 
 impl<'a> RoadmapJson<'a> {
     pub fn new(context: &'a Context, name: &'a str) -> Self {
-        let (course, progress) = (&context.course, context.store.progress());
+        let course = &context.course;
+        let progress = context.store.progress();
         let chosen = name == context.roadmap();
         let schedule = if chosen {
             context.schedule()
@@ -124,27 +125,34 @@ impl<'a> RoadmapJson<'a> {
             Schedule::default()
         };
         let standing = schedule.status(progress, today());
+
         let steps = reading::steps(course, progress, name);
         let reading = reading::minutes_of(course, progress, &steps);
-        let mut blocks = Vec::from_iter(steps.iter().enumerate().map(|(index, entry)| {
-            let scheduled = schedule.blocks.iter().find(|it| it.block_index == index);
-            block(context, name, entry, reading[index], scheduled)
-        }));
+        let mut blocks = Vec::new();
+        for (index, entry) in steps.iter().enumerate() {
+            let scheduled = schedule
+                .blocks
+                .iter()
+                .find(|block| block.block_index == index);
+            blocks.push(block(context, name, entry, reading[index], scheduled));
+        }
+
         // A block may leave an exercise to a later one.
         let required: HashSet<&str> = blocks.iter().flat_map(|it| it.exercises.clone()).collect();
         for block in &mut blocks {
             block.optional_exercises.retain(|it| !required.contains(it));
         }
+
         let roadmap = context.course.roadmap(name);
-        let of = |part: fn(&'a Roadmap) -> &'a String| {
+        let field = |part: fn(&'a Roadmap) -> &'a String| {
             roadmap.map_or("", |roadmap| part(roadmap).as_str())
         };
         Self {
             name,
-            title: of(|roadmap| &roadmap.title),
-            experience: of(|roadmap| &roadmap.experience),
-            goal: of(|roadmap| &roadmap.goal),
-            readiness: of(|roadmap| &roadmap.readiness),
+            title: field(|roadmap| &roadmap.title),
+            experience: field(|roadmap| &roadmap.experience),
+            goal: field(|roadmap| &roadmap.goal),
+            readiness: field(|roadmap| &roadmap.readiness),
             chosen,
             done: blocks.iter().map(|block| block.done).sum(),
             skipped: blocks.iter().map(|block| block.skipped).sum(),
@@ -164,31 +172,42 @@ impl<'a> RoadmapJson<'a> {
 
 fn optional_topics<'a>(context: &'a Context, name: &str) -> Vec<OptionalJson<'a>> {
     let course = &context.course;
-    let ids = course.roadmap(name).into_iter().flat_map(|it| &it.optional);
-    let whole = ids.filter_map(|id| course.topic_of_id(id)).map(|topic| {
-        let exercises = topic.exercises.iter().filter_map(|it| course.exercise(it));
-        let exercises =
-            Vec::from_iter(exercises.filter(|it| !is_optional(context.store.progress(), it)));
-        optional(context, topic, &exercises)
-    });
-    // Rust learners are only offered the part of a topic that the roadmap has for the others.
-    let parts = backlings_study::suggested_topics(course, context.store.progress(), name).iter();
-    let parts = parts.filter_map(|id| course.topic_of_id(id)).map(|topic| {
-        let mut exercises = course.exercises_without_rust(name);
-        exercises.retain(|it| course.topic(it).id == topic.id);
-        let mut json = optional(context, topic, &exercises);
-        if let Some(mut projects) = exercises
+    let progress = context.store.progress();
+    let mut topics = Vec::new();
+
+    let ids = course
+        .roadmap(name)
+        .into_iter()
+        .flat_map(|roadmap| &roadmap.optional);
+    for topic in ids.filter_map(|id| course.topic_of_id(id)) {
+        let exercises: Vec<_> = topic
+            .exercises
             .iter()
-            .map(|it| it.project())
-            .collect::<Option<Vec<_>>>()
-        {
+            .filter_map(|name| course.exercise(name))
+            .filter(|exercise| !is_optional(progress, exercise))
+            .collect();
+        topics.push(optional(context, topic, &exercises));
+    }
+
+    // Rust learners are only offered the part of a topic that the roadmap has for the others.
+    let suggested = backlings_study::suggested_topics(course, progress, name);
+    for topic in suggested.iter().filter_map(|id| course.topic_of_id(id)) {
+        let mut exercises = course.exercises_without_rust(name);
+        exercises.retain(|exercise| course.topic(exercise).id == topic.id);
+        let mut json = optional(context, topic, &exercises);
+
+        let projects: Option<Vec<_>> = exercises
+            .iter()
+            .map(|exercise| exercise.project())
+            .collect();
+        if let Some(mut projects) = projects {
             projects.dedup();
             json.filter = format!("project={}", projects.join(","));
             json.projects = projects;
         }
-        json
-    });
-    whole.chain(parts).collect()
+        topics.push(json);
+    }
+    topics
 }
 
 fn optional<'a>(context: &Context, topic: &'a Topic, exercises: &[&Exercise]) -> OptionalJson<'a> {
@@ -215,23 +234,46 @@ fn block<'a>(
     let progress = context.store.progress();
     let course = &context.course;
     let roadmap = course.roadmap(name);
-    let beside = roadmap.map_or(&[][..], |roadmap| roadmap.beside.as_slice());
+
     let is_ours = |block: &Block| entry.block.is_some_and(|ours| std::ptr::eq(ours, block));
-    let mut phases = roadmap.into_iter().flat_map(|it| &it.phases);
-    let phase = phases.find(|phase| phase.blocks.iter().any(is_ours));
-    let topics = entry.block.map_or(beside, |block| block.topics.as_slice());
-    let topics = topics.iter().filter(|id| {
-        !backlings_study::suggested_topics(&context.course, progress, name).contains(id)
+    let phase = roadmap.and_then(|roadmap| {
+        roadmap
+            .phases
+            .iter()
+            .find(|phase| phase.blocks.iter().any(is_ours))
     });
-    let topics = topics.filter_map(|id| course.topic_of_id(id));
-    let topics = topics.filter(|topic| course.warm_up().is_none_or(|it| it.id != topic.id));
-    let all = Vec::from_iter(entry.steps.iter().filter_map(|step| match step {
-        Step::Exercise(it) => Some(*it),
-        Step::Reading(_) => None,
-    }));
+
+    let beside = roadmap.map_or(&[][..], |roadmap| roadmap.beside.as_slice());
+    let topic_ids = entry.block.map_or(beside, |block| block.topics.as_slice());
+    let suggested = backlings_study::suggested_topics(course, progress, name);
+    let topics = topic_ids
+        .iter()
+        .filter(|id| !suggested.contains(id))
+        .filter_map(|id| course.topic_of_id(id))
+        .filter(|topic| {
+            course
+                .warm_up()
+                .is_none_or(|warm_up| warm_up.id != topic.id)
+        });
+
+    let exercises: Vec<&Exercise> = entry
+        .steps
+        .iter()
+        .filter_map(|step| match step {
+            Step::Exercise(exercise) => Some(*exercise),
+            Step::Reading(_) => None,
+        })
+        .collect();
+    let optional_exercises = entry
+        .block
+        .iter()
+        .flat_map(|block| &block.except)
+        .filter_map(|name| course.exercise(name))
+        .filter(|exercise| why_optional(progress, exercise) != Some(Optional::OtherLanguage));
+    let chapters = entry.steps.iter().filter_map(|step| step.reading());
     let goals = entry.block.iter().flat_map(|block| &block.practice);
-    let (today, exercises) = (today(), || all.iter());
-    let done = |exercise: &&&Exercise| context.status(exercise) == Status::Done;
+    let today = today();
+
     BlockJson {
         phase: phase.map_or(ONGOING_PHASE, |phase| &phase.title),
         weeks: entry.block.map_or("", |block| &block.weeks),
@@ -250,19 +292,21 @@ fn block<'a>(
             .collect(),
         focus: entry.block.map_or(&[], |block| &block.focus),
         practice: goals.map(|it| ItemJson::new(context, it)).collect(),
-        done: exercises().filter(done).count(),
-        skipped: exercises().filter(|it| is_skipped(progress, it)).count(),
-        total: all.len(),
-        steps: Completion::of_steps(progress, exercises().copied()),
-        minutes: exercises().map(|it| it.minutes).sum(),
-        exercises: exercises().map(|it| it.name.as_str()).collect(),
+        done: exercises
+            .iter()
+            .filter(|it| context.status(it) == Status::Done)
+            .count(),
+        skipped: exercises
+            .iter()
+            .filter(|it| is_skipped(progress, it))
+            .count(),
+        total: exercises.len(),
+        steps: Completion::of_steps(progress, exercises.iter().copied()),
+        minutes: exercises.iter().map(|it| it.minutes).sum(),
+        exercises: exercises.iter().map(|it| it.name.as_str()).collect(),
         reading_minutes,
-        optional_exercises: (entry.block.iter().flat_map(|block| &block.except))
-            .filter_map(|name| course.exercise(name))
-            .filter(|it| why_optional(progress, it) != Some(Optional::OtherLanguage))
-            .map(|it| it.name.as_str())
-            .collect(),
-        reading: (entry.steps.iter().filter_map(|step| step.reading()))
+        optional_exercises: optional_exercises.map(|it| it.name.as_str()).collect(),
+        reading: chapters
             .map(|section| ReadingJson {
                 section: &section.id,
                 read: progress.read.contains(&section.id),

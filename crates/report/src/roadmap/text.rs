@@ -1,5 +1,6 @@
 //! Renders a roadmap as text.
 
+use backlings_base::logging::LogError;
 use backlings_base::text::first_few;
 use backlings_course::{PlanGuide, Roadmap};
 use backlings_judge::needs::missing_software;
@@ -44,7 +45,9 @@ pub fn lines(
 }
 
 fn add_introduction(page: &mut Page, context: &Context, roadmap: &RoadmapJson<'_>) {
-    let (course, progress) = (&context.course, context.store.progress());
+    let course = &context.course;
+    let progress = context.store.progress();
+
     let title = page.style.strong(Tone::Strong, roadmap.title);
     let experience = page.style.paint(Tone::Dim, roadmap.experience);
     page.lines.push(format!("{title}  {experience}"));
@@ -55,31 +58,49 @@ fn add_introduction(page: &mut Page, context: &Context, roadmap: &RoadmapJson<'_
         let note = format!("the {earlier} roadmap, and assumes that you know its subjects");
         page.wrapped(&note, "  continues: ", "    ");
     }
-    let exercises = offered_exercises(course, progress, roadmap.name);
-    let own = roadmap.chosen.then(|| roadmap_order(course, progress));
-    page.bar(
-        "  ",
-        Completion::of_steps(progress, own.unwrap_or(exercises)),
-    );
-    let names = roadmap.blocks.iter().flat_map(|block| &block.exercises);
-    if let skipped @ 1.. = names.filter(|name| progress.is_skipped(name)).count() {
+
+    let exercises = if roadmap.chosen {
+        roadmap_order(course, progress)
+    } else {
+        offered_exercises(course, progress, roadmap.name)
+    };
+    page.bar("  ", Completion::of_steps(progress, exercises));
+
+    let skipped = roadmap
+        .blocks
+        .iter()
+        .flat_map(|block| &block.exercises)
+        .filter(|name| progress.is_skipped(name))
+        .count();
+    if skipped > 0 {
         page.paragraph(&format!("{skipped} skipped in this roadmap"));
     }
     for note in notes(context, roadmap) {
         page.paragraph(&note);
     }
+
     if let Some(end) = roadmap.blocks.iter().rev().find_map(|it| it.last_day)
         && let Some(status) = context.schedule().status(progress, today())
     {
-        let (pace, end) = (agenda::pace(status), day(end, None));
+        let pace = agenda::pace(status);
+        let end = day(end, None);
         page.painted(Tone::Info, &format!("{pace}; planned end: {end}"), "  ");
         if status.minutes_behind().is_some() {
             page.paragraph(agenda::HOW_TO_RESUME);
         }
     }
-    let plan = progress.plan.as_ref().filter(|_| roadmap.chosen);
+
+    if roadmap.chosen {
+        add_settings(page, context, roadmap);
+    }
+}
+
+/// Adds the learner's hours, days off and first project.
+fn add_settings(page: &mut Page, context: &Context, roadmap: &RoadmapJson<'_>) {
+    let plan = context.store.progress().plan.as_ref();
     if let Some(hours) = plan.and_then(|plan| plan.weekly()) {
-        let speed = LearnerSpeed::of(course, &context.activity().unwrap_or_default());
+        let activity = context.activity().log_error("reading the activity");
+        let speed = LearnerSpeed::of(&context.course, &activity.unwrap_or_default());
         let pace = match speed.adjustment() {
             Some(percent) => format!("your pace: {} than estimated", time_difference(percent)),
             None => "the course's pace; adjusts slowly to yours".into(),
@@ -89,7 +110,8 @@ fn add_introduction(page: &mut Page, context: &Context, roadmap: &RoadmapJson<'_
     if let Some(plan) = plan {
         page.wrapped(&plan.days_off.to_string(), "  days off: ", "    ");
     }
-    if let Some(project) = roadmap.first_project.filter(|_| roadmap.chosen) {
+
+    if let Some(project) = roadmap.first_project {
         page.paragraph(&format!(
             "All of the {project} project's stages come first. To return to the roadmap's order, \
              run `backlings roadmap --no-project-first`."
@@ -98,17 +120,23 @@ fn add_introduction(page: &mut Page, context: &Context, roadmap: &RoadmapJson<'_
 }
 
 fn add_overview(page: &mut Page, context: &Context, roadmap: &RoadmapJson<'_>) {
-    let (name, mut progress) = (roadmap.name, context.store.progress().clone());
+    let name = roadmap.name;
+    let mut progress = context.store.progress().clone();
     progress.set_roadmap(name);
     let units = outline(&context.course, &progress);
     let next = next_exercises(&context.course, &progress);
-    let next = next.first().filter(|_| roadmap.chosen).map(String::as_str);
+    let next = if roadmap.chosen {
+        next.first().map(String::as_str)
+    } else {
+        None
+    };
     page.blank();
     weeks::add(page, &units, next, usize::MAX);
+
     let next = next.filter(|name| {
         units
             .iter()
-            .any(|it| it.weeks.is_some() && it.contains(name))
+            .any(|unit| unit.weeks.is_some() && unit.contains(name))
     });
     let is_current = |block: &&BlockJson<'_>| next.is_some_and(|it| block.exercises.contains(&it));
     if let Some(block) = roadmap.blocks.iter().find(is_current) {
@@ -134,7 +162,7 @@ fn add_overview(page: &mut Page, context: &Context, roadmap: &RoadmapJson<'_>) {
 fn add_unfinished(page: &mut Page, context: &Context) {
     // `backlings progress` reports an unreadable history.
     let unfinished = context.unfinished().unwrap_or_default();
-    let names = Vec::from_iter(unfinished.iter().map(agenda::unfinished));
+    let names: Vec<_> = unfinished.iter().map(agenda::unfinished).collect();
     if !names.is_empty() {
         page.blank();
         page.wrapped(&first_few(&names), "  Unfinished: ", "    ");
@@ -146,15 +174,20 @@ fn add_details(page: &mut Page, context: &Context, roadmap: &RoadmapJson<'_>) {
     if roadmap.chosen && context.store.progress().languages.accepts(warm_up_language) {
         add_warm_up(page, context);
     }
+
     for phase in roadmap.blocks.chunk_by(|one, next| one.phase == next.phase) {
         page.heading(match phase[0].phase {
             ONGOING_PHASE => "Every week",
             title => title,
         });
-        phase.iter().for_each(|block| add_block(page, block));
+        for block in phase {
+            add_block(page, block);
+        }
     }
+
     for topic in roadmap.optional.iter().filter(|topic| topic.total > 0) {
-        let (done, total) = (topic.done, topic.total);
+        let done = topic.done;
+        let total = topic.total;
         page.heading(&format!("Optional: {}", topic.title));
         page.bar("    ", Completion { done, total });
         let hint = format!("See them with `backlings list {}`.", topic.filter);
@@ -164,8 +197,10 @@ fn add_details(page: &mut Page, context: &Context, roadmap: &RoadmapJson<'_>) {
             page.wrapped(&offer, "    ", "      ");
         }
     }
+
     page.blank();
-    if let Some(plan) = context.course.guide().ok().and_then(|it| it.plan) {
+    let guide = context.course.guide().log_error("reading the guide");
+    if let Some(plan) = guide.and_then(|guide| guide.plan) {
         add_interview_advice(page, context, roadmap, &plan);
         page.blank();
     }
@@ -174,17 +209,22 @@ fn add_details(page: &mut Page, context: &Context, roadmap: &RoadmapJson<'_>) {
 
 /// Says what the roadmap leaves out for this learner, and why.
 fn notes(context: &Context, roadmap: &RoadmapJson<'_>) -> Vec<String> {
-    let (course, progress) = (&context.course, context.store.progress());
+    let course = &context.course;
+    let progress = context.store.progress();
     let names = roadmap.blocks.iter().flat_map(|block| &block.exercises);
-    let exercises = Vec::from_iter(names.filter_map(|name| course.exercise(name)));
-    let mut notes = Vec::from_iter(roadmap_note(context, roadmap.name));
+    let exercises: Vec<_> = names.filter_map(|name| course.exercise(name)).collect();
+
+    let mut notes = Vec::new();
+    notes.extend(roadmap_note(context, roadmap.name));
     if let Some(waiting) = Waiting::among(progress, &exercises) {
         notes.push(waiting.summary());
         notes.extend(waiting.instructions());
     }
+
     let mut others = exercises;
     others.retain(|it| is_skipped(progress, it) && missing_software(it).is_none());
     notes.extend(SkippedLabs::among(&others).iter().map(SkippedLabs::note));
+
     let kept = progress.kept_places.get(roadmap.name);
     let mut added = kept.map(|it| it.optional.clone()).unwrap_or_default();
     added.retain(|name| !progress.is_done(name));
@@ -213,13 +253,19 @@ fn add_warm_up(page: &mut Page, context: &Context) {
         return;
     };
     let progress = context.store.progress();
-    let count = Completion::from_iter(topic.exercises.iter().map(|it| progress.is_done(it)));
+
+    let count: Completion = topic
+        .exercises
+        .iter()
+        .map(|name| progress.is_done(name))
+        .collect();
     let hint = match (progress.warm_up, count.done == count.total) {
         (true, false) => "Drop the warm-up with `backlings roadmap --no-warm-up`.",
         (true, true) => "",
         (false, false) => "Optional. Take it first with `backlings roadmap --warm-up`.",
         (false, true) => return,
     };
+
     page.heading(&topic.title);
     if progress.warm_up {
         page.bar("    ", count);
@@ -238,7 +284,12 @@ fn add_interview_advice(
         page.wrapped(sentence, "", "");
         page.painted(Tone::Info, command, "  ");
     };
-    let names = Vec::from_iter(roadmap.blocks.iter().flat_map(|it| it.exercises.clone()));
+
+    let names: Vec<_> = roadmap
+        .blocks
+        .iter()
+        .flat_map(|block| block.exercises.clone())
+        .collect();
     for (kind, material) in [("coding", &plan.coding), ("system design", &plan.design)] {
         if let Some(id) = material.topics.first()
             && let Some(topic) = context.course.topic_of_id(id)
@@ -248,6 +299,7 @@ fn add_interview_advice(
             advise(&lack, &format!("`backlings list topic={id}`"));
         }
     }
+
     if let Some(plan) = context.store.progress().active_interview_plan(today()) {
         let until = day(plan.until, None);
         let note = format!("Until {until}, watch mode follows your interview plan instead:");
@@ -278,17 +330,26 @@ fn add_block(page: &mut Page, block: &BlockJson<'_>) {
     if block.steps.total > 0 {
         page.bar("    ", block.steps);
     }
-    let topics = block.topics.iter().map(|topic| {
-        let note = (!topic.written).then_some(" (not available yet)");
-        format!("{}{}", topic.title, note.unwrap_or_default())
-    });
+
+    let topics: Vec<String> = block
+        .topics
+        .iter()
+        .map(|topic| {
+            let note = if topic.written {
+                ""
+            } else {
+                " (not available yet)"
+            };
+            format!("{}{note}", topic.title)
+        })
+        .collect();
     let estimate = match block.minutes + block.reading_minutes {
         0 => String::new(),
         minutes => format!("{} h, including the reading", minutes.div_ceil(60)),
     };
     let style = page.style;
     for (label, fact) in [
-        ("topics", Vec::from_iter(topics).join(", ")),
+        ("topics", topics.join(", ")),
         ("focus", block.focus.join(", ")),
         ("estimated time", estimate),
         ("optional", block.optional_exercises.join(", ")),
@@ -296,6 +357,7 @@ fn add_block(page: &mut Page, block: &BlockJson<'_>) {
         let label = style.paint(Tone::Dim, format!("    {label}: "));
         page.wrapped(&fact, &label, "      ");
     }
+
     if !block.reading.is_empty() {
         let read = block.reading.iter().filter(|it| it.read).count();
         let state = style.paint(Tone::Dim, format!("{read} of {} read", block.reading.len()));
@@ -303,6 +365,7 @@ fn add_block(page: &mut Page, block: &BlockJson<'_>) {
         page.lines
             .push(format!("    {sign} chapters without exercises  {state}"));
     }
+
     for goal in &block.practice {
         page.lines.push(format!("    {}", goal.text(&style)));
         if goal.done < goal.needed && goal.exercises.len() <= MAX_NAMED {

@@ -29,7 +29,7 @@ fn item(skill: &SkillProgress) -> String {
     let mut lists = String::new();
     for (outcome, count) in words::breakdown(&skill.counts) {
         let exercises = skill.exercises.iter().filter(|it| it.outcome == outcome);
-        let names = Vec::from_iter(exercises.map(|it| escape(&it.exercise)));
+        let names: Vec<_> = exercises.map(|it| escape(&it.exercise)).collect();
         lists += &format!("<li>{count}: {}</li>\n", names.join(", "));
         counts.push(count);
     }

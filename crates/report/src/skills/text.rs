@@ -1,7 +1,7 @@
 //! Renders the skills as text, one line each.
 
 use backlings_base::text;
-use backlings_study::skills::{Action, Outcome, SkillProgress, Skills};
+use backlings_study::skills::{Action, SkillProgress, Skills};
 use backlings_ui::{Tone, skills as words};
 
 use super::{heading, rule};
@@ -12,7 +12,7 @@ use crate::page::Page;
 pub(crate) fn add(page: &mut Page, skills: &Skills, with_exercises: bool) {
     page.heading(&heading(skills));
 
-    let rows = Vec::from_iter(skills.items.iter().map(row));
+    let rows: Vec<_> = skills.items.iter().map(row).collect();
     let table = GoalTable::new(page, &rows);
     for (skill, row) in skills.items.iter().zip(&rows) {
         table.add_row(page, row);
@@ -58,20 +58,16 @@ fn add_exercises(page: &mut Page, skill: &SkillProgress, indent: &str) {
 
     for (outcome, count) in words::breakdown(&skill.counts) {
         let exercises = skill.exercises.iter().filter(|it| it.outcome == outcome);
-        let names = Vec::from_iter(exercises.map(|it| it.exercise.as_str()));
+        let names: Vec<_> = exercises.map(|it| it.exercise.as_str()).collect();
         page.painted(Tone::Dim, &format!("{count}: {}", names.join(", ")), indent);
     }
 }
 
 /// Adds the totals for each pattern of the bars, on as few lines as possible.
 fn add_legend(page: &mut Page, skills: &Skills) {
-    let entry = |(outcome, count): (Outcome, String)| {
-        format!("  {} {count}", pattern(outcome, 1, &page.style))
-    };
-    let entries = Vec::from_iter(words::breakdown(&skills.counts()).into_iter().map(entry));
-
     let mut line = String::from("  Exercises:");
-    for entry in entries {
+    for (outcome, count) in words::breakdown(&skills.counts()) {
+        let entry = format!("  {} {count}", pattern(outcome, 1, &page.style));
         if text::width(&line) + text::width(&entry) > page.width {
             page.lines.push(std::mem::take(&mut line));
         }

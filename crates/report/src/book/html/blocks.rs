@@ -33,7 +33,8 @@ pub(super) fn code(kind: &CodeBlockKind<'_>, text: &str) -> String {
 
 /// Renders code that the website highlights.
 pub(crate) fn highlighted(language: &str, text: &str) -> String {
-    let (language, text) = (escape(language), escape(text));
+    let language = escape(language);
+    let text = escape(text);
     format!("<pre><code class=\"language-{language}\">{text}</code></pre>\n")
 }
 
@@ -71,17 +72,24 @@ pub(super) fn table(alignments: &[Alignment], rows: &[Vec<Cell>]) -> String {
     let Some((header, body)) = rows.split_first() else {
         return String::new();
     };
+
     let min_width = |column: usize| {
-        let cells = rows.iter().filter_map(|row| row.get(column));
-        let words = cells.flat_map(|cell| cell.text.split_whitespace());
-        words.map(|word| word.chars().count()).max().unwrap_or(0) + 2
+        let longest_word = rows
+            .iter()
+            .filter_map(|row| row.get(column))
+            .flat_map(|cell| cell.text.split_whitespace())
+            .map(|word| word.chars().count())
+            .max();
+        longest_word.unwrap_or(0) + 2
     };
     let is_wide = (0..header.len()).map(min_width).sum::<usize>() > PHONE_COLUMNS;
+
     let align = |column: usize| match alignments.get(column) {
         Some(Alignment::Center) => " class=\"align-center\"",
         Some(Alignment::Right) => " class=\"align-right\"",
         _ => "",
     };
+
     let mut html = String::from(if is_wide {
         "<table class=\"wide\">"
     } else {
@@ -93,6 +101,7 @@ pub(super) fn table(alignments: &[Alignment], rows: &[Vec<Cell>]) -> String {
         let _ = write!(html, "<th{}>{}</th>", align(column), cell.html);
     }
     html.push_str("</tr></thead><tbody>\n");
+
     for row in body {
         html.push_str("<tr>");
         for (column, (cell, title)) in row.iter().zip(header).enumerate() {

@@ -142,7 +142,8 @@ impl<'p> Page<'p> {
 
     /// Renders a chapter, and folds the answers to its review questions.
     fn chapter(&mut self, markdown: &str) -> String {
-        let (mut html, mut copied) = (String::new(), 0);
+        let mut html = String::new();
+        let mut copied = 0;
         for question in questions::under(questions::REVIEW, markdown) {
             html += &self.document(&markdown[copied..question.range.start]);
             html += &self.document(question.markdown);
@@ -167,7 +168,8 @@ impl<'p> Page<'p> {
         // A term's first mention may be in a tab that the reader never opens.
         let linked = self.linked.clone();
         for Tab { language, body, .. } in tabs {
-            let (id, body) = (language.name(), self.render(&parse(body), Links::Add));
+            let id = language.name();
+            let body = self.render(&parse(body), Links::Add);
             html += &format!(
                 "<div data-language=\"{id}\">\n\
                  <p class=\"language-name\">{language}</p>\n{body}</div>\n"
@@ -279,10 +281,12 @@ impl<'p> Page<'p> {
             }
         }
         links.sort_by_key(|(range, _)| range.start);
+
         let mut html = String::new();
         let mut at = 0;
         for (range, url) in links {
-            let (before, words) = (escape(&text[at..range.start]), escape(&text[range.clone()]));
+            let before = escape(&text[at..range.start]);
+            let words = escape(&text[range.clone()]);
             // Writing to a string cannot fail.
             let _ = write!(html, "{before}{}", link(&url, &words));
             at = range.end;

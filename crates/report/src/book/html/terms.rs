@@ -93,6 +93,7 @@ impl<'c> Terms<'c> {
         let mut definitions = Vec::new();
         let mut names: HashMap<String, Vec<Name<'c>>> = HashMap::new();
         let mut anchors = Ids::default();
+
         for (topic, section) in course.sections() {
             for term in &section.explains {
                 let own = (bare_term(term), Some(Kind::of(term)));
@@ -102,12 +103,18 @@ impl<'c> Terms<'c> {
                     (name.as_str(), kind)
                 });
                 for (text, kind) in [own].into_iter().chain(synonyms) {
+                    let kind = if NEVER_LINKED.contains(&text) {
+                        None
+                    } else {
+                        kind
+                    };
                     names.entry(text.to_lowercase()).or_default().push(Name {
                         text,
                         definition: definitions.len(),
-                        kind: kind.filter(|_| !NEVER_LINKED.contains(&text)),
+                        kind,
                     });
                 }
+
                 definitions.push(Definition {
                     topic,
                     section,
@@ -116,6 +123,7 @@ impl<'c> Terms<'c> {
                 });
             }
         }
+
         let first_words = names.keys().filter_map(|name| name.split_once(' '));
         Self {
             first_words: first_words.map(|(first, _)| first.to_string()).collect(),
@@ -142,19 +150,28 @@ impl<'c> Terms<'c> {
                 at += 1;
                 continue;
             };
-            let (first, last) = (&words[at], &words[at + length - 1]);
+
+            let first = &words[at];
+            let last = &words[at + length - 1];
             let phrase: Vec<&str> = words[at..at + length]
                 .iter()
                 .map(|word| word.text)
                 .collect();
+            let before = if first.starts_clause {
+                None
+            } else {
+                words[..at].last()
+            };
             let mention = Mention {
                 text: phrase.join(" "),
-                before: words[..at].last().filter(|_| !first.starts_clause),
+                before,
                 after: words.get(at + length).filter(|word| !word.starts_clause),
                 ends_clause: last.ends_clause,
             };
-            let definition = self.meaning(names, &mention, scope);
-            found.extend(definition.map(|term| (first.range.start..last.range.end, term)));
+
+            if let Some(definition) = self.meaning(names, &mention, scope) {
+                found.push((first.range.start..last.range.end, definition));
+            }
             at += length;
         }
         found
@@ -196,6 +213,7 @@ impl<'c> Terms<'c> {
         if best.any(|other| other.definition != name.definition) {
             return None;
         }
+
         let has_homonyms = names
             .iter()
             .any(|other| other.definition != name.definition);
@@ -203,7 +221,7 @@ impl<'c> Terms<'c> {
         let required = match name.kind? {
             Kind::Word if definition.topic.id != scope.topic.id => return None,
             Kind::Word => Evidence::ListedInSection,
-            _ if has_homonyms => Evidence::DefinedInTopic,
+            Kind::Phrase | Kind::Proper if has_homonyms => Evidence::DefinedInTopic,
             Kind::Phrase => Evidence::NeededInTopic,
             Kind::Proper => Evidence::None,
         };

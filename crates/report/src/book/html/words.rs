@@ -43,8 +43,11 @@ pub(crate) struct Ids(HashMap<String, usize>);
 /// Returns an ID for `text` that isn't in `used`, and adds it to `used`.
 pub(crate) fn slug(text: &str, Ids(used): &mut Ids) -> String {
     let text = text.to_lowercase();
-    let parts = text.split(|each: char| !each.is_alphanumeric());
-    let base = Vec::from_iter(parts.filter(|part| !part.is_empty())).join("-");
+    let parts: Vec<&str> = text
+        .split(|character: char| !character.is_alphanumeric())
+        .filter(|part| !part.is_empty())
+        .collect();
+    let base = parts.join("-");
 
     let mut id = base.clone();
     let mut number = used.get(&base).copied().unwrap_or(1);

@@ -20,6 +20,7 @@ pub(super) fn pages(
         return Ok(None);
     }
     terms.sort_by_cached_key(|term| term.name.to_lowercase());
+
     // Terms that don't start with a letter from A to Z are listed under `None`.
     let mut by_letter: BTreeMap<Option<char>, Vec<&Term>> = BTreeMap::new();
     for term in &terms {
@@ -27,12 +28,14 @@ pub(super) fn pages(
         let letter = letter.map(|letter| letter.to_ascii_uppercase());
         by_letter.entry(letter).or_default().push(term);
     }
+
     let mut letters = Vec::new();
     let mut links = Vec::new();
     for (letter, terms) in by_letter {
         let title = letter.map_or_else(|| "Symbols".into(), String::from);
         let path = format!("glossary/{}", title.to_lowercase());
         links.push(link(&url(&path), &title));
+
         let mut ids = Ids::default();
         // The page's own heading has this ID.
         slug("title", &mut ids);
@@ -43,6 +46,7 @@ pub(super) fn pages(
         );
         letters.push(Page::new(path, &title, &body));
     }
+
     let body = format!(
         "<p>The glossary defines {}.</p>\n<p class=\"letters\">{}</p>\n",
         count(terms.len(), "term"),

@@ -25,11 +25,13 @@ const TABS_SCRIPT: &str = include_str!("tabs.js");
 pub fn files(course: &Course) -> Result<Vec<File>, CourseError> {
     let renderer = Renderer::new(course, &Site);
     let exercise = |exercise: &Exercise| pages::exercise(course, &renderer, exercise);
+
     let mut project = Project::default();
     project.add(0, pages::home(course));
-    for it in pages::roadmaps(course) {
-        project.add(1, roadmap::page(course, it));
+    for listed in pages::roadmaps(course) {
+        project.add(1, roadmap::page(course, listed));
     }
+
     for part in course
         .topics()
         .chunk_by(|one, two| one.category == two.category)
@@ -48,6 +50,7 @@ pub fn files(course: &Course) -> Result<Vec<File>, CourseError> {
             }
         }
     }
+
     if let Some((index, letters)) = glossary::pages(course, &renderer)? {
         project.start_part("Reference");
         project.add(0, index);
@@ -55,6 +58,7 @@ pub fn files(course: &Course) -> Result<Vec<File>, CourseError> {
             project.add(1, page);
         }
     }
+
     let title = toml::Value::from(course.name());
     project.files.extend([
         file("src/SUMMARY.md", project.summary),
@@ -83,11 +87,10 @@ impl Project {
     }
 
     fn add(&mut self, depth: usize, page: Page) {
-        let (indent, title) = (
-            "  ".repeat(depth),
-            escape_markdown(&searchable(&page.title)),
-        );
+        let indent = "  ".repeat(depth);
+        let title = escape_markdown(&searchable(&page.title));
         let _ = writeln!(self.summary, "{indent}- [{title}]({}.md)", page.path);
+
         // A blank line would end the HTML block, and Markdown parsing would resume.
         let html = page.html.replace(['\n', '\r'], "&#10;");
         let name = format!("src/{}.md", page.path);

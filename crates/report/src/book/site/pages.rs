@@ -124,6 +124,7 @@ fn starting_points(course: &Course) -> Vec<String> {
             &escape(&section.title),
         )
     };
+
     let mut items = Vec::new();
     let warm_up = course
         .warm_up()
@@ -135,16 +136,16 @@ fn starting_points(course: &Course) -> Vec<String> {
             chapter(section)
         ));
     }
+
     for roadmap in roadmaps(course) {
         let page = format!("{}.html", roadmap_path(roadmap));
-        let (title, experience) = (
-            link(&page, &escape(&roadmap.title)),
-            escape(&roadmap.experience),
-        );
+        let title = link(&page, &escape(&roadmap.title));
+        let experience = escape(&roadmap.experience);
         items.push(format!(
             "<strong>{title}</strong> <small>{experience}</small>"
         ));
     }
+
     if items.is_empty() {
         let first = course.sections().next();
         items.extend(first.map(|(_, section)| format!("Start with {}.", chapter(section))));
@@ -245,6 +246,7 @@ pub(super) fn exercise(
         section: course.section_of(exercise),
         exercise: Some(exercise),
     };
+
     let mut facts = format!("Exercise: {}.", effort(exercise));
     if let Some(section) = scope.section {
         facts += &format!(" Chapter: {}.", chapter_link(section));
@@ -255,8 +257,25 @@ pub(super) fn exercise(
             escape(&exercise.other_titles.join(", "))
         );
     }
-    let (name, main) = (&exercise.name, escape(&exercise.edit_path()));
-    let how = if let Some(runbook) = exercise.runbook_path() {
+
+    let problem = course.problem_markdown(exercise)?;
+    let body = format!(
+        "<p><small>{facts}</small></p>\n{}{}{}",
+        renderer.text(Some(scope), without_title(&problem)),
+        how_to_start(exercise),
+        starter_code::html(course, exercise, &Site)?,
+    );
+    Ok(Page::new(
+        exercise_path(exercise),
+        &exercise_title(course, exercise),
+        &body,
+    ))
+}
+
+fn how_to_start(exercise: &Exercise) -> String {
+    let name = &exercise.name;
+
+    if let Some(runbook) = exercise.runbook_path() {
         format!(
             "<p>To investigate this incident, read <code>{}</code> in your workspace, then look at \
              the dashboard and run the tests:</p>\n\
@@ -269,34 +288,23 @@ pub(super) fn exercise(
              <pre><code>backlings watch {name}</code></pre>\n"
         )
     } else {
+        let main = escape(&exercise.edit_path());
         format!(
             "<p>To solve this exercise, edit <code>{main}</code> in your workspace and run:</p>\n\
              <pre><code>backlings run {name}</code></pre>\n"
         )
-    };
-    let body = format!(
-        "<p><small>{facts}</small></p>\n{}{how}{}",
-        renderer.text(
-            Some(scope),
-            without_title(&course.problem_markdown(exercise)?)
-        ),
-        starter_code::html(course, exercise)?,
-    );
-    Ok(Page::new(
-        exercise_path(exercise),
-        &exercise_title(course, exercise),
-        &body,
-    ))
+    }
 }
 
 /// Returns an exercise's title, with its number if it is a stage.
 fn exercise_title(course: &Course, exercise: &Exercise) -> String {
     let title = &exercise.title;
-    let Some(project) = exercise.project().filter(|_| exercise.is_stage()) else {
-        return title.clone();
+    let stages = match exercise.project() {
+        Some(project) if exercise.is_stage() => course.stages(project),
+        _ => return title.clone(),
     };
-    let stages = course.stages(project);
-    match stages.iter().position(|it| it.name == exercise.name) {
+
+    match stages.iter().position(|stage| stage.name == exercise.name) {
         Some(index) => format!("Stage {}: {title}", index + 1),
         None => format!("Side stage: {title}"),
     }

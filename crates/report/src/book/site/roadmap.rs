@@ -17,10 +17,16 @@ pub(super) fn page(course: &Course, roadmap: &Roadmap) -> Page {
         escape(&capitalized(roadmap.goal.trim_end_matches('.'))),
         escape(&roadmap.name)
     );
+
     let mut progress = Progress::default();
     progress.set_roadmap(&roadmap.name);
+
     for (number, unit) in (1..).zip(outline(course, &progress)) {
-        let items = String::from_iter(unit.entries.iter().filter_map(|it| item(course, it)));
+        let items: String = unit
+            .entries
+            .iter()
+            .filter_map(|entry| item(course, entry))
+            .collect();
         let time = minutes(unit.entries.iter().map(|it| it.minutes).sum());
         // As in the other lists, the ID's prefix keeps it out of the search index.
         body += &Site.heading(2, &format!("list_{number}"), &escape(&unit.heading()));
