@@ -149,13 +149,13 @@ fn hints_and_the_solution_follow_the_open_part() {
     };
     play.session.items[0].hints = vec![hint("Keep a list.", 2), hint("Use a map.", 1)];
 
-    assert_eq!(play.keys("h"), ["ShowHint(0, 1)"]);
+    assert_eq!(play.keys("h"), ["ShowHint(0, 2)"]);
     assert!(play.screen().contains("Hint 1 of 1 for part 1"));
     assert!(play.keys("h").is_empty());
     assert!(play.screen().contains("Show the solution"));
     play.keys("n");
 
     play.judgement(Some(verdict), None);
-    assert_eq!(play.keys("nh"), ["ShowHint(0, 0)"]);
+    assert_eq!(play.keys("nh"), ["ShowHint(0, 1)"]);
     assert!(!play.screen().contains("Use a map."));
 }
