@@ -3,6 +3,7 @@
 
 pub mod advice;
 mod artifacts;
+mod cleanup;
 pub mod clippy;
 mod compile;
 mod deps;
@@ -203,22 +204,26 @@ impl Request<'_> {
     /// doesn't build, there may be only one verdict.
     pub fn judge_repeatedly(&self, times: u32) -> Result<Vec<Verdict>, Cancelled> {
         let mut verdicts = match Pipeline::of(self.exercise) {
-            Pipeline::Standalone => {
-                let mut verdicts = self.with_triage(|it| standalone::attempt(self, times, it))?;
-                for verdict in &mut verdicts {
-                    verdict.catch(self_test::solution::check(self, verdict))?;
-                }
-                Ok(verdicts)
-            }
+            Pipeline::Standalone => self.judge_standalone(times)?,
             Pipeline::Project(stage) => {
-                self.with_triage(|it| project::attempt(&self.for_stage(stage), times, it))
+                let request = self.for_stage(stage);
+                self.with_triage(|verdict| project::attempt(&request, times, verdict))?
             }
-            Pipeline::Python => driver::verdicts(self, python::run, times),
-            Pipeline::Go => driver::verdicts(self, go::run, times),
-        }?;
+            Pipeline::Python => driver::verdicts(self, python::run, times)?,
+            Pipeline::Go => driver::verdicts(self, go::run, times)?,
+        };
+
         for verdict in &mut verdicts {
             verdict.check_cancelled(self.cancel)?;
             file_notes::add(&self.judge.dir, self.exercise, self.sources, verdict);
+        }
+        Ok(verdicts)
+    }
+
+    fn judge_standalone(&self, times: u32) -> Result<Vec<Verdict>, Cancelled> {
+        let mut verdicts = self.with_triage(|verdict| standalone::attempt(self, times, verdict))?;
+        for verdict in &mut verdicts {
+            verdict.catch(self_test::solution::check(self, verdict))?;
         }
         Ok(verdicts)
     }
@@ -228,12 +233,19 @@ impl Request<'_> {
         &self,
         attempt: impl Fn(&mut Verdict) -> Result<Option<Vec<Verdict>>, JudgeError>,
     ) -> Result<Vec<Verdict>, Cancelled> {
-        let attempt = || Ok(self.build_with(&attempt)?.unwrap_or_else(|it| vec![it]));
-        let used = self.judge.workarounds();
-        let mut verdicts = attempt()?;
+        let run = || match self.build_with(&attempt)? {
+            Ok(verdicts) => Ok(verdicts),
+            Err(failed_build) => Ok(vec![failed_build]),
+        };
+
+        let workarounds = self.judge.workarounds();
+        let mut verdicts = run()?;
+
         for verdict in &mut verdicts {
-            if verdict.catch(triage::triage(self, verdict, &used))? == Some(Triage::Retry) {
-                return attempt();
+            let triaged = triage::triage(self, verdict, &workarounds);
+            if verdict.catch(triaged)? == Some(Triage::Retry) {
+                log::info!("{}: retrying after a repair", self.exercise.name);
+                return run();
             }
         }
         Ok(verdicts)
@@ -371,20 +383,29 @@ impl Judge {
     /// Starts building an upcoming exercise's dependencies in the background. Returns whether they
     /// are already built.
     pub fn prepare(&self, course: &Course, exercise: &Exercise) -> bool {
-        let group = || {
-            self.has_prebuilt_tests(course, exercise)
-                || self.toolchain().is_ok_and(|toolchain| {
-                    self.groups
-                        .prepare(course.group(exercise), course.bundle(), toolchain)
-                })
-        };
         match Pipeline::of(exercise) {
-            Pipeline::Standalone => group(),
-            // A project takes much longer to build than its tests' crates, so both start at once.
-            Pipeline::Project(stage) => group() & project::prepare(self, &stage),
+            Pipeline::Standalone => self.prepare_group(course, exercise),
+            Pipeline::Project(stage) => {
+                // A project takes much longer to build than its tests' crates, so both start at once.
+                let is_group_ready = self.prepare_group(course, exercise);
+                let is_project_ready = project::prepare(self, &stage);
+                is_group_ready && is_project_ready
+            }
             Pipeline::Python => true,
             Pipeline::Go => go::prepare(self, course),
         }
+    }
+
+    fn prepare_group(&self, course: &Course, exercise: &Exercise) -> bool {
+        if self.has_prebuilt_tests(course, exercise) {
+            return true;
+        }
+        let Ok(toolchain) = self.toolchain() else {
+            return false;
+        };
+
+        let group = course.group(exercise);
+        self.groups.prepare(group, course.bundle(), toolchain)
     }
 
     /// Returns the toolchain. A successful lookup is cached, and a failed one is only retried in
@@ -393,7 +414,8 @@ impl Judge {
     /// # Errors
     /// Fails with installation instructions if there is no usable toolchain.
     pub fn toolchain(&self) -> Result<&Toolchain, EnvironmentError> {
-        let (dir, cache) = (self.dir.clone(), self.cache.clone());
+        let dir = self.dir.clone();
+        let cache = self.cache.clone();
         self.toolchain
             .get(move || Toolchain::find_cached(&dir, &cache))
     }
@@ -403,7 +425,8 @@ impl Judge {
     /// # Errors
     /// Fails with installation instructions if there is no usable interpreter.
     pub fn python(&self) -> Result<&Python, EnvironmentError> {
-        let (dir, cache) = (self.dir.clone(), self.cache.clone());
+        let dir = self.dir.clone();
+        let cache = self.cache.clone();
         self.python.get(move || Python::find_cached(&dir, &cache))
     }
 
@@ -435,14 +458,15 @@ impl Judge {
         course: &Course,
         exercise: &Exercise,
     ) -> Result<String, EnvironmentError> {
-        match self.compiler(exercise.runner()) {
-            Err(_)
-                if !exercise.needs().writes_rust() && self.has_prebuilt_tests(course, exercise) =>
-            {
-                Ok("prebuilt".into())
-            }
-            found => found.map_err(|error| prebuilt::explain(self, exercise, error)),
+        let error = match self.compiler(exercise.runner()) {
+            Ok(compiler) => return Ok(compiler),
+            Err(error) => error,
+        };
+
+        if !exercise.needs().writes_rust() && self.has_prebuilt_tests(course, exercise) {
+            return Ok("prebuilt".into());
         }
+        Err(prebuilt::explain(self, exercise, error))
     }
 
     /// Returns the toolchain for compiling the exercise's tests. If prebuilt tests should have made
@@ -458,8 +482,10 @@ impl Judge {
 
     fn prebuilt_binary(&self, course: &Course, exercise: &Exercise) -> Option<Executable> {
         // Untrusted code gets tests that write receipts, and those are compiled for each run.
-        let is_wanted = self.uses_prebuilt_tests && self.trust == Trust::Trusted;
-        is_wanted.then(|| prebuilt::find(course, exercise))?
+        if !self.uses_prebuilt_tests || self.trust != Trust::Trusted {
+            return None;
+        }
+        prebuilt::find(course, exercise)
     }
 
     /// Returns the linker to use, if it is not rustc's default.
@@ -469,8 +495,10 @@ impl Judge {
 
     /// Returns the saved workarounds for this machine.
     fn workarounds(&self) -> Workarounds {
-        let load = |toolchain| Workarounds::load(&self.groups.cache, toolchain);
-        self.toolchain().map(load).unwrap_or_default()
+        match self.toolchain() {
+            Ok(toolchain) => Workarounds::load(&self.groups.cache, toolchain),
+            Err(_) => Workarounds::default(),
+        }
     }
 
     /// Creates a directory in the cache, and returns its path.
