@@ -192,6 +192,10 @@ impl FirstBuilds {
             state: Arc::new(Mutex::new(STARTING)),
         };
 
+        log::debug!(
+            "{}: cache miss, building the dependencies (early: {is_early})",
+            build.dir().display()
+        );
         let build = build.clone();
         let own = handle.clone();
         let work = move || {

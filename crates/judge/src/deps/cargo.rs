@@ -9,47 +9,17 @@ use backlings_base::supervise::{Cancel, ExitKind, Job, Limits, Outcome, Supervis
 use backlings_base::sync::lock;
 use serde::Deserialize;
 
+use super::build::Build;
 use super::cargo_config;
 use super::cargo_config::Place;
+use crate::EnvironmentError;
 use crate::artifacts::Artifacts;
 use crate::environment_error::{INSTALL_C_TOOLCHAIN, is_offline, remedy};
 use crate::first_builds::State;
 use crate::line_buffer::by_line;
-use crate::{EnvironmentError, Toolchain};
 
 /// A build that takes longer than this is considered stuck.
 const WALL: Duration = Duration::from_secs(30 * 60);
-
-/// The settings for building one group.
-#[derive(Clone)]
-pub struct Build {
-    pub toolchain: Toolchain,
-    /// The linker for build scripts, if it is not the default.
-    pub linker: Option<String>,
-    /// The directory that contains `groups/` and the kit crates.
-    pub kit: PathBuf,
-    pub target: PathBuf,
-    pub group: String,
-    /// The crates that exercises import.
-    pub crates: Vec<String>,
-    /// Renamed dependencies, as pairs of package name and import name.
-    pub renamed: Vec<(String, String)>,
-    /// The number of parallel jobs, or `None` for cargo's default.
-    pub jobs: Option<u32>,
-}
-
-impl Build {
-    /// Returns whether the group uses only kit crates. Such a group has its own lock file and is
-    /// built on its own, without a registry. The other groups share one workspace, so that they use
-    /// the same versions and features.
-    pub(crate) fn is_local(&self) -> bool {
-        self.kit
-            .join("groups")
-            .join(&self.group)
-            .join("Cargo.lock")
-            .is_file()
-    }
-}
 
 /// A package in the group's dependency tree.
 #[derive(Debug, PartialEq, Eq)]
@@ -74,11 +44,9 @@ pub fn build(
         .map(|package| (&package.name, &package.version))
         .collect::<HashSet<_>>()
         .len();
-    let on = |done, name| *lock(state) = State::Building { done, total, name };
-    on(0, String::new());
-    let mut done = HashSet::new();
-    let mut artifacts = Artifacts::default();
-    let mut found = Vec::new();
+    let report = |done, name| *lock(state) = State::Building { done, total, name };
+    report(0, String::new());
+
     let jobs = build.jobs.map(|jobs| format!("--jobs={jobs}"));
     let mut args = vec![
         "build",
@@ -86,23 +54,29 @@ pub fn build(
         "--message-format=json-render-diagnostics",
     ];
     args.extend(jobs.as_deref());
+
+    let mut built_packages = HashSet::new();
+    let mut artifacts = Artifacts::default();
+    let mut found = Vec::new();
     run(supervisor, build, place, &args, quit, &mut |line| {
         let Ok(message) = serde_json::from_str::<Message>(line) else {
             return;
         };
-        if let Some(name) = message.compiled().filter(|_| message.is_library()) {
-            done.insert(message.package_id.clone());
-            on(done.len(), name.into());
+        if let Some(name) = message.compiled_library() {
+            built_packages.insert(message.package_id.clone());
+            report(built_packages.len(), name.into());
         }
-        found.extend(collect(
+        let listed = collect(
             &mut artifacts,
             &message,
             &tree,
             &build.crates,
             &build.renamed,
-        ));
+        );
+        found.extend(listed);
     })?;
     drop_host_duplicates(&mut artifacts, &build.target.join(&build.toolchain.host));
+
     if let Some(missing) = build.crates.iter().find(|name| !found.contains(name)) {
         return Err(EnvironmentError::new(
             format!(
@@ -151,6 +125,7 @@ fn run(
         },
         scratch: None,
     };
+
     let outcome = by_line(|_, line| on(line), |sink| supervisor.run(&job, quit, sink))?;
     match outcome.termination {
         Termination::Exited(ExitKind::Code(0)) => Ok(outcome.stdout.text()),
@@ -173,19 +148,21 @@ fn failure(build: &Build, outcome: &Outcome) -> EnvironmentError {
     } else {
         "see cargo's message above, or run `backlings doctor` to check the toolchain"
     };
-    let last: Vec<&str> = text
+
+    let lines: Vec<&str> = text
         .lines()
         .map(str::trim_end)
         .filter(|line| !line.is_empty())
         .collect();
-    let parts = last[last.len().saturating_sub(6)..].join("\n");
+    let last_lines = lines[lines.len().saturating_sub(6)..].join("\n");
+
     let what = match outcome.termination {
         Termination::TimedOut => format!(
             "the build of dependency group \"{}\" timed out",
             build.group
         ),
         _ => format!(
-            "dependency group \"{}\" failed to build:\n{parts}",
+            "dependency group \"{}\" failed to build:\n{last_lines}",
             build.group
         ),
     };
@@ -218,6 +195,14 @@ impl Message {
         let target = self.target.as_ref()?;
         (self.reason == "compiler-artifact" && target.kind != ["custom-build"])
             .then_some(&target.name)
+    }
+
+    /// Returns the name of the target that was compiled, if it is a library.
+    fn compiled_library(&self) -> Option<&str> {
+        if !self.is_library() {
+            return None;
+        }
+        self.compiled()
     }
 
     fn is_library(&self) -> bool {
@@ -261,15 +246,17 @@ fn collect<'c>(
     if message.reason == "build-script-executed" {
         message.linked_paths.iter().cloned().for_each(&mut search);
     }
-    let library = message.compiled().filter(|_| message.is_library())?;
+    let library = message.compiled_library()?;
     for dir in message.filenames.iter().filter_map(|path| path.parent()) {
         search(format!("dependency={}", dir.display()));
     }
+
     let direct = tree.iter().find(|package| {
         package.depth == 1
             && package.name == message.package()
             && package.version == message.version()
     })?;
+
     // A library's name can differ from its package's: the package `md-5` provides `md5`.
     let package = direct.name.replace('-', "_");
     let name = match renamed.iter().find(|(known, _)| *known == package) {
@@ -278,33 +265,38 @@ fn collect<'c>(
     };
     let listed = crates
         .iter()
-        .find(|each| **each == name || **each == package)?;
+        .find(|listed| **listed == name || **listed == package)?;
+
     // The metadata may be in a separate file from the library, so pass both to rustc, as cargo
     // does.
-    let wanted = |path: &&PathBuf| {
-        const KINDS: [&str; 5] = ["rlib", "rmeta", "so", "dylib", "dll"];
-        let kind = path.extension().unwrap_or_default();
-        KINDS.iter().any(|known| kind == *known)
-    };
-    let files = message.filenames.iter().filter(wanted).cloned();
-    artifacts
-        .crates
-        .extend(files.map(|path| (name.clone(), path)));
+    for path in &message.filenames {
+        if is_library_file(path) {
+            artifacts.crates.push((name.clone(), path.clone()));
+        }
+    }
     Some(listed)
+}
+
+fn is_library_file(path: &Path) -> bool {
+    const EXTENSIONS: [&str; 5] = ["rlib", "rmeta", "so", "dylib", "dll"];
+    let extension = path.extension().unwrap_or_default();
+    EXTENSIONS.iter().any(|known| extension == *known)
 }
 
 /// Removes the host builds of crates that were built twice because a macro or build script also
 /// uses them. Only the output directory distinguishes the two (see "Build cache" in the Cargo
 /// Book).
 fn drop_host_duplicates(artifacts: &mut Artifacts, target: &Path) {
-    let ours = artifacts
+    let built_for_target: Vec<String> = artifacts
         .crates
         .iter()
-        .filter(|(_, path)| path.starts_with(target));
-    let ours: Vec<String> = ours.map(|(name, _)| name.clone()).collect();
+        .filter(|(_, path)| path.starts_with(target))
+        .map(|(name, _)| name.clone())
+        .collect();
+
     artifacts
         .crates
-        .retain(|(name, path)| path.starts_with(target) || !ours.contains(name));
+        .retain(|(name, path)| path.starts_with(target) || !built_for_target.contains(name));
 }
 
 /// Parses the output of `cargo tree --prefix depth`, whose lines look like `1rusqlite v0.41.1 (*)`.

@@ -7,7 +7,7 @@
 use std::ffi::OsString;
 use std::path::{Path, PathBuf};
 
-use super::cargo::Build;
+use super::build::Build;
 use crate::self_test::workarounds::linker_variable;
 use crate::toolchain::{Toolchain, clean_env, set_env};
 
@@ -27,17 +27,19 @@ pub fn places(build: &Build, cache: &Path) -> (Place, Option<Place>) {
         let dir = root.into();
         return (Place { dir, home }, None);
     }
-    let place = |dir| Place { dir, home: None };
+
     // A config file above the workspace may set a proxy or mirror that we need, but it may also set
     // patches or vendored sources that break the build.
-    let has_settings = |dir: &Path| {
-        let files = ["config.toml", "config"];
-        files
-            .iter()
-            .any(|file| dir.join(".cargo").join(file).is_file())
-    };
-    let fallback = build.kit.ancestors().any(has_settings).then(|| root.into());
-    (place(build.kit.clone()), fallback.map(place))
+    let place = |dir| Place { dir, home: None };
+    let has_config = build.kit.ancestors().any(has_config_file);
+    let fallback = has_config.then(|| place(root.into()));
+    (place(build.kit.clone()), fallback)
+}
+
+fn has_config_file(dir: &Path) -> bool {
+    ["config.toml", "config"]
+        .iter()
+        .any(|file| dir.join(".cargo").join(file).is_file())
 }
 
 /// Overrides for the settings that affect the build. As environment variables, they take precedence
@@ -86,6 +88,7 @@ pub fn group_env(
     set_env(&mut env, "RUSTC", &toolchain.rustc);
     set_env(&mut env, "CARGO_TARGET_DIR", target);
     set_env(&mut env, "CARGO_BUILD_BUILD_DIR", target);
+
     // Build scripts need a linker too. Outside Unix, rustc's linker discovery can't be replaced by
     // a fixed name.
     let default = cfg!(unix).then_some("cc");

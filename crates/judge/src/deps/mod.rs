@@ -1,6 +1,7 @@
 //! Dependency groups: sets of crates that exercises share. Cargo builds each group once, in the
 //! background.
 
+mod build;
 pub(super) mod cargo;
 pub(super) mod cargo_config;
 
@@ -19,8 +20,8 @@ use super::artifacts::Artifacts;
 use super::first_builds::{Dependencies, FirstBuilds, State, take_turn};
 use super::self_test::canary::Canary;
 use super::sources::staging;
-use super::{Dependent, EnvironmentError, JudgeError, Request, Toolchain};
-use cargo::Build;
+use super::{Dependent, EnvironmentError, JudgeError, Request, Toolchain, cleanup};
+use build::Build;
 
 /// Builds and caches the dependency groups of one course.
 pub(super) struct Groups {
@@ -67,12 +68,14 @@ impl Request<'_> {
         if group.crates.is_empty() {
             return Ok(Arc::default());
         }
+
         let groups = &self.judge.groups;
         loop {
             let build = groups.plan(group, self.course.bundle(), toolchain)?;
             if let Some(artifacts) = build.artifacts.get() {
                 return Ok(Arc::clone(artifacts));
             }
+
             groups.builds.make_way_for(&build);
             let dependent = Dependent::Group(group.name.clone());
             let result = groups.builds.wait(&build, &dependent, self);
@@ -89,7 +92,8 @@ impl Groups {
     pub(super) fn new(supervisor: Supervisor, kit: &Path, cache: &Path) -> Self {
         // Cargo and rustc run in other directories, so the paths must be absolute.
         let absolute = |path: &Path| std::path::absolute(path).unwrap_or_else(|_| path.into());
-        let (kit, cache) = (absolute(kit), absolute(cache));
+        let kit = absolute(kit);
+        let cache = absolute(cache);
         Self {
             supervisor,
             kit,
@@ -138,13 +142,16 @@ impl Groups {
 
     /// Discards a group's build, so that it is rebuilt on the next use.
     pub(super) fn forget(&self, group: &Group) {
-        let _ = fs::remove_file(self.record(group));
+        log::info!("dependency group {}: discarding its build", group.name);
+        cleanup::remove_file(&self.record(group));
+
         let mut planned = lock(&self.planned);
         planned.remove(&group.name);
+
         // Cargo doesn't detect corrupted files, so delete the target directory. The other groups
         // share it, so they are discarded too.
         if let Ok(_guard) = self.build_lock.try_lock() {
-            let _ = fs::remove_dir_all(&self.target);
+            cleanup::remove_dir(&self.target);
             planned.retain(|_, build| !build.is_built());
         }
     }
@@ -152,7 +159,7 @@ impl Groups {
     /// Deletes the record of every build, so that cargo checks each group before its next use and
     /// rebuilds only what is outdated.
     pub(super) fn discard_records(&self) {
-        let _ = fs::remove_dir_all(&self.records);
+        cleanup::remove_dir(&self.records);
     }
 
     fn record(&self, group: &Group) -> PathBuf {
@@ -170,6 +177,7 @@ impl Groups {
         if let Some(build) = planned.get(&group.name) {
             return Ok(Arc::clone(build));
         }
+
         let key = key(bundle, group, toolchain)?;
         let artifacts = match self.recorded(group, &key) {
             Some(artifacts) => OnceLock::from(Arc::new(artifacts)),
@@ -180,6 +188,7 @@ impl Groups {
                 OnceLock::new()
             }
         };
+
         let build = Arc::new(GroupBuild {
             cargo: Build {
                 toolchain: toolchain.clone(),
@@ -202,8 +211,24 @@ impl Groups {
     }
 
     fn recorded(&self, group: &Group, key: &str) -> Option<Artifacts> {
-        let record: Record = fs_util::read_cache(&self.record(group))?;
-        (record.key == key && record.artifacts.usable()).then_some(record.artifacts)
+        let name = &group.name;
+        let Some(record) = fs_util::read_cache::<Record>(&self.record(group)) else {
+            log::debug!("dependency group {name}: cache miss, no build is recorded");
+            return None;
+        };
+
+        if record.key != key {
+            let old_key = &record.key;
+            log::debug!("dependency group {name}: cache miss, key {old_key:?} is now {key:?}");
+            return None;
+        }
+        if !record.artifacts.usable() {
+            log::debug!("dependency group {name}: cache miss, its compiled crates are unusable");
+            return None;
+        }
+
+        log::debug!("dependency group {name}: cache hit");
+        Some(record.artifacts)
     }
 }
 
@@ -227,22 +252,37 @@ impl Dependencies for Arc<GroupBuild> {
         // Cargo has a lock of its own, but with `--quiet`, it doesn't say that it is waiting.
         let path = self.cargo.target.with_extension("lock");
         let _lock = take_turn(state, |on| staging::lock(&path, quit, on))?;
-        let (canary, mut build) = (&self.canary, self.cargo.clone());
+
+        let canary = &self.canary;
+        let mut build = self.cargo.clone();
         build.jobs = is_early.then_some(1);
         // Third-party crates have build scripts, which need a working linker.
         if !build.is_local() {
             build.linker = canary.run(&Artifacts::default(), quit)?.linker;
         }
+
         let attempt = |place| {
             let artifacts = cargo::build(&canary.supervisor, &build, &place, quit, state)?;
             canary.run(&artifacts, quit).map(|_| artifacts)
         };
         let (place, fallback) = cargo_config::places(&build, &canary.cache);
-        let built =
-            attempt(place).or_else(|first| fallback.and_then(|it| attempt(it).ok()).ok_or(first));
+        let mut built = attempt(place);
+        if built.is_err()
+            && let Some(fallback) = fallback
+        {
+            log::info!(
+                "dependency group {}: retrying without the workspace's cargo settings",
+                build.group
+            );
+            // If this fails too, the learner sees the first error.
+            if let Ok(artifacts) = attempt(fallback) {
+                built = Ok(artifacts);
+            }
+        }
         if built.is_err() && quit.is_cancelled() {
             return Err(JudgeError::Cancelled);
         }
+
         let record = Record {
             key: self.key.clone(),
             artifacts: built?,
@@ -313,6 +353,7 @@ fn write_kit(kit: &Path, files: &[KitFile]) -> std::io::Result<()> {
         let names: Vec<&str> = files.iter().map(|(path, _)| path.as_str()).collect();
         staging::clean(kit, "kit/", &names)?;
     }
+
     for (path, bytes) in files {
         let path = kit.join(path.strip_prefix("kit/").unwrap_or(path));
         if fs::read(&path).is_ok_and(|old| old == **bytes) {
