@@ -10,7 +10,7 @@ use crate::rustc::{self, Compilation, Compiled, Output};
 use crate::sources::staging::Stage;
 use crate::untrusted::Trust;
 use crate::{EnvironmentError, JudgeError, JudgeStep};
-use crate::{Request, Toolchain, Verdict, untrusted};
+use crate::{Request, Toolchain, Verdict, cleanup, untrusted};
 
 /// The cache subdirectory that holds test binaries.
 pub(crate) const BINARIES: &str = "bin";
@@ -32,7 +32,10 @@ pub(crate) fn build(
     request: &Request<'_>,
     verdict: &mut Verdict,
 ) -> Result<Option<Built>, JudgeError> {
-    let (judge, course, exercise) = (request.judge, request.course, request.exercise);
+    let judge = request.judge;
+    let course = request.course;
+    let exercise = request.exercise;
+
     let prebuilt = judge.prebuilt_binary(course, exercise);
     if prebuilt.is_some() || prebuilt::reads_answer_at_run_time(course, exercise) {
         let errors = prebuilt::encoding_errors(exercise, &request.sources.files);
@@ -44,41 +47,55 @@ pub(crate) fn build(
     if let Some(binary) = prebuilt {
         return stage_for_prebuilt(request, binary).map(Some);
     }
+
     let toolchain = judge.toolchain_for(exercise)?;
     for is_retry in [false, true] {
         // The dependencies may have been built by a different compiler, or the incremental cache
         // may be corrupt. In that case, rebuild everything once.
         if is_retry {
             judge.groups.forget(course.group(exercise));
-            let _ = std::fs::remove_dir_all(judge.cache.join(INCREMENTAL).join(&exercise.name));
+            cleanup::remove_dir(&judge.cache.join(INCREMENTAL).join(&exercise.name));
         }
-        let (compiled, time, built) = try_build(request, toolchain)?;
-        verdict.compile = time;
-        match compiled {
+
+        let attempt = try_build(request, toolchain)?;
+        verdict.compile = attempt.time;
+        match attempt.compiled {
             Compiled::Done(warnings) => {
                 verdict.diagnostics = warnings;
-                return Ok(Some(built));
+                return Ok(Some(attempt.built));
             }
             Compiled::Rejected(messages) => {
                 verdict.reject(messages);
                 return Ok(None);
             }
-            Compiled::Stale => {}
+            Compiled::Stale => {
+                log::info!("{}: rustc rejected the cached dependencies", exercise.name);
+            }
         }
     }
+
     let what = "the compiler rejects the dependencies that it just built";
     Err(EnvironmentError::new(what, "delete .backlings/cache, then save again").into())
 }
 
-fn try_build(
-    request: &Request<'_>,
-    toolchain: &Toolchain,
-) -> Result<(Compiled, Duration, Built), JudgeError> {
-    let (judge, course, exercise) = (request.judge, request.course, request.exercise);
+/// One run of the compiler.
+struct Attempt {
+    compiled: Compiled,
+    time: Duration,
+    /// The binary, which is only valid if the compiler succeeded.
+    built: Built,
+}
+
+fn try_build(request: &Request<'_>, toolchain: &Toolchain) -> Result<Attempt, JudgeError> {
+    let judge = request.judge;
+    let course = request.course;
+    let exercise = request.exercise;
+
     let artifacts = request.dependencies(course.group(exercise), toolchain)?;
     let mut original_files = course.original_files(exercise)?;
     judge.trust.guard(&mut original_files);
     let stage = Stage::create(request, &original_files)?;
+
     request.report(JudgeStep::Compiling);
     let binary = judge.cache_dir(BINARIES)?.join(&exercise.name);
     let incremental = judge.cache_dir(INCREMENTAL)?.join(&exercise.name);
@@ -93,25 +110,32 @@ fn try_build(
             scratch: judge.cache_dir("tmp")?,
         },
     };
+
     let compilation = compilation(request, &toolchain.rustc, &stage, &artifacts, output);
     let supervisor = untrusted::supervisor_for(judge, binary.parent());
     let result = rustc::compile(&supervisor, &compilation, request.cancel);
     judge.trust.remove_secrets(&stage, exercise)?;
     let (compiled, time) = result?;
+
     let built = Built {
         binary: Executable::compiled(binary).with_answer(&stage.dir),
         stage,
         artifacts: Some(artifacts),
     };
-    Ok((compiled, time, built))
+    Ok(Attempt {
+        compiled,
+        time,
+        built,
+    })
 }
 
 /// Stages the learner's files for a prebuilt binary, which reads them at run time.
 fn stage_for_prebuilt(request: &Request<'_>, binary: Executable) -> Result<Built, JudgeError> {
     let exercise = request.exercise;
-    let original_files = request.course.original_files(exercise)?;
-    let visible = original_files.iter().filter(|it| !exercise.hides(&it.name));
-    let stage = Stage::create(request, &Vec::from_iter(visible.cloned()))?;
+    let mut visible_files = request.course.original_files(exercise)?;
+    visible_files.retain(|file| !exercise.hides(&file.name));
+
+    let stage = Stage::create(request, &visible_files)?;
     Ok(Built {
         binary: binary.with_answer(&stage.dir),
         stage,

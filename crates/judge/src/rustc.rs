@@ -21,8 +21,12 @@ use crate::JudgeError;
 
 /// A compiler that takes longer than this is considered stuck.
 const WALL: Duration = Duration::from_secs(120);
-/// The CPU time, memory and file size limits for compiling untrusted code.
-const UNTRUSTED_LIMITS: (Duration, u64, u64) = (Duration::from_secs(60), 2 << 30, 256 << 20);
+/// The CPU time limit for compiling untrusted code.
+const UNTRUSTED_CPU: Duration = Duration::from_secs(60);
+/// The memory limit for compiling untrusted code, in bytes.
+const UNTRUSTED_MEMORY: u64 = 2 << 30;
+/// The largest file that the compiler may write for untrusted code, in bytes.
+const UNTRUSTED_FILE_SIZE: u64 = 256 << 20;
 /// The maximum number of diagnostics to retain.
 const MAX_DIAGNOSTICS: usize = 200;
 
@@ -79,6 +83,55 @@ pub(super) enum Output {
     },
 }
 
+impl Output {
+    fn debuginfo(&self) -> &'static str {
+        match self {
+            Self::Traced { .. } => "debuginfo=line-tables-only",
+            _ => "debuginfo=0",
+        }
+    }
+
+    /// With a low limit on codegen units, most edits change how rustc merges the units, so none of
+    /// them can be reused.
+    fn codegen_units(&self) -> &'static str {
+        if self.incremental_dir().is_some() || matches!(self, Self::Traced { .. }) {
+            "codegen-units=256"
+        } else {
+            "codegen-units=1"
+        }
+    }
+
+    fn incremental_dir(&self) -> Option<&Path> {
+        match self {
+            Self::Binary { incremental, .. } => incremental.as_deref(),
+            _ => None,
+        }
+    }
+
+    /// Returns the arguments that tell the compiler what to write, and where.
+    fn arguments(&self) -> Vec<OsString> {
+        match self {
+            Self::Binary { path, .. } | Self::Untrusted { path, .. } => {
+                let mut args: Vec<OsString> = vec!["-C".into(), "strip=debuginfo".into()];
+                if cfg!(target_os = "linux") {
+                    args.extend(["-C".into(), "link-arg=-Wl,-O0".into()]);
+                }
+                if let Some(dir) = self.incremental_dir() {
+                    let mut option = OsString::from("incremental=");
+                    option.push(dir);
+                    args.extend(["-C".into(), option]);
+                }
+                args.extend(["-o".into(), path.into()]);
+                args
+            }
+            Self::Traced { path } => vec!["-o".into(), path.into()],
+            Self::Messages { dir } => {
+                vec!["--emit=metadata".into(), "--out-dir".into(), dir.into()]
+            }
+        }
+    }
+}
+
 /// The result of a compilation.
 #[derive(Debug)]
 pub(super) enum Compiled {
@@ -101,6 +154,7 @@ pub(super) fn compile(
     set_env(&mut env, "CARGO_MANIFEST_DIR", &compilation.package);
     set_env(&mut env, "CARGO_CRATE_NAME", compilation.name);
     set_env(&mut env, "CARGO_PKG_VERSION", "0.0.0");
+
     let mut job = Job {
         program: compilation.program.to_path_buf(),
         args: arguments(compilation)?,
@@ -114,10 +168,11 @@ pub(super) fn compile(
     };
     if let Output::Untrusted { scratch, .. } = &compilation.output {
         job.scratch = Some(scratch.clone());
-        job.limits.cpu = Some(UNTRUSTED_LIMITS.0);
-        job.limits.memory = Some(UNTRUSTED_LIMITS.1);
-        job.limits.file_size = Some(UNTRUSTED_LIMITS.2);
+        job.limits.cpu = Some(UNTRUSTED_CPU);
+        job.limits.memory = Some(UNTRUSTED_MEMORY);
+        job.limits.file_size = Some(UNTRUSTED_FILE_SIZE);
     }
+
     let mut messages = Vec::new();
     // A line that was cut for its length isn't valid JSON, so it is skipped.
     let read = |_, line: &str| messages.extend(serde_json::from_str::<Message>(line));
@@ -125,6 +180,7 @@ pub(super) fn compile(
     if outcome.termination == Termination::Cancelled {
         return Err(JudgeError::Cancelled);
     }
+
     let compiled = interpret(&outcome.termination, messages, &outcome.stderr.text())?;
     Ok((compiled, outcome.wall))
 }
@@ -140,58 +196,23 @@ fn arguments(compilation: &Compilation<'_>) -> io::Result<Vec<OsString>> {
         "--test",
     ]);
     add(&["--error-format=json", "--json=diagnostic-rendered-ansi"]);
-    let lines = match compilation.output {
-        Output::Traced { .. } => "debuginfo=line-tables-only",
-        _ => "debuginfo=0",
-    };
-    // With a low limit on codegen units, most edits change how rustc merges the units, so none of
-    // them can be reused.
-    let units = match compilation.output {
-        Output::Binary {
-            incremental: Some(_),
-            ..
-        }
-        | Output::Traced { .. } => "codegen-units=256",
-        _ => "codegen-units=1",
-    };
-    add(&["-C", lines, "-C", units]);
+    add(&["-C", compilation.output.debuginfo()]);
+    add(&["-C", compilation.output.codegen_units()]);
     // rustc clips source lines to this width, whereas a verdict wraps them and loses nothing.
     add(&["--diagnostic-width=200"]);
+
     for feature in compilation.features {
         add(&["--cfg", &format!("feature=\"{feature}\"")]);
     }
     for lint in compilation.allow {
         add(&["-A", lint]);
     }
-    let join = |key: &str, value: &Path| {
-        let mut word = OsString::from(key);
-        word.push(value);
-        word
-    };
     if let Some(linker) = &compilation.linker {
         add(&["-C", &format!("linker={linker}")]);
     }
-    match &compilation.output {
-        Output::Binary { path, .. } | Output::Untrusted { path, .. } => {
-            add(&["-C", "strip=debuginfo"]);
-            if cfg!(target_os = "linux") {
-                add(&["-C", "link-arg=-Wl,-O0"]);
-            }
-            if let Output::Binary {
-                incremental: Some(incremental),
-                ..
-            } = &compilation.output
-            {
-                args.extend(["-C".into(), join("incremental=", incremental)]);
-            }
-            args.extend(["-o".into(), path.into()]);
-        }
-        Output::Traced { path } => args.extend(["-o".into(), path.into()]),
-        Output::Messages { dir } => {
-            add(&["--emit=metadata"]);
-            args.extend(["--out-dir".into(), dir.into()]);
-        }
-    }
+
+    args.extend(compilation.output.arguments());
+
     let artifacts = compilation.artifacts;
     let dependencies = artifacts.rustc_arguments(compilation.root, compilation.name)?;
     args.extend(dependencies.into_iter().map(OsString::from));
@@ -213,6 +234,12 @@ pub(super) struct Message {
 impl Message {
     pub(super) fn is_error(&self) -> bool {
         self.level.starts_with("error")
+    }
+
+    fn is_about_stale_dependency(&self) -> bool {
+        self.code
+            .as_ref()
+            .is_some_and(|code| STALE.contains(&code.code.as_str()))
     }
 
     /// Returns whether this is the lint on `todo!` (RFC 3928), which every stub would trigger. It
@@ -251,7 +278,7 @@ pub(super) fn interpret(
 ) -> Result<Compiled, EnvironmentError> {
     match ended {
         Termination::Exited(ExitKind::Code(0)) => Ok(Compiled::Done(diagnostics(messages))),
-        Termination::Exceeded(LimitExceeded::Memory(used)) if *used < UNTRUSTED_LIMITS.1 => {
+        Termination::Exceeded(LimitExceeded::Memory(used)) if *used < UNTRUSTED_MEMORY => {
             Err(EnvironmentError::new(
                 "there is not enough memory to run the compiler",
                 "close other programs, or run fewer jobs in parallel",
@@ -261,8 +288,8 @@ pub(super) fn interpret(
             level: Level::Error,
             rendered: format!(
                 "compiling this code takes more than {} s of CPU time or {} GiB of memory",
-                UNTRUSTED_LIMITS.0.as_secs(),
-                UNTRUSTED_LIMITS.1 >> 30
+                UNTRUSTED_CPU.as_secs(),
+                UNTRUSTED_MEMORY >> 30
             ),
             location: None,
         }])),
@@ -283,24 +310,23 @@ pub(super) fn interpret(
 const STALE: [&str; 5] = ["E0460", "E0461", "E0462", "E0514", "E0786"];
 
 fn failed(exit: ExitKind, messages: Vec<Message>, raw: &str) -> Result<Compiled, EnvironmentError> {
-    let errors = || messages.iter().filter(|message| message.is_error());
-    if errors().any(|error| {
-        error
-            .code
-            .as_ref()
-            .is_some_and(|code| STALE.contains(&code.code.as_str()))
-    }) {
+    let errors: Vec<&Message> = messages.iter().filter(|it| it.is_error()).collect();
+    if errors.iter().any(|error| error.is_about_stale_dependency()) {
         return Ok(Compiled::Stale);
     }
-    let mut unlocated = errors().filter(|error| error.spans.is_empty());
-    if let Some(environment) = unlocated.find_map(environment_error) {
-        return Err(environment);
+
+    for error in &errors {
+        if error.spans.is_empty()
+            && let Some(cause) = environment_error(error)
+        {
+            return Err(cause);
+        }
     }
-    if errors()
-        .next()
-        .is_some_and(|error| error.level == "error: internal compiler error")
-        || exit != ExitKind::Code(1)
-    {
+
+    let is_internal_error = errors
+        .first()
+        .is_some_and(|error| error.level == "error: internal compiler error");
+    if is_internal_error || exit != ExitKind::Code(1) {
         return Err(EnvironmentError::new(
             format!("the compiler crashed: {}", last_line(raw, exit)),
             "save again; if it keeps happening, delete .backlings/cache and check for low \
@@ -313,28 +339,32 @@ fn failed(exit: ExitKind, messages: Vec<Message>, raw: &str) -> Result<Compiled,
 /// Recognizes errors that source code can't cause, such as a missing linker or a full disk.
 fn environment_error(error: &Message) -> Option<EnvironmentError> {
     let text = &error.message;
-    let notes = error.children.iter().map(|note| note.message.as_str());
-    let no_linker =
+    let notes: Vec<&str> = error
+        .children
+        .iter()
+        .map(|note| note.message.as_str())
+        .collect();
+
+    let is_linker_missing =
         text.contains("linker") && (text.contains("not found") || text.contains("could not exec"));
     // Without Visual Studio, `link.exe` in Git Bash is the Unix tool that creates hard links.
-    let no_linker = no_linker
-        || notes
-            .clone()
-            .any(|note| note.contains("link: extra operand"));
-    let help = if no_linker {
+    let is_wrong_linker = notes
+        .iter()
+        .any(|note| note.contains("link: extra operand"));
+    let help = if is_linker_missing || is_wrong_linker {
         INSTALL_C_TOOLCHAIN
     } else {
-        std::iter::once(text.as_str())
-            .chain(notes.clone())
-            .find_map(remedy)?
+        remedy(text).or_else(|| notes.iter().find_map(|note| remedy(note)))?
     };
-    let first = text.lines().next().unwrap_or_default();
-    let why = notes.filter(|note| remedy(note).is_some());
-    let why: String = why.map(|note| format!(": {}", note.trim())).collect();
-    Some(EnvironmentError::new(
-        format!("the compiler could not run: {first}{why}"),
-        help,
-    ))
+
+    let first_line = text.lines().next().unwrap_or_default();
+    let mut what = format!("the compiler could not run: {first_line}");
+    for note in notes {
+        if remedy(note).is_some() {
+            what += &format!(": {}", note.trim());
+        }
+    }
+    Some(EnvironmentError::new(what, help))
 }
 
 fn last_line(raw: &str, exit: ExitKind) -> String {
@@ -352,41 +382,43 @@ fn last_line(raw: &str, exit: ExitKind) -> String {
 
 /// Converts rustc's messages to diagnostics, with errors first and without the closing summary.
 fn diagnostics(messages: Vec<Message>) -> Vec<Diagnostic> {
-    let mut found: Vec<Diagnostic> = messages
-        .into_iter()
-        .filter_map(|message| {
-            let level = match message.level.as_str() {
-                "error" => Level::Error,
-                "warning" if !message.is_todo_lint() => Level::Warning,
-                _ => return None,
-            };
-            if message.spans.is_empty() && is_summary(&message.message) {
-                return None;
-            }
-            let primary = message.spans.iter().find(|span| span.is_primary);
-            let location = primary.map(|span| {
-                let file = span.file_name.replace('\\', "/");
-                format!("{file}:{}:{}", span.line_start, span.column_start)
-            });
-            let mut rendered = message.rendered.unwrap_or(message.message);
-            // On Windows, rustc mixes separators, as in `exercises/a/b\tests.rs`.
-            let in_notes = message.children.iter().flat_map(|note| &note.spans);
-            for span in message.spans.iter().chain(in_notes) {
-                if span.file_name.contains('\\') {
-                    rendered =
-                        rendered.replace(&span.file_name, &span.file_name.replace('\\', "/"));
-                }
-            }
-            Some(Diagnostic {
-                level,
-                rendered,
-                location,
-            })
-        })
-        .collect();
+    let mut found: Vec<Diagnostic> = messages.into_iter().filter_map(diagnostic).collect();
     found.sort_by_key(|diagnostic| diagnostic.level);
     found.truncate(MAX_DIAGNOSTICS);
     found
+}
+
+/// Converts one message, unless the learner doesn't need to see it.
+fn diagnostic(message: Message) -> Option<Diagnostic> {
+    let level = match message.level.as_str() {
+        "error" => Level::Error,
+        "warning" if !message.is_todo_lint() => Level::Warning,
+        _ => return None,
+    };
+    if message.spans.is_empty() && is_summary(&message.message) {
+        return None;
+    }
+
+    let primary = message.spans.iter().find(|span| span.is_primary);
+    let location = primary.map(|span| {
+        let file = span.file_name.replace('\\', "/");
+        format!("{file}:{}:{}", span.line_start, span.column_start)
+    });
+
+    // On Windows, rustc mixes separators, as in `exercises/a/b\tests.rs`.
+    let mut rendered = message.rendered.unwrap_or(message.message);
+    let note_spans = message.children.iter().flat_map(|note| &note.spans);
+    for span in message.spans.iter().chain(note_spans) {
+        if span.file_name.contains('\\') {
+            rendered = rendered.replace(&span.file_name, &span.file_name.replace('\\', "/"));
+        }
+    }
+
+    Some(Diagnostic {
+        level,
+        rendered,
+        location,
+    })
 }
 
 fn is_summary(message: &str) -> bool {

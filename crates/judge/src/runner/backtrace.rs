@@ -11,7 +11,7 @@ use backlings_base::supervise::Cancelled;
 use super::TestRunner;
 use crate::compile::Built;
 use crate::rustc::{Compiled, Output};
-use crate::{JudgeError, Request, Verdict, compile, rustc};
+use crate::{JudgeError, Request, Verdict, cleanup, compile, rustc};
 
 /// The maximum number of failures to trace, because each one keeps the learner waiting.
 const MAX_TRACED: usize = 3;
@@ -33,6 +33,7 @@ pub(crate) fn trace(
     if foreign.peek().is_none() {
         return Ok(());
     }
+
     let Some(path) = with_line_tables(request, built)? else {
         return Ok(());
     };
@@ -42,8 +43,9 @@ pub(crate) fn trace(
         let text = traced.backtrace(&name)?;
         failure.location = location_in(&text, &own).or(failure.location.take());
     }
+
     if path != built.binary.path {
-        let _ = std::fs::remove_file(path);
+        cleanup::remove_file(&path);
     }
     Ok(())
 }
@@ -57,6 +59,7 @@ fn with_line_tables(request: &Request<'_>, built: &Built) -> Result<Option<PathB
     let Ok(toolchain) = request.judge.toolchain() else {
         return Ok(None);
     };
+
     let path = built.binary.path.with_extension("lines");
     let output = Output::Traced { path: path.clone() };
     let compilation =

@@ -1,9 +1,10 @@
 //! Runs a test binary with the judge's settings, and fills in the verdict.
 
 use backlings_base::supervise::Launch;
+use backlings_course::Course;
 
-use super::TestRunner;
 use super::libtest::Format;
+use super::{Expected, TestRunner};
 use crate::compile::Built;
 use crate::prebuilt::Executable;
 use crate::runner::backtrace;
@@ -19,11 +20,17 @@ pub(crate) fn test(
     built: Option<&Built>,
     verdict: &mut Verdict,
 ) -> Result<(), JudgeError> {
-    let (judge, exercise, cancel) = (request.judge, request.exercise, request.cancel);
+    let judge = request.judge;
+    let course = request.course;
+    let exercise = request.exercise;
+    let cancel = request.cancel;
+
     let scratch = judge.cache_dir("tmp")?;
     let format = judge.workarounds().format;
     let endpoints = verdict.endpoints.clone();
     let data = built.and_then(|built| built.stage.data.as_deref());
+    let is_trusted = judge.trust == Trust::Trusted;
+
     cancel.with_child(|stop| {
         let tests = TestRunner {
             supervisor: &untrusted::test_supervisor(judge, exercise, data).with_launch(Launch {
@@ -35,7 +42,7 @@ pub(crate) fn test(
             endpoints: &endpoints,
             env: &binary.env,
             seed: judge.seed,
-            own: judge.trust == Trust::Trusted,
+            own: is_trusted,
             backtrace: false,
             format,
             scratch: &scratch,
@@ -45,15 +52,8 @@ pub(crate) fn test(
             stop,
         };
         request.report(JudgeStep::Testing { done: 0, total: 0 });
-        let expected = || match format {
-            Format::Json => tests.list_required_tests(),
-            // The text format doesn't say which file defines a test, so this reads `tests.rs`.
-            Format::Plain => {
-                let names = request.course.apparent_tests(exercise)?.into_iter();
-                let prefix = exercise.test_prefix();
-                Ok(names.map(|name| format!("{prefix}{name}")).collect())
-            }
-        };
+
+        let expected = || required_tests(course, &tests);
         let add_commands = |failure: &mut _| judge.invocation.add_commands(failure, exercise);
         let on = &mut |mut step| {
             if let JudgeStep::Failed(failure) = &mut step {
@@ -63,7 +63,10 @@ pub(crate) fn test(
         };
         let (results, expected) = tests.run(&expected, on)?;
         verdict.fill(results, &expected, &judge.plan, exercise);
-        if let Some(built) = built.filter(|_| judge.trust == Trust::Trusted) {
+
+        if let Some(built) = built
+            && is_trusted
+        {
             backtrace::trace(request, built, &tests, verdict)?;
         }
         verdict.failures.iter_mut().for_each(add_commands);
@@ -72,4 +75,16 @@ pub(crate) fn test(
         }
         Ok(())
     })
+}
+
+fn required_tests(course: &Course, tests: &TestRunner<'_>) -> Expected {
+    match tests.format {
+        Format::Json => tests.list_required_tests(),
+        // The text format doesn't say which file defines a test, so this reads `tests.rs`.
+        Format::Plain => {
+            let names = course.apparent_tests(tests.exercise)?;
+            let prefix = tests.exercise.test_prefix();
+            Ok(names.iter().map(|name| format!("{prefix}{name}")).collect())
+        }
+    }
 }

@@ -9,7 +9,8 @@ use std::thread;
 use backlings_base::supervise::{LimitExceeded, Termination};
 
 use super::plan::libtest_names;
-use super::{Budget, Run, TestRunner, failure};
+use super::results::Run;
+use super::{Budget, TestRunner, failure};
 use crate::{EnvironmentError, JudgeError, JudgeStep};
 
 impl TestRunner<'_> {
@@ -20,9 +21,15 @@ impl TestRunner<'_> {
         on: &mut dyn FnMut(JudgeStep),
     ) -> Result<Run, JudgeError> {
         let prefix = self.exercise.test_prefix();
-        let first = self.plan.first.iter();
-        let names: Vec<String> = first.flat_map(|test| libtest_names(test, prefix)).collect();
-        let (mut only, mut skip) = (vec!["--exact"], vec!["--exact"]);
+        let names: Vec<String> = self
+            .plan
+            .first
+            .iter()
+            .flat_map(|test| libtest_names(test, prefix))
+            .collect();
+
+        let mut only = vec!["--exact"];
+        let mut skip = vec!["--exact"];
         for name in &names {
             only.push(name);
             skip.extend(["--skip", name]);
@@ -39,6 +46,7 @@ impl TestRunner<'_> {
                     .map_err(|error| EnvironmentError::no_thread(&error))
             };
             let threads = [spawn(0, only, tx.clone())?, spawn(1, skip, tx)?];
+
             let mut counts = [(0, 0); 2];
             for (index, step) in steps {
                 on(match step {
@@ -52,11 +60,13 @@ impl TestRunner<'_> {
                     other => other,
                 });
             }
+
             let [first, rest] = threads.map(|thread| {
                 let run = thread.join();
                 run.unwrap_or_else(|panic| std::panic::resume_unwind(panic))
             });
             let mut run = self.merge(first?, rest?);
+
             // The CPU time limit applies to both processes together.
             if self.is_normal(&run) && run.outcome.cpu > budget.processor {
                 run.outcome.termination =

@@ -63,6 +63,7 @@ pub(crate) fn abnormal_exit(
             if text.contains("memory allocation of ") && text.contains(" bytes failed") {
                 return Some(AbnormalExit::OutOfMemory(limits.memory()));
             }
+
             let mut how = describe_crash(exit, &text);
             if !exercise.runner().uses_cargo() {
                 // The examples are about Rust.
@@ -94,8 +95,11 @@ pub(crate) fn out_of_memory_error(
 }
 
 fn describe_crash(exit: ExitKind, text: &str) -> String {
+    if text.contains("has overflowed its stack") {
+        return "stack overflow".into();
+    }
+
     match exit {
-        _ if text.contains("has overflowed its stack") => "stack overflow".into(),
         ExitKind::Code(code) => match windows_exception(code) {
             Some(meaning) => format!("exception {code:#X}: {meaning}"),
             None => format!("the process exited with code {code}"),
@@ -151,28 +155,29 @@ fn name(_signal: i32) -> Option<(&'static str, &'static str)> {
 /// Splits a failed test's output into the panic message, the panic location and the remaining
 /// output.
 pub fn failure(test: String, output: &str, reason: Option<String>) -> Failure {
-    match panic(output) {
-        Some(panic) => Failure {
+    if let Some(panic) = panic(output) {
+        return Failure {
             test,
             message: panic.message,
             location: Some(panic.location),
             output: without_library_notices(&panic.rest),
             details: String::new(),
+        };
+    }
+
+    let output = output.trim().to_string();
+    match reason {
+        Some(message) => Failure {
+            test,
+            message,
+            output,
+            ..Failure::default()
         },
-        None => match reason {
-            Some(reason) => Failure {
-                test,
-                message: reason,
-                location: None,
-                output: output.trim().to_string(),
-                details: String::new(),
-            },
-            // When a test returns `Err`, the error is in its output.
-            None => Failure {
-                test,
-                message: output.trim().to_string(),
-                ..Failure::default()
-            },
+        // When a test returns `Err`, the error is in its output.
+        None => Failure {
+            test,
+            message: output,
+            ..Failure::default()
         },
     }
 }
@@ -180,9 +185,11 @@ pub fn failure(test: String, output: &str, reason: Option<String>) -> Failure {
 /// Removes shuttle's notices, which only distract from the failure.
 fn without_library_notices(output: &str) -> String {
     const NOTICES: [&str; 2] = ["Test deadlocked, and SHUTTLE_", "test panicked in task '"];
-    let lines = output.lines();
-    let kept = lines.filter(|line| !NOTICES.iter().any(|it| line.starts_with(it)));
-    kept.collect::<Vec<_>>().join("\n")
+    let kept: Vec<&str> = output
+        .lines()
+        .filter(|line| !NOTICES.iter().any(|notice| line.starts_with(notice)))
+        .collect();
+    kept.join("\n")
 }
 
 /// Returns whether a panic message says that a test exceeded the deadline of `counted::ends`. The
@@ -214,13 +221,14 @@ pub struct Panic {
 /// counts. If several threads panic, the first is the cause, and the others are usually
 /// consequences.
 pub fn panic(text: &str) -> Option<Panic> {
-    let all: Vec<Found<'_>> = panics(text);
-    let last = |index: &usize| {
+    let all = panics(text);
+    let is_last_of_its_thread = |&index: &usize| {
         let later = &all[index + 1..];
-        !later.iter().any(|found| found.thread == all[*index].thread)
+        !later.iter().any(|found| found.thread == all[index].thread)
     };
-    let index = (0..all.len()).find(last)?;
+    let index = (0..all.len()).find(is_last_of_its_thread)?;
     let found = &all[index];
+
     let message = |panic: &Found<'_>| text[panic.message.clone()].trim_end();
     // `counted::expect!` catches a panic, and repeats it along with the test's input.
     let is_repeated = |caught: &&Found<'_>| {
@@ -228,6 +236,7 @@ pub fn panic(text: &str) -> Option<Panic> {
         message(found).contains(&format!("\nactual:   panicked: {first_line}"))
     };
     let cause = all[..index].last().filter(is_repeated).unwrap_or(found);
+
     Some(Panic {
         message: message(found).to_string(),
         location: cause.location.replace('\\', "/"),
@@ -261,23 +270,34 @@ fn panics(text: &str) -> Vec<Found<'_>> {
         else {
             continue;
         };
-        let body = &text[before..];
-        let mut end = body.len();
-        for mark in ["\nthread '", BACKTRACE_NOTE, "\nstack backtrace:"] {
-            end = body.find(mark).map_or(end, |found| end.min(found));
-        }
-        let note = body[end..].strip_prefix(BACKTRACE_NOTE).map_or(0, |note| {
-            BACKTRACE_NOTE.len() + note.find('\n').map_or(note.len(), |line| line + 1)
-        });
+
+        let message_end = before + message_length(&text[before..]);
         all.push(Found {
             thread: &thread[at..],
             location,
-            message: before..before + end,
+            message: before..message_end,
             start: start + at,
-            end: before + end + note,
+            end: message_end + backtrace_note_length(&text[message_end..]),
         });
     }
     all
+}
+
+/// Returns the length of the panic message that `text` starts with.
+fn message_length(text: &str) -> usize {
+    ["\nthread '", BACKTRACE_NOTE, "\nstack backtrace:"]
+        .into_iter()
+        .filter_map(|terminator| text.find(terminator))
+        .min()
+        .unwrap_or(text.len())
+}
+
+/// Returns the length of the first line of `text` if that is the [`BACKTRACE_NOTE`], and 0 otherwise.
+fn backtrace_note_length(text: &str) -> usize {
+    if !text.starts_with(BACKTRACE_NOTE) {
+        return 0;
+    }
+    text.find('\n').map_or(text.len(), |newline| newline + 1)
 }
 
 #[cfg(test)]

@@ -106,7 +106,8 @@ impl Reader {
 
     /// Consumes a chunk of stdout. Returns whether it completed an event.
     pub fn push(&mut self, bytes: &[u8]) -> bool {
-        let (report, plain) = (&mut self.report, &mut self.plain);
+        let report = &mut self.report;
+        let plain = &mut self.plain;
         let mut saw_event = false;
         self.lines
             .push(bytes, &mut |line| saw_event |= report.consume(line, plain));

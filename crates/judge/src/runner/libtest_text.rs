@@ -27,6 +27,7 @@ impl Plain {
             self.failures = true;
             return true;
         }
+
         let count = line.strip_prefix("running ").and_then(|rest| {
             let count = rest.strip_suffix(" tests").or(rest.strip_suffix(" test"))?;
             count.parse().ok()
@@ -35,6 +36,7 @@ impl Plain {
             report.planned = count;
             return true;
         }
+
         let test = line
             .strip_prefix("test ")
             .and_then(|rest| rest.split_once(" ... "));
@@ -50,6 +52,7 @@ impl Plain {
             }
             return true;
         }
+
         // Output without a trailing newline may precede the result. If several lines look like a
         // result, the last one wins.
         match (&self.open, end(line)) {
@@ -88,8 +91,10 @@ impl Plain {
 
 fn end(text: &str) -> Option<TestResult> {
     if text.ends_with("FAILED") {
-        let (output, message) = (String::new(), None);
-        Some(TestResult::Failed { output, message })
+        Some(TestResult::Failed {
+            output: String::new(),
+            message: None,
+        })
     } else if text == "ignored" || text.starts_with("ignored, ") {
         Some(TestResult::Ignored)
     } else {

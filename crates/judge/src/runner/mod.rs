@@ -9,8 +9,9 @@ pub(super) mod failure;
 pub(super) mod libtest;
 mod libtest_text;
 pub(super) mod plan;
+mod results;
 
-use std::collections::{BTreeSet, HashSet};
+use std::collections::HashSet;
 use std::ffi::OsString;
 use std::path::Path;
 use std::thread;
@@ -25,8 +26,10 @@ use super::labs::{self, Endpoint};
 use super::toolchain::{clean_env, set_env};
 use super::{EnvironmentError, JudgeError, JudgeStep, prebuilt};
 use failure::AbnormalExit;
-use libtest::{Format, Reader, Report, TestResult};
+use libtest::{Format, Reader, TestResult};
 use plan::TestPlan;
+pub(crate) use results::Results;
+use results::{KEEP, Run, append_capped};
 
 /// A run is killed after this many bytes of output.
 const MAX_OUTPUT: u64 = 16 << 20;
@@ -39,12 +42,6 @@ const MAX_STAGE_THREADS: usize = 4;
 
 /// The environment variable that tells `kit/seeded` which case to run.
 const SEED: &str = "SEEDED_CASE";
-
-/// The prefix of a line on stderr that one of the kit's simulators addresses to the learner.
-/// The rows of a table may follow it.
-const SIMULATOR_NOTE: &str = "simulator note: ";
-/// The maximum number of such notes in a verdict.
-const MAX_SIMULATOR_NOTES: usize = 8;
 
 /// A test binary, ready to run.
 pub(super) struct TestRunner<'a> {
@@ -104,41 +101,15 @@ impl Budget {
     }
 }
 
+/// What a run that ended abnormally has left open.
+struct Unfinished {
+    /// The test that clearly caused a timeout.
+    culprit: Option<String>,
+    to_rerun: Vec<String>,
+}
+
 /// The names of the tests required for a pass.
 pub(super) type Expected = Result<Vec<String>, JudgeError>;
-
-/// One run of the test binary.
-pub(super) struct Run {
-    pub(super) report: Report,
-    pub(super) outcome: Outcome,
-}
-
-/// The combined results of running an exercise's tests.
-#[derive(Default)]
-pub(super) struct Results {
-    /// Each test's name and result. The result is `None` if the test did not finish.
-    pub(super) tests: Vec<(String, Option<TestResult>)>,
-    /// The names and output of the passing tests that printed something.
-    pub(super) printed: Vec<(String, String)>,
-    /// Whether the passing tests printed too much for their output to be collected.
-    pub(super) printed_too_much: bool,
-    /// Whether the run was stopped because a test exceeded its own deadline.
-    pub(super) stopped: bool,
-    /// How the run ended abnormally, if it did, and in which test.
-    pub(super) abnormal_exit: Option<(AbnormalExit, Option<String>)>,
-    /// The stderr of the run that ended abnormally, which may contain a panic.
-    pub(super) crash_output: String,
-    /// Any output other than libtest's.
-    pub(super) output: Vec<u8>,
-    /// The notes that a simulator printed.
-    pub(super) simulator_notes: BTreeSet<String>,
-    /// The number of processes that the tests left running.
-    pub(super) left_behind: usize,
-    /// The total wall-clock time.
-    pub(super) wall: Duration,
-    /// The total CPU time.
-    pub(super) processor: Duration,
-}
 
 impl<'a> TestRunner<'a> {
     /// Runs the tests that the plan selects. `expected` lists all required tests, and that list is
@@ -150,6 +121,7 @@ impl<'a> TestRunner<'a> {
     ) -> Result<(Results, Vec<String>), JudgeError> {
         let mut results = Results::default();
         let budget = Budget::new(self.exercise.limits, 1);
+
         let expected = if self.exercise.isolate {
             let expected = expected()?;
             let mut tests = self.plan.select(&expected, self.exercise);
@@ -160,25 +132,36 @@ impl<'a> TestRunner<'a> {
         } else {
             let (run, expected) = self.run_together(expected, &budget, on)?;
             if self.plan.show_output && run.outcome.termination == Termination::TooMuchOutput {
-                // Asking for the output must not turn a pass into a failure.
-                let plan = &TestPlan {
-                    show_output: false,
-                    ..self.plan.clone()
-                };
-                let quiet = TestRunner { plan, ..*self };
-                let (mut results, expected) = quiet.run(&|| Ok(expected.clone()), on)?;
-                results.printed_too_much = results.abnormal_exit.is_none();
-                return Ok((results, expected));
+                return self.run_without_output(&expected, on);
             }
             let tests = self.plan.select(&expected, self.exercise);
             self.collect_or_rerun(run, &tests, &mut results, on)?;
             expected
         };
+
         results.stopped = self.stop.is_cancelled();
         if results.stopped && !results.has_culprit() {
             // The test that exceeded its deadline explains why the first run hit a limit.
             results.abnormal_exit = None;
         }
+        Ok((results, expected))
+    }
+
+    /// Runs the tests again without collecting their output, because asking for that must not turn
+    /// a pass into a failure.
+    fn run_without_output(
+        &self,
+        expected: &[String],
+        on: &mut dyn FnMut(JudgeStep),
+    ) -> Result<(Results, Vec<String>), JudgeError> {
+        let plan = &TestPlan {
+            show_output: false,
+            ..self.plan.clone()
+        };
+        let quiet = TestRunner { plan, ..*self };
+
+        let (mut results, expected) = quiet.run(&|| Ok(expected.to_vec()), on)?;
+        results.printed_too_much = results.abnormal_exit.is_none();
         Ok((results, expected))
     }
 
@@ -197,28 +180,38 @@ impl<'a> TestRunner<'a> {
             args.extend(expected.iter().map(String::as_str));
             return Ok((self.start(&args, budget, on)?, expected));
         }
+
         thread::scope(|scope| {
             let listing = thread::Builder::new()
                 .spawn_scoped(scope, expected)
                 .map_err(|error| EnvironmentError::no_thread(&error))?;
-            let run = match &self.plan.filter {
-                Some(filter) => {
-                    let args = filter.arguments(self.exercise.test_prefix());
-                    let args: Vec<&str> = args.iter().map(String::as_str).collect();
-                    self.start(&args, budget, on)
-                }
-                // A lab's tests take turns with their server, which only works within a process.
-                None if self.plan.first.is_empty() || self.exercise.lab_server().is_some() => {
-                    self.start(&[], budget, on)
-                }
-                None => self.start_failed_first(budget, on),
-            };
+            let run = self.start_planned(budget, on);
+
             match listing.join() {
                 Ok(Err(JudgeError::Cancelled)) => Err(JudgeError::Cancelled),
                 Ok(expected) => Ok((run?, expected?)),
                 Err(panic) => std::panic::resume_unwind(panic),
             }
         })
+    }
+
+    /// Runs the tests that the plan selects, in the order that it asks for.
+    fn start_planned(
+        &self,
+        budget: &Budget,
+        on: &mut dyn FnMut(JudgeStep),
+    ) -> Result<Run, JudgeError> {
+        if let Some(filter) = &self.plan.filter {
+            let args = filter.arguments(self.exercise.test_prefix());
+            let args: Vec<&str> = args.iter().map(String::as_str).collect();
+            return self.start(&args, budget, on);
+        }
+
+        // A lab's tests take turns with their server, which only works within a process.
+        if self.plan.first.is_empty() || self.exercise.lab_server().is_some() {
+            return self.start(&[], budget, on);
+        }
+        self.start_failed_first(budget, on)
     }
 
     /// Collects the results of the first run. If it ended abnormally, reruns the unfinished tests
@@ -243,65 +236,81 @@ impl<'a> TestRunner<'a> {
             return Ok(());
         };
         results.crash_output = run.outcome.stderr.text();
-        let now = Instant::now();
-        // If a test ran for more than half of both the time limit and the total run time, it is
-        // clearly the culprit and doesn't need to be rerun.
-        let long = self.exercise.limits.cpu().max(run.outcome.wall) / 2;
-        let hangs = |test: &libtest::TestRun| {
-            matches!(abnormal_exit, AbnormalExit::TimedOut(..))
-                && test.end.is_none()
-                && now - test.since > long
-        };
-        let culprit = run
-            .report
-            .tests
-            .iter()
-            .find(|test| hangs(test))
-            .map(|test| test.name.clone());
-        // Rerun the tests that were in progress first. If the culprit is still unknown, it is one
-        // of them.
-        let mut again = Vec::new();
-        for test in run.report.tests {
-            if test.end.is_some() || hangs(&test) {
-                results.tests.push((test.name, test.end));
-            } else {
-                again.push(test.name);
-            }
-        }
-        let known = |name: &String| {
-            again.contains(name) || results.tests.iter().any(|(done, _)| done == name)
-        };
-        let rest: Vec<String> = expected
-            .iter()
-            .filter(|name| !known(name))
-            .cloned()
-            .collect();
-        again.extend(rest);
-        if self.exercise.edits_project() && matches!(abnormal_exit, AbnormalExit::TimedOut(..)) {
+
+        let timed_out = matches!(abnormal_exit, AbnormalExit::TimedOut(..));
+        let Unfinished { culprit, to_rerun } =
+            self.take_finished(run, timed_out, expected, results);
+        let culprit_known = culprit.is_some();
+        results.abnormal_exit = Some((abnormal_exit, culprit));
+
+        if self.exercise.edits_project() && timed_out {
             // The service is slow, and each rerun would have to start it again.
             results
                 .tests
-                .extend(again.into_iter().map(|name| (name, None)));
-            results.abnormal_exit = Some((abnormal_exit, culprit));
+                .extend(to_rerun.into_iter().map(|name| (name, None)));
             return Ok(());
         }
+
         // Once the culprit is known, the remaining tests run only for completeness. The learner has
         // waited long enough, so they get a smaller budget.
-        let culprit_known = culprit.is_some();
-        let part = match abnormal_exit {
-            _ if culprit_known => 4,
-            AbnormalExit::TimedOut(..) => 2,
-            _ => 1,
+        let divisor = if culprit_known {
+            4
+        } else if timed_out {
+            2
+        } else {
+            1
         };
-        let budget = Budget::new(self.exercise.limits, part);
-        results.abnormal_exit = Some((abnormal_exit, culprit));
+        let budget = Budget::new(self.exercise.limits, divisor);
+
         let printed = std::mem::take(&mut results.output);
-        self.run_individually(&again, budget, results, on)?;
+        self.run_individually(&to_rerun, budget, results, on)?;
+
         // Show the output only once, from the run in which the culprit failed.
         if culprit_known || !results.has_culprit() {
             results.output = printed;
         }
         Ok(())
+    }
+
+    /// Adds the tests of an abnormally ended run that need no rerun to `results`, and returns the rest.
+    fn take_finished(
+        &self,
+        run: Run,
+        timed_out: bool,
+        expected: &[String],
+        results: &mut Results,
+    ) -> Unfinished {
+        // If a test ran for more than half of both the time limit and the total run time, it is
+        // clearly the culprit and doesn't need to be rerun.
+        let now = Instant::now();
+        let hang_threshold = self.exercise.limits.cpu().max(run.outcome.wall) / 2;
+
+        // Rerun the tests that were in progress first. If the culprit is still unknown, it is one
+        // of them.
+        let mut culprit = None;
+        let mut to_rerun = Vec::new();
+        for test in run.report.tests {
+            if test.end.is_some() {
+                results.tests.push((test.name, test.end));
+            } else if timed_out && now - test.since > hang_threshold {
+                culprit.get_or_insert_with(|| test.name.clone());
+                results.tests.push((test.name, None));
+            } else {
+                to_rerun.push(test.name);
+            }
+        }
+
+        let has_started = |name: &String| {
+            to_rerun.contains(name) || results.tests.iter().any(|(done, _)| done == name)
+        };
+        let not_started: Vec<String> = expected
+            .iter()
+            .filter(|name| !has_started(name))
+            .cloned()
+            .collect();
+        to_rerun.extend(not_started);
+
+        Unfinished { culprit, to_rerun }
     }
 
     /// Runs each test in its own process, with one budget for all of them.
@@ -312,7 +321,6 @@ impl<'a> TestRunner<'a> {
         results: &mut Results,
         on: &mut dyn FnMut(JudgeStep),
     ) -> Result<(), JudgeError> {
-        let mut culprit = results.has_culprit();
         for (done, name) in names.iter().enumerate() {
             on(JudgeStep::Testing {
                 done,
@@ -322,45 +330,50 @@ impl<'a> TestRunner<'a> {
                 results.tests.push((name.clone(), None));
                 continue;
             }
-            let mut quiet = |_: JudgeStep| {};
-            let run = self.start(&[name, "--exact", "--no-capture"], &budget, &mut quiet)?;
-            let abnormal_exit =
-                failure::abnormal_exit(&run.outcome, run.report.finished, self.exercise);
-            budget.take(&run.outcome, abnormal_exit.as_ref());
-            if abnormal_exit.is_some() && !culprit {
-                results.output.clear();
+            self.run_alone(name, &mut budget, results)?;
+        }
+        Ok(())
+    }
+
+    /// Runs one test in its own process. It becomes the culprit if it is the first to end abnormally.
+    fn run_alone(
+        &self,
+        name: &str,
+        budget: &mut Budget,
+        results: &mut Results,
+    ) -> Result<(), JudgeError> {
+        let run = self.start(&[name, "--exact", "--no-capture"], budget, &mut |_| {})?;
+        let abnormal_exit =
+            failure::abnormal_exit(&run.outcome, run.report.finished, self.exercise);
+        budget.take(&run.outcome, abnormal_exit.as_ref());
+
+        let is_culprit = abnormal_exit.is_some() && !results.has_culprit();
+        if is_culprit {
+            results.output.clear();
+        }
+        results.take(&run);
+
+        let test = run.report.tests.into_iter().find(|test| test.name == name);
+        let mut end = test.and_then(|test| test.end);
+        if let Some(TestResult::Failed { output, .. }) = &mut end
+            && self.plan.interactive
+        {
+            // The output isn't captured in these runs, so the panic is on stderr.
+            let errors = run.outcome.stderr.text();
+            if failure::panic(&errors).is_some_and(|panic| failure::is_deadline(&panic.message)) {
+                *output = errors;
+                self.stop.cancel();
             }
-            results.take(&run);
-            let mut end = run
-                .report
-                .tests
-                .into_iter()
-                .find(|test| test.name == *name)
-                .and_then(|test| test.end);
-            if let Some(TestResult::Failed { output, .. }) = &mut end
-                && self.plan.interactive
-            {
-                // The output isn't captured in these runs, so the panic is on stderr.
-                let errors = run.outcome.stderr.text();
-                if failure::panic(&errors).is_some_and(|panic| failure::is_deadline(&panic.message))
-                {
-                    *output = errors;
-                    self.stop.cancel();
-                }
+        }
+
+        if let Some(abnormal_exit) = abnormal_exit {
+            results.tests.push((name.into(), None));
+            if is_culprit {
+                results.abnormal_exit = Some((abnormal_exit, Some(name.into())));
+                results.crash_output = run.outcome.stderr.text();
             }
-            match abnormal_exit {
-                None => results
-                    .tests
-                    .extend(end.map(|end| (name.clone(), Some(end)))),
-                Some(abnormal_exit) => {
-                    results.tests.push((name.clone(), None));
-                    if !culprit {
-                        results.abnormal_exit = Some((abnormal_exit, Some(name.clone())));
-                        results.crash_output = run.outcome.stderr.text();
-                        culprit = true;
-                    }
-                }
-            }
+        } else if end.is_some() {
+            results.tests.push((name.into(), end));
         }
         Ok(())
     }
@@ -371,30 +384,29 @@ impl<'a> TestRunner<'a> {
         budget: &Budget,
         on: &mut dyn FnMut(JudgeStep),
     ) -> Result<Run, JudgeError> {
+        let mut args = args.to_vec();
+        // The parser for the text format doesn't support this option.
+        if self.plan.show_output && self.format == Format::Json {
+            args.insert(0, "--show-output");
+        }
+        let job = self.job(&args, budget);
+
         let mut reader = Reader::new(self.format);
         let mut errors = Vec::new();
         let mut reported = HashSet::new();
-        // The parser for the text format doesn't support this option.
-        let show_output = self.plan.show_output && self.format == Format::Json;
-        let options = show_output.then_some("--show-output").into_iter();
-        let args: Vec<&str> = options.chain(args.iter().copied()).collect();
-        let outcome = prebuilt::run_tests(
-            self.supervisor,
-            &self.job(&args, budget),
-            self.stop,
-            &mut |stream, bytes| match stream {
-                Stream::Out => {
-                    if reader.push(bytes) {
-                        let (done, total) = reader.progress();
-                        on(JudgeStep::Testing { done, total });
-                        if self.plan.interactive {
-                            self.report_failures(&reader, &mut reported, on);
-                        }
+        let outcome =
+            prebuilt::run_tests(self.supervisor, &job, self.stop, &mut |stream, bytes| {
+                if stream == Stream::Err {
+                    append_capped(&mut errors, bytes);
+                } else if reader.push(bytes) {
+                    let (done, total) = reader.progress();
+                    on(JudgeStep::Testing { done, total });
+                    if self.plan.interactive {
+                        self.report_failures(&reader, &mut reported, on);
                     }
                 }
-                Stream::Err => append_capped(&mut errors, bytes),
-            },
-        )?;
+            })?;
+
         if self.cancel.is_cancelled() {
             return Err(JudgeError::Cancelled);
         }
@@ -402,6 +414,7 @@ impl<'a> TestRunner<'a> {
         {
             return Err(error.into());
         }
+
         let mut report = reader.finish();
         report.other.extend_from_slice(&errors);
         Ok(Run { report, outcome })
@@ -438,6 +451,7 @@ impl<'a> TestRunner<'a> {
             let threads = cores().min(MAX_STAGE_THREADS);
             set_env(&mut env, "RUST_TEST_THREADS", threads.to_string());
         }
+
         labs::set_urls(&mut env, self.endpoints);
         env.extend_from_slice(self.env);
         if let Some(seed) = self.seed {
@@ -446,10 +460,11 @@ impl<'a> TestRunner<'a> {
         if let Some(data) = self.data {
             set_env(&mut env, "CARGO_MANIFEST_DIR", data);
         }
-        let all = self.format.arguments().iter().chain(args);
+
+        let args = self.format.arguments().iter().chain(args);
         Job {
             program: self.binary.into(),
-            args: all.map(Into::into).collect(),
+            args: args.map(Into::into).collect(),
             dir: self.data.unwrap_or(self.scratch).to_path_buf(),
             env,
             limits: Limits {
@@ -497,6 +512,7 @@ impl<'a> TestRunner<'a> {
                 }
             },
         )?;
+
         match listed.termination {
             Termination::Cancelled => Err(JudgeError::Cancelled),
             Termination::Exited(ExitKind::Code(0)) => {
@@ -509,38 +525,6 @@ impl<'a> TestRunner<'a> {
             _ => Ok(Vec::new()),
         }
     }
-}
-
-/// How many bytes of each stream to retain.
-const KEEP: usize = 64 << 10;
-
-impl Results {
-    fn has_culprit(&self) -> bool {
-        let abnormal_exit = self.abnormal_exit.as_ref();
-        abnormal_exit.is_some_and(|(_, test)| test.is_some())
-    }
-
-    fn take(&mut self, run: &Run) {
-        append_capped(&mut self.output, &run.report.other);
-        self.printed.extend_from_slice(&run.report.printed);
-        let errors = run.outcome.stderr.text();
-        let mut lines = errors.lines().peekable();
-        while let Some(note) = lines.find_map(|line| line.strip_prefix(SIMULATOR_NOTE)) {
-            let mut note = vec![note];
-            note.extend(std::iter::from_fn(|| {
-                lines.next_if(|it| it.starts_with("| "))
-            }));
-            self.simulator_notes.insert(note.join("\n"));
-        }
-        self.left_behind += run.outcome.left_behind;
-        self.wall += run.outcome.wall;
-        self.processor += run.outcome.cpu;
-    }
-}
-
-fn append_capped(output: &mut Vec<u8>, bytes: &[u8]) {
-    let room = KEEP.saturating_sub(output.len()).min(bytes.len());
-    output.extend_from_slice(&bytes[..room]);
 }
 
 /// Returns the limits for running an exercise's tests.

@@ -1,0 +1,84 @@
+//! Accumulates the results of one or more runs of a test binary.
+
+use std::collections::BTreeSet;
+use std::time::Duration;
+
+use backlings_base::supervise::Outcome;
+
+use super::failure::AbnormalExit;
+use super::libtest::{Report, TestResult};
+
+/// The prefix of a line on stderr that one of the kit's simulators addresses to the learner.
+/// The rows of a table may follow it.
+const SIMULATOR_NOTE: &str = "simulator note: ";
+/// The maximum number of such notes in a verdict.
+pub(super) const MAX_SIMULATOR_NOTES: usize = 8;
+
+/// One run of the test binary.
+pub(crate) struct Run {
+    pub(crate) report: Report,
+    pub(crate) outcome: Outcome,
+}
+
+/// The combined results of running an exercise's tests.
+#[derive(Default)]
+pub(crate) struct Results {
+    /// Each test's name and result. The result is `None` if the test did not finish.
+    pub(crate) tests: Vec<(String, Option<TestResult>)>,
+    /// The names and output of the passing tests that printed something.
+    pub(crate) printed: Vec<(String, String)>,
+    /// Whether the passing tests printed too much for their output to be collected.
+    pub(crate) printed_too_much: bool,
+    /// Whether the run was stopped because a test exceeded its own deadline.
+    pub(crate) stopped: bool,
+    /// How the run ended abnormally, if it did, and in which test.
+    pub(crate) abnormal_exit: Option<(AbnormalExit, Option<String>)>,
+    /// The stderr of the run that ended abnormally, which may contain a panic.
+    pub(crate) crash_output: String,
+    /// Any output other than libtest's.
+    pub(crate) output: Vec<u8>,
+    /// The notes that a simulator printed.
+    pub(crate) simulator_notes: BTreeSet<String>,
+    /// The number of processes that the tests left running.
+    pub(crate) left_behind: usize,
+    /// The total wall-clock time.
+    pub(crate) wall: Duration,
+    /// The total CPU time.
+    pub(crate) processor: Duration,
+}
+
+/// How many bytes of each stream to retain.
+pub(super) const KEEP: usize = 64 << 10;
+
+impl Results {
+    pub(super) fn has_culprit(&self) -> bool {
+        let abnormal_exit = self.abnormal_exit.as_ref();
+        abnormal_exit.is_some_and(|(_, test)| test.is_some())
+    }
+
+    pub(super) fn take(&mut self, run: &Run) {
+        append_capped(&mut self.output, &run.report.other);
+        self.printed.extend_from_slice(&run.report.printed);
+        self.take_simulator_notes(&run.outcome.stderr.text());
+
+        self.left_behind += run.outcome.left_behind;
+        self.wall += run.outcome.wall;
+        self.processor += run.outcome.cpu;
+    }
+
+    fn take_simulator_notes(&mut self, stderr: &str) {
+        let mut lines = stderr.lines().peekable();
+        while let Some(first_line) = lines.find_map(|line| line.strip_prefix(SIMULATOR_NOTE)) {
+            let mut note = vec![first_line];
+            while let Some(table_row) = lines.next_if(|line| line.starts_with("| ")) {
+                note.push(table_row);
+            }
+            self.simulator_notes.insert(note.join("\n"));
+        }
+    }
+}
+
+pub(super) fn append_capped(output: &mut Vec<u8>, bytes: &[u8]) {
+    let room = KEEP.saturating_sub(output.len()).min(bytes.len());
+    output.extend_from_slice(&bytes[..room]);
+}
