@@ -1,6 +1,5 @@
 //! Runs a project's build command and interprets the result.
 
-use std::fs;
 use std::path::PathBuf;
 use std::time::{Duration, Instant, SystemTime};
 
@@ -11,14 +10,15 @@ use backlings_course::project::PROJECTS;
 use backlings_course::project::config::{CONFIG, ProjectConfig};
 use backlings_course::{Exercise, File, Language, is_name};
 
-use super::ProjectExercise;
 use super::build_lock::BuildLock;
 use super::changes::{BUILDS_TO_CLASSIFY, Tracker, own_state};
 use super::command::{Command, allow_scripts, without_packages};
+use super::exercise::ProjectExercise;
 use super::go::{self, Go};
 use super::repetition::Repetition;
 use super::sample::shell_settings;
 use super::{checkout, freshness};
+use crate::cleanup;
 use crate::environment_error::resource_remedy;
 use crate::toolchain::Overrides;
 use crate::{Diagnostic, EnvironmentError, Judge, JudgeError, Level, Sources, Toolchain, set_env};
@@ -118,9 +118,10 @@ impl Build {
             .join(PROJECTS)
             .join(project)
             .join("build");
+
         let (place, dir, state) = if judge.stage_starts.is_some() {
             // An earlier release built a copy of the project here, which can take gigabytes.
-            let _ = fs::remove_dir_all(checkouts);
+            cleanup::remove_dir(&checkouts);
             let place = Place::Own {
                 workspace: judge.dir.clone(),
                 stage: Box::new(Exercise::clone(stage)),
@@ -135,10 +136,12 @@ impl Build {
             let dir = checkouts.join(language.unwrap_or("other"));
             (Place::Checkout, dir.clone(), dir)
         };
+
         let toolchain = match judge.toolchain() {
             Err(error) if config.uses_cargo() => return Err(error),
             found => found.ok().cloned(),
         };
+
         Ok(Self {
             supervisor: judge.supervisor.clone(),
             toolchain,
@@ -173,10 +176,13 @@ impl Build {
 
     /// Returns the settings for Go, which any of the project's commands may run.
     pub(super) fn go_environment(&self) -> Overrides {
-        let go = self
-            .uses_go()
-            .then(|| Go::find(&self.dir, &self.files).ok());
-        go.flatten().map(|it| it.overrides()).unwrap_or_default()
+        if !self.uses_go() {
+            return Overrides::new();
+        }
+        match Go::find(&self.dir, &self.files) {
+            Ok(go) => go.overrides(),
+            Err(_) => Overrides::new(),
+        }
     }
 
     /// Returns the environment of the build command.
@@ -224,8 +230,10 @@ impl Build {
             self.start()?;
             return Ok((run(self)?, None));
         };
+
         allow_scripts(&self.config.build, &self.files, &self.dir);
         allow_scripts(&self.config.start, &self.files, &self.dir);
+
         let mut tracker = Tracker::new(workspace, stage, &self.state, &self.config.build)?;
         let mut changed = CONFIG.to_string();
         for _ in 0..BUILDS_TO_CLASSIFY {
@@ -233,6 +241,7 @@ impl Build {
             if !ProjectConfig::among(&files).is_ok_and(|config| config == self.config) {
                 break;
             }
+
             let last = self.start()?;
             let touched = freshness::touch_stale(&self.dir, &files, &tracker.difference(), last);
             tracker.start_build(touched);
@@ -241,12 +250,17 @@ impl Build {
                 ..self.clone()
             });
             freshness::mark_build(&self.state)?;
+
             let built = built.inspect_err(|_| tracker.abandon_build())?;
             match tracker.finish_build()? {
-                Some(name) => changed = name,
+                Some(name) => {
+                    log::debug!("{name} changed during the build");
+                    changed = name;
+                }
                 None => return Ok((built, Some(tracker))),
             }
         }
+
         let what = format!("{}/{changed} changed during the build", self.shown_dir);
         let help = "try again; if the build writes that file, add it to .gitignore";
         Err(EnvironmentError::new(what, help).into())
@@ -259,34 +273,45 @@ impl Build {
         on: &mut dyn FnMut(Progress<'_>),
     ) -> Result<Built, JudgeError> {
         if self.config.uses_cargo() {
-            let args = &self.config.build[1..];
-            let built = self.cargo(args, cancel, on)?;
-            // The last build before the clock was set back may have been the learner's own.
-            if !built
-                .executables
-                .iter()
-                .flatten()
-                .any(|it| freshness::is_from_future(it))
-            {
-                return Ok(built);
-            }
-            self.expire_future_output()?;
-            return self.cargo(args, cancel, on);
+            return self.run_cargo(cancel, on);
         }
         if self.config.build.is_empty() {
             return Ok(Built::SUCCESS);
         }
+
         let words = without_packages(&self.config.build, &self.files);
         let command = match Command::find("build", &words, &self.dir)? {
             Ok(command) => command,
             Err(mistake) => return Ok(Built::failure(error(mistake, Some(&self.shown_dir)))),
         };
+
         let outcome = self.execute(command.program, &command.args, cancel, &mut |_, _| {})?;
         if outcome.termination == Termination::Exited(ExitKind::Code(0)) {
             return Ok(Built::SUCCESS);
         }
         let text = outcome.stdout.text() + &outcome.stderr.text();
         Ok(Built::failure(self.command_failed(&outcome, &text)?))
+    }
+
+    fn run_cargo(
+        &self,
+        cancel: &Cancel,
+        on: &mut dyn FnMut(Progress<'_>),
+    ) -> Result<Built, JudgeError> {
+        let args = &self.config.build[1..];
+        let built = self.cargo(args, cancel, on)?;
+
+        // The last build before the clock was set back may have been the learner's own.
+        let executables = built.executables.as_deref().unwrap_or_default();
+        if executables
+            .iter()
+            .any(|path| freshness::is_from_future(path))
+        {
+            log::info!("rebuilding the project, because an executable is dated in the future");
+            self.expire_future_output()?;
+            return self.cargo(args, cancel, on);
+        }
+        Ok(built)
     }
 
     pub(super) fn execute(
@@ -308,6 +333,7 @@ impl Build {
             },
             scratch: None,
         };
+
         let mut repetition = Repetition::new(Instant::now());
         let mut outcome = cancel.with_child(|stop| {
             self.supervisor.run(&job, stop, &mut |stream, bytes| {
@@ -317,6 +343,7 @@ impl Build {
                 }
             })
         })?;
+
         if outcome.termination == Termination::Cancelled {
             if cancel.is_cancelled() {
                 return Err(JudgeError::Cancelled);
@@ -340,6 +367,7 @@ impl Build {
             let what = format!("the project could not be built: {last}");
             return Err(EnvironmentError::new(what, remedy));
         }
+
         let lines: Vec<&str> = text.trim().lines().collect();
         if outcome.termination == UNAVAILABLE
             && let [.., what, remedy] = lines[..]
@@ -349,10 +377,7 @@ impl Build {
         if let Some(error) = go::download_error(text).or_else(|| registry_error(text)) {
             return Err(error);
         }
-        let how = match outcome.termination {
-            Termination::TimedOut => "did not finish",
-            _ => "failed",
-        };
+
         let command = self.config.build.join(" ");
         if outcome.termination == Termination::TooMuchOutput {
             let mut message = format!(
@@ -364,6 +389,11 @@ impl Build {
             }
             return Ok(error(message, None));
         }
+
+        let how = match outcome.termination {
+            Termination::TimedOut => "did not finish",
+            _ => "failed",
+        };
         let mut message = format!("`{command}` {how}:\n{}", text.trim());
         // pip says the same about a misspelled name as about an index that lacks the package.
         if text.contains("No matching distribution") || text.contains("--require-hashes") {

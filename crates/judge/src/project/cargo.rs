@@ -25,7 +25,10 @@ impl Build {
     ) -> Result<Built, JudgeError> {
         let mut args = args.to_vec();
         args.insert(1, "--message-format=json-diagnostic-rendered-ansi".into());
-        let (mut messages, mut executables, mut done) = (Vec::new(), Vec::new(), HashSet::new());
+
+        let mut messages = Vec::new();
+        let mut executables = Vec::new();
+        let mut done = HashSet::new();
         let read = |stream, line: &str| {
             if stream == Stream::Err && is_blocked(line) {
                 on(Progress::Blocked);
@@ -45,10 +48,12 @@ impl Build {
         };
         let cargo = self.cargo_program();
         let outcome = by_line(read, |sink| self.execute(cargo, &args, cancel, sink))?;
+
         let succeeded = outcome.termination == Termination::Exited(ExitKind::Code(0));
         if !succeeded && !messages.iter().any(rustc::Message::is_error) {
             return Ok(Built::failure(self.cargo_failed(&outcome)?));
         }
+
         // The messages are rustc's, so interpret them with the exit code that it would have had.
         let exit = Termination::Exited(ExitKind::Code(i32::from(!succeeded)));
         let mut diagnostics = match rustc::interpret(&exit, messages, &outcome.stderr.text())? {
@@ -62,6 +67,7 @@ impl Build {
                 return Err(EnvironmentError::new(what, help).into());
             }
         };
+
         for location in diagnostics.iter_mut().flat_map(|it| &mut it.location) {
             if Path::new(location).is_relative() {
                 *location = format!("{}/{location}", self.shown_dir);
@@ -82,6 +88,7 @@ impl Build {
             // Without a network, report that now instead of waiting for cargo's retries twice.
             self.cargo_failed(&outcome)?;
         }
+
         let tree = outcome.stdout.text();
         let crates = tree.lines().map(|line| line.trim_end_matches(" (*)"));
         Ok(crates.collect::<HashSet<_>>().len())
@@ -104,9 +111,15 @@ impl Build {
 
     /// The learner's own code goes through rustup's proxy, which reads `rust-toolchain.toml`.
     pub(super) fn cargo_program(&self) -> PathBuf {
-        let own = which::which("cargo").ok().filter(|_| self.is_learners());
-        let found = own.or_else(|| Some(self.toolchain.as_ref()?.cargo.clone()));
-        found.unwrap_or_else(|| "cargo".into())
+        if self.is_learners()
+            && let Ok(proxy) = which::which("cargo")
+        {
+            return proxy;
+        }
+        match &self.toolchain {
+            Some(toolchain) => toolchain.cargo.clone(),
+            None => "cargo".into(),
+        }
     }
 
     /// Returns the settings for cargo, which any build or start command may run. The learner's own
@@ -114,21 +127,11 @@ impl Build {
     pub(super) fn cargo_environment(&self) -> Overrides {
         let mut env = clean_env();
         if self.is_learners() {
-            for (name, value) in &mut env {
-                let is_ours = describes_backlings(&name.to_string_lossy());
-                *value = std::env::var_os(name).filter(|_| !is_ours);
-            }
-            // If cargo started backlings, rustup has set this to backlings' own toolchain.
-            let has_own = self
-                .files
-                .iter()
-                .any(|it| it.name.starts_with("rust-toolchain"));
-            if has_own && std::env::var_os("CARGO_MANIFEST_DIR").is_some() {
-                env.push(("RUSTUP_TOOLCHAIN".into(), None));
-            }
+            self.restore_learners_settings(&mut env);
         } else if let Some(toolchain) = &self.toolchain {
             set_env(&mut env, "RUSTC", &toolchain.rustc);
         }
+
         // A script expects its executable in `target`, and we can't point it anywhere else.
         let names_executable = self.config.start.iter().any(|it| is_executable_path(it));
         let is_own = matches!(self.place, Place::Own { .. });
@@ -143,11 +146,32 @@ impl Build {
             set_env(&mut env, "CARGO_BUILD_BUILD_DIR", dependencies);
             set_env(&mut env, "RUSTC_WORKSPACE_WRAPPER", "env");
         }
+
         set_env(&mut env, "CARGO_TERM_COLOR", "never");
         if let (Some(linker), Some(toolchain)) = (&self.linker, &self.toolchain) {
             set_env(&mut env, &linker_variable(&toolchain.host), linker);
         }
         env
+    }
+
+    /// Gives the variables in `env` the values that they have in the learner's shell.
+    fn restore_learners_settings(&self, env: &mut Overrides) {
+        for (name, value) in env.iter_mut() {
+            *value = if describes_backlings(&name.to_string_lossy()) {
+                None
+            } else {
+                std::env::var_os(name)
+            };
+        }
+
+        // If cargo started backlings, rustup has set this to backlings' own toolchain.
+        let has_toolchain_file = self
+            .files
+            .iter()
+            .any(|file| file.name.starts_with("rust-toolchain"));
+        if has_toolchain_file && std::env::var_os("CARGO_MANIFEST_DIR").is_some() {
+            env.push(("RUSTUP_TOOLCHAIN".into(), None));
+        }
     }
 
     /// Describes a failure that has no message from the compiler.
@@ -156,17 +180,14 @@ impl Build {
     /// Fails if the output shows that the machine is at fault.
     fn cargo_failed(&self, outcome: &Outcome) -> Result<Diagnostic, EnvironmentError> {
         let text = outcome.stderr.text();
-        let is_progress = |line: &&str| {
-            let verbs = ["Compiling ", "Downloading ", "Downloaded ", "Updating "];
-            line.starts_with(' ') && verbs.iter().any(|it| line.trim_start().starts_with(it))
-        };
         let lines: Vec<&str> = text.lines().filter(|line| !is_progress(line)).collect();
         let text = lines.join("\n");
-        let first = lines.iter().find_map(|line| line.strip_prefix("error: "));
-        let (first, last) = (
-            first.unwrap_or_default(),
-            lines.last().map_or("", |it| it.trim()),
-        );
+        let first = lines
+            .iter()
+            .find_map(|line| line.strip_prefix("error: "))
+            .unwrap_or_default();
+        let last = lines.last().map_or("", |line| line.trim());
+
         if first.contains("toolchain '") {
             return Err(EnvironmentError::new(
                 format!("rustup can't run the project's toolchain: {first}"),
@@ -207,28 +228,14 @@ impl Built {
         let Some(executables) = &self.executables else {
             return Ok(words);
         };
-        let find = |word: &str| {
-            let tail = || Path::new(word).iter().rev().take(2);
-            let found = executables
-                .iter()
-                .find(|it| it.iter().rev().take(2).eq(tail()));
-            found.ok_or_else(|| not_built(word, executables, &build.dir))
-        };
+
         for word in &mut words {
             if is_executable_path(word) {
-                *word = find(word)?.display().to_string();
-                continue;
-            }
-            // The word may be a shell command, or the name of a script.
-            let script = build
-                .files
-                .iter()
-                .find(|it| it.name == word.trim_start_matches("./"));
-            let text = String::from_utf8_lossy(script.map_or(word.as_bytes(), |it| &it.bytes));
-            let named = text.split([' ', '\t', '\r', '\n', '"', '\'', ';']);
-            let named = named.filter(|it| it.contains("target/") && is_executable_path(it));
-            if let Some(Err(mistake)) = named.map(find).reduce(Result::or) {
-                return Err(mistake);
+                *word = find_executable(word, executables, &build.dir)?
+                    .display()
+                    .to_string();
+            } else {
+                check_script(word, executables, build)?;
             }
         }
         Ok(words)
@@ -240,6 +247,40 @@ impl Built {
         let found = first.and_then(|path| path.ancestors().nth(2));
         found.map_or_else(|| build.dir.join("target"), Into::into)
     }
+}
+
+/// Finds the executable with the same profile and name as `word`.
+fn find_executable<'a>(
+    word: &str,
+    executables: &'a [PathBuf],
+    dir: &Path,
+) -> Result<&'a PathBuf, String> {
+    let profile_and_name = || Path::new(word).iter().rev().take(2);
+    executables
+        .iter()
+        .find(|path| path.iter().rev().take(2).eq(profile_and_name()))
+        .ok_or_else(|| not_built(word, executables, dir))
+}
+
+/// Fails if `word` is a shell command or a script that names executables, and cargo built none of them.
+fn check_script(word: &str, executables: &[PathBuf], build: &Build) -> Result<(), String> {
+    let script = build
+        .files
+        .iter()
+        .find(|file| file.name == word.trim_start_matches("./"));
+    let text = String::from_utf8_lossy(script.map_or(word.as_bytes(), |file| &file.bytes));
+    let named = text
+        .split([' ', '\t', '\r', '\n', '"', '\'', ';'])
+        .filter(|word| word.contains("target/") && is_executable_path(word));
+
+    let mut result = Ok(());
+    for path in named {
+        match find_executable(path, executables, &build.dir) {
+            Ok(_) => return Ok(()),
+            Err(mistake) => result = Err(mistake),
+        }
+    }
+    result
 }
 
 fn not_built(word: &str, executables: &[PathBuf], dir: &Path) -> String {
@@ -263,6 +304,11 @@ fn is_executable_path(word: &str) -> bool {
     );
     let is_plain = |name: &&str| !name.is_empty() && !name.contains(['.', '$']);
     is_output && !word.contains([' ', '=']) && parts.last().is_some_and(is_plain)
+}
+
+fn is_progress(line: &str) -> bool {
+    const VERBS: [&str; 4] = ["Compiling ", "Downloading ", "Downloaded ", "Updating "];
+    line.starts_with(' ') && VERBS.iter().any(|verb| line.trim_start().starts_with(verb))
 }
 
 /// Returns whether cargo says that it is waiting for the target directory. It holds its other

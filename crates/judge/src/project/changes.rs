@@ -48,12 +48,16 @@ impl Record {
     }
 
     fn writer(&self, name: &str) -> Writer {
-        match self.writers.get(name) {
-            _ if name == CONFIG => Writer::Learner,
-            _ if is_lock_file(name) => Writer::Tool,
-            Some(writer) => *writer,
-            None => Writer::Unknown(0),
+        if name == CONFIG {
+            return Writer::Learner;
         }
+        if is_lock_file(name) {
+            return Writer::Tool;
+        }
+        self.writers
+            .get(name)
+            .copied()
+            .unwrap_or(Writer::Unknown(0))
     }
 }
 
@@ -68,8 +72,10 @@ impl Snapshot {
     fn take(workspace: &Path, stage: &Exercise) -> Result<Self, EnvironmentError> {
         let unreadable = |error: Unreadable| EnvironmentError::new(error.to_string(), "");
         let listing = list_project(&workspace.join(stage.code_dir())).map_err(unreadable)?;
-        let files = listing.files.into_iter();
-        let modified = files.filter_map(|(name, found)| Some((name, found.modified().ok()?)));
+        let modified = listing
+            .files
+            .into_iter()
+            .filter_map(|(name, found)| Some((name, found.modified().ok()?)));
         let sources = Sources::read(workspace, stage).map_err(unreadable)?;
         Ok(Self {
             hashes: hashes(&sources.files),
@@ -133,11 +139,13 @@ impl Tracker {
     /// Records that a build is starting. We have just set the time of the files in `touched`.
     pub(super) fn start_build(&mut self, touched: Vec<(String, SystemTime)>) {
         self.latest.modified.extend(touched);
-        let (changed, now) = (self.difference().changed, &self.latest.hashes);
+        let changed = self.difference().changed;
+        let now = &self.latest.hashes;
         // A file that has changed between two runs may not be a tool's after all.
         self.record.writers.retain(|name, writer| {
             now.contains_key(name) && (*writer == Writer::Learner || !changed.contains(name))
         });
+
         self.record.hashes.clone_from(now);
         self.record.inputs = now.keys().cloned().collect();
         self.save();
@@ -150,6 +158,7 @@ impl Tracker {
         let mut written = differing(&before.modified, &self.latest.modified);
         let changed = differing(&before.hashes, &self.latest.hashes);
         written.extend(changed.iter().cloned());
+
         let names: HashSet<&String> = written.iter().chain(before.hashes.keys()).collect();
         for name in names {
             let writer = match self.record.writer(name) {
@@ -161,6 +170,7 @@ impl Tracker {
             self.record.writers.insert(name.clone(), writer);
         }
         self.accept(&changed, |writer| writer != Writer::Learner);
+
         let may_be_edit = |name: &String| match self.record.writer(name) {
             Writer::Unknown(_) => true,
             Writer::Learner => changed.contains(name),
@@ -181,19 +191,24 @@ impl Tracker {
     pub(super) fn finish_tests(&mut self) -> Result<Option<String>, EnvironmentError> {
         let before = self.read_again()?;
         let changed = differing(&before.hashes, &self.latest.hashes);
-        let own = before.hashes.keys();
-        let own = own.filter(|name| self.record.writer(name) == Writer::Learner);
-        let kinds: HashSet<_> = own.map(|name| Path::new(name).extension()).collect();
+        let learners_extensions: HashSet<_> = before
+            .hashes
+            .keys()
+            .filter(|name| self.record.writer(name) == Writer::Learner)
+            .map(|name| Path::new(name).extension())
+            .collect();
+
         for name in &changed {
             // The service writes data files, and types of files that the learner has none of.
             let is_new = !before.hashes.contains_key(name);
             let is_regular = self.record.changed_in_tests.contains(name);
-            if !kinds.contains(&Path::new(name).extension())
+            if !learners_extensions.contains(&Path::new(name).extension())
                 || (is_data(name) && (is_new || is_regular))
             {
                 self.record.writers.insert(name.clone(), Writer::Tool);
             }
         }
+
         self.record.changed_in_tests.clone_from(&changed);
         self.accept(&changed, |writer| writer == Writer::Tool);
         let is_edit = |name: &String| self.record.writer(name) != Writer::Tool;
@@ -247,11 +262,15 @@ pub fn cause_of_change(
     let state = own_state(&state.join(crate::CACHE), stage);
     // Check this first, because a run updates the record before it releases the lock.
     let is_running = BuildLock::is_held(&state);
-    let (record, now) = (Record::load(&state), hashes(&now.files));
+    let record = Record::load(&state);
+    let now = hashes(&now.files);
+
     let mut cause = Cause::Output;
     for name in differing(&hashes(&before.files), &now) {
+        if data_dir.is_some_and(|dir| Path::new(&name).starts_with(dir)) {
+            continue;
+        }
         match record.writer(&name) {
-            _ if data_dir.is_some_and(|dir| Path::new(&name).starts_with(dir)) => {}
             Writer::Tool if record.hashes.get(&name) == now.get(&name) => {}
             Writer::Tool | Writer::Unknown(_) if is_running => cause = Cause::Undecided,
             _ => return Cause::Edit,
@@ -263,8 +282,10 @@ pub fn cause_of_change(
 /// Returns a changed file if all of the changes look like a running service's data.
 pub fn changed_data_file(before: &Sources, now: &Sources) -> Option<String> {
     let mut changed = differing(&hashes(&before.files), &hashes(&now.files));
-    let is_all_data = changed.iter().all(|name| is_data(name));
-    changed.pop_first().filter(|_| is_all_data)
+    if !changed.iter().all(|name| is_data(name)) {
+        return None;
+    }
+    changed.pop_first()
 }
 
 /// Returns whether there are changes, and all of them are to the project's own tests.

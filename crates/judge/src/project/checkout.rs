@@ -8,6 +8,7 @@ use backlings_base::fs_util;
 use backlings_course::File;
 
 use super::changes::hashes;
+use crate::cleanup;
 
 /// Makes `dir` match `files`, and keeps the output of earlier builds.
 ///
@@ -25,6 +26,7 @@ pub(super) fn sync(dir: &Path, files: &[File]) -> io::Result<()> {
     let names = known.keys().chain(wanted.keys());
     let untrusted: HashMap<&String, &str> = names.map(|name| (name, "")).collect();
     fs::write(&record, serde_json::to_vec(&untrusted)?)?;
+
     for name in known.keys().filter(|name| !wanted.contains_key(*name)) {
         remove(dir, name);
     }
@@ -41,15 +43,22 @@ pub(super) fn sync(dir: &Path, files: &[File]) -> io::Result<()> {
 /// Removes a file, and the directories that it leaves empty.
 fn remove(dir: &Path, name: &str) {
     let path = dir.join(name);
-    let _ = fs::remove_file(&path);
-    let mut dirs = path.ancestors().skip(1).take_while(|parent| *parent != dir);
-    let _ = dirs.try_for_each(fs::remove_dir);
+    cleanup::remove_file(&path);
+
+    let parents = path.ancestors().skip(1).take_while(|parent| *parent != dir);
+    for parent in parents {
+        // This fails if the directory isn't empty.
+        if fs::remove_dir(parent).is_err() {
+            break;
+        }
+    }
 }
 
 fn write(path: &Path, bytes: &[u8]) -> io::Result<()> {
     fs_util::create_parent(path)?;
     // A new file leaves a running script alone, and never writes through a link.
-    let _ = fs::remove_file(path);
+    cleanup::remove_file(path);
+
     // A child that is forked while a script is open for writing would keep us from running it.
     backlings_base::supervise::with_spawns_paused(|| {
         let mut options = fs::File::options();

@@ -27,17 +27,14 @@ impl Command {
         dir: &Path,
     ) -> Result<Result<Self, String>, EnvironmentError> {
         let name = &words[0];
-        let found = which::which_in(name, std::env::var_os("PATH"), dir).ok();
-        // Some installations only have a name such as `python3.13`.
-        let python = || {
-            (name == "python3")
-                .then(|| Python::find(dir).ok())
-                .flatten()
-        };
-        if let Some(program) = found.or_else(|| Some(python()?.path)) {
-            let (dir, args) = (dir.into(), words[1..].to_vec());
-            return Ok(Ok(Self { dir, program, args }));
+        if let Some(program) = find_program(name, dir) {
+            return Ok(Ok(Self {
+                dir: dir.into(),
+                program,
+                args: words[1..].to_vec(),
+            }));
         }
+
         let mistake = if name.contains(['=', '&', '|', ';', '$']) {
             let script = words.join(" ");
             format!("runs without a shell. To use one, write {key} = [\"sh\", \"-c\", {script:?}]")
@@ -64,18 +61,33 @@ impl Command {
 
     /// Returns the program and its arguments, one on each line.
     pub(super) fn to_lines(&self) -> String {
-        [&[self.program.display().to_string()], &self.args[..]]
-            .concat()
-            .join("\n")
+        let mut lines = vec![self.program.display().to_string()];
+        lines.extend_from_slice(&self.args);
+        lines.join("\n")
     }
+}
+
+fn find_program(name: &str, dir: &Path) -> Option<PathBuf> {
+    if let Ok(program) = which::which_in(name, std::env::var_os("PATH"), dir) {
+        return Some(program);
+    }
+
+    // Some installations only have a name such as `python3.13`.
+    if name == "python3" {
+        return Some(Python::find(dir).ok()?.path);
+    }
+    None
 }
 
 /// Limits `python3 -m compileall .` to the project's own files. Otherwise, it would compile a
 /// whole virtual environment on every save. Other commands are returned unchanged.
 pub(super) fn without_packages(words: &[String], files: &[File]) -> Vec<String> {
     let is_compileall = words.windows(2).any(|pair| pair == ["-m", "compileall"]);
-    let modules = files.iter().filter(|file| file.name.ends_with(".py"));
-    let modules: Vec<String> = modules.map(|file| format!("./{}", file.name)).collect();
+    let modules: Vec<String> = files
+        .iter()
+        .filter(|file| file.name.ends_with(".py"))
+        .map(|file| format!("./{}", file.name))
+        .collect();
     match words.split_last() {
         Some((last, rest)) if is_compileall && last == "." && !modules.is_empty() => {
             [rest, &modules].concat()
@@ -88,8 +100,11 @@ pub(super) fn without_packages(words: &[String], files: &[File]) -> Vec<String> 
 /// run. A course's diffs have no file modes, and neither do older snapshots.
 pub(super) fn allow_scripts(words: &[String], files: &[File], dir: &Path) {
     let mut callers = format!("./{}", words.join(" "));
-    let scripts = files.iter().filter(|file| file.bytes.starts_with(b"#!"));
-    let mut scripts: Vec<&File> = scripts.collect();
+    let mut scripts: Vec<&File> = files
+        .iter()
+        .filter(|file| file.bytes.starts_with(b"#!"))
+        .collect();
+
     let is_called = |script: &File, callers: &str| callers.contains(&format!("./{}", script.name));
     while let Some(index) = scripts.iter().position(|it| is_called(it, &callers)) {
         let script = scripts.swap_remove(index);

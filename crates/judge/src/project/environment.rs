@@ -5,7 +5,9 @@ use std::path::Path;
 
 use backlings_course::{Course, Exercise};
 
+use super::command::Command;
 use super::previous::Revision;
+use super::runtime_switches::RUNTIME_SWITCHES;
 use super::service::Service;
 use crate::toolchain::Overrides;
 use crate::{Request, set_env};
@@ -15,32 +17,19 @@ const STAGE_VARIABLE: &str = "BACKLINGS_STAGE";
 /// The hosts of the servers and the fake services.
 const LOOPBACK: &str = "127.0.0.1,localhost,::1";
 
-/// Variables that change how a correct program behaves. For example, `PYTHONSAFEPATH` hides its
-/// modules, and `GODEBUG` can turn off the router's patterns.
-pub(super) const RUNTIME_SWITCHES: [&str; 10] = [
-    "GODEBUG",
-    "GOGC",
-    "GOMEMLIMIT",
-    "PYTEST_ADDOPTS",
-    "PYTHONINSPECT",
-    "PYTHONIOENCODING",
-    "PYTHONOPTIMIZE",
-    "PYTHONSAFEPATH",
-    "PYTHONVERBOSE",
-    "PYTHONWARNINGS",
-];
-
 /// Returns the service's configuration in the tests, none of which comes from the shell.
 pub(super) fn for_service(course: &Course, stage: &Exercise, service: &Service) -> Overrides {
     // With other settings than the build had, `cargo run` would build the project again.
     let mut overrides = service.build.cargo_environment();
     overrides.retain(|(name, _)| configures_cargo(&name.to_string_lossy()));
     overrides.extend(service.build.go_environment());
+
     let hidden = shell_variables(course, stage).into_iter();
     overrides.extend(hidden.map(|name| (name.into(), None)));
     for (name, value) in course.project_of(stage).iter().flat_map(|it| &it.env) {
         set_env(&mut overrides, name, value);
     }
+
     // The proxy itself stays, because a start command such as `uv run` may download packages.
     let names = ["no_proxy", "NO_PROXY"];
     let mut lists = names.iter().filter_map(|name| env::var(name).ok());
@@ -61,17 +50,21 @@ pub(super) fn for_tests(
     service: &Service,
     previous: Option<&Revision>,
 ) -> Overrides {
-    let (judge, course, stage) = (request.judge, request.course, request.exercise);
-    let (current, previous) = (&service.start, previous.map(|it| &it.start));
+    let judge = request.judge;
+    let course = request.course;
+    let stage = request.exercise;
+
     let mut overrides = Overrides::from(RUNTIME_SWITCHES.map(|name| (name.into(), None)));
     // The locale would otherwise decide how Python decodes its standard input.
     set_env(&mut overrides, "PYTHONUTF8", "1");
     overrides.extend(for_service(course, stage, service));
+
     // Failures suggest `backlings serve` with this name, which must start the same code.
     let name = service.ticket.as_ref().unwrap_or(&stage.name);
     set_env(&mut overrides, STAGE_VARIABLE, name);
     let serve = judge.invocation.command(&["serve", name]);
     set_env(&mut overrides, "BACKLINGS_SERVE_COMMAND", serve);
+
     if let Some(test) = &service.test {
         // The target directory stays as it is, because that is where the tests were built.
         set_env(&mut overrides, "BACKLINGS_PROJECT_TEST", test.to_lines());
@@ -79,28 +72,31 @@ pub(super) fn for_tests(
         // The path is relative, so that each revision uses its own directory.
         set_env(&mut overrides, "CARGO_TARGET_DIR", "target");
     }
-    for (revision, start) in [("PROJECT", Some(current)), ("PREVIOUS", previous)] {
-        if let Some(start) = start {
-            set_env(
-                &mut overrides,
-                &format!("BACKLINGS_{revision}_DIR"),
-                &start.dir,
-            );
-            set_env(
-                &mut overrides,
-                &format!("BACKLINGS_{revision}_START"),
-                start.to_lines(),
-            );
-        }
+
+    describe_revision(&mut overrides, "PROJECT", &service.start);
+    if let Some(previous) = previous {
+        describe_revision(&mut overrides, "PREVIOUS", &previous.start);
     }
     overrides
+}
+
+/// Sets the variables that tell the tests how to start one revision of the service.
+fn describe_revision(overrides: &mut Overrides, revision: &str, start: &Command) {
+    set_env(overrides, &format!("BACKLINGS_{revision}_DIR"), &start.dir);
+    set_env(
+        overrides,
+        &format!("BACKLINGS_{revision}_START"),
+        start.to_lines(),
+    );
 }
 
 /// Returns the names of the project's variables that are set in the learner's shell, sorted.
 fn shell_variables(course: &Course, stage: &Exercise) -> Vec<String> {
     let is_defined = |name: &String| course.project_of(stage).is_some_and(|it| it.defines(name));
-    let names = env::vars_os().filter_map(|(name, _)| name.into_string().ok());
-    let mut names: Vec<String> = names.filter(is_defined).collect();
+    let mut names: Vec<String> = env::vars_os()
+        .filter_map(|(name, _)| name.into_string().ok())
+        .filter(is_defined)
+        .collect();
     names.sort();
     names
 }
@@ -131,8 +127,8 @@ pub fn relative_path_variables(course: &Course, stage: &Exercise) -> Vec<String>
 
 /// Returns the overrides with which `serve` lets the shell's values take precedence.
 pub(crate) fn from_shell(course: &Course, stage: &Exercise) -> Overrides {
-    let names = shell_variables(course, stage).into_iter();
-    names
+    shell_variables(course, stage)
+        .into_iter()
         .map(|name| ((&name).into(), env::var_os(name)))
         .collect()
 }

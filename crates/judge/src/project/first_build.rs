@@ -9,7 +9,7 @@ use backlings_base::supervise::Cancel;
 use backlings_base::sync::lock;
 use backlings_course::{ContentHash, File};
 
-use super::build::{Build, Progress};
+use super::build::{Build, Built, Progress};
 use super::build_lock::BuildLock;
 use crate::JudgeError;
 use crate::first_builds::{Dependencies, State, take_turn};
@@ -31,6 +31,35 @@ impl Build {
         })
     }
 
+    /// Runs the build command. If that is cargo, reports each compiled crate in `state`.
+    fn build_with_progress(
+        &self,
+        is_early: bool,
+        quit: &Cancel,
+        state: &Mutex<State>,
+    ) -> Result<Built, JudgeError> {
+        if !self.config.uses_cargo() {
+            return self.run(quit, &mut |_| {});
+        }
+
+        let mut args = self.config.build[1..].to_vec();
+        if is_early {
+            args.insert(1, "--jobs=1".into());
+        }
+
+        let total = self.count_crates(quit)?;
+        self.cargo(&args, quit, &mut |progress| {
+            *lock(state) = match progress {
+                Progress::Blocked => State::Blocked,
+                Progress::Compiled { done, name } => State::Building {
+                    done,
+                    total,
+                    name: name.into(),
+                },
+            };
+        })
+    }
+
     /// Returns the file that says which dependencies have been built. Cargo's is in `target`, so
     /// that it disappears along with them.
     fn key_path(&self) -> PathBuf {
@@ -48,8 +77,9 @@ impl Dependencies for Build {
     }
 
     fn dependencies_key(&self) -> String {
-        let manifests = self.manifests();
-        let manifests = manifests.map(|file| (file.name.as_str(), file.bytes.as_slice()));
+        let manifests = self
+            .manifests()
+            .map(|file| (file.name.as_str(), file.bytes.as_slice()));
         let toolchain = self.toolchain.as_ref().map_or("", |it| &it.id);
         let settings = format!("{toolchain} {:?}", self.config.build);
         ContentHash::of(manifests.chain([("", settings.as_bytes())])).to_string()
@@ -67,24 +97,11 @@ impl Dependencies for Build {
         if self.is_built() {
             return Ok(());
         }
+
         let (built, tracker) = self.on_current_files(&build_lock, &mut |build| {
-            if !build.config.uses_cargo() {
-                return build.run(quit, &mut |_| {});
-            }
-            let mut args = build.config.build[1..].to_vec();
-            args.splice(1..1, is_early.then(|| "--jobs=1".into()));
-            let total = build.count_crates(quit)?;
-            build.cargo(&args, quit, &mut |progress| {
-                *lock(state) = match progress {
-                    Progress::Blocked => State::Blocked,
-                    Progress::Compiled { done, name } => State::Building {
-                        done,
-                        total,
-                        name: name.into(),
-                    },
-                };
-            })
+            build.build_with_progress(is_early, quit, state)
         })?;
+
         // Other tools don't say how far a failed build got.
         if built.executables.is_some() || !self.config.uses_cargo() {
             // Cargo may have updated the lock file, which is part of the key.

@@ -88,17 +88,23 @@ impl<'a> Go<'a> {
         let mut env = Overrides::new();
         let args = ["env", "GOHOSTOS", "GOHOSTARCH", "GOWORK", "GOVERSION"];
         let settings = self.query(&args, LOCAL).unwrap_or_default();
-        let [os, arch, workspace, version] = Vec::from_iter(settings.lines())[..] else {
+        let settings: Vec<&str> = settings.lines().collect();
+        let [os, arch, workspace, version] = settings[..] else {
             return env;
         };
+
         set_env(&mut env, "GOOS", os);
         set_env(&mut env, "GOARCH", arch);
         if self.text("go.mod").is_none() || Version::find(version).is_some_and(|it| it < OLDEST) {
             return env;
         }
         set_env(&mut env, "GO111MODULE", "on");
+
         let flags = self.flags().unwrap_or_default();
-        let mut flags = Vec::from_iter(flags.split_whitespace().filter(|it| self.keeps(it)));
+        let mut flags: Vec<&str> = flags
+            .split_whitespace()
+            .filter(|flag| self.keeps(flag))
+            .collect();
         // Stamping fails in a repository that is damaged or belongs to another user.
         flags.push("-buildvcs=false");
         set_env(&mut env, "GOFLAGS", flags.join(" "));
@@ -172,6 +178,7 @@ impl<'a> Go<'a> {
             let help = format!("{INSTALL}; if you have already, check `go env GOTOOLCHAIN`");
             return Err(EnvironmentError::new(what, help));
         }
+
         // The project's own commands may enable it.
         let mut texts = self.files.iter().map(|it| it.text());
         let is_direct = ProjectConfig::among(self.files).is_ok_and(|it| named_in(&it).is_some());
@@ -191,15 +198,13 @@ impl<'a> Go<'a> {
     }
 
     fn imports(&self, packages: &[&str]) -> bool {
-        let sources = self.files.iter().filter(|it| it.name.ends_with(".go"));
-        let sources = sources.filter_map(|it| str::from_utf8(&it.bytes).ok());
-        let built = sources.filter(|it| !it.contains("//go:build"));
-        let uncommented = built
-            .flat_map(|it| it.split("*/"))
-            .filter_map(|it| it.split("/*").next());
-        let lines = uncommented.flat_map(str::lines);
-        let mut code = lines.filter_map(|it| it.split("//").next());
-        code.any(|line| packages.iter().any(|it| line.contains(it)))
+        self.files
+            .iter()
+            .filter(|file| file.name.ends_with(".go"))
+            .filter_map(|file| str::from_utf8(&file.bytes).ok())
+            .filter(|source| !source.contains("//go:build"))
+            .flat_map(lines_without_comments)
+            .any(|line| packages.iter().any(|package| line.contains(package)))
     }
 
     /// Builds and runs an empty program, which finds any other setting that is broken.
@@ -211,6 +216,7 @@ impl<'a> Go<'a> {
         if self.version(LOCAL).is_some_and(|it| it < OLDEST) {
             return Ok(());
         }
+
         let module = tempfile::tempdir()?;
         let mut code = String::from("package main\n");
         // If cgo is enabled, `net` needs a working C compiler.
@@ -220,6 +226,7 @@ impl<'a> Go<'a> {
         code += "func main() {}\n";
         fs_util::write(&module.path().join("main.go"), code)?;
         fs_util::write(&module.path().join("go.mod"), "module sample\n\ngo 1.20\n")?;
+
         let mut env = self.overrides();
         set_env(&mut env, "GOWORK", "off");
         set_env(&mut env, OFFLINE.0, OFFLINE.1);
@@ -266,6 +273,14 @@ impl<'a> Go<'a> {
         let file = self.files.iter().find(|it| it.name == name)?;
         str::from_utf8(&file.bytes).ok()
     }
+}
+
+fn lines_without_comments(source: &str) -> impl Iterator<Item = &str> {
+    source
+        .split("*/")
+        .filter_map(|chunk| chunk.split("/*").next())
+        .flat_map(str::lines)
+        .filter_map(|line| line.split("//").next())
 }
 
 /// Returns the `go` that the build or start command runs directly.
@@ -318,9 +333,10 @@ pub(super) fn download_error(output: &str) -> Option<EnvironmentError> {
             "check that `go env GOMODCACHE` is a directory that you can write to, then save again",
         ),
     ];
-    let is_too_old = |it: &&str| {
-        it.starts_with("go: ")
-            && (it.ends_with("toolchain not available") || it.contains("requires go >="))
+
+    let is_too_old = |line: &&str| {
+        line.starts_with("go: ")
+            && (line.ends_with("toolchain not available") || line.contains("requires go >="))
     };
     if let Some(line) = output.lines().find(is_too_old) {
         return Some(EnvironmentError::new(
@@ -329,19 +345,24 @@ pub(super) fn download_error(output: &str) -> Option<EnvironmentError> {
              GOTOOLCHAIN` and name a full version in go.mod, such as `go 1.24.0`",
         ));
     }
+    if !output.contains("go:") {
+        return None;
+    }
+
     // The compiler's errors, which quote the learner's code, follow a line with the package's name.
-    let lines = output.lines().take_while(|it| !it.starts_with("# "));
-    let lines = lines.filter(|it| it.contains("go:") || it.starts_with('\t'));
+    let lines: Vec<&str> = output
+        .lines()
+        .take_while(|line| !line.starts_with("# "))
+        .filter(|line| line.contains("go:") || line.starts_with('\t'))
+        .collect();
     CAUSES.iter().find_map(|(signs, help)| {
         let line = lines
-            .clone()
-            .find(|line| signs.iter().any(|it| line.contains(it)))?;
+            .iter()
+            .find(|line| signs.iter().any(|sign| line.contains(sign)))?;
         let what = format!(
             "the project's modules could not be downloaded: {}",
             line.trim()
         );
-        output
-            .contains("go:")
-            .then(|| EnvironmentError::new(what, *help))
+        Some(EnvironmentError::new(what, *help))
     })
 }

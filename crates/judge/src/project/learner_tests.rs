@@ -31,7 +31,9 @@ fn build_tests(
 ) -> Result<Result<Command, Vec<Diagnostic>>, JudgeError> {
     let mistake = |text| vec![build::error(text, Some(&build.shown_dir))];
     let mut words = build.config.test.clone();
-    match Vec::from_iter(build.config.test.iter().map(String::as_str))[..] {
+
+    let configured: Vec<&str> = build.config.test.iter().map(String::as_str).collect();
+    match configured[..] {
         [] => return Ok(Err(mistake(missing(request, build.config.language)))),
         // A first build can take minutes, so it must not run under the tests' limits.
         ["cargo", "test", ..] => {
@@ -47,6 +49,7 @@ fn build_tests(
         ["go", "test", next, ..] if next != "-C" => words.insert(2, "-count=1".into()),
         _ => allow_scripts(&words, &build.files, &build.dir),
     }
+
     Ok(Command::find("test", &words, &build.dir)?.map_err(mistake))
 }
 

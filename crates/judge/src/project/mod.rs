@@ -23,6 +23,7 @@ mod packages;
 mod previous;
 mod regressions;
 mod repetition;
+mod runtime_switches;
 mod sample;
 mod selection;
 mod service;
@@ -65,61 +66,92 @@ pub(crate) fn attempt(
     times: u32,
     built: &mut Verdict,
 ) -> Result<Option<Vec<Verdict>>, JudgeError> {
-    let (judge, course, stage) = (request.judge, request.course, &request.stage);
+    let judge = request.judge;
+    let stage = &request.stage;
     built.notes.extend(ticket::repository_note(judge, stage));
+
     // The servers start while the project is being built.
     let servers = needed_servers(stage, request.sources);
-    let leases = judge.servers.lease_all(&servers);
-    // That error is only about the first server.
-    let mut leases = leases.map_err(|error| missing_software(stage).unwrap_or(error))?;
+    let mut leases = judge
+        .servers
+        .lease_all(&servers)
+        // The error is only about the first server.
+        .map_err(|error| missing_software(stage).unwrap_or(error))?;
     let Some(mut service) = Service::build(request, built)? else {
         return Ok(None);
     };
     built.notes.extend(slow_start::note(&service.build));
+
     let selection = Selection::new(request);
-    let has_two_steps = selection.has_regression_test && selection.has_other_tests;
-    if !has_two_steps && selection.needs_learner_tests {
+    if !selection.has_two_steps() && selection.needs_learner_tests {
         learner_tests::prepare(request, &mut service, built)?;
         if service.test.is_none() {
             return Ok(None);
         }
     }
-    let run = |run| {
+
+    let mut verdicts = Vec::new();
+    for run in 0..times {
         let mut verdict = built.clone();
         let tested = with_servers(request, &mut leases, &mut verdict, |verdict| {
-            if has_two_steps {
-                ticket::test(request, &mut service, verdict)?;
-            } else {
-                test_in_order(request, verdict, &|selected, verdict| {
-                    test_service(&selected.for_stage(*stage), &service, verdict)
-                })?;
-                soak::test(request, &service, verdict)?;
-            }
-            verdict.known_mistake = symptoms::recognize(course, stage, &service.build, verdict)
-                .or_else(|| mistakes::recognize_mistake(request, verdict));
-            if run == 0 && verdict.passed() && verdict.filter.is_none() {
-                test_earlier_stages(request, &service, verdict)?;
-                verdict.known_mistake = symptoms::recognize(course, stage, &service.build, verdict);
-            }
-            triage::failed_tests(&service, verdict, request.cancel)
+            test_once(request, &selection, &mut service, run == 0, verdict)
         });
         service.check_for_edits(&mut verdict);
         tested?;
-        Ok(Some(verdict))
-    };
-    (0..times).map(run).collect()
+        verdicts.push(verdict);
+    }
+    Ok(Some(verdicts))
+}
+
+/// Runs the stage's tests, and looks for the cause of a failure.
+fn test_once(
+    request: &StageRequest<'_>,
+    selection: &Selection,
+    service: &mut Service,
+    is_first_run: bool,
+    verdict: &mut Verdict,
+) -> Result<(), JudgeError> {
+    let course = request.course;
+    let stage = &request.stage;
+
+    if selection.has_two_steps() {
+        ticket::test(request, service, verdict)?;
+    } else {
+        test_in_order(request, verdict, &|selected, verdict| {
+            test_service(&selected.for_stage(*stage), service, verdict)
+        })?;
+        soak::test(request, service, verdict)?;
+    }
+    verdict.known_mistake = symptoms::recognize(course, stage, &service.build, verdict)
+        .or_else(|| mistakes::recognize_mistake(request, verdict));
+
+    if is_first_run && verdict.passed() && verdict.filter.is_none() {
+        test_earlier_stages(request, service, verdict)?;
+        verdict.known_mistake = symptoms::recognize(course, stage, &service.build, verdict);
+    }
+
+    triage::failed_tests(
+        &service.build,
+        &service.start.program,
+        verdict,
+        request.cancel,
+    )
 }
 
 /// Starts building the dependencies of the learner's project in the background. Returns whether
 /// there is nothing left to do.
 pub(crate) fn prepare(judge: &Judge, stage: &ProjectExercise<'_>) -> bool {
-    let build = || {
-        let sources = Sources::read(&judge.dir, stage).ok()?;
-        let config = ProjectConfig::among(&sources.files).ok()?;
-        Build::new(judge, stage, &sources, config).ok()
-    };
     // A problem is reported when the learner gets to the stage.
-    build().is_none_or(|build| judge.first_builds.prepare(&build))
+    match learners_build(judge, stage) {
+        Some(build) => judge.first_builds.prepare(&build),
+        None => true,
+    }
+}
+
+fn learners_build(judge: &Judge, stage: &ProjectExercise<'_>) -> Option<Build> {
+    let sources = Sources::read(&judge.dir, stage).ok()?;
+    let config = ProjectConfig::among(&sources.files).ok()?;
+    Build::new(judge, stage, &sources, config).ok()
 }
 
 /// Returns Clippy's messages about a project, or none if cargo doesn't build it.
@@ -128,6 +160,7 @@ pub(crate) fn lints(request: &StageRequest<'_>) -> Result<Vec<Diagnostic>, Judge
     let Some(config) = config.filter(ProjectConfig::uses_cargo) else {
         return Ok(Vec::new());
     };
+
     let build = Build::new(request.judge, &request.stage, request.sources, config)?;
     let lock = BuildLock::acquire(&build.state, request.cancel, &mut || {})?;
     let mut clippy = |build: &Build| build.cargo(&["clippy".into()], request.cancel, &mut |_| {});

@@ -28,6 +28,7 @@ pub(super) fn copy_ignored(project: &Path, to: &Path) -> io::Result<()> {
         if copy.symlink_metadata().is_ok() || !copy.parent().is_some_and(Path::is_dir) {
             continue;
         }
+
         if path.join("pyvenv.cfg").is_file() {
             copy_tree(&path.canonicalize()?, &copy)?;
             relocate(&copy, project, to)?;
@@ -83,10 +84,16 @@ fn copy_tree(from: &Path, to: &Path) -> io::Result<()> {
 /// would otherwise run the current code.
 fn relocate(venv: &Path, project: &Path, to: &Path) -> io::Result<()> {
     let project = project.canonicalize()?;
-    let (old, new) = (project.to_string_lossy(), to.to_string_lossy());
-    let interpreters = entries(&venv.join("lib")).into_iter();
-    let dirs = interpreters.map(|dir| dir.join("site-packages"));
-    for path in dirs.chain([venv.join("bin")]).flat_map(|dir| entries(&dir)) {
+    let old = project.to_string_lossy();
+    let new = to.to_string_lossy();
+
+    let mut dirs: Vec<_> = entries(&venv.join("lib"))
+        .into_iter()
+        .map(|interpreter| interpreter.join("site-packages"))
+        .collect();
+    dirs.push(venv.join("bin"));
+
+    for path in dirs.iter().flat_map(|dir| entries(dir)) {
         let found = path.symlink_metadata()?;
         if found.is_file()
             && found.len() <= MAX_SCRIPT_BYTES

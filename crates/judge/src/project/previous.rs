@@ -4,8 +4,7 @@
 //! A ticket's previous revision is its original code. A pull request hasn't been released, so only
 //! the learner's regression test gets its original code, and the other tests get the main branch.
 
-use std::fs;
-use std::path::PathBuf;
+use std::path::{Path, PathBuf};
 
 use backlings_base::fs_util;
 use backlings_course::project::config::ProjectConfig;
@@ -17,6 +16,7 @@ use super::command::{Command, allow_scripts};
 use super::packages;
 use super::selection::Selection;
 use super::service::Service;
+use crate::cleanup;
 use crate::{
     EnvironmentError, Judge, JudgeError, JudgeStep, ProjectTree, Request, Sources, read_project,
 };
@@ -46,7 +46,8 @@ pub(super) fn revision(
     current: &Service,
     selection: &Selection,
 ) -> Result<Revision, JudgeError> {
-    let (judge, stage) = (request.judge, request.exercise);
+    let judge = request.judge;
+    let stage = request.exercise;
     let (origin, files) = match stage.ticket() {
         Some(_) => choose_for_ticket(request.course, stage, selection)?,
         None => choose_for_stage(request, &current.build)?,
@@ -54,12 +55,12 @@ pub(super) fn revision(
     let broken = |why: &str| broken(judge, stage, &origin, why);
     let config = ProjectConfig::among(&files).map_err(|error| broken(&error.to_string()))?;
     let sources = Sources::from_files(files);
-    let kept = project_cache(judge, stage)
-        .join("previous")
-        .join(match origin {
-            Origin::MainBranch => format!("{}.main", stage.name),
-            _ => stage.name.clone(),
-        });
+
+    let name = match origin {
+        Origin::MainBranch => format!("{}.main", stage.name),
+        _ => stage.name.clone(),
+    };
+    let kept = project_cache(judge, stage).join("previous").join(name);
     let dir = kept.join(sources.hash.to_string());
     let is_learners = judge.stage_starts.is_some();
 
@@ -67,49 +68,74 @@ pub(super) fn revision(
     // the directory, because a build doesn't survive a move of the workspace.
     let marker = dir.with_extension("start");
     let start = match fs_util::read_cache::<(String, Vec<String>)>(&marker) {
-        Some((built_in, start)) if built_in == dir.to_string_lossy() => start,
+        Some((built_in, start)) if built_in == dir.to_string_lossy() => {
+            log::debug!("previous revision of {}: cache hit", stage.name);
+            start
+        }
         _ => {
+            log::debug!(
+                "previous revision of {}: cache miss, no build in {}",
+                stage.name,
+                dir.display()
+            );
             request.report(JudgeStep::PreviousRevision);
-            let _ = fs::remove_dir_all(&kept);
-            let tree = match &origin {
-                Origin::Own(start) => ProjectTree::read(start),
-                Origin::Reference | Origin::BeforeFix | Origin::MainBranch => {
-                    Ok(sources.files.clone().into())
-                }
-            };
-            tree.map_err(|error| broken(&error.to_string()))?
-                .write(&dir)?;
-            if is_learners || matches!(origin, Origin::BeforeFix | Origin::MainBranch) {
-                packages::copy_ignored(&current.build.dir, &dir)?;
-            }
-            allow_scripts(&config.build, &sources.files, &dir);
-            allow_scripts(&config.start, &sources.files, &dir);
-            let build = Build {
-                place: Place::Previous {
-                    dependencies: current.target_dir.clone(),
-                    is_learners,
-                },
-                dir: dir.clone(),
-                config,
-                files: sources.files,
-                ..Build::clone(&current.build)
-            };
-            let built = build.run(request.cancel, &mut |_| {})?;
-            if !built.succeeded {
-                let first = built.diagnostics.first();
-                return Err(broken(first.map_or("", |it| &it.rendered)).into());
-            }
-            let start = built.start_command(&build).map_err(|why| broken(&why))?;
+            cleanup::remove_dir(&kept);
+            let start = build_in(&dir, request, current, &origin, config, sources.files)?;
             fs_util::write_cache(&marker, &(dir.to_string_lossy(), &start));
             start
         }
     };
+
     let note = "Your project continues from the reference, so the previous revision in these tests \
         is the reference's too.";
     Ok(Revision {
         start: Command::find("start", &start, &dir)?.map_err(|why| broken(&why))?,
         note: (is_learners && matches!(origin, Origin::Reference)).then(|| note.into()),
     })
+}
+
+/// Writes a revision to `dir` and builds it. Returns its start command.
+fn build_in(
+    dir: &Path,
+    request: &Request<'_>,
+    current: &Service,
+    origin: &Origin,
+    config: ProjectConfig,
+    files: Vec<File>,
+) -> Result<Vec<String>, JudgeError> {
+    let broken = |why: &str| broken(request.judge, request.exercise, origin, why);
+    let is_learners = request.judge.stage_starts.is_some();
+
+    let tree = match origin {
+        Origin::Own(start) => {
+            ProjectTree::read(start).map_err(|error| broken(&error.to_string()))?
+        }
+        Origin::Reference | Origin::BeforeFix | Origin::MainBranch => files.clone().into(),
+    };
+    tree.write(dir)?;
+    if is_learners || matches!(origin, Origin::BeforeFix | Origin::MainBranch) {
+        packages::copy_ignored(&current.build.dir, dir)?;
+    }
+    allow_scripts(&config.build, &files, dir);
+    allow_scripts(&config.start, &files, dir);
+
+    let build = Build {
+        place: Place::Previous {
+            dependencies: current.target_dir.clone(),
+            is_learners,
+        },
+        dir: dir.into(),
+        config,
+        files,
+        ..Build::clone(&current.build)
+    };
+    let built = build.run(request.cancel, &mut |_| {})?;
+    if !built.succeeded {
+        let first = built.diagnostics.first();
+        return Err(broken(first.map_or("", |error| &error.rendered)).into());
+    }
+
+    Ok(built.start_command(&build).map_err(|why| broken(&why))?)
 }
 
 /// Returns a pull request's main branch, unless the regression test needs the code before the fix.
@@ -132,10 +158,12 @@ fn choose_for_stage(
     request: &Request<'_>,
     current: &Build,
 ) -> Result<(Origin, Vec<File>), JudgeError> {
-    let (course, stage) = (request.course, request.exercise);
+    let course = request.course;
+    let stage = request.exercise;
     let Some(starts) = &request.judge.stage_starts else {
         return Ok((Origin::Reference, course.stub(stage)?));
     };
+
     let dir = starts.join(&stage.name);
     let own = read_project(&dir).map_err(|error| EnvironmentError::new(error.to_string(), ""))?;
     if let Some(language) = current.config.language
@@ -165,6 +193,7 @@ fn follows_reference(
     if !is_known || !course.has_reference(stage, language) {
         return Ok(false);
     }
+
     let starter = course.starter(stage, language)?;
     let resembles = |files: &[File]| {
         let files = files.iter().filter(|file| !starter.contains(file));
@@ -177,6 +206,7 @@ fn follows_reference(
     if resembles(own) {
         return Ok(false);
     }
+
     let stages = std::iter::successors(Some(stage), |it| course.next_stage(it));
     for stage in stages.take_while(|it| course.has_reference(it, language)) {
         if resembles(&course.reference_after(stage, language)?) {
@@ -187,14 +217,13 @@ fn follows_reference(
 }
 
 fn missing(course: &Course, stage: &Exercise, own: Option<Language>) -> EnvironmentError {
-    let (name, before) = (
-        &stage.name,
-        &course.previous_stage(stage).unwrap_or(stage).name,
-    );
-    let has_code = |it: &Language| {
+    let name = &stage.name;
+    let before = &course.previous_stage(stage).unwrap_or(stage).name;
+
+    let has_code = |language: &Language| {
         course
             .previous_stage(stage)
-            .is_some_and(|previous| course.has_reference(previous, *it))
+            .is_some_and(|previous| course.has_reference(previous, *language))
     };
     let default = course.project_of(stage).map(|it| it.default_language());
     let language = own.filter(has_code).or(default).unwrap_or_default();
@@ -212,7 +241,8 @@ fn missing(course: &Course, stage: &Exercise, own: Option<Language>) -> Environm
 }
 
 fn broken(judge: &Judge, stage: &Exercise, origin: &Origin, why: &str) -> EnvironmentError {
-    let (name, why) = (&stage.name, console::strip_ansi_codes(why));
+    let name = &stage.name;
+    let why = console::strip_ansi_codes(why);
     let help = match origin {
         Origin::Own(dir) => {
             let dir = dir.strip_prefix(&judge.dir).unwrap_or(dir).display();

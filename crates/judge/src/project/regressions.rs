@@ -3,12 +3,12 @@
 use std::fs;
 use std::time::Instant;
 
+use backlings_base::logging::LogError;
 use backlings_base::supervise::{Cancelled, cores, run_parallel};
 use backlings_course::Exercise;
 
-use super::ProjectExercise;
 use super::cache::project_cache;
-use super::exercise::StageRequest;
+use super::exercise::{ProjectExercise, StageRequest};
 use super::service::Service;
 use super::stage_tests::{qualify, test_stage};
 use crate::runner::plan::COMPLETE;
@@ -23,10 +23,11 @@ pub(super) fn test_earlier_stages(
     service: &Service,
     verdict: &mut Verdict,
 ) -> Result<(), Cancelled> {
-    let (judge, course, stage) = (request.judge, request.course, &request.stage);
-    let (sources, cancel) = (request.sources, request.cancel);
-    let stages = stage.regression_stages(course);
-    let (passed, total) = (verdict.passed.len(), stages.len());
+    let stage = &request.stage;
+    let stages = stage.regression_stages(request.course);
+    let passed = verdict.passed.len();
+    let total = stages.len();
+
     let progress = |done| {
         if done < total {
             request.report(JudgeStep::Regressions {
@@ -37,9 +38,10 @@ pub(super) fn test_earlier_stages(
         }
     };
     progress(0);
+
     let started = Instant::now();
-    let judge = judge.with_plan(TestPlan {
-        interactive: judge.plan.interactive,
+    let judge = request.judge.with_plan(TestPlan {
+        interactive: request.judge.plan.interactive,
         ..COMPLETE.clone()
     });
 
@@ -50,6 +52,10 @@ pub(super) fn test_earlier_stages(
     let mut order: Vec<usize> = (0..total).rev().collect();
     order.sort_by_key(|&index| !failed.contains(&stages[index].name.as_str()));
 
+    // The workers can't share the request itself, because it reports progress on this thread.
+    let course = request.course;
+    let sources = request.sources;
+    let cancel = request.cancel;
     let endpoints = &verdict.endpoints;
     let work = |_, &index: &usize| {
         let earlier = &stages[index];
@@ -61,23 +67,31 @@ pub(super) fn test_earlier_stages(
         qualify(&mut result, earlier);
         Some((index, result))
     };
+
     let mut results = Vec::new();
     run_parallel(&order, cores(), &work, &mut |_, (index, result)| {
         let name = stages[index].name.as_str();
         failed.retain(|other| *other != name);
-        failed.extend((!result.passed()).then_some(name));
-        if let Some(failure) = result.failures.first().filter(|_| judge.plan.interactive) {
+        if !result.passed() {
+            failed.push(name);
+        }
+
+        if judge.plan.interactive
+            && let Some(failure) = result.failures.first()
+        {
             request.report(JudgeStep::Failed(failure.clone()));
         }
         results.push((index, result));
         progress(results.len());
     });
+
     // A learner often saves a fix before the run ends, so a canceled run counts too. Without the
     // file, only the order changes.
-    let _ = fs::write(&record, failed.join("\n"));
+    fs::write(&record, failed.join("\n")).log_error("recording the failed stages");
     if results.len() < total {
         return Err(Cancelled);
     }
+
     verdict.run += started.elapsed();
     results.sort_by_key(|(index, _)| *index);
     let results = results.into_iter().map(|(_, result)| result);
@@ -91,7 +105,8 @@ fn merge<'a>(
     own: &Exercise,
     results: impl Iterator<Item = (&'a ProjectExercise<'a>, Verdict)>,
 ) {
-    let (mut failing, mut unfinished) = (Vec::new(), Vec::new());
+    let mut failing = Vec::new();
+    let mut unfinished = Vec::new();
     for (stage, result) in results {
         if !result.failures.is_empty() {
             failing.push(stage.name.as_str());
@@ -100,9 +115,11 @@ fn merge<'a>(
         }
         verdict.append(result);
     }
+
     if verdict.passed() || matches!(verdict.kind, VerdictKind::Environment { .. }) {
         return;
     }
+
     let mut note = String::from(if own.starts_with_fault() {
         "The ticket's tests pass, but the rest of the service must keep working too."
     } else {

@@ -41,6 +41,7 @@ impl Sample {
             limits: Limits::timeout(WALL),
             scratch: None,
         };
+
         let outcome = supervisor.run(&job, cancel, &mut |_, _| {})?;
         let how = match outcome.termination {
             Termination::Exited(ExitKind::Code(0)) => return Ok(()),
@@ -48,12 +49,13 @@ impl Sample {
             Termination::TimedOut => "doesn't finish",
             _ => "fails",
         };
+
         let output = outcome.stderr.text() + &outcome.stdout.text();
         let lines = output.lines().filter(|it| !it.trim().is_empty());
         let what = format!(
             "a known-good {} program {how} on this machine:\n{}",
             self.language,
-            Vec::from_iter(lines.take(SHOWN_LINES)).join("\n")
+            lines.take(SHOWN_LINES).collect::<Vec<_>>().join("\n")
         );
         Err(EnvironmentError::new(what, self.help).into())
     }
@@ -62,8 +64,10 @@ impl Sample {
 /// Returns a clause that names the shell's variables with one of the `prefixes`, if there are any.
 /// It leaves out their values, which can contain passwords.
 pub(super) fn shell_settings(prefixes: &[&str]) -> String {
-    let names = std::env::vars_os().filter_map(|(name, _)| name.into_string().ok());
-    let mut names = Vec::from_iter(names.filter(|it| prefixes.iter().any(|p| it.starts_with(p))));
+    let mut names: Vec<String> = std::env::vars_os()
+        .filter_map(|(name, _)| name.into_string().ok())
+        .filter(|name| prefixes.iter().any(|prefix| name.starts_with(prefix)))
+        .collect();
     if names.is_empty() {
         return String::new();
     }

@@ -14,8 +14,14 @@ pub(super) struct Selection {
 }
 
 impl Selection {
+    /// Returns whether the learner's regression test and the other tests both run, one after the other.
+    pub(super) fn has_two_steps(&self) -> bool {
+        self.has_regression_test && self.has_other_tests
+    }
+
     pub(super) fn new(request: &StageRequest<'_>) -> Self {
-        let (stage, filter) = (&request.stage, request.judge.plan.filter.as_ref());
+        let stage = &request.stage;
+        let filter = request.judge.plan.filter.as_ref();
         let mut tests = request.course.apparent_tests(stage).unwrap_or_default();
         tests.retain(|test| filter.is_none_or(|it| it.matches(test, "")));
         let selects = |part: &str| filter.is_none() || tests.iter().any(|it| it.contains(part));

@@ -3,9 +3,9 @@
 use std::path::PathBuf;
 use std::time::Instant;
 
-use backlings_course::project::config::CONFIG;
+use backlings_course::project::config::{CONFIG, ProjectConfig};
 
-use super::build::{self, Build, Progress};
+use super::build::{self, Build, Built, Progress};
 use super::build_lock::BuildLock;
 use super::changes::Tracker;
 use super::command::Command;
@@ -51,10 +51,13 @@ impl Service {
         request: &StageRequest<'_>,
         verdict: &mut Verdict,
     ) -> Result<Option<Self>, JudgeError> {
-        let (judge, stage, cancel) = (request.judge, &request.stage, request.cancel);
+        let judge = request.judge;
+        let stage = &request.stage;
+        let cancel = request.cancel;
         if let Some(error) = unsupported(stage) {
             return Err(error.into());
         }
+
         let config_error = |text| build::error(text, Some(&stage.code_dir()));
         let dir = judge.dir.join(stage.code_dir());
         let config = match project_config(&dir, &request.sources.files) {
@@ -67,22 +70,8 @@ impl Service {
                 return Ok(None);
             }
         };
-        // Building the tests' crates first also finds a linker that works.
-        // With prebuilt tests, only cargo needs a linker, and the smallest group is enough.
-        let group = if judge.has_prebuilt_tests(request.course, stage) {
-            let mut groups = request.course.groups().iter();
-            groups.find(|it| config.uses_cargo() && it.name == "core")
-        } else {
-            Some(request.course.group(stage))
-        };
-        if let Some(group) = group {
-            let toolchain = if config.uses_cargo() {
-                judge.toolchain()?
-            } else {
-                judge.toolchain_for(stage)?
-            };
-            request.dependencies(group, toolchain)?;
-        }
+
+        build_test_dependencies(request, &config)?;
 
         let build = Build::new(judge, stage, request.sources, config)?;
         if build.uses_go()
@@ -90,30 +79,14 @@ impl Service {
         {
             go.check_responds()?;
         }
+
         let dependent = Dependent::Project(stage.tests.project.clone());
         judge.first_builds.wait(&build, &dependent, request)?;
         let lock = BuildLock::acquire(&build.state, cancel, &mut || {
             request.report(JudgeStep::Waiting)
         })?;
-        request.report(JudgeStep::Compiling);
-        let mut was_blocked = false;
-        let (mut built, tracker) = build.on_current_files(&lock, &mut |build| {
-            build.run(cancel, &mut |progress| match progress {
-                Progress::Blocked => {
-                    was_blocked = true;
-                    request.report(JudgeStep::WaitingForCargo);
-                }
-                Progress::Compiled { .. } => request.report(JudgeStep::Compiling),
-            })
-        })?;
-        if was_blocked {
-            verdict.notes.push(
-                "The build had to wait for another cargo process, which held the lock on the \
-                 target directory. If that was your editor, set `rust-analyzer.cargo.targetDir` to \
-                 true."
-                    .into(),
-            );
-        }
+
+        let (mut built, tracker) = run_build(request, &build, &lock, verdict)?;
         if let Some(tracker) = &tracker {
             verdict.update_sources(tracker.sources());
         }
@@ -122,6 +95,7 @@ impl Service {
             triage::failed_build(&build, &verdict.diagnostics, cancel)?;
             return Ok(None);
         }
+
         if let Some(mistake) = go::not_main(&build.dir.join(&build.config.start[0])) {
             verdict.diagnostics.push(build::error(mistake.into(), None));
             return Ok(None);
@@ -168,4 +142,68 @@ impl Service {
             verdict.blame(error);
         }
     }
+}
+
+/// Builds the tests' crates before the project, which also finds a linker that works.
+fn build_test_dependencies(
+    request: &StageRequest<'_>,
+    config: &ProjectConfig,
+) -> Result<(), JudgeError> {
+    let judge = request.judge;
+    let stage = &request.stage;
+
+    // With prebuilt tests, only cargo needs a linker, and the smallest group is enough.
+    let group = if !judge.has_prebuilt_tests(request.course, stage) {
+        Some(request.course.group(stage))
+    } else if config.uses_cargo() {
+        request
+            .course
+            .groups()
+            .iter()
+            .find(|group| group.name == "core")
+    } else {
+        None
+    };
+    let Some(group) = group else {
+        return Ok(());
+    };
+
+    let toolchain = if config.uses_cargo() {
+        judge.toolchain()?
+    } else {
+        judge.toolchain_for(stage)?
+    };
+    request.dependencies(group, toolchain)?;
+    Ok(())
+}
+
+/// Runs the build command, and reports its progress.
+fn run_build(
+    request: &StageRequest<'_>,
+    build: &Build,
+    lock: &BuildLock,
+    verdict: &mut Verdict,
+) -> Result<(Built, Option<Tracker>), JudgeError> {
+    request.report(JudgeStep::Compiling);
+
+    let mut was_blocked = false;
+    let mut report = |progress: Progress<'_>| match progress {
+        Progress::Blocked => {
+            was_blocked = true;
+            request.report(JudgeStep::WaitingForCargo);
+        }
+        Progress::Compiled { .. } => request.report(JudgeStep::Compiling),
+    };
+    let result =
+        build.on_current_files(lock, &mut |build| build.run(request.cancel, &mut report))?;
+
+    if was_blocked {
+        verdict.notes.push(
+            "The build had to wait for another cargo process, which held the lock on the \
+             target directory. If that was your editor, set `rust-analyzer.cargo.targetDir` to \
+             true."
+                .into(),
+        );
+    }
+    Ok(result)
 }

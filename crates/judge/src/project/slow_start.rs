@@ -55,7 +55,7 @@ fn start_script(build: &Build) -> String {
 fn advice(command: &str, has_build: bool) -> Option<String> {
     let is_prefix =
         |it: &&str| ["sh", "bash", "-c", "exec", "env", "npx"].contains(it) || it.contains('=');
-    let words = Vec::from_iter(command.split_whitespace().skip_while(is_prefix));
+    let words: Vec<&str> = command.split_whitespace().skip_while(is_prefix).collect();
     let (program, args) = words.split_first()?;
     let example = |build: &[&str], start: &[&str]| {
         format!(", such as build = {build:?} with start = {start:?}")

@@ -11,9 +11,14 @@ pub(super) fn test(
     service: &Service,
     verdict: &mut Verdict,
 ) -> Result<(), JudgeError> {
-    let (course, stage) = (request.course, request.stage);
-    let project = course.project_of(&stage).filter(|_| verdict.passed());
-    let Some(part) = project.and_then(|it| it.soak_tests.clone()) else {
+    if !verdict.passed() {
+        return Ok(());
+    }
+
+    let course = request.course;
+    let stage = request.stage;
+    let project = course.project_of(&stage);
+    let Some(part) = project.and_then(|project| project.soak_tests.clone()) else {
         return Ok(());
     };
     let is_soak_test = |test: &String| test.contains(&part) && !test.contains("::");
@@ -22,16 +27,20 @@ pub(super) fn test(
     if tests.is_empty() {
         return Ok(());
     }
+
     let passed = verdict.passed.len();
     request.report(JudgeStep::Soak { passed });
     let mut judge = request.judge.clone();
     judge.plan.filter = Some(TestFilter::AnyOf(tests));
     let quiet = judge.request(course, &stage, request.sources, request.cancel);
-    let (mut result, quiet) = (quiet.new_verdict(), quiet.for_stage(stage));
+    let mut result = quiet.new_verdict();
+    let quiet = quiet.for_stage(stage);
     result.endpoints.clone_from(&verdict.endpoints);
+
     let mut binary = tests_for(&quiet, service, &mut result)?;
     set_env(&mut binary.env, "BACKLINGS_SOAK", "1");
     run(&quiet, binary, &mut result)?;
+
     verdict.passed.retain(|test| !is_soak_test(test));
     result.expected.clear();
     verdict.run += result.run;

@@ -10,6 +10,7 @@ use super::exercise::StageRequest;
 use super::selection::Selection;
 use super::service::Service;
 use super::{environment, previous};
+use crate::cleanup;
 use crate::prebuilt::Executable;
 use crate::runner::binary;
 use crate::{
@@ -84,8 +85,12 @@ pub(super) fn tests_for(
 ) -> Result<Executable, JudgeError> {
     let mut binary = stage_binary(request)?;
     let selection = Selection::new(request);
-    let build = || previous::revision(request, service, &selection);
-    let previous = selection.needs_previous_revision.then(build).transpose()?;
+    let previous = if selection.needs_previous_revision {
+        Some(previous::revision(request, service, &selection)?)
+    } else {
+        None
+    };
+
     let env = environment::for_tests(request, service, previous.as_ref());
     binary.env.splice(..0, env);
     verdict.notes.extend(previous.and_then(|it| it.note));
@@ -95,21 +100,26 @@ pub(super) fn tests_for(
 /// Returns a stage's test binary. It contains none of the learner's code, so it is prebuilt or
 /// compiled only once. The caller must hold the project's [`Service`].
 fn stage_binary(request: &Request<'_>) -> Result<Executable, JudgeError> {
-    let (judge, course, stage) = (request.judge, request.course, request.exercise);
-    if let Some(prebuilt) = judge.prebuilt_binary(course, stage) {
+    let judge = request.judge;
+    let stage = request.exercise;
+    if let Some(prebuilt) = judge.prebuilt_binary(request.course, stage) {
         return Ok(prebuilt);
     }
-    let toolchain = judge.toolchain_for(stage)?;
-    let crates = deps::key(course.bundle(), course.group(stage), toolchain)?;
-    let files = course.original_files(stage)?;
-    let files = files.iter().map(|it| (it.name.as_str(), &*it.bytes));
-    let key = ContentHash::of(files.chain([("", crates.as_bytes())]));
+
     let dir = project_cache(judge, stage).join("tests").join(&stage.name);
-    let path = dir.join(key.to_string());
+    let path = dir.join(binary_key(request)?.to_string());
     if path.is_file() {
+        log::debug!("test binary of {}: cache hit", stage.name);
         return Ok(Executable::compiled(path));
     }
-    let (judge, mut verdict) = (judge.clone().without_incremental(), request.new_verdict());
+    log::debug!(
+        "test binary of {}: cache miss, {} doesn't exist",
+        stage.name,
+        path.display()
+    );
+
+    let judge = judge.clone().without_incremental();
+    let mut verdict = request.new_verdict();
     let Some(built) = compile::build(&request.with_judge(&judge), &mut verdict)? else {
         let first = verdict
             .diagnostics
@@ -121,13 +131,30 @@ fn stage_binary(request: &Request<'_>) -> Result<Executable, JudgeError> {
         )
         .into());
     };
+
     // A ticket and a stage hold different locks, so another run may be using `path` by now.
     for outdated in entries(&dir).into_iter().filter(|it| *it != path) {
-        let _ = fs::remove_file(outdated);
+        cleanup::remove_file(&outdated);
     }
     create_dir_all(&dir)?;
     fs::rename(&built.binary.path, &path)?;
     Ok(Executable::compiled(path))
+}
+
+/// Hashes the inputs of a stage's test binary: its tests, their dependencies and the compiler.
+fn binary_key(request: &Request<'_>) -> Result<ContentHash, JudgeError> {
+    let course = request.course;
+    let stage = request.exercise;
+
+    let toolchain = request.judge.toolchain_for(stage)?;
+    let dependencies = deps::key(course.bundle(), course.group(stage), toolchain)?;
+    let files = course.original_files(stage)?;
+
+    let inputs = files
+        .iter()
+        .map(|file| (file.name.as_str(), &*file.bytes))
+        .chain([("", dependencies.as_bytes())]);
+    Ok(ContentHash::of(inputs))
 }
 
 /// Returns what precedes the names of an earlier stage's tests in a verdict.
@@ -144,6 +171,7 @@ pub(super) fn qualify(verdict: &mut Verdict, stage: &Exercise) {
         | VerdictKind::TooMuchOutput { test } => test.as_mut(),
         _ => None,
     };
+
     let failed = verdict.failures.iter_mut().map(|failure| &mut failure.test);
     let names = verdict.expected.iter_mut().chain(&mut verdict.passed);
     for name in names.chain(failed).chain(culprit) {

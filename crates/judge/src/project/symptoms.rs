@@ -35,9 +35,14 @@ pub(super) fn recognize(
     {
         return Some(mistake);
     }
+
     let failure = verdict.first_failure()?;
     // The report wraps long lines at spaces, which can split a phrase.
-    let report = Vec::from_iter(failure.details.split_whitespace()).join(" ");
+    let report = failure
+        .details
+        .split_whitespace()
+        .collect::<Vec<_>>()
+        .join(" ");
     missing_module(build, &report)
         .or_else(|| quoted_json_string(build, &failure.message, &report))
         .or_else(|| hidden_traceback(build, &report))
@@ -93,14 +98,16 @@ fn hidden_traceback(build: &Build, report: &str) -> Option<KnownMistake> {
 /// Recognizes Go code that sets the header that a failure is about after calling `WriteHeader`.
 fn late_header(build: &Build, message: &str) -> Option<KnownMistake> {
     let message = message.to_lowercase();
-    let mut sources = build.files.iter().filter(|it| it.name.ends_with(".go"));
+
+    let mut sources = build.files.iter().filter(|file| file.name.ends_with(".go"));
     let (file, (line, header)) = sources.find_map(|file| {
-        let mut late = late_headers(str::from_utf8(&file.bytes).ok()?).into_iter();
-        Some((
-            file,
-            late.find(|it| message.contains(&it.1.to_lowercase()))?,
-        ))
+        let code = str::from_utf8(&file.bytes).ok()?;
+        let late = late_headers(code)
+            .into_iter()
+            .find(|(_, header)| message.contains(&header.to_lowercase()))?;
+        Some((file, late))
     })?;
+
     Some(KnownMistake {
         name: "header_after_write_header".into(),
         why: "a response header is set after `WriteHeader`, so Go doesn't send it.".into(),
@@ -121,17 +128,21 @@ fn late_headers(code: &str) -> Vec<(usize, &str)> {
         if line.starts_with("//") {
             continue;
         }
-        if ["}", "case ", "default:"]
+
+        let ends_block = ["}", "case ", "default:"]
             .iter()
-            .any(|it| line.starts_with(it))
-            && depth == Some(0)
-        {
+            .any(|it| line.starts_with(it));
+        if ends_block && depth == Some(0) {
             depth = None;
         }
-        let mut calls = [".Header().Set(\"", ".Header().Add(\""].into_iter();
-        let header = calls.find_map(|it| line.split_once(it)?.1.split('"').next());
-        late.extend(depth.and(header).map(|name| (number, name)));
-        let (opened, closed) = (line.matches('{').count(), line.matches('}').count());
+        if depth.is_some()
+            && let Some(header) = header_set_by(line)
+        {
+            late.push((number, header));
+        }
+
+        let opened = line.matches('{').count();
+        let closed = line.matches('}').count();
         depth = depth.and_then(|it| (it + opened).checked_sub(closed));
         if line.contains(".WriteHeader(") && closed == 0 {
             depth = depth.or(Some(0));
@@ -140,10 +151,18 @@ fn late_headers(code: &str) -> Vec<(usize, &str)> {
     late
 }
 
+/// Returns the name of the header that a line of Go sets.
+fn header_set_by(line: &str) -> Option<&str> {
+    [".Header().Set(\"", ".Header().Add(\""]
+        .into_iter()
+        .find_map(|call| line.split_once(call)?.1.split('"').next())
+}
+
 fn missing_module(build: &Build, report: &str) -> Option<KnownMistake> {
     let (_, rest) = report.split_once("No module named ")?;
     let module = rest.split_whitespace().next()?.trim_matches(['\'', ';']);
     let package = module.split('.').next()?;
+
     let is_own = build.files.iter().any(|file| {
         let path = file.name.strip_suffix(".py").unwrap_or_default();
         path.split('/').any(|part| part == package)
@@ -175,6 +194,7 @@ fn installation_advice(dir: &Path, program: &str) -> String {
              backlings.toml does that. The package's name on PyPI may differ from the module's."
         );
     }
+
     let is_venv = |name: &&str| dir.join(name).join("pyvenv.cfg").exists();
     match [".venv", "venv", "env"].into_iter().find(is_venv) {
         Some(venv) => format!(
@@ -194,6 +214,7 @@ fn installation_advice(dir: &Path, program: &str) -> String {
 fn quoted_json_string(build: &Build, message: &str, report: &str) -> Option<KnownMistake> {
     let (request, response) = report.split_once("Response:")?;
     let response = response.split("To reproduce").next()?;
+
     let has_quotes = |text: &str| text.contains(r#""\""#);
     let is_echoed = has_quotes(response) && !has_quotes(request);
     let is_rejected = |key: &str| {

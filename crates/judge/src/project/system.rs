@@ -3,8 +3,8 @@
 use backlings_base::supervise::{Cancelled, Job, Limits};
 use backlings_course::{Course, Exercise};
 
-use super::ProjectExercise;
 use super::environment;
+use super::exercise::ProjectExercise;
 use super::exercise::StageRequest;
 use super::service::Service;
 use super::stage_tests::tests_for;

@@ -18,6 +18,7 @@ pub(super) fn repository_note(judge: &Judge, exercise: &Exercise) -> Option<Stri
     if !exercise.is_ticket() || judge.stage_starts.is_none() {
         return None;
     }
+
     let repository = judge.dir.join(exercise.code_dir());
     let has = |name: &str| repository.join(".git").join(name).exists();
     let note = if has("BISECT_START") {
@@ -60,10 +61,12 @@ pub(super) fn test(
     if !verdict.passed() {
         return Ok(());
     }
+
     let mut result = request.new_verdict();
     result.endpoints.clone_from(&verdict.endpoints);
     let regression = TestFilter::Contains(REGRESSION_TEST.into());
     test_only(request, regression, service, &mut result)?;
+
     verdict.run += result.run;
     verdict.append(result);
     Ok(())

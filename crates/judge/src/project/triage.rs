@@ -7,10 +7,9 @@ use backlings_base::fs_util;
 use backlings_base::supervise::Cancel;
 
 use super::build::{Build, Place};
-use super::environment::RUNTIME_SWITCHES;
 use super::go::{self, Go};
+use super::runtime_switches::RUNTIME_SWITCHES;
 use super::sample::{Sample, shell_settings};
-use super::service::Service;
 use crate::toolchain::Overrides;
 use crate::{Diagnostic, EnvironmentError, JudgeError, Level, Verdict, VerdictKind, set_env};
 
@@ -32,44 +31,60 @@ pub(super) fn failed_build(
         return Ok(());
     };
     if build.uses_go() {
-        let is_located = |name: &str| first.rendered.contains(&format!("{name}:"));
-        // Go prints a package's name like this only once it has got as far as compiling it.
-        let is_in_code =
-            first.rendered.contains("\n# ") && build.files.iter().any(|it| is_located(&it.name));
-        return match Go::find(&build.dir, &build.files) {
-            Ok(go) => check_go(&go, build, !is_in_code, cancel),
-            // A script can run a Go that isn't on the `PATH`.
-            Err(_) if is_in_code || first.location.is_some() => Ok(()),
-            // `go.mod` may be left over from the starter.
-            Err(_) if !first.rendered.contains("go: ") => Ok(()),
-            Err(missing) => Err(missing.into()),
-        };
+        return failed_go_build(build, first, cancel);
     }
+
     if build.config.uses_cargo() {
         // E0463 is a missing standard library.
         let signs = ["-D warnings", "E0463"];
         let is_suspicious =
             first.location.is_none() || signs.iter().any(|it| first.rendered.contains(it));
-        return if is_suspicious {
-            check_cargo(build, cancel)
-        } else {
-            Ok(())
-        };
+        if is_suspicious {
+            check_cargo(build, cancel)?;
+        }
+        return Ok(());
     }
-    let name = build.config.build.first();
-    match name.and_then(|it| which::which_in(it, std::env::var_os("PATH"), &build.dir).ok()) {
-        Some(program) => check_runtime(build, program, build.environment(), cancel),
-        None => Ok(()),
+
+    if let Some(name) = build.config.build.first()
+        && let Ok(program) = which::which_in(name, std::env::var_os("PATH"), &build.dir)
+    {
+        check_runtime(build, program, build.environment(), cancel)?;
     }
+    Ok(())
+}
+
+fn failed_go_build(build: &Build, error: &Diagnostic, cancel: &Cancel) -> Result<(), JudgeError> {
+    let output = &error.rendered;
+    let names_file = build
+        .files
+        .iter()
+        .any(|file| output.contains(&format!("{}:", file.name)));
+    // Go prints a package's name like this only once it has got as far as compiling it.
+    let is_in_code = output.contains("\n# ") && names_file;
+
+    let missing = match Go::find(&build.dir, &build.files) {
+        Ok(go) => return check_go(&go, build, !is_in_code, cancel),
+        Err(missing) => missing,
+    };
+
+    // A script can run a Go that isn't on the `PATH`.
+    if is_in_code || error.location.is_some() {
+        return Ok(());
+    }
+    // `go.mod` may be left over from the starter.
+    if !output.contains("go: ") {
+        return Ok(());
+    }
+    Err(missing.into())
 }
 
 /// Fails if the machine is why the tests of `program` failed.
 pub(super) fn failed_tests(
-    service: &Service,
+    build: &Build,
+    program: &Path,
     verdict: &Verdict,
     cancel: &Cancel,
 ) -> Result<(), JudgeError> {
-    let (build, program) = (&service.build, &service.start.program);
     let is_settled = matches!(
         verdict.kind,
         VerdictKind::Passed | VerdictKind::Environment { .. }
@@ -77,19 +92,17 @@ pub(super) fn failed_tests(
     if is_settled || !matches!(build.place, Place::Own { .. }) {
         return Ok(());
     }
+
     // If a test has passed, the toolchain can at least run the service.
     let has_run = !verdict.passed.is_empty();
     if go::named_in(&build.config).is_some() {
-        return check_go(
-            &Go::find(&build.dir, &build.files)?,
-            build,
-            !has_run,
-            cancel,
-        );
+        let go = Go::find(&build.dir, &build.files)?;
+        return check_go(&go, build, !has_run, cancel);
     }
     if has_run {
         return Ok(());
     }
+
     // An executable for another platform is in a subdirectory of `target`.
     let is_native = program
         .ancestors()
@@ -98,6 +111,7 @@ pub(super) fn failed_tests(
     if program.ends_with("cargo") || build.config.uses_cargo() && !is_native {
         return check_cargo(build, cancel);
     }
+
     let mut env = build.environment();
     env.extend(RUNTIME_SWITCHES.map(|name| (name.into(), None)));
     check_runtime(build, program.into(), env, cancel)?;
@@ -117,6 +131,7 @@ fn check_cargo(build: &Build, cancel: &Cancel) -> Result<(), JudgeError> {
     if build.files.iter().any(|it| it.name.starts_with(".cargo/")) {
         return Ok(());
     }
+
     let package = tempfile::tempdir()?;
     let manifest = package.path().join("Cargo.toml");
     let text = "[workspace]\n[package]\nname = \"sample\"\nedition = \"2024\"\n";
@@ -124,6 +139,7 @@ fn check_cargo(build: &Build, cancel: &Cancel) -> Result<(), JudgeError> {
     // Like any unfinished project, this has a warning.
     let code = "fn main() {}\nfn unused() {}\n";
     fs_util::write(&package.path().join("src/main.rs"), code)?;
+
     let mut env = build.environment();
     set_env(&mut env, "CARGO_TARGET_DIR", package.path().join("target"));
     let manifest = format!("--manifest-path={}", manifest.display());
@@ -161,6 +177,7 @@ fn check_runtime(
     {
         return Ok(());
     }
+
     let name = program.file_stem().unwrap_or_default().to_string_lossy();
     let (language, args, prefixes): (_, &[&str], &[&str]) = match &*name {
         "python" | "python3" => (
@@ -173,6 +190,7 @@ fn check_runtime(
         "java" | "javac" => ("Java", &["-version"], &["JAVA_", "_JAVA_", "JDK_"]),
         _ => return Ok(()),
     };
+
     let help = format!(
         "run {} in {}, and fix its version or its settings{}",
         program.display(),
@@ -192,12 +210,20 @@ fn check_runtime(
 
 /// Fails if another project's `package.json` makes Node.js load CommonJS code as an ES module.
 fn check_module_type(build: &Build, program: &Path) -> Result<(), EnvironmentError> {
-    let scripts = build.files.iter().filter(|it| it.name.ends_with(".js"));
-    let mut code = scripts.map(|it| it.text());
-    let mut manifests = build.dir.ancestors().map(|it| it.join("package.json"));
-    if program.ends_with("node")
-        && code.any(|it| it.contains("require(") && !it.contains("import "))
-        && let Some(path) = manifests.find(|it| it.is_file())
+    let uses_require = || {
+        build
+            .files
+            .iter()
+            .filter(|file| file.name.ends_with(".js"))
+            .map(|file| file.text())
+            .any(|code| code.contains("require(") && !code.contains("import "))
+    };
+    if !program.ends_with("node") || !uses_require() {
+        return Ok(());
+    }
+
+    let mut manifests = build.dir.ancestors().map(|dir| dir.join("package.json"));
+    if let Some(path) = manifests.find(|it| it.is_file())
         && !path.starts_with(&build.dir)
         && let Ok(json) = fs::read(&path)
         && serde_json::from_slice(&json).is_ok_and(|it: serde_json::Value| it["type"] == "module")
