@@ -12,36 +12,45 @@ use crate::Request;
 /// Returns the known mistake that the sources clearly match, if any. A missing or unreadable record
 /// of wrong answers is not the learner's fault, so it yields no hint instead of an error.
 pub(super) fn recognize_mistake(request: &Request<'_>, verdict: &Verdict) -> Option<KnownMistake> {
-    let (course, exercise, sources) = (request.course, request.exercise, request.sources);
+    let course = request.course;
+    let exercise = request.exercise;
+    let sources = request.sources;
+
     let is_unfinished = !exercise.is_repair && unfinished(sources, verdict);
     let has_queries = exercise.files == ["queries.sql"];
     if verdict.filter.is_some() || (is_unfinished && exercise.parts.is_empty() && !has_queries) {
         return None;
     }
+
     let exercise = &exercise.variant_in(&sources.files)?;
     let mut recorded = course.expected_failures(exercise).ok()??;
     if exercise.is_stage() {
         let language = ProjectConfig::among(&sources.files).ok()?.language;
         recorded = recorded.for_language(language);
     }
+
     let mut in_part = recognize_in_part(&recorded, verdict);
     if in_part.is_none() && has_queries {
         in_part = recognize_first(&recorded, verdict);
     }
     let name = if is_unfinished {
-        in_part
+        in_part?
     } else {
-        recognize_in_record(exercise, recorded, verdict).or(in_part)
-    }?;
+        recognize_in_record(exercise, recorded, verdict).or(in_part)?
+    };
     // A correct solution of the first parts is unfinished, not mistaken.
     if name.starts_with("up_to_part_") {
         return None;
     }
+
     let answer = course.wrong_answer(exercise, &name).ok()?.ok()?;
     let solution = course.solution(exercise).ok()?;
     let solution = course.wrong_answer_base(exercise, &name, &solution).ok()?;
-    let fits = answer.hint_fits(&sources.files, &solution, exercise.edits_project());
-    fits.then_some(KnownMistake {
+    if !answer.hint_fits(&sources.files, &solution, exercise.edits_project()) {
+        return None;
+    }
+
+    Some(KnownMistake {
         name: answer.name,
         why: answer.why,
         hint: answer.hint,
@@ -54,6 +63,7 @@ fn recognize_in_part(signatures: &ExpectedFailures, verdict: &Verdict) -> Option
     let part = verdict.current_part()?;
     seen.messages
         .retain(|test, _| verdict.part_of(test) == Some(part));
+
     let is_like_stub = |(test, message)| signatures.stub.messages.get(test) == Some(message);
     if seen.messages.iter().all(is_like_stub) {
         return None;

@@ -32,7 +32,7 @@ fn normalize(message: &str) -> String {
     let words: Vec<&str> = lines.flat_map(str::split_whitespace).collect();
     let words = words.iter().enumerate().map(|(index, word)| {
         // Ignore punctuation around the value.
-        let value = word.trim_matches(|each: char| !each.is_alphanumeric() && each != '/');
+        let value = word.trim_matches(|c: char| !c.is_alphanumeric() && c != '/');
         let next = words.get(index + 1).copied().unwrap_or_default();
         if varies(value) || (is_number(value) && is_unit(next)) {
             word.replace(value, "_")
@@ -45,16 +45,16 @@ fn normalize(message: &str) -> String {
 
 fn varies(value: &str) -> bool {
     let hosts = ["127.0.0.1:", "localhost:", "::1]:"];
-    let port = |host: &&str| {
+    let has_port = |host: &&str| {
         let port = value.split_once(*host).map(|(_, port)| port);
         port.is_some_and(|port| port.starts_with(|first: char| first.is_ascii_digit()))
     };
-    let unit = value.trim_start_matches(|each: char| each.is_ascii_digit() || each == '.');
+    let unit = value.trim_start_matches(|c: char| c.is_ascii_digit() || c == '.');
     value.starts_with("0x")
         || value.starts_with("ThreadId(")
         || value.starts_with("/tmp/")
         || value.contains("/job-")
-        || hosts.iter().any(port)
+        || hosts.iter().any(has_port)
         || (unit.len() < value.len() && is_unit(unit))
 }
 
@@ -64,7 +64,7 @@ fn is_number(value: &str) -> bool {
 
 /// Returns whether `word` is a unit of time.
 fn is_unit(word: &str) -> bool {
-    let word = word.trim_end_matches(|each: char| !each.is_alphanumeric());
+    let word = word.trim_end_matches(|c: char| !c.is_alphanumeric());
     ["ns", "µs", "us", "ms", "s", "seconds", "milliseconds"].contains(&word)
 }
 

@@ -6,6 +6,7 @@ use std::path::{Path, PathBuf};
 use std::time::Duration;
 
 use backlings_base::fs_util;
+use backlings_base::logging::LogError;
 use backlings_base::supervise::{Cancel, Job, Limits, Supervisor, Termination};
 
 use super::workarounds::{Workarounds, configured_linkers};
@@ -64,11 +65,14 @@ impl Canary {
             .prefix("canary-")
             .tempdir_in(&self.cache)?;
         std::fs::write(dir.path().join("canary.rs"), source(artifacts))?;
+
         let known = Workarounds::load(&self.cache, &self.toolchain);
         let linker = self.link(dir.path(), artifacts, &known, cancel)?;
         let format = self.detect_format(dir.path(), known.format, cancel)?;
+
         let workarounds = Workarounds { linker, format };
         if workarounds != known {
+            log::info!("saving new settings for this machine: {workarounds:?}");
             workarounds.save(&self.cache, &self.toolchain);
         }
         Ok(workarounds)
@@ -84,8 +88,11 @@ impl Canary {
         cancel: &Cancel,
     ) -> Result<Option<String>, JudgeError> {
         let mut linkers = vec![known.linker.clone()];
-        linkers.extend(known.linker.is_some().then_some(None));
-        let mut first = None;
+        if known.linker.is_some() {
+            linkers.push(None);
+        }
+
+        let mut first_error = None;
         let mut tried = 0;
         while let Some(linker) = linkers.get(tried).cloned() {
             tried += 1;
@@ -101,13 +108,19 @@ impl Canary {
                     build_error(&summarize(rendered.unwrap_or_default()))
                 }
             };
-            first.get_or_insert(error);
+            log::info!(
+                "the canary doesn't build with linker {linker:?}: {}",
+                error.what
+            );
+            first_error.get_or_insert(error);
+
             if tried == linkers.len() && linkers.len() <= 2 {
                 let more = configured_linkers(&self.toolchain, &self.dir);
                 linkers.extend(more.into_iter().map(Some));
             }
         }
-        let error = first
+
+        let error = first_error
             .unwrap_or_else(|| EnvironmentError::new("no linker was found", INSTALL_C_TOOLCHAIN));
         Err(error.into())
     }
@@ -160,6 +173,7 @@ impl Canary {
                 return Ok(format);
             }
         }
+
         let version = &self.toolchain.version;
         Err(EnvironmentError::new(
             format!("a known-good test program does not run correctly with rustc {version}"),
@@ -189,7 +203,8 @@ impl Canary {
         set_env(&mut env, "RUSTC_BOOTSTRAP", "1");
         set_env(&mut env, "RUST_BACKTRACE", "0");
         let scratch = dir.join("tmp");
-        let _ = fs_util::create_dir_all(&scratch);
+        fs_util::create_dir_all(&scratch).log_error("creating the canary's temporary directory");
+
         Job {
             program: binary(dir),
             args: format.arguments().iter().map(Into::into).collect(),
@@ -241,6 +256,7 @@ fn check_report(report: &Report) -> Option<Result<(), EnvironmentError>> {
     if !report.finished || !end("fails").is_some_and(failed_on_purpose) {
         return None;
     }
+
     for name in ["passes", "connects"] {
         if let Some(TestResult::Failed { output, .. }) = end(name) {
             let why = output

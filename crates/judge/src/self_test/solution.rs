@@ -2,6 +2,7 @@
 //! solution with them. Programs such as awk and grep have several implementations.
 
 use std::collections::{BTreeMap, BTreeSet};
+use std::path::Path;
 use std::time::Duration;
 use std::{env, fs};
 
@@ -39,29 +40,47 @@ pub(crate) fn check(request: &Request<'_>, verdict: &Verdict) -> Result<(), Judg
 fn failures(request: &Request<'_>, solution: &Sources) -> Result<Failures, JudgeError> {
     let name = format!("{}-{}.json", solution.hash, installed_programs());
     let path = request.judge.cache_dir("programs")?.join(name);
-    let cached = || {
-        let failures: Failures = serde_json::from_slice(&fs::read(&path).ok()?).ok()?;
-        let age = path.metadata().ok()?.modified().ok()?.elapsed();
-        (failures.is_empty() || age.ok()? < FAILURE_LIFETIME).then_some(failures)
-    };
-    if let Some(failures) = cached() {
+    if let Some(failures) = cached_failures(&path) {
+        log::debug!("solution of {}: cache hit", request.exercise.name);
         return Ok(failures);
     }
+    log::debug!(
+        "solution of {}: cache miss, not recently tested with these programs",
+        request.exercise.name
+    );
+
     let judge = request.judge.with_plan(COMPLETE.clone());
     let request = judge.request(request.course, request.exercise, solution, request.cancel);
     let verdicts = standalone::attempt(&request, 1, &mut request.new_verdict())?;
-    let failures = verdicts.iter().flatten().flat_map(|it| &it.failures);
-    let failures =
-        Failures::from_iter(failures.map(|it| (it.test.clone(), describe(it, solution))));
+
+    let failures: Failures = verdicts
+        .iter()
+        .flatten()
+        .flat_map(|verdict| &verdict.failures)
+        .map(|failure| (failure.test.clone(), describe(failure, solution)))
+        .collect();
     fs_util::write(&path, serde_json::json!(failures).to_string().as_bytes())?;
     Ok(failures)
+}
+
+fn cached_failures(path: &Path) -> Option<Failures> {
+    let failures: Failures = serde_json::from_slice(&fs::read(path).ok()?).ok()?;
+    let modified = path.metadata().ok()?.modified().ok()?;
+    if failures.is_empty() {
+        return Some(failures);
+    }
+
+    let age = modified.elapsed().ok()?;
+    (age < FAILURE_LIFETIME).then_some(failures)
 }
 
 /// Installing, upgrading or removing a program changes the modification time of its directory.
 fn installed_programs() -> ContentHash {
     let path = env::var_os("PATH").unwrap_or_default();
-    let times = env::split_paths(&path).map(|dir| dir.metadata().ok()?.modified().ok());
-    let times = format!("{:?}", Vec::from_iter(times));
+    let times: Vec<_> = env::split_paths(&path)
+        .map(|dir| dir.metadata().ok()?.modified().ok())
+        .collect();
+    let times = format!("{times:?}");
     ContentHash::of([(times.as_str(), path.as_encoded_bytes())])
 }
 
@@ -72,14 +91,27 @@ fn describe(failure: &Failure, solution: &Sources) -> String {
     let Some(script) = files.find(|it| failure.message.contains(&it.name)) else {
         return format!("{WHAT}: {}", failure.message);
     };
-    let text = script.text();
-    let code = text.lines().filter(|it| !it.trim_start().starts_with('#'));
-    let words = BTreeSet::from_iter(code.flat_map(|it| it.split([' ', '('])).chain(["bash"]));
-    let programs = Vec::from_iter(words.into_iter().filter_map(|word| {
-        let path = which::which(word).ok()?.canonicalize().ok()?;
-        Some(format!("{word} ({})", path.display()))
-    }));
-    let (name, programs) = (&script.name, programs.join(", "));
+
+    let name = &script.name;
+    let programs = programs_in(&script.text()).join(", ");
     let error = failure.output.trim().lines().next().unwrap_or_default();
     format!("{WHAT}. Its {name} uses {programs}. {error}")
+}
+
+/// Lists the installed programs that a script names, each with its real path.
+fn programs_in(script: &str) -> Vec<String> {
+    let mut words: BTreeSet<&str> = script
+        .lines()
+        .filter(|line| !line.trim_start().starts_with('#'))
+        .flat_map(|line| line.split([' ', '(']))
+        .collect();
+    words.insert("bash");
+
+    words
+        .into_iter()
+        .filter_map(|word| {
+            let path = which::which(word).ok()?.canonicalize().ok()?;
+            Some(format!("{word} ({})", path.display()))
+        })
+        .collect()
 }

@@ -26,18 +26,19 @@ pub(crate) fn triage(
     used: &Workarounds,
 ) -> Result<Triage, JudgeError> {
     let Request { judge, course, .. } = request;
-    let Some(toolchain) = judge
-        .toolchain()
-        .ok()
-        .filter(|_| may_be_environmental(verdict))
-    else {
+    let Ok(toolchain) = judge.toolchain() else {
         return Ok(Triage::Confirmed);
     };
+    if !may_be_environmental(verdict) {
+        return Ok(Triage::Confirmed);
+    }
+
     let group = course.group(request.exercise);
     // If the dependencies failed to build, the verdict already explains why.
     let Some(artifacts) = judge.groups.known(group, course.bundle(), toolchain) else {
         return Ok(Triage::Confirmed);
     };
+
     let canary = judge.groups.canary(toolchain);
     match canary.run(&artifacts, request.cancel) {
         Ok(workarounds) if workarounds == *used => Ok(Triage::Confirmed),
@@ -61,10 +62,13 @@ pub fn run(judge: &Judge, course: &Course) -> Result<(), EnvironmentError> {
     let toolchain = judge.toolchain()?;
     let canary = judge.groups.canary(toolchain);
     let never = Cancel::new();
-    let known = |group| judge.groups.known(group, course.bundle(), toolchain);
-    let built = course.groups().iter().filter_map(known);
-    let alone = std::iter::once(Artifacts::default());
-    for artifacts in alone.chain(built.filter(|artifacts| !artifacts.crates.is_empty())) {
+
+    let built_groups = course
+        .groups()
+        .iter()
+        .filter_map(|group| judge.groups.known(group, course.bundle(), toolchain))
+        .filter(|artifacts| !artifacts.crates.is_empty());
+    for artifacts in std::iter::once(Artifacts::default()).chain(built_groups) {
         if let Err(JudgeError::Environment(error)) = canary.run(&artifacts, &never) {
             return Err(error);
         }
@@ -100,27 +104,29 @@ fn may_be_environmental(verdict: &Verdict) -> bool {
 
 /// Looks for a resource or permission error in `text`. Rust prints OS errors as `(os error N)`.
 fn mentions_resource_error(text: &str) -> bool {
-    let numbers = text.split("(os error ").skip(1);
-    numbers
+    text.split("(os error ")
+        .skip(1)
         .filter_map(|rest| rest.split(')').next()?.parse().ok())
-        .any(|number| {
-            let error = io::Error::from_raw_os_error(number);
-            #[cfg(unix)]
-            if let libc::EMFILE | libc::ENFILE = number {
-                return true;
-            }
-            matches!(
-                error.kind(),
-                ErrorKind::StorageFull
-                    | ErrorKind::QuotaExceeded
-                    | ErrorKind::ReadOnlyFilesystem
-                    | ErrorKind::PermissionDenied
-                    | ErrorKind::OutOfMemory
-                    | ErrorKind::AddrNotAvailable
-                    | ErrorKind::NetworkDown
-                    | ErrorKind::NetworkUnreachable
-            )
-        })
+        .any(is_resource_error)
+}
+
+fn is_resource_error(number: i32) -> bool {
+    #[cfg(unix)]
+    if let libc::EMFILE | libc::ENFILE = number {
+        return true;
+    }
+
+    matches!(
+        io::Error::from_raw_os_error(number).kind(),
+        ErrorKind::StorageFull
+            | ErrorKind::QuotaExceeded
+            | ErrorKind::ReadOnlyFilesystem
+            | ErrorKind::PermissionDenied
+            | ErrorKind::OutOfMemory
+            | ErrorKind::AddrNotAvailable
+            | ErrorKind::NetworkDown
+            | ErrorKind::NetworkUnreachable
+    )
 }
 
 #[cfg(all(test, unix))]

@@ -6,8 +6,8 @@ use std::path::{Path, PathBuf};
 use backlings_base::fs_util;
 use serde::{Deserialize, Serialize};
 
-use crate::Toolchain;
 use crate::runner::libtest::Format;
+use crate::{Toolchain, cleanup};
 
 /// The settings that the canary found to work. The defaults work almost everywhere and are not
 /// saved.
@@ -41,7 +41,7 @@ impl Workarounds {
     /// Saves the workarounds. Errors are ignored, because at worst the next run is slower.
     pub fn save(&self, cache: &Path, toolchain: &Toolchain) {
         if *self == Self::default() {
-            let _ = fs::remove_file(file(cache));
+            cleanup::remove_file(&file(cache));
             return;
         }
         let record = Record {
@@ -57,20 +57,34 @@ impl Workarounds {
 pub(crate) fn configured_linkers(toolchain: &Toolchain, dir: &Path) -> Vec<String> {
     let variable = std::env::var(linker_variable(&toolchain.host)).ok();
     // These are the places under "Configuration" in the Cargo Book.
-    let home = std::env::var_os("CARGO_HOME").map(PathBuf::from);
-    let home = home.or_else(|| Some(std::env::home_dir()?.join(".cargo")));
-    let dirs = dir.ancestors().map(|dir| dir.join(".cargo")).chain(home);
-    let files = dirs.flat_map(|dir| [dir.join("config"), dir.join("config.toml")]);
-    let named = files.filter_map(|file| linkers_in(&file, &toolchain.host));
-    variable.into_iter().chain(named.flatten()).collect()
+    let cargo_home = std::env::var_os("CARGO_HOME")
+        .map(PathBuf::from)
+        .or_else(|| Some(std::env::home_dir()?.join(".cargo")));
+    let config_dirs = dir
+        .ancestors()
+        .map(|dir| dir.join(".cargo"))
+        .chain(cargo_home);
+
+    let mut linkers = Vec::new();
+    linkers.extend(variable);
+    for dir in config_dirs {
+        for name in ["config", "config.toml"] {
+            linkers.extend(linkers_in(&dir.join(name), &toolchain.host).unwrap_or_default());
+        }
+    }
+    linkers
 }
 
 fn linkers_in(file: &Path, host: &str) -> Option<Vec<String>> {
     let config: toml::Table = fs::read_to_string(file).ok()?.parse().ok()?;
-    let targets = config.get("target")?.as_table()?.iter();
+    let targets = config.get("target")?.as_table()?;
+
     // Include every `cfg(…)` table. The canary determines which linker works.
-    let ours = targets.filter(|(name, _)| *name == host || name.starts_with("cfg("));
-    let named = ours.filter_map(|(_, table)| table.get("linker")?.as_str());
+    let linkers = targets
+        .iter()
+        .filter(|(name, _)| *name == host || name.starts_with("cfg("))
+        .filter_map(|(_, table)| table.get("linker")?.as_str());
+
     // A relative path starts at the parent of `.cargo`, and a plain name is on the `PATH`.
     let base = file.ancestors().nth(2)?;
     let resolve = |linker: &str| {
@@ -80,7 +94,7 @@ fn linkers_in(file: &Path, host: &str) -> Option<Vec<String>> {
             linker.into()
         }
     };
-    Some(named.map(resolve).collect())
+    Some(linkers.map(resolve).collect())
 }
 
 /// Returns the name of the environment variable that sets cargo's linker for `target`.

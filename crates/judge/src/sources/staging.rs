@@ -8,6 +8,7 @@ use std::time::{Duration, SystemTime};
 use std::{fs, io};
 
 use backlings_base::fs_util;
+use backlings_base::logging::LogError;
 use backlings_base::supervise::Cancel;
 use backlings_course::File;
 
@@ -34,30 +35,34 @@ impl Stage {
     /// Stages an exercise in the cache. If another process is judging the same exercise, waits
     /// until it finishes or the wait is canceled.
     pub fn create(request: &Request<'_>, original_files: &[File]) -> Result<Self, JudgeError> {
-        let (cache, exercise) = (&request.judge.cache, request.exercise);
-        let waiting = &mut || request.report(JudgeStep::Waiting);
+        let cache = &request.judge.cache;
+        let exercise = request.exercise;
         let root = cache.join(STAGE);
         let dir = root.join(exercise.dir());
         fs_util::create_dir_all(&dir)?;
+
+        let waiting = &mut || request.report(JudgeStep::Waiting);
         let (lock, is_locked) = lock(&lock_file(cache, &exercise.name), request.cancel, waiting)?;
         // If this fails, the exercise's build outputs are evicted sooner, which only costs time.
-        let _ = lock.set_modified(SystemTime::now());
+        lock.set_modified(SystemTime::now())
+            .log_error("recording when the exercise was staged");
+
+        let mut files: Vec<&File> = Vec::new();
+        // A project is built in its own directory.
+        if !exercise.edits_project() {
+            files.extend(&request.sources.files);
+        }
         let given = original_files
             .iter()
             .filter(|file| !exercise.files.contains(&file.name));
-        // A project is built in its own directory.
-        let learner = request
-            .sources
-            .files
-            .iter()
-            .filter(|_| !exercise.edits_project());
-        let files: Vec<&File> = learner.chain(given).collect();
+        files.extend(given);
+
         let names: Vec<&str> = files.iter().map(|file| file.name.as_str()).collect();
         clean(&dir, "", &names)?;
         for file in files {
-            let path = dir.join(&file.name);
-            fs_util::write(&path, &file.bytes)?;
+            fs_util::write(&dir.join(&file.name), &file.bytes)?;
         }
+
         Ok(Self {
             root,
             data: (!exercise.data.is_empty()).then(|| dir.clone()),
@@ -117,13 +122,17 @@ pub(crate) fn lock(
         .truncate(false)
         .write(true)
         .open(path)?;
+
     loop {
         match file.try_lock() {
             Ok(()) => return Ok((file, true)),
             Err(fs::TryLockError::WouldBlock) => waiting(),
             // Continue without a lock. That matters only if the same exercise is judged twice
             // concurrently.
-            Err(fs::TryLockError::Error(_)) => return Ok((file, false)),
+            Err(fs::TryLockError::Error(error)) => {
+                log::warn!("continuing without a lock on {}: {error}", path.display());
+                return Ok((file, false));
+            }
         }
         if cancel.is_cancelled() {
             return Err(JudgeError::Cancelled);

@@ -9,7 +9,7 @@ use std::{fs, io};
 
 use backlings_course::File;
 
-use crate::Unreadable;
+use super::unreadable::Unreadable;
 
 /// How many files and directories a learner may add to an exercise. All of them are read on every
 /// save.
@@ -74,12 +74,10 @@ impl Walk {
         if self.ancestors.contains(&real) {
             return Ok(());
         }
+
         self.ancestors.push(real);
-        for entry in self
-            .if_present(dir, fs::read_dir(dir))?
-            .into_iter()
-            .flatten()
-        {
+        let entries = self.if_present(dir, fs::read_dir(dir))?;
+        for entry in entries.into_iter().flatten() {
             let Some(entry) = self.if_present(dir, entry)? else {
                 continue;
             };
@@ -105,27 +103,18 @@ impl Walk {
         };
         let hidden = name.starts_with('.');
         let full = format!("{prefix}{name}");
+
         if found.is_dir() {
             if hidden || name == "target" || path.join("pyvenv.cfg").exists() {
                 return Ok(());
             }
             self.count(path, 0)?;
             if !self.strict && path.is_symlink() {
-                // A symlink could point to an entire disk, so follow it only within the limits that
-                // apply to judging.
-                let linked = Self::new(true, self.ancestors.clone()).files(path, &|_| false);
-                for file in linked.into_iter().flatten() {
-                    let size = file.bytes.len() as u64;
-                    if self.has_room_for(size) {
-                        self.count(path, size)?;
-                        let name = format!("{full}/{}", file.name);
-                        self.files.push(File { name, ..file });
-                    }
-                }
-                return Ok(());
+                return self.visit_linked_dir(path, &full);
             }
             return self.visit_dir(path, &format!("{full}/"), known);
         }
+
         let is_skipped = if self.strict {
             hidden || is_editor_temp_file(name)
         } else {
@@ -141,6 +130,21 @@ impl Walk {
         Ok(())
     }
 
+    /// A symlink could point to an entire disk, so this follows it only within the limits that
+    /// apply to judging.
+    fn visit_linked_dir(&mut self, path: &Path, link_name: &str) -> Result<(), Unreadable> {
+        let linked = Self::new(true, self.ancestors.clone()).files(path, &|_| false);
+        for file in linked.unwrap_or_default() {
+            let size = file.bytes.len() as u64;
+            if self.has_room_for(size) {
+                self.count(path, size)?;
+                let name = format!("{link_name}/{}", file.name);
+                self.files.push(File { name, ..file });
+            }
+        }
+        Ok(())
+    }
+
     fn has_room_for(&self, size: u64) -> bool {
         self.size.saturating_add(size) <= MAX_BYTES
     }
@@ -148,6 +152,7 @@ impl Walk {
     fn count(&mut self, path: &Path, size: u64) -> Result<(), Unreadable> {
         self.entries += 1;
         self.size += size;
+
         let limit = if self.entries > MAX_ENTRIES {
             format!("{MAX_ENTRIES} files and directories")
         } else if self.ancestors.len() > MAX_DEPTH {
@@ -157,6 +162,7 @@ impl Walk {
         } else {
             return Ok(());
         };
+
         if self.strict {
             return Err(Unreadable::TooLarge {
                 path: path.into(),

@@ -55,7 +55,8 @@ pub struct Rules {
 impl Rules {
     /// Adds the next file above the project.
     pub(super) fn add_outer(&mut self, to_project: &str, contents: &[u8]) {
-        let (mut rules, config) = (parse(contents), format!("{to_project}{CONFIG}"));
+        let mut rules = parse(contents);
+        let config = format!("{to_project}{CONFIG}");
         // A rule such as `projects/**` keeps the whole project out of the workspace's repository.
         // It says nothing about which of its files are source code.
         rules.retain(|rule| last_match(std::slice::from_ref(rule), &config).is_none());
@@ -110,7 +111,8 @@ impl Rules {
     /// Returns the project's rule that ignores `path`, as a line for the file in `dir`.
     pub fn line_for(&self, path: &str, dir: &str) -> Option<String> {
         let (from, rule) = self.own_match(path).filter(|(_, rule)| !rule.is_negated)?;
-        let (below, line) = (escape(from.strip_prefix(dir)?), &rule.line);
+        let below = escape(from.strip_prefix(dir)?);
+        let line = &rule.line;
         Some(if below.is_empty() {
             line.clone()
         } else if rule.is_anchored {
@@ -143,9 +145,8 @@ pub fn parents(path: &str) -> impl DoubleEndedIterator<Item = &str> {
 /// Decodes a file, which is in UTF-16 if Windows PowerShell wrote it.
 pub fn decode(contents: &[u8]) -> String {
     let utf16 = |bytes: &[u8], unit: fn([u8; 2]) -> u16| {
-        String::from_utf16_lossy(&Vec::from_iter(
-            bytes.as_chunks().0.iter().copied().map(unit),
-        ))
+        let units: Vec<u16> = bytes.as_chunks().0.iter().copied().map(unit).collect();
+        String::from_utf16_lossy(&units)
     };
     match contents {
         [0xff, 0xfe, rest @ ..] => utf16(rest, u16::from_le_bytes),
@@ -159,7 +160,8 @@ fn parse(contents: &[u8]) -> Vec<Rule> {
 }
 
 fn last_match<'r>(rules: &'r [Rule], path: &str) -> Option<&'r Rule> {
-    let (is_dir, path) = (path.ends_with('/'), path.trim_end_matches('/'));
+    let is_dir = path.ends_with('/');
+    let path = path.trim_end_matches('/');
     let name = path.rsplit('/').next()?;
     rules.iter().rfind(|rule| {
         let subject = if rule.is_anchored { path } else { name };

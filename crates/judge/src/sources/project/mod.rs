@@ -18,7 +18,7 @@ use backlings_course::File;
 use backlings_course::project::PROJECTS;
 use backlings_course::project::config::{CONFIG, ConfigError, ProjectConfig};
 
-use crate::Unreadable;
+use super::unreadable::Unreadable;
 use generated::Generated;
 use gitignore::{GITIGNORE, Rules, parents};
 
@@ -65,6 +65,7 @@ pub fn list(dir: &Path) -> Result<Listing, Unreadable> {
     if dir.join(PROJECT_JOURNAL).exists() {
         return Err(Unreadable::BeingReplaced { path: dir.into() });
     }
+
     let mut listing = Listing {
         root: dir.into(),
         rules: workspace_rules(dir)?,
@@ -89,18 +90,19 @@ pub fn read(dir: &Path) -> Result<Vec<File>, Unreadable> {
 pub fn config(dir: &Path, files: &[File]) -> Result<ProjectConfig, ConfigError> {
     let path = dir.join(CONFIG);
     match ProjectConfig::among(files) {
-        Err(ConfigError::Missing) if path.is_symlink() || path.exists() => {
-            Err(match fs::metadata(&path) {
-                Ok(found) if found.is_file() && found.len() > MAX_FILE_BYTES => {
-                    ConfigError::TooLarge {
-                        mebibytes: MAX_FILE_BYTES >> 20,
-                    }
-                }
-                Ok(found) if found.is_file() => ConfigError::Missing,
-                _ => ConfigError::NotAFile,
-            })
-        }
+        Err(ConfigError::Missing) if path.is_symlink() || path.exists() => Err(why_unread(&path)),
         result => result,
+    }
+}
+
+/// Explains why the configuration at `path` isn't among the project's files.
+fn why_unread(path: &Path) -> ConfigError {
+    match fs::metadata(path) {
+        Ok(found) if found.is_file() && found.len() > MAX_FILE_BYTES => ConfigError::TooLarge {
+            mebibytes: MAX_FILE_BYTES >> 20,
+        },
+        Ok(found) if found.is_file() => ConfigError::Missing,
+        _ => ConfigError::NotAFile,
     }
 }
 
@@ -125,7 +127,8 @@ impl Listing {
     fn read(&self) -> Result<Vec<File>, Unreadable> {
         let mut files = Vec::new();
         for (name, _) in &self.files {
-            let (path, name) = (self.root.join(name), name.clone());
+            let path = self.root.join(name);
+            let name = name.clone();
             if let Some(bytes) = if_present(&path, fs::read(&path))? {
                 files.push(File { name, bytes });
             }
@@ -141,6 +144,7 @@ impl Listing {
         if let Some(contents) = read_gitignore(dir)? {
             self.rules.add(prefix, &contents);
         }
+
         for entry in entries.flatten() {
             let Ok(found) = entry.metadata() else {
                 continue;
@@ -153,6 +157,7 @@ impl Listing {
             if name.starts_with(RESERVED_PREFIX) {
                 continue;
             }
+
             let path = format!("{name}{}", if found.is_dir() { "/" } else { "" });
             if self.rules.matches(&path) {
                 self.ignored.push(path);
@@ -161,9 +166,9 @@ impl Listing {
                     self.presumed_output.push(path);
                 }
             } else if found.is_dir() {
-                self.attributes
-                    .dirs
-                    .extend(mode(&found).map(|mode| (name, mode)));
+                if let Some(mode) = mode(&found) {
+                    self.attributes.dirs.insert(name, mode);
+                }
                 self.visit(&entry.path(), &path)?;
             } else {
                 self.add_file(name, found);
@@ -176,18 +181,20 @@ impl Listing {
     fn add_file(&mut self, name: String, mut found: fs::Metadata) {
         let path = self.root.join(&name);
         if found.is_symlink() {
-            let target = path.read_link().ok().filter(|it| it.to_str().is_some());
-            self.attributes
-                .links
-                .extend(target.map(|target| (name.clone(), target)));
+            if let Ok(target) = path.read_link()
+                && target.to_str().is_some()
+            {
+                self.attributes.links.insert(name.clone(), target);
+            }
             found = fs::metadata(&path).unwrap_or(found);
         } else if found.len() > MAX_FILE_BYTES {
             self.too_large.push(name.clone());
-        } else if found.is_file() {
-            self.attributes
-                .modes
-                .extend(mode(&found).map(|mode| (name.clone(), mode)));
+        } else if found.is_file()
+            && let Some(mode) = mode(&found)
+        {
+            self.attributes.modes.insert(name.clone(), mode);
         }
+
         if found.is_file() && found.len() <= MAX_FILE_BYTES {
             self.bytes += found.len();
             self.files.push((name, found));
@@ -195,28 +202,30 @@ impl Listing {
     }
 
     fn check_limits(&self) -> Result<(), Unreadable> {
-        let (path, limit) = if self.dirs.len() + self.files.len() > MAX_ENTRIES {
-            (
-                self.largest_dir(|_| 1),
-                format!("{MAX_ENTRIES} files and directories"),
-            )
-        } else if self.bytes > MAX_TOTAL_BYTES {
-            (
-                self.largest_dir(fs::Metadata::len),
-                format!("{} MiB in total", MAX_TOTAL_BYTES >> 20),
-            )
-        } else {
-            return Ok(());
-        };
-        Err(Unreadable::ProjectTooLarge { path, limit })
+        if self.dirs.len() + self.files.len() > MAX_ENTRIES {
+            return Err(Unreadable::ProjectTooLarge {
+                path: self.largest_dir(|_| 1),
+                limit: format!("{MAX_ENTRIES} files and directories"),
+            });
+        }
+        if self.bytes > MAX_TOTAL_BYTES {
+            return Err(Unreadable::ProjectTooLarge {
+                path: self.largest_dir(fs::Metadata::len),
+                limit: format!("{} MiB in total", MAX_TOTAL_BYTES >> 20),
+            });
+        }
+        Ok(())
     }
 
     /// Returns the innermost directory that accounts for more than half of the project's size.
     fn largest_dir(&self, size: fn(&fs::Metadata) -> u64) -> PathBuf {
         let mut sizes: BTreeMap<&str, u64> = BTreeMap::new();
         for (name, found) in &self.files {
-            parents(name).for_each(|dir| *sizes.entry(dir).or_default() += size(found));
+            for dir in parents(name) {
+                *sizes.entry(dir).or_default() += size(found);
+            }
         }
+
         let total: u64 = self.files.iter().map(|(_, found)| size(found)).sum();
         let largest = sizes.into_iter().rfind(|(_, size)| *size > total / 2);
         self.root.join(largest.unwrap_or_default().0)
