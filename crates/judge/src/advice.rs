@@ -5,6 +5,7 @@ use std::path::PathBuf;
 use std::time::Duration;
 
 use backlings_base::fs_util;
+use backlings_base::logging::LogError;
 use backlings_base::supervise::{Cancel, Job, Limits};
 use backlings_course::{Course, Exercise, File, Runner, go};
 
@@ -99,10 +100,14 @@ fn go_vet(request: &Request<'_>) -> Option<Linter> {
 impl Linter {
     fn run(self, request: &Request<'_>) -> Option<Vec<Diagnostic>> {
         // In the staging directory, this would hold up a test run in another terminal.
-        let scratch = request.judge.cache_dir("tmp").ok()?;
-        let dir = tempfile::tempdir_in(&scratch).ok()?;
+        let scratch = request
+            .judge
+            .cache_dir("tmp")
+            .log_error("creating the scratch directory")?;
+        let dir = tempfile::tempdir_in(&scratch).log_error("creating the linter's directory")?;
         for file in self.files.iter().chain(&request.sources.files) {
-            fs_util::write(&dir.path().join(&file.name), &file.bytes).ok()?;
+            fs_util::write(&dir.path().join(&file.name), &file.bytes)
+                .log_error("writing a file for the linter")?;
         }
 
         let job = Job {

@@ -21,15 +21,16 @@ pub(crate) fn advice(
     if !exercise.is_cargo_target() {
         return None;
     }
+
     let messages = lints(&judge.request(course, exercise, sources, cancel)).ok()?;
-    let own = |message: &Diagnostic| {
+    let is_in_learners_file = |message: &Diagnostic| {
         let place = message.location.as_deref().unwrap_or_default();
         exercise
             .files
             .iter()
             .any(|file| place.starts_with(&format!("{}/{file}:", exercise.dir())))
     };
-    Some(messages.into_iter().filter(own).collect())
+    Some(messages.into_iter().filter(is_in_learners_file).collect())
 }
 
 /// Returns Clippy's messages about an exercise and its tests.
@@ -37,7 +38,10 @@ pub(crate) fn advice(
 /// # Errors
 /// Fails if Clippy is not installed or cannot run, or if the run is canceled.
 pub fn lints(request: &Request<'_>) -> Result<Vec<Diagnostic>, JudgeError> {
-    let (judge, course, exercise) = (request.judge, request.course, request.exercise);
+    let judge = request.judge;
+    let course = request.course;
+    let exercise = request.exercise;
+
     let toolchain = judge.toolchain()?;
     let clippy = toolchain.clippy.as_ref().ok_or_else(|| {
         EnvironmentError::new(
@@ -45,11 +49,13 @@ pub fn lints(request: &Request<'_>) -> Result<Vec<Diagnostic>, JudgeError> {
             "run `rustup component add clippy`",
         )
     })?;
+
     let artifacts = request.dependencies(course.group(exercise), toolchain)?;
     let project = match project::ProjectExercise::of(exercise) {
         Some(stage) => project::lints(&request.for_stage(stage))?,
         None => Vec::new(),
     };
+
     let stage = Stage::create(request, &course.original_files(exercise)?)?;
     let output = Output::Messages {
         dir: stage.root.clone(),

@@ -9,12 +9,13 @@ use std::fs;
 use std::path::{Path, PathBuf};
 
 use backlings_base::fs_util::entries;
+use backlings_base::logging::LogError;
 use backlings_base::supervise::Cancel;
 use walkdir::WalkDir;
 
-use super::Judge;
 use super::compile::{BINARIES, INCREMENTAL};
 use super::sources::staging;
+use super::{Judge, cleanup};
 
 /// The number of exercises whose build outputs are kept.
 const KEPT_BUILDS: usize = 8;
@@ -39,13 +40,17 @@ pub fn evict_old_builds(judge: &Judge, cancel: &Cancel) {
         }
     }
     builds.sort();
+
     for (_, name, paths) in builds.iter().skip(KEPT_BUILDS) {
         if cancel.is_cancelled() {
             return;
         }
         // Skip an exercise that another thread or process is judging.
         if let Some(_lock) = staging::try_lock(&judge.cache, name) {
-            paths.iter().for_each(|path| remove(path));
+            log::debug!("evicting the build of {name}, which is not among the last {KEPT_BUILDS}");
+            for path in paths {
+                remove(path);
+            }
         }
     }
 }
@@ -85,20 +90,29 @@ pub fn cache_size(judge: &Judge) -> CacheSize {
 fn remove(path: &Path) {
     if fs::remove_file(path).is_err() {
         let evicted = path.with_extension("evicted");
-        let _ = fs::rename(path, &evicted);
-        let _ = fs::remove_dir_all(evicted);
+        fs::rename(path, &evicted).log_error(format_args!("evicting {}", path.display()));
+        cleanup::remove_dir(&evicted);
     }
 }
 
 /// Returns the size of a file or directory tree, without following symbolic links.
 fn tree_size(path: &Path) -> u64 {
-    let entries = WalkDir::new(path).follow_root_links(false).into_iter();
-    let found = entries.filter_map(|entry| entry.ok()?.metadata().ok());
-    // Cargo and rustc use hard links, so each link counts for its share of the file.
-    #[cfg(unix)]
-    let share =
-        |file: fs::Metadata| file.len() / std::os::unix::fs::MetadataExt::nlink(&file).max(1);
-    #[cfg(not(unix))]
-    let share = |file: fs::Metadata| file.len();
-    found.filter(|it| !it.is_dir()).map(share).sum()
+    WalkDir::new(path)
+        .follow_root_links(false)
+        .into_iter()
+        .filter_map(|entry| entry.ok()?.metadata().ok())
+        .filter(|metadata| !metadata.is_dir())
+        .map(|file| size_per_link(&file))
+        .sum()
+}
+
+/// Cargo and rustc use hard links, so each link counts for its share of the file.
+#[cfg(unix)]
+fn size_per_link(file: &fs::Metadata) -> u64 {
+    file.len() / std::os::unix::fs::MetadataExt::nlink(file).max(1)
+}
+
+#[cfg(not(unix))]
+fn size_per_link(file: &fs::Metadata) -> u64 {
+    file.len()
 }

@@ -28,48 +28,77 @@ pub(crate) fn add(workspace: &Path, exercise: &Exercise, sources: &Sources, verd
     if matches!(verdict.kind, VerdictKind::Environment { .. }) {
         return;
     }
-    let mut notes = Vec::from_iter(misspelled_language(&sources.files));
+
     let dir = workspace.join(exercise.dir());
+    let mut notes = Vec::new();
+    notes.extend(misspelled_language(&sources.files));
     notes.extend(left_out::notes(&dir, exercise, sources, verdict));
-    let mut unread = Vec::from_iter(HIDDEN.into_iter().filter(|name| {
-        let mut known = exercise.files.iter().chain(&exercise.given);
-        dir.join(name).exists() && !known.any(|it| Path::new(it).starts_with(name))
-    }));
+
+    let mut unread = added_hidden_paths(&dir, exercise);
     for file in &sources.files {
-        let is_among = |formats: &str| formats.split(' ').any(|it| it == format_of(&file.name));
-        let may_be_at_fault = if is_among(CODE) {
-            // A project's syntax error may only show when its service starts.
-            verdict.passed.is_empty()
-        } else {
-            (is_among(CONFIGURATION) || is_among(SCRIPTS)) && !verdict.passed()
-        };
-        if may_be_at_fault && !file.bytes.is_ascii() {
-            let text = file.text();
-            let header = problem_text::header(&file.name, &text).lines().count();
-            notes.extend(punctuation::describe(&file.name, &text, header));
-        }
-        if is_among(CODE) {
+        notes.extend(about_punctuation(file, verdict));
+
+        let is_configuration = has_format(file, CONFIGURATION);
+        if has_format(file, CODE) {
             if !verdict.passed() {
                 notes.extend(about_contents(file));
             }
         } else if exercise.files.contains(&file.name)
-            || exercise.edits_project() && is_among(CONFIGURATION)
+            || exercise.edits_project() && is_configuration
         {
             notes.extend(about_contents(file));
-        } else if is_among(CONFIGURATION) {
+        } else if is_configuration {
             unread.push(&file.name);
         }
     }
-    if matches!(exercise.kind, ExerciseKind::Files)
+
+    let reads_only_its_files = matches!(exercise.kind, ExerciseKind::Files)
         && exercise.data.is_empty()
-        && exercise.needs().programs.is_empty()
-    {
+        && exercise.needs().programs.is_empty();
+    if reads_only_its_files {
         let read = exercise.files.join(", ");
         for name in unread {
             notes.push(format!("The tests ignore {name}. They only read {read}."));
         }
     }
+
     verdict.notes.extend(notes.into_iter().take(MAX_NOTES));
+}
+
+/// Returns the [`HIDDEN`] paths that exist in `dir` and don't come from the course.
+fn added_hidden_paths(dir: &Path, exercise: &Exercise) -> Vec<&'static str> {
+    let is_from_course = |name: &str| {
+        let mut known = exercise.files.iter().chain(&exercise.given);
+        known.any(|file| Path::new(file).starts_with(name))
+    };
+
+    HIDDEN
+        .into_iter()
+        .filter(|name| dir.join(name).exists() && !is_from_course(name))
+        .collect()
+}
+
+/// Describes typographic punctuation, if it may be why the tests failed.
+fn about_punctuation(file: &File, verdict: &Verdict) -> Option<String> {
+    let may_be_at_fault = if has_format(file, CODE) {
+        // A project's syntax error may only show when its service starts.
+        verdict.passed.is_empty()
+    } else {
+        (has_format(file, CONFIGURATION) || has_format(file, SCRIPTS)) && !verdict.passed()
+    };
+    if !may_be_at_fault || file.bytes.is_ascii() {
+        return None;
+    }
+
+    let text = file.text();
+    let header_lines = problem_text::header(&file.name, &text).lines().count();
+    punctuation::describe(&file.name, &text, header_lines)
+}
+
+fn has_format(file: &File, formats: &str) -> bool {
+    formats
+        .split(' ')
+        .any(|format| format == format_of(&file.name))
 }
 
 /// A project can name any language, so a typo isn't an error, but it selects the wrong reference.
@@ -102,6 +131,7 @@ fn about_contents(File { name, bytes }: &File) -> Vec<String> {
     let Ok(text) = str::from_utf8(bytes) else {
         return Vec::new();
     };
+
     let mut notes = invisible::describe(name, text);
     if format_of(name) == "json"
         && let Some((line, key)) = repeated_json_key(text)
@@ -121,18 +151,15 @@ fn about_contents(File { name, bytes }: &File) -> Vec<String> {
 /// Returns the line of the first `SELECT` or `EXPLAIN` statement that isn't in a trigger's body
 /// or among the scratch queries.
 fn first_query(sql: &str) -> Option<usize> {
-    let (mut rest, mut is_start, mut in_trigger) =
-        (sql.trim_start_matches('\u{feff}'), true, false);
+    let mut rest = sql.trim_start_matches('\u{feff}');
+    let mut is_start = true;
+    let mut in_trigger = false;
+
     loop {
         rest = rest.trim_start();
-        let mut words = rest.split(is_word_break);
-        let (token, after) = rest.split_at(match rest.chars().next()? {
-            '-' if rest.starts_with("--") => rest.find('\n')?,
-            '/' if rest.starts_with("/*") => rest.find("*/")? + 2,
-            quote @ ('\'' | '"' | '`') => rest[1..].find(quote)? + 2,
-            other => words.next()?.len().max(other.len_utf8()),
-        });
+        let (token, after) = rest.split_at(sql_token_length(rest)?);
         rest = after;
+
         match token.to_uppercase().as_str() {
             "SELECT" | "EXPLAIN" if is_start && !in_trigger => {
                 return Some(sql[..sql.len() - rest.len()].lines().count());
@@ -149,9 +176,21 @@ fn first_query(sql: &str) -> Option<usize> {
     }
 }
 
+/// Returns the length of the comment, quoted text, word or other character that `sql` starts with.
+fn sql_token_length(sql: &str) -> Option<usize> {
+    let length = match sql.chars().next()? {
+        '-' if sql.starts_with("--") => sql.find('\n')?,
+        '/' if sql.starts_with("/*") => sql.find("*/")? + 2,
+        quote @ ('\'' | '"' | '`') => sql[1..].find(quote)? + 2,
+        other => sql.split(is_word_break).next()?.len().max(other.len_utf8()),
+    };
+    Some(length)
+}
+
 /// Returns the first key that its object already has, and its line.
 fn repeated_json_key(text: &str) -> Option<(usize, String)> {
-    let (mut objects, mut rest) = (Vec::new(), text);
+    let mut objects = Vec::new();
+    let mut rest = text;
     loop {
         rest = &rest[rest.find(['{', '}', '"'])?..];
         if let Some(after) = rest.strip_prefix('{') {

@@ -26,7 +26,7 @@ pub(crate) fn notes(
 
     let diagnostics = verdict.diagnostics.iter().map(|it| it.rendered.as_str());
     let failures = verdict.failures.iter().map(|it| it.details.as_str());
-    let errors = Vec::from_iter(diagnostics.chain(failures)).join("\n");
+    let errors = diagnostics.chain(failures).collect::<Vec<_>>().join("\n");
 
     let mut paths = entries(dir);
     paths.sort();

@@ -20,9 +20,14 @@ pub fn unavailable(exercise: &Exercise) -> Option<EnvironmentError> {
 pub fn missing_software(exercise: &Exercise) -> Option<EnvironmentError> {
     let mut missing = missing_products(exercise);
     let (first, mut error) = missing.next()?;
-    let others = BTreeSet::from_iter(missing.map(|(name, _)| name).filter(|it| *it != first));
+
+    let others: BTreeSet<_> = missing
+        .map(|(name, _)| name)
+        .filter(|name| *name != first)
+        .collect();
     if !others.is_empty() {
-        error.help += &format!(" You also need {}.", Vec::from_iter(others).join(" and "));
+        let others: Vec<_> = others.into_iter().collect();
+        error.help += &format!(" You also need {}.", others.join(" and "));
     }
     Some(error)
 }
@@ -81,9 +86,9 @@ pub(crate) fn unsupported(exercise: &Exercise) -> Option<EnvironmentError> {
 /// Returns the servers that an exercise's tests get. A project that has come to depend on a server
 /// also gets it when the learner goes back to an earlier stage.
 pub fn needed_servers(exercise: &Exercise, sources: &Sources) -> Vec<LabServer> {
-    let config = ProjectConfig::among(&sources.files).ok();
-    let own = config
-        .filter(|_| exercise.edits_project())
-        .map(|it| it.servers);
-    LabServer::union(exercise.needs().servers, &own.unwrap_or_default())
+    let own = match ProjectConfig::among(&sources.files) {
+        Ok(config) if exercise.edits_project() => config.servers,
+        _ => Vec::new(),
+    };
+    LabServer::union(exercise.needs().servers, &own)
 }

@@ -10,6 +10,7 @@ use super::self_test::triage::Triage;
 use super::sources::staging::Stage;
 use super::{Service, Verdict, needed_servers};
 use crate::Request;
+use crate::cleanup;
 use crate::compile;
 use crate::project::{self, ProjectExercise};
 use crate::self_test::triage;
@@ -38,7 +39,7 @@ enum Lock {
 impl ServerBuild {
     /// Copies the test binary, so that the judge can replace the original while the copy runs.
     pub fn copy_to(self, path: &Path) -> io::Result<()> {
-        let _ = fs::remove_file(path);
+        cleanup::remove_file(path);
         // A child that is forked while the copy is open for writing would keep us from running it.
         backlings_base::supervise::with_spawns_paused(|| fs::copy(&self.binary, path)).map(drop)
     }
@@ -50,9 +51,10 @@ pub fn build(request: &Request<'_>) -> Result<Result<ServerBuild, Verdict>, Canc
     let judge = request.judge.for_run(request.cancel);
     let request = &request.with_judge(&judge);
     let servers = needed_servers(request.exercise, request.sources);
+
     if let Some(stage) = ProjectExercise::of(request.exercise) {
-        let built =
-            request.build_with(|it| project::build_system(&request.for_stage(stage), it))?;
+        let built = request
+            .build_with(|verdict| project::build_system(&request.for_stage(stage), verdict))?;
         return Ok(built.map(|(binary, service)| ServerBuild {
             binary: binary.path,
             data: None,
@@ -62,6 +64,7 @@ pub fn build(request: &Request<'_>) -> Result<Result<ServerBuild, Verdict>, Canc
             _lock: Lock::Project { _service: service },
         }));
     }
+
     let used = judge.workarounds();
     let attempt = || request.build_with(|verdict| compile::build(request, verdict));
     let mut built = attempt()?;
@@ -70,6 +73,7 @@ pub fn build(request: &Request<'_>) -> Result<Result<ServerBuild, Verdict>, Canc
     {
         built = attempt()?;
     }
+
     Ok(built.map(|built| ServerBuild {
         binary: built.binary.path,
         data: built.stage.data.clone(),

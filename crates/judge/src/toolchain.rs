@@ -89,13 +89,15 @@ impl Toolchain {
                 .find_map(|line| line.strip_prefix(name));
             line.unwrap_or_default().trim().to_string()
         };
-        let (version, host) = (field("release:"), field("host:"));
+        let version = field("release:");
+        let host = field("host:");
         if older(&version, MIN_VERSION) {
             return Err(EnvironmentError::new(
                 format!("rustc {version} is too old: the exercises require {MIN_VERSION} or later"),
                 "run `rustup update`",
             ));
         }
+
         let cargo = match tool(&probe.sysroot, "cargo") {
             Some(cargo) => cargo,
             None => which::which("cargo").map_err(|_| {
@@ -105,6 +107,7 @@ impl Toolchain {
                 )
             })?,
         };
+
         Ok(Self {
             rustc: probe.rustc.clone(),
             cargo,
@@ -172,9 +175,11 @@ fn run_rustc(rustc: &Path, args: &[&str], dir: &Path) -> Result<String, Environm
         };
         EnvironmentError::new(what, help)
     })?;
+
     if output.status.success() {
         return Ok(String::from_utf8_lossy(&output.stdout).into_owned());
     }
+
     let text = String::from_utf8_lossy(&output.stderr).trim().to_string();
     Err(EnvironmentError::new(
         format!("`rustc {}` failed: {text}", args.join(" ")),

@@ -83,6 +83,7 @@ impl Report {
         let Ok(event) = serde_json::from_slice(line) else {
             return;
         };
+
         let in_workspace = |location: String| format!("{}/{location}", exercise.dir());
         match event {
             Event::Ready => self.is_ready = true,
@@ -101,11 +102,16 @@ impl Report {
                 });
             }
             Event::Notes { notes } => self.notes = notes,
-            Event::Listed { names, selected } => (self.listed, self.selected) = (names, selected),
+            Event::Listed { names, selected } => {
+                self.listed = names;
+                self.selected = selected;
+            }
             Event::Started { name } => {
                 self.running = Some(name);
-                let (done, total) = (self.results.len(), self.selected);
-                on(JudgeStep::Testing { done, total });
+                on(JudgeStep::Testing {
+                    done: self.results.len(),
+                    total: self.selected,
+                });
             }
             Event::Output { text } => append(&mut self.output, &text),
             Event::NextInput => append(&mut self.earlier_output, &std::mem::take(&mut self.output)),

@@ -47,7 +47,9 @@ pub(crate) fn verdicts(
 /// Runs a driver, and collects its events.
 pub(crate) fn listen(request: &Request<'_>, supervisor: &Supervisor, job: &Job) -> Run {
     let exercise = request.exercise;
-    let (mut lines, mut report) = (LineBuffer::default(), Report::default());
+    let mut lines = LineBuffer::default();
+    let mut report = Report::default();
+
     let outcome = request.cancel.with_child(|stop| {
         let mut on = |step: JudgeStep| match &step {
             JudgeStep::Failed(_) if !request.judge.plan.interactive => {}
@@ -63,12 +65,14 @@ pub(crate) fn listen(request: &Request<'_>, supervisor: &Supervisor, job: &Job) 
             }
         })
     })?;
+
     if request.cancel.is_cancelled() {
         return Err(JudgeError::Cancelled);
     }
     if let Some(error) = failure::out_of_memory_error(outcome.termination, exercise.limits) {
         return Err(error.into());
     }
+
     if !report.is_ready {
         let errors = outcome.stderr.text();
         let cause = errors.trim().lines().next_back().unwrap_or("no output");
@@ -99,7 +103,8 @@ pub(crate) fn job(
 }
 
 fn fill(request: &Request<'_>, verdict: &mut Verdict, report: Report, outcome: &Outcome) {
-    let (judge, exercise) = (request.judge, request.exercise);
+    let judge = request.judge;
+    let exercise = request.exercise;
     verdict.notes.extend(report.notes);
     verdict.compile = report.compile;
     if !report.load_errors.is_empty() {
@@ -107,6 +112,7 @@ fn fill(request: &Request<'_>, verdict: &mut Verdict, report: Report, outcome: &
         verdict.compile = outcome.wall;
         return;
     }
+
     let abnormal_exit = failure::abnormal_exit(outcome, report.is_finished, exercise);
     let interrupted_output = abnormal_exit.is_some().then_some(report.output);
     let mut results = Results {

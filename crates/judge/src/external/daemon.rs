@@ -34,7 +34,9 @@ impl Daemon {
     ) -> Result<Self, EnvironmentError> {
         let (started, starting) = mpsc::channel();
         let stop = Cancel::new();
-        let (running, marker) = (stop.clone(), ready.as_bytes());
+        let running = stop.clone();
+        let marker = ready.as_bytes();
+
         // The closure owns the sender, so waiting ends as soon as the server exits.
         let serve = move || {
             let mut recent = Vec::new();
@@ -47,6 +49,7 @@ impl Daemon {
                 recent.drain(..recent.len().saturating_sub(marker.len()));
             })
         };
+
         let thread = backlings_base::sync::spawn(name, serve);
         Ok(Self {
             name,
@@ -97,8 +100,12 @@ impl Daemon {
             Some(Err(error)) => return error.into(),
             None => String::new(),
         };
-        let lines = self.failure_log.lines();
-        let lines: Vec<&str> = lines.filter(|it| !it.trim().is_empty()).collect();
+
+        let lines: Vec<&str> = self
+            .failure_log
+            .lines()
+            .filter(|line| !line.trim().is_empty())
+            .collect();
         let end = lines[lines.len().saturating_sub(SHOWN_LINES)..].join("\n");
         EnvironmentError::new(
             format!("{} {what}. Its log ends with:\n{end}", self.name),

@@ -129,7 +129,8 @@ impl Version {
         let mut words = line.split(|it: char| !it.is_ascii_digit() && it != '.');
         words.find_map(|word| {
             let mut numbers = word.split('.').map(|number| number.parse().ok());
-            let (major, minor) = (numbers.next()??, numbers.next()??);
+            let major = numbers.next()??;
+            let minor = numbers.next()??;
             // PostgreSQL's versions have only two parts.
             Some(Self(major, minor, numbers.next().unwrap_or(Some(0))?))
         })

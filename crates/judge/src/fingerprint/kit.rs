@@ -32,7 +32,10 @@ pub(super) fn files_of_group(
     group: &Group,
 ) -> Result<Vec<(String, String)>, CourseError> {
     let (crates, lock) = crates_and_lock_file(bundle, group)?;
-    let mut paths = Vec::from_iter(bundle.contains(&lock).then_some(lock));
+    let mut paths = Vec::new();
+    if bundle.contains(&lock) {
+        paths.push(lock);
+    }
     paths.extend(library_paths(bundle, &crates)?);
     read_all(bundle, paths)
 }
@@ -60,11 +63,12 @@ fn crates_and_lock_file(
     let own = format!("kit/groups/{}", group.name);
     let mut crates = BTreeSet::new();
     add_path_dependencies(bundle, &own, &mut crates)?;
-    let lock = match format!("{own}/Cargo.lock") {
-        path if bundle.contains(&path) => path,
-        _ => "kit/groups/Cargo.lock".to_string(),
-    };
-    Ok((crates, lock))
+
+    let own_lock = format!("{own}/Cargo.lock");
+    if bundle.contains(&own_lock) {
+        return Ok((crates, own_lock));
+    }
+    Ok((crates, "kit/groups/Cargo.lock".to_string()))
 }
 
 fn is_ignored(path_in_crate: &str) -> bool {
@@ -102,17 +106,20 @@ fn locked(lock: &str, root: &str) -> Option<String> {
         let found = package.get(key).and_then(toml::Value::as_str);
         found.unwrap_or_default().to_string()
     };
+
     let mut open = vec![root.to_string()];
     let mut found = BTreeSet::new();
     while let Some(wanted) = open.pop() {
         // An entry is `name`, or `name version` if several versions are locked.
         let mut words = wanted.split(' ');
-        let (name, version) = (words.next()?, words.next());
+        let name = words.next()?;
+        let version = words.next();
         let is_match = |package: &&toml::Value| {
             text(package, "name") == name
                 && version.is_none_or(|version| text(package, "version") == version)
         };
         let package = packages.iter().find(is_match)?;
+
         let entry = ["name", "version", "checksum"].map(|key| text(package, key));
         if found.insert(entry.join(" ")) {
             let dependencies = package.get("dependencies").and_then(toml::Value::as_array);

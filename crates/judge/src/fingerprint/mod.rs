@@ -52,26 +52,14 @@ impl<'a> Fingerprints<'a> {
 
     /// Like [`Fingerprints::exercise`], but leaves out a stage's regression tests.
     pub fn own_tests(&self, exercise: &Exercise) -> Result<ContentHash, CourseError> {
-        let limits = exercise.limits;
-        let settings = match exercise.runner() {
-            Runner::Rust => self.rust_settings(exercise)?,
-            Runner::Python => serde_json::json!([
-                PYTHON_JUDGE_VERSION,
-                exercise.name,
-                limits.seconds,
-                limits.memory_mb
-            ]),
-            // The kit contains the driver, so it takes the place of a version number.
-            Runner::Go => {
-                let kit = go::kit(self.course.bundle())?.into_iter();
-                let kit = hash("", kit.map(|file| (file.name, text(&file.bytes)))).to_string();
-                serde_json::json!([kit, exercise.name, limits.seconds, limits.memory_mb])
-            }
-        };
+        let settings = self.settings(exercise)?;
+
         let given = self.course.original_files(exercise)?;
         // A stage's patches are for the learner, unless its tests name one.
-        let names_patch = |it: &File| it.name.ends_with(".rs") && it.text().contains(".diff\"");
+        let names_patch =
+            |file: &File| file.name.ends_with(".rs") && file.text().contains(".diff\"");
         let ignores_patches = exercise.is_stage() && !given.iter().any(names_patch);
+
         let given = given
             .into_iter()
             .filter(|file| !exercise.files.contains(&file.name))
@@ -88,6 +76,33 @@ impl<'a> Fingerprints<'a> {
         Ok(hash(&settings.to_string(), given))
     }
 
+    /// Returns everything other than the exercise's files that affects its verdicts.
+    fn settings(&self, exercise: &Exercise) -> Result<serde_json::Value, CourseError> {
+        let limits = exercise.limits;
+        match exercise.runner() {
+            Runner::Rust => self.rust_settings(exercise),
+            Runner::Python => Ok(serde_json::json!([
+                PYTHON_JUDGE_VERSION,
+                exercise.name,
+                limits.seconds,
+                limits.memory_mb
+            ])),
+            // The kit contains the driver, so it takes the place of a version number.
+            Runner::Go => {
+                let files = go::kit(self.course.bundle())?
+                    .into_iter()
+                    .map(|file| (file.name, text(&file.bytes)));
+                let kit = hash("", files).to_string();
+                Ok(serde_json::json!([
+                    kit,
+                    exercise.name,
+                    limits.seconds,
+                    limits.memory_mb
+                ]))
+            }
+        }
+    }
+
     fn rust_settings(&self, exercise: &Exercise) -> Result<serde_json::Value, CourseError> {
         let mut settings = serde_json::json!([
             JUDGE_VERSION,
@@ -102,20 +117,22 @@ impl<'a> Fingerprints<'a> {
             self.course.allowed_lints(),
             self.group(self.course.group(exercise))?.to_string(),
         ]);
+
         if let Some(settings) = settings.as_array_mut() {
-            settings.extend(
-                exercise
-                    .needs()
-                    .servers
-                    .iter()
-                    .map(|server| server.name().into()),
-            );
-            if let Some(tests) = exercise.project_tests() {
-                settings.extend(tests.previous_version.then(|| "previous_version".into()));
-                settings.extend(tests.learner_tests.then(|| "learner_tests".into()));
+            for server in exercise.needs().servers {
+                settings.push(server.name().into());
             }
-            let project = self.course.project_of(exercise);
-            settings.extend(project.map(|project| serde_json::json!(project.env)));
+            if let Some(tests) = exercise.project_tests() {
+                if tests.previous_version {
+                    settings.push("previous_version".into());
+                }
+                if tests.learner_tests {
+                    settings.push("learner_tests".into());
+                }
+            }
+            if let Some(project) = self.course.project_of(exercise) {
+                settings.push(serde_json::json!(project.env));
+            }
         }
         Ok(settings)
     }

@@ -64,11 +64,13 @@ impl Kit {
         if !args.contains(&"-race") {
             set_env(&mut job.env, "CGO_ENABLED", "0");
         }
+
         let outcome = self.supervisor.run(&job, quit, &mut |stream, bytes| {
             if stream == Stream::Err {
                 String::from_utf8_lossy(bytes).lines().for_each(&mut *on);
             }
         })?;
+
         match outcome.termination {
             Termination::Exited(ExitKind::Code(0)) => Ok(outcome.stdout.text()),
             Termination::Cancelled => Err(JudgeError::Cancelled),
@@ -113,13 +115,16 @@ impl Dependencies for Kit {
         if self.is_built() {
             return Ok(());
         }
+
         staging::clean(&self.dir, "", &[])?;
         for file in &self.files {
             fs_util::write(&self.dir.join(&file.name), &file.bytes)?;
         }
+
         let query = |args: &[&str]| self.run(args, quit, &mut |_| {});
         let listed = query(&[["list", "-deps"], PACKAGES].concat())?;
-        let (mut done, total) = (0, 2 * listed.lines().count());
+        let mut done = 0;
+        let total = 2 * listed.lines().count();
         let mut build = |race: &str| {
             let mut args = vec!["build", "-v", race];
             args.extend(is_early.then_some("-p=1").into_iter().chain(PACKAGES));
@@ -129,9 +134,11 @@ impl Dependencies for Kit {
                 *lock(state) = State::Building { done, total, name };
             })
         };
+
         build("-race=false")?;
         let package = format!("./{}", go::DRIVER);
         query(&["build", "-o", &self.driver().to_string_lossy(), &package])?;
+
         let probe = |_| query(&["run", "-race", &format!("{package}/probe")]);
         let problem = match build("-race").and_then(probe) {
             Ok(_) => String::new(),

@@ -9,6 +9,7 @@ mod toolchain;
 pub use toolchain::GoToolchain;
 
 use std::ffi::OsString;
+use std::path::{Path, PathBuf};
 use std::time::Duration;
 
 use backlings_base::supervise::{Job, Limits};
@@ -33,41 +34,31 @@ pub(crate) fn prepare(judge: &Judge, course: &Course) -> bool {
 
 /// Builds the tests, and runs them once.
 pub(crate) fn run(request: &Request<'_>) -> driver::Run {
-    let (judge, course, exercise) = (request.judge, request.course, request.exercise);
+    let judge = request.judge;
+    let course = request.course;
+    let exercise = request.exercise;
+
     let kit = Kit::new(judge, course)?;
     let dependent = Dependent::Group("the Go exercises".into());
     judge.first_builds.wait(&kit, &dependent, request)?;
+
     let mut given = course.original_files(exercise)?;
     given.extend(go::own_module(course.bundle(), exercise)?);
     let own = &request.sources.files;
     let stage = Stage::create(request, &given)?;
     let dir = std::path::absolute(&stage.dir)?;
     let output = tempfile::tempdir_in(&dir)?;
-    let mut options: Vec<(&str, OsString)> = vec![
-        ("-go", kit.go.path.clone().into()),
-        ("-dir", dir.into()),
-        ("-binary", output.path().join("tests.exe").into()),
-        ("-tests", exercise.tests_file().into()),
-        ("-no-race", kit.race_problem().into()),
-        (
-            "-reproduce",
-            (judge.invocation.command(&["run", &exercise.name]) + " --test").into(),
-        ),
-    ];
-    match &judge.plan.filter {
-        Some(TestFilter::Contains(part)) => options.push(("-contains", part.into())),
-        Some(TestFilter::Exact(name)) => options.push(("-exact", name.into())),
-        Some(TestFilter::Except(names)) => options.push(("-except", names.join(",").into())),
-        Some(TestFilter::AnyOf(_) | TestFilter::Lacks { .. }) | None => {}
-    }
+
+    let options = driver_options(request, &kit, dir, output.path());
     let job = |command: &str| {
         let options = options
             .iter()
-            .flat_map(|(name, it)| [name.into(), it.clone()]);
+            .flat_map(|(name, value)| [name.into(), value.clone()]);
         let files = own.iter().map(|file| OsString::from(&file.name));
         let args = options.chain([command.into()]).chain(files).collect();
         driver::job(request, &kit.driver(), args, kit.go.env())
     };
+
     request.report(JudgeStep::Compiling);
     // The driver rejects cgo, so a build runs none of the code and reads only its directory.
     let build = Job {
@@ -78,11 +69,41 @@ pub(crate) fn run(request: &Request<'_>) -> driver::Run {
     if !build_report.load_errors.is_empty() {
         return Ok((build_report, built));
     }
+
     let supervisor = untrusted::driver_supervisor(judge, vec![kit.driver()]);
     let (mut report, outcome) = driver::listen(request, &supervisor, &job("run")?)?;
     report.compile = built.wall;
     report.notes.extend(build_report.notes);
     Ok((report, outcome))
+}
+
+/// Returns the driver's options for the package in `dir`, whose test binary goes into `output`.
+fn driver_options(
+    request: &Request<'_>,
+    kit: &Kit,
+    dir: PathBuf,
+    output: &Path,
+) -> Vec<(&'static str, OsString)> {
+    let judge = request.judge;
+    let exercise = request.exercise;
+
+    let reproduce = judge.invocation.command(&["run", &exercise.name]) + " --test";
+    let mut options: Vec<(&str, OsString)> = vec![
+        ("-go", kit.go.path.clone().into()),
+        ("-dir", dir.into()),
+        ("-binary", output.join("tests.exe").into()),
+        ("-tests", exercise.tests_file().into()),
+        ("-no-race", kit.race_problem().into()),
+        ("-reproduce", reproduce.into()),
+    ];
+
+    match &judge.plan.filter {
+        Some(TestFilter::Contains(part)) => options.push(("-contains", part.into())),
+        Some(TestFilter::Exact(name)) => options.push(("-exact", name.into())),
+        Some(TestFilter::Except(names)) => options.push(("-except", names.join(",").into())),
+        Some(TestFilter::AnyOf(_) | TestFilter::Lacks { .. }) | None => {}
+    }
+    options
 }
 
 /// Returns the added files that belong to the answer's package, and the README for an export.
@@ -96,6 +117,7 @@ pub(crate) fn used_files<E>(
         path.ends_with(".go") && !is_ignored && !Runner::Go.is_tests_file(path)
     };
     let mut files = read(&|path| !is_code(path) && path != "README.md")?;
+
     let package = own.first().and_then(text).and_then(go::package);
     // A file with a problem statement is a backup, or the answer to another exercise.
     let belongs = |code: &str| go::package(code) == package && !code.starts_with("// # ");

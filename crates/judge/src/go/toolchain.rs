@@ -43,8 +43,10 @@ impl GoToolchain {
             let help = format!("run it to see which setting is wrong, or {INSTALL}");
             EnvironmentError::new(format!("`go env` fails: {cause}"), help)
         };
+
         let settings = query(OFFLINE).or_else(|_| query(LOCAL)).map_err(broken)?;
-        let [root, version, cache, compiler] = Vec::from_iter(settings.lines())[..] else {
+        let lines: Vec<&str> = settings.lines().collect();
+        let [root, version, cache, compiler] = lines[..] else {
             return Err(broken(format!("its output is unexpected: {settings:.200}")));
         };
         let Some(version) = Version::find(version).filter(|it| *it >= MINIMUM) else {
@@ -52,6 +54,7 @@ impl GoToolchain {
                 format!("the exercises need Go {MINIMUM} or later, but {root} has {version}");
             return Err(EnvironmentError::new(what, INSTALL));
         };
+
         let is_installed = |command: &&str| {
             command
                 .split(' ')
@@ -59,6 +62,7 @@ impl GoToolchain {
                 .is_some_and(|it| which::which(it).is_ok())
         };
         let c_compiler = [compiler, "gcc", "clang"].into_iter().find(is_installed);
+
         Ok(Self {
             path: which::which(Path::new(root).join("bin/go")).unwrap_or(go.program),
             version: version.to_string(),
@@ -70,9 +74,11 @@ impl GoToolchain {
     /// Returns environment overrides that make Go behave the same on every machine. Unlike a project,
     /// an exercise downloads nothing, so only the settings for the cache and for C code apply.
     pub fn env(&self) -> Overrides {
-        let names = env::vars_os().map(|(name, _)| name);
-        let theirs = names.filter(|it| it.to_string_lossy().starts_with("GO"));
-        let mut env = Overrides::from_iter(theirs.map(|name| (name, None)));
+        let mut env: Overrides = env::vars_os()
+            .filter(|(name, _)| name.to_string_lossy().starts_with("GO"))
+            .map(|(name, _)| (name, None))
+            .collect();
+
         let cgo = if self.c_compiler.is_some() { "1" } else { "0" };
         for (name, value) in [
             LOCAL,

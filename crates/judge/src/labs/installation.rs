@@ -77,10 +77,12 @@ pub fn find_server(server: LabServer) -> Result<Program, EnvironmentError> {
             "Run backlings in WSL to do the labs.",
         ));
     }
+
     let mut found = lock(&FOUND);
     if let Some(program) = found.get(product) {
         return Ok(program.clone());
     }
+
     let (tool, probe): (_, Probe) = match server {
         LabServer::Postgres | LabServer::PostgresReplica => (&POSTGRES, probe_postgres),
         LabServer::Redis => (&REDIS, |program| version(program, None)),
@@ -103,6 +105,7 @@ fn search(product: &str, tool: &Tool, probe: Probe) -> Result<Program, Environme
         }
         None => tool.candidates(),
     };
+
     let mut first_problem = None;
     for program in candidates {
         let version = probe(&program).map_err(|what| tool.problem(what));
@@ -126,6 +129,7 @@ pub fn client_command(server: LabServer) -> Option<String> {
     } else {
         usual
     };
+
     let name = command.split(' ').next()?;
     let dir = program.path.parent()?;
     let is_hidden = which::which(name).is_err() && dir.join(name).exists();
@@ -145,6 +149,7 @@ fn probe_postgres(program: &Program) -> Result<Option<Version>, String> {
     if let Some(name) = needed.iter().find(|name| !bin.join(name).exists()) {
         return Err(format!("{} has no {name}", bin.display()));
     }
+
     let user = User::instead_of_root();
     version(program, user).map_err(|what| match user {
         Some(_) => format!(
@@ -169,6 +174,7 @@ fn version(program: &Program, user: Option<User>) -> Result<Option<Version>, Str
     if let Some(user) = user {
         user.apply(&mut command);
     }
+
     let path = program.path.display();
     match supervise::probe(&mut command) {
         Ok(output) if output.status.success() => {

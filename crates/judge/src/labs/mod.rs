@@ -54,6 +54,7 @@ impl Servers {
             let index = idle.iter().position(|it| it.server == server);
             index.map(|index| idle.swap_remove(index))
         };
+
         let instance = match reused.filter(Instance::is_running) {
             Some(instance) => instance,
             None => Instance::start(&self.supervisor, server)?,
@@ -112,6 +113,7 @@ impl Lease<'_> {
     ) -> Result<Vec<Endpoint>, JudgeError> {
         // Another program can take a port before the server binds it, so a start is retried.
         const MAX_STARTS: u32 = 2;
+
         let mut starts = 0;
         loop {
             let mut instance = match self.instance.take() {
@@ -122,6 +124,7 @@ impl Lease<'_> {
                 starts += 1;
                 on(JudgeStep::StartingServer(self.server));
             }
+
             match instance.prepare(cancel) {
                 Ok(()) => return Ok(self.instance.insert(instance).endpoints.clone()),
                 Err(JudgeError::Cancelled) => {
@@ -129,7 +132,10 @@ impl Lease<'_> {
                     return Err(JudgeError::Cancelled);
                 }
                 Err(error) if starts == MAX_STARTS => return Err(error),
-                Err(JudgeError::Environment(_)) => {}
+                // The error quotes the server's log, which can contain its password.
+                Err(JudgeError::Environment(_)) => {
+                    log::warn!("{} isn't ready, restarting it", self.server.product())
+                }
             }
         }
     }
@@ -176,12 +182,14 @@ pub(super) fn with_servers(
     let Some(endpoints) = verdict.catch(started)? else {
         return Ok(());
     };
+
     verdict.endpoints = endpoints;
     let tested = test(verdict);
     verdict.catch(tested)?;
     if verdict.passed() {
         return Ok(());
     }
+
     for lease in leases {
         // Tests that lost their server say nothing about the learner's code.
         if let Err(error) = lease.check() {
@@ -199,9 +207,11 @@ pub(super) fn with_servers(
 /// Passes the URLs to a job that runs tests, and hides every inherited variable that could point a
 /// client at the learner's own server.
 pub(super) fn set_urls(env: &mut Vec<(OsString, Option<OsString>)>, endpoints: &[Endpoint]) {
-    let names = std::env::vars_os().map(|(name, _)| name);
-    let hidden = names.filter(|name| configures_client(&name.to_string_lossy()));
-    env.extend(hidden.map(|name| (name, None)));
+    for (name, _) in std::env::vars_os() {
+        if configures_client(&name.to_string_lossy()) {
+            env.push((name, None));
+        }
+    }
     for endpoint in endpoints {
         super::set_env(env, endpoint.variable, &endpoint.url);
     }

@@ -39,6 +39,7 @@ pub(super) fn recipe(program: &Program) -> Result<Recipe, EnvironmentError> {
         "listeners.tcp.1 = 127.0.0.1:{port}\ndefault_user = backlings\ndefault_pass = {password}\n\
          log.console = true\nlog.file = false"
     );
+
     let path = search_path(&program.path);
     let env = vec![
         ("SERVER", launcher(&program.path).into()),
@@ -56,6 +57,7 @@ pub(super) fn recipe(program: &Program) -> Result<Recipe, EnvironmentError> {
         // By default, each scheduler thread is pinned to a core, which suits a dedicated machine.
         ("RABBITMQ_SCHEDULER_BIND_TYPE", "u".into()),
     ];
+
     Ok(Recipe {
         scripts: vec![Script {
             name: "RabbitMQ",
@@ -108,8 +110,9 @@ fn search_path(found: &Path) -> OsString {
         dirs.flat_map(|dir| [dir.into(), dir.with_file_name("bin")])
             .collect()
     };
-    let beside = beside.into_iter();
-    std::env::join_paths(beside.chain(std::env::split_paths(&inherited))).unwrap_or(inherited)
+
+    let dirs = beside.into_iter().chain(std::env::split_paths(&inherited));
+    std::env::join_paths(dirs).unwrap_or(inherited)
 }
 
 #[cfg(all(test, unix))]

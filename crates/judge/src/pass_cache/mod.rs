@@ -28,8 +28,18 @@ impl PassCache {
 
     /// Returns the test count if a pass is cached for the exercise under this key.
     pub fn passed(&self, exercise: &Exercise, key: &str) -> Option<usize> {
-        let (known, tests) = self.passed.get(&exercise.version_key())?;
-        (known == key).then_some(*tests)
+        let name = &exercise.name;
+        let Some((passed_key, tests)) = self.passed.get(&exercise.version_key()) else {
+            log::debug!("pass of {name}: cache miss, no pass is recorded");
+            return None;
+        };
+        if passed_key != key {
+            log::debug!("pass of {name}: cache miss, the code, tests or compiler changed");
+            return None;
+        }
+
+        log::debug!("pass of {name}: cache hit");
+        Some(*tests)
     }
 
     /// Records that the exercise passed `tests` tests with this key.

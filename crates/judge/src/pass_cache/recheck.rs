@@ -43,6 +43,7 @@ pub fn recheck(
         Ok(sources) => sources,
         Err(error) => return Ok(Rechecked::Unreadable(error)),
     };
+
     // Without a compiler, no cached pass matches, and the verdict says how to install one.
     let compiler = judge.compiler_for(course, exercise).unwrap_or_default();
     let fingerprint = match fingerprints.exercise(exercise) {
@@ -51,12 +52,14 @@ pub fn recheck(
     };
     let key_of = |sources: &Sources| Fingerprints::verdict(fingerprint, sources, &compiler);
     let key = key_of(&sources);
+
     if cancel.is_cancelled() {
         return Err(Cancelled);
     }
     if let Some(tests) = known.and_then(|known| known.passed(exercise, &key)) {
         return Ok(Rechecked::Unchanged(tests));
     }
+
     let verdict = judge.judge(course, exercise, &sources, cancel, on)?;
     let key = verdict.updated_sources.as_deref().map_or(key, key_of);
     Ok(Rechecked::Judged {

@@ -35,10 +35,11 @@ struct Adapter<'a> {
 
 impl Adapter<'_> {
     fn visit(&mut self, stream: TokenStream) {
-        let tokens = Vec::from_iter(stream);
+        let tokens: Vec<TokenTree> = stream.into_iter().collect();
         for (index, token) in tokens.iter().enumerate() {
             // These characters precede `'static`, `*const` and const generics.
             let is_item = index == 0 || !"'*<,".chars().any(|it| is_punct(&tokens[index - 1], it));
+
             match &tokens[index..] {
                 [TokenTree::Group(group), ..] => self.visit(group.stream()),
                 // `#[macro_export]` puts a macro at the root of the whole crate.

@@ -18,7 +18,7 @@ use super::prefix::PREFIX_VARIABLE;
 use super::program::{self, VERSION};
 use super::{can_be_prebuilt, module_of};
 use crate::artifacts::Artifacts;
-use crate::{Judge, Sources};
+use crate::{Judge, Sources, cleanup};
 
 const ROOT: &str = concat!(include_str!("main.rs.in"), include_str!("embedded.rs.in"));
 
@@ -36,25 +36,34 @@ pub struct Summary {
 /// # Errors
 /// Fails if the course is unreadable, or if the tests or their dependencies don't compile.
 pub fn build(judge: &Judge, course: &Course, dir: &Path) -> anyhow::Result<Summary> {
-    let versions = course.exercises().iter().flat_map(Exercise::versions);
-    let versions = versions.filter(|it| can_be_prebuilt(it));
-    let versions = versions.filter(|it| cfg!(unix) || !it.needs().signals);
+    let versions = course
+        .exercises()
+        .iter()
+        .flat_map(Exercise::versions)
+        .filter(|version| can_be_prebuilt(version))
+        .filter(|version| cfg!(unix) || !version.needs().signals);
 
     let toolchain = judge.toolchain()?;
     // Another build in the same target directory may have replaced a recorded group's dependencies.
     judge.groups.discard_records();
     let sources = judge.cache.join("prebuilt");
-    let _ = fs::remove_dir_all(&sources);
+    cleanup::remove_dir(&sources);
+
     let mut root = String::from(ROOT);
     let mut contents = format!("version {VERSION}\nkit {}\n", judge.groups.kit.display());
-    let (mut modules, mut names, mut notes) = (BTreeSet::new(), BTreeSet::new(), Vec::new());
-    let (mut crates, mut search) = (BTreeSet::new(), BTreeSet::new());
+    let mut modules = BTreeSet::new();
+    let mut names = BTreeSet::new();
+    let mut notes = Vec::new();
+    let mut crates = BTreeSet::new();
+    let mut search = BTreeSet::new();
+
     for exercise in versions {
         let module = module_of(course, exercise)?;
         // The languages of a ticket share their tests.
         if !modules.insert(module.clone()) {
             continue;
         }
+
         // Without the learner's files, a test that would embed the stub doesn't compile.
         let mut files = course.original_files(exercise)?;
         files.retain(|file| !exercise.files.contains(&file.name));
@@ -67,12 +76,15 @@ pub fn build(judge: &Judge, course: &Course, dir: &Path) -> anyhow::Result<Summa
             ));
             continue;
         }
+
         write_module(exercise, &files, &module, &sources)?;
         root += &format!("#[path = {:?}]\nmod {module};\n", exercise.root_path());
         // The wheel's bill of materials lists the crates of these groups.
         contents += &format!("module {module}\ngroup {}\n", course.group(exercise).name);
         names.insert(&exercise.name);
-        let (answer, never) = (Sources::from_files(Vec::new()), Cancel::new());
+
+        let answer = Sources::from_files(Vec::new());
+        let never = Cancel::new();
         let request = judge.request(course, exercise, &answer, &never);
         let artifacts = request.dependencies(course.group(exercise), toolchain)?;
         crates.extend(artifacts.crates.clone());
@@ -84,8 +96,8 @@ pub fn build(judge: &Judge, course: &Course, dir: &Path) -> anyhow::Result<Summa
     fs::create_dir_all(dir).with_context(|| format!("cannot create {}", dir.display()))?;
     let program = program::path_in(&std::path::absolute(dir)?);
     let artifacts = Artifacts {
-        crates: Vec::from_iter(crates),
-        search: Vec::from_iter(search),
+        crates: crates.into_iter().collect(),
+        search: search.into_iter().collect(),
     };
     compile(judge, &sources, &artifacts, &program)?;
     Ok(Summary {
@@ -108,6 +120,7 @@ fn compile(
     rustc.arg("-o").arg(program);
     rustc.args(judge.linker().map(|linker| format!("-Clinker={linker}")));
     rustc.args(artifacts.rustc_arguments(sources, "main")?);
+
     let compiled = output(rustc.current_dir(sources)).context("cannot run rustc")?;
     ensure!(
         compiled.status.success(),

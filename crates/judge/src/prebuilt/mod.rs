@@ -27,8 +27,10 @@ const ANSWER_VARIABLE: &str = "BACKLINGS_ANSWER_DIR";
 
 /// Returns what is wrong with this installation's executable, if the course could use it.
 pub fn problem(course: &Course) -> Option<Unavailable> {
-    let is_useful = course.exercises().iter().any(can_be_prebuilt);
-    is_useful.then(Program::installed)?.err()
+    if !course.exercises().iter().any(can_be_prebuilt) {
+        return None;
+    }
+    Program::installed().err()
 }
 
 /// Extends the error about a missing `toolchain`, if the exercise only needs one because the
@@ -38,10 +40,13 @@ pub(crate) fn explain(
     exercise: &Exercise,
     toolchain: EnvironmentError,
 ) -> EnvironmentError {
-    let would_help = judge.uses_prebuilt_tests && can_be_prebuilt(exercise);
-    let Some(Err(problem)) = would_help.then(Program::installed) else {
+    if !judge.uses_prebuilt_tests || !can_be_prebuilt(exercise) {
+        return toolchain;
+    }
+    let Err(problem) = Program::installed() else {
         return toolchain;
     };
+
     let EnvironmentError { what, help } = problem.into();
     EnvironmentError::new(
         format!(
@@ -60,9 +65,22 @@ pub fn is_installed_for(course: &Course, exercise: &Exercise) -> bool {
 /// Returns the exercise's tests, if they were built from exactly the files that `course` has.
 pub(crate) fn find(course: &Course, exercise: &Exercise) -> Option<Executable> {
     // Checking this first spares the other exercises the search for the executable.
-    let program = can_be_prebuilt(exercise).then(Program::installed)?.ok()?;
+    if !can_be_prebuilt(exercise) {
+        return None;
+    }
+
+    let name = &exercise.name;
+    let program = Program::installed()
+        .inspect_err(|problem| log::debug!("prebuilt tests of {name}: cache miss, {problem}"))
+        .ok()?;
     let module = module_of(course, exercise).ok()?;
-    program.modules.contains(&module).then(|| Executable {
+    if !program.modules.contains(&module) {
+        log::debug!("prebuilt tests of {name}: cache miss, there is no module {module}");
+        return None;
+    }
+
+    log::debug!("prebuilt tests of {name}: cache hit");
+    Some(Executable {
         path: program.path.clone(),
         env: vec![(PREFIX_VARIABLE.into(), Some(format!("{module}::").into()))],
     })

@@ -30,6 +30,7 @@ pub fn run_tests(
         args: arguments(&job.args, prefix, &list(&job.program, prefix)?),
         ..job.clone()
     };
+
     let [mut out, mut err] = [prefix; 2].map(Stripper::new);
     let mut outcome = supervisor.run(&job, cancel, &mut |stream, bytes| match stream {
         Stream::Out => sink(stream, &out.push(bytes)),
@@ -37,6 +38,7 @@ pub fn run_tests(
     })?;
     sink(Stream::Out, &out.finish(b""));
     sink(Stream::Err, &err.finish(b""));
+
     for captured in [&mut outcome.stdout, &mut outcome.stderr] {
         captured.head = Stripper::new(prefix).finish(&captured.head);
         captured.tail = Stripper::new(prefix).finish(&captured.tail);
@@ -63,8 +65,11 @@ fn list(path: &Path, prefix: &str) -> Result<Vec<String>, EnvironmentError> {
 /// Replaces the filters in libtest's arguments with the full names of the `tests` that they select.
 /// Adding the prefix as another filter wouldn't work, because a test only has to match one.
 fn arguments(original: &[OsString], prefix: &str, tests: &[String]) -> Vec<OsString> {
-    let (mut options, mut filters, mut skipped) = (Vec::new(), Vec::new(), Vec::new());
+    let mut options = Vec::new();
+    let mut filters = Vec::new();
+    let mut skipped = Vec::new();
     let mut is_exact = false;
+
     let mut words = original.iter().filter_map(|word| word.to_str());
     while let Some(word) = words.next() {
         match word {
@@ -79,13 +84,17 @@ fn arguments(original: &[OsString], prefix: &str, tests: &[String]) -> Vec<OsStr
             _ => filters.push(word),
         }
     }
+
     let matches = |test: &str, patterns: &[&str]| {
-        (patterns.iter()).any(|it| test == *it || (!is_exact && test.contains(it)))
+        patterns
+            .iter()
+            .any(|pattern| test == *pattern || (!is_exact && test.contains(pattern)))
     };
     let selected = tests
         .iter()
         .filter(|test| (filters.is_empty() || matches(test, &filters)) && !matches(test, &skipped))
         .map(|test| format!("{prefix}{test}").into());
+
     // Without a filter, libtest would run every test. An empty name matches no tests.
     options.extend(["--exact", ""]);
     let options = options.into_iter().map(OsString::from);

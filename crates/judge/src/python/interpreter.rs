@@ -87,13 +87,17 @@ impl Python {
     /// Like [`Self::find`], but reuses the result saved in `cache`, because a shim can take longer
     /// than the tests.
     pub(crate) fn find_cached(dir: &Path, cache: &Path) -> Result<Self, EnvironmentError> {
-        let (path, key) = (cache.join("python.json"), selection_key(dir));
+        let path = cache.join("python.json");
+        let key = selection_key(dir);
         if let Some(known) = fs_util::read_cache::<Cached>(&path)
             && known.key == key
             && known.id == identify(&known.python.path)
         {
+            log::debug!("Python: cache hit, {}", known.python.path.display());
             return Ok(known.python);
         }
+
+        log::debug!("Python: cache miss, the interpreter or its selection is new");
         let python = Self::find(dir)?;
         let id = identify(&python.path);
         let cached = Cached { key, id, python };
@@ -113,34 +117,38 @@ impl Python {
                 None => command.env_remove(name),
             };
         }
+
         let broken = |cause: &str| {
             let what = format!("{} doesn't work: {cause}", program.display());
             let fix = format!("repair it, select another version in its manager, or {INSTALL}");
             EnvironmentError::new(what, fix)
         };
-        let output = supervise::probe(&mut command).map_err(|it| broken(&it.to_string()))?;
+        let output = supervise::probe(&mut command).map_err(|error| broken(&error.to_string()))?;
         let text = String::from_utf8_lossy(&output.stdout);
-        match Vec::from_iter(text.lines())[..] {
-            [.., version, prefix, path]
-                if output.status.success() && Path::new(path).is_absolute() =>
-            {
-                if Version::find(version).is_none_or(|version| version < MINIMUM) {
-                    let what = format!("{path} is Python {version}, but 3.9 or later is required");
-                    return Err(Some(EnvironmentError::new(what, INSTALL)));
-                }
-                Ok(Self {
-                    path: path.into(),
-                    version: version.into(),
-                    prefix: prefix.into(),
-                })
+        let lines: Vec<&str> = text.lines().collect();
+
+        if let [.., version, prefix, path] = lines[..]
+            && output.status.success()
+            && Path::new(path).is_absolute()
+        {
+            if Version::find(version).is_none_or(|version| version < MINIMUM) {
+                let what = format!("{path} is Python {version}, but 3.9 or later is required");
+                return Err(Some(EnvironmentError::new(what, INSTALL)));
             }
-            _ => {
-                let errors = String::from_utf8_lossy(&output.stderr) + "\n" + text.as_ref();
-                let status = output.status.to_string();
-                let cause = errors.trim().lines().next().unwrap_or(&status);
-                Err((!cause.starts_with("Python was not found")).then(|| broken(cause)))
-            }
+            return Ok(Self {
+                path: path.into(),
+                version: version.into(),
+                prefix: prefix.into(),
+            });
         }
+
+        let errors = String::from_utf8_lossy(&output.stderr) + "\n" + text.as_ref();
+        let status = output.status.to_string();
+        let cause = errors.trim().lines().next().unwrap_or(&status);
+        if cause.starts_with("Python was not found") {
+            return Err(None);
+        }
+        Err(Some(broken(cause)))
     }
 
     /// The options that every run gets: no site packages or customizations, and no bytecode files.

@@ -20,7 +20,8 @@ const RUN_TESTS: &str = include_str!("run_tests.py");
 
 /// Runs the tests once.
 pub(crate) fn run(request: &Request<'_>) -> driver::Run {
-    let (judge, exercise) = (request.judge, request.exercise);
+    let judge = request.judge;
+    let exercise = request.exercise;
     let python = judge.python()?;
     let stage = Stage::create(request, &request.course.original_files(exercise)?)?;
     request.report(JudgeStep::Testing { done: 0, total: 0 });

@@ -15,7 +15,8 @@ pub fn is_equivalent(one: &str, other: &str) -> bool {
     if letters != other_letters || braces.abs_diff(other_braces) > MAX_EXTRA_BRACES {
         return false;
     }
-    let (one, other) = (essence(one), essence(other));
+    let one = essence(one);
+    let other = essence(other);
     // Otherwise proc-macro2 keeps a copy of every source until the thread ends.
     proc_macro2::extra::invalidate_current_thread_spans();
     one.is_some() && one == other
@@ -110,12 +111,14 @@ fn undo_style(tokens: TokenStream) -> TokenStream {
             TokenTree::Group(block) if block.delimiter() == Delimiter::Brace => {
                 let is_arm = ends_with(&out, "=>");
                 let inner = without_optional_semicolon(undo_style(block.stream()));
+
                 let is_expression = !inner.iter().any(|token| is_punct(token, ';'));
                 if is_expression && (is_arm || ends_with(&out, "|")) {
                     out.extend(inner);
                 } else {
                     out.push(Group::new(Delimiter::Brace, inner.into_iter().collect()).into());
                 }
+
                 if is_arm && !tokens.peek().is_some_and(|it| is_punct(it, ',')) {
                     out.push(comma());
                 }
@@ -130,14 +133,7 @@ fn undo_style(tokens: TokenStream) -> TokenStream {
             }
             // Older style editions write `pair.0.1`, which ends in a float, as `pair.0 .1`.
             TokenTree::Literal(fields) if ends_with(&out, ".") => {
-                let spaced = fields.to_string().replace('.', " .");
-                let is_fields = spaced
-                    .chars()
-                    .all(|it| it.is_ascii_digit() || " .".contains(it));
-                match spaced.parse::<TokenStream>() {
-                    Ok(tokens) if is_fields => out.extend(tokens),
-                    _ => out.push(fields.into()),
-                }
+                out.extend(split_tuple_indexes(fields));
             }
             token if is_punct(&token, ',') && tokens.peek().is_some_and(|it| is_punct(it, '>')) => {
             }
@@ -145,6 +141,19 @@ fn undo_style(tokens: TokenStream) -> TokenStream {
         }
     }
     out.into_iter().collect()
+}
+
+/// Turns a literal such as `0.1` into the tokens of `0 .1`. Any other literal is unchanged.
+fn split_tuple_indexes(literal: proc_macro2::Literal) -> TokenStream {
+    let spaced = literal.to_string().replace('.', " .");
+    let is_indexes = spaced
+        .chars()
+        .all(|c| c.is_ascii_digit() || " .".contains(c));
+
+    match spaced.parse() {
+        Ok(tokens) if is_indexes => tokens,
+        _ => TokenTree::Literal(literal).into(),
+    }
 }
 
 /// Removes the semicolon from a block that consists of a `return`, `break` or `continue`.

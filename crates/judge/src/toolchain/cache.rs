@@ -8,6 +8,7 @@ use std::path::{Path, PathBuf};
 use std::{env, fs};
 
 use backlings_base::fs_util;
+use backlings_base::logging::LogError;
 use serde::{Deserialize, Serialize};
 
 use super::{Probe, Toolchain, exe, identify, stamp};
@@ -49,6 +50,7 @@ impl Rustup {
         if stamp(&proxy)? != stamp(&proxy.with_file_name(exe("rustup")))? {
             return None;
         }
+
         let home = match env::var_os("RUSTUP_HOME") {
             Some(home) => home.into(),
             None => env::home_dir()?.join(".rustup"),
@@ -59,27 +61,42 @@ impl Rustup {
 
     /// Returns the toolchain that rustup selects in `dir`, if it is usable.
     fn toolchain(&self, dir: &Path, cache: &Path) -> Option<Toolchain> {
-        let (path, key) = (cache.join("toolchain.json"), self.selection_key(dir)?);
+        let path = cache.join("toolchain.json");
+        let key = self.selection_key(dir)?;
         if let Some(known) = self.load(&path, &key) {
             return Some(known);
         }
+
         let probe = Probe::run(&self.proxy, dir).ok()?;
         let toolchain = Toolchain::new(&probe).ok()?;
+
         if self.manages(&probe) {
             let id = toolchain.id.clone();
             // If the record can't be written, the next run asks rustup again.
-            let _ =
-                serde_json::to_vec(&Record { key, id, probe }).map(|json| fs::write(path, json));
+            if let Ok(json) = serde_json::to_vec(&Record { key, id, probe }) {
+                fs::write(path, json).log_error("saving the toolchain cache");
+            }
         }
         Some(toolchain)
     }
 
     fn load(&self, path: &Path, key: &str) -> Option<Toolchain> {
-        let record: Record = fs_util::read_cache(path)?;
-        let is_current = record.key == key
-            && record.id == identify(&record.probe.rustc)
-            && self.manages(&record.probe);
-        is_current.then(|| Toolchain::new(&record.probe).ok())?
+        let Some(record) = fs_util::read_cache::<Record>(path) else {
+            log::debug!("toolchain: cache miss, no toolchain is recorded");
+            return None;
+        };
+
+        if record.key != key {
+            log::debug!("toolchain: cache miss, rustup's settings have changed");
+            return None;
+        }
+        if record.id != identify(&record.probe.rustc) || !self.manages(&record.probe) {
+            log::debug!("toolchain: cache miss, the compiler has been replaced");
+            return None;
+        }
+
+        log::debug!("toolchain: cache hit, {}", record.probe.rustc.display());
+        Toolchain::new(&record.probe).ok()
     }
 
     /// Returns whether rustup installed the compiler. A linked toolchain can change at any time.
@@ -99,10 +116,12 @@ impl Rustup {
             identify(&self.home.join("toolchains")),
             env::var_os("RUSTUP_TOOLCHAIN"),
         );
+
         // The settings contain the default toolchain and the directory overrides.
         let settings = [self.home.join("settings.toml"), SYSTEM_SETTINGS.into()];
-        let overrides = dir.ancestors();
-        let overrides = overrides.flat_map(|dir| TOOLCHAIN_FILES.map(|name| dir.join(name)));
+        let overrides = dir
+            .ancestors()
+            .flat_map(|dir| TOOLCHAIN_FILES.map(|name| dir.join(name)));
         for path in settings.into_iter().chain(overrides) {
             if let Ok(bytes) = fs::read(&path) {
                 let text = String::from_utf8_lossy(&bytes);

@@ -79,7 +79,8 @@ impl Rewriter<'_> {
     }
 
     fn wrap(&mut self, test: &Test, scope: Scope<'_>) {
-        let (name, signer) = (&test.name, self.signer);
+        let name = &test.name;
+        let signer = self.signer;
         let id = format!("{signer}::module_path!(), {signer}::stringify!({name})");
         let (keyword, call) = if test.is_async {
             ("async fn", format!("{name}().await"))
@@ -133,7 +134,10 @@ struct Test {
 impl Test {
     /// Parses the test at the start of `tokens`, and returns it with the remaining tokens.
     fn parse<'a>(mut tokens: &'a [TokenTree], source: &str) -> Option<(Self, &'a [TokenTree])> {
-        let (mut is_test, mut should_panic, mut start) = (false, false, 0);
+        let mut is_test = false;
+        let mut should_panic = false;
+        let mut start = 0;
+
         while let [hash, TokenTree::Group(attribute), rest @ ..] = tokens
             && is(hash, "#")
         {
@@ -149,6 +153,7 @@ impl Test {
         if !is_test {
             return None;
         }
+
         let is_qualifier = |token: &&TokenTree| {
             is(token, "pub") || is(token, "async") || is_group(token, Delimiter::Parenthesis)
         };
@@ -162,14 +167,18 @@ impl Test {
         let [TokenTree::Group(parameters), tokens @ ..] = tokens else {
             return None;
         };
+        if !parameters.stream().is_empty() {
+            return None;
+        }
+
         let is_body = |token: &TokenTree| is_group(token, Delimiter::Brace);
         let (body, success) = match tokens {
-            _ if !parameters.stream().is_empty() => return None,
             [first, ..] if is_body(first) => (0, Success::Returns),
             [dollar, _, ..] if is(dollar, "$") => (1, Success::Returns),
             [arrow, ..] if is(arrow, "-") => (tokens.iter().position(is_body)?, Success::ReturnsOk),
             _ => return None,
         };
+
         let test = Self {
             name,
             is_async: qualifiers.iter().any(|token| is(token, "async")),

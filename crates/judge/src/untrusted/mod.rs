@@ -61,6 +61,7 @@ pub fn judge(
     sandboxed: bool,
 ) -> Result<(Verdict, Confirmed), EnvironmentError> {
     judge.compiler(exercise.runner())?;
+
     let mut judge = judge.for_worker(worker);
     remove_dir(&judge.cache);
     judge.trust = match exercise.runner() {
@@ -75,6 +76,7 @@ pub fn judge(
             }
         }
     };
+
     let verdict = judge.judge(course, exercise, sources, &Cancel::new(), &mut |_| {});
     let checked = verdict.map(|mut verdict| {
         let confirmed = match &judge.trust {
@@ -84,6 +86,7 @@ pub fn judge(
         (verdict, confirmed)
     });
     remove_dir(&judge.cache);
+
     checked.map_err(|_| EnvironmentError::new("judging was canceled", "try again"))
 }
 

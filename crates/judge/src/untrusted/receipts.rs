@@ -62,13 +62,15 @@ impl Receipts {
 
     /// Returns the source of a `tests.rs` whose tests write receipts.
     pub(super) fn tests_source(&self) -> String {
-        let (source, module) = (&self.instrumented.source, &self.module);
+        let source = &self.instrumented.source;
+        let module = &self.module;
         format!("{source}\n#[path = \"{module}.rs\"] mod {module};")
     }
 
     /// Returns the file that contains the key. It must be staged next to `tests.rs`.
     pub(super) fn key_file(&self) -> File {
-        let (key, dir) = (self.key, self.dir.to_string_lossy());
+        let key = self.key;
+        let dir = self.dir.to_string_lossy();
         let constants = format!("const KEY: (u64, u64) = {key:?};\nconst DIR: &str = {dir:?};\n");
         File {
             name: format!("{}.rs", self.module),
