@@ -20,18 +20,24 @@ const MAX_DIFF_LINES: usize = 3_000;
 
 /// Returns the lines of a diff, with its control characters escaped.
 pub fn lines(diff: &str, style: &Style) -> Vec<String> {
-    let is_header = |line: &str| {
-        let starts = ["--- a/", "+++ b/", "--- /dev/null", "+++ /dev/null"];
-        starts.iter().any(|start| line.starts_with(start))
-    };
-    let paint = |line: &str| match line.chars().next() {
-        _ if is_header(line) => style.paint(Tone::Strong, line),
+    escape_controls(diff)
+        .lines()
+        .map(|line| paint(line, style))
+        .collect()
+}
+
+fn paint(line: &str, style: &Style) -> String {
+    const HEADERS: [&str; 4] = ["--- a/", "+++ b/", "--- /dev/null", "+++ /dev/null"];
+    if HEADERS.iter().any(|start| line.starts_with(start)) {
+        return style.paint(Tone::Strong, line);
+    }
+
+    match line.chars().next() {
         Some('@') => style.paint(Tone::Info, line),
         Some('-') => style.paint(Tone::Bad, line),
         Some('+') => style.paint(Tone::Good, line),
         _ => line.to_string(),
-    };
-    escape_controls(diff).lines().map(paint).collect()
+    }
 }
 
 /// Compares one of the solution's files with the learner's copy of it.
@@ -94,7 +100,8 @@ fn hunks(old: &str, new: &str, style: &Style) -> String {
 
 /// Returns a unified diff hunk that removes all of `old` and adds all of `new`.
 fn replacement(old: &str, new: &str) -> String {
-    let (removed, added) = (old.lines().count(), new.lines().count());
+    let removed = old.lines().count();
+    let added = new.lines().count();
     let mut hunk = format!("@@ -1,{removed} +1,{added} @@\n");
     for (sign, text) in [('-', old), ('+', new)] {
         for line in text.split_inclusive('\n') {

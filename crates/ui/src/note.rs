@@ -15,7 +15,8 @@ pub fn render(note: &Note, audience: Audience) -> String {
              file to {original}."
         ),
         Note::CloneEdit { clone, path } => {
-            let (edited, own) = (paths::outside(&clone.join(path)), paths::shown(path));
+            let edited = paths::outside(&clone.join(path));
+            let own = paths::shown(path);
             let remedy = match audience {
                 Audience::Watch => "Copy your edit there? (y/n)",
                 Audience::CommandLine | Audience::Script => "Copy your edit there.",
@@ -50,7 +51,8 @@ pub fn render(note: &Note, audience: Audience) -> String {
         Note::CompilerError { code, advice, help } => {
             let code = code.as_ref().map(|code| format!("{code}:"));
             let help = help.as_ref().map(|help| error_help(help, audience));
-            Vec::from_iter([code, advice.clone(), help].into_iter().flatten()).join(" ")
+            let parts: Vec<String> = [code, advice.clone(), help].into_iter().flatten().collect();
+            parts.join(" ")
         }
         Note::Bypassed { stage } => format!(
             "This result doesn't count, because you took the course's code for {stage}. To do the \
@@ -149,7 +151,7 @@ fn error_help(help: &ErrorHelp, audience: Audience) -> String {
         ErrorHelp::Lesson { chapter, exercise } => {
             let chapter = chapter.iter().map(|id| format!("`backlings read {id}`"));
             let exercise = exercise.iter().map(|name| format!("the exercise {name}"));
-            let places = Vec::from_iter(chapter.chain(exercise));
+            let places: Vec<String> = chapter.chain(exercise).collect();
             format!("See {}.", places.join(" and "))
         }
     }
@@ -165,6 +167,7 @@ fn starting_code(offer: &StartingCode, audience: Audience) -> String {
         ""
     };
     let get = format!("{ask} to get the starting code in {language}{backup}.");
+
     let do_stages = |CatchUp { first, stages }: &CatchUp| {
         let stages = count(*stages, "stage");
         format!("do the {stages} before this one with `backlings watch {first}`")

@@ -14,20 +14,39 @@ pub fn lines(
     width: Option<usize>,
     style: &Style,
 ) -> Vec<String> {
-    let paragraph = |message: &str, first: &str| -> Vec<String> {
-        let mut lines = Vec::new();
-        for line in sanitize::lines(message, &Style::plain()) {
-            let indent = if lines.is_empty() { first } else { "  " };
-            lines.extend(text::wrap(&line, width.unwrap_or(usize::MAX), indent, "  "));
-        }
-        lines
-    };
-    let tools = report.tools.iter().map(|tool| match tool.version {
-        Some(version) => format!("{} {version}", tool.name),
-        None => tool.name.to_string(),
-    });
-    let tools = tools.collect::<Vec<_>>().join(", ");
-    let (mark, headline) = match &report.outcome {
+    let width = width.unwrap_or(usize::MAX);
+
+    let (mark, headline) = headline(report);
+    let mut lines = paragraph(&headline, &format!("{} ", style.sign(mark)), width);
+    if let Outcome::Environment(error) = &report.outcome {
+        lines.extend(paragraph(
+            &format!("To fix this: {}", error.help),
+            "  ",
+            width,
+        ));
+    }
+
+    for step in &report.steps {
+        lines.extend(step_lines(step, everything, style));
+    }
+    for note in &report.notes {
+        lines.extend(paragraph(note, "  ", width));
+    }
+    lines
+}
+
+fn headline(report: &Report) -> (Mark, String) {
+    let tools: Vec<String> = report
+        .tools
+        .iter()
+        .map(|tool| match tool.version {
+            Some(version) => format!("{} {version}", tool.name),
+            None => tool.name.to_string(),
+        })
+        .collect();
+    let tools = tools.join(", ");
+
+    match &report.outcome {
         Outcome::Passed => (Mark::Passed, format!("Accepted by {tools}")),
         Outcome::Failed if report.steps.iter().all(|step| step.passed) => {
             (Mark::Failed, "A file for the real tool is missing.".into())
@@ -48,16 +67,15 @@ pub fn lines(
             Mark::Attention,
             format!("Not checked with the real tool: {}", error.what),
         ),
-    };
-    let mut lines = paragraph(&headline, &format!("{} ", style.sign(mark)));
-    if let Outcome::Environment(error) = &report.outcome {
-        lines.extend(paragraph(&format!("To fix this: {}", error.help), "  "));
     }
-    for step in &report.steps {
-        lines.extend(step_lines(step, everything, style));
-    }
-    for note in &report.notes {
-        lines.extend(paragraph(note, "  "));
+}
+
+/// Wraps and indents a message. Its first line begins with `lead`.
+fn paragraph(message: &str, lead: &str, width: usize) -> Vec<String> {
+    let mut lines = Vec::new();
+    for line in sanitize::lines(message, &Style::plain()) {
+        let indent = if lines.is_empty() { lead } else { "  " };
+        lines.extend(text::wrap(&line, width, indent, "  "));
     }
     lines
 }
@@ -65,7 +83,12 @@ pub fn lines(
 fn step_lines(step: &Step, everything: bool, style: &Style) -> Vec<String> {
     let command = sanitize::one_line(&step.command, style);
     let mut lines = vec![style.paint(Tone::Dim, format!("  $ {command}"))];
-    let summary = step.summary.as_ref().filter(|_| !everything);
+
+    let summary = if everything {
+        None
+    } else {
+        step.summary.as_ref()
+    };
     let output = summary.unwrap_or(&step.output);
     let output = sanitize::lines(output.trim_start_matches('\n').trim_end(), style);
     lines.extend(output.map(|line| format!("  {line}").trim_end().to_string()));

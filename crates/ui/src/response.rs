@@ -25,6 +25,7 @@ impl Replay<'_> {
         let mut lines = self.introduction();
         lines.extend(dashboard::summary(self.dashboard, self.width, self.style));
         lines.push(String::new());
+
         let mut options = vec![(
             "--all",
             "Full graphs, the alert rule and the details of each change",
@@ -40,6 +41,7 @@ impl Replay<'_> {
         if self.response.scenarios.len() > 1 {
             options.push(("--scenarios", "The other workloads that you can replay"));
         }
+
         lines.extend(self.list("To see more, add an option", options));
         lines
     }
@@ -95,15 +97,18 @@ impl Replay<'_> {
         let Some(first) = all.first() else {
             return self.wrap(&format!("{} has no actions to take.", self.name));
         };
+
         let rows = all.iter().map(|it| (&*it.action, &*it.description));
         let mut lines = self.list("Actions you can take", rows.collect());
         lines.push(String::new());
+
         let now = self.clock(self.response.paged_at);
         lines.extend(self.wrap(&format!(
             "Some actions help, and others make things worse. Each is taken at {now}, unless you \
              add a later time, as in `at {}`. Repeat --do to combine them.",
             self.clock(self.response.paged_at.saturating_add(10))
         )));
+
         let scenario = self.response.other_scenario();
         let scenario = scenario.map_or(String::new(), |it| format!("--scenario {} ", it.name));
         lines.extend(self.command(&format!("{scenario}--do '{}'", first.action)));
@@ -160,7 +165,8 @@ impl Replay<'_> {
                 lines.extend(text::fold(&name, self.width));
                 lines.extend(text::wrap(description, self.width, "    ", "    "));
             } else {
-                let (first, rest) = (text::pad(&name, column), " ".repeat(column));
+                let first = text::pad(&name, column);
+                let rest = " ".repeat(column);
                 lines.extend(text::wrap(description, self.width, &first, &rest));
             }
         }
@@ -187,7 +193,10 @@ impl Replay<'_> {
 fn compare(effect: &Effect) -> (Mark, String) {
     let Effect { with, without, .. } = effect;
     let counts = with.bad_events.zip(without.bad_events);
-    let change = counts.map_or(with.met.cmp(&without.met), |(now, then)| then.cmp(&now));
+    let change = match counts {
+        Some((now, then)) => then.cmp(&now),
+        None => with.met.cmp(&without.met),
+    };
     let (mark, result) = match change {
         Ordering::Greater if with.met => (Mark::Passed, "Better"),
         Ordering::Greater => (Mark::Attention, "Better, but not enough"),
@@ -195,10 +204,13 @@ fn compare(effect: &Effect) -> (Mark, String) {
         Ordering::Equal => (Mark::Attention, "No effect"),
         Ordering::Less => (Mark::Failed, "Worse"),
     };
+
     let Some((now, then)) = counts else {
-        let (now, then) = (&with.measured, &without.measured);
+        let now = &with.measured;
+        let then = &without.measured;
         return (mark, format!("Measured {now}, and {then} with no action."));
     };
+
     let events = text::count(now as usize, "bad event");
     let mut message = if now == then {
         format!("{result}: {events} either way.")

@@ -83,12 +83,14 @@ impl StepLine {
             .last
             .get()
             .is_none_or(|(last, at)| last != kind || now - at >= Self::INTERVAL);
+
         let line = match step {
             JudgeStep::Failed(_) | JudgeStep::PartPassed(_) => return None,
             JudgeStep::Dependencies { of, .. } if self.announces_builds => building(of),
             _ if self.announces_steps => describe(step),
             _ => return None,
         };
+
         if !is_due || !self.printed.borrow_mut().insert(line.clone()) {
             return None;
         }

@@ -106,7 +106,8 @@ pub(crate) fn shrink<K: Ord>(
     key: impl Fn(usize, usize) -> Option<K>,
 ) -> Vec<usize> {
     while widths.iter().sum::<usize>() + gap * widths.len().saturating_sub(1) > room {
-        let keys = (0..widths.len()).filter_map(|it| Some((key(it, widths[it])?, it)));
+        let keys =
+            (0..widths.len()).filter_map(|column| Some((key(column, widths[column])?, column)));
         let Some((_, column)) = keys.max() else { break };
         widths[column] -= 1;
     }
@@ -115,15 +116,18 @@ pub(crate) fn shrink<K: Ord>(
 
 /// Puts cells of one or more lines next to each other.
 pub(crate) fn side_by_side(cells: &[Vec<String>], widths: &[usize], gap: &str) -> Vec<String> {
-    let line = |index: usize| {
-        let pieces = cells
-            .iter()
-            .map(|it| it.get(index).map_or("", String::as_str));
-        let pieces = pieces.zip(widths).map(|(it, &width)| text::pad(it, width));
-        Vec::from_iter(pieces).join(gap).trim_end().into()
-    };
     let height = cells.iter().map(Vec::len).max().unwrap_or(0);
-    (0..height).map(line).collect()
+
+    let mut lines = Vec::new();
+    for index in 0..height {
+        let padded: Vec<String> = cells
+            .iter()
+            .zip(widths)
+            .map(|(cell, &width)| text::pad(cell.get(index).map_or("", String::as_str), width))
+            .collect();
+        lines.push(padded.join(gap).trim_end().into());
+    }
+    lines
 }
 
 #[cfg(test)]

@@ -41,8 +41,10 @@ pub fn lines(agenda: &Agenda, width: usize, rows: usize, style: &Style) -> Vec<S
         if text.is_empty() {
             return Vec::new();
         }
-        let lines = text::wrap(text, width, indent, indent).into_iter();
-        Vec::from_iter(lines.map(|line| style.paint(tone, line)))
+        text::wrap(text, width, indent, indent)
+            .into_iter()
+            .map(|line| style.paint(tone, line))
+            .collect()
     };
     let mut above = paragraph(&view.heading, "", Tone::Strong);
     let why = paragraph(&view.why, "", Tone::Dim);
@@ -54,13 +56,19 @@ pub fn lines(agenda: &Agenda, width: usize, rows: usize, style: &Style) -> Vec<S
     }
 
     let room = rows.saturating_sub(above.len() + below.len());
-    let items = view.item_lines(width.saturating_sub(2), style).into_iter();
-    let items = Vec::from_iter(
-        items
-            .take(room.max(MIN_ITEMS))
-            .map(|line| format!("  {line}")),
-    );
-    let gap = Vec::from_iter((!items.is_empty() && room >= items.len() + 2).then(String::new));
+    let items: Vec<String> = view
+        .item_lines(width.saturating_sub(2), style)
+        .into_iter()
+        .take(room.max(MIN_ITEMS))
+        .map(|line| format!("  {line}"))
+        .collect();
+
+    let has_gaps = !items.is_empty() && room >= items.len() + 2;
+    let gap = if has_gaps {
+        vec![String::new()]
+    } else {
+        Vec::new()
+    };
     [above, gap.clone(), items, gap, below].concat()
 }
 
@@ -85,7 +93,11 @@ impl View {
 
     fn of_week(week: &Week, agenda: &Agenda, separator: &str) -> Self {
         let done = format!("{}/{} steps done", week.steps.done, week.steps.total);
-        let period = week.number.map_or("", |_| " this week");
+        let period = if week.number.is_some() {
+            " this week"
+        } else {
+            ""
+        };
         let mut facts = vec![format!(
             "{done}, {} left{period}",
             minutes(week.minutes_left)
@@ -95,9 +107,12 @@ impl View {
         }
 
         // The started ones are listed as unfinished.
-        let left_behind = week.left_behind.iter();
-        let untouched = left_behind.filter(|step| !agenda.is_started(&step.exercise));
-        if let untouched @ 1.. = untouched.count() {
+        let untouched = week
+            .left_behind
+            .iter()
+            .filter(|step| !agenda.is_started(&step.exercise))
+            .count();
+        if untouched > 0 {
             facts.push(text::count(untouched, "earlier step") + " not started");
         }
 
@@ -119,7 +134,8 @@ impl View {
 
     /// Renders a line for each of the next few steps.
     pub fn item_lines(&self, width: usize, style: &Style) -> Vec<String> {
-        let line = |(index, item): (usize, &Item)| {
+        let mut lines = Vec::new();
+        for (index, item) in self.items.iter().take(MAX_ITEMS).enumerate() {
             let has_room = width >= MIN_WIDTH_FOR_DATES;
             let when = if has_room { item.when.as_str() } else { "" };
             let right = format!("{when} {:>3} min", item.minutes);
@@ -131,25 +147,23 @@ impl View {
             } else {
                 Mark::Pending
             };
-            format!(
+            lines.push(format!(
                 "{} {title} {}",
                 style.sign(mark),
                 style.paint(Tone::Dim, right)
-            )
-        };
-        self.items
-            .iter()
-            .take(MAX_ITEMS)
-            .enumerate()
-            .map(line)
-            .collect()
+            ));
+        }
+        lines
     }
 }
 
 fn when(upcoming: &Upcoming, week: &Week, agenda: &Agenda) -> String {
+    // The dates mean nothing until the learner has moved their schedule.
+    if agenda.is_behind_after_break() {
+        return String::new();
+    }
+
     match (upcoming.due, upcoming.week) {
-        // The dates mean nothing until the learner has moved their schedule.
-        _ if agenda.is_behind_after_break() => String::new(),
         (Some(due), _) if due < agenda.today => "overdue".into(),
         (Some(due), _) if due == agenda.today => "today".into(),
         (Some(due), _) => due.strftime("by %b %-d").to_string(),

@@ -25,6 +25,9 @@ enum Stroke {
     FallEnd,
 }
 
+/// The strokes that pass through one character of the graph, each with the index of its series.
+type Cell = Vec<(usize, Stroke)>;
+
 /// Returns the character for part of the line of the series with this index.
 fn pen(series: usize, color: Color, stroke: Stroke, style: &Style) -> String {
     const UNICODE: [&str; MAX_LINES] = ["─│╯╭╮╰", "━┃┛┏┓┗", "═║╝╔╗╚", "••••••", "××××××"];
@@ -63,6 +66,7 @@ pub(super) fn panel(
             .map_or(String::new(), |why| format!(". {why}"));
         return text::wrap(&format!("No data{why}"), width, "  ", "  ");
     }
+
     let graph = Graph {
         dashboard,
         panel,
@@ -95,62 +99,89 @@ impl Graph<'_> {
 
     /// Renders the value axis and the lines, from top to bottom.
     fn plot(&self, series: &[&Series]) -> Vec<String> {
-        let unit = self.panel.unit;
-        let scale = Scale::of(series, unit);
-        let top = self.rows - 1;
-        let colors: Vec<_> = series.iter().map(|it| Color::of(self.panel, it)).collect();
-        let mut cells = vec![vec![Vec::new(); self.columns]; self.rows];
+        let scale = Scale::of(series, self.panel.unit);
+        let colors: Vec<Color> = series
+            .iter()
+            .map(|series| Color::of(self.panel, series))
+            .collect();
+
+        let mut cells = vec![vec![Cell::new(); self.columns]; self.rows];
         for (index, series) in series.iter().enumerate() {
-            let mut previous = None;
-            let values = resample(&series.values, self.dashboard.points(), self.columns);
-            for (column, value) in values.into_iter().enumerate() {
-                let row = value.map(|it| steady_row(scale.height(it) * top as f64, previous));
-                let segment = row.map(|row| strokes(previous.unwrap_or(row), row));
-                let is_failing = colors[index] == Color::Failure && value > Some(0.0);
-                for (row, stroke) in segment.into_iter().flatten() {
-                    let cell = &mut cells[row][column];
-                    // Many series idle on the bottom row, where taking turns would only be noise. The
-                    // first one is drawn, unless another one shows failures.
-                    if row == 0 && stroke == Stroke::Flat && !cell.is_empty() {
-                        if !is_failing {
-                            continue;
-                        }
-                        cell.retain(|&(_, stroke)| stroke != Stroke::Flat);
-                    }
-                    cell.push((index, stroke));
-                }
-                previous = row;
-            }
+            self.trace(&mut cells, index, series, colors[index], scale);
         }
-        let markers = timeline::markers(self.dashboard).into_iter();
-        let changes = markers.filter(|(label, _)| *label != timeline::ALERT);
-        let changes: Vec<usize> = changes.map(|(_, at)| column(at, self.columns)).collect();
-        let draw = |(column, strokes): (usize, &Vec<(usize, Stroke)>)| {
-            // Overlapping lines take turns, so that none of them is hidden. A bend takes priority,
-            // because its line would look broken without it.
-            let is_bend = |it: &&(_, Stroke)| !matches!(it.1, Stroke::Flat | Stroke::Vertical);
-            let in_turn = strokes.get(column / 2 % strokes.len().max(1));
-            let bend = in_turn.filter(is_bend).or(strokes.iter().find(is_bend));
-            match bend.or(in_turn) {
-                Some(&(series, stroke)) => pen(series, colors[series], stroke, self.style),
-                None if changes.contains(&column) => self.symbol("┊", ":"),
-                None => " ".into(),
+
+        let change_columns: Vec<usize> = timeline::markers(self.dashboard)
+            .into_iter()
+            .filter(|(label, _)| *label != timeline::ALERT)
+            .map(|(_, position)| column(position, self.columns))
+            .collect();
+
+        let mut lines = Vec::new();
+        for (row, cells) in cells.iter().enumerate().rev() {
+            let mut plot = String::new();
+            for (column, cell) in cells.iter().enumerate() {
+                plot += &match visible_stroke(cell, column) {
+                    Some((series, stroke)) => pen(series, colors[series], stroke, self.style),
+                    None if change_columns.contains(&column) => self.symbol("┊", ":"),
+                    None => " ".into(),
+                };
             }
-        };
-        let line = |(row, cells): (usize, &Vec<_>)| {
-            let (label, axis) = match row % (top / 2) {
-                0 => {
-                    let value = scale.value(row as f64 / top as f64);
-                    (units::format(value, unit), self.symbol("┤", "+"))
-                }
-                _ => (String::new(), self.symbol("│", "|")),
+            lines.push(self.value_axis(row, scale) + plot.trim_end());
+        }
+        lines
+    }
+
+    /// Adds the line of the series with this index to the cells, whose first row is the bottom one.
+    fn trace(
+        &self,
+        cells: &mut [Vec<Cell>],
+        index: usize,
+        series: &Series,
+        color: Color,
+        scale: Scale,
+    ) {
+        let top = (self.rows - 1) as f64;
+        let values = resample(&series.values, self.dashboard.points(), self.columns);
+
+        let mut previous = None;
+        for (column, value) in values.into_iter().enumerate() {
+            let Some(value) = value else {
+                previous = None;
+                continue;
             };
-            let label = self.style.cut(&label, LABEL_WIDTH);
-            let label = text::pad_left(&self.style.paint(Tone::Dim, label), LABEL_WIDTH);
-            let plot: String = cells.iter().enumerate().map(draw).collect();
-            format!("{label} {axis}{}", plot.trim_end())
+            let row = steady_row(scale.height(value) * top, previous);
+            let is_failing = color == Color::Failure && value > 0.0;
+
+            for (row, stroke) in strokes(previous.unwrap_or(row), row) {
+                let cell = &mut cells[row][column];
+                // Many series idle on the bottom row, where taking turns would only be noise. The
+                // first one is drawn, unless another one shows failures.
+                if row == 0 && stroke == Stroke::Flat && !cell.is_empty() {
+                    if !is_failing {
+                        continue;
+                    }
+                    cell.retain(|&(_, stroke)| stroke != Stroke::Flat);
+                }
+                cell.push((index, stroke));
+            }
+            previous = Some(row);
+        }
+    }
+
+    /// Renders one row of the value axis. The bottom, middle and top rows have a label.
+    fn value_axis(&self, row: usize, scale: Scale) -> String {
+        let top = self.rows - 1;
+        let (label, axis) = match row % (top / 2) {
+            0 => {
+                let value = scale.value(row as f64 / top as f64);
+                (units::format(value, self.panel.unit), self.symbol("┤", "+"))
+            }
+            _ => (String::new(), self.symbol("│", "|")),
         };
-        cells.iter().enumerate().rev().map(line).collect()
+
+        let label = self.style.cut(&label, LABEL_WIDTH);
+        let label = text::pad_left(&self.style.paint(Tone::Dim, label), LABEL_WIDTH);
+        format!("{label} {axis}")
     }
 
     /// Renders the axis with its markers, and the times below it.
@@ -170,6 +201,20 @@ impl Graph<'_> {
         let corner = text::pad_left(&self.symbol("└", "+"), margin);
         [corner + &axis.concat(), self.style.paint(Tone::Dim, times)]
     }
+}
+
+/// Overlapping lines take turns, so that none of them is hidden. A bend takes priority, because its
+/// line would look broken without it.
+fn visible_stroke(cell: &Cell, column: usize) -> Option<(usize, Stroke)> {
+    let is_bend = |stroke| !matches!(stroke, Stroke::Flat | Stroke::Vertical);
+
+    let (series, stroke) = *cell.get(column / 2 % cell.len().max(1))?;
+    if !is_bend(stroke)
+        && let Some(&bend) = cell.iter().find(|(_, other)| is_bend(*other))
+    {
+        return Some(bend);
+    }
+    Some((series, stroke))
 }
 
 /// Returns the column at a position from 0 to 1.
@@ -235,34 +280,16 @@ pub(super) fn resample(values: &[Option<f64>], points: usize, columns: usize) ->
 /// they may differ only at the end.
 fn legend(graph: &Graph<'_>, series: &[&Series], detail: Detail, width: usize) -> Vec<String> {
     const INDENT: &str = "     ";
-    let (dashboard, panel, style) = (graph.dashboard, graph.panel, graph.style);
-    let statistic = |label: &str, of: &dyn Fn(&Series) -> Option<f64>| -> Vec<String> {
-        let values = series.iter().map(|it| units::optional(of(it), panel.unit));
-        let widest = values.clone().map(|value| value.len()).max().unwrap_or(0);
-        let label = style.paint(Tone::Dim, label);
-        values
-            .map(|value| format!("{label} {value:>widest$}"))
-            .collect()
-    };
-    let mut last = statistic("last", &|it| it.at(dashboard.points() - 1));
-    for (cell, series) in last.iter_mut().zip(series) {
-        if let Some(ending) = timeline::ending(dashboard, series) {
-            *cell = style.paint(Tone::Dim, ending);
-        }
-    }
-    let min = (detail == Detail::Full).then(|| statistic("min", &Series::min));
-    let mut numbers = vec![String::new(); series.len()];
-    for cells in [Some(last), min, Some(statistic("max", &Series::max))]
-        .into_iter()
-        .flatten()
-    {
-        let widest = cells.iter().map(|it| text::width(it)).max().unwrap_or(0);
-        for (row, cell) in numbers.iter_mut().zip(cells) {
-            *row += &format!("  {}", text::pad(&cell, widest));
-        }
-    }
-    let names = series.iter().map(|series| text::width(&series.name));
-    let name_width = names.max().unwrap_or(0);
+    let panel = graph.panel;
+    let style = graph.style;
+
+    let numbers = statistics(graph, series, detail);
+    let name_width = series
+        .iter()
+        .map(|series| text::width(&series.name))
+        .max()
+        .unwrap_or(0);
+
     let mut lines = Vec::new();
     for (index, (series, numbers)) in series.iter().zip(numbers).enumerate() {
         let sample = if index < MAX_LINES {
@@ -273,11 +300,13 @@ fn legend(graph: &Graph<'_>, series: &[&Series], detail: Detail, width: usize) -
         } else {
             INDENT.into()
         };
+
         let line = format!("{sample}{}{numbers}", text::pad(&series.name, name_width));
         if text::width(&line) <= width {
             lines.push(line);
             continue;
         }
+
         let name = text::fold(&series.name, width.saturating_sub(INDENT.len()));
         for (row, part) in name.iter().enumerate() {
             let prefix = if row == 0 { &sample } else { INDENT };
@@ -286,6 +315,56 @@ fn legend(graph: &Graph<'_>, series: &[&Series], detail: Detail, width: usize) -
         lines.extend(text::fold_hanging(&format!("{INDENT}{numbers}"), width));
     }
     lines
+}
+
+/// Renders each series' last, smallest and largest values in aligned columns.
+fn statistics(graph: &Graph<'_>, series: &[&Series], detail: Detail) -> Vec<String> {
+    let last_point = graph.dashboard.points() - 1;
+    let mut last = statistic(graph, series, "last", |series| series.at(last_point));
+    for (cell, series) in last.iter_mut().zip(series) {
+        if let Some(ending) = timeline::ending(graph.dashboard, series) {
+            *cell = graph.style.paint(Tone::Dim, ending);
+        }
+    }
+
+    let mut columns = vec![last];
+    if detail == Detail::Full {
+        columns.push(statistic(graph, series, "min", Series::min));
+    }
+    columns.push(statistic(graph, series, "max", Series::max));
+
+    let mut rows = vec![String::new(); series.len()];
+    for cells in columns {
+        let widest = cells
+            .iter()
+            .map(|cell| text::width(cell))
+            .max()
+            .unwrap_or(0);
+        for (row, cell) in rows.iter_mut().zip(cells) {
+            *row += &format!("  {}", text::pad(&cell, widest));
+        }
+    }
+    rows
+}
+
+/// Renders one labeled, right-aligned value for each series.
+fn statistic(
+    graph: &Graph<'_>,
+    series: &[&Series],
+    label: &str,
+    value_of: impl Fn(&Series) -> Option<f64>,
+) -> Vec<String> {
+    let values: Vec<String> = series
+        .iter()
+        .map(|series| units::optional(value_of(series), graph.panel.unit))
+        .collect();
+    let widest = values.iter().map(String::len).max().unwrap_or(0);
+
+    let label = graph.style.paint(Tone::Dim, label);
+    values
+        .iter()
+        .map(|value| format!("{label} {value:>widest$}"))
+        .collect()
 }
 
 #[cfg(test)]

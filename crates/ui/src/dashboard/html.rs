@@ -48,6 +48,7 @@ fn status(dashboard: &Dashboard) -> String {
         timeline::alert_state(dashboard),
         escape(&alert.query)
     );
+
     for objective in &dashboard.objectives {
         let (class, state) = if objective.met {
             ("good", "met")
@@ -72,6 +73,7 @@ fn panel(dashboard: &Dashboard, panel: &Panel) -> String {
         let why = escape(panel.why_empty.as_deref().unwrap_or_default());
         return html + &format!("<p>No data. {why}</p>\n</section>\n");
     }
+
     let scale = Scale::of(&series, panel.unit);
     html += &format!("<svg viewBox=\"0 0 480 190\" role=\"img\" aria-label=\"{title}\">\n");
     html += &axes(dashboard, scale, panel.unit);
@@ -84,6 +86,7 @@ fn panel(dashboard: &Dashboard, panel: &Panel) -> String {
     }
     html += &tooltips(dashboard, panel, &series, scale);
     html += "</svg>\n";
+
     html += &legend(dashboard, panel, &series);
     if let Some(note) = panel.omitted(MAX_LINES) {
         html += &format!("<p>{note}</p>\n");
@@ -103,12 +106,14 @@ fn y(height: f64) -> String {
 fn axes(dashboard: &Dashboard, scale: Scale, unit: Unit) -> String {
     let mut svg = String::new();
     for height in [0.0, 0.25, 0.5, 0.75, 1.0] {
-        let (y, label) = (y(height), units::format(scale.value(height), unit));
+        let y = y(height);
+        let label = units::format(scale.value(height), unit);
         svg += &format!(
             "<path class=\"grid\" d=\"M{LEFT} {y}H{RIGHT}\"/>\
              <text class=\"value\" x=\"{LEFT}\" dx=\"-6\" y=\"{y}\" dy=\"4\">{label}</text>\n"
         );
     }
+
     for (time, position) in timeline::ticks(dashboard, 60) {
         let x = x(position);
         svg += &format!(
@@ -116,6 +121,7 @@ fn axes(dashboard: &Dashboard, scale: Scale, unit: Unit) -> String {
              <text x=\"{x}\" y=\"{BOTTOM}\" dy=\"18\">{time}</text>\n"
         );
     }
+
     for (label, position) in timeline::markers(dashboard) {
         let class = if label == timeline::ALERT {
             "bad"
@@ -137,10 +143,8 @@ fn path(series: &Series, scale: Scale, points: usize) -> String {
     let mut connected = false;
     for (index, value) in series.values.iter().enumerate() {
         if let Some(value) = value {
-            let (x, y) = (
-                x(index as f64 / (points - 1) as f64),
-                y(scale.height(*value)),
-            );
+            let x = x(index as f64 / (points - 1) as f64);
+            let y = y(scale.height(*value));
             data += &if connected {
                 format!("L{x} {y}")
             } else {
@@ -159,18 +163,21 @@ fn tooltips(dashboard: &Dashboard, panel: &Panel, series: &[&Series], scale: Sca
     const MAX_STRIPS: usize = 200;
     const WIDTH: f64 = 186.0;
     const LINE: usize = 14;
+
     let points = dashboard.points();
     let stride = points.div_ceil(MAX_STRIPS);
     let strip = (RIGHT - LEFT) * stride as f64 / (points - 1) as f64;
-    let name = |it: &Series| escape(&Style::plain().cut(&it.short_name(), 20));
+    let name = |series: &Series| escape(&Style::plain().cut(&series.short_name(), 20));
     let keys: Vec<_> = series
         .iter()
-        .map(|it| (Color::of(panel, it).class(), name(it)))
+        .map(|series| (Color::of(panel, series).class(), name(series)))
         .collect();
+
     let mut svg = String::new();
     for point in (0..points).step_by(stride) {
         let position = point as f64 / (points - 1) as f64;
         let x = LEFT + position * (RIGHT - LEFT);
+
         let mut dots = String::new();
         let time = timeline::point_time(dashboard, point);
         let mut rows = format!("<text x=\"6\" y=\"{LINE}\">{time}</text>");
@@ -179,13 +186,16 @@ fn tooltips(dashboard: &Dashboard, panel: &Panel, series: &[&Series], scale: Sca
             if let Some(y) = value.map(|value| y(scale.height(value))) {
                 dots += &format!("<circle class=\"{class}\" cx=\"{x:.1}\" cy=\"{y}\" r=\"3\"/>");
             }
-            let (y, value) = (row * LINE, units::optional(value, panel.unit));
+
+            let y = row * LINE;
+            let value = units::optional(value, panel.unit);
             rows += &format!(
                 "<text class=\"{class}\" x=\"6\" y=\"{y}\">{name}</text>\
                  <text class=\"value\" x=\"{}\" y=\"{y}\">{value}</text>",
                 WIDTH - 6.0
             );
         }
+
         let left = if position < 0.5 {
             x + 8.0
         } else {

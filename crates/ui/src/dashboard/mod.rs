@@ -36,6 +36,7 @@ pub fn overview(dashboard: &Dashboard, width: usize, style: &Style) -> Vec<Strin
     let mut lines = summary(dashboard, width, style);
     lines.extend(heading("Alert rule", width, style));
     lines.extend(promql(&dashboard.alert.query, Tone::Dim, width, style));
+
     let per_row = ((width + GAP) / (MIN_PANEL_WIDTH + GAP)).clamp(1, 3);
     let panel_width = (width + GAP) / per_row - GAP;
     let header = |panel: &Panel| {
@@ -44,6 +45,7 @@ pub fn overview(dashboard: &Dashboard, width: usize, style: &Style) -> Vec<Strin
         lines
     };
     let body = |panel| graph::panel(dashboard, panel, Detail::Compact, panel_width, style);
+
     for row in dashboard.panels.chunks(per_row) {
         // Lay out the headers separately, so that the graphs in a row start on the same line.
         lines.extend(side_by_side(row.iter().map(header).collect(), panel_width));
@@ -74,6 +76,7 @@ pub fn query(dashboard: &Dashboard, panel: &Panel, width: usize, style: &Style) 
 pub fn metrics(dashboard: &Dashboard, width: usize, style: &Style) -> Vec<String> {
     const MAX_METRICS: usize = 200;
     let metrics = &dashboard.metrics[..dashboard.metrics.len().min(MAX_METRICS)];
+
     let mut table = Table::new([
         ("metric", Column::Left),
         ("type", Column::Left),
@@ -84,21 +87,32 @@ pub fn metrics(dashboard: &Dashboard, width: usize, style: &Style) -> Vec<String
     for metric in metrics {
         let labels: Vec<&str> = metric.labels.iter().take(50).map(|it| &**it).collect();
         let labels = labels.join(", ");
-        let (name, kind, series) = (&metric.name, &metric.kind, metric.series);
+        let name = &metric.name;
+        let kind = &metric.kind;
+        let series = metric.series;
+
         let by = if labels.is_empty() { "" } else { " by " };
         let facts = format!("{kind}, {series} series{by}{labels}");
         list.extend(text::fold(&style.paint(Tone::Strong, &**name), width));
         list.extend(text::wrap(&facts, width, "  ", "  "));
-        let (name, kind) = (name.to_string(), kind.to_string());
-        table.row([name, kind, series.to_string(), labels]);
+        table.row([
+            name.to_string(),
+            kind.to_string(),
+            series.to_string(),
+            labels,
+        ]);
     }
+
     // The learner needs the names in full, so use a list if the table would have to be truncated.
     let mut lines = table.lines(None, style);
     if lines.iter().any(|line| text::width(line) > width) {
         lines = list;
     }
+
     let more = dashboard.metrics.len() - metrics.len();
-    lines.extend((more > 0).then(|| format!("and {more} more in {METRICS}")));
+    if more > 0 {
+        lines.push(format!("and {more} more in {METRICS}"));
+    }
     lines
 }
 
@@ -116,6 +130,7 @@ pub fn next_steps(
          browser, or dig deeper:"
     );
     lines.extend(text::wrap(&files, width, "  ", "  "));
+
     let mut commands = vec![format!("grep -m 5 ERROR {dir}/{LOGS}")];
     if has_traces {
         commands.push(format!("jq -c 'select(.error)' {dir}/{TRACES}"));
@@ -123,6 +138,7 @@ pub fn next_steps(
     }
     commands.push(format!("backlings inspect {name} --metrics"));
     commands.push(format!("backlings inspect {name} --query 'PROMQL'"));
+
     for command in commands {
         let command = format!("    {}", invocation::command(&command));
         let rows = Script::default().fold(&command, width).into_iter();
@@ -153,6 +169,7 @@ pub(super) fn status(dashboard: &Dashboard, width: usize, style: &Style) -> Vec<
     let title = format!("{service}: {}", timeline::period(dashboard));
     let mut lines = text::wrap(&title, width, "", "  ");
     let mut add = |mark, message: &str| lines.extend(style.marked(mark, message, width));
+
     let alert = &dashboard.alert;
     let mark = match (alert.firing, alert.firing_since) {
         (true, _) => Mark::Failed,
@@ -161,10 +178,12 @@ pub(super) fn status(dashboard: &Dashboard, width: usize, style: &Style) -> Vec<
     };
     let state = timeline::alert_state(dashboard);
     add(mark, &format!("Alert {} {state}", alert.name));
+
     for objective in &dashboard.objectives {
         let mark = Mark::passed_if(objective.met);
         let state = if objective.met { "met" } else { "missed" };
-        let (goal, measured) = (&objective.objective, &objective.measured);
+        let goal = &objective.objective;
+        let measured = &objective.measured;
         add(mark, &format!("SLO {state}: {goal} (measured: {measured})"));
     }
     lines

@@ -7,6 +7,9 @@ use crate::{Style, Tone};
 /// The number of colors for series that are neither good nor bad.
 const NEUTRAL_COLORS: usize = 5;
 
+/// The endings of the names of labels that say how a request went.
+const OUTCOME_LABELS: [&str; 5] = ["status", "code", "outcome", "result", "state"];
+
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Color {
     /// Server errors and other failures, in red.
@@ -21,23 +24,25 @@ pub(super) enum Color {
 impl Color {
     pub(super) fn of(panel: &Panel, series: &Series) -> Self {
         let labels = series.labels();
-        let outcomes = labels.iter().filter(|(name, _)| {
-            ["status", "code", "outcome", "result", "state"]
-                .iter()
-                .any(|it| name.ends_with(it))
-        });
+        for (name, value) in &labels {
+            let is_outcome = OUTCOME_LABELS.iter().any(|suffix| name.ends_with(suffix));
+            if is_outcome && let Some(color) = Self::of_outcome(value) {
+                return color;
+            }
+        }
+
         let title = panel.title.to_lowercase();
         // The title of a learner's graph is its query, which may mention errors for other reasons.
         let counts_errors = panel.title != panel.query
             && labels.is_empty()
             && (title.contains("error") || title.contains("fail"));
+        if counts_errors {
+            return Self::Failure;
+        }
+
         // A plain sum gives consecutive pods different colors.
         let sum: usize = series.short_name().bytes().map(usize::from).sum();
-        (outcomes
-            .filter_map(|(_, value)| Self::of_outcome(value))
-            .next())
-        .or(counts_errors.then_some(Self::Failure))
-        .unwrap_or(Self::Neutral(sum % NEUTRAL_COLORS))
+        Self::Neutral(sum % NEUTRAL_COLORS)
     }
 
     fn of_outcome(value: &str) -> Option<Self> {

@@ -15,12 +15,14 @@ pub(super) fn lines(dashboard: &Dashboard, width: usize, style: &Style) -> Vec<S
     if dashboard.panels.is_empty() {
         return Vec::new();
     }
+
     let titles = dashboard.panels.iter().map(|it| text::width(&it.title));
     let title_width = titles.max().unwrap_or(0).min(width * 3 / 10);
     let name_width = width / 5;
     let columns = width
         .saturating_sub(title_width + PEAK_WIDTH + name_width + 3)
         .max(2);
+
     let row = |title: &str, graph: &str, peak: &str, name: &str| {
         let line = format!(
             "{} {} {} {}",
@@ -31,12 +33,14 @@ pub(super) fn lines(dashboard: &Dashboard, width: usize, style: &Style) -> Vec<S
         );
         style.cut(line.trim_end(), width).into_owned()
     };
+
     let mut axis = vec![style.sign(Mark::Rule); columns];
     mark_axis(&mut axis, dashboard, style);
     let mut lines = vec![
         String::new(),
         row("", &axis.concat(), &style.paint(Tone::Dim, "max"), "series"),
     ];
+
     for panel in &dashboard.panels {
         let Some(series) = headline(panel) else {
             lines.push(row(
@@ -47,6 +51,7 @@ pub(super) fn lines(dashboard: &Dashboard, width: usize, style: &Style) -> Vec<S
             ));
             continue;
         };
+
         let values = resample(&series.values, dashboard.points(), columns);
         let graph = bars(&values, series, panel.unit, style);
         let graph = Color::of(panel, series).paint(&graph, style);
@@ -65,7 +70,8 @@ pub(super) fn lines(dashboard: &Dashboard, width: usize, style: &Style) -> Vec<S
 /// that varies the most.
 fn headline(panel: &Panel) -> Option<&Series> {
     let ranked = panel.series.iter().filter_map(|series| {
-        let (min, max) = (series.min()?, series.max()?);
+        let min = series.min()?;
+        let max = series.max()?;
         let has_failures = Color::of(panel, series) == Color::Failure && max > 0.0;
         Some(((has_failures, max - min, max), series))
     });

@@ -62,9 +62,17 @@ pub(super) fn change_time(dashboard: &Dashboard, change: &Change) -> String {
 pub(super) fn changes(dashboard: &Dashboard) -> Vec<(Option<char>, &Change)> {
     let period = 0.0..=dashboard.duration();
     let mut letters = 'A'..='Z';
-    let mut letter = |at| period.contains(at).then(|| letters.next()).flatten();
-    let changes = dashboard.changes.iter();
-    changes.map(|change| (letter(&change.at), change)).collect()
+
+    let mut changes = Vec::new();
+    for change in &dashboard.changes {
+        let letter = if period.contains(&change.at) {
+            letters.next()
+        } else {
+            None
+        };
+        changes.push((letter, change));
+    }
+    changes
 }
 
 /// Returns the label of each change and of the alert, with its position from 0 to 1.

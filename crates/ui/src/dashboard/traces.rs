@@ -36,10 +36,12 @@ pub fn lines(traces: &[Trace], width: usize, style: &Style) -> Vec<String> {
         lines.extend(table(&sample(traces), id_length, width, style));
         lines
     };
+
     let total = text::count(traces.len(), "trace");
     let slowest = Trace::slowest_first(traces);
     let mut lines = list(format!("Slowest of {total}"), &slowest);
     lines.push(String::new());
+
     let failed: Vec<&Trace> = traces.iter().filter(|trace| trace.failed()).collect();
     let with_errors = text::count(failed.len(), "trace") + " with errors";
     lines.extend(match failed.len() {
@@ -47,6 +49,7 @@ pub fn lines(traces: &[Trace], width: usize, style: &Style) -> Vec<String> {
         1..=LISTED_PER_NAME => list(with_errors, &failed),
         _ => list(format!("Earliest of {with_errors}"), &failed),
     });
+
     let typical = Trace::typical(traces);
     if !typical.is_empty() {
         lines.push(String::new());
@@ -72,6 +75,7 @@ fn table(traces: &[&Trace], id_length: usize, width: usize, style: &Style) -> Ve
         ("status", Column::Left),
         ("name", Column::Flexible),
     ]);
+
     for trace in traces {
         let root = trace.root();
         let id = style.paint(
@@ -86,11 +90,14 @@ fn table(traces: &[&Trace], id_length: usize, width: usize, style: &Style) -> Ve
             (false, true) => style.paint(Tone::Warn, "open"),
             (false, false) => "ok".into(),
         };
-        let (took, name) = (duration(root.duration_ms), root.name.to_string());
+        let took = duration(root.duration_ms);
+        let name = root.name.to_string();
+
         narrow.row([id.clone(), took.clone(), status.clone(), name.clone()]);
         let spans = trace.spans().len().to_string();
         wide.row([id, start, took, spans, status, name]);
     }
+
     let table = if width >= WIDE { wide } else { narrow };
     table.lines(Some(width), style)
 }

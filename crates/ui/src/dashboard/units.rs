@@ -57,7 +57,8 @@ impl Scale {
     pub(super) fn of(series: &[&Series], unit: Unit) -> Self {
         let lowest = series.iter().filter_map(|it| it.min()).fold(0.0, f64::min);
         let highest = series.iter().filter_map(|it| it.max()).fold(0.0, f64::max);
-        let (low, high) = (-round_up(-lowest, unit), round_up(highest, unit));
+        let low = -round_up(-lowest, unit);
+        let high = round_up(highest, unit);
         if low == high {
             Self { low, high: 1.0 }
         } else {

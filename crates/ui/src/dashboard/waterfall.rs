@@ -37,6 +37,38 @@ impl Row<'_> {
         ends.try_fold(f64::MIN, |latest, end| Some(latest.max(end?)))
     }
 
+    /// Formats the time from the first span's start to the last one's end.
+    fn took(&self) -> String {
+        duration(self.end().map(|end| end - self.0[0].start_ms))
+    }
+
+    fn bar(&self, length: usize, style: &Style) -> String {
+        let (mark, tone) = match (self.end(), self.0[0].error) {
+            (None, _) => (Mark::Empty, Tone::Warn),
+            (_, true) => (Mark::Full, Tone::Bad),
+            (_, false) => (Mark::Full, Tone::Info),
+        };
+        style.paint(tone, style.mark(mark).repeat(length))
+    }
+
+    /// Renders the lines below the bar.
+    fn notes(&self, label_width: usize, width: usize, style: &Style) -> Vec<String> {
+        let mut notes = Vec::new();
+        // Repeat a truncated name in full, because it may be an SQL statement.
+        if text::width(&self.label(usize::MAX, style)) > label_width {
+            notes.push(self.0[0].name.to_string());
+        }
+        notes.push(self.details());
+
+        let indent = self.indent() + "    ";
+        notes
+            .iter()
+            .filter(|note| !note.is_empty())
+            .flat_map(|note| text::wrap(note, width, &indent, &indent))
+            .map(|line| style.paint(Tone::Dim, line))
+            .collect()
+    }
+
     fn indent(&self) -> String {
         "  ".repeat(self.0[0].depth.min(MAX_INDENT))
     }
@@ -63,8 +95,8 @@ impl Row<'_> {
         let attributes = attributes.map(|(key, value)| format!("{key}={}", scalar(value)));
         let attributes = attributes.collect::<Vec<_>>().join(" ");
         let total: Option<f64> = self.0.iter().map(|span| span.duration_ms).sum();
-        match total.filter(|_| self.0.len() > 1) {
-            Some(total) => {
+        match total {
+            Some(total) if self.0.len() > 1 => {
                 let mean = duration(Some(total / self.0.len() as f64));
                 let first = if attributes.is_empty() {
                     ""
@@ -73,7 +105,7 @@ impl Row<'_> {
                 };
                 format!("{mean} each on average{first}{attributes}")
             }
-            None => attributes,
+            _ => attributes,
         }
     }
 }
@@ -87,7 +119,9 @@ fn scalar(value: &Value) -> Text {
 
 /// Renders a trace in at most `width` columns.
 pub fn lines(trace: &Trace, width: usize, style: &Style) -> Vec<String> {
-    let (root, spans) = (trace.root(), trace.spans());
+    let root = trace.root();
+    let spans = trace.spans();
+
     let id = style.paint(Tone::Strong, trace.id());
     let count = text::count(spans.len(), "span");
     let title = format!("Trace {id}: {count}, started at {}", root.start);
@@ -99,10 +133,10 @@ pub fn lines(trace: &Trace, width: usize, style: &Style) -> Vec<String> {
     let begin = starts.fold(root.start_ms, f64::min);
     let ends = spans
         .iter()
-        .map(|it| it.start_ms + it.duration_ms.unwrap_or(0.0));
+        .map(|span| span.start_ms + span.duration_ms.unwrap_or(0.0));
     let total = ends.fold(begin, f64::max) - begin;
-    let took = |row: &Row<'_>| duration(row.end().map(|end| end - row.0[0].start_ms));
-    let took_width = rows.iter().map(|row| took(row).len()).max().unwrap_or(0);
+
+    let took_width = rows.iter().map(|row| row.took().len()).max().unwrap_or(0);
     let room = width.saturating_sub(took_width + 4);
     let labels = rows.iter().map(|row| text::width(&row.label(width, style)));
     let label_width = labels.max().unwrap_or(0).min(room * 3 / 5);
@@ -111,36 +145,24 @@ pub fn lines(trace: &Trace, width: usize, style: &Style) -> Vec<String> {
     let axis = format!("0{}", text::pad_left(&duration(Some(total)), bar_width - 1));
     let axis = text::pad_left(&style.paint(Tone::Dim, axis), width);
     lines.push(style.cut(&axis, width).into());
+
     let column = |time: f64| ((time - begin) / total * bar_width as f64).round() as usize;
     for row in &rows {
-        let first = row.0[0];
-        let from = column(first.start_ms).min(bar_width - 1);
+        let from = column(row.0[0].start_ms).min(bar_width - 1);
         let to = row
             .end()
             .map_or(bar_width, column)
             .clamp(from + 1, bar_width);
-        let (mark, tone) = match (row.end(), first.error) {
-            (None, _) => (Mark::Empty, Tone::Warn),
-            (_, true) => (Mark::Full, Tone::Bad),
-            (_, false) => (Mark::Full, Tone::Info),
-        };
         lines.push(format!(
             "{}  {:>took_width$}  {:from$}{}",
             text::pad(&row.label(label_width, style), label_width),
-            took(row),
+            row.took(),
             "",
-            style.paint(tone, style.mark(mark).repeat(to - from)),
+            row.bar(to - from, style),
         ));
-        // Repeat a truncated name in full, because it may be an SQL statement.
-        let is_cut = text::width(&row.label(usize::MAX, style)) > label_width;
-        let name = is_cut.then(|| first.name.to_string());
-        let indent = row.indent() + "    ";
-        let notes = name.into_iter().chain([row.details()]);
-        for details in notes.filter(|note| !note.is_empty()) {
-            let details = text::wrap(&details, width, &indent, &indent);
-            lines.extend(details.iter().map(|line| style.paint(Tone::Dim, line)));
-        }
+        lines.extend(row.notes(label_width, width, style));
     }
+
     if omitted > 0 {
         let note = format!("and {} in {TRACES}", text::count(omitted, "more span"));
         lines.extend(text::wrap(&note, width, "", ""));
@@ -159,6 +181,7 @@ fn rows(spans: &[Span]) -> (Vec<Row<'_>>, usize) {
         if covered[at] || rows.len() == MAX_ROWS {
             continue;
         }
+
         if !runs.contains_key(&at) {
             let (period, siblings) = pattern(spans, at);
             for (index, &sibling) in siblings.iter().enumerate() {
@@ -169,6 +192,7 @@ fn rows(spans: &[Span]) -> (Vec<Row<'_>>, usize) {
                 }
             }
         }
+
         covered[at] = true;
         rows.extend(runs.remove(&at).map(Row));
     }
@@ -187,18 +211,22 @@ fn pattern(spans: &[Span], at: usize) -> (usize, Vec<usize>) {
         let next = index + subtree(spans, index).len();
         (spans.get(next)?.depth == spans[at].depth).then_some(next)
     });
+
     let repeats = |&(a, b): &(usize, usize)| {
-        let (a, b) = (subtree(spans, a), subtree(spans, b));
+        let a = subtree(spans, a);
+        let b = subtree(spans, b);
         a.len() == b.len() && a.iter().zip(b).all(|(a, b)| similar(a, b))
     };
-    let found = (1..=MAX_PERIOD).find_map(|period| {
+
+    for period in 1..=MAX_PERIOD {
         let pairs = siblings.clone().zip(siblings.clone().skip(period));
         let length = period + pairs.take_while(repeats).count();
         // The last attempt has no backoff, so the third repetition may be incomplete.
-        let is_long = length >= MIN_RUN.max(2 * period + 1);
-        is_long.then(|| (period, siblings.clone().take(length).collect()))
-    });
-    found.unwrap_or((1, vec![at]))
+        if length >= MIN_RUN.max(2 * period + 1) {
+            return (period, siblings.take(length).collect());
+        }
+    }
+    (1, vec![at])
 }
 
 /// Whether two spans are the same operation with the same outcome. Their attributes may differ in

@@ -6,7 +6,11 @@ use std::process::Command;
 /// Returns the command that a variable such as `PAGER` names. It may have arguments.
 pub fn command(line: &str) -> Command {
     // The path of a program may contain spaces.
-    let words = split(line).filter(|_| !Path::new(line).is_file());
+    let words = if Path::new(line).is_file() {
+        None
+    } else {
+        split(line)
+    };
     let mut words = words.unwrap_or_default().into_iter();
     let mut command = program(words.next().as_deref().unwrap_or(line));
     command.args(words);

@@ -104,7 +104,19 @@ impl Editor {
     /// # Errors
     /// Fails if no editor is configured or its command can't be parsed.
     pub fn find(command: Option<&str>) -> Result<Self, NoEditor> {
-        Self::choose(command, &System::REAL)
+        let found = Self::choose(command, &System::REAL);
+
+        // The command itself isn't logged, because it may come from the environment.
+        match &found {
+            Ok(editor) => log::debug!(
+                "the editor's command comes from {:?}, and its interface is {:?}",
+                editor.origin,
+                editor.interface
+            ),
+            Err(NoEditor::Malformed(_)) => log::debug!("the editor's command is malformed"),
+            Err(error) => log::debug!("found no editor: {error}"),
+        }
+        found
     }
 
     /// Whether the editor may be started without a key press, because it has its own window. A
@@ -129,6 +141,10 @@ impl Editor {
         if let Some(editor) = host.and_then(|host| host.editor(system)) {
             return Ok(editor);
         }
+        if let Some(host) = host {
+            log::debug!("this terminal is in {host:?}, but its command wasn't found");
+        }
+
         if system.variable("ZELLIJ").is_some() {
             return Self::parse("zellij edit --line-number {line} {file}", Origin::Zellij);
         }
@@ -213,7 +229,11 @@ impl Editor {
 
     fn arguments(&self, location: &Location) -> Vec<OsString> {
         let has = |text: &str| self.args.iter().any(|arg| arg.contains(text));
-        let mut arguments = Vec::from_iter(self.args.iter().map(|it| fill_template(it, location)));
+        let mut arguments: Vec<OsString> = self
+            .args
+            .iter()
+            .map(|arg| fill_template(arg, location))
+            .collect();
         if has("{file}") {
             return arguments;
         }

@@ -4,8 +4,9 @@ use std::fs::File;
 use std::io::{self, Read, Seek, Write};
 use std::process::{Child, Command, ExitStatus, Stdio};
 use std::sync::mpsc;
-use std::time::Duration;
+use std::time::{Duration, Instant};
 
+use backlings_base::logging::LogError;
 use backlings_base::text;
 
 use crate::{Style, sanitize};
@@ -44,6 +45,7 @@ impl From<io::Error> for EditorError {
 pub struct Running {
     child: Child,
     output: Output,
+    started: Instant,
 }
 
 enum Output {
@@ -75,10 +77,7 @@ impl Running {
         };
         backlings_base::sync::spawn("editor output", copy)?;
 
-        Ok(Self {
-            child: command.stderr(writer).spawn()?,
-            output: Output::Copied(chunks),
-        })
+        Self::spawn(command.stderr(writer), Output::Copied(chunks))
     }
 
     /// Starts an editor that has its own window.
@@ -87,12 +86,13 @@ impl Running {
     /// Fails if the editor can't be started.
     pub fn in_background(mut command: Command) -> Result<Self, EditorError> {
         command.stdin(Stdio::null());
-        let output = match tempfile::tempfile() {
-            Ok(file) => {
+        let output = match tempfile::tempfile().log_error("creating a file for the editor's output")
+        {
+            Some(file) => {
                 command.stdout(file.try_clone()?).stderr(file.try_clone()?);
                 Output::File(file)
             }
-            Err(_) => {
+            None => {
                 command.stdout(Stdio::null()).stderr(Stdio::null());
                 Output::Discarded
             }
@@ -101,9 +101,19 @@ impl Running {
         // A separate process group keeps Ctrl-C in our terminal from reaching the editor.
         #[cfg(unix)]
         std::os::unix::process::CommandExt::process_group(&mut command, 0);
+        Self::spawn(&mut command, output)
+    }
+
+    fn spawn(command: &mut Command, output: Output) -> Result<Self, EditorError> {
+        let child = command
+            .spawn()
+            .inspect_err(|error| log::warn!("the editor couldn't be started: {error}"))?;
+        log::info!("started the editor as process {}", child.id());
+
         Ok(Self {
-            child: command.spawn()?,
+            child,
             output,
+            started: Instant::now(),
         })
     }
 
@@ -113,6 +123,11 @@ impl Running {
     /// Fails if the command does.
     pub fn wait(mut self) -> Result<(), EditorError> {
         let status = self.child.wait()?;
+        log::info!(
+            "the editor (process {}) ended after {:.1?}: {status}",
+            self.child.id(),
+            self.started.elapsed()
+        );
         if status.success() {
             return Ok(());
         }
@@ -130,8 +145,10 @@ impl Output {
         match self {
             // Without the output, the exit status is reported instead.
             Self::File(mut file) => {
-                let _ = file.rewind();
-                let _ = file.take(MAX_OUTPUT_BYTES as u64).read_to_end(&mut bytes);
+                file.rewind().log_error("rewinding the editor's output");
+                file.take(MAX_OUTPUT_BYTES as u64)
+                    .read_to_end(&mut bytes)
+                    .log_error("reading the editor's output");
             }
             Self::Copied(chunks) => {
                 while let Ok(chunk) = chunks.recv_timeout(OUTPUT_TIMEOUT) {
@@ -147,8 +164,11 @@ impl Output {
 /// Returns the start of an editor's output as one line.
 fn reason(output: &[u8]) -> Option<String> {
     let output = String::from_utf8_lossy(output);
-    let lines = sanitize::lines(&output, &Style::plain()).filter(|it| !it.trim().is_empty());
-    let start = Vec::from_iter(lines.take(REASON_LINES)).join(" ");
+    let lines: Vec<String> = sanitize::lines(&output, &Style::plain())
+        .filter(|line| !line.trim().is_empty())
+        .take(REASON_LINES)
+        .collect();
+    let start = lines.join(" ");
     if start.is_empty() {
         return None;
     }

@@ -13,7 +13,10 @@ pub(super) fn extend(burst: &mut Burst, bytes: &mut Vec<u8>, last: bool) {
     let mut rest = bytes.as_slice();
     while let Some((key, taken)) = first(rest, last) {
         match &rest[..taken] {
-            PASTE_START => (burst.is_bracketed, burst.is_open) = (true, true),
+            PASTE_START => {
+                burst.is_bracketed = true;
+                burst.is_open = true;
+            }
             PASTE_END => burst.is_open = false,
             _ => burst.keys.extend(key),
         }

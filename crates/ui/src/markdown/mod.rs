@@ -35,6 +35,7 @@ pub fn lines(source: &str, columns: usize, style: &Style) -> Vec<String> {
         is_shell: false,
         table: Vec::new(),
     };
+
     for (event, range) in Parser::new_ext(&source, Options::ENABLE_TABLES).into_offset_iter() {
         page.event(event, range.start);
     }
@@ -139,18 +140,7 @@ impl Page<'_> {
                     self.lines.push(self.style.paint(Tone::Strong, line));
                 }
             }
-            TagEnd::CodeBlock => {
-                let code = self.code.take().unwrap_or_default();
-                self.code_block(&code);
-                if let Some(caption) = self.caption.take().filter(|text| !text.is_empty()) {
-                    self.lines.push(String::new());
-                    self.prefixes.push(CODE_INDENT.into());
-                    self.inline
-                        .event(Event::Text(format!("Figure: {caption}").into()));
-                    self.flush();
-                    self.prefixes.pop();
-                }
-            }
+            TagEnd::CodeBlock => self.end_code_block(),
             TagEnd::Item | TagEnd::BlockQuote(_) => {
                 self.flush();
                 // An empty item still shows its marker.
@@ -160,24 +150,41 @@ impl Page<'_> {
                 }
                 self.prefixes.pop();
             }
-            TagEnd::List(_) => drop(self.lists.pop()),
+            TagEnd::List(_) => {
+                self.lists.pop();
+            }
             TagEnd::TableCell => {
                 if let Some(row) = self.table.last_mut() {
                     row.push(self.inline.take());
                 }
             }
-            TagEnd::Table => {
-                let rows = std::mem::take(&mut self.table);
-                let mut indent = self.indent();
-                let columns = self.columns.saturating_sub(text::width(&indent));
-                for line in table::lines(&rows, columns, self.style) {
-                    let line = format!("{indent}{line}");
-                    self.lines
-                        .push(self.style.cut(&line, self.columns).into_owned());
-                    indent = self.indent();
-                }
-            }
+            TagEnd::Table => self.end_table(),
             tag => self.inline.event(Event::End(tag)),
+        }
+    }
+
+    fn end_code_block(&mut self) {
+        let code = self.code.take().unwrap_or_default();
+        self.code_block(&code);
+        if let Some(caption) = self.caption.take().filter(|text| !text.is_empty()) {
+            self.lines.push(String::new());
+            self.prefixes.push(CODE_INDENT.into());
+            self.inline
+                .event(Event::Text(format!("Figure: {caption}").into()));
+            self.flush();
+            self.prefixes.pop();
+        }
+    }
+
+    fn end_table(&mut self) {
+        let rows = std::mem::take(&mut self.table);
+        let mut indent = self.indent();
+        let columns = self.columns.saturating_sub(text::width(&indent));
+        for line in table::lines(&rows, columns, self.style) {
+            let line = format!("{indent}{line}");
+            self.lines
+                .push(self.style.cut(&line, self.columns).into_owned());
+            indent = self.indent();
         }
     }
 
@@ -213,7 +220,8 @@ impl Page<'_> {
     }
 
     fn wrap(&mut self, paragraph: &str) -> Vec<String> {
-        let (first, rest) = (self.indent(), self.indent());
+        let first = self.indent();
+        let rest = self.indent();
         text::wrap(paragraph, self.columns, &first, &rest)
     }
 
@@ -222,13 +230,17 @@ impl Page<'_> {
         // The line that ends a here-document only works without an indentation.
         let has_document = self.is_shell && code.lines().any(|it| document_end(it).is_some());
         let margin = if has_document { "" } else { CODE_INDENT };
-        let (mut script, mut document) = (shell::Script::default(), None);
+
+        let mut script = shell::Script::default();
+        // The delimiter that ends the open here-document.
+        let mut document = None;
         for source in sanitize::lines(code, &Style::plain()) {
             let line = format!("{margin}{}", invocation::command(&source));
             if self.caption.is_some() {
                 self.unwrapped(&line, Tone::Info);
                 continue;
             }
+
             let line = self.indent() + &line;
             let is_command = self.is_shell || source.starts_with("$ ") || script.continues();
             let rows = if is_command && document.is_none() {
@@ -238,6 +250,7 @@ impl Page<'_> {
                 document.take_if(|end| *end == source);
                 text::fold_hanging(line.trim_end(), self.columns)
             };
+
             for row in rows {
                 // A wide character doesn't fit in a single column.
                 let row = self.style.cut(&row, self.columns);

@@ -75,32 +75,60 @@ pub fn lines(
     let Some(room) = rows.checked_sub(1) else {
         return Vec::new();
     };
+
     let mut blocks = blocks(source);
     mark_example(&mut blocks);
     mark_task(&mut blocks);
-    let render = |block: &Block<'_>| {
-        let source = match block.number {
-            Some(number) => format!(
-                "{number}{}",
-                block
-                    .source
-                    .trim_start()
-                    .trim_start_matches(char::is_numeric)
-            ),
-            None => block.source.into(),
-        };
-        let mut lines = super::lines(&source, columns, style);
-        lines.retain(|line| !line.trim().is_empty());
-        Passage {
-            role: block.role,
-            lines,
-            shown: 0,
-        }
+    let mut passages: Vec<Passage> = blocks
+        .iter()
+        .map(|block| render(block, columns, style))
+        .collect();
+    share_rows(&mut passages, room);
+
+    let cut = style.mark(Mark::Cut);
+    let mut lines = join(&passages, |line| {
+        style.cut(&format!("{line} {cut}"), columns).into_owned()
+    });
+
+    let hidden_rules = passages
+        .iter()
+        .filter(|passage| passage.role == Role::Rule && passage.shown == 0)
+        .count();
+    let rest = match hidden_rules {
+        0 => count(whole.len() - lines.len(), "more line"),
+        rules => count(rules, "more rule"),
     };
-    let mut passages = Vec::from_iter(blocks.iter().map(render));
+    lines.push(style.paint(Tone::Dim, format!("{cut} {rest}: {more}")));
+    lines
+}
+
+fn render(block: &Block<'_>, columns: usize, style: &Style) -> Passage {
+    let source = match block.number {
+        Some(number) => {
+            let after_digits = block
+                .source
+                .trim_start()
+                .trim_start_matches(char::is_numeric);
+            format!("{number}{after_digits}")
+        }
+        None => block.source.into(),
+    };
+
+    let mut lines = super::lines(&source, columns, style);
+    lines.retain(|line| !line.trim().is_empty());
+    Passage {
+        role: block.role,
+        lines,
+        shown: 0,
+    }
+}
+
+/// Decides how many lines of each passage are shown.
+fn share_rows(passages: &mut [Passage], room: usize) {
     // The first rule often completes the task, so a long example has to share the room with it.
     let first_rule = passages.iter().find(|it| it.role == Role::Rule);
     let first_rule = first_rule.map_or(0, |it| it.lines.len());
+
     for (role, limit) in [
         (Role::Task, room * 2 / 3),
         (Role::Example, room / 2),
@@ -111,23 +139,12 @@ pub fn lines(
         (Role::Rule, room),
         (Role::Other, room),
     ] {
-        if !show(&mut passages, role, limit, room) && limit == room && role != Role::Story {
+        let fits = show(passages, role, limit, room);
+        // A story that doesn't fit is left out, so the rules may still have room.
+        if !fits && limit == room && role != Role::Story {
             break;
         }
     }
-    let cut = style.mark(Mark::Cut);
-    let mut lines = join(&passages, |line| {
-        style.cut(&format!("{line} {cut}"), columns).into_owned()
-    });
-    let hidden = passages
-        .iter()
-        .filter(|it| it.role == Role::Rule && it.shown == 0);
-    let rest = match hidden.count() {
-        0 => count(whole.len() - lines.len(), "more line"),
-        rules => count(rules, "more rule"),
-    };
-    lines.push(style.paint(Tone::Dim, format!("{cut} {rest}: {more}")));
-    lines
 }
 
 /// Shows up to `limit` lines of the passages with this role. Returns whether they fit in `room`.
@@ -136,10 +153,12 @@ fn show(passages: &mut [Passage], role: Role, mut limit: usize, room: usize) -> 
         if passages[index].role != role {
             continue;
         }
+
         let before = passages[index].shown;
         let wanted = passages[index].lines.len().min(limit).max(before);
         limit = limit.saturating_sub(wanted);
         passages[index].shown = wanted;
+
         let excess = join(passages, str::to_string).len().saturating_sub(room);
         if excess > 0 {
             passages[index].shown = match role {
@@ -177,11 +196,18 @@ fn join(passages: &[Passage], mark_cut: impl Fn(&str) -> String) -> Vec<String> 
 }
 
 fn blocks(markdown: &str) -> Vec<Block<'_>> {
-    let (mut blocks, mut end, mut is_rule) = (Vec::new(), 0, false);
+    let mut blocks = Vec::new();
+    let mut end = 0;
+    let mut is_rule = false;
     let mut numbers = None;
+
     for (event, range) in Parser::new_ext(markdown, Options::ENABLE_TABLES).into_offset_iter() {
+        let is_nested = range.start < end;
+        if is_nested {
+            continue;
+        }
+
         let (kind, role) = match event {
-            _ if range.start < end => continue,
             Event::Start(Tag::List(first)) => {
                 is_rule = first.is_some();
                 numbers = first.map(|first| first..);
@@ -194,16 +220,18 @@ fn blocks(markdown: &str) -> Vec<Block<'_>> {
             Event::Start(_) => (Kind::Verbatim, Role::Other),
             _ => continue,
         };
+        let number = match &mut numbers {
+            Some(numbers) if kind == Kind::Item => numbers.next(),
+            _ => None,
+        };
+
         // The range of a code block leaves out its indentation.
         let start = markdown[..range.start].trim_end_matches(' ').len();
         end = range.end;
         blocks.push(Block {
             source: &markdown[start..end],
             kind,
-            number: numbers
-                .as_mut()
-                .filter(|_| kind == Kind::Item)
-                .and_then(Iterator::next),
+            number,
             role,
         });
     }
@@ -217,6 +245,7 @@ fn mark_example(blocks: &mut [Block<'_>]) {
     };
     blocks[start].role = Role::Example;
     let follows_rules = blocks[..start].iter().any(|it| it.role == Role::Rule);
+
     let mut rest = start + 1;
     if blocks[start].kind == Kind::Heading {
         // The prose of such a section only says how to run its commands.
@@ -230,40 +259,44 @@ fn mark_example(blocks: &mut [Block<'_>]) {
             block.role = Role::Example;
         }
     }
-    let shown = blocks[rest..]
-        .iter_mut()
-        .take_while(|it| it.kind == Kind::Verbatim || it.kind == Kind::Item && follows_rules);
-    shown.for_each(|it| it.role = Role::Example);
+
+    for block in &mut blocks[rest..] {
+        let is_part = block.kind == Kind::Verbatim || (block.kind == Kind::Item && follows_rules);
+        if !is_part {
+            break;
+        }
+        block.role = Role::Example;
+    }
 }
 
 /// Finds the example by its label. Without one, it is the first code or table, preferably below
 /// the rules.
 fn example_start(blocks: &[Block<'_>]) -> Option<usize> {
-    let opens_with = |label| {
-        blocks.iter().position(|it| {
-            it.source
+    for label in ["Example", "For example"] {
+        let has_label = |block: &Block<'_>| {
+            block
+                .source
                 .trim_start_matches(['#', '*', ' '])
                 .starts_with(label)
-        })
-    };
-    ["Example", "For example"]
-        .into_iter()
-        .find_map(opens_with)
-        .or_else(|| {
-            let rules = blocks.iter().rposition(|it| it.role == Role::Rule)?;
-            let is_example =
-                |it: &Block<'_>| it.kind == Kind::Verbatim || it.source.contains("Example:");
-            let Some(offset) = blocks[rules..].iter().position(is_example) else {
-                // A command above the rules is an instruction, which makes no sense on its own.
-                let is_command = |it: &Block<'_>| it.source.starts_with("```sh");
-                return blocks
-                    .iter()
-                    .position(|it| is_example(it) && !is_command(it));
-            };
-            let start = rules + offset;
-            let is_introduced = offset > 0 && blocks[start - 1].source.trim_end().ends_with(':');
-            Some(start - usize::from(is_introduced))
-        })
+        };
+        if let Some(start) = blocks.iter().position(has_label) {
+            return Some(start);
+        }
+    }
+
+    let last_rule = blocks.iter().rposition(|block| block.role == Role::Rule)?;
+    let is_example =
+        |block: &Block<'_>| block.kind == Kind::Verbatim || block.source.contains("Example:");
+    if let Some(offset) = blocks[last_rule..].iter().position(is_example) {
+        let start = last_rule + offset;
+        let is_introduced = offset > 0 && blocks[start - 1].source.trim_end().ends_with(':');
+        return Some(if is_introduced { start - 1 } else { start });
+    }
+
+    // A command above the rules is an instruction, which makes no sense on its own.
+    blocks
+        .iter()
+        .position(|block| is_example(block) && !block.source.starts_with("```sh"))
 }
 
 /// Divides the introduction into the task and the story. If no sentence reads like a task, the
@@ -280,6 +313,7 @@ fn mark_task(blocks: &mut Vec<Block<'_>>) {
             paragraphs.push((index, block.source));
         }
     }
+
     let stated = paragraphs
         .iter()
         .rev()
@@ -287,11 +321,15 @@ fn mark_task(blocks: &mut Vec<Block<'_>>) {
     let Some((index, start)) = stated.or(paragraphs.first().map(|&(index, _)| (index, 0))) else {
         return;
     };
+
     // A task often introduces the code, table or list that follows it.
     blocks[index + 1..]
         .iter_mut()
-        .take_while(|it| it.role == Role::Story && matches!(it.kind, Kind::Verbatim | Kind::Item))
-        .for_each(|it| it.role = Role::Task);
+        .take_while(|block| {
+            block.role == Role::Story && matches!(block.kind, Kind::Verbatim | Kind::Item)
+        })
+        .for_each(|block| block.role = Role::Task);
+
     let (story, source) = blocks[index].source.split_at(start);
     blocks[index].source = story;
     blocks.insert(
@@ -309,9 +347,10 @@ fn mark_task(blocks: &mut Vec<Block<'_>>) {
 /// alone, as in "Write its codec" or "Write it with `asyncio`", the task is the whole paragraph.
 fn task_start(paragraph: &str) -> Option<usize> {
     let text = paragraph.replace('\n', " ").replace('?', ".");
-    let sentences = Vec::from_iter(text.split_inclusive(". "));
+    let sentences: Vec<&str> = text.split_inclusive(". ").collect();
     let is_task = |sentence: &&str| TASK_OPENINGS.iter().any(|it| sentence.starts_with(it));
     let task = sentences.iter().position(is_task)?;
+
     let mut words = sentences[task].split([' ', ',', '.']);
     let stands_alone = sentences[task].contains('`') && !words.any(|it| REFERENCES.contains(&it));
     let first = if stands_alone { task } else { 0 };

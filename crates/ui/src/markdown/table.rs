@@ -14,8 +14,11 @@ pub(super) fn lines(rows: &[Vec<String>], columns: usize, style: &Style) -> Vec<
     let widths = widths(rows, columns);
     let mut lines = Vec::new();
     for (number, row) in rows.iter().enumerate() {
-        let cells = row.iter().zip(&widths);
-        let cells = Vec::from_iter(cells.map(|(cell, &width)| text::wrap(cell, width, "", "")));
+        let cells: Vec<Vec<String>> = row
+            .iter()
+            .zip(&widths)
+            .map(|(cell, &width)| text::wrap(cell, width, "", ""))
+            .collect();
         for line in side_by_side(&cells, &widths, GAP) {
             let shown = style.cut(&line, columns).into_owned();
             lines.push(match number {
@@ -30,17 +33,21 @@ pub(super) fn lines(rows: &[Vec<String>], columns: usize, style: &Style) -> Vec<
 /// Sizes each column to its widest cell, then shrinks the widest columns until the table fits.
 /// Columns that can wrap without splitting a word shrink first.
 fn widths(rows: &[Vec<String>], columns: usize) -> Vec<usize> {
-    let longest_word = |cell: &String| {
-        let word = text::words(cell)
-            .map(str::trim_end)
-            .max_by_key(|it| text::width(it));
-        word.unwrap_or_default().to_string()
-    };
-    let words = rows
+    let longest_words: Vec<Vec<String>> = rows
         .iter()
-        .map(|row| row.iter().map(longest_word).collect());
-    let words = widest_cells(&Vec::from_iter(words));
+        .map(|row| row.iter().map(|cell| longest_word(cell)).collect())
+        .collect();
+    let word_widths = widest_cells(&longest_words);
+
     shrink(widest_cells(rows), GAP.len(), columns, |column, width| {
-        (width > MIN_WIDTH).then_some((width > words[column], width))
+        (width > MIN_WIDTH).then_some((width > word_widths[column], width))
     })
+}
+
+fn longest_word(cell: &str) -> String {
+    text::words(cell)
+        .map(str::trim_end)
+        .max_by_key(|word| text::width(word))
+        .unwrap_or_default()
+        .to_string()
 }

@@ -26,15 +26,18 @@ pub(super) fn blocks(verdict: &Verdict, brief: bool) -> Vec<Block<'_>> {
         verdict
             .diagnostics
             .iter()
-            .filter(move |it| it.level == level)
+            .filter(move |diagnostic| diagnostic.level == level)
     };
+
     // Unimplemented steps come last, so that they can't push a bug off the screen.
     let groups = group(verdict.current_failures(), brief).into_iter();
     let (steps, bugs): (Vec<_>, Vec<_>) = groups.partition(|group| group[0].is_todo());
-    let mut blocks = Vec::from_iter(diagnostics(Level::Error).map(Block::Error));
+
+    let mut blocks: Vec<Block<'_>> = diagnostics(Level::Error).map(Block::Error).collect();
     blocks.extend(bugs.into_iter().map(Block::Failures));
     blocks.extend(verdict.printed.iter().map(Block::Printed));
     blocks.extend(steps.into_iter().map(Block::Failures));
+
     // A failed test's output is shown with that test. The remaining output matters only if the run
     // was cut short.
     let was_cut_short = !matches!(
@@ -56,13 +59,20 @@ impl Block<'_> {
             rows.extend(excerpt(text, indent, format));
             rows
         };
+
         Ranking::new(match self {
-            Self::Error(it) | Self::Warning(it) => diagnostics::rows(it, format),
+            Self::Error(diagnostic) | Self::Warning(diagnostic) => {
+                diagnostics::rows(diagnostic, format)
+            }
             Self::Failures(group) => match step(group[0]) {
                 Some(step) => step_rows(step, group, format),
                 None => failure_rows(group, timeouts::small_inputs_pass(verdict), format),
             },
-            Self::Printed(it) => output(title(Mark::Passed, &it.test, style), &it.output, "    "),
+            Self::Printed(printed) => output(
+                title(Mark::Passed, &printed.test, style),
+                &printed.output,
+                "    ",
+            ),
             Self::Output => output(
                 style.paint(Tone::Dim, "Test output:"),
                 &verdict.output,

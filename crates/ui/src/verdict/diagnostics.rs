@@ -11,21 +11,24 @@ use crate::style::Style;
 /// Wraps and ranks the message. Its title, its location and the learner's line are essential.
 pub(super) fn rows(diagnostic: &Diagnostic, format: Format<'_>) -> Vec<Row> {
     let location = diagnostic.location.as_deref();
-    let mut numbers = location.into_iter().flat_map(|it| it.split(':'));
-    let mut gutter = numbers.find_map(|it| Some(format!("{} |", it.parse::<u32>().ok()?)));
-    let (mut rows, mut follows_location) = (Vec::new(), false);
+    let mut gutter = location.and_then(gutter_of);
+
+    let mut rows = Vec::new();
+    let mut follows_location = false;
     for mut group in snippet::wrap(lines(diagnostic, format.style), format.width) {
         let first = console::strip_ansi_codes(&group[0])
             .trim_start()
             .to_string();
+
         // A suggestion repeats the line under the same number, so only the first one counts.
         let is_own_line = gutter
-            .take_if(|it| first.starts_with(it.as_str()))
+            .take_if(|gutter| first.starts_with(gutter.as_str()))
             .is_some();
-        let is_location = location.is_some_and(|it| first.ends_with(it));
+        let is_location = location.is_some_and(|location| first.ends_with(location));
         if is_location || first.starts_with("--> ") {
             group[0] = format.shorten_path(&group[0]);
         }
+
         // Python's and Go's line has no number, and comes right after the location.
         let is_essential = rows.is_empty() || is_location || is_own_line || follows_location;
         follows_location = is_location && first.starts_with("at ");
@@ -33,6 +36,14 @@ pub(super) fn rows(diagnostic: &Diagnostic, format: Format<'_>) -> Vec<Row> {
         rows.extend(group.iter().flat_map(|line| format.rows(rank, line)));
     }
     rows
+}
+
+/// Returns the start of the source line that a location points to, such as `12 |`.
+fn gutter_of(location: &str) -> Option<String> {
+    let line = location
+        .split(':')
+        .find_map(|part| part.parse::<u32>().ok())?;
+    Some(format!("{line} |"))
 }
 
 fn lines<'a>(diagnostic: &'a Diagnostic, style: &'a Style) -> impl Iterator<Item = String> + 'a {

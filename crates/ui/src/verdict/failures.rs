@@ -33,37 +33,66 @@ pub(super) fn failure_rows(
     small_inputs_pass: bool,
     format: Format<'_>,
 ) -> Vec<Row> {
-    let (first, tests, style) = (failures[0], failures.len(), format.style);
+    let first = failures[0];
     let message = timeouts::message(first, small_inputs_pass);
+
     // A table or a stage's details need the rows more than the other tests' names do.
     let is_long = !first.details.is_empty() || table::count_rows(&message) > 1;
-    let names = if is_long { 1 } else { MAX_NAMES };
-    let shown = if format.brief { names } else { usize::MAX };
-    let mut rows = Vec::new();
-    for failure in failures.iter().take(shown) {
-        let rank = if rows.is_empty() { ESSENTIAL } else { EXTRA };
-        rows.extend(format.rows(rank, &title(Mark::Failed, &failure.test, style)));
-    }
-    let caption =
-        |indent, text| format.rows(EXTRA, &format!("{indent}{}", style.paint(Tone::Dim, text)));
-    if tests > shown {
-        let others = count(tests - shown, "more test");
-        rows.extend(caption("  ", format!("and {others} with this message:")));
-    }
-    let lines = Vec::from_iter(message_lines(&message, style).map(|line| format!("    {line}")));
+    let max_names = match (format.brief, is_long) {
+        (false, _) => usize::MAX,
+        (true, false) => MAX_NAMES,
+        (true, true) => 1,
+    };
+    let mut rows = name_rows(failures, max_names, format);
+
+    let lines: Vec<String> = message_lines(&message, format.style)
+        .map(|line| format!("    {line}"))
+        .collect();
     rows.extend(message::rows(&lines, format));
     rows.extend(details(&first.details, format));
     rows.extend(location(first, format));
-    let outputs = failures.iter().filter(|it| !it.output.trim().is_empty());
-    for failure in outputs.take(if format.brief { 1 } else { usize::MAX }) {
-        let title = match tests {
+    rows.extend(output_rows(failures, format));
+    rows
+}
+
+/// Names the first `max_names` tests and counts the others.
+fn name_rows(failures: &[&Failure], max_names: usize, format: Format<'_>) -> Vec<Row> {
+    let mut rows = Vec::new();
+    for failure in failures.iter().take(max_names) {
+        let rank = if rows.is_empty() { ESSENTIAL } else { EXTRA };
+        rows.extend(format.rows(rank, &title(Mark::Failed, &failure.test, format.style)));
+    }
+
+    if failures.len() > max_names {
+        let others = count(failures.len() - max_names, "more test");
+        let text = format!("and {others} with this message:");
+        rows.extend(caption("  ", &text, format));
+    }
+    rows
+}
+
+/// Renders what the tests printed. The brief view only has room for one of them.
+fn output_rows(failures: &[&Failure], format: Format<'_>) -> Vec<Row> {
+    let with_output = failures
+        .iter()
+        .filter(|failure| !failure.output.trim().is_empty());
+    let limit = if format.brief { 1 } else { usize::MAX };
+
+    let mut rows = Vec::new();
+    for failure in with_output.take(limit) {
+        let title = match failures.len() {
             1 => "output:".into(),
             _ => format!("output of {}:", plain(&failure.test)),
         };
-        rows.extend(caption("    ", title));
+        rows.extend(caption("    ", &title, format));
         rows.extend(excerpt(&failure.output, "      ", format));
     }
     rows
+}
+
+fn caption(indent: &str, text: &str, format: Format<'_>) -> Vec<Row> {
+    let text = format.style.paint(Tone::Dim, text);
+    format.rows(EXTRA, &format!("{indent}{text}"))
 }
 
 /// Renders a panic message, removing the standard library's prefix from an assertion's own message.
@@ -85,16 +114,17 @@ fn message_lines<'a>(message: &'a str, style: &'a Style) -> impl Iterator<Item =
 /// expected and actual results and the server's error, it is less useful than the message.
 fn details(details: &str, format: Format<'_>) -> Vec<Row> {
     let details = details.trim_end();
-    let lines = sanitize::lines(details, format.style).map(|line| format!("    {line}"));
-    let lines = Vec::from_iter(lines);
+    let lines: Vec<String> = sanitize::lines(details, format.style)
+        .map(|line| format!("    {line}"))
+        .collect();
 
     let mut rows = message::rows(&lines, format);
     for row in rows.iter_mut().filter(|row| row.rank != ESSENTIAL) {
         row.rank = if row.rank < DETAIL { DETAIL } else { EXTRA };
     }
 
-    let unstyled = Vec::from_iter(sanitize::lines(details, &Style::plain()));
-    let unstyled = Vec::from_iter(unstyled.iter().map(String::as_str));
+    let unstyled: Vec<String> = sanitize::lines(details, &Style::plain()).collect();
+    let unstyled: Vec<&str> = unstyled.iter().map(String::as_str).collect();
     if let Some(error) = server_log::error_lines(&unstyled) {
         let rows_before = |line| message::rows(&lines[..line], format).len();
         let error_rows = rows.iter_mut().take(rows_before(error.end));
@@ -114,6 +144,7 @@ pub(super) fn step_rows(step: &str, failures: &[&Failure], format: Format<'_>) -
     };
     let title = format.style.marked(Mark::Pending, &message, format.width);
     let mut rows = ranked(ESSENTIAL, title);
+
     let blocked = match failures {
         [only] => plain(&only.test),
         many => count(many.len(), "test"),
@@ -124,22 +155,25 @@ pub(super) fn step_rows(step: &str, failures: &[&Failure], format: Format<'_>) -
             rows.extend(format.rows(EXTRA, &format!("      {}", plain(&failure.test))));
         }
     }
+
     rows.extend(location(failures[0], format));
     rows
 }
 
 fn location(failure: &Failure, format: Format<'_>) -> Vec<Row> {
-    failure.location.as_ref().map_or_else(Vec::new, |location| {
-        let line = format
-            .style
-            .paint(Tone::Dim, format!("at {}", plain(location)));
-        let rank = if is_in_tests(location) {
-            TEST_LOCATION
-        } else {
-            LOCATION
-        };
-        format.rows(rank, &format.shorten_path(&format!("    {line}")))
-    })
+    let Some(location) = &failure.location else {
+        return Vec::new();
+    };
+
+    let line = format
+        .style
+        .paint(Tone::Dim, format!("at {}", plain(location)));
+    let rank = if is_in_tests(location) {
+        TEST_LOCATION
+    } else {
+        LOCATION
+    };
+    format.rows(rank, &format.shorten_path(&format!("    {line}")))
 }
 
 /// Whether a location is in an exercise's tests, in any language.

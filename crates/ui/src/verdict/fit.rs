@@ -5,9 +5,9 @@ use backlings_judge::Verdict;
 
 use super::block::{Block, blocks};
 use super::headline::errors;
-use super::rows::LEAD;
+use super::preamble::{advice, likely_cause, note_table_rows, wrapped_headline};
+use super::rows::{LEAD, Ranking};
 use super::wrapping::Format;
-use super::{advice, likely_cause, note_table_rows, wrapped_headline};
 use crate::style::{Mark, Tone};
 
 /// Renders the headline, the advice, as many blocks as fit, and then a line that counts the rest and
@@ -18,66 +18,146 @@ pub(super) fn lines(
     more: &str,
     format: Format<'_>,
 ) -> Vec<String> {
-    let (style, cut) = (format.style, format.style.mark(Mark::Cut));
     let mut lines = wrapped_headline(verdict, format);
-    let mut advice = advice(verdict, format);
-    let spare = advice_rows(verdict, height.saturating_sub(lines.len()), format);
-    let (mut separator, mut omitted) = (None, Vec::new());
-    // Advice that is too long also takes the place of the blank line below it.
-    if advice.len() > spare {
-        if !advice.split_off(spare + 1).is_empty() {
-            advice[spare] += &format!(" {cut}");
-            omitted.push("more advice".into());
-        }
-        separator = advice.pop();
-    }
-    lines.extend(advice);
+    let advice = fit_advice(verdict, height.saturating_sub(lines.len()), format);
+    lines.extend(advice.lines);
 
-    // Each block needs a blank line before it, and the final count needs a row.
-    let mut left = height.saturating_sub(lines.len() + 1);
-    let (blocks, mut shown) = (blocks(verdict, true), Vec::new());
-    for rows in blocks.iter().map(|block| block.render(verdict, format)) {
-        if left < 2 || !shown.is_empty() && rows.height(LEAD) >= left {
-            break;
-        }
-        let share = rows.wanted_height().min(left - 1);
-        left -= share + 1;
-        shown.push((rows, share));
+    // The final count needs a row.
+    let blocks = blocks(verdict, true);
+    let mut spare = height.saturating_sub(lines.len() + 1);
+    let shown = share_rows(&blocks, &mut spare, verdict, format);
+    let (block_lines, is_shortened) = render_blocks(&shown, spare, advice.separator, format);
+    lines.extend(block_lines);
+
+    let mut omitted = Vec::new();
+    if is_shortened {
+        omitted.push("more lines".into());
+    }
+    if advice.is_cut {
+        omitted.push("more advice".into());
     }
     omitted.extend(describe(&blocks[shown.len()..]));
-    let mut is_shortened = false;
-    for (rows, share) in shown {
-        // In an editor's panel, blank lines and markers would crowd out the failure's cause.
-        if share + left < rows.height(LEAD) {
-            let room = share + left + usize::from(separator.is_none());
-            let block = rows.tight_lines(room, format.width, style);
-            is_shortened |= block.len() < rows.full_height();
-            lines.extend(separator.take());
-            lines.extend(block);
-            continue;
-        }
-        let block = rows.lines(share + left, style);
-        left = share + left - block.len();
-        is_shortened |= block.len() < rows.full_height();
-        lines.push(separator.take().unwrap_or_default());
-        lines.extend(block);
-    }
-    if is_shortened {
-        omitted.insert(0, "more lines".into());
-    }
+
     if !omitted.is_empty() {
         lines.truncate(height.saturating_sub(1).max(1));
-        let counts = format!("{cut} {}", omitted.join(", "));
-        let summary = match format!("{counts}: {more}") {
-            _ if more.is_empty() => counts,
-            both if text::width(&both) <= format.width => both,
-            // Telling the user how to see the rest is more important than showing the counts.
-            _ => format!("{cut} {more}"),
-        };
-        lines.push(style.paint(Tone::Dim, summary));
+        lines.push(
+            format
+                .style
+                .paint(Tone::Dim, summary(&omitted, more, format)),
+        );
     }
     lines.truncate(height);
     lines
+}
+
+/// As much of the advice as fits.
+struct Advice {
+    lines: Vec<String>,
+    /// The last line of advice that is too long, which takes the place of the blank line below it.
+    separator: Option<String>,
+    is_cut: bool,
+}
+
+/// `height` is the number of rows below the headline.
+fn fit_advice(verdict: &Verdict, height: usize, format: Format<'_>) -> Advice {
+    let mut lines = advice(verdict, format);
+    let room = advice_rows(verdict, height, format);
+    if lines.len() <= room {
+        return Advice {
+            lines,
+            separator: None,
+            is_cut: false,
+        };
+    }
+
+    let is_cut = lines.len() > room + 1;
+    if is_cut {
+        lines.truncate(room + 1);
+        lines[room] += &format!(" {}", format.style.mark(Mark::Cut));
+    }
+    let separator = lines.pop();
+    Advice {
+        lines,
+        separator,
+        is_cut,
+    }
+}
+
+/// A block that is shown, and the number of rows that it was given.
+struct Shown {
+    rows: Ranking,
+    share: usize,
+}
+
+/// Hands out the `spare` rows to the blocks in order, until the next one wouldn't fit. Each block also
+/// needs a blank line before it.
+fn share_rows(
+    blocks: &[Block<'_>],
+    spare: &mut usize,
+    verdict: &Verdict,
+    format: Format<'_>,
+) -> Vec<Shown> {
+    let mut shown = Vec::new();
+    for block in blocks {
+        let rows = block.render(verdict, format);
+        // The first block is shown even if its most useful rows don't fit.
+        if *spare < 2 || (!shown.is_empty() && rows.height(LEAD) >= *spare) {
+            break;
+        }
+
+        let share = rows.wanted_height().min(*spare - 1);
+        *spare -= share + 1;
+        shown.push(Shown { rows, share });
+    }
+    shown
+}
+
+/// Renders each block in its share and any `spare` rows that the earlier ones leave. Also returns
+/// whether a block lost rows.
+fn render_blocks(
+    shown: &[Shown],
+    mut spare: usize,
+    mut separator: Option<String>,
+    format: Format<'_>,
+) -> (Vec<String>, bool) {
+    let mut lines = Vec::new();
+    let mut is_shortened = false;
+
+    for Shown { rows, share } in shown {
+        let room = share + spare;
+        let block = if room < rows.height(LEAD) {
+            // In an editor's panel, blank lines and markers would crowd out the failure's cause.
+            let room = room + usize::from(separator.is_none());
+            lines.extend(separator.take());
+            rows.tight_lines(room, format.width, format.style)
+        } else {
+            lines.push(separator.take().unwrap_or_default());
+            let block = rows.lines(room, format.style);
+            spare = room - block.len();
+            block
+        };
+
+        is_shortened |= block.len() < rows.full_height();
+        lines.extend(block);
+    }
+    (lines, is_shortened)
+}
+
+/// Lists what was omitted, followed by `more`.
+fn summary(omitted: &[String], more: &str, format: Format<'_>) -> String {
+    let cut = format.style.mark(Mark::Cut);
+    let counts = format!("{cut} {}", omitted.join(", "));
+    if more.is_empty() {
+        return counts;
+    }
+
+    let both = format!("{counts}: {more}");
+    if text::width(&both) <= format.width {
+        both
+    } else {
+        // Telling the user how to see the rest is more important than showing the counts.
+        format!("{cut} {more}")
+    }
 }
 
 /// Returns how many of the `height` rows below the headline the first block leaves to the advice.

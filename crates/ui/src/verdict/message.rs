@@ -27,46 +27,60 @@ struct Position {
 /// Wraps and ranks the lines of a message, which may have tables and shell commands.
 pub(super) fn rows(lines: &[String], format: Format<'_>) -> Vec<Row> {
     let essentials = comparison(lines).unwrap_or_default();
-    let offsets = |line| {
-        essentials
-            .iter()
-            .filter(move |it| it.line == line)
-            .map(|it| it.offset)
-    };
-    let column = essentials.last().map(|difference| {
-        let before = visible(&lines[difference.line])
-            .into_iter()
-            .take(difference.offset);
-        before.filter(|it| *it == '|').count().saturating_sub(1)
-    });
-    let (mut rows, mut number) = (Vec::new(), 0);
+    let spared_column = essentials
+        .last()
+        .map(|&difference| column_of(difference, lines));
+
+    let mut rows = Vec::new();
+    let mut line_number = 0;
     let mut script = shell::Script::default();
     for chunk in lines.chunk_by(|above, below| table::continues(above, below)) {
-        let (first, continues) = (&chunk[0], script.continues());
+        let first = &chunk[0];
+        let continues_command = script.continues();
         // A sentence can also begin with a program's name.
-        let is_command = number > 0 && shell::is_command(first) && !first.ends_with('.');
-        let layout = |line: &String| {
-            if is_command || continues {
-                script.fold(line, format.width)
-            } else {
-                text::fold_hanging(line, format.width)
-            }
+        let is_command = line_number > 0 && shell::is_command(first) && !first.ends_with('.');
+
+        let wrapped_lines = if let Some(table) = table::fit(chunk, spared_column, format) {
+            table
+        } else if is_command || continues_command {
+            chunk
+                .iter()
+                .map(|line| script.fold(line, format.width))
+                .collect()
+        } else {
+            chunk
+                .iter()
+                .map(|line| text::fold_hanging(line, format.width))
+                .collect()
         };
-        let table = table::fit(chunk, column, format);
-        for line in table.unwrap_or_else(|| chunk.iter().map(layout).collect()) {
-            let mut line = ranked(LEAD, line);
-            line.iter_mut().for_each(|row| row.continues |= continues);
-            for offset in offsets(number) {
-                let index = row_of(offset, &line);
+
+        for wrapped in wrapped_lines {
+            let mut line = ranked(LEAD, wrapped);
+            for row in &mut line {
+                row.continues |= continues_command;
+            }
+            for essential in essentials.iter().filter(|it| it.line == line_number) {
+                let index = row_of(essential.offset, &line);
                 line[index].rank = ESSENTIAL;
             }
             rows.extend(line);
-            number += 1;
+            line_number += 1;
         }
     }
+
     rank_by_distance(&mut rows);
     keep_with_introductions(&mut rows);
     rows
+}
+
+/// Returns the index of the table column that a position is in.
+fn column_of(position: Position, lines: &[String]) -> usize {
+    let borders = visible(&lines[position.line])
+        .into_iter()
+        .take(position.offset)
+        .filter(|&character| character == '|')
+        .count();
+    borders.saturating_sub(1)
 }
 
 /// Keeps a row that ends in a colon together with the indented row that it introduces.
@@ -100,11 +114,12 @@ fn row_of(offset: usize, line: &[Row]) -> usize {
 fn rank_by_distance(rows: &mut [Row]) {
     let mut anchors = vec![0, rows.len()];
     anchors.extend((0..rows.len()).filter(|&index| rows[index].rank == ESSENTIAL));
+
     for (index, row) in rows.iter_mut().enumerate() {
         if row.rank != ESSENTIAL {
             row.rank += anchors
                 .iter()
-                .map(|it| it.abs_diff(index))
+                .map(|anchor| anchor.abs_diff(index))
                 .min()
                 .unwrap_or(0);
         }
@@ -126,23 +141,32 @@ fn visible(line: &str) -> Vec<char> {
 fn comparison(lines: &[String]) -> Option<Vec<Position>> {
     let mut labels = [label(lines, &EXPECTED)?, label(lines, &ACTUAL)?];
     labels.sort();
-    let [first, second] = labels.map(|label| {
-        let characters = lines
-            .iter()
-            .enumerate()
-            .skip(label.line)
-            .flat_map(|(line, text)| {
-                let characters = visible(text).into_iter().enumerate();
-                characters.map(move |(offset, it)| (Position { line, offset }, it))
-            });
-        characters.skip_while(move |(position, _)| *position <= label)
-    });
-    // Where one result is a prefix of the other, the difference is whatever follows it.
-    let second = second.map(|(position, it)| (position, Some(it)));
-    let second = second.chain([(labels[1], None)]);
-    let mut pairs = first.zip(second);
-    let ((one, _), (other, _)) = pairs.find(|((_, one), (_, other))| Some(*one) != *other)?;
-    Some(vec![labels[0], labels[1], one, other])
+    let [first_label, second_label] = labels;
+
+    let mut second_result = characters_after(second_label, lines);
+    for (position, character) in characters_after(first_label, lines) {
+        let other_position = match second_result.next() {
+            Some((_, other)) if other == character => continue,
+            Some((other_position, _)) => other_position,
+            // Where one result is a prefix of the other, the difference is whatever follows it.
+            None => second_label,
+        };
+        return Some(vec![first_label, second_label, position, other_position]);
+    }
+    None
+}
+
+/// Returns the visible characters from just after `start` to the end of the message.
+fn characters_after(start: Position, lines: &[String]) -> impl Iterator<Item = (Position, char)> {
+    lines
+        .iter()
+        .enumerate()
+        .skip(start.line)
+        .flat_map(|(line, text)| {
+            let characters = visible(text).into_iter().enumerate();
+            characters.map(move |(offset, character)| (Position { line, offset }, character))
+        })
+        .skip_while(move |(position, _)| *position <= start)
 }
 
 /// Finds the last character of a label. The same word may also appear in a sentence or a value, so
@@ -155,9 +179,10 @@ fn label(lines: &[String], labels: &[&str]) -> Option<Position> {
             end += word.chars().count();
             if labels.contains(&word) {
                 let offset = end - 1;
-                found.push((index > 0, !word.ends_with(':'), Position { line, offset }));
+                let penalty = (index > 0, !word.ends_with(':'));
+                found.push((penalty, Position { line, offset }));
             }
         }
     }
-    found.into_iter().min().map(|(.., position)| position)
+    found.into_iter().min().map(|(_, position)| position)
 }

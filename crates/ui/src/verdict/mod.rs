@@ -9,6 +9,7 @@ mod group_failures;
 mod headline;
 mod message;
 mod parts;
+mod preamble;
 mod rows;
 mod server_log;
 mod snippet;
@@ -18,13 +19,13 @@ mod wrapping;
 
 use backlings_judge::{Verdict, VerdictKind};
 
-use super::style::{Mark, Style};
-use super::{invocation, sanitize};
-use rows::{EXTRA, Ranking};
+use super::style::Style;
+use preamble::{advice, wrapped_headline};
 use wrapping::Format;
 
 pub use failures::failure;
 pub use headline::{headline, own_tests_passed, summary};
+pub use preamble::note_table_rows;
 
 /// The space available for a verdict.
 #[derive(Clone, Copy, Debug)]
@@ -76,8 +77,12 @@ pub fn lines(verdict: &Verdict, viewport: Viewport, style: &Style) -> Vec<String
             lines
         }
     };
+
     // A marker or a wide character can still overflow.
-    Vec::from_iter(lines.iter().map(|line| style.cut(line, width).into_owned()))
+    lines
+        .iter()
+        .map(|line| style.cut(line, width).into_owned())
+        .collect()
 }
 
 /// Returns the height of the smallest viewport that shows the advice and the first error or failure
@@ -86,50 +91,6 @@ pub fn min_height(verdict: &Verdict, width: usize, style: &Style) -> usize {
     let format = Format::brief(width, style);
     let (_, first_block) = fit::first_block_rows(verdict, format);
     wrapped_headline(verdict, format).len() + advice(verdict, format).len() + first_block
-}
-
-fn wrapped_headline(verdict: &Verdict, format: Format<'_>) -> Vec<String> {
-    let mut lines = Vec::new();
-    for line in headline(verdict, format.style) {
-        let rows = Ranking::new(message::rows(&[line], format));
-        let rank = if format.brief { EXTRA } else { usize::MAX };
-        lines.extend(rows.lines(rows.height(rank), format.style));
-    }
-    lines
-}
-
-/// Counts the rows of the tables in the verdict's notes.
-pub fn note_table_rows(verdict: &Verdict) -> usize {
-    verdict
-        .notes
-        .iter()
-        .map(|note| table::count_rows(note))
-        .sum()
-}
-
-/// Renders the likely cause and the notes.
-fn advice(verdict: &Verdict, format: Format<'_>) -> Vec<String> {
-    let mut lines = likely_cause(verdict, format);
-    for note in &verdict.notes {
-        let (note, table) = note.split_at(note.find("\n| ").unwrap_or(note.len()));
-        lines.extend(note_lines(note, format));
-        let rows = sanitize::lines(table, format.style).skip(1);
-        let rows = Vec::from_iter(rows.map(|row| format!("  {row}")));
-        lines.extend(message::rows(&rows, format).into_iter().map(|row| row.text));
-    }
-    lines
-}
-
-fn likely_cause(verdict: &Verdict, format: Format<'_>) -> Vec<String> {
-    match &verdict.known_mistake {
-        Some(known) => note_lines(&format!("Likely cause: {}", known.hint), format),
-        None => Vec::new(),
-    }
-}
-
-fn note_lines(note: &str, format: Format<'_>) -> Vec<String> {
-    let note = sanitize::one_line(&invocation::message(note), &Style::plain());
-    format.style.marked(Mark::Attention, &note, format.width)
 }
 
 #[cfg(test)]

@@ -10,16 +10,22 @@ pub(super) fn headline(verdict: &Verdict, usual: (Mark, String), style: &Style) 
     let Some(number) = verdict.current_part() else {
         return usual;
     };
+
     let is_in_part = |test: &str| verdict.part_of(test) == Some(number);
     let tests = count(
-        verdict.expected.iter().filter(|it| is_in_part(it)).count(),
+        verdict
+            .expected
+            .iter()
+            .filter(|test| is_in_part(test))
+            .count(),
         "test",
     );
     let failed = verdict
         .failures
         .iter()
-        .filter(|it| is_in_part(&it.test))
+        .filter(|failure| is_in_part(&failure.test))
         .count();
+
     let (mark, outcome) = if verdict.kind != VerdictKind::TestsFailed {
         usual
     } else if failed == 0 {
@@ -29,7 +35,9 @@ pub(super) fn headline(verdict: &Verdict, usual: (Mark, String), style: &Style) 
     } else {
         (Mark::Failed, format!("{failed} of {tests} failed"))
     };
-    let (total, title) = (verdict.parts.len(), &verdict.parts[number - 1].title);
+
+    let total = verdict.parts.len();
+    let title = &verdict.parts[number - 1].title;
     let dot = style.mark(Mark::Dot);
     (
         mark,

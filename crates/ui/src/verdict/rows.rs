@@ -53,7 +53,7 @@ pub(super) struct Ranking {
 
 impl Ranking {
     pub fn new(rows: impl IntoIterator<Item = Row>) -> Self {
-        let mut rows = Vec::from_iter(rows);
+        let mut rows: Vec<Row> = rows.into_iter().collect();
         for command in rows.chunk_by_mut(|_, next| next.continues) {
             let is_essential = command.iter().any(|row| row.rank == ESSENTIAL);
             let rank = if is_essential {
@@ -63,7 +63,8 @@ impl Ranking {
             };
             command.iter_mut().for_each(|row| row.rank = rank);
         }
-        let mut order = Vec::from_iter(0..rows.len());
+
+        let mut order: Vec<usize> = (0..rows.len()).collect();
         order.sort_by_key(|&index| rows[index].rank);
         Self { rows, order }
     }
@@ -90,8 +91,9 @@ impl Ranking {
     pub fn lines(&self, height: usize, style: &Style) -> Vec<String> {
         let layout = self
             .counts(height)
-            .map(|it| self.layout(it))
-            .find(|it| it.len() <= height);
+            .map(|count| self.layout(count))
+            .find(|layout| layout.len() <= height);
+
         let marker = format!("    {} (lines omitted)", style.mark(Mark::Cut));
         let line = |row: Option<&Row>| match row {
             Some(row) => row.text.clone(),
@@ -125,7 +127,7 @@ impl Ranking {
         let ends_a_command = |&count: &usize| {
             self.order
                 .get(count)
-                .is_none_or(|&it| !self.rows[it].continues)
+                .is_none_or(|&next| !self.rows[next].continues)
         };
         (0..=most.min(self.rows.len())).rev().filter(ends_a_command)
     }
@@ -134,10 +136,14 @@ impl Ranking {
     fn layout(&self, count: usize) -> Vec<Option<&Row>> {
         let mut kept = self.order[..count].to_vec();
         kept.sort_unstable();
-        let (mut layout, mut next) = (Vec::new(), 0);
+
+        let mut layout = Vec::new();
+        let mut next = 0;
         for index in kept {
-            if index > next {
-                layout.push((index == next + 1).then(|| &self.rows[next]));
+            match index - next {
+                0 => {}
+                1 => layout.push(Some(&self.rows[next])),
+                _ => layout.push(None),
             }
             layout.push(Some(&self.rows[index]));
             next = index + 1;

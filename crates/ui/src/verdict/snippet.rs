@@ -17,16 +17,17 @@ pub(super) fn wrap(
     iter::from_fn(move || {
         let source = lines.next()?;
         let gutter = gutter_width(&source);
-        let below = iter::from_fn(|| lines.next_if(|line| is_annotation(line, gutter)));
-        let snippet = Vec::from_iter(iter::once(source).chain(below));
+        let mut snippet = vec![source];
+        while let Some(annotation) = lines.next_if(|line| is_annotation(line, gutter)) {
+            snippet.push(annotation);
+        }
+
         let fits = snippet.iter().all(|line| text::width(line) <= width);
-        Some(
-            if fits || width <= gutter || (gutter == 0 && snippet.len() == 1) {
-                snippet
-            } else {
-                wrap_snippet(&snippet, gutter, width - gutter)
-            },
-        )
+        let is_source_line = gutter > 0 || snippet.len() > 1;
+        if fits || width <= gutter || !is_source_line {
+            return Some(snippet);
+        }
+        Some(wrap_snippet(&snippet, gutter, width - gutter))
     })
 }
 
@@ -55,27 +56,35 @@ fn wrap_snippet(snippet: &[String], gutter: usize, columns: usize) -> Vec<String
         _ => text::pad_left("| ", gutter),
     };
     let (mut prefix, mut code) = split_at(&snippet[0], gutter);
-    let mut annotations = Vec::from_iter(snippet[1..].iter().map(|it| split_at(it, gutter)));
+    let mut annotations: Vec<_> = snippet[1..]
+        .iter()
+        .map(|line| split_at(line, gutter))
+        .collect();
+
     let mut rows = Vec::new();
     loop {
         let cut = break_column(&console::strip_ansi_codes(&code), columns);
         let (piece, rest) = split_at(&code, cut);
         rows.push(prefix + &piece);
+
         for (prefix, annotation) in &mut annotations {
             let plain = console::strip_ansi_codes(annotation);
             let marks = plain.len() - plain.trim_start_matches(MARKS).len();
             let has_more = marks > cut && !rest.is_empty();
             let (piece, later) = split_at(annotation, if has_more { cut } else { usize::MAX });
+
             if !console::strip_ansi_codes(&piece).trim().is_empty() {
                 let pieces = text::fold_at_spaces(piece.trim_end(), columns).into_iter();
                 rows.extend(pieces.map(|piece| format!("{prefix}{piece}")));
             }
             *annotation = later;
         }
+
         if rest.is_empty() {
             return rows;
         }
-        (prefix, code) = (unnumbered.clone(), rest);
+        prefix = unnumbered.clone();
+        code = rest;
     }
 }
 

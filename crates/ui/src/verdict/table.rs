@@ -41,23 +41,33 @@ pub(super) fn fit(
     }
     let (labels, rows): (Vec<_>, Vec<_>) =
         lines.iter().map(|it| parse(it)).collect::<Option<_>>()?;
-    let (margin, values) = (text::width(labels[0]), widest_cells(&rows[1..]));
-    let key = |column, width| {
-        let has_slack = width > HEADING_WIDTH && Some(&width) > values.get(column);
+
+    let margin = text::width(labels[0]);
+    let value_widths = widest_cells(&rows[1..]);
+    let shrink_priority = |column, width| {
+        let has_slack = width > HEADING_WIDTH && Some(&width) > value_widths.get(column);
         (width > MIN_WIDTH).then_some((has_slack, Some(column) != spared, width))
     };
     let room = format.width.saturating_sub(margin);
-    let widths = shrink(widest_cells(&rows), SEPARATOR.len(), room, key);
-    let rows = labels.into_iter().zip(rows).map(|(label, cells)| {
-        let cells = cells.iter().zip(&widths).map(|(cell, &width)| {
-            if format.brief {
-                vec![format.style.cut(cell, width).into_owned()]
-            } else {
-                text::fold_at_spaces(cell, width)
-            }
-        });
-        let row = side_by_side(&Vec::from_iter(cells), &widths, SEPARATOR);
-        side_by_side(&[vec![label.into()], row], &[margin, 0], "")
-    });
-    Some(rows.collect())
+    let widths = shrink(widest_cells(&rows), SEPARATOR.len(), room, shrink_priority);
+
+    let mut fitted = Vec::new();
+    for (label, cells) in labels.into_iter().zip(rows) {
+        let cells: Vec<Vec<String>> = cells
+            .iter()
+            .zip(&widths)
+            .map(|(cell, &width)| fit_cell(cell, width, format))
+            .collect();
+        let row = side_by_side(&cells, &widths, SEPARATOR);
+        fitted.push(side_by_side(&[vec![label.into()], row], &[margin, 0], ""));
+    }
+    Some(fitted)
+}
+
+fn fit_cell(cell: &str, width: usize, format: Format<'_>) -> Vec<String> {
+    if format.brief {
+        vec![format.style.cut(cell, width).into_owned()]
+    } else {
+        text::fold_at_spaces(cell, width)
+    }
 }

@@ -54,18 +54,10 @@ fn hit_a_limit(failure: &Failure) -> bool {
 fn input_size(failure: &Failure) -> InputSize {
     let context = failure.context().unwrap_or_default();
     // A number in brackets is a value, not a size.
-    let mut depth = 0_usize;
-    let outside_brackets = |each: &char| {
-        match each {
-            '(' | '[' | '{' => depth += 1,
-            ')' | ']' | '}' => depth = depth.saturating_sub(1),
-            _ => {}
-        }
-        depth == 0 && *each != ','
-    };
-    let prose: String = context.chars().filter(outside_brackets).collect();
+    let prose = outside_brackets(context).replace(',', "");
+
     let is_large = |word: &str| word == "million" || word.parse().is_ok_and(|n: u64| n >= LARGE);
-    let mut words = prose.split(|each: char| !each.is_alphanumeric());
+    let mut words = prose.split(|character: char| !character.is_alphanumeric());
     if words.any(is_large) {
         InputSize::Large
     } else if context.contains(['(', '[']) {
@@ -73,6 +65,23 @@ fn input_size(failure: &Failure) -> InputSize {
     } else {
         InputSize::Unknown
     }
+}
+
+/// Removes the text in brackets. The closing bracket stays, so it still separates the words around it.
+fn outside_brackets(text: &str) -> String {
+    let mut outside = String::new();
+    let mut depth = 0_usize;
+    for character in text.chars() {
+        match character {
+            '(' | '[' | '{' => depth += 1,
+            ')' | ']' | '}' => depth = depth.saturating_sub(1),
+            _ => {}
+        }
+        if depth == 0 {
+            outside.push(character);
+        }
+    }
+    outside
 }
 
 #[cfg(test)]

@@ -41,39 +41,59 @@ impl<'a> Format<'a> {
     /// Drops leading directories from the path of an exercise's file, if that makes the line fit.
     pub fn shorten_path(self, line: &str) -> String {
         let line = paths::in_message(line);
-        let start = line.find("exercises/").filter(|_| self.brief);
-        let shortened = start.and_then(|at| {
-            let (before, path) = line.split_at(at);
-            let room = self.width.saturating_sub(text::width(before));
-            Some(format!("{before}{}", self.style.shorten_path(path, room)?))
-        });
-        shortened.unwrap_or(line)
+        if !self.brief {
+            return line;
+        }
+        let Some(start) = line.find("exercises/") else {
+            return line;
+        };
+
+        let (before, path) = line.split_at(start);
+        let room = self.width.saturating_sub(text::width(before));
+        match self.style.shorten_path(path, room) {
+            Some(shortened) => format!("{before}{shortened}"),
+            None => line,
+        }
     }
 }
 
 /// Renders test output in full, or only its last lines in the brief view.
 pub(super) fn excerpt(output: &str, indent: &str, format: Format<'_>) -> Vec<Row> {
-    let (output, width, style) = (output.trim_end(), format.width, format.style);
-    let mut starts = output.rmatch_indices('\n').map(|(at, _)| at + 1);
-    let start = starts.nth(MAX_OUTPUT_LINES - 1).filter(|_| format.brief);
-    let omitted = format!("{} (earlier output omitted)", style.mark(Mark::Cut));
-    let mut lines = Vec::from_iter(start.map(|_| style.paint(Tone::Dim, omitted)));
-    lines.extend(sanitize::lines(&output[start.unwrap_or(0)..], style));
-    let rows = (0..lines.len()).rev().zip(lines).flat_map(|(age, line)| {
-        let line = format!("{indent}{line}");
-        let rank = match age {
-            ..OUTPUT_LINES => EXTRA,
-            _ => FILLER + age,
-        };
-        let needed = text::width(&line);
-        if needed > width && needed <= MAX_COMMAND_WIDTH && shell::is_command(&line) {
-            ranked(rank, shell::Script::default().fold(&line, width))
-        } else if format.brief {
-            let columns = width.saturating_mul(ROWS_PER_OUTPUT_LINE);
-            format.rows(rank, &style.cut(&line, columns))
+    let style = format.style;
+    let mut output = output.trim_end();
+
+    let mut lines = Vec::new();
+    if format.brief
+        && let Some((newline, _)) = output.rmatch_indices('\n').nth(MAX_OUTPUT_LINES - 1)
+    {
+        output = &output[newline + 1..];
+        let omitted = format!("{} (earlier output omitted)", style.mark(Mark::Cut));
+        lines.push(style.paint(Tone::Dim, omitted));
+    }
+    lines.extend(sanitize::lines(output, style));
+
+    let mut rows = Vec::new();
+    for (index, line) in lines.iter().enumerate() {
+        let later_lines = lines.len() - 1 - index;
+        let rank = if later_lines < OUTPUT_LINES {
+            EXTRA
         } else {
-            format.rows(rank, &line)
-        }
-    });
-    rows.collect()
+            FILLER + later_lines
+        };
+        rows.extend(output_rows(&format!("{indent}{line}"), rank, format));
+    }
+    rows
+}
+
+/// Wraps one line of output.
+fn output_rows(line: &str, rank: Rank, format: Format<'_>) -> Vec<Row> {
+    let needed = text::width(line);
+    if needed > format.width && needed <= MAX_COMMAND_WIDTH && shell::is_command(line) {
+        ranked(rank, shell::Script::default().fold(line, format.width))
+    } else if format.brief {
+        let columns = format.width.saturating_mul(ROWS_PER_OUTPUT_LINE);
+        format.rows(rank, &format.style.cut(line, columns))
+    } else {
+        format.rows(rank, line)
+    }
 }
