@@ -2,6 +2,7 @@
 
 use std::io::{self, Write};
 use std::process::Command;
+use std::time::Instant;
 
 use backlings_base::supervise::own_executable;
 use backlings_progress::Progress;
@@ -62,14 +63,17 @@ impl EffectRunner {
     }
 
     fn after_change(&self, notice: Notice) -> Vec<Event> {
-        let mut events = Vec::from_iter(self.load_agenda(Purpose::Refresh));
+        let mut events = Vec::new();
+        events.extend(self.load_agenda(Purpose::Refresh));
         events.extend([self.schedule_status(), Event::Notice(notice)]);
         events
     }
 
     pub(super) fn schedule_status(&self) -> Event {
         let progress = self.store.progress();
-        let (course, today) = (self.course(), backlings_study::today());
+        let course = self.course();
+        let today = backlings_study::today();
+
         let status = match progress.active_interview_plan(today) {
             Some(plan) => Some(
                 self.workspace
@@ -105,9 +109,19 @@ impl EffectRunner {
         if let Some(track) = &self.options.track {
             command.arg("--track").arg(track);
         }
+        command.args(arguments(practice));
         writeln!(io::stdout())?;
-        // The command reports its own errors, so its exit code adds nothing.
-        command.args(arguments(practice)).status()?;
+
+        let name = arguments(practice).join(" ");
+        let started = Instant::now();
+        log::info!("starting `backlings {name}`");
+        // The command reports its own errors, so its exit code is only logged.
+        let status = command.status()?;
+        log::info!(
+            "`backlings {name}` ended after {:.1?}: {status}",
+            started.elapsed()
+        );
+
         if self.live_mock().is_none() {
             writeln!(io::stdout(), "\nPress Enter to return to your exercise.")?;
             prompt::enter()?;

@@ -19,6 +19,7 @@ impl Watch {
         {
             return;
         }
+
         let copy = self.runner.working_copy(session.current());
         let saved = copy.saved_in_clone().map(|time| (session.current(), time));
         // An earlier edit waits until the learner has left the previous exercise's pass.
@@ -26,17 +27,20 @@ impl Watch {
         if session.passed.as_ref().is_some_and(|it| it.moved) && saved.is_some_and(is_old) {
             return;
         }
-        if std::mem::replace(&mut self.clone_saved, saved) != saved
-            && let Some(edit) = copy.clone_edit()
-        {
-            if self.presentation != Presentation::FullScreen {
-                self.event(Event::warning(note::render(
-                    &edit.note(),
-                    Audience::CommandLine,
-                )));
-            } else if edit.mark_as_offered(&self.runner.workspace) {
-                self.event(Event::Ask(Question::CopyEdit(edit.note())));
-            }
+
+        if saved == self.clone_saved {
+            return;
+        }
+        self.clone_saved = saved;
+
+        let Some(edit) = copy.clone_edit() else {
+            return;
+        };
+        if self.presentation != Presentation::FullScreen {
+            let text = note::render(&edit.note(), Audience::CommandLine);
+            self.event(Event::warning(text));
+        } else if edit.mark_as_offered(&self.runner.workspace) {
+            self.event(Event::Ask(Question::CopyEdit(edit.note())));
         }
     }
 }

@@ -4,6 +4,7 @@ use std::io;
 use std::path::Path;
 use std::process::Command;
 
+use backlings_base::logging::LogError;
 use backlings_ui::editor::{Editor, EditorError, Host, Location, NoEditor, Running};
 use backlings_workspace::AutoOpen;
 
@@ -100,21 +101,25 @@ impl EffectRunner {
 
     /// Chooses where to open an item. Missing code comes before an error in the tests.
     fn location(&self, item: usize, error: Option<&str>) -> Location {
-        let (root, exercise) = (self.workspace.root(), self.exercise_list.exercise(item));
-        let (workspace, course) = (&self.workspace, self.exercise_list.course());
+        let root = self.workspace.root();
+        let course = self.course();
+        let exercise = self.exercise(item);
+
         let tests = format!("{}/{}:", exercise.dir(), exercise.tests_file());
-        let missing = workspace.working_copy(course, exercise).missing_code();
-        [
-            error.filter(|it| !it.starts_with(&tests)),
-            missing.as_deref(),
-            error,
-        ]
-        .into_iter()
-        .filter_map(|location| Location::parse(root, location?))
-        .find(|location| location.path.is_file())
-        .unwrap_or_else(|| {
-            Location::start(root.join(workspace.project(course, exercise).file_to_open()))
-        })
+        let error_outside_tests = error.filter(|error| !error.starts_with(&tests));
+        let missing_code = self.working_copy(item).missing_code();
+
+        let candidates = [error_outside_tests, missing_code.as_deref(), error];
+        for candidate in candidates.into_iter().flatten() {
+            if let Some(location) = Location::parse(root, candidate)
+                && location.path.is_file()
+            {
+                return location;
+            }
+        }
+
+        let file = self.workspace.project(course, exercise).file_to_open();
+        Location::start(root.join(file))
     }
 
     fn auto_open_tip(&self, editor: &Editor) -> Option<Notice> {
@@ -132,7 +137,9 @@ impl EffectRunner {
         if self.workspace.seen_tips().contains(name) {
             return None;
         }
-        self.workspace.record_tip(name).ok()?;
+        self.workspace
+            .record_tip(name)
+            .log_error("recording a tip")?;
         Some(Notice::info(text))
     }
 
@@ -154,7 +161,7 @@ impl EffectRunner {
             }
         };
         // The editor still works if the thread can't be spawned.
-        drop(backlings_base::sync::spawn("editor", wait));
+        backlings_base::sync::spawn("editor", wait).log_error("waiting for the editor");
         None
     }
 }

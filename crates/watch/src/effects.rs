@@ -5,6 +5,7 @@ use std::sync::Arc;
 use std::sync::mpsc::Sender;
 
 use anyhow::Result;
+use backlings_base::logging::LogError;
 use backlings_course::{Course, Exercise};
 use backlings_judge::{Judge, TestPlan, Verdict};
 use backlings_progress::{Entry, Event as Logged, Progress, Store};
@@ -77,8 +78,10 @@ impl EffectRunner {
 
     /// Returns an item's working copy along with the store that its changes go to.
     pub(super) fn editing(&mut self, item: usize) -> (WorkingCopy<'_>, &mut Store) {
-        let (workspace, list) = (&self.workspace, &self.exercise_list);
-        let copy = workspace.working_copy(list.course(), list.exercise(item));
+        let list = &self.exercise_list;
+        let copy = self
+            .workspace
+            .working_copy(list.course(), list.exercise(item));
         (copy, &mut self.store)
     }
 
@@ -95,31 +98,14 @@ impl EffectRunner {
     pub(super) fn perform(&mut self, effect: Effect) -> Result<Vec<Event>> {
         let mut events = Vec::new();
         match effect {
-            Effect::Watch(item) => {
-                self.current = item;
-                let installed =
-                    (self.workspace).install_version(self.course(), self.exercise(item));
-                events.extend(installed.err().map(|it| Event::warning(format!("{it:#}"))));
-                self.files.watch(item, std::time::Instant::now());
-                events.push(self.details());
-            }
+            Effect::Watch(item) => events = self.watch(item),
             Effect::Judge(id, item, plan) => events = self.judge(id, item, plan),
             Effect::Add(name) => {
                 let item = self.exercise_list.add(&name, self.progress());
                 events.extend(item.map(|item| Event::Added(Box::new(item))));
             }
             Effect::Check(id, mut items) => {
-                // An exercise under review was reset to its stub but still counts as done, so skip
-                // it. Skip the stages too, or a project in the middle of an edit would fail them all.
-                // An exercise that passed in another language has no answer in this one.
-                let progress = self.progress();
-                items.retain(|&item| {
-                    let exercise = self.exercise(item);
-                    let answered = self.working_copy(item).version_to_recheck(progress);
-                    !progress.in_review(&exercise.name)
-                        && !exercise.edits_project()
-                        && answered.language() == exercise.language()
-                });
+                items.retain(|&item| self.can_recheck(item));
                 self.worker.submit(Job::Check { id, items });
             }
             Effect::LoadAgenda(purpose) => events.extend(self.load_agenda(purpose)),
@@ -143,23 +129,7 @@ impl EffectRunner {
             }
             Effect::RealCheck(item) => events.push(self.start_real_check(item)?),
             Effect::Inspect(item) => events.extend(self.start_inspection(item)),
-            Effect::SetCurrent(item) => {
-                let name = &self.exercise_list.exercise(item).name;
-                // If the learner hasn't moved, keep what another terminal may have just chosen.
-                let has_moved = self.progress().current.as_ref() != Some(name);
-                self.store.browse(|progress| {
-                    if has_moved {
-                        progress.set_current(name);
-                    }
-                })?;
-                if self.mode.mock().is_some() {
-                    // An interview's time per problem is measured between these entries.
-                    self.log(item, Logged::Open)?;
-                } else {
-                    let note = arrival_note(self.course(), self.progress(), self.exercise(item));
-                    events.extend(note.map(|note| Event::DeferredNotice(Notice::note(&note))));
-                }
-            }
+            Effect::SetCurrent(item) => events.extend(self.set_current(item)?),
             Effect::PutProjectFirst(item) => events.push(self.put_project_first(item)?),
             Effect::FollowRoadmap => events.push(self.set_first_project(None)?),
             Effect::Record(item, judged, occasion) => events = self.record(item, &judged, occasion),
@@ -174,17 +144,13 @@ impl EffectRunner {
                 let (copy, store) = self.editing(item);
                 copy.record_hint(index, store)?;
             }
-            // If this fails, the tip appears once more.
-            Effect::RecordTip(tip) => drop(self.workspace.record_tip(tip.name())),
-            Effect::CopyEdit(item) => {
-                let (copy, store) = self.editing(item);
-                let saved = copy.copy_clone_edit(store)?;
-                let text = format!(
-                    "Copied. From now on, edit the workspace's file.{}",
-                    self.backup_note(&saved)
-                );
-                events = self.after_replacement(vec![Event::Replaced(Notice::good(text))]);
+            Effect::RecordTip(tip) => {
+                // If this fails, the tip appears once more.
+                self.workspace
+                    .record_tip(tip.name())
+                    .log_error("recording a tip");
             }
+            Effect::CopyEdit(item) => return self.copy_edit(item),
             Effect::Reset(item, size) => return self.reset(item, size),
             Effect::Join { item, is_confirmed } => events = self.join(item, is_confirmed),
             Effect::ApplyPatch(item) => events = self.apply_patch(item),
@@ -201,6 +167,65 @@ impl EffectRunner {
         Ok(events)
     }
 
+    fn watch(&mut self, item: usize) -> Vec<Event> {
+        self.current = item;
+
+        let mut events = Vec::new();
+        let installed = self
+            .workspace
+            .install_version(self.course(), self.exercise(item));
+        if let Err(error) = installed {
+            events.push(Event::warning(format!("{error:#}")));
+        }
+
+        self.files.watch(item, std::time::Instant::now());
+        events.push(self.details());
+        events
+    }
+
+    /// An exercise under review was reset to its stub but still counts as done, so it is skipped. So
+    /// are the stages, or a project in the middle of an edit would fail them all. An exercise that
+    /// passed in another language has no answer in this one.
+    fn can_recheck(&self, item: usize) -> bool {
+        let progress = self.progress();
+        let exercise = self.exercise(item);
+        let answered = self.working_copy(item).version_to_recheck(progress);
+
+        !progress.in_review(&exercise.name)
+            && !exercise.edits_project()
+            && answered.language() == exercise.language()
+    }
+
+    /// Stores the learner's place, and returns any notice about arriving there.
+    fn set_current(&mut self, item: usize) -> Result<Option<Event>> {
+        let name = &self.exercise_list.exercise(item).name;
+        // If the learner hasn't moved, keep what another terminal may have just chosen.
+        let has_moved = self.progress().current.as_ref() != Some(name);
+        self.store.browse(|progress| {
+            if has_moved {
+                progress.set_current(name);
+            }
+        })?;
+
+        if self.mode.mock().is_some() {
+            // An interview's time per problem is measured between these entries.
+            self.log(item, Logged::Open)?;
+            return Ok(None);
+        }
+
+        let note = arrival_note(self.course(), self.progress(), self.exercise(item));
+        Ok(note.map(|note| Event::DeferredNotice(Notice::note(&note))))
+    }
+
+    fn copy_edit(&mut self, item: usize) -> Result<Vec<Event>> {
+        let (copy, store) = self.editing(item);
+        let saved = copy.copy_clone_edit(store)?;
+
+        let backup = self.backup_note(&saved);
+        let text = format!("Copied. From now on, edit the workspace's file.{backup}");
+        Ok(self.after_replacement(vec![Event::Replaced(Notice::good(text))]))
+    }
+
     fn log(&mut self, item: usize, event: Logged) -> Result<()> {
         let name = &self.exercise_list.exercise(item).name;
         let entry = Entry::event(Timestamp::now(), name, event);
@@ -210,16 +235,24 @@ impl EffectRunner {
     /// Records that the learner opened the current item, and reports the schedule status.
     pub(super) fn begin(&mut self) -> Event {
         // This only improves time tracking, and other operations report a read-only store.
-        let _ = match self.mode {
-            Mode::Interview { .. } => self.log(self.current, Logged::Open).ok(),
+        let action = "recording that the exercise was opened";
+        match self.mode {
+            Mode::Interview { .. } => {
+                self.log(self.current, Logged::Open).log_error(action);
+            }
             Mode::Course { .. } => {
                 let name = &self.exercise_list.exercise(self.current).name;
-                self.store.note_opened(name, Timestamp::now()).ok()
+                self.store
+                    .note_opened(name, Timestamp::now())
+                    .log_error(action);
             }
-        };
+        }
+
         if self.store.progress().plan.is_some() {
             let course = self.exercise_list.course();
-            let activity = activity(course, &self.store).unwrap_or_default();
+            let activity = activity(course, &self.store)
+                .log_error("reading the history")
+                .unwrap_or_default();
             self.speed = LearnerSpeed::of(course, &activity);
         }
         self.schedule_status()
@@ -240,10 +273,14 @@ impl EffectRunner {
 
     /// Picks up progress changes made by other processes.
     pub(super) fn refresh(&mut self) -> Vec<Event> {
-        let mut events = Vec::from_iter(self.follow_interview());
-        if self.store.refresh().unwrap_or(false) {
+        let mut events = Vec::new();
+        events.extend(self.follow_interview());
+
+        let has_changed = self.store.refresh().log_error("rereading the progress");
+        if has_changed == Some(true) {
             events.extend(self.progress_events());
         }
+
         events.extend(self.update_index().into_iter().map(Event::warning));
         events.extend(self.reason_to_reload().map(Event::Outdated));
         events.push(self.schedule_status());
@@ -260,7 +297,8 @@ impl EffectRunner {
     }
 
     fn put_project_first(&mut self, item: usize) -> Result<Event> {
-        let (course, exercise) = (self.course(), self.exercise(item));
+        let course = self.course();
+        let exercise = self.exercise(item);
         let project = backlings_study::current_project(course, self.store.progress(), exercise);
         match project.map(String::from) {
             Some(project) => self.set_first_project(Some(&project)),
@@ -273,7 +311,8 @@ impl EffectRunner {
 
     fn set_first_project(&mut self, project: Option<&str>) -> Result<Event> {
         let course = self.exercise_list.course();
-        let change = |it: &mut Progress| backlings_study::set_first_project(course, it, project);
+        let change =
+            |progress: &mut Progress| backlings_study::set_first_project(course, progress, project);
         self.store.update(change)?;
         Ok(Event::Outdated(Reload::Order))
     }
@@ -287,32 +326,48 @@ impl EffectRunner {
 
     fn judge(&mut self, id: u64, item: usize, plan: TestPlan) -> Vec<Event> {
         let list = &self.exercise_list;
-        let (course, exercise) = (list.course(), list.exercise(item));
+        let course = list.course();
+        let exercise = list.exercise(item);
         if self.has_changed_version(item) {
             return vec![Event::Outdated(Reload::Version)];
         }
+
         let ticket = self.workspace.ticket(course, exercise);
-        if !std::mem::replace(&mut self.may_switch_ticket, true)
-            && let Some(open) = ticket.as_ref().and_then(|it| it.in_the_way())
+        let may_switch_ticket = std::mem::replace(&mut self.may_switch_ticket, true);
+        if !may_switch_ticket
+            && let Some(ticket) = &ticket
+            && let Some(open) = ticket.in_the_way()
         {
-            let (name, dir) = (&exercise.name, exercise.code_dir());
+            let name = &exercise.name;
+            let dir = exercise.code_dir();
             return vec![Event::Unreadable(format!(
                 "{dir} still has {open}. Press r to put that aside, with your work, and open {name}."
             ))];
         }
-        let opened = match ticket.map_or(Ok(None), |it| it.resume(&self.store)) {
+
+        let opened = match ticket.map_or(Ok(None), |ticket| ticket.resume(&self.store)) {
             Ok(note) => note.map(|note| Event::Notice(Notice::info(note))),
-            Err(error) => return vec![Event::Unreadable(format!("{error:#}"))],
+            Err(error) => {
+                log::info!("run {id} can't start: {error:#}");
+                return vec![Event::Unreadable(format!("{error:#}"))];
+            }
         };
         if opened.is_some() {
             self.files.follow_ticket();
         }
+
         let sources = match self.files.read() {
             Ok(sources) => sources,
-            Err(why) => return vec![Event::Unreadable(why)],
+            Err(why) => {
+                log::info!("run {id} can't start: {why}");
+                return vec![Event::Unreadable(why)];
+            }
         };
-        let untouched = self.working_copy(item).is_untouched(&sources);
-        let mut events = Vec::from_iter(untouched.then_some(Event::Untouched));
+
+        let mut events = Vec::new();
+        if self.working_copy(item).is_untouched(&sources) {
+            events.push(Event::Untouched);
+        }
         events.push(Event::CodeOffers(Box::new(self.code_offers(item))));
         self.worker.submit(Job::Judge {
             id,
@@ -320,6 +375,7 @@ impl EffectRunner {
             sources,
             plan,
         });
+
         events.extend(opened);
         let version = self.working_copy(item).version_note(self.progress());
         events.extend(version.map(|note| Event::Notice(Notice::note(&note))));
@@ -340,35 +396,37 @@ impl EffectRunner {
         let before = self.progress().clone();
         let (copy, store) = self.editing(item);
         let recorded = copy.record(verdict, &judged.sources, occasion, store);
-        let (is_pass, warnings) = (verdict.passed() && recorded.is_stored, recorded.warnings);
+        let is_pass = verdict.passed() && recorded.is_stored;
+
         let mut events: Vec<Event> = self.notices().collect();
         if is_pass || self.progress().parts != before.parts {
             // The session drew the pass without waiting for the disk, which has the last word.
             events.extend(self.progress_events());
             events.extend(self.week_ended(&before));
         }
-        events.extend(recorded.note.map(|it| Event::Notice(Notice::note(&it))));
+
+        if let Some(note) = &recorded.note {
+            events.push(Event::Notice(Notice::note(note)));
+        }
         if is_pass {
             let notes = self
                 .working_copy(item)
                 .notes_after_pass(self.progress(), Audience::Watch);
-            events.extend(
-                notes
-                    .iter()
-                    .rev()
-                    .map(|it| Event::LeadingNotice(Notice::note(it))),
-            );
+            for note in notes.iter().rev() {
+                events.push(Event::LeadingNotice(Notice::note(note)));
+            }
         }
-        if !warnings.is_empty() {
-            events.push(Event::Notice(Notice::warn(warnings.join("; "))));
+        if !recorded.warnings.is_empty() {
+            events.push(Event::Notice(Notice::warn(recorded.warnings.join("; "))));
         }
         events
     }
 
     /// Says where replaced code was saved.
     pub(super) fn backup_note(&self, saved: &Saved) -> String {
-        let moved = saved.moved_notes(&self.workspace).into_iter();
-        let moved: String = moved
+        let moved: String = saved
+            .moved_notes(&self.workspace)
+            .into_iter()
             .map(|note| format!(" {}.", note.trim_end_matches('.')))
             .collect();
         let Some(path) = &saved.path else {

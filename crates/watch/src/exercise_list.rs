@@ -34,14 +34,18 @@ impl ExerciseList {
     /// `start` isn't among them, it's inserted at the front.
     pub(super) fn new(course: Arc<Course>, progress: &Progress, start: Option<&str>) -> Self {
         let sequence = Sequence::of(&course, progress);
-        let mut names = Vec::from_iter(sequence.exercises());
+        let mut names: Vec<&str> = sequence.exercises().collect();
         if names.is_empty() {
             let all = course.exercises_in_order(FULL_ROADMAP);
             names.extend(all.into_iter().map(|it| it.name.as_str()));
         }
-        let extra =
-            start.filter(|start| !names.contains(start) && course.exercise(start).is_some());
-        names.splice(0..0, extra);
+        if let Some(start) = start
+            && !names.contains(&start)
+            && course.exercise(start).is_some()
+        {
+            names.insert(0, start);
+        }
+
         let mut list = Self::of(&course, &names);
         list.sequence = sequence;
         list.weeks = weeks(&course, progress);
@@ -59,8 +63,10 @@ impl ExerciseList {
 
     /// Lists only the named exercises.
     pub(super) fn of(course: &Arc<Course>, names: &[&str]) -> Self {
-        let all = course.exercises().iter().enumerate();
-        let positions: HashMap<&str, usize> = all
+        let positions: HashMap<&str, usize> = course
+            .exercises()
+            .iter()
+            .enumerate()
             .map(|(position, exercise)| (exercise.name.as_str(), position))
             .collect();
         let indices: Vec<usize> = names
@@ -78,10 +84,8 @@ impl ExerciseList {
 
     /// Whether the learner's sequence now has other pending exercises, or another order.
     pub(super) fn is_outdated(&self, progress: &Progress) -> bool {
-        let (listed, wanted) = (
-            self.sequence(progress),
-            Sequence::of(&self.course, progress),
-        );
+        let listed = self.sequence(progress);
+        let wanted = Sequence::of(&self.course, progress);
         listed.pending().ne(wanted.pending())
     }
 
@@ -98,8 +102,11 @@ impl ExerciseList {
 
     /// Appends an exercise and returns its display data.
     pub(super) fn add(&self, name: &str, progress: &Progress) -> Option<Item> {
-        let mut all = self.course.exercises().iter();
-        let position = all.position(|exercise| exercise.name == name)?;
+        let position = self
+            .course
+            .exercises()
+            .iter()
+            .position(|exercise| exercise.name == name)?;
         self.indices().push(position);
         Some(self.describe(&self.course.exercises()[position], progress))
     }
@@ -187,8 +194,7 @@ impl ExerciseList {
 
     /// Returns the display data for every item.
     pub(super) fn items(&self, progress: &Progress) -> Vec<Item> {
-        let items = 0..self.len();
-        items
+        (0..self.len())
             .map(|item| self.describe(self.exercise(item), progress))
             .collect()
     }
@@ -199,31 +205,40 @@ impl ExerciseList {
             return Vec::new();
         }
         let listed: HashSet<usize> = self.indices().iter().copied().collect();
-        let all = self.course.exercises().iter().enumerate();
-        all.filter(|(index, _)| !listed.contains(index))
+        self.course
+            .exercises()
+            .iter()
+            .enumerate()
+            .filter(|(index, _)| !listed.contains(index))
             .map(|(_, exercise)| self.describe(exercise, progress))
             .collect()
     }
 
     fn describe(&self, exercise: &Exercise, progress: &Progress) -> Item {
+        // In an interview, the concepts and the chapter would give away the pattern.
+        let concepts = if self.interview {
+            Vec::new()
+        } else {
+            exercise.concepts.clone()
+        };
+        let chapter = if self.interview {
+            None
+        } else {
+            self.chapter(exercise)
+        };
+        let weeks = match self.weeks.get(&exercise.name) {
+            Some(heading) if self.sequence.contains(&exercise.name) => heading.clone(),
+            _ => String::new(),
+        };
+
         Item {
             name: exercise.name.clone(),
             title: exercise.title.clone(),
             other_titles: exercise.other_titles.clone(),
             topic: self.course.topic(exercise).title.clone(),
-            // In an interview, the concepts and the chapter would give away the pattern.
-            concepts: if self.interview {
-                Vec::new()
-            } else {
-                exercise.concepts.clone()
-            },
-            chapter: self.chapter(exercise).filter(|_| !self.interview),
-            weeks: self
-                .weeks
-                .get(&exercise.name)
-                .filter(|_| self.sequence.contains(&exercise.name))
-                .cloned()
-                .unwrap_or_default(),
+            concepts,
+            chapter,
+            weeks,
             other_language: backlings_study::other_language(progress, exercise),
             difficulty: exercise.difficulty,
             minutes: exercise.minutes,
@@ -243,6 +258,7 @@ fn weeks(course: &Course, progress: &Progress) -> HashMap<String, String> {
     {
         return weeks;
     }
+
     for unit in outline(course, progress) {
         for entry in &unit.entries {
             let Some(step) = entry.step() else { continue };

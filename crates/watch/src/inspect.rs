@@ -23,6 +23,7 @@ impl EffectRunner {
                 shared.send(Message::Work(Event::Inspected(item, result)));
             }
         };
+
         match BackgroundTask::spawn("inspect", work) {
             Ok(task) => {
                 self.inspection = Some(task);
@@ -37,8 +38,9 @@ impl EffectRunner {
 }
 
 fn inspect(shared: &Shared, item: usize, cancel: &Cancel) -> anyhow::Result<Inspection> {
-    let (workspace, judge) = (&shared.workspace, &shared.judge);
+    let workspace = &shared.workspace;
     let (course, exercise) = shared.exercise(item);
+
     let request = Request {
         course,
         exercise,
@@ -47,16 +49,18 @@ fn inspect(shared: &Shared, item: usize, cancel: &Cancel) -> anyhow::Result<Insp
         scenario: None,
         actions: &[],
     };
-    let evidence = match request.collect(judge, cancel, &mut |_| {}) {
+    let evidence = match request.collect(&shared.judge, cancel, &mut |_| {}) {
         Err(error @ CollectError::Build(_)) => anyhow::bail!("{error}; press q to see why"),
         other => other?,
     };
+
     let (dir, notes) =
         workspace.save_evidence(exercise, &evidence, &html::page(&evidence.dashboard))?;
     if !notes.is_empty() {
         let notice = Notice::warn(notes.join("; "));
         shared.send(Message::Event(Event::DeferredNotice(notice)));
     }
+
     Ok(Inspection::Ready {
         has_traces: evidence.has_traces(),
         replay: Box::new((evidence.dashboard, evidence.response)),

@@ -42,7 +42,8 @@ impl EffectRunner {
 
     /// Reports the interview's stored state, or that another terminal started or ended one.
     pub(super) fn follow_interview(&mut self) -> Option<Event> {
-        let (workspace, list) = (&self.workspace, &self.exercise_list);
+        let workspace = &self.workspace;
+        let list = &self.exercise_list;
         let mocks = workspace.mocks(list.course());
         match &mut self.mode {
             Mode::Course { mocks_seen } => {

@@ -11,8 +11,11 @@ use super::session::{CodeOffers, Event, Notice, Question, Reload, Source};
 
 impl EffectRunner {
     pub(super) fn code_offers(&self, item: usize) -> CodeOffers {
-        let (course, stage) = (self.course(), self.exercise(item));
-        let (workspace, progress) = (&self.workspace, self.store.progress());
+        let course = self.course();
+        let stage = self.exercise(item);
+        let workspace = &self.workspace;
+        let progress = self.store.progress();
+
         let take = |stage| workspace.project(course, stage).take_command(progress);
         let previous = course
             .previous_stage(stage)
@@ -29,21 +32,14 @@ impl EffectRunner {
     /// which may have been saved since the offer was shown.
     pub(super) fn join(&mut self, item: usize, is_confirmed: bool) -> Vec<Event> {
         let Some(offer) = self.code_offers(item).start else {
-            let ahead = stage_ahead(self.course(), self.progress(), self.exercise(item));
-            return vec![
-                match ahead.filter(|_| !is_confirmed && self.mode.mock().is_none()) {
-                    Some(stage) => Event::Ask(Question::SkipAhead(stage.name.clone())),
-                    None => Event::Notice(Notice::info("There is no starting code to get here.")),
-                },
-            ];
+            return vec![self.offer_skip_ahead(item, is_confirmed)];
         };
         if offer.replaces_work && !is_confirmed {
             return vec![Event::Ask(Question::Join)];
         }
-        let (course, stage) = (
-            self.exercise_list.course(),
-            self.exercise_list.exercise(item),
-        );
+
+        let course = self.exercise_list.course();
+        let stage = self.exercise_list.exercise(item);
         let saved = match self.workspace.project(course, stage).reset_to_language(
             offer.language,
             OperationKind::Join,
@@ -52,6 +48,7 @@ impl EffectRunner {
             Ok(saved) => saved,
             Err(error) => return vec![Event::warning(error)],
         };
+
         let dir = stage.code_dir();
         let name = &stage.name;
         let backup_note = if offer.replaces_work {
@@ -61,6 +58,7 @@ impl EffectRunner {
         };
         let text = format!("{dir} now has the starting code for {name}.{backup_note}");
         let notice = Notice::good(text);
+
         let mut events = vec![Event::Replaced(notice.clone())];
         if let Some(path) = course.map_path(stage, offer.language)
             && let Ok(text) = course.bundle().text(&path)
@@ -70,6 +68,15 @@ impl EffectRunner {
             events.extend([map, Event::DeferredNotice(notice)]);
         }
         self.after_replacement(events)
+    }
+
+    /// Offers a later stage's starting code, for an item that has none.
+    fn offer_skip_ahead(&self, item: usize, is_confirmed: bool) -> Event {
+        let may_ask = !is_confirmed && self.mode.mock().is_none();
+        match stage_ahead(self.course(), self.progress(), self.exercise(item)) {
+            Some(stage) if may_ask => Event::Ask(Question::SkipAhead(stage.name.clone())),
+            _ => Event::Notice(Notice::info("There is no starting code to get here.")),
+        }
     }
 
     pub(super) fn apply_patch(&mut self, item: usize) -> Vec<Event> {

@@ -52,7 +52,7 @@ use update_notice::Installation;
 use watcher::{Change, FileWatcher, FsEvent};
 use worker::Worker;
 
-use backlings_base::logging::Milestone;
+use backlings_base::logging::{LogError, Milestone};
 use backlings_ui::editor::Editor;
 use backlings_ui::keyboard::{Input, Key};
 use backlings_ui::terminal::Terminal;
@@ -81,6 +81,16 @@ enum Message {
     Broken,
 }
 
+impl Message {
+    /// Whether the message reports on the work on an item of the current list.
+    fn is_about_work(&self) -> bool {
+        matches!(
+            self,
+            Self::Work(_) | Self::PartPassed(..) | Self::Judged(..)
+        )
+    }
+}
+
 /// Runs watch mode until the learner quits, a termination signal arrives or the terminal closes.
 ///
 /// # Errors
@@ -91,9 +101,12 @@ pub fn run(mut context: Context, options: Options, reopen: Reopen<'_>) -> anyhow
         context.select_working_version(start);
     }
     let judge = context.judge()?;
-    let (workspace, mut store, course) = (context.workspace, context.store, context.course);
+    let workspace = context.workspace;
+    let mut store = context.store;
+    let course = context.course;
     let installation = Installation::current();
     let renamed = update_notice::renamed(&workspace, &course, &mut store);
+
     let remembered = store.progress().current.clone();
     let start = options.start.clone();
     let (mode, start) = match options.interview.clone() {
@@ -102,6 +115,7 @@ pub fn run(mut context: Context, options: Options, reopen: Reopen<'_>) -> anyhow
     };
     let (exercise_list, listing) =
         reload::list(Arc::new(course), store.progress(), &mode, start.as_deref())?;
+
     let seen_tips = workspace.seen_tips();
     let is_full_screen = options.presentation == Presentation::FullScreen;
     let is_unseen = |tip: &Tip| is_full_screen && !seen_tips.contains(tip.name());
@@ -122,6 +136,7 @@ pub fn run(mut context: Context, options: Options, reopen: Reopen<'_>) -> anyhow
     let wake = move || drop(waker.send(Message::Event(Event::Tick)));
     let guard = WorkspaceGuard::start(&workspace, options.presentation.arguments(), wake)
         .map_err(WatchError::Terminal)?;
+
     let terminal = Terminal::new(is_full_screen);
     // Install the handlers first, so that a signal can't leave the terminal in raw mode.
     let signals = Signals::start(tx.clone()).map_err(WatchError::Terminal)?;
@@ -131,8 +146,9 @@ pub fn run(mut context: Context, options: Options, reopen: Reopen<'_>) -> anyhow
         input::send_keys_to(tx.clone()).map_err(WatchError::Terminal)?;
         // Draw before the slow steps: starting the worker, finding the toolchain and watching hundreds
         // of directories.
-        let drawn = screen.draw(view::frame(&session), session.size());
-        drawn.map_err(WatchError::Terminal)?;
+        screen
+            .draw(view::frame(&session), session.size())
+            .map_err(WatchError::Terminal)?;
     }
 
     let shared = background::Shared {
@@ -149,6 +165,7 @@ pub fn run(mut context: Context, options: Options, reopen: Reopen<'_>) -> anyhow
     if mode.mock().is_none() {
         update_notice::check_in_background(shared);
     }
+
     let runner = EffectRunner {
         current: session.current(),
         real_check: None,
@@ -185,22 +202,8 @@ pub fn run(mut context: Context, options: Options, reopen: Reopen<'_>) -> anyhow
         reload: None,
         end: None,
     };
-    watch.perform(effects);
-    if options.settings.poll {
-        let changes = watch
-            .runner
-            .files
-            .poll("Started with `--poll` or the `poll` setting".into());
-        watch.changed(changes);
-    } else {
-        watch.runner.files.listen();
-    }
-    // A learner who names an exercise knows where they want to be.
-    watch.begin(if options.is_named {
-        Purpose::Greet
-    } else {
-        Purpose::Welcome
-    });
+
+    watch.start(effects, &options);
     watch.run(reopen)
 }
 
@@ -226,6 +229,27 @@ struct Watch {
 }
 
 impl Watch {
+    /// Performs the session's first effects and starts watching for saves.
+    fn start(&mut self, effects: Vec<Effect>, options: &Options) {
+        self.perform(effects);
+
+        if options.settings.poll {
+            let reason = "Started with `--poll` or the `poll` setting";
+            let changes = self.runner.files.poll(reason.into());
+            self.changed(changes);
+        } else {
+            self.runner.files.listen();
+        }
+
+        // A learner who names an exercise knows where they want to be.
+        let purpose = if options.is_named {
+            Purpose::Greet
+        } else {
+            Purpose::Welcome
+        };
+        self.begin(purpose);
+    }
+
     /// Does the rest of the work for a list that the session has just begun to show.
     fn begin(&mut self, purpose: Purpose) {
         let schedule_status = self.runner.begin();
@@ -238,21 +262,23 @@ impl Watch {
     fn reload(&mut self, reason: Reload, reopen: Reopen<'_>) -> anyhow::Result<()> {
         let shown = self.session.item().name.clone();
         let listing = self.runner.reload(reason, shown, reopen)?;
-        let mut waiting = Vec::from_iter(self.messages.try_iter());
-        waiting.retain(|it| {
-            !matches!(
-                it,
-                Message::Work(_) | Message::PartPassed(..) | Message::Judged(..)
-            )
-        });
+
+        let waiting: Vec<Message> = self
+            .messages
+            .try_iter()
+            .filter(|message| !message.is_about_work())
+            .collect();
+
         self.event(Event::Listed(Box::new(listing)));
         self.screen.forget();
         self.begin(Purpose::Greet);
+
         // Arriving at an exercise clears the screen, and may call for another version of it.
         if self.reload.is_none() {
             let events = std::mem::take(&mut self.runner.events_after_reload);
             self.events(events);
         }
+
         for message in waiting {
             self.handle_message(message)?;
         }
@@ -264,15 +290,18 @@ impl Watch {
         loop {
             self.guard.check()?;
             self.open_automatically();
-            if self.end.is_none() && self.reload.is_none() && self.draw().is_err() {
+            let is_staying = self.end.is_none() && self.reload.is_none();
+            if is_staying && self.draw().log_error("drawing the screen").is_none() {
                 self.end = Some(End::TerminalClosed);
             }
+
             // Do this even when quitting, so that a pass that just arrived is saved.
             let deferred = std::mem::take(&mut self.deferred);
             if !deferred.is_empty() {
                 self.perform_now(deferred);
                 continue;
             }
+
             if let Some(end) = self.end {
                 self.runner.update_index();
                 return self.finish(end);
@@ -281,26 +310,16 @@ impl Watch {
                 self.reload(reason, reopen)?;
                 continue;
             }
+
             let tick = if self.session.is_busy() {
                 BUSY_TICK
             } else {
                 TICK
             };
             next_tick = next_tick.min(Instant::now() + tick);
-            let wake = next_tick.min(self.runner.files.next_scan());
-            match self
-                .messages
-                .recv_timeout(wake.saturating_duration_since(Instant::now()))
-            {
-                Ok(message) => self.handle_message(message)?,
-                Err(RecvTimeoutError::Timeout) => {}
-                // This can't happen, because the runner holds a sender.
-                Err(RecvTimeoutError::Disconnected) => return Err(WatchError::Broken.into()),
-            }
-            while let Ok(message) = self.messages.try_recv() {
-                self.handle_message(message)?;
-            }
+            self.receive_until(next_tick.min(self.runner.files.next_scan()))?;
             self.guard.check()?;
+
             let now = Instant::now();
             if now >= self.runner.files.next_scan() {
                 let changes = self.runner.files.scan(now);
@@ -313,37 +332,68 @@ impl Watch {
         }
     }
 
+    /// Waits for a message until `deadline`, and then handles all that have arrived.
+    fn receive_until(&mut self, deadline: Instant) -> anyhow::Result<()> {
+        let timeout = deadline.saturating_duration_since(Instant::now());
+        match self.messages.recv_timeout(timeout) {
+            Ok(message) => self.handle_message(message)?,
+            Err(RecvTimeoutError::Timeout) => {}
+            // This can't happen, because the runner holds a sender.
+            Err(RecvTimeoutError::Disconnected) => return Err(WatchError::Broken.into()),
+        }
+
+        while let Ok(message) = self.messages.try_recv() {
+            self.handle_message(message)?;
+        }
+        Ok(())
+    }
+
     fn draw(&mut self) -> io::Result<()> {
         if self.presentation == Presentation::FullScreen {
             return self
                 .screen
                 .draw(view::frame(&self.session), self.session.size());
         }
+
         // A mock interview asks questions, so it can't go on without keys.
-        let is_interview = self.session.interview.is_some();
-        while !is_interview
-            && let lines = self.transcript.lines(&self.session)
-            && !lines.is_empty()
-        {
+        if self.session.interview.is_some() {
+            self.end = Some(End::Quit);
+            return Ok(());
+        }
+
+        self.print_transcript()?;
+
+        let is_idle = !self.session.is_busy() && self.deferred.is_empty();
+        if self.presentation == Presentation::Once && is_idle {
+            self.end = Some(End::Quit);
+        }
+        Ok(())
+    }
+
+    /// Prints what is new. Printing can advance the session, which then has more to print.
+    fn print_transcript(&mut self) -> io::Result<()> {
+        loop {
+            let lines = self.transcript.lines(&self.session);
+            if lines.is_empty() {
+                return Ok(());
+            }
+
             writeln!(io::stdout(), "{}\n", lines.join("\n"))?;
             self.event(Event::Printed);
             self.check_clone();
         }
-        let is_idle = !self.session.is_busy() && self.deferred.is_empty();
-        if is_interview || self.presentation == Presentation::Once && is_idle {
-            self.end = Some(End::Quit);
-        }
-        Ok(())
     }
 
     fn tick(&mut self) {
         if self.presentation == Presentation::FullScreen && !Terminal::is_open() {
             return self.event(Event::Leave(End::TerminalClosed));
         }
+
         // A resize signal can be missed, and none is sent while the process is suspended.
         if Terminal::size() != self.session.size() {
             self.event(Event::Resized(Terminal::size()));
         }
+
         for event in self.runner.refresh() {
             self.event(event);
         }
@@ -375,19 +425,28 @@ impl Watch {
                     self.event(Event::PartPassed(id, judged));
                 }
             }
-            Message::Judged(id, judged) => {
-                let verdict = judged.as_ref().map(|it| &it.verdict);
-                self.events(verdict.and_then(|it| self.runner.join_group(it)));
-                let on_disk = self.runner.files.on_disk();
-                self.event(Event::Judged {
-                    id,
-                    judged,
-                    on_disk,
-                });
-            }
+            Message::Judged(id, judged) => self.run_ended(id, judged),
             Message::Broken => return Err(WatchError::Broken.into()),
         }
         Ok(())
+    }
+
+    fn run_ended(&mut self, id: u64, judged: Option<Arc<Judged>>) {
+        if let Some(judged) = &judged {
+            self.events(self.runner.join_group(&judged.verdict));
+        }
+
+        let on_disk = self.runner.files.on_disk();
+        if let (Some(judged), Some(hash)) = (&judged, on_disk)
+            && judged.verdict.hash != hash
+        {
+            log::debug!("run {id} is stale, because the files have changed since it started");
+        }
+        self.event(Event::Judged {
+            id,
+            judged,
+            on_disk,
+        });
     }
 
     /// Types as much of the text as belongs in a text field, and ignores the rest.
@@ -396,6 +455,7 @@ impl Watch {
             let notice = Notice::info("Pasted text was ignored. Press ? for the keys.");
             return self.event(Event::Notice(notice));
         }
+
         for (index, character) in text.char_indices() {
             if !self.session.accepts_text(&text[index..]) {
                 break;
@@ -410,14 +470,7 @@ impl Watch {
                 Change::Saved => self.event(Event::Saved),
                 Change::Elsewhere(item) => self.event(Event::SavedElsewhere(item)),
                 Change::Unlisted(name) => self.event(Event::SavedUnlisted(name)),
-                Change::Project(project) => {
-                    let (course, progress) = (self.runner.course(), self.runner.progress());
-                    if let Some(stage) = backlings_study::reached_stage(course, progress, &project)
-                    {
-                        let stage = stage.name.clone();
-                        self.event(Event::SavedProject { project, stage });
-                    }
-                }
+                Change::Project(project) => self.saved_project(project),
                 Change::Unreadable(why) => self.event(Event::Unreadable(why)),
                 Change::Polling(how) => self.event(Event::Watching(Some(how))),
                 Change::OtherVersion(item, language) => {
@@ -436,8 +489,20 @@ impl Watch {
         }
     }
 
+    fn saved_project(&mut self, project: String) {
+        let course = self.runner.course();
+        let progress = self.runner.progress();
+
+        if let Some(stage) = backlings_study::reached_stage(course, progress, &project) {
+            let stage = stage.name.clone();
+            self.event(Event::SavedProject { project, stage });
+        }
+    }
+
     fn events(&mut self, events: impl IntoIterator<Item = Event>) {
-        events.into_iter().for_each(|event| self.event(event));
+        for event in events {
+            self.event(event);
+        }
     }
 
     fn event(&mut self, event: Event) {
@@ -501,7 +566,7 @@ impl Watch {
 
     /// Forces a full redraw after another program has used the terminal.
     fn resumed(&mut self, back: io::Result<()>) {
-        if back.is_err() {
+        if back.log_error("returning to the screen").is_none() {
             self.end = Some(End::TerminalClosed);
         }
         self.screen.forget();
@@ -509,18 +574,25 @@ impl Watch {
     }
 
     fn finish(mut self, end: End) -> anyhow::Result<Summary> {
+        log::info!("watch mode ends: {end:?}");
         if let Mode::Interview {
             interrupted: Some(name),
             ..
         } = &self.runner.mode
         {
-            self.runner.store.update(|it| it.set_current(name))?;
+            self.runner
+                .store
+                .update(|progress| progress.set_current(name))?;
         }
+
+        let agenda = if end == End::Quit {
+            self.runner.agenda().log_error("loading the agenda")
+        } else {
+            None
+        };
         Ok(Summary {
             end,
-            agenda: (end == End::Quit)
-                .then(|| self.runner.agenda().ok())
-                .flatten(),
+            agenda,
             interview: self.runner.mode.mock().cloned(),
         })
     }

@@ -24,7 +24,9 @@ impl EffectRunner {
         let exercise = item.map(|item| self.exercise_list.exercise(item));
         let language = reading::language(course, self.store.progress(), section, exercise);
         self.workspace.record_reading(course, &mut self.store, id);
-        let chapter = (self.workspace).chapter(course, self.progress(), (topic, section), language);
+        let chapter = self
+            .workspace
+            .chapter(course, self.progress(), (topic, section), language);
         let title = format!("Chapter, {} min read", section.minutes);
         Some(match chapter {
             Ok(text) => Event::Show(Source::Chapter(text.unwrap_or_default()), title),
@@ -34,8 +36,11 @@ impl EffectRunner {
 
     /// Loads what the screen shows about the current item besides its verdict.
     pub(super) fn details(&self) -> Event {
-        let (item, progress) = (self.current, self.progress());
-        let (course, exercise) = (self.course(), self.exercise(item));
+        let item = self.current;
+        let progress = self.progress();
+        let course = self.course();
+        let exercise = self.exercise(item);
+
         let (problem, reading) = match self.mode {
             // The usual statement and the chapters may suggest an approach.
             Mode::Interview { .. } => (neutral_problem(course, exercise), Vec::new()),
@@ -44,14 +49,17 @@ impl EffectRunner {
                 leading_to(course, progress, exercise),
             ),
         };
+
         let builds_on_reading = reading
             .iter()
-            .all(|it| reading::builds_on(course, exercise, it));
+            .all(|section| reading::builds_on(course, exercise, section));
         let reading = reading
             .into_iter()
-            .map(|it| (it.id.clone(), Chapter::from(it)));
+            .map(|section| (section.id.clone(), Chapter::from(section)))
+            .collect();
+
         Event::Details(Box::new(Details {
-            reading: reading.collect(),
+            reading,
             builds_on_reading,
             language: self.workspace.language_of(exercise),
             in_review: progress.in_review(&exercise.name),
@@ -89,12 +97,17 @@ impl EffectRunner {
     }
 
     pub(super) fn solution(&self, item: usize) -> anyhow::Result<Event> {
-        let (course, exercise) = (self.course(), self.exercise(item));
+        let course = self.course();
+        let exercise = self.exercise(item);
+
         let title = format!("Solution to {}", exercise.name);
         if let Some(project) = self.working_copy(item).project() {
             let language = project.reference_language(self.progress());
             let diff = course.changes(exercise, language)?;
-            let mut notes = Vec::from_iter(exercise.is_stage().then(|| stage_caption(language)));
+            let mut notes = Vec::new();
+            if exercise.is_stage() {
+                notes.push(stage_caption(language));
+            }
             let framework = project.framework_note(language);
             notes.extend(framework.map(|it| note::render(&it, Audience::Watch)));
             return Ok(Event::Show(Source::Reference { notes, diff }, title));

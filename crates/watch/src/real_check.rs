@@ -18,6 +18,7 @@ impl EffectRunner {
             let why = "This exercise can't be checked with a real tool.";
             return Ok(Event::Notice(Notice::info(why)));
         };
+
         let shared = self.shared();
         let sources = Sources::read(shared.workspace.root(), self.exercise(item))?;
         let work = move |cancel: &Cancel| {
@@ -34,6 +35,7 @@ impl EffectRunner {
                 shared.send(Message::Work(Event::RealCheck(item, Some(report.into()))));
             }
         };
+
         let task = BackgroundTask::spawn("real", work);
         self.real_check = Some(task.map_err(|error| anyhow!("Couldn't start the check: {error}"))?);
         Ok(Event::RealCheck(item, None))

@@ -2,6 +2,7 @@
 
 use std::sync::Arc;
 
+use backlings_base::logging::LogError;
 use backlings_course::Course;
 use backlings_progress::Progress;
 use backlings_study::{current_exercise, first_project, today};
@@ -36,23 +37,29 @@ pub(super) fn list(
     if list.is_empty() {
         return Err(WatchError::Empty);
     }
+
     let sequence = list.sequence(progress);
     // An interview doesn't return to a solved problem.
-    let start = start.filter(|it| mode.mock().is_none() || !sequence.is_done(it));
-    let next = || list.item(&sequence.next(None)?.exercise);
+    let start = start.filter(|name| mode.mock().is_none() || !sequence.is_done(name));
+    let current = start
+        .and_then(|name| list.item(name))
+        .or_else(|| list.item(&sequence.next(None)?.exercise))
+        .unwrap_or(0);
+
     let plan = progress.active_interview_plan(today());
+    let farewell = if plan.is_some_and(|plan| plan.exercises().next().is_some()) {
+        PLAN_FINISHED.into()
+    } else {
+        list.course().messages().farewell.clone()
+    };
+
     let listing = Listing {
         items: list.items(progress),
-        current: start
-            .and_then(|it| list.item(it))
-            .or_else(next)
-            .unwrap_or(0),
-        interview: mode.mock().map(|it| interview::state(it, &list, &sequence)),
-        farewell: if plan.is_some_and(|plan| plan.exercises().next().is_some()) {
-            PLAN_FINISHED.into()
-        } else {
-            list.course().messages().farewell.clone()
-        },
+        current,
+        interview: mode
+            .mock()
+            .map(|mock| interview::state(mock, &list, &sequence)),
+        farewell,
         sequence,
     };
     Ok((Arc::new(list), listing))
@@ -62,7 +69,9 @@ impl EffectRunner {
     /// Checks off new passes in the index, and returns any notes. This runs on a tick rather than
     /// after a verdict, so that no save waits for it.
     pub(super) fn update_index(&self) -> Vec<String> {
-        refresh_index(&self.workspace, self.course(), &self.store).unwrap_or_default()
+        refresh_index(&self.workspace, self.course(), &self.store)
+            .log_error("updating the index")
+            .unwrap_or_default()
     }
 
     /// Returns why the exercises have to be listed again, if they do.
@@ -71,13 +80,14 @@ impl EffectRunner {
         if *progress == self.last_progress {
             return None;
         }
+
         let before = std::mem::replace(&mut self.last_progress, progress.clone());
-        let first = |it| first_project(self.exercise_list.course(), it);
+        let course = self.exercise_list.course();
         if progress.languages != before.languages {
             Some(Reload::Language)
         } else if self.mode.mock().is_some() {
             None
-        } else if first(progress) != first(&before) {
+        } else if first_project(course, progress) != first_project(course, &before) {
             Some(Reload::Order)
         } else if self.exercise_list.is_outdated(progress) {
             Some(Reload::Sequence)
@@ -114,13 +124,17 @@ impl EffectRunner {
         reopen: Reopen<'_>,
     ) -> anyhow::Result<Listing> {
         self.worker.cancel();
-        (self.real_check, self.inspection) = (None, None);
+        self.real_check = None;
+        self.inspection = None;
+
         if self.mode.mock().is_none()
             && let Some(mock) = self.live_mock()
         {
             self.mode = Mode::interview(mock, Some(shown.clone()));
             reason = Reload::InterviewStarted;
         }
+        log::info!("listing the exercises again at {shown}: {reason:?}");
+
         let stays_at = match reason {
             Reload::Sequence | Reload::Order | Reload::Place => None,
             Reload::Language => self.mode.mock().is_some().then_some(shown.as_str()),
@@ -131,7 +145,9 @@ impl EffectRunner {
             Reload::Sequence | Reload::Order | Reload::Place => self.exercise_list.shared_course(),
             _ => self.reopen(reopen, stays_at)?,
         };
-        let mut notices = Vec::from_iter(self.reload_notice(reason).map(Notice::info));
+
+        let mut notices = Vec::new();
+        notices.extend(self.reload_notice(reason).map(Notice::info));
         // The other terminal may not have replanned yet.
         let follows_sequence = stays_at.is_none() && self.mode.mock().is_none();
         if follows_sequence && let Err(error) = self.workspace.adapt_plan(&course, &mut self.store)
@@ -139,18 +155,25 @@ impl EffectRunner {
             let text = format!("Your interview plan could not be updated: {error:#}");
             notices.push(Notice::warn(text));
         }
-        let progress = self.store.progress();
         // A read-only workspace works with an outdated index.
-        let notes = write_index(&self.workspace, &course, &self.store);
+        let notes =
+            write_index(&self.workspace, &course, &self.store).log_error("writing the index");
         notices.extend(notes.unwrap_or_default().into_iter().map(Notice::warn));
-        let current = current_exercise(&course, progress).filter(|_| follows_sequence);
-        let start = stays_at.or(current.map(|it| it.name.as_str()));
+
+        let progress = self.store.progress();
+        let start = if follows_sequence {
+            current_exercise(&course, progress).map(|exercise| exercise.name.as_str())
+        } else {
+            stays_at
+        };
         let (list, listing) = list(Arc::clone(&course), progress, &self.mode, start)?;
+
         self.last_progress = progress.clone();
         self.files.follow_list(Arc::clone(&list));
         self.exercise_list = list;
         self.worker = Worker::start(self.shared()).map_err(WatchError::Terminal)?;
         self.may_switch_ticket = false;
+
         let notices = notices.into_iter().rev().map(Event::LeadingNotice);
         self.events_after_reload.extend(notices);
         Ok(listing)
@@ -162,6 +185,7 @@ impl EffectRunner {
         self.terminal.release();
         let mut context = reopen()?;
         self.terminal.take().map_err(WatchError::Terminal)?;
+
         let current = context.current().map(|it| it.name.clone());
         if let (Mode::Course { .. }, Some(name)) = (&self.mode, at.or(current.as_deref())) {
             context.select_working_version(name);

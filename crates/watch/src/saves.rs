@@ -5,6 +5,7 @@ use std::sync::Arc;
 use std::sync::mpsc::{self, Receiver};
 use std::time::{Duration, Instant};
 
+use backlings_base::logging::LogError;
 use backlings_course::{Course, Exercise};
 use backlings_ops::serve::own_data_dir;
 
@@ -23,6 +24,7 @@ impl Saves {
     pub(super) fn watch(root: &Path, course: Arc<Course>, exercise: &Exercise) -> Self {
         let list = ExerciseList::of(&course, &[&exercise.name]);
         let item = list.item_in(&exercise.topic_dir, &exercise.name);
+
         let (sender, events) = mpsc::channel();
         let forward = Arc::new(move |event| drop(sender.send(event)));
         let mut watcher = FileWatcher::new(root, Arc::new(list), forward);
@@ -30,9 +32,10 @@ impl Saves {
         if let Some(dir) = own_data_dir() {
             watcher.ignore_data_dir(&dir);
         }
+
         watcher.listen();
         // The caller reports an unreadable exercise when it reads the files itself.
-        let _ = watcher.read();
+        watcher.read().log_error("reading the exercise");
         Self { watcher, events }
     }
 

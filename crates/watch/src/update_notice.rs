@@ -4,6 +4,7 @@ use std::path::PathBuf;
 use std::time::SystemTime;
 
 use backlings_base::fs_util::modified;
+use backlings_base::logging::LogError;
 use backlings_course::Course;
 use backlings_progress::Store;
 use backlings_workspace::{Workspace, older_course_warning};
@@ -22,7 +23,8 @@ pub(super) fn renamed(workspace: &Workspace, course: &Course, store: &mut Store)
 /// Compares the workspace with the course. This reads every file, so it runs in the background.
 pub(super) fn check_in_background(shared: Shared) {
     let check = move || {
-        let (workspace, course) = (&shared.workspace, shared.list.course());
+        let workspace = &shared.workspace;
+        let course = shared.list.course();
         let notice = if workspace.is_newer_than(course) {
             Notice::warn(older_course_warning(course))
         } else if workspace.is_behind(course) {
@@ -36,7 +38,7 @@ pub(super) fn check_in_background(shared: Shared) {
         shared.send(Message::Event(Event::DeferredNotice(notice)));
     };
     // If the thread can't be spawned, `backlings update` still reports the same information.
-    drop(backlings_base::sync::spawn("update-check", check));
+    backlings_base::sync::spawn("update-check", check).log_error("checking for updates");
 }
 
 /// The running executable's path and modification time, until it is replaced.

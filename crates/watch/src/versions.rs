@@ -10,7 +10,8 @@ impl EffectRunner {
     /// Returns whether the learner's work is in another version than the listed one. A version that
     /// has just been reset stays listed, so that the reset can be undone.
     pub(super) fn has_changed_version(&self, item: usize) -> bool {
-        let (course, listed) = (self.course(), self.exercise(item));
+        let course = self.course();
+        let listed = self.exercise(item);
         let wanted = self.working_copy(item).version_to_judge(self.progress());
         wanted.language() != listed.language()
             && self.mode.mock().is_none()
@@ -28,10 +29,15 @@ impl EffectRunner {
                 Event::SavedElsewhere(item)
             });
         }
-        let (course, listed) = (self.course(), self.exercise(item));
+
+        let course = self.course();
+        let listed = self.exercise(item);
         let saved = listed.in_language(language)?;
         // Another terminal may have just installed or updated the stub.
-        (item == self.current || self.workspace.is_started(course, &saved))
-            .then(|| Event::Notice(Notice::note(&ignored_version_note(listed, &saved))))
+        if item != self.current && !self.workspace.is_started(course, &saved) {
+            return None;
+        }
+        let note = ignored_version_note(listed, &saved);
+        Some(Event::Notice(Notice::note(&note)))
     }
 }

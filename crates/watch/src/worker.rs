@@ -146,14 +146,21 @@ impl WorkerThread {
                 } => {
                     servers = needed_servers(self.shared.list.exercise(item), &sources);
                     self.shared.judge.servers().keep_only(&servers);
+
                     let verdict = self.judge(id, item, &sources, plan, &cancel);
                     let judged = verdict.map(|verdict| self.judged(item, verdict, sources));
                     self.shared.send(Message::Judged(id, judged));
+
                     self.prepare(item);
                     disk_use::evict_old_builds(&self.shared.judge, &cancel);
                 }
                 Job::Check { id, items } => {
+                    log::info!("check {id} of {} exercises started", items.len());
                     let results = self.check(id, &items, &cancel);
+                    match &results {
+                        Some(_) => log::info!("check {id} ended"),
+                        None => log::info!("check {id} was canceled"),
+                    }
                     self.shared.send(Message::Work(Event::Checked(id, results)));
                     self.shared.judge.servers().keep_only(&servers);
                     disk_use::evict_old_builds(&self.shared.judge, &cancel);
@@ -173,8 +180,9 @@ impl WorkerThread {
     ) -> Option<Verdict> {
         let (course, exercise) = self.shared.exercise(item);
         let copy = self.shared.workspace.working_copy(course, exercise);
+
         let mut last: Option<JudgeStep> = None;
-        let mut on = |mut step: JudgeStep| {
+        let mut on_step = |mut step: JudgeStep| {
             if let JudgeStep::PartPassed(verdict) = step {
                 let judged = Judged::so_far(*verdict, sources.clone());
                 return self.shared.send(Message::PartPassed(id, Arc::new(judged)));
@@ -187,32 +195,46 @@ impl WorkerThread {
                 self.shared.send(Message::Work(Event::Step(id, step)));
             }
         };
+
+        let name = &exercise.name;
+        log::info!("run {id} of {name} started");
         let judge = self.shared.judge.with_plan(plan);
-        judge.judge(course, exercise, sources, cancel, &mut on).ok()
+        let Ok(verdict) = judge.judge(course, exercise, sources, cancel, &mut on_step) else {
+            log::info!("run {id} of {name} was canceled");
+            return None;
+        };
+
+        log::info!("run {id} of {name} ended: {}", verdict.kind.name());
+        Some(verdict)
     }
 
     fn judged(&self, item: usize, mut verdict: Verdict, sources: Sources) -> Arc<Judged> {
         let (course, exercise) = self.shared.exercise(item);
-        let (workspace, audience) = (&self.shared.workspace, Audience::Watch);
-        for it in annotate(
+        let workspace = &self.shared.workspace;
+        let audience = Audience::Watch;
+
+        let notes = annotate(
             workspace,
             course,
             exercise,
             &sources,
             &mut verdict,
             audience,
-        ) {
-            verdict.notes.push(note::render(&it, audience));
+        );
+        for note in &notes {
+            verdict.notes.push(note::render(note, audience));
         }
+
         let finished_hints = finished_hints(course, exercise, &sources, &verdict);
-        let passed = verdict
-            .passed()
-            .then(|| exercise.variant_in(&sources.files))
-            .flatten();
+        let mut after = String::new();
+        if verdict.passed()
+            && let Some(variant) = exercise.variant_in(&sources.files)
+        {
+            after = workspace.working_copy(course, &variant).after();
+        }
+
         Arc::new(Judged {
-            after: passed.map_or(String::new(), |it| {
-                workspace.working_copy(course, &it).after()
-            }),
+            after,
             verdict,
             sources,
             finished_hints,
@@ -225,6 +247,7 @@ impl WorkerThread {
         const AHEAD: usize = 16;
         /// A project's build is much larger, so it waits until the learner is about an hour away.
         const PROJECT_AHEAD: usize = 4;
+
         let (course, current) = self.shared.exercise(item);
         // A learner who works in Python may never reach the Rust exercises further on.
         let ahead = if current.runner().uses_cargo() {
@@ -232,6 +255,7 @@ impl WorkerThread {
         } else {
             1
         };
+
         let next = (item + 1..self.shared.list.len())
             .take(AHEAD)
             .filter_map(|next| {
@@ -243,13 +267,15 @@ impl WorkerThread {
                 };
                 (next - item <= limit).then_some(exercise)
             });
+
         // A learner may go straight from one stage to the next, however far apart the roadmap has them.
-        let stages = iter::successors(course.next_stage(current), |it| course.next_stage(it));
+        let stages = iter::successors(course.next_stage(current), |stage| course.next_stage(stage));
         // All Go exercises share one build, which takes a minute if Go's cache is cold.
         let go = (item..self.shared.list.len())
             .take(AHEAD)
             .map(|next| self.shared.list.exercise(next))
-            .find(|it| it.runner() == backlings_course::Runner::Go);
+            .find(|exercise| exercise.runner() == backlings_course::Runner::Go);
+
         for exercise in stages.take(PROJECT_AHEAD).chain(next).chain(go) {
             // Build one group at a time, so that the learner's own runs keep a core.
             if !self.shared.judge.prepare(course, exercise) {
@@ -261,7 +287,7 @@ impl WorkerThread {
     fn advise(&self, item: usize, sources: &Sources, cancel: &Cancel) {
         let (course, exercise) = self.shared.exercise(item);
         let advice = advice::after_pass(&self.shared.judge, course, exercise, sources, cancel);
-        let rendered = Vec::from_iter(advice.into_iter().map(|one| one.rendered));
+        let rendered: Vec<String> = advice.into_iter().map(|lint| lint.rendered).collect();
         if !rendered.is_empty() {
             self.shared
                 .send(Message::Work(Event::Advice(item, rendered)));
@@ -273,7 +299,9 @@ impl WorkerThread {
         let known = PassCache::open(&self.shared.workspace.state());
         let fingerprints = Fingerprints::new(self.shared.list.course());
         let work = |_, &item| self.check_one(item, &fingerprints, &known, cancel);
-        let (mut found, total) = (Vec::new(), items.len());
+
+        let total = items.len();
+        let mut found = Vec::new();
         run_parallel(items, cores(), &work, &mut |index, (result, key)| {
             found.push((items[index], result, key));
             let done = found.len();
@@ -283,6 +311,7 @@ impl WorkerThread {
         if found.len() < total {
             return None;
         }
+
         let mut cache = known;
         let mut results = Vec::with_capacity(total);
         for (item, result, key) in found {
@@ -292,6 +321,7 @@ impl WorkerThread {
             results.push((item, result));
         }
         cache.save();
+
         results.sort_by_key(|(item, _)| *item);
         Some(results)
     }
@@ -316,6 +346,7 @@ impl WorkerThread {
             &mut |_| {},
         )
         .ok()?;
+
         Some(match checked {
             Rechecked::Unchanged(_) => (Checked::Passes, None),
             Rechecked::Judged { verdict, key, .. } => match verdict.kind {

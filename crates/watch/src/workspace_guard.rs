@@ -156,6 +156,7 @@ impl Monitor {
 
     fn shut_down(&self) -> WorkspaceGone {
         let presence = &self.presence;
+        log::info!("the workspace {} is gone", presence.root().display());
         (self.interrupt)();
         stop_all_jobs();
 

@@ -5,6 +5,8 @@ use std::net::{Ipv4Addr, TcpListener, TcpStream};
 use std::sync::Arc;
 use std::time::Duration;
 
+use backlings_base::logging::LogError;
+
 /// How long to wait for the other end of a connection.
 pub(super) const TIMEOUT: Duration = Duration::from_secs(30);
 pub(super) const MAX_HEADERS: usize = 100;
@@ -38,6 +40,7 @@ impl Request<'_> {
         if !["127.0.0.1", "localhost"].contains(&name) && !is_allowed(name) {
             return Some(name);
         }
+
         // A proxy may change the scheme, and may replace the host but not the origin.
         let origin = self.header("Origin")?;
         let is_same = origin.strip_prefix("http://") == Some(host);
@@ -76,12 +79,14 @@ pub(super) fn spawn(
     listener: TcpListener,
     handler: impl Fn(&Request<'_>, &TcpStream) -> io::Result<()> + Send + Sync + 'static,
 ) -> io::Result<u16> {
-    let (port, handler) = (listener.local_addr()?.port(), Arc::new(handler));
+    let port = listener.local_addr()?.port();
+    let handler = Arc::new(handler);
     backlings_base::sync::spawn("http", move || {
         for client in listener.incoming().flatten() {
             let handler = Arc::clone(&handler);
             // A failure closes this connection and affects no other.
-            let _ = backlings_base::sync::spawn("http", move || receive(&client, &*handler));
+            backlings_base::sync::spawn("http", move || receive(&client, &*handler))
+                .log_error("starting a connection's thread");
         }
     })?;
     Ok(port)
@@ -93,6 +98,7 @@ fn receive(
 ) -> io::Result<()> {
     set_timeouts(client)?;
     let reject = |status, why: &str| respond(client, status, PLAIN_TEXT, why.as_bytes());
+
     let mut reader = BufReader::new(client);
     let head = read_head(&mut reader)?;
     let mut headers = [httparse::EMPTY_HEADER; MAX_HEADERS];
@@ -100,6 +106,7 @@ fn receive(
     if !parsed.parse(&head).is_ok_and(|it| it.is_complete()) {
         return reject("400 Bad Request", "This is not valid HTTP.\n");
     }
+
     let mut request = Request {
         method: parsed.method.unwrap_or_default(),
         target: parsed.path.unwrap_or_default(),
@@ -113,6 +120,7 @@ fn receive(
         );
         return reject("403 Forbidden", &why);
     }
+
     let Some(length) = request.body_length() else {
         let limit = MAX_BODY_BYTES >> 20;
         let why = format!("A body needs a Content-Length of at most {limit} MiB.\n");
@@ -130,7 +138,8 @@ pub(super) fn set_timeouts(stream: &TcpStream) -> io::Result<()> {
 
 /// Reads up to and including the empty line that ends the headers.
 pub(super) fn read_head(reader: impl BufRead) -> io::Result<Vec<u8>> {
-    let (mut reader, mut head) = (reader.take(MAX_HEAD_BYTES), Vec::new());
+    let mut reader = reader.take(MAX_HEAD_BYTES);
+    let mut head = Vec::new();
     while !head.ends_with(b"\n\r\n") && !head.ends_with(b"\n\n") {
         if reader.read_until(b'\n', &mut head)? == 0 {
             return Err(ErrorKind::UnexpectedEof.into());

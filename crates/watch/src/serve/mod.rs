@@ -11,9 +11,10 @@ use std::thread::{self, ScopedJoinHandle};
 use std::time::{Duration, Instant};
 
 use anyhow::Context as _;
+use backlings_base::logging::LogError;
 use backlings_base::supervise::{Cancel, ExitKind, LimitExceeded, Termination};
 use backlings_course::{Course, Exercise, PORT_VARIABLE, ServerTest, Utility};
-use backlings_judge::{Judge, JudgeError, ServerBuild, Service, Sources, project, server};
+use backlings_judge::{Judge, JudgeError, ServerBuild, Service, Sources, Verdict, project, server};
 use backlings_ops::serve::{
     invalid_port, own_host, run_server_test, run_service, system_stage, temporary_data_dir,
 };
@@ -122,6 +123,7 @@ impl Session {
         if self.exercise.edits_project() {
             self.describe_environment();
         }
+
         thread::scope(|scope| {
             let mut running: Option<Running<'_>> = None;
             let mut latest = None;
@@ -141,36 +143,53 @@ impl Session {
                             thread: Some(thread),
                         });
                     }
-                    None if self.quit.is_cancelled() => {}
-                    None if running.as_ref().is_some_and(Running::is_alive) => self.status(
-                        Mark::Attention,
-                        "The previous build is still running. Fix the error and save again.",
-                    ),
-                    None => self.status(
-                        Mark::Attention,
-                        "Fix the error and save to start the server, or press Ctrl-C to stop.",
-                    ),
+                    None => self.report_failed_build(running.as_ref()),
                 }
+
                 while !self.quit.is_cancelled() {
-                    if saves.wait(QUIT_INTERVAL) && guard.check().is_ok() {
-                        let is_alive = running.as_ref().is_some_and(Running::is_alive);
-                        if is_alive && self.serves_sample_data() {
-                            continue;
-                        }
-                        if !(is_alive && self.only_tests_changed(latest.as_ref())) {
-                            break;
-                        }
-                        self.status(
-                            Mark::Passed,
-                            "Only tests changed, so the service keeps running with its data.",
-                        );
+                    let is_saved = saves.wait(QUIT_INTERVAL) && guard.check().is_ok();
+                    if is_saved && self.needs_restart(running.as_ref(), latest.as_ref()) {
+                        break;
                     }
                 }
             }
         });
+
         guard.check()?;
         self.print("\nStopped.");
         Ok(())
+    }
+
+    fn report_failed_build(&self, running: Option<&Running<'_>>) {
+        if self.quit.is_cancelled() {
+            return;
+        }
+
+        let message = if running.is_some_and(Running::is_alive) {
+            "The previous build is still running. Fix the error and save again."
+        } else {
+            "Fix the error and save to start the server, or press Ctrl-C to stop."
+        };
+        self.status(Mark::Attention, message);
+    }
+
+    /// Decides whether a save calls for a new build. If only tests changed, it tells the learner.
+    fn needs_restart(&self, running: Option<&Running<'_>>, built: Option<&Sources>) -> bool {
+        if !running.is_some_and(Running::is_alive) {
+            return true;
+        }
+        if self.serves_sample_data() {
+            log::debug!("not restarting, because the server only has sample data");
+            return false;
+        }
+        if self.only_tests_changed(built) {
+            self.status(
+                Mark::Passed,
+                "Only tests changed, so the service keeps running with its data.",
+            );
+            return false;
+        }
+        true
     }
 
     /// Returns whether the server is for the learner to inspect, so that a restart would only
@@ -183,18 +202,31 @@ impl Session {
 
     /// Returns whether a save can't affect the running service, whose data a restart would delete.
     fn only_tests_changed(&self, built: Option<&Sources>) -> bool {
-        let now = Sources::read(self.workspace.root(), &self.exercise).ok();
-        let sources = built.zip(now).filter(|_| self.exercise.edits_project());
-        sources.is_some_and(|(built, now)| project::only_tests_changed(built, &now))
+        if !self.exercise.edits_project() {
+            return false;
+        }
+        let Some(built) = built else {
+            return false;
+        };
+
+        Sources::read(self.workspace.root(), &self.exercise)
+            .log_error("reading the project")
+            .is_some_and(|now| project::only_tests_changed(built, &now))
     }
 
     fn start_sidecars(&self) -> anyhow::Result<Sidecars<'_>> {
-        let (course, stage) = (&*self.course, &self.exercise);
-        let files = course.web_client(stage).map(|it| it.files(course));
-        let client = files
-            .transpose()?
-            .map(|it| web_client::start(it, self.port));
-        let monitor = course.monitoring(stage).map(|it| Monitor::new(self, it));
+        let course = &*self.course;
+        let stage = &self.exercise;
+
+        let files = course
+            .web_client(stage)
+            .map(|client| client.files(course))
+            .transpose()?;
+        let client = files.map(|files| web_client::start(files, self.port));
+        let monitor = course
+            .monitoring(stage)
+            .map(|settings| Monitor::new(self, settings));
+
         Ok(Sidecars {
             web_client_port: client.transpose().context("cannot start the web client")?,
             monitor: monitor.transpose().context("cannot listen for alerts")?,
@@ -209,6 +241,7 @@ impl Session {
             self.status(Mark::Passed, &announcement);
             return self.supervise(server, stop);
         }
+
         // Otherwise, the other program would be announced as the learner's service.
         if TcpStream::connect_timeout(&address, QUIT_INTERVAL).is_ok() {
             let message = format!(
@@ -217,6 +250,7 @@ impl Session {
             );
             return self.status(Mark::Attention, &message);
         }
+
         // A whole system takes longer, and explains by itself why a process doesn't start.
         let patience = matches!(server, Server::Project(_)).then_some(SLOW_START);
         thread::scope(|scope| {
@@ -227,22 +261,31 @@ impl Session {
             if !self.wait_until_listening(address, patience, stop) {
                 return;
             }
+
             self.status(Mark::Passed, &announcement);
-            let project = self.course.project_of(&self.exercise);
-            if let Some(command) = project.and_then(|it| it.client_command(address)) {
-                self.status(Mark::Passed, &format!("Connect with `{command}`."));
-            }
-            // The web client only forwards requests to 127.0.0.1.
-            let is_reachable = address.ip() == Ipv4Addr::LOCALHOST;
-            if let Some(port) = sidecars.web_client_port.filter(|_| is_reachable) {
-                let message =
-                    format!("The web client is at http://127.0.0.1:{port}. Open it in a browser.");
-                self.status(Mark::Passed, &message);
-            }
+            self.announce_clients(address, sidecars);
             if let Some(monitor) = &sidecars.monitor {
                 monitor.run(stop);
             }
         });
+    }
+
+    /// Says how to connect to a project's service.
+    fn announce_clients(&self, address: SocketAddr, sidecars: &Sidecars<'_>) {
+        if let Some(project) = self.course.project_of(&self.exercise)
+            && let Some(command) = project.client_command(address)
+        {
+            self.status(Mark::Passed, &format!("Connect with `{command}`."));
+        }
+
+        // The web client only forwards requests to 127.0.0.1.
+        if let Some(port) = sidecars.web_client_port
+            && address.ip() == Ipv4Addr::LOCALHOST
+        {
+            let message =
+                format!("The web client is at http://127.0.0.1:{port}. Open it in a browser.");
+            self.status(Mark::Passed, &message);
+        }
     }
 
     /// Says how the service's configuration differs from the one in the tests. It leaves out the
@@ -257,6 +300,7 @@ impl Session {
             }
             self.status(Mark::Attention, &message);
         }
+
         for name in project::relative_path_variables(&self.course, &self.exercise) {
             let dir = self.workspace.root().join(self.exercise.code_dir());
             let message = format!(
@@ -265,6 +309,7 @@ impl Session {
             );
             self.status(Mark::Attention, &message);
         }
+
         if let Some(port) = invalid_port() {
             let message = format!(
                 "PORT={port} is not a port from 1 to 65535, so your service should reject it. To \
@@ -276,7 +321,10 @@ impl Session {
 
     /// Returns where a stage's server listens. A whole system's entrance doesn't depend on `HOST`.
     fn address(&self, server: &Server) -> SocketAddr {
-        let host = own_host().filter(|_| matches!(server, Server::Project(_)));
+        let host = match server {
+            Server::Project(_) => own_host(),
+            Server::Exercise(..) => None,
+        };
         SocketAddr::new(host.unwrap_or(Ipv4Addr::LOCALHOST.into()), self.port)
     }
 
@@ -313,70 +361,92 @@ impl Session {
         let Some(project) = self.course.project_of(&self.exercise) else {
             return format!("{verb} {}. {keys}", self.exercise.name);
         };
-        let data = temporary_data_dir(&self.judge, &self.exercise, self.port);
-        let data =
-            data.filter(|_| matches!(server, Server::Project(_)) && project.may_use("DATA_DIR"));
-        let data = data.map_or_else(String::new, |dir| {
-            format!(
-                " DATA_DIR is {}, which starts empty.",
-                self.workspace.display_path(&dir)
-            )
-        });
-        let (name, url) = (&project.name, project.url(self.address(server)));
-        format!("{verb} {name} at {url}. {keys}{data}")
+
+        let url = project.url(self.address(server));
+        let mut message = format!("{verb} {} at {url}. {keys}", project.name);
+        if let Some(dir) = temporary_data_dir(&self.judge, &self.exercise, self.port)
+            && matches!(server, Server::Project(_))
+            && project.may_use("DATA_DIR")
+        {
+            let dir = self.workspace.display_path(&dir);
+            message += &format!(" DATA_DIR is {dir}, which starts empty.");
+        }
+        message
     }
 
     /// Compiles the files that are on disk now. If that fails, prints the reason. `latest` holds
     /// the files of the previous call.
     fn build(&self, latest: &mut Option<Sources>) -> Option<Server> {
-        let (course, exercise) = (&*self.course, &self.exercise);
-        let sources = Sources::read(self.workspace.root(), exercise)
-            .map_err(|error| output::error(&self.workspace.explain_missing(exercise, error).into()))
-            .ok()?;
-        let before = latest
-            .replace(sources.clone())
-            .filter(|_| exercise.edits_project());
-        if let Some(name) = before.and_then(|it| project::changed_data_file(&it, &sources)) {
+        let exercise = &self.exercise;
+        let sources = match Sources::read(self.workspace.root(), exercise) {
+            Ok(sources) => sources,
+            Err(error) => {
+                output::error(&self.workspace.explain_missing(exercise, error).into());
+                return None;
+            }
+        };
+
+        if let Some(before) = latest.replace(sources.clone())
+            && exercise.edits_project()
+            && let Some(name) = project::changed_data_file(&before, &sources)
+        {
             let message = format!(
                 "{name} changed. If your service writes that file, add it to .gitignore, or else \
                  every write restarts the service."
             );
             self.status(Mark::Attention, &message);
         }
-        let line = StepLine::stderr().announcing_builds(true);
-        let line = line.announcing_steps(exercise.edits_project());
-        let (judge, on) = (&self.judge, &mut |step| line.show(&step));
-        let stage = project::ProjectExercise::of(exercise);
-        let system = stage.and_then(|_| system_stage(course, exercise, &sources));
-        let exercise = system.unwrap_or(exercise);
-        let request = judge.request(course, exercise, &sources, &self.quit);
-        let built = if let (Some(stage), None) = (&stage, system) {
-            let built = project::build_project(&request.reporting(on), *stage);
-            built.ok()?.map(|service| Ok(Server::Project(service)))
-        } else {
-            let built = server::build(&request.reporting(on));
-            line.clear();
-            let server = |build| {
-                Ok(Server::Exercise(
-                    build,
-                    self.server_test(exercise, &sources)?,
-                ))
-            };
-            built.ok()?.map(server)
+
+        self.compile(&sources)
+    }
+
+    /// Builds the server. If that fails, prints the reason.
+    fn compile(&self, sources: &Sources) -> Option<Server> {
+        let course = &*self.course;
+        let line = StepLine::stderr()
+            .announcing_builds(true)
+            .announcing_steps(self.exercise.edits_project());
+        let on_step = &mut |step| line.show(&step);
+
+        // A whole system is started by a test, like an exercise's server.
+        let stage = project::ProjectExercise::of(&self.exercise);
+        let system = match stage {
+            Some(_) => system_stage(course, &self.exercise, sources),
+            None => None,
         };
-        line.clear();
-        match built {
-            Ok(server) => server.map_err(|error| output::error(&error)).ok(),
-            Err(failure) => {
-                let viewport = Viewport {
-                    width: output::columns(),
-                    ..Viewport::UNBOUNDED
-                };
-                let lines = verdict::lines(&failure, viewport, &self.style);
-                self.print(&format!("\n{}", lines.join("\n")));
-                None
-            }
+        let exercise = system.unwrap_or(&self.exercise);
+        let request = self.judge.request(course, exercise, sources, &self.quit);
+
+        if let Some(stage) = stage
+            && system.is_none()
+        {
+            let built = project::build_project(&request.reporting(on_step), stage).ok()?;
+            line.clear();
+            let service = built
+                .inspect_err(|failure| self.print_verdict(failure))
+                .ok()?;
+            return Some(Server::Project(service));
         }
+
+        let built = server::build(&request.reporting(on_step)).ok()?;
+        line.clear();
+        let build = built
+            .inspect_err(|failure| self.print_verdict(failure))
+            .ok()?;
+        let test = self
+            .server_test(exercise, sources)
+            .inspect_err(output::error)
+            .ok()?;
+        Some(Server::Exercise(build, test))
+    }
+
+    fn print_verdict(&self, failure: &Verdict) {
+        let viewport = Viewport {
+            width: output::columns(),
+            ..Viewport::UNBOUNDED
+        };
+        let lines = verdict::lines(failure, viewport, &self.style);
+        self.print(&format!("\n{}", lines.join("\n")));
     }
 
     /// Finds the test that runs the server, and warns if it predates the stable port.
@@ -388,6 +458,7 @@ impl Session {
                  server; undo that edit, or start over with `backlings reset {name}`"
             );
         };
+
         let picks_its_own_port = sources.files.iter().any(|file| {
             let text = String::from_utf8_lossy(&file.bytes);
             file.name == test.file
@@ -410,7 +481,10 @@ impl Session {
             let line = sanitize::lines(line, &self.style).next();
             self.print(&line.unwrap_or_default());
         };
-        let (judge, exercise, port) = (&self.judge, &self.exercise, self.port);
+        let judge = &self.judge;
+        let exercise = &self.exercise;
+        let port = self.port;
+
         let is_project = matches!(server, Server::Project(_));
         let ended = match server {
             Server::Exercise(build, test) => {
@@ -426,6 +500,7 @@ impl Session {
                 &mut print,
             ),
         };
+
         let what = match ended {
             Ok(Termination::Cancelled) | Err(JudgeError::Cancelled) => return,
             Ok(Termination::Exited(ExitKind::Code(0))) => "exited".into(),
@@ -451,6 +526,7 @@ impl Session {
                 format!("could not run: {}; {}", error.what, error.help)
             }
         };
+
         let message = format!("The server {what}. Save a change to start it again.");
         self.status(Mark::Failed, &invocation::message(&message));
     }

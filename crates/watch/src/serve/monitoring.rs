@@ -37,10 +37,12 @@ impl<'a> Monitor<'a> {
         let alertmanager = self.start_alertmanager(stop);
         let alertmanager_port = alertmanager.as_ref().ok().map(|(_, port)| *port);
         let prometheus = self.start_prometheus(alertmanager_port, stop);
+
         let mut daemons = match prometheus {
             Ok(daemon) => vec![daemon],
             Err(error) => return self.warn("Running without monitoring, which is optional", error),
         };
+
         match alertmanager {
             Ok((daemon, port)) => {
                 let message =
@@ -50,6 +52,7 @@ impl<'a> Monitor<'a> {
             }
             Err(error) => self.warn("Alerts will only appear in Prometheus", error),
         }
+
         while !stop.is_cancelled() {
             if let Err(error) = daemons.iter_mut().try_for_each(Daemon::check) {
                 return self.warn("Monitoring is off until the next save", error.into());
@@ -69,7 +72,9 @@ impl<'a> Monitor<'a> {
         alertmanager_port: Option<u16>,
         stop: &Cancel,
     ) -> Result<Daemon, JudgeError> {
-        let (session, rule_file) = (self.session, self.rule_file);
+        let session = self.session;
+        let rule_file = self.rule_file;
+
         let port = self.free_port(PROMETHEUS_OFFSET)?;
         let prometheus = Prometheus {
             port,
@@ -80,6 +85,7 @@ impl<'a> Monitor<'a> {
             rule_file,
         };
         let (daemon, rules) = prometheus.start(&session.judge, stop)?;
+
         let (mark, rules) = match rules {
             Rules::Loaded => (Mark::Passed, format!("with {rule_file}.")),
             Rules::Missing => (
@@ -116,7 +122,7 @@ impl<'a> Monitor<'a> {
 
     /// Prints a message that may quote a server's log.
     fn report(&self, mark: Mark, message: &str) {
-        let lines = Vec::from_iter(sanitize::lines(message, &self.session.style));
+        let lines: Vec<String> = sanitize::lines(message, &self.session.style).collect();
         self.session.status(mark, &lines.join("\n"));
     }
 }

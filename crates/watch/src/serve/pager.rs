@@ -20,27 +20,39 @@ pub(super) fn start(style: Style) -> io::Result<u16> {
 }
 
 fn describe(alert: &Value, style: &Style) -> String {
-    let text = |value: &Value| sanitize::one_line(value.as_str().unwrap_or_default(), style);
-    let fields = |key: &str, separator: &str| {
-        let fields = alert[key].as_object().into_iter().flatten();
-        let fields = fields.filter(|(name, _)| *name != "alertname");
-        Vec::from_iter(
-            fields.map(|(name, value)| sanitize::one_line(name, style) + separator + &text(value)),
-        )
-    };
-    // A resolved alert still has the annotations of the time when it was firing.
-    let (tone, state, annotations) = if alert["status"] == "resolved" {
-        (Tone::Good, "RESOLVED", Vec::new())
+    let is_resolved = alert["status"] == "resolved";
+    let name = text(&alert["labels"]["alertname"], style);
+    let title = if is_resolved {
+        style.strong(Tone::Good, format!("RESOLVED {name}"))
     } else {
-        (Tone::Bad, "FIRING", fields("annotations", ": "))
+        style.strong(Tone::Bad, format!("FIRING {name}"))
     };
-    let title = format!("{state} {}", text(&alert["labels"]["alertname"]));
-    let title = format!(
-        "{} {}",
-        style.strong(tone, title),
-        fields("labels", "=").join(" ")
-    );
-    let lines = [title].into_iter().chain(annotations);
-    let lines = lines.map(|line| format!("{:10} | {line}\n", "pager"));
-    format!("\n{}\n", String::from_iter(lines))
+
+    let labels = fields(&alert["labels"], "=", style).join(" ");
+    let mut lines = vec![format!("{title} {labels}")];
+    // A resolved alert still has the annotations of the time when it was firing.
+    if !is_resolved {
+        lines.extend(fields(&alert["annotations"], ": ", style));
+    }
+
+    let lines: String = lines
+        .iter()
+        .map(|line| format!("{:10} | {line}\n", "pager"))
+        .collect();
+    format!("\n{lines}\n")
+}
+
+/// Renders each field of an object, except the alert's name.
+fn fields(object: &Value, separator: &str, style: &Style) -> Vec<String> {
+    object
+        .as_object()
+        .into_iter()
+        .flatten()
+        .filter(|(name, _)| *name != "alertname")
+        .map(|(name, value)| sanitize::one_line(name, style) + separator + &text(value, style))
+        .collect()
+}
+
+fn text(value: &Value, style: &Style) -> String {
+    sanitize::one_line(value.as_str().unwrap_or_default(), style)
 }

@@ -3,6 +3,7 @@
 use std::io::{self, BufReader, ErrorKind, Write};
 use std::net::{Ipv4Addr, TcpStream};
 
+use backlings_base::logging::LogError;
 use backlings_course::File;
 use backlings_course::project::serving::WebClient;
 
@@ -29,6 +30,7 @@ pub(super) fn start(files: Vec<File>, service_port: u16) -> io::Result<u16> {
         if path == "/api" || path.starts_with("/api/") {
             return forward(request, client, service_port);
         }
+
         let name = match path.trim_start_matches('/') {
             "" => WebClient::INDEX,
             name => name,
@@ -88,10 +90,13 @@ fn call_service(request: &Request<'_>, port: u16) -> io::Result<(Vec<u8>, BufRea
     let address = (Ipv4Addr::LOCALHOST, port).into();
     let mut service = TcpStream::connect_timeout(&address, http::TIMEOUT)?;
     http::set_timeouts(&service)?;
+
     let line = format!("{} {} HTTP/1.1\r\n", request.method, request.target);
     let head = forwarded_head(line, request.headers);
     // A service may reject a large body without reading it, and that response is still wanted.
-    let _ = service.write_all(&[&head[..], &request.body].concat());
+    service
+        .write_all(&[&head[..], &request.body].concat())
+        .log_error("forwarding a request");
 
     let mut service = BufReader::new(service);
     let head = http::read_head(&mut service)?;

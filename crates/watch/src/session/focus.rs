@@ -62,7 +62,11 @@ impl Session {
             verdict.kind,
             VerdictKind::Passed | VerdictKind::NoTests { .. }
         );
-        let Some(test) = self.current.focus.take_if(|_| ended) else {
+        if !ended {
+            return false;
+        }
+
+        let Some(test) = self.current.focus.take() else {
             return false;
         };
         if verdict.passed() {

@@ -22,10 +22,12 @@ impl Session {
         if let Some(effects) = self.debrief_key(key) {
             return effects;
         }
+
         // The details include a notice that may have been cut off.
         if keybindings::action(key) != Some(Action::Everything) || self.footer_notice().is_none() {
             self.notice = None;
         }
+
         match self.overlay.take() {
             Some(Overlay::List(list)) => self.list_key(list, key),
             Some(Overlay::Pager(pager)) => self.pager_key(pager, key),
@@ -139,6 +141,7 @@ impl Session {
                 return Vec::new();
             }
         }
+
         let mut effects = self.dismiss_pass_for(action);
         match action {
             Action::Hint => effects.extend(self.next_hint()),
@@ -200,6 +203,7 @@ impl Session {
                 | Action::Join
                 | Action::Open
         ) || (action == Action::Inspect && self.has_statement());
+
         if moved && about_current {
             self.go_on()
         } else if moved && action == Action::Reset {
@@ -222,18 +226,29 @@ impl Session {
         if self.passed.is_some() {
             return self.go_on();
         }
+
         // An extra has no place in the order, so it leads back to where the learner left off.
-        let (item, index) = (self.item(), self.current.item);
-        let back = self.pending_after(index).filter(|_| self.is_extra(item));
-        let next = back.unwrap_or(index + 1);
+        let item = self.item();
+        let back = if self.is_extra(item) {
+            self.pending_after(self.current.item)
+        } else {
+            None
+        };
+        let next = back.unwrap_or(self.current.item + 1);
+
         if next < self.items.len() {
             let key = if back.is_some() { 'l' } else { 'p' };
             let text = format!("{} stays pending. Press {key} to go back to it.", item.name);
-            let notice = (!self.is_done(item)).then(|| Notice::info(text));
+            let notice = if self.is_done(item) {
+                None
+            } else {
+                Some(Notice::info(text))
+            };
             let effects = self.go(next);
             self.notice = notice;
             return effects;
         }
+
         let text = match self.pending_after(self.current.item) {
             Some(_) => "This is the last exercise. Press l to see what's still pending.",
             None => "This is the last exercise.",
@@ -271,12 +286,17 @@ impl Session {
 
     /// Opens the explanation at its end, where the answer follows the question.
     fn show_answer(&mut self) {
-        let Some(pass) = self.passed.as_ref().filter(|it| it.after.answer.is_some()) else {
+        let Some(pass) = self
+            .passed
+            .as_ref()
+            .filter(|pass| pass.after.answer.is_some())
+        else {
             self.notice = Some(Notice::info("There is no answer to show here."));
             return;
         };
         let title = format!("Explanation of {}", self.items[pass.item].name);
         self.open_pager(Source::Answer(pass.after.with_answer()), title);
+
         let page = self.page();
         if let Some(Overlay::Pager(pager)) = &mut self.overlay {
             pager.scroll(Key::End, page);
@@ -295,25 +315,25 @@ impl Session {
 
     /// Returns the location of the first error or failed test. Missing code doesn't count.
     pub(super) fn location(&self) -> Option<String> {
-        let judged = self
-            .current
-            .verdict
-            .as_ref()
-            .filter(|_| !self.is_not_started())?;
-        let verdict = &judged.verdict;
+        if self.is_not_started() {
+            return None;
+        }
+        let verdict = &self.current.verdict.as_ref()?.verdict;
+
         let errors = verdict
             .diagnostics
             .iter()
-            .filter(|one| one.level == Level::Error)
-            .filter_map(|one| one.location.as_ref());
+            .filter(|diagnostic| diagnostic.level == Level::Error)
+            .filter_map(|error| error.location.as_ref());
         let failures = verdict
             .first_failure()
             .into_iter()
             .chain(&verdict.failures)
-            .filter(|one| !one.is_todo())
-            .filter_map(|one| one.location.as_ref())
+            .filter(|failure| !failure.is_todo())
+            .filter_map(|failure| failure.location.as_ref())
             .filter(|place| self.item().is_cause(place));
         let part = self.file_of_part().map(|file| format!("{file}:1"));
+
         errors.chain(&part).chain(failures).next().cloned()
     }
 }

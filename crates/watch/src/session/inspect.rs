@@ -74,7 +74,9 @@ impl Session {
     }
 
     pub(super) fn dashboard_lines(&self, item: usize, inspection: &Inspection) -> Vec<String> {
-        let (width, style) = (self.size.width, &self.style);
+        let width = self.size.width;
+        let style = &self.style;
+
         match inspection {
             Inspection::Running => vec!["Running the workload against your code.".into()],
             Inspection::Ready {

@@ -77,7 +77,9 @@ impl Debrief {
             Key::Char(character) if self.input.chars().count() < MAX_COMPLEXITY_LENGTH => {
                 self.input.push(character);
             }
-            Key::Backspace => drop(self.input.pop()),
+            Key::Backspace => {
+                self.input.pop();
+            }
             Key::Ctrl('u') => self.input.clear(),
             Key::Escape => return self.submit(None),
             Key::Enter if !self.input.trim().is_empty() => {
@@ -89,7 +91,9 @@ impl Debrief {
     }
 
     fn submit(&mut self, answer: Option<String>) -> Option<ComplexityAnswers> {
-        let (resource, complexity) = (self.question()?, self.complexity.as_ref()?);
+        let resource = self.question()?;
+        let complexity = self.complexity.as_ref()?;
+
         let checked = answer.as_ref().map(|text| complexity.check(resource, text));
         match checked.unwrap_or(Ok(false)) {
             Ok(accepted) => {
@@ -102,6 +106,7 @@ impl Debrief {
             }
             Err(error) => self.error = Some(error),
         }
+
         let [time, space] = <[ComplexityAnswer; 2]>::try_from(self.answers.clone()).ok()?;
         Some(ComplexityAnswers { time, space })
     }
@@ -132,17 +137,20 @@ impl Session {
         let are_hints_locked = !interview.problems[self.current.item].hints_unlocked
             && !self.is_done(self.item())
             && !self.item().hints.is_empty();
+
         match action {
             Action::Quit => self.overlay = Some(Overlay::Confirm(Question::Leave)),
             Action::Hint if are_hints_locked => {
                 self.overlay = Some(Overlay::Confirm(Question::UnlockHints))
             }
-            _ if self.is_disabled(action) => {
+            _ => {
+                if !self.is_disabled(action) {
+                    return false;
+                }
                 self.notice = Some(Notice::info(
                     "That isn't available during a mock interview. Press q to end the interview.",
                 ));
             }
-            _ => return false,
         }
         true
     }
@@ -191,17 +199,26 @@ impl Session {
     /// Opens the debrief for a newly solved problem, or ends the interview if it is over. A debrief
     /// that is open when time runs out can still be completed.
     pub(super) fn advance_interview(&mut self) -> Option<Effect> {
-        let (is_over, has_time) = (self.is_interview_over(), self.left()? > Duration::ZERO);
+        let is_over = self.is_interview_over();
+        let has_time = self.left()? > Duration::ZERO;
         let interview = self.interview.as_mut()?;
         if interview.debrief.is_some() {
             return None;
         }
-        let mut problems = interview.problems.iter_mut().zip(&self.items).enumerate();
-        let solved = problems
-            .find(|(_, (problem, item))| self.sequence.is_done(&item.name) && !problem.debriefed);
-        let Some((item, (problem, _))) = solved.filter(|_| has_time) else {
+        if !has_time {
+            return Some(Effect::Quit(End::InterviewOver));
+        }
+
+        let solved = interview
+            .problems
+            .iter()
+            .zip(&self.items)
+            .position(|(problem, item)| self.sequence.is_done(&item.name) && !problem.debriefed);
+        let Some(item) = solved else {
             return is_over.then_some(Effect::Quit(End::InterviewOver));
         };
+
+        let problem = &mut interview.problems[item];
         problem.debriefed = true;
         interview.debrief = Some(Debrief {
             item,
@@ -224,6 +241,7 @@ impl Session {
         for &item in answered {
             interview.problems[item].debriefed = true;
         }
+
         let is_stale = |open: &Debrief| open.question().is_some() && answered.contains(&open.item);
         if self.debrief().is_some_and(is_stale) {
             self.close_debrief()
@@ -236,10 +254,12 @@ impl Session {
     pub(super) fn debrief_key(&mut self, key: Key) -> Option<Vec<Effect>> {
         let debrief = self.interview.as_mut()?.debrief.as_mut()?;
         if debrief.question().is_some() {
-            let answers = debrief.key(key).map(Box::new);
-            let record = answers.map(|answers| Effect::RecordComplexity(debrief.item, answers));
-            return Some(Vec::from_iter(record));
+            return Some(match debrief.key(key) {
+                Some(answers) => vec![Effect::RecordComplexity(debrief.item, Box::new(answers))],
+                None => Vec::new(),
+            });
         }
+
         Some(match key {
             Key::Enter | Key::Escape | Key::Char(' ' | 'n' | 'q') => self.close_debrief(),
             _ => Vec::new(),
@@ -250,9 +270,14 @@ impl Session {
         if let Some(interview) = &mut self.interview {
             interview.debrief = None;
         }
-        let next = self.pending_after(self.current.item);
-        let next = next.filter(|_| self.is_done(self.item()) && !self.is_interview_over());
-        next.map_or_else(Vec::new, |next| self.go(next))
+        if !self.is_done(self.item()) || self.is_interview_over() {
+            return Vec::new();
+        }
+
+        match self.pending_after(self.current.item) {
+            Some(next) => self.go(next),
+            None => Vec::new(),
+        }
     }
 
     pub(super) fn unlock_hints(&mut self) -> Vec<Effect> {

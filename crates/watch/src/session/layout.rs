@@ -35,17 +35,19 @@ impl Session {
         if is_pass || self.finished || self.is_not_started() {
             return 0;
         }
-        let (width, style) = (self.size.width, &self.style);
-        match (&self.work, &self.current.verdict) {
-            (
-                Work::Judging {
-                    failure: Some(early),
-                    ..
-                },
-                _,
-            ) => verdict::failure(early, width, self.size.height, style).len() + STATUS_ROWS,
-            (_, Some(judged)) => verdict::min_height(&judged.verdict, width, style),
-            (_, None) => 0,
+        let width = self.size.width;
+        let style = &self.style;
+
+        if let Work::Judging {
+            failure: Some(early),
+            ..
+        } = &self.work
+        {
+            return verdict::failure(early, width, self.size.height, style).len() + STATUS_ROWS;
+        }
+        match &self.current.verdict {
+            Some(judged) => verdict::min_height(&judged.verdict, width, style),
+            None => 0,
         }
     }
 
@@ -65,7 +67,11 @@ impl Session {
     /// failure. It stays in the body next to a hint or a prompt, which the learner asked for.
     pub(crate) fn footer_notice(&self) -> Option<&Notice> {
         let is_covered = self.is_hint_shown() || self.overlay.is_some() || self.debrief().is_some();
-        let notice = self.notice.as_ref().filter(|_| !is_covered)?;
+        if is_covered {
+            return None;
+        }
+
+        let notice = self.notice.as_ref()?;
         (self.failure_rows() > 0 && !self.notice_fits(notice)).then_some(notice)
     }
 

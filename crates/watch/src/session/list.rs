@@ -186,22 +186,23 @@ impl List {
             .split_whitespace()
             .map(str::to_lowercase)
             .collect();
-        let shown = |item: &Item| {
-            let right = match self.show {
+        let listed = items.listed;
+
+        self.visible.clear();
+        for (index, item) in listed.iter().chain(items.unlisted).enumerate() {
+            let is_offered =
+                index < listed.len() || !words.is_empty() || items.started(item).is_some();
+            let has_status = match self.show {
                 Show::All => true,
                 Show::Done => items.sequence.is_done(&item.name),
                 Show::Pending => !items.sequence.is_done(&item.name),
                 Show::Started => items.started(item).is_some(),
             };
-            right && words.iter().all(|word| item.mentions(word))
-        };
-        let listed = items.listed;
-        let is_offered = |index: usize, item: &Item| {
-            index < listed.len() || !words.is_empty() || items.started(item).is_some()
-        };
-        let all = listed.iter().chain(items.unlisted).enumerate();
-        let visible = all.filter(|(index, item)| is_offered(*index, item) && shown(item));
-        self.visible = visible.map(|(index, _)| index).collect();
+            if is_offered && has_status && words.iter().all(|word| item.mentions(word)) {
+                self.visible.push(index);
+            }
+        }
+
         let kept = kept.unwrap_or(0);
         // Prefer the learner's own exercises to the rest of the course.
         let own = self.visible.partition_point(|&index| index < listed.len());

@@ -241,6 +241,7 @@ impl Session {
             watching: None,
             last_id: 0,
         };
+
         let mut effects = session.show_listing(start.listing);
         session.notice = start.notice;
         effects.extend(session.advance_interview());
@@ -302,14 +303,7 @@ impl Session {
             Event::DeferredNotice(notice) => self.deferred_notice = Some(notice),
             Event::Advice(item, advice) => self.advice(item, advice),
             Event::Sequence(sequence) => self.sequence = *sequence,
-            Event::Replaced(notice) => {
-                self.current.focus = None;
-                self.current.has_new_save = false;
-                self.current.hint_dismissed = true;
-                self.show_verdict();
-                self.notice = Some(notice);
-                return self.judge();
-            }
+            Event::Replaced(notice) => return self.replaced(notice),
             Event::Watching(how) => {
                 self.notice = how.as_ref().map(Notice::warn);
                 self.watching = how;
@@ -326,18 +320,34 @@ impl Session {
             Event::Outdated(reason) => return vec![Effect::Reload(reason)],
             Event::Listed(listing) => return self.show_listing(*listing),
             Event::Leave(end) => return vec![Effect::Quit(end)],
-            Event::Printed => {
-                self.notice = self.deferred_notice.take();
-                if self.passed.as_ref().is_some_and(|pass| pass.moved) {
-                    return self.go_on();
-                }
-                self.summary = None;
-            }
+            Event::Printed => return self.printed(),
             Event::Tick => return self.announce_early_pass(),
             Event::Signal(Signal::End(number)) => return vec![Effect::Quit(End::Signal(number))],
             Event::Signal(Signal::Stop) => return vec![Effect::Suspend],
             Event::Signal(Signal::Continue) => return vec![Effect::Redraw],
         }
+        Vec::new()
+    }
+
+    /// Judges the code that backlings has put in place of the learner's.
+    fn replaced(&mut self, notice: Notice) -> Vec<Effect> {
+        self.current.focus = None;
+        self.current.has_new_save = false;
+        self.current.hint_dismissed = true;
+
+        self.show_verdict();
+        self.notice = Some(notice);
+        self.judge()
+    }
+
+    /// Moves on once the transcript is up to date, because no key will dismiss anything.
+    fn printed(&mut self) -> Vec<Effect> {
+        self.notice = self.deferred_notice.take();
+        if self.passed.as_ref().is_some_and(|pass| pass.moved) {
+            return self.go_on();
+        }
+
+        self.summary = None;
         Vec::new()
     }
 
@@ -410,6 +420,7 @@ impl Session {
         self.finished = false;
         self.overlay = None;
         self.notice = None;
+
         let mut effects = vec![Effect::Watch(item), Effect::SetCurrent(item)];
         effects.extend(self.judge());
         effects
@@ -442,6 +453,7 @@ impl Session {
             self.current.verdict = None;
         }
         self.current.passed_part = None;
+
         self.last_id += 1;
         self.work = Work::Judging {
             id: self.last_id,
@@ -501,38 +513,8 @@ impl Session {
             | Source::Map(text)
             | Source::Statement(text)
             | Source::Answer(text) => markdown::lines(text, width, &self.style),
-            Source::After => {
-                let pass = self.passed.as_ref();
-                let mut lines = pass.map_or_else(Vec::new, |pass| pass.lines.clone());
-                lines.extend(self.after_lines());
-                for warning in pass.iter().flat_map(|pass| &pass.warnings) {
-                    lines.push(String::new());
-                    lines.extend(sanitize::lines(warning.trim_end(), &self.style));
-                }
-                lines
-            }
-            Source::Everything => {
-                let mut lines = Vec::new();
-                if let Some(notice) = &self.notice {
-                    lines.extend(notice.lines(width, &self.style));
-                    lines.push(String::new());
-                }
-                lines.extend(self.hint_lines(width));
-                match &self.current.verdict {
-                    Some(judged) => {
-                        let room = Viewport {
-                            width: Some(width),
-                            ..Viewport::UNBOUNDED
-                        };
-                        lines.extend(verdict::lines(&judged.verdict, room, &self.style));
-                    }
-                    None => lines.push("No results yet.".into()),
-                }
-                if self.passed.as_ref().is_some_and(|pass| !pass.moved) {
-                    lines.extend(self.after_lines());
-                }
-                lines
-            }
+            Source::After => self.pass_lines(),
+            Source::Everything => self.detail_lines(),
             Source::Reference { notes, diff } => {
                 let mut lines = text::wrap(&notes.join(" "), width, "", "");
                 lines.push(String::new());
@@ -545,10 +527,54 @@ impl Session {
                 pager::solution(files, self.shown_incident().is_some(), &self.style)
             }
         };
+
         lines
             .iter()
             .flat_map(|line| text::fold_hanging(line, width))
             .collect()
+    }
+
+    /// Renders the pass in full, with its explanation and the compiler's warnings.
+    fn pass_lines(&self) -> Vec<String> {
+        let Some(pass) = &self.passed else {
+            return Vec::new();
+        };
+
+        let mut lines = pass.lines.clone();
+        lines.extend(self.after_lines());
+        for warning in &pass.warnings {
+            lines.push(String::new());
+            lines.extend(sanitize::lines(warning.trim_end(), &self.style));
+        }
+        lines
+    }
+
+    /// Renders the notice, the hints so far and the whole verdict.
+    fn detail_lines(&self) -> Vec<String> {
+        let width = self.size.width;
+
+        let mut lines = Vec::new();
+        if let Some(notice) = &self.notice {
+            lines.extend(notice.lines(width, &self.style));
+            lines.push(String::new());
+        }
+        lines.extend(self.hint_lines(width));
+
+        match &self.current.verdict {
+            Some(judged) => {
+                let room = Viewport {
+                    width: Some(width),
+                    ..Viewport::UNBOUNDED
+                };
+                lines.extend(verdict::lines(&judged.verdict, room, &self.style));
+            }
+            None => lines.push("No results yet.".into()),
+        }
+
+        if self.passed.as_ref().is_some_and(|pass| !pass.moved) {
+            lines.extend(self.after_lines());
+        }
+        lines
     }
 
     /// Renders the explanation and the linter's suggestions.
@@ -556,12 +582,14 @@ impl Session {
         let Some(pass) = &self.passed else {
             return Vec::new();
         };
+
         let mut lines = vec![String::new()];
         lines.extend(markdown::lines(
             &pass.after.text,
             self.size.width,
             &self.style,
         ));
+
         if pass.after.answer.is_some() {
             lines.extend([
                 String::new(),

@@ -69,5 +69,7 @@ fn file_stem(chapter: &str) -> String {
     let title = chapter.lines().next().unwrap_or_default().to_lowercase();
     let words = title.split(|it: char| !it.is_ascii_alphanumeric());
     let words = words.filter(|word| !word.is_empty()).take(MAX_WORDS);
-    Vec::from_iter(["chapter"].into_iter().chain(words)).join("-")
+    let mut parts = vec!["chapter"];
+    parts.extend(words);
+    parts.join("-")
 }

@@ -28,7 +28,9 @@ impl Session {
     /// Returns the path of the file that the current part is named after, as in a shell exercise.
     pub(crate) fn file_of_part(&self) -> Option<String> {
         let parts = &self.current.verdict.as_ref()?.verdict.parts;
-        let (title, item) = (&parts.get(self.current_part()? - 1)?.title, self.item());
+        let title = &parts.get(self.current_part()? - 1)?.title;
+
+        let item = self.item();
         let (dir, _) = item.path.rsplit_once('/')?;
         item.files.contains(title).then(|| format!("{dir}/{title}"))
     }

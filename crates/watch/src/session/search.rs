@@ -44,8 +44,11 @@ impl Pager {
             return Vec::new();
         }
 
-        let lowercase = |line: &String| unstyled(line).to_ascii_lowercase();
-        let lines = Vec::from_iter(self.lines.iter().map(lowercase));
+        let lines: Vec<String> = self
+            .lines
+            .iter()
+            .map(|line| unstyled(line).to_ascii_lowercase())
+            .collect();
         let mut matches = Vec::new();
         for (line, text) in lines.iter().enumerate() {
             let text = text.trim_end();
@@ -93,7 +96,9 @@ impl Pager {
                 self.select_match(page, |selected, total| selected + total - 1);
             }
             // A stray key mustn't close the pager in the middle of a word.
-            (_, true) => drop(self.scroll(key, page)),
+            (_, true) => {
+                self.scroll(key, page);
+            }
             (_, false) => return false,
         }
         true

@@ -54,10 +54,13 @@ impl Session {
 
     /// Takes a later stage's starting code, without passing over the other exercises before it.
     pub(super) fn skip_ahead(&self, stage: &str) -> Vec<Effect> {
-        Vec::from_iter(self.find(stage).map(|item| Effect::Join {
-            item,
-            is_confirmed: true,
-        }))
+        match self.find(stage) {
+            Some(item) => vec![Effect::Join {
+                item,
+                is_confirmed: true,
+            }],
+            None => Vec::new(),
+        }
     }
 
     /// Marks the stages that have passed as the regression tests of `item` as done.
@@ -75,9 +78,11 @@ impl Session {
     /// Puts the project on the screen first, or undoes that. After a pass, the screen still shows
     /// the stage that passed.
     pub(super) fn toggle_project(&self) -> Effect {
-        let passed = self.passed.as_ref().map(|pass| pass.item);
-        let item = passed.filter(|&it| self.items[it].stage().is_some());
-        let item = item.unwrap_or(self.current.item);
+        let item = match &self.passed {
+            Some(pass) if self.items[pass.item].stage().is_some() => pass.item,
+            _ => self.current.item,
+        };
+
         if self.items[item].stage().is_some_and(|it| it.comes_first) {
             Effect::FollowRoadmap
         } else {
@@ -88,10 +93,16 @@ impl Session {
     /// Handles a save in a project while the current exercise isn't one of its stages.
     pub(super) fn saved_project(&mut self, project: &str, reached: String) -> Vec<Effect> {
         let shown = self.shown_item();
-        let just_passed = self.items[shown].stage().filter(|it| it.project == project);
-        if let Some(item) = just_passed.map(|_| shown).or(self.find(&reached)) {
+        if self.items[shown]
+            .stage()
+            .is_some_and(|stage| stage.project == project)
+        {
+            return self.saved_elsewhere(shown);
+        }
+        if let Some(item) = self.find(&reached) {
             return self.saved_elsewhere(item);
         }
+
         self.offer_switch(reached);
         Vec::new()
     }

@@ -117,6 +117,7 @@ impl Session {
         let Some(judged) = judged else {
             return Vec::new();
         };
+
         if on_disk.is_some_and(|hash| hash != judged.verdict.hash) {
             // The verdict is stale: the file was saved again, and that event hasn't arrived yet.
             self.current.has_new_save = true;
@@ -125,6 +126,7 @@ impl Session {
         if self.end_focus(&judged.verdict) {
             return self.judge();
         }
+
         if judged.verdict.filter.is_none() && judged.verdict.kind != VerdictKind::CompileFailed {
             self.current.failed_first = TestPlan::failed_first(&judged.verdict);
         }
@@ -148,7 +150,7 @@ impl Session {
         };
         let mut effects = vec![Effect::Record(item, Arc::clone(&judged), occasion)];
 
-        if self.item().stage().is_some_and(|it| it.is_bypassed) {
+        if self.item().stage().is_some_and(|stage| stage.is_bypassed) {
             self.current.verdict = Some(judged);
         } else if judged.verdict.passed() {
             let is_new =
@@ -158,7 +160,9 @@ impl Session {
                 self.credit_earlier_stages(item);
             }
             effects.extend(self.pass(item, judged));
-            effects.extend(is_new.then(|| self.show_tip()).flatten());
+            if is_new {
+                effects.extend(self.show_tip());
+            }
         } else {
             self.current.failed_saves += usize::from(saved);
             self.pass_parts(&judged.verdict);
@@ -167,8 +171,11 @@ impl Session {
             self.current.verdict = Some(judged);
             // Hide the hint to make room for the compiler errors or the first failure.
             self.current.hint_dismissed |= saved && (is_error || !self.hint_fits());
-            effects.extend(saved.then(|| self.show_tip()).flatten());
+            if saved {
+                effects.extend(self.show_tip());
+            }
         }
+
         if saved {
             effects.extend(self.reinspect(item));
         }
@@ -185,6 +192,7 @@ impl Session {
             self.current.verdict = Some(judged);
             return Vec::new();
         }
+
         let room = Viewport {
             width: None,
             height: Some(PASS_ROWS + verdict::note_table_rows(&judged.verdict)),
@@ -194,9 +202,10 @@ impl Session {
         let warnings = verdict
             .diagnostics
             .drain(..)
-            .map(|it| it.rendered)
+            .map(|warning| warning.rendered)
             .collect();
         let lines = verdict::lines(&verdict, room, &self.style);
+
         let next = self.pending_after(item);
         let mut pass = Pass {
             item,
@@ -208,6 +217,7 @@ impl Session {
             moved: false,
             is_milestone: !first_time || self.is_chapter_done(item),
         };
+
         let mut effects = Vec::new();
         match next {
             // Recording the pass moves the learner's stored place. The screen only follows at once
@@ -222,6 +232,7 @@ impl Session {
             }
             _ => self.current.verdict = Some(Arc::clone(&judged)),
         }
+
         self.passed = Some(pass);
         // This comes last, because submitting a job discards any pending run of the linter.
         effects.push(Effect::Advise(item, judged));
@@ -237,11 +248,14 @@ impl Session {
             return match pass.next.or_else(|| self.pending_after(pass.item)) {
                 Some(next) => self.go(next),
                 None => {
-                    self.passed = (!self.finished).then_some(pass);
+                    if !self.finished {
+                        self.passed = Some(pass);
+                    }
                     Vec::new()
                 }
             };
         }
+
         match self.current.held.take() {
             Some(judged) => self.accept(judged),
             None => Vec::new(),
@@ -266,6 +280,7 @@ impl Session {
             self.notice = Some(Notice::info("No completed exercises to check yet."));
             return Vec::new();
         }
+
         self.last_id += 1;
         self.work = Work::Checking {
             id: self.last_id,
@@ -285,7 +300,8 @@ impl Session {
         } = &mut self.work
             && *running == id
         {
-            (*done, *total) = (checked, of);
+            *done = checked;
+            *total = of;
         }
     }
 
@@ -301,41 +317,45 @@ impl Session {
         let Some(results) = results else {
             return Vec::new();
         };
-        let those = |wanted: &Checked| -> Vec<usize> {
-            let found = results.iter().filter(|(_, result)| result == wanted);
-            found.map(|(item, _)| *item).collect()
-        };
-        let (failing, unknown) = (those(&Checked::Fails), those(&Checked::Unknown));
+
+        let failing = items_with(&results, &Checked::Fails);
+        let unknown = items_with(&results, &Checked::Unknown);
         for &item in &failing {
             self.sequence.done.remove(&self.items[item].name);
         }
-        self.notice = Some(if !failing.is_empty() {
-            let names = self.names(&failing);
-            Notice::warn(format!(
-                "{} failed the check and went back to pending: {names}",
-                count(failing.len(), "exercise"),
-            ))
-        } else if !unknown.is_empty() {
-            let names = self.names(&unknown);
-            Notice::warn(format!(
-                "Couldn't check {names}. Open an exercise to see why."
-            ))
-        } else {
-            Notice::good(format!(
-                "{} checked again: all passed.",
-                count(results.len(), "exercise")
-            ))
-        });
+        self.notice = Some(self.check_notice(results.len(), &failing, &unknown));
+
         let next = self.sequence.next(Some(&self.item().name));
         self.finished = unknown.is_empty() && next.is_none();
         if failing.is_empty() {
             return Vec::new();
         }
-        let next = next.and_then(|it| self.find(&it.exercise));
-        if let Some(pass) = self.passed.as_mut().filter(|pass| !pass.moved) {
+
+        let next = next.and_then(|step| self.find(&step.exercise));
+        if let Some(pass) = &mut self.passed
+            && !pass.moved
+        {
             pass.next = next;
         }
         vec![Effect::SetPending(failing)]
+    }
+
+    fn check_notice(&self, total: usize, failing: &[usize], unknown: &[usize]) -> Notice {
+        if !failing.is_empty() {
+            let exercises = count(failing.len(), "exercise");
+            let names = self.names(failing);
+            Notice::warn(format!(
+                "{exercises} failed the check and went back to pending: {names}"
+            ))
+        } else if !unknown.is_empty() {
+            let names = self.names(unknown);
+            Notice::warn(format!(
+                "Couldn't check {names}. Open an exercise to see why."
+            ))
+        } else {
+            let exercises = count(total, "exercise");
+            Notice::good(format!("{exercises} checked again: all passed."))
+        }
     }
 
     fn names(&self, items: &[usize]) -> String {
@@ -350,4 +370,12 @@ impl Session {
         }
         names.join(", ")
     }
+}
+
+fn items_with(results: &[(usize, Checked)], wanted: &Checked) -> Vec<usize> {
+    results
+        .iter()
+        .filter(|(_, result)| result == wanted)
+        .map(|(item, _)| *item)
+        .collect()
 }

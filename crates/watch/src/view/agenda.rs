@@ -6,7 +6,7 @@ use backlings_ui::agenda::DueKind;
 use backlings_ui::layout::{Layout, Priority, list_within};
 use backlings_ui::{Mark, Tone, agenda as words, week};
 
-use super::justify;
+use super::line::justify;
 use crate::keybindings::{Action, Key, key_name, name};
 use crate::session::{AgendaPanel, Session};
 
@@ -18,15 +18,32 @@ pub(super) const RESUME: &str = "Move your schedule to continue from today";
 
 /// Returns at most `rows` lines, so that the agenda never crowds out the verdict.
 pub(super) fn lines(session: &Session, rows: usize) -> Vec<String> {
-    let Some(agenda) = session.agenda.as_ref().filter(|_| !session.is_hint_shown()) else {
+    let Some(agenda) = &session.agenda else {
         return Vec::new();
     };
-    let is_milestone = session.passed.as_ref().is_some_and(|it| it.is_milestone);
-    let panel = (session.agenda_panel == AgendaPanel::Reminder)
-        .then(|| panel(session, agenda).fit(usize::MAX));
-    let brief = (panel.is_some() || is_milestone).then(|| brief(session, agenda));
-    let fitting = panel.into_iter().chain(brief).find(|it| it.len() <= rows);
-    fitting.unwrap_or_default()
+    if session.is_hint_shown() {
+        return Vec::new();
+    }
+
+    let is_reminder = session.agenda_panel == AgendaPanel::Reminder;
+    if is_reminder {
+        let panel = panel(session, agenda).fit(usize::MAX);
+        if panel.len() <= rows {
+            return panel;
+        }
+    }
+
+    let is_milestone = session
+        .passed
+        .as_ref()
+        .is_some_and(|pass| pass.is_milestone);
+    if is_reminder || is_milestone {
+        let brief = brief(session, agenda);
+        if brief.len() <= rows {
+            return brief;
+        }
+    }
+    Vec::new()
 }
 
 /// Renders what takes the place of the verdict, if anything does: the week and everything that the
@@ -60,63 +77,108 @@ fn requested(session: &Session, agenda: &Agenda, rows: usize) -> Vec<String> {
 }
 
 fn panel(session: &Session, agenda: &Agenda) -> Layout {
-    let (style, width) = (&session.style, session.size.width);
     let is_requested = session.agenda_panel == AgendaPanel::Requested;
-    let (mut title, mut key) = (style.strong(Tone::Info, "Today"), name(Key::Escape));
-    if is_requested {
-        title += &format!(" {} {}", style.mark(Mark::Dot), words::standing(agenda));
-        key = key_name(Action::Agenda);
-    }
-    let hide = style.paint(Tone::Dim, format!("{key} hide"));
-    let title = style.cut(&title, width.saturating_sub(text::width(&hide) + 2));
 
     let mut layout = Layout::default();
     layout.gap();
-    layout.add(
-        Priority::Required,
-        vec![justify(&title, &hide, width, style)],
-    );
+    layout.add(Priority::Required, vec![panel_title(session, agenda)]);
 
-    let is_mock_next = agenda
-        .tasks
-        .first()
-        .is_some_and(|it| matches!(it.work, Work::Mock(_)));
-    let mock = agenda.mock.as_ref().filter(|_| !is_mock_next);
-    let mock = mock.map(|it| format!("Practice with a {}", words::mock(it)));
-    let task = agenda.tasks.first().map(|it| plan_task(it, agenda));
-    let cards = agenda.cards_due.map(flashcards);
-    let skip = agenda
-        .stage_ahead()
-        .filter(|_| session.current.details.code_offers.start.is_none())
-        .map(|it| format!("Stuck on the project? Skip ahead to {it}"));
-    let resume = agenda.minutes_behind().map(|_| RESUME.to_string());
-    let entries = [
-        (
-            Action::ResumeSchedule,
-            resume,
-            agenda.is_behind_after_break(),
-        ),
-        (Action::PlanTask, task, agenda.tasks_due > 0),
-        (Action::Review, review(agenda), agenda.review().is_some()),
-        (Action::Quiz, cards, agenda.cards_due.unwrap_or(0) > 0),
-        (Action::List, unfinished(agenda, width), false),
-        (Action::Join, skip, false),
-        (Action::Mock, mock, false),
-    ];
-    for (action, entry, is_due) in entries {
-        let Some(entry) = entry else { continue };
-        let priority = match action {
-            _ if is_due => Priority::High,
-            _ if !is_requested => continue,
-            Action::List => Priority::High,
-            Action::Join | Action::ResumeSchedule => Priority::Medium,
-            _ => Priority::Low,
+    for entry in entries(session, agenda) {
+        let Some(text) = entry.text else { continue };
+        if !entry.is_due && !is_requested {
+            continue;
+        }
+
+        let priority = match (entry.is_due, entry.action) {
+            (true, _) | (false, Action::List) => Priority::High,
+            (false, Action::Join | Action::ResumeSchedule) => Priority::Medium,
+            (false, _) => Priority::Low,
         };
-
-        let key = style.strong(Tone::Info, key_name(action));
-        layout.add(priority, vec![format!("  {key}  {entry}")]);
+        let key = session.style.strong(Tone::Info, key_name(entry.action));
+        layout.add(priority, vec![format!("  {key}  {text}")]);
     }
     layout
+}
+
+fn panel_title(session: &Session, agenda: &Agenda) -> String {
+    let style = &session.style;
+    let width = session.size.width;
+
+    let mut title = style.strong(Tone::Info, "Today");
+    let mut key = name(Key::Escape);
+    if session.agenda_panel == AgendaPanel::Requested {
+        title += &format!(" {} {}", style.mark(Mark::Dot), words::standing(agenda));
+        key = key_name(Action::Agenda);
+    }
+
+    let hide = style.paint(Tone::Dim, format!("{key} hide"));
+    let title = style.cut(&title, width.saturating_sub(text::width(&hide) + 2));
+    justify(&title, &hide, width, style)
+}
+
+/// A row of the panel.
+struct Entry {
+    action: Action,
+    /// `None` if the action has nothing to offer.
+    text: Option<String>,
+    is_due: bool,
+}
+
+fn entries(session: &Session, agenda: &Agenda) -> [Entry; 7] {
+    [
+        Entry {
+            action: Action::ResumeSchedule,
+            text: agenda.minutes_behind().map(|_| RESUME.to_string()),
+            is_due: agenda.is_behind_after_break(),
+        },
+        Entry {
+            action: Action::PlanTask,
+            text: agenda.tasks.first().map(|task| plan_task(task, agenda)),
+            is_due: agenda.tasks_due > 0,
+        },
+        Entry {
+            action: Action::Review,
+            text: review(agenda),
+            is_due: agenda.review().is_some(),
+        },
+        Entry {
+            action: Action::Quiz,
+            text: agenda.cards_due.map(flashcards),
+            is_due: agenda.cards_due.unwrap_or(0) > 0,
+        },
+        Entry {
+            action: Action::List,
+            text: unfinished(agenda, session.size.width),
+            is_due: false,
+        },
+        Entry {
+            action: Action::Join,
+            text: skip_ahead(session, agenda),
+            is_due: false,
+        },
+        Entry {
+            action: Action::Mock,
+            text: mock_practice(agenda),
+            is_due: false,
+        },
+    ]
+}
+
+fn skip_ahead(session: &Session, agenda: &Agenda) -> Option<String> {
+    if session.current.details.code_offers.start.is_some() {
+        return None;
+    }
+    let stage = agenda.stage_ahead()?;
+    Some(format!("Stuck on the project? Skip ahead to {stage}"))
+}
+
+fn mock_practice(agenda: &Agenda) -> Option<String> {
+    let next_task = agenda.tasks.first();
+    if next_task.is_some_and(|task| matches!(task.work, Work::Mock(_))) {
+        return None;
+    }
+    let mock = agenda.mock.as_ref()?;
+    Some(format!("Practice with a {}", words::mock(mock)))
 }
 
 fn unfinished(agenda: &Agenda, width: usize) -> Option<String> {
@@ -124,7 +186,7 @@ fn unfinished(agenda: &Agenda, width: usize) -> Option<String> {
         return None;
     }
 
-    let names = Vec::from_iter(agenda.unfinished.iter().map(words::unfinished));
+    let names: Vec<String> = agenda.unfinished.iter().map(words::unfinished).collect();
     let room = width.saturating_sub("  l  Unfinished: ".len());
     Some(format!("Unfinished: {}", list_within(&names, ", ", room)))
 }

@@ -3,7 +3,7 @@
 
 use backlings_base::text::{self, count};
 use backlings_course::incident::RUNBOOK;
-use backlings_judge::JudgeStep;
+use backlings_judge::{Failure, JudgeStep};
 use backlings_study::note::Note;
 use backlings_ui::markdown::preview;
 use backlings_ui::verdict::{self, Viewport};
@@ -16,7 +16,8 @@ use crate::session::{Chapter, Kind, Notice, Overlay, Question, Session, Work};
 
 /// Returns the number of rows that show the first failure in full, along with whatever is below it.
 pub(super) fn wanted_rows(session: &Session) -> usize {
-    let (height, main) = (session.size.height, session.failure_rows());
+    let height = session.size.height;
+    let main = session.failure_rows();
     if main == 0 || session.debrief().is_some() {
         return 0;
     }
@@ -31,86 +32,58 @@ pub(super) fn lines(session: &Session, rows: usize) -> Vec<String> {
     if let Some(agenda) = super::agenda::screen(session, rows.saturating_sub(below.len())) {
         return [agenda, below].concat();
     }
+
     let room = rows.saturating_sub(session.failure_rows()).min(rows / 2);
     let mut bottom = super::agenda::lines(session, room.saturating_sub(below.len()));
     bottom.extend(below);
+
     let rows = rows.saturating_sub(bottom.len());
-    let mut lines = match &session.passed {
-        Some(passed) => pass::lines(session, passed, rows),
-        None if session.finished => {
-            markdown::lines(&session.farewell, session.size.width, &session.style)
-        }
-        None if session.is_not_started() && session.item().has_dashboard() => {
-            new_incident(session, rows)
-        }
-        None if session.is_not_started() => not_started(session, rows),
-        None if session.current.untouched && session.has_statement() => {
-            // The tests can't run, but the learner can already read the statement.
-            let mut lines = verdict_body(session, rows);
-            if session.is_extra(session.item()) {
-                let way_back = "You can skip this exercise. Press n to return to your roadmap.";
-                lines.extend(Notice::info(way_back).lines(session.size.width, &session.style));
-            }
-            lines.push(String::new());
-            lines.extend(statement(session, rows.saturating_sub(lines.len())));
-            lines
-        }
-        None => part_pass::lines(session, rows).unwrap_or_else(|| verdict_body(session, rows)),
-    };
+    let mut lines = main_lines(session, rows);
     lines.resize(rows, String::new());
     lines.extend(bottom);
+    lines
+}
+
+fn main_lines(session: &Session, rows: usize) -> Vec<String> {
+    if let Some(passed) = &session.passed {
+        pass::lines(session, passed, rows)
+    } else if session.finished {
+        markdown::lines(&session.farewell, session.size.width, &session.style)
+    } else if session.is_not_started() && session.item().has_dashboard() {
+        new_incident(session, rows)
+    } else if session.is_not_started() {
+        not_started(session, rows)
+    } else if session.current.untouched && session.has_statement() {
+        error_and_statement(session, rows)
+    } else {
+        part_pass::lines(session, rows).unwrap_or_else(|| verdict_body(session, rows))
+    }
+}
+
+/// The tests can't run, but the learner can already read the statement.
+fn error_and_statement(session: &Session, rows: usize) -> Vec<String> {
+    let mut lines = verdict_body(session, rows);
+    if session.is_extra(session.item()) {
+        let way_back = "You can skip this exercise. Press n to return to your roadmap.";
+        lines.extend(Notice::info(way_back).lines(session.size.width, &session.style));
+    }
+
+    lines.push(String::new());
+    lines.extend(statement(session, rows.saturating_sub(lines.len())));
     lines
 }
 
 /// Renders the bottom of the body: a confirmation prompt if there is one, and otherwise the hint
 /// and the notice.
 fn bottom(session: &Session, rows: usize) -> Vec<String> {
-    let (style, width) = (&session.style, session.size.width);
+    let style = &session.style;
+    let width = session.size.width;
+
     if let Some(Overlay::Confirm(question)) = &session.overlay {
-        let question = match question {
-            Question::Reset => session.reset_question(),
-            Question::Join => format!(
-                "{} has your own code. Switch to the starting code? The stages that you skip won't \
-                 count as passed. Your code will be saved, and u undoes the switch. (y/n)",
-                paths::shown(&session.item().path)
-            ),
-            Question::SkipAhead(stage) => format!(
-                "Switch the project to the starting code for {stage}? The stages that you skip won't \
-                 count as passed. Your code will be saved, and u undoes the switch. (y/n)"
-            ),
-            Question::CopyEdit(note) => Notice::note(note).text,
-            Question::Leave => {
-                "End the interview now? Unsolved problems won't count. You can also quit and \
-                 resume it later, but the clock keeps running. (y/n/q)"
-                    .into()
-            }
-            Question::UnlockHints => {
-                "Hints are locked during the interview. Show one anyway? Your result \
-                 will say that you used a hint. (y/n)"
-                    .into()
-            }
-            Question::ShowSolution => {
-                invocation::message(&session.solution_question()).into_owned()
-            }
-            Question::Undo { operation, edited } => format!(
-                "Undo {operation}? That replaces your later edits to {edited}, which will be saved. (y/n)"
-            ),
-            Question::Review(review) => format!(
-                "Review {} from scratch? You passed it {}. Your solution will be saved, and the \
-                 exercise stays completed. (y/n)",
-                review.name,
-                match review.days_since_pass {
-                    0 => "today".into(),
-                    days => format!("{} ago", count(days, "day")),
-                }
-            ),
-            Question::Mock(mock) => format!(
-                "Start a {}? The clock starts right away. (y/n)",
-                agenda::mock(mock)
-            ),
-        };
+        let question = question_text(session, question);
         return clip(style.marked(Mark::Attention, &question, width), rows);
     }
+
     let mut notice = Vec::new();
     if let Some(shown) = &session.notice
         && session.footer_notice().is_none()
@@ -118,6 +91,7 @@ fn bottom(session: &Session, rows: usize) -> Vec<String> {
         notice.push(String::new());
         notice.extend(shown.lines(width, style));
     }
+
     // Allocate rows to the notice first, because the hint can be read in full elsewhere.
     let room = rows.div_ceil(2).min(rows.saturating_sub(notice.len()));
     let mut lines = Vec::new();
@@ -125,20 +99,72 @@ fn bottom(session: &Session, rows: usize) -> Vec<String> {
         && session.is_hint_shown()
         && let Some(latest) = session.latest_hint()
     {
-        let mut hint = session.hint(latest, width);
-        if let Some(title) = hint.first_mut() {
-            title.push_str(&style.paint(Tone::Dim, " (Esc to dismiss)"));
-        }
-        if hint.len() > room {
-            hint.truncate(room.saturating_sub(1));
-            let more = format!("{} press a to see the full hint", style.mark(Mark::Cut));
-            hint.push(style.paint(Tone::Dim, more));
-        }
         lines.push(String::new());
-        lines.extend(hint);
+        lines.extend(hint(session, latest, room));
     }
+
     lines.extend(notice);
     clip(lines, rows)
+}
+
+fn question_text(session: &Session, question: &Question) -> String {
+    match question {
+        Question::Reset => session.reset_question(),
+        Question::Join => format!(
+            "{} has your own code. Switch to the starting code? The stages that you skip won't \
+                 count as passed. Your code will be saved, and u undoes the switch. (y/n)",
+            paths::shown(&session.item().path)
+        ),
+        Question::SkipAhead(stage) => format!(
+            "Switch the project to the starting code for {stage}? The stages that you skip won't \
+                 count as passed. Your code will be saved, and u undoes the switch. (y/n)"
+        ),
+        Question::CopyEdit(note) => Notice::note(note).text,
+        Question::Leave => {
+            "End the interview now? Unsolved problems won't count. You can also quit and \
+                 resume it later, but the clock keeps running. (y/n/q)"
+                .into()
+        }
+        Question::UnlockHints => {
+            "Hints are locked during the interview. Show one anyway? Your result \
+                 will say that you used a hint. (y/n)"
+                .into()
+        }
+        Question::ShowSolution => invocation::message(&session.solution_question()).into_owned(),
+        Question::Undo { operation, edited } => format!(
+            "Undo {operation}? That replaces your later edits to {edited}, which will be saved. (y/n)"
+        ),
+        Question::Review(review) => format!(
+            "Review {} from scratch? You passed it {}. Your solution will be saved, and the \
+                 exercise stays completed. (y/n)",
+            review.name,
+            match review.days_since_pass {
+                0 => "today".into(),
+                days => format!("{} ago", count(days, "day")),
+            }
+        ),
+        Question::Mock(mock) => format!(
+            "Start a {}? The clock starts right away. (y/n)",
+            agenda::mock(mock)
+        ),
+    }
+}
+
+/// Renders as much of a hint as fits.
+fn hint(session: &Session, index: usize, rows: usize) -> Vec<String> {
+    let style = &session.style;
+
+    let mut lines = session.hint(index, session.size.width);
+    if let Some(title) = lines.first_mut() {
+        title.push_str(&style.paint(Tone::Dim, " (Esc to dismiss)"));
+    }
+
+    if lines.len() > rows {
+        lines.truncate(rows.saturating_sub(1));
+        let more = format!("{} press a to see the full hint", style.mark(Mark::Cut));
+        lines.push(style.paint(Tone::Dim, more));
+    }
+    lines
 }
 
 fn clip(mut lines: Vec<String>, rows: usize) -> Vec<String> {
@@ -152,9 +178,41 @@ fn clip(mut lines: Vec<String>, rows: usize) -> Vec<String> {
 /// Renders the instructions for an exercise that hasn't been started, and as much of its problem
 /// statement as fits.
 fn not_started(session: &Session, rows: usize) -> Vec<String> {
-    let (style, width, item) = (&session.style, session.size.width, session.item());
-    let wrapped = |mark, message: &str| style.marked(mark, message, width);
-    let introduction = match &item.kind {
+    let style = &session.style;
+    let width = session.size.width;
+
+    let mut parts = vec![style.marked(Mark::Current, &introduction(session), width)];
+    parts.extend(starting_code_offer(session).or_else(|| previous_stage_warning(session)));
+    parts.extend(patch_offer(session));
+
+    let remarks = [
+        reading_remark(session),
+        chapter_remark(session),
+        opening_remark(session),
+        first_part_remark(session),
+    ];
+    for remark in remarks.into_iter().flatten() {
+        parts.push(style.marked(Mark::Bullet, &remark, width));
+    }
+
+    // The status takes the place of a blank line, so that the statement doesn't move.
+    let status = style.paint(Tone::Dim, status(session).unwrap_or_default());
+    let status = text::fold_hanging(&status, width);
+    // In a small panel, the last remarks give way to the status and the key for the statement.
+    while parts.len() > 2 && parts.concat().len() + status.len() >= rows {
+        parts.pop();
+    }
+
+    let mut lines = parts.concat();
+    lines.extend(status);
+    lines.extend(statement(session, rows.saturating_sub(lines.len())));
+    lines.truncate(rows);
+    lines
+}
+
+fn introduction(session: &Session) -> String {
+    let item = session.item();
+    match &item.kind {
         Kind::Ticket => format!(
             "Not started. This ticket's code is a Git repository in {}. Press i for the report. \
              The tests run every time you save.",
@@ -176,81 +234,82 @@ fn not_started(session: &Session, rows: usize) -> Vec<String> {
         Kind::Stub | Kind::Incident => {
             "Not started. Edit the file below. The tests run every time you save.".into()
         }
+    }
+}
+
+/// Offers the chapters that the roadmap puts before the exercise.
+fn reading_remark(session: &Session) -> Option<String> {
+    let details = &session.current.details;
+    let (_, Chapter { title, minutes }) = details.reading.first()?;
+
+    let which = match (details.reading.len(), details.builds_on_reading) {
+        (1, false) => "There is also a chapter at this point. Press Enter to read".into(),
+        (number, false) => {
+            format!("There are also {number} chapters at this point. Press Enter to start with")
+        }
+        (1, true) => "A chapter comes first. Press Enter to read".into(),
+        (number, true) => format!("{number} chapters come first. Press Enter to start with"),
     };
-    let mut parts = vec![wrapped(Mark::Current, &introduction)];
-    parts.extend(starting_code_offer(session).or_else(|| previous_stage_warning(session)));
-    parts.extend(patch_offer(session));
-    if let Some((_, Chapter { title, minutes })) = session.current.details.reading.first() {
-        let details = &session.current.details;
-        let which = match (details.reading.len(), details.builds_on_reading) {
-            (1, false) => "There is also a chapter at this point. Press Enter to read".into(),
-            (number, false) => {
-                format!("There are also {number} chapters at this point. Press Enter to start with")
-            }
-            (1, true) => "A chapter comes first. Press Enter to read".into(),
-            (number, true) => format!("{number} chapters come first. Press Enter to start with"),
-        };
-        parts.push(wrapped(
-            Mark::Bullet,
-            &format!("{which} \"{title}\" ({minutes} min)."),
-        ));
+    Some(format!("{which} \"{title}\" ({minutes} min)."))
+}
+
+/// Offers the exercise's own chapter, if it is new to the learner.
+fn chapter_remark(session: &Session) -> Option<String> {
+    let Chapter { title, minutes } = session.item().chapter.as_ref()?;
+    if !session.is_new_chapter(session.current.item) {
+        return None;
     }
-    if let Some(Chapter { title, minutes }) = &item.chapter
-        && session.is_new_chapter(session.current.item)
-    {
-        let which = if session.current.details.reading.is_empty() {
-            "the chapter"
-        } else {
-            "this exercise's chapter,"
-        };
-        let message = format!("Press t to read {which} \"{title}\" ({minutes} min).");
-        parts.push(wrapped(Mark::Bullet, &message));
-    }
+
+    let which = if session.current.details.reading.is_empty() {
+        "the chapter"
+    } else {
+        "this exercise's chapter,"
+    };
+    Some(format!(
+        "Press t to read {which} \"{title}\" ({minutes} min)."
+    ))
+}
+
+/// Says how to open the directory of a stage or a ticket.
+fn opening_remark(session: &Session) -> Option<String> {
+    let item = session.item();
+    let ending = match item.kind {
+        // In a Rust ticket, `cargo run` would start the ticket's service instead of backlings.
+        Kind::Ticket if invocation::is_cargo_run() => {
+            " and in a terminal. Commands that start with `cargo run --` only work in the \
+             backlings clone."
+        }
+        Kind::Ticket => " and in a terminal.",
+        Kind::Stage(_) if session.current.details.code_offers.start.is_some() => return None,
+        Kind::Stage(_) if session.is_following_project() => ".",
+        Kind::Stage(_) => ", or press n to come back later.",
+        Kind::Stub | Kind::Incident => return None,
+    };
+
     let verb = match item.kind {
         Kind::Stage(_) if session.has_editor => "Press o to open",
         _ => "Open",
     };
-    let open = format!("{verb} {} in your editor", paths::shown(&item.path));
-    let how_to_open = match item.kind {
-        // In a Rust ticket, `cargo run` would start the ticket's service instead of backlings.
-        Kind::Ticket if invocation::is_cargo_run() => Some(
-            " and in a terminal. Commands that start with `cargo run --` only work in the \
-             backlings clone.",
-        ),
-        Kind::Ticket => Some(" and in a terminal."),
-        Kind::Stage(_) if session.current.details.code_offers.start.is_some() => None,
-        Kind::Stage(_) if session.is_following_project() => Some("."),
-        Kind::Stage(_) => Some(", or press n to come back later."),
-        Kind::Stub | Kind::Incident => None,
-    };
-    parts.extend(how_to_open.map(|how| wrapped(Mark::Bullet, &(open + how))));
-    if let [first, later @ ..] = &session.current.details.parts[..]
-        && session.current.details.first_part.is_some()
-    {
-        let message = format!(
-            "Part 1 of {}: {}. Press i for all rules.",
-            later.len() + 1,
-            first.title
-        );
-        parts.push(wrapped(Mark::Bullet, &message));
-    }
-    // The status takes the place of a blank line, so that the statement doesn't move.
-    let status = style.paint(Tone::Dim, status(session).unwrap_or_default());
-    let status = text::fold_hanging(&status, width);
-    // In a small panel, the last remarks give way to the status and the key for the statement.
-    while parts.len() > 2 && parts.concat().len() + status.len() >= rows {
-        parts.pop();
-    }
-    let mut lines = parts.concat();
-    lines.extend(status);
-    lines.extend(statement(session, rows.saturating_sub(lines.len())));
-    lines.truncate(rows);
-    lines
+    let path = paths::shown(&item.path);
+    Some(format!("{verb} {path} in your editor{ending}"))
+}
+
+fn first_part_remark(session: &Session) -> Option<String> {
+    let details = &session.current.details;
+    details.first_part.as_ref()?;
+
+    let title = &details.parts.first()?.title;
+    let total = details.parts.len();
+    Some(format!(
+        "Part 1 of {total}: {title}. Press i for all rules."
+    ))
 }
 
 /// Renders as much of the problem statement as fits.
 fn statement(session: &Session, rows: usize) -> Vec<String> {
-    let (style, width) = (&session.style, session.size.width);
+    let style = &session.style;
+    let width = session.size.width;
+
     let key = keybindings::key_name(Action::Inspect);
     let more = format!("press {key} to see the rest");
     let details = &session.current.details;
@@ -292,7 +351,10 @@ fn new_incident(session: &Session, rows: usize) -> Vec<String> {
     if session.item().chapter.is_some() && session.is_new_chapter(session.current.item) {
         message += " Press t to read the chapter.";
     }
-    let (style, width) = (&session.style, session.size.width);
+
+    let style = &session.style;
+    let width = session.size.width;
+
     let mut lines = style.marked(Mark::Current, &invocation::message(&message), width);
     lines.push(String::new());
     lines.extend(verdict_body(session, rows.saturating_sub(lines.len())));
@@ -300,67 +362,90 @@ fn new_incident(session: &Session, rows: usize) -> Vec<String> {
 }
 
 fn verdict_body(session: &Session, rows: usize) -> Vec<String> {
-    let (style, width) = (&session.style, session.size.width);
-    let mut lines = Vec::new();
-    let early_failure = match &session.work {
-        Work::Judging { failure, .. } => failure.as_deref(),
-        _ => None,
-    };
+    let style = &session.style;
+    let width = session.size.width;
+
     if let Work::Judging {
         step: Some(JudgeStep::Regressions { passed, .. } | JudgeStep::Soak { passed }),
         ..
     } = session.work
     {
-        lines.extend([
-            verdict::own_tests_passed(session.item().noun(), passed, style),
-            String::new(),
-        ]);
-        lines.extend(status(session).map(|status| style.strong(Tone::Info, status)));
-        if let Some(failure) = early_failure {
-            lines.push(String::new());
-            let height = rows.saturating_sub(lines.len());
-            lines.extend(verdict::failure(failure, width, height, style));
-        }
-        return lines;
+        return own_tests_passed(session, passed, rows);
     }
-    if let Some(mut status) = status(session) {
-        if session.current.verdict.is_some() && early_failure.is_none() {
-            status.push_str(" (previous result below)");
-        }
-        lines.extend(text::fold_hanging(&style.strong(Tone::Info, status), width));
-        if rows > 6 {
-            lines.push(String::new());
-        }
-    }
+
+    let mut lines = status_lines(session, rows);
+    let is_idle = lines.is_empty();
     if let Some(read_error) = &session.current.read_error {
         let read_error = sanitize::one_line(&invocation::message(read_error), &Style::plain());
         lines.extend(style.marked(Mark::Failed, &read_error, width));
         return lines;
     }
-    let is_idle = lines.is_empty();
-    let fits = |warning: &Vec<String>| warning.len() + session.failure_rows() <= rows;
-    lines.extend(
-        starting_code_offer(session)
-            .or_else(|| previous_stage_warning(session).filter(fits))
-            .unwrap_or_default(),
-    );
-    if let Some(failure) = early_failure {
-        let height = rows.saturating_sub(lines.len());
+
+    if let Some(offer) = starting_code_offer(session) {
+        lines.extend(offer);
+    } else if let Some(warning) = previous_stage_warning(session)
+        && warning.len() + session.failure_rows() <= rows
+    {
+        lines.extend(warning);
+    }
+
+    let height = rows.saturating_sub(lines.len());
+    if let Some(failure) = early_failure(session) {
         lines.extend(verdict::failure(failure, width, height, style));
     } else if let Some(judged) = &session.current.verdict {
-        let verdict = &judged.verdict;
         let room = Viewport {
             width: Some(width),
-            height: Some(rows.saturating_sub(lines.len())),
+            height: Some(height),
             more: "press a to see everything",
         };
         if is_idle {
-            lines.extend(verdict::lines(verdict, room, style));
+            lines.extend(verdict::lines(&judged.verdict, room, style));
         } else {
             // Dim the previous verdict so that it isn't mistaken for the result of this save.
-            let old = verdict::lines(verdict, room, &style.without_color());
+            let old = verdict::lines(&judged.verdict, room, &style.without_color());
             lines.extend(old.into_iter().map(|line| style.paint(Tone::Dim, line)));
         }
     }
     lines
+}
+
+/// Renders a run that has passed the exercise's own tests and is busy with the others.
+fn own_tests_passed(session: &Session, passed: usize, rows: usize) -> Vec<String> {
+    let style = &session.style;
+
+    let headline = verdict::own_tests_passed(session.item().noun(), passed, style);
+    let mut lines = vec![headline, String::new()];
+    lines.extend(status(session).map(|status| style.strong(Tone::Info, status)));
+
+    if let Some(failure) = early_failure(session) {
+        lines.push(String::new());
+        let height = rows.saturating_sub(lines.len());
+        lines.extend(verdict::failure(failure, session.size.width, height, style));
+    }
+    lines
+}
+
+/// Renders what the judge is doing, if anything.
+fn status_lines(session: &Session, rows: usize) -> Vec<String> {
+    let Some(mut status) = status(session) else {
+        return Vec::new();
+    };
+    if session.current.verdict.is_some() && early_failure(session).is_none() {
+        status.push_str(" (previous result below)");
+    }
+
+    let status = session.style.strong(Tone::Info, status);
+    let mut lines = text::fold_hanging(&status, session.size.width);
+    if rows > 6 {
+        lines.push(String::new());
+    }
+    lines
+}
+
+/// Returns the first failure of the run in progress.
+fn early_failure(session: &Session) -> Option<&Failure> {
+    match &session.work {
+        Work::Judging { failure, .. } => failure.as_deref(),
+        _ => None,
+    }
 }

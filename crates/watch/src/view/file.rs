@@ -3,7 +3,7 @@
 use backlings_base::text;
 use backlings_ui::paths;
 
-use super::justify;
+use super::line::justify;
 use crate::session::Session;
 
 /// Renders the file's path as a link, without its leading directories if it is too long.

@@ -3,28 +3,43 @@
 use backlings_base::text;
 use backlings_ui::{Mark, Style, Tone, sanitize};
 
+use super::line::{fit_keys, justify};
 use super::status::status;
-use super::{fit_keys, justify};
 use crate::session::{Document, List, Pager, Search, Session, Show, unstyled};
 
 /// In a narrower list, the status and the difficulty would leave no room for the title.
 const MIN_WIDTH_FOR_FACTS: usize = 60;
 
 pub(super) fn pager(session: &Session, pager: &Pager) -> Vec<String> {
-    let (style, width) = (&session.style, session.size.width);
+    let style = &session.style;
+    let width = session.size.width;
     let page = session.page();
-    let end = (pager.top + page).min(pager.lines.len());
-    let position = format!("{}-{} of {}", pager.top + 1, end, pager.lines.len());
-    let position = if pager.lines.len() > page {
-        position
+
+    let total = pager.lines.len();
+    let position = if total > page {
+        let end = (pager.top + page).min(total);
+        format!("{}-{end} of {total}", pager.top + 1)
     } else {
         String::new()
     };
-    let title = status(session).map_or(pager.title.clone(), |status| {
-        format!("{} ({status})", pager.title)
-    });
-    let title = style.strong(Tone::Info, title);
-    let mut lines = Vec::from_iter(pager.lines.iter().skip(pager.top).take(page).cloned());
+    let title = match status(session) {
+        Some(status) => format!("{} ({status})", pager.title),
+        None => pager.title.clone(),
+    };
+    let title = justify(
+        &style.strong(Tone::Info, title),
+        &style.paint(Tone::Dim, position),
+        width,
+        style,
+    );
+
+    let mut lines: Vec<String> = pager
+        .lines
+        .iter()
+        .skip(pager.top)
+        .take(page)
+        .cloned()
+        .collect();
     let keys = match &pager.search {
         Some(search) => {
             highlight_matches(&mut lines, pager, style);
@@ -32,12 +47,7 @@ pub(super) fn pager(session: &Session, pager: &Pager) -> Vec<String> {
         }
         None => fit_keys(pager_keys(session, pager), width, style),
     };
-    framed(
-        session,
-        justify(&title, &style.paint(Tone::Dim, position), width, style),
-        lines,
-        keys,
-    )
+    framed(session, title, lines, keys)
 }
 
 /// Returns the pager's keys. A narrow terminal leaves out the ones in the middle.
@@ -58,7 +68,9 @@ fn pager_keys(session: &Session, pager: &Pager) -> Vec<(String, &'static str)> {
         ("/", "search"),
         ("q", "back"),
     ]);
-    Vec::from_iter(keys.into_iter().map(|(key, label)| (key.into(), label)))
+    keys.into_iter()
+        .map(|(key, label)| (key.into(), label))
+        .collect()
 }
 
 /// Marks the matches in the `visible` lines.
@@ -96,62 +108,17 @@ fn search_line(session: &Session, pager: &Pager, search: &Search) -> String {
 }
 
 pub(super) fn list(session: &Session, list: &List) -> Vec<String> {
-    let (style, width) = (&session.style, session.size.width);
-    let page = session.page();
-    let what = match list.show {
-        Show::All => "Exercises",
-        Show::Done => "Completed exercises",
-        Show::Pending => "Pending exercises",
-        Show::Started => "Unfinished exercises",
-    };
-    let mut title = style.strong(Tone::Info, what);
-    if list.typing || !list.query.is_empty() {
-        let cursor = if list.typing { "_" } else { "" };
-        let query = sanitize::one_line(&list.query, &Style::plain());
-        title = format!("{title}  / {query}{cursor}");
-    }
-    let listed = session.items.len();
-    let own = list.visible.partition_point(|&index| index < listed);
-    let mut found = match list.show {
-        Show::All if list.query.is_empty() => {
-            let completion = session.sequence.completion();
-            let done = format!("{} of {} done", completion.done, completion.total);
-            match session.agenda.as_ref().map_or(0, |it| it.unfinished.len()) {
-                0 => done,
-                started => format!("{done}, {started} started"),
-            }
-        }
-        _ => format!("{own} found"),
-    };
-    if own < list.visible.len() && (list.show != Show::All || !list.query.is_empty()) {
-        found += &format!(", and {} elsewhere in the course", list.visible.len() - own);
-    }
-    let found = style.paint(Tone::Dim, found);
-    let title = justify(&title, &found, width, style);
-    let names = session
-        .items
-        .iter()
-        .chain(list.visible.iter().map(|&index| session.listed(index)))
-        .map(|item| item.name.len())
-        .max()
-        .unwrap_or(0)
-        .min(width / 2);
-    let rows = rows(session, list);
-    let selected = rows
-        .iter()
-        .position(|row| *row == Row::Exercise(list.selected));
-    let top = selected.unwrap_or(0).saturating_sub(page / 2);
-    let shown = rows.iter().skip(top.min(rows.len().saturating_sub(page)));
-    let line = |row: &Row<'_>| match *row {
-        Row::Weeks(weeks) => {
-            style.strong(Tone::Strong, style.cut(&text::capitalized(weeks), width))
-        }
-        Row::Exercise(row) => list_line(session, list.visible[row], row == list.selected, names),
-    };
-    let mut lines: Vec<String> = shown.take(page).map(line).collect();
+    let style = &session.style;
+    let width = session.size.width;
+
+    let counts = style.paint(Tone::Dim, list_counts(session, list));
+    let title = justify(&list_title(list, style), &counts, width, style);
+
+    let mut lines = list_page(session, list);
     if lines.is_empty() {
         lines.push(style.paint(Tone::Dim, "No matches. Press Esc to clear the search."));
     }
+
     let keys = if list.typing {
         vec![
             ("Enter".to_string(), "open"),
@@ -168,6 +135,83 @@ pub(super) fn list(session: &Session, list: &List) -> Vec<String> {
         ]
     };
     framed(session, title, lines, fit_keys(keys, width, style))
+}
+
+fn list_title(list: &List, style: &Style) -> String {
+    let what = match list.show {
+        Show::All => "Exercises",
+        Show::Done => "Completed exercises",
+        Show::Pending => "Pending exercises",
+        Show::Started => "Unfinished exercises",
+    };
+    let title = style.strong(Tone::Info, what);
+    if !list.typing && list.query.is_empty() {
+        return title;
+    }
+
+    let cursor = if list.typing { "_" } else { "" };
+    let query = sanitize::one_line(&list.query, &Style::plain());
+    format!("{title}  / {query}{cursor}")
+}
+
+/// Counts what is done or, in a filtered list, what was found.
+fn list_counts(session: &Session, list: &List) -> String {
+    if list.show == Show::All && list.query.is_empty() {
+        let completion = session.sequence.completion();
+        let done = format!("{} of {} done", completion.done, completion.total);
+        return match session
+            .agenda
+            .as_ref()
+            .map_or(0, |agenda| agenda.unfinished.len())
+        {
+            0 => done,
+            started => format!("{done}, {started} started"),
+        };
+    }
+
+    let own = list
+        .visible
+        .partition_point(|&index| index < session.items.len());
+    match list.visible.len() - own {
+        0 => format!("{own} found"),
+        elsewhere => format!("{own} found, and {elsewhere} elsewhere in the course"),
+    }
+}
+
+/// Renders the rows around the selection.
+fn list_page(session: &Session, list: &List) -> Vec<String> {
+    let style = &session.style;
+    let width = session.size.width;
+    let page = session.page();
+
+    let visible = list.visible.iter().map(|&index| session.listed(index));
+    let longest_name = session
+        .items
+        .iter()
+        .chain(visible)
+        .map(|item| item.name.len())
+        .max();
+    let name_width = longest_name.unwrap_or(0).min(width / 2);
+
+    let rows = rows(session, list);
+    let selected = rows
+        .iter()
+        .position(|row| *row == Row::Exercise(list.selected));
+    let centered_top = selected.unwrap_or(0).saturating_sub(page / 2);
+    let top = centered_top.min(rows.len().saturating_sub(page));
+
+    let mut lines = Vec::new();
+    for row in rows.iter().skip(top).take(page) {
+        lines.push(match *row {
+            Row::Weeks(weeks) => {
+                style.strong(Tone::Strong, style.cut(&text::capitalized(weeks), width))
+            }
+            Row::Exercise(row) => {
+                list_line(session, list.visible[row], row == list.selected, name_width)
+            }
+        });
+    }
+    lines
 }
 
 /// A line of the list.
@@ -201,13 +245,17 @@ fn rows<'s>(session: &'s Session, list: &List) -> Vec<Row<'s>> {
     rows
 }
 
-fn list_line(session: &Session, index: usize, selected: bool, names: usize) -> String {
-    let (style, width) = (&session.style, session.size.width);
+fn list_line(session: &Session, index: usize, selected: bool, name_width: usize) -> String {
+    let style = &session.style;
+    let width = session.size.width;
     let item = session.listed(index);
-    let (mark, word) = match session.searchable().started(item) {
-        _ if session.is_done(item) => (Mark::Passed, "done".into()),
-        Some(started) => (Mark::Started, started.state()),
-        None => (Mark::Pending, String::new()),
+
+    let (mark, word) = if session.is_done(item) {
+        (Mark::Passed, "done".into())
+    } else if let Some(started) = session.searchable().started(item) {
+        (Mark::Started, started.state())
+    } else {
+        (Mark::Pending, String::new())
     };
     let cursor = if selected { ">" } else { " " };
     let here = if index == session.current.item {
@@ -215,13 +263,16 @@ fn list_line(session: &Session, index: usize, selected: bool, names: usize) -> S
     } else {
         " "
     };
-    let name = text::pad(&style.cut(&item.name, names), names);
+    let name = text::pad(&style.cut(&item.name, name_width), name_width);
     let difficulty = item.difficulty.name();
-    let language = (item.other_language).map_or_else(String::new, |it| format!("[{it}] "));
+    let language = item
+        .other_language
+        .map_or_else(String::new, |language| format!("[{language}] "));
+
     let has_started = session
         .agenda
         .as_ref()
-        .is_some_and(|it| !it.unfinished.is_empty());
+        .is_some_and(|agenda| !agenda.unfinished.is_empty());
     let status_width = if has_started {
         "1/2 parts".len()
     } else {
@@ -234,6 +285,7 @@ fn list_line(session: &Session, index: usize, selected: bool, names: usize) -> S
     } else {
         String::new()
     };
+
     let mark = style.mark(mark);
     let title = &item.title;
     let line = format!("{cursor}{here} {mark} {name}  {facts}{language}{title}");

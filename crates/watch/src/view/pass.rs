@@ -10,39 +10,44 @@ const THE_REST: &str = "the rest";
 
 /// If there are too few rows, what comes next is kept, along with the first line of the verdict.
 pub(super) fn lines(session: &Session, pass: &Pass, rows: usize) -> Vec<String> {
-    let (style, width) = (&session.style, session.size.width);
-    let wrapped = |line: &String| text::fold_hanging(line, width);
-    let mut lines = Vec::from_iter(pass.lines.iter().flat_map(wrapped));
+    let style = &session.style;
+    let width = session.size.width;
+
+    let mut lines: Vec<String> = pass
+        .lines
+        .iter()
+        .flat_map(|line| text::fold_hanging(line, width))
+        .collect();
     lines.extend(server_commands(session, pass));
     let next_up = next_up(session, pass);
-    let offers = |unread| {
-        let offer = offers(pass, unread).join(" ");
-        let rows = text::wrap(&offer, width, "", "")
-            .into_iter()
-            .filter(|it| !it.is_empty());
-        Vec::from_iter(rows.map(|row| style.paint(Tone::Info, row)))
-    };
+
     // The explanation has a blank line on each side.
-    let room = |unread| rows.saturating_sub(lines.len() + 2 + offers(unread).len() + next_up.len());
+    let free_rows = rows.saturating_sub(lines.len() + 2 + next_up.len());
+    let room = |unread| free_rows.saturating_sub(offer_lines(session, pass, unread).len());
+
     let mut explanation = markdown::lines(markdown::without_title(&pass.after.text), width, style);
-    let unread = match room(Some(THE_REST)) {
-        _ if explanation.len() <= room(None) => None,
-        0 => Some("the explanation"),
-        _ => Some(THE_REST),
+    let unread = if explanation.len() <= room(None) {
+        None
+    } else if room(Some(THE_REST)) == 0 {
+        Some("the explanation")
+    } else {
+        Some(THE_REST)
     };
     explanation.truncate(room(unread));
-    if let Some(last) = explanation
-        .last_mut()
-        .filter(|it| unread.is_some() && !it.is_empty())
+    if unread.is_some()
+        && let Some(last) = explanation.last_mut()
+        && !last.is_empty()
     {
         *last += &format!(" {}", style.mark(Mark::Cut));
     }
+
     if !explanation.is_empty() {
         lines.push(String::new());
         lines.extend(explanation);
     }
-    lines.extend(offers(unread));
+    lines.extend(offer_lines(session, pass, unread));
     lines.push(String::new());
+
     lines.truncate(rows.saturating_sub(next_up.len()).max(1));
     lines.extend(next_up);
     lines
@@ -67,49 +72,81 @@ fn server_commands(session: &Session, pass: &Pass) -> Vec<String> {
     commands.iter().flat_map(render).collect()
 }
 
+fn offer_lines(session: &Session, pass: &Pass, unread: Option<&str>) -> Vec<String> {
+    let offers = offers(pass, unread).join(" ");
+    text::wrap(&offers, session.size.width, "", "")
+        .into_iter()
+        .filter(|line| !line.is_empty())
+        .map(|line| session.style.paint(Tone::Info, line))
+        .collect()
+}
+
 /// Says what else there is to read. `unread` names the part of the explanation that doesn't fit.
 fn offers(pass: &Pass, unread: Option<&str>) -> Vec<String> {
-    let counted = |all: &[String], noun| (!all.is_empty()).then(|| count(all.len(), noun));
-    let parts = [
-        unread.map(String::from),
-        counted(&pass.warnings, "warning"),
-        counted(&pass.advice, "lint suggestion"),
-    ];
-    let parts = Vec::from_iter(parts.into_iter().flatten());
-    let details = parts.split_last().map(|parts| match parts {
-        (only, []) => format!("Press a to read {only}."),
-        (last, others) => format!("Press a to read {} and {last}.", others.join(", ")),
-    });
+    let mut offers = Vec::new();
     // The question comes last, so the answer is only offered once the whole explanation is on screen.
-    let has_answer = pass.after.answer.is_some() && unread.is_none();
-    let answer = has_answer.then(|| "Press y for the answer.".into());
-    answer.into_iter().chain(details).collect()
+    if pass.after.answer.is_some() && unread.is_none() {
+        offers.push("Press y for the answer.".into());
+    }
+
+    let mut details = Vec::new();
+    details.extend(unread.map(String::from));
+    if !pass.warnings.is_empty() {
+        details.push(count(pass.warnings.len(), "warning"));
+    }
+    if !pass.advice.is_empty() {
+        details.push(count(pass.advice.len(), "lint suggestion"));
+    }
+
+    match details.as_slice() {
+        [] => {}
+        [only] => offers.push(format!("Press a to read {only}.")),
+        [others @ .., last] => {
+            offers.push(format!("Press a to read {} and {last}.", others.join(", ")))
+        }
+    }
+    offers
 }
 
 /// Renders the next exercise and how to get there.
 fn next_up(session: &Session, pass: &Pass) -> Vec<String> {
-    let (style, width) = (&session.style, session.size.width);
-    let what = pass.next.map_or("All exercises are done.".into(), |next| {
-        let next = &session.items[next];
-        format!(
-            "Next: {} {} {}",
-            next.name,
-            style.mark(Mark::Dot),
-            next.title
-        )
-    });
-    let how = match status(session) {
-        _ if pass.next.is_some() && session.ended_week().is_some() => session
-            .ended_week()
-            .map(|week| format!("That ends week {week}. Press Enter to see what you built.")),
-        _ if pass.moved => Some("Press Enter to open it.".into()),
-        None if pass.next.is_some() || session.finished => Some("Press Enter to continue.".into()),
-        status => status,
+    let style = &session.style;
+    let width = session.size.width;
+
+    let what = match pass.next {
+        Some(next) => {
+            let next = &session.items[next];
+            format!(
+                "Next: {} {} {}",
+                next.name,
+                style.mark(Mark::Dot),
+                next.title
+            )
+        }
+        None => "All exercises are done.".into(),
     };
+
     let mut lines = style.marked(Mark::Current, &what, width);
-    lines.extend(
-        how.iter()
-            .flat_map(|how| text::wrap(how, width, "  ", "  ")),
-    );
+    if let Some(how) = how_to_continue(session, pass) {
+        lines.extend(text::wrap(&how, width, "  ", "  "));
+    }
     lines
+}
+
+fn how_to_continue(session: &Session, pass: &Pass) -> Option<String> {
+    if pass.next.is_some()
+        && let Some(week) = session.ended_week()
+    {
+        Some(format!(
+            "That ends week {week}. Press Enter to see what you built."
+        ))
+    } else if pass.moved {
+        Some("Press Enter to open it.".into())
+    } else if let Some(status) = status(session) {
+        Some(status)
+    } else if pass.next.is_some() || session.finished {
+        Some("Press Enter to continue.".into())
+    } else {
+        None
+    }
 }

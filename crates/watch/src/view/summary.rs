@@ -89,8 +89,12 @@ fn where_you_stopped(session: &Session, agenda: &Agenda, days_away: usize, width
         cut(format!("{sign} {name}: {}", item.title)),
     );
 
-    let others = agenda.unfinished.iter().filter(|it| it.name != item.name);
-    let others = Vec::from_iter(others.map(words::unfinished));
+    let others: Vec<String> = agenda
+        .unfinished
+        .iter()
+        .filter(|other| other.name != item.name)
+        .map(words::unfinished)
+        .collect();
     if !others.is_empty() {
         let lead = format!("{} Unfinished: ", style.sign(Mark::Started));
         let names = list_within(&others, ", ", width.saturating_sub(text::width(&lead)));

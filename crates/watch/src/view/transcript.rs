@@ -1,6 +1,5 @@
 //! Renders the session as lines that are only ever appended, for a pipe or a screen reader.
 
-use std::mem::replace;
 use std::sync::Arc;
 
 use backlings_judge::JudgeStep;
@@ -8,7 +7,7 @@ use backlings_study::note::{Audience, Note};
 use backlings_ui::verdict::{self, Viewport};
 use backlings_ui::{Style, markdown, note, output, paths, sanitize};
 
-use crate::session::{Judged, Session, Work};
+use crate::session::{Judged, Pass, Session, Work};
 
 /// Remembers what has been printed.
 #[derive(Default)]
@@ -26,21 +25,20 @@ pub(crate) struct Transcript {
 impl Transcript {
     /// Returns what is new. The session must be told once that has been printed.
     pub(crate) fn lines(&mut self, session: &Session) -> Vec<String> {
-        let (current, item) = (&session.current, session.item());
-        let notice = session.notice.iter().flat_map(|it| message(&it.text));
-        if let Some(pass) = session.passed.as_ref().filter(|it| it.moved) {
-            let mut lines = pass.lines.clone();
-            let name = &session.items[pass.item].name;
-            let afterword = pass.after.with_answer_command(name);
-            lines.push(String::new());
-            lines.extend(prose(&afterword, session));
-            return lines.into_iter().chain(notice).collect();
+        if let Some(pass) = &session.passed
+            && pass.moved
+        {
+            let mut lines = pass_lines(session, pass);
+            lines.extend(notice(session));
+            return lines;
         }
+
         let mut lines = super::summary::transcript(session);
-        let exercise = (item.name.clone(), item.path.clone());
-        if replace(&mut self.exercise, exercise) != self.exercise {
+        let item = session.item();
+        if update(&mut self.exercise, (item.name.clone(), item.path.clone())) {
             lines.extend(introduction(session));
         }
+
         let is_building = matches!(
             session.work,
             Work::Judging {
@@ -48,42 +46,86 @@ impl Transcript {
                 ..
             }
         );
-        if !replace(&mut self.is_building, is_building) && is_building {
+        if update(&mut self.is_building, is_building) && is_building {
             lines.extend(super::status::status(session));
         }
-        if replace(&mut self.read_error, current.read_error.clone()) != self.read_error {
-            lines.extend(self.read_error.iter().flat_map(|it| message(it)));
-        }
-        if let Some(judged) = &current.verdict
-            && (self.verdict.replace(Arc::clone(judged))).is_none_or(|it| !Arc::ptr_eq(&it, judged))
+
+        if update(&mut self.read_error, session.current.read_error.clone())
+            && let Some(error) = &self.read_error
         {
-            lines.extend(result(session, judged));
+            lines.extend(message(error));
         }
-        // A practical problem's next rules only arrive once the part's pass has been recorded.
-        if let Some(passed) = current.passed_part
-            && let Some(rules) = current.details.rules.get(passed)
-            && replace(&mut self.rules, rules.clone()) != self.rules
-        {
-            let part = &current.details.parts[passed];
-            let text = format!("Part {passed} passed. Next: {part}\n\n{rules}");
-            lines.extend(prose(&text, session));
-        }
-        lines.extend(notice);
-        if !replace(&mut self.is_finished, session.finished) && session.finished {
+        lines.extend(self.new_result(session));
+        lines.extend(self.new_rules(session));
+        lines.extend(notice(session));
+
+        if update(&mut self.is_finished, session.finished) && session.finished {
             lines.extend(prose(&session.farewell, session));
         }
         lines
     }
+
+    fn new_result(&mut self, session: &Session) -> Vec<String> {
+        let Some(judged) = &session.current.verdict else {
+            return Vec::new();
+        };
+
+        let printed = self.verdict.replace(Arc::clone(judged));
+        if printed.is_some_and(|printed| Arc::ptr_eq(&printed, judged)) {
+            return Vec::new();
+        }
+        result(session, judged)
+    }
+
+    /// A practical problem's next rules only arrive once the part's pass has been recorded.
+    fn new_rules(&mut self, session: &Session) -> Vec<String> {
+        let details = &session.current.details;
+        if let Some(passed) = session.current.passed_part
+            && let Some(rules) = details.rules.get(passed)
+            && update(&mut self.rules, rules.clone())
+        {
+            let part = &details.parts[passed];
+            let text = format!("Part {passed} passed. Next: {part}\n\n{rules}");
+            return prose(&text, session);
+        }
+        Vec::new()
+    }
+}
+
+/// Stores `value`, and returns whether it differs from the one that was remembered.
+fn update<T: PartialEq>(remembered: &mut T, value: T) -> bool {
+    let is_new = *remembered != value;
+    *remembered = value;
+    is_new
+}
+
+fn pass_lines(session: &Session, pass: &Pass) -> Vec<String> {
+    let name = &session.items[pass.item].name;
+
+    let mut lines = pass.lines.clone();
+    lines.push(String::new());
+    lines.extend(prose(&pass.after.with_answer_command(name), session));
+    lines
+}
+
+fn notice(session: &Session) -> Vec<String> {
+    match &session.notice {
+        Some(notice) => message(&notice.text),
+        None => Vec::new(),
+    }
 }
 
 fn introduction(session: &Session) -> Vec<String> {
-    let (item, details) = (session.item(), &session.current.details);
+    let item = session.item();
+    let details = &session.current.details;
+
     let mut lines = message(&format!("Exercise {}: {}", item.name, item.title));
     if session.current.untouched && !details.statement.is_empty() {
         lines.push(String::new());
         lines.extend(prose(markdown::without_title(&details.statement), session));
         lines.push(String::new());
     }
+
     for (id, _) in &details.reading {
         lines.extend(message(&format!(
             "A chapter comes first: `backlings read {id}`."
@@ -92,6 +134,7 @@ fn introduction(session: &Session) -> Vec<String> {
     if let Some(offer) = details.code_offers.start.clone().map(Note::StartingCode) {
         lines.extend(message(&note::render(&offer, Audience::CommandLine)));
     }
+
     let more = if item.has_dashboard() {
         "inspect"
     } else {
@@ -108,6 +151,7 @@ fn result(session: &Session, judged: &Judged) -> Vec<String> {
     if session.is_not_started() {
         return message("Not started.");
     }
+
     let mut verdict = judged.verdict.clone();
     verdict.notes = verdict.notes.iter().map(|it| qualify_keys(it)).collect();
     let width = output::columns();
@@ -116,6 +160,7 @@ fn result(session: &Session, judged: &Judged) -> Vec<String> {
         height: Some(verdict::scrolling_height(&verdict, width, output::rows())),
         more: "use the run command with --all to see everything",
     };
+
     let mut lines = verdict::lines(&verdict, viewport, &session.style);
     if let Some(next) = session.passed.as_ref().and_then(|it| it.next) {
         let name = &session.items[next].name;

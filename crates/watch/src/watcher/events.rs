@@ -1,10 +1,15 @@
 //! Subscribes to file system events and classifies them.
 
 use std::path::{Path, PathBuf};
-use std::sync::Arc;
+use std::sync::{Arc, LazyLock};
 
+use backlings_base::logging::{self, LogError};
 use notify::event::{AccessKind, AccessMode, EventKind, ModifyKind, RenameMode};
 use notify::{Config, RecommendedWatcher, RecursiveMode, Watcher};
+
+/// The diagnostic log's canonical path, if there is a log.
+static LOG_FILE: LazyLock<Option<PathBuf>> =
+    LazyLock::new(|| std::fs::canonicalize(std::env::var_os(logging::VARIABLE)?).ok());
 
 /// A message from the file system watcher.
 pub(crate) enum FsEvent {
@@ -43,7 +48,7 @@ pub(super) fn listen(exercises: PathBuf, on_event: EventSink) {
         on_event(FsEvent::Ready(ready));
     });
     // If the thread can't be spawned, the once-per-second scan still detects saves.
-    drop(started);
+    started.log_error("starting the watcher's thread");
 }
 
 fn start(
@@ -56,16 +61,23 @@ fn start(
     let prefix = exercises
         .canonicalize()
         .unwrap_or_else(|_| exercises.to_path_buf());
+
     let handler = move |event: notify::Result<notify::Event>| {
-        if let Ok(event) = event
-            && let Some(kind) = classify(&event.kind)
-        {
-            on_event(Touched {
-                paths: event.paths,
-                kind,
-            });
+        let Some(mut event) = event.log_error("receiving a file event") else {
+            return;
+        };
+        if let Some(kind) = classify(&event.kind) {
+            // Logging an event about the log would cause the next one.
+            event.paths.retain(|path| Some(path) != LOG_FILE.as_ref());
+            if !event.paths.is_empty() {
+                on_event(Touched {
+                    paths: event.paths,
+                    kind,
+                });
+            }
         }
     };
+
     // A symlink to a high-level directory would cause that entire tree to be watched.
     let config = Config::default().with_follow_symlinks(false);
     let mut watcher = RecommendedWatcher::new(handler, config).map_err(failed)?;

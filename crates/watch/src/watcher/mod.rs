@@ -73,6 +73,14 @@ enum Known {
     Unreadable(String),
 }
 
+/// What an event on one path means.
+enum Impact {
+    /// The current exercise has to be read again. The change, if any, is about its tests.
+    Current(Option<Change>),
+    /// Another exercise or project was saved.
+    Other(Change),
+}
+
 /// How saves are detected.
 enum WatchMethod {
     /// The file system watcher is still starting.
@@ -159,7 +167,9 @@ impl FileWatcher {
         if let Known::Hash(hash) = self.known {
             self.left = Some((self.target, hash));
         }
+
         self.target = item;
+        log::debug!("watching {}", self.exercise().name);
         self.other_versions = self.other_versions_now();
         self.fresh = None;
         self.known = Known::Nothing;
@@ -195,8 +205,10 @@ impl FileWatcher {
     /// Stops reporting changes in `dir` as saves, if it is a subdirectory of the current project.
     pub(super) fn ignore_data_dir(&mut self, dir: &Path) {
         let project = self.root.join(self.exercise().code_dir());
-        let inner = dir.strip_prefix(project).ok();
-        self.data_dir = inner.filter(|it| it.file_name().is_some()).map(Into::into);
+        self.data_dir = match dir.strip_prefix(project) {
+            Ok(inner) if inner.file_name().is_some() => Some(inner.into()),
+            _ => None,
+        };
     }
 
     /// Reads the current exercise for judging. This content won't be reported as a save afterward.
@@ -230,6 +242,7 @@ impl FileWatcher {
         match event {
             FsEvent::Ready(Ok((watcher, prefix))) => {
                 if !matches!(self.method, WatchMethod::Polling) {
+                    log::debug!("receiving file events for {}", prefix.display());
                     self.method = WatchMethod::Events {
                         projects: Box::new(ProjectDirs::new(watcher)),
                         prefix,
@@ -248,41 +261,53 @@ impl FileWatcher {
     /// Runs any checks and scans that are due.
     pub(super) fn scan(&mut self, now: Instant) -> Vec<Change> {
         let mut changes = Vec::new();
-        if self
+        let is_event_overdue = self
             .awaiting_event_since
-            .is_some_and(|since| now >= since + EVENT_TIMEOUT)
-        {
+            .is_some_and(|since| now >= since + EVENT_TIMEOUT);
+        if is_event_overdue {
             let why = "This directory doesn't report file changes (is it a network drive or a \
                 container mount?)";
             changes.extend(self.poll(why.into()));
         }
+
         if self.due.is_some_and(|due| now >= due) {
             changes.extend(self.check(now));
         }
         if now < self.next_scan {
             return changes;
         }
+
         changes.extend(self.check_other_versions());
         self.next_scan = now + self.interval();
-        // The workspace's `.gitignore` isn't watched, so it can change a project without an event.
-        let has_new_rules = self.follow_projects();
-        if self.due.is_none() && self.stamps_now() != self.stamps {
-            let found = self.check(now);
-            if found == Some(Change::Saved)
-                && !has_new_rules
-                && matches!(self.method, WatchMethod::Events { since, .. } if now >= since + EVENT_TIMEOUT)
-            {
-                self.awaiting_event_since = Some(now);
-                self.next_scan = now + EVENT_TIMEOUT;
-            }
-            changes.extend(found);
-        }
+        changes.extend(self.check_stamps(now));
         self.follow_dir();
         changes
     }
 
+    /// Looks for a save that no event has announced.
+    fn check_stamps(&mut self, now: Instant) -> Option<Change> {
+        // The workspace's `.gitignore` isn't watched, so it can change a project without an event.
+        let has_new_rules = self.follow_projects();
+        if self.due.is_some() || self.stamps_now() == self.stamps {
+            return None;
+        }
+
+        let change = self.check(now);
+        let expects_events = matches!(
+            self.method,
+            WatchMethod::Events { since, .. } if now >= since + EVENT_TIMEOUT
+        );
+        if change == Some(Change::Saved) && expects_events && !has_new_rules {
+            log::debug!("a scan found the save, so its event is late or missing");
+            self.awaiting_event_since = Some(now);
+            self.next_scan = now + EVENT_TIMEOUT;
+        }
+        change
+    }
+
     /// Switches to polling.
     pub(super) fn poll(&mut self, why: String) -> Vec<Change> {
+        log::info!("switching to polling: {why}");
         self.method = WatchMethod::Polling;
         self.awaiting_event_since = None;
         self.next_scan = Instant::now();
@@ -294,64 +319,38 @@ impl FileWatcher {
 
     fn touched(&mut self, touched: &Touched, now: Instant) -> Vec<Change> {
         let WatchMethod::Events { prefix, .. } = &self.method else {
+            log::debug!("ignored {touched:?}, because events aren't in use");
             return Vec::new();
         };
         let prefix = prefix.clone();
+
         let mut changes = Vec::new();
         let mut affects_current = false;
         for path in &touched.paths {
-            if let Some(project) = self.touched_project(path) {
-                if self.exercise().code_dir() == project {
-                    affects_current = true;
-                } else if !self.is_no_save(touched.kind, path)
-                    && projects::may_be_save(path)
-                    && let Some((PROJECTS, name)) = project.split_once('/')
-                {
-                    changes.push(Change::Project(name.into()));
-                }
+            let in_project = self.impact_on_projects(path, touched.kind);
+            let in_exercises = self.impact_on_exercises(path, &prefix, touched.kind, now);
+            let impacts: Vec<Impact> = in_project.into_iter().chain(in_exercises).collect();
+            if impacts.is_empty() {
+                log::debug!("{:?} {}: ignored", touched.kind, path.display());
             }
-            let Ok(inner) = path.strip_prefix(&prefix) else {
-                continue;
-            };
-            let parts: Vec<_> = inner.iter().map(|part| part.to_string_lossy()).collect();
-            match parts.as_slice() {
-                [topic, name, rest @ ..] if !rest.is_empty() => {
-                    match self.exercise_list.item_in(topic, name) {
-                        Some(item) if item == self.target => {
-                            affects_current = true;
-                            if other_version_at(self.exercise(), rest).is_some() {
-                                self.next_scan = now + GRACE;
-                            }
-                            if self.is_test_file(file_of(self.exercise(), rest)) {
-                                changes.push(if path.exists() {
-                                    Change::TestsTouched
-                                } else {
-                                    Change::TestsDeleted(path.clone())
-                                });
-                            }
-                        }
-                        _ if self.is_no_save(touched.kind, path) => {}
-                        Some(item) if self.is_save(item, rest) => {
-                            changes.push(Change::Elsewhere(item));
-                        }
-                        Some(item) => {
-                            let saved = other_version_at(self.exercise_list.exercise(item), rest);
-                            changes.extend(saved.map(|it| Change::OtherVersion(item, it)));
-                        }
-                        None => {
-                            let exercise = self.exercise_list.addable(topic, name);
-                            let saved = exercise.filter(|one| is_edited_file(one, rest));
-                            changes.extend(saved.map(|one| Change::Unlisted(one.name.clone())));
-                        }
+
+            for impact in impacts {
+                log::debug!(
+                    "{:?} {}: {}",
+                    touched.kind,
+                    path.display(),
+                    self.explain(&impact)
+                );
+                match impact {
+                    Impact::Current(change) => {
+                        affects_current = true;
+                        changes.extend(change);
                     }
-                }
-                // An ancestor directory changed, so the exercise may have appeared or disappeared.
-                above => {
-                    let own = [&*self.exercise().topic_dir, &*self.exercise().name];
-                    affects_current |= own.iter().zip(above).all(|(own, part)| own == part);
+                    Impact::Other(change) => changes.push(change),
                 }
             }
         }
+
         if affects_current {
             self.awaiting_event_since = None;
             if touched.kind == TouchKind::Written {
@@ -361,6 +360,100 @@ impl FileWatcher {
             }
         }
         changes
+    }
+
+    fn impact_on_projects(&mut self, path: &Path, kind: TouchKind) -> Option<Impact> {
+        let project = self.touched_project(path)?;
+        if self.exercise().code_dir() == project {
+            return Some(Impact::Current(None));
+        }
+        if self.is_no_save(kind, path) || !projects::may_be_save(path) {
+            return None;
+        }
+
+        match project.split_once('/') {
+            Some((PROJECTS, name)) => Some(Impact::Other(Change::Project(name.into()))),
+            _ => None,
+        }
+    }
+
+    /// `prefix` is the `exercises` directory, as events spell it.
+    fn impact_on_exercises(
+        &mut self,
+        path: &Path,
+        prefix: &Path,
+        kind: TouchKind,
+        now: Instant,
+    ) -> Option<Impact> {
+        let inner = path.strip_prefix(prefix).ok()?;
+        let parts: Vec<_> = inner.iter().map(|part| part.to_string_lossy()).collect();
+
+        let [topic, name, rest @ ..] = parts.as_slice() else {
+            return self.impact_of_ancestor(&parts);
+        };
+        if rest.is_empty() {
+            return self.impact_of_ancestor(&parts);
+        }
+
+        let item = self.exercise_list.item_in(topic, name);
+        if item == Some(self.target) {
+            if other_version_at(self.exercise(), rest).is_some() {
+                self.next_scan = now + GRACE;
+            }
+            return Some(Impact::Current(self.change_to_tests(path, rest)));
+        }
+        if self.is_no_save(kind, path) {
+            return None;
+        }
+
+        let change = match item {
+            Some(item) => self.save_of_listed(item, rest),
+            None => self.save_of_unlisted(topic, name, rest),
+        };
+        change.map(Impact::Other)
+    }
+
+    /// If one of its ancestor directories changed, the exercise may have appeared or disappeared.
+    fn impact_of_ancestor(&self, dir: &[Cow<'_, str>]) -> Option<Impact> {
+        let own_dir = [&*self.exercise().topic_dir, &*self.exercise().name];
+        let is_ancestor = own_dir.iter().zip(dir).all(|(own, part)| own == part);
+        is_ancestor.then_some(Impact::Current(None))
+    }
+
+    /// `inner` is the part of `path` inside the current exercise's directory.
+    fn change_to_tests(&self, path: &Path, inner: &[Cow<'_, str>]) -> Option<Change> {
+        if !self.is_test_file(file_of(self.exercise(), inner)) {
+            None
+        } else if path.exists() {
+            Some(Change::TestsTouched)
+        } else {
+            Some(Change::TestsDeleted(path.to_path_buf()))
+        }
+    }
+
+    fn save_of_listed(&mut self, item: usize, path: &[Cow<'_, str>]) -> Option<Change> {
+        if self.is_save(item, path) {
+            return Some(Change::Elsewhere(item));
+        }
+        let language = other_version_at(self.exercise_list.exercise(item), path)?;
+        Some(Change::OtherVersion(item, language))
+    }
+
+    fn save_of_unlisted(&self, topic: &str, name: &str, path: &[Cow<'_, str>]) -> Option<Change> {
+        let exercise = self.exercise_list.addable(topic, name)?;
+        is_edited_file(exercise, path).then(|| Change::Unlisted(exercise.name.clone()))
+    }
+
+    /// Describes an impact for the log.
+    fn explain(&self, impact: &Impact) -> String {
+        let current = &self.exercise().name;
+        match impact {
+            Impact::Current(None) => format!("may affect {current}"),
+            Impact::Current(Some(_)) => format!("affects the tests of {current}"),
+            Impact::Other(Change::Project(name)) => format!("a save in another project, {name}"),
+            Impact::Other(Change::OtherVersion(..)) => "a save in another language".into(),
+            Impact::Other(_) => format!("a save in another exercise than {current}"),
+        }
     }
 
     fn touched_project(&mut self, path: &Path) -> Option<String> {
@@ -392,11 +485,18 @@ impl FileWatcher {
         if !is_edited_file(exercise, path) {
             return false;
         }
-        let Some((_, hash)) = self.left.as_mut().filter(|(left, _)| *left == item) else {
-            return true;
+
+        let known_hash = match &mut self.left {
+            Some((left, hash)) if *left == item => hash,
+            _ => return true,
         };
-        Sources::read(&self.root, exercise)
-            .is_ok_and(|sources| std::mem::replace(hash, sources.hash) != sources.hash)
+        let Ok(sources) = Sources::read(&self.root, exercise) else {
+            return false;
+        };
+
+        let has_changed = *known_hash != sources.hash;
+        *known_hash = sources.hash;
+        has_changed
     }
 
     /// Reads the current exercise and compares it with the last known content.
@@ -407,51 +507,85 @@ impl FileWatcher {
             self.follow_projects();
         }
         self.stamps = self.stamps_now();
-        let own = self.exercise().files.len();
         let sources = Sources::read(&self.root, self.exercise());
-        let (found, doubtful) = match &sources {
-            Ok(sources) => {
-                let mut files = sources.files.iter().take(own);
-                let empty = files.any(|file| file.bytes.is_empty());
-                (Known::Hash(sources.hash), empty)
-            }
-            Err(error) => (Known::Unreadable(describe(error, &self.root)), true),
-        };
         self.fresh = None;
+
+        let found = match &sources {
+            Ok(sources) => Known::Hash(sources.hash),
+            Err(error) => Known::Unreadable(describe(error, &self.root)),
+        };
         if found == self.known {
+            log::debug!("{} is unchanged", self.exercise().name);
             self.doubtful = None;
             return None;
         }
-        if let Ok(sources) = &sources {
-            match self.cause(sources) {
-                Cause::Edit => {}
-                Cause::Output => {
-                    self.remember(sources);
+
+        let may_be_incomplete = match &sources {
+            Ok(sources) => {
+                if !self.confirm_edit(sources, now) {
                     return None;
                 }
-                Cause::Undecided => {
-                    self.due = Some(now + POLL_INTERVAL);
-                    return None;
-                }
+                self.has_empty_file(sources)
             }
-        }
-        if doubtful {
-            let since = *self.doubtful.get_or_insert(now);
-            if now < since + GRACE {
-                self.due = Some(since + GRACE);
-                return None;
-            }
+            Err(_) => true,
+        };
+        if may_be_incomplete && self.wait_for_editor(now) {
+            return None;
         }
         self.doubtful = None;
-        match &sources {
-            Ok(sources) => self.remember(sources),
-            Err(_) => self.known = found,
+
+        match sources {
+            Ok(sources) => {
+                log::debug!("{} has changed", self.exercise().name);
+                self.remember(&sources);
+                self.fresh = Some(sources);
+                Some(Change::Saved)
+            }
+            Err(error) => {
+                log::debug!("{} is unreadable: {error}", self.exercise().name);
+                self.known = found;
+                Some(Change::Unreadable(describe(&error, &self.root)))
+            }
         }
-        self.fresh = sources.ok();
-        Some(match &self.known {
-            Known::Unreadable(why) => Change::Unreadable(why.clone()),
-            _ => Change::Saved,
-        })
+    }
+
+    /// Returns whether the learner made the change. If their program did, the new content becomes the
+    /// known one. If it is too early to tell, another check is scheduled.
+    fn confirm_edit(&mut self, sources: &Sources, now: Instant) -> bool {
+        match self.cause(sources) {
+            Cause::Edit => true,
+            Cause::Output => {
+                log::debug!("ignored a change, because it is the output of a run");
+                self.remember(sources);
+                false
+            }
+            Cause::Undecided => {
+                log::debug!("postponed a change, because it may be the output of a run");
+                self.due = Some(now + POLL_INTERVAL);
+                false
+            }
+        }
+    }
+
+    fn has_empty_file(&self, sources: &Sources) -> bool {
+        let editable = self.exercise().files.len();
+        sources
+            .files
+            .iter()
+            .take(editable)
+            .any(|file| file.bytes.is_empty())
+    }
+
+    /// Schedules another check for the end of the grace period. Returns `false` once that is over.
+    fn wait_for_editor(&mut self, now: Instant) -> bool {
+        let deadline = *self.doubtful.get_or_insert(now) + GRACE;
+        if now >= deadline {
+            return false;
+        }
+
+        log::debug!("postponed a change, because a file is empty or unreadable");
+        self.due = Some(deadline);
+        true
     }
 
     fn remember(&mut self, sources: &Sources) {
@@ -464,7 +598,9 @@ impl FileWatcher {
         let (Known::Hash(_), Some(before)) = (&self.known, &self.project) else {
             return Cause::Edit;
         };
-        let (state, data_dir) = (self.root.join(STATE), self.data_dir.as_deref());
+
+        let state = self.root.join(STATE);
+        let data_dir = self.data_dir.as_deref();
         match cause_of_change(&state, self.exercise(), [before, sources], data_dir) {
             // A run may have written its last file and ended since `sources` was read.
             Cause::Edit if self.stamps_now() != self.stamps => Cause::Undecided,
@@ -481,6 +617,8 @@ impl FileWatcher {
         if dir == self.dir {
             return;
         }
+
+        log::info!("the exercises directory was replaced or removed");
         if dir.is_some() {
             self.listen();
         }
@@ -506,7 +644,14 @@ impl FileWatcher {
     fn check_other_versions(&mut self) -> Option<Change> {
         let now = self.other_versions_now();
         let before = std::mem::replace(&mut self.other_versions, now);
-        let (language, _) = self.other_versions.iter().find(|it| !before.contains(it))?;
+        let (language, _) = self
+            .other_versions
+            .iter()
+            .find(|version| !before.contains(version))?;
+        log::debug!(
+            "the {language:?} version of {} has changed",
+            self.exercise().name
+        );
         Some(Change::OtherVersion(self.target, *language))
     }
 
@@ -553,7 +698,7 @@ fn is_edited_file(exercise: &Exercise, path: &[Cow<'_, str>]) -> bool {
 fn other_version_at(exercise: &Exercise, path: &[Cow<'_, str>]) -> Option<Language> {
     let mut others = exercise.separate_versions().skip(1);
     others
-        .find(|it| is_edited_file(it, path))
+        .find(|version| is_edited_file(version, path))
         .map(Exercise::language)
 }
 

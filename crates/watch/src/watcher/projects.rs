@@ -6,6 +6,7 @@
 use std::collections::HashMap;
 use std::path::{Path, PathBuf};
 
+use backlings_base::logging::LogError;
 use backlings_course::project::PROJECTS;
 use backlings_course::{Course, Exercise};
 use backlings_judge::project::is_lock_file;
@@ -41,41 +42,55 @@ impl ProjectDirs {
     /// rules in a `.gitignore` file have changed.
     pub(super) fn refresh(&mut self, root: &Path, course: &Course, current: &Exercise) -> bool {
         self.dirs.retain(|dir, _| dir.is_dir());
-        let mut has_new_rules = false;
-        let projects = course
+
+        let mut names: Vec<String> = course
             .projects()
             .iter()
-            .map(|it| format!("{PROJECTS}/{}", it.name));
-        for name in projects.chain(current.is_ticket().then(|| current.code_dir())) {
+            .map(|project| format!("{PROJECTS}/{}", project.name))
+            .collect();
+        if current.is_ticket() {
+            names.push(current.code_dir());
+        }
+
+        let mut has_new_rules = false;
+        for name in names {
             let project = root.join(&name);
-            // macOS reports canonical paths, regardless of the path being watched.
-            let (Ok(listing), Ok(canonical)) = (list_project(&project), project.canonicalize())
-            else {
+            let Ok(listing) = list_project(&project) else {
                 continue;
             };
-            for inner in listing
-                .dirs
-                .iter()
-                .flat_map(|dir| dir.strip_prefix(&project))
-            {
-                let dir = PathBuf::from_iter(canonical.iter().chain(inner));
-                // If this fails, the periodic scan still finds the saves.
-                if !self.dirs.contains_key(&dir)
-                    && self
-                        .watcher
-                        .watch(&dir, RecursiveMode::NonRecursive)
-                        .is_ok()
-                {
-                    self.dirs.insert(dir, (name.clone(), inner.into()));
+            // macOS reports canonical paths, regardless of the path being watched.
+            let Ok(canonical) = project.canonicalize() else {
+                continue;
+            };
+
+            for dir in &listing.dirs {
+                if let Ok(inner) = dir.strip_prefix(&project) {
+                    self.watch(&name, &canonical, inner);
                 }
             }
-            has_new_rules |= self
-                .listings
-                .get(&name)
-                .is_none_or(|it| it.rules != listing.rules);
+
+            let known = self.listings.get(&name);
+            has_new_rules |= known.is_none_or(|known| known.rules != listing.rules);
             self.listings.insert(name, listing);
         }
         has_new_rules
+    }
+
+    /// Watches the directory `inner` of the project at `root`, unless it is watched already.
+    fn watch(&mut self, project: &str, root: &Path, inner: &Path) {
+        let dir: PathBuf = root.iter().chain(inner).collect();
+        if self.dirs.contains_key(&dir) {
+            return;
+        }
+
+        // If this fails, the periodic scan still finds the saves.
+        let watched = self
+            .watcher
+            .watch(&dir, RecursiveMode::NonRecursive)
+            .log_error(format_args!("watching {}", dir.display()));
+        if watched.is_some() {
+            self.dirs.insert(dir, (project.into(), inner.into()));
+        }
     }
 
     /// Stops watching, because a watch follows its directory when a ticket is put aside.
@@ -91,12 +106,14 @@ impl ProjectDirs {
         if let Some((project, _)) = self.dirs.remove(path) {
             return Some(project);
         }
+
         let (project, dir) = self.dirs.get(path.parent()?)?;
         let name = dir.join(path.file_name()?);
         let mut name = name.to_str()?.replace(std::path::MAIN_SEPARATOR, "/");
         if path.is_dir() && !path.is_symlink() {
             name.push('/');
         }
+
         let listing = self.listings.get(project)?;
         // A link in the project may lead to an ignored file.
         let is_target = |link: &String| {
@@ -104,7 +121,7 @@ impl ProjectDirs {
                 .root
                 .join(link)
                 .canonicalize()
-                .is_ok_and(|it| it == path)
+                .is_ok_and(|target| target == path)
         };
         let counts = !listing.leaves_out(&name) || listing.attributes.links.keys().any(is_target);
         counts.then(|| project.clone())

@@ -1,0 +1,200 @@
+//! Renders the header: the exercise's name, its place in the sequence and an interview's clock.
+
+use std::time::Duration;
+
+use backlings_base::text;
+use backlings_ui::{Mark, Tone};
+
+use super::file;
+use super::line::{justify, rule};
+use crate::session::{Item, Session};
+
+/// An interview's clock changes color when this much time is left.
+const LOW_ON_TIME: Duration = Duration::from_secs(5 * 60);
+
+/// A long title is cut to make room for the facts next to it, but never to less than this.
+const MIN_TITLE_WIDTH: usize = 12;
+
+/// Renders the header. If it `names_file`, the path takes the place of the less useful names.
+pub(super) fn lines(session: &Session, rows: usize, names_file: bool) -> Vec<String> {
+    let header = Header::of(session);
+    let first_line = if names_file {
+        header.file_line()
+    } else if rows == 1 {
+        header.name_line()
+    } else {
+        header.breadcrumb_line()
+    };
+    if rows == 1 {
+        return vec![first_line];
+    }
+
+    let mut lines = vec![first_line, header.title_line(), rule(session)];
+    lines.truncate(rows);
+    lines
+}
+
+/// The exercise that the header describes, which is the one that just passed if there is one.
+struct Header<'a> {
+    session: &'a Session,
+    index: usize,
+    item: &'a Item,
+    /// The number of the part that the learner is working on.
+    open_part: Option<usize>,
+}
+
+impl<'a> Header<'a> {
+    fn of(session: &'a Session) -> Self {
+        let passed = session.passed.as_ref().map(|pass| pass.item);
+        let solved = session.debrief().map(|debrief| debrief.item);
+        let index = passed.or(solved).unwrap_or(session.current.item);
+        let open_part = if passed.is_none() {
+            session.open_part()
+        } else {
+            None
+        };
+
+        Self {
+            session,
+            index,
+            item: &session.items[index],
+            open_part,
+        }
+    }
+
+    fn file_line(&self) -> String {
+        let session = self.session;
+        match self.clock() {
+            Some(clock) => file::link_beside(session, &clock),
+            None => file::link_before(session, &session.style.paint(Tone::Dim, self.position())),
+        }
+    }
+
+    fn name_line(&self) -> String {
+        let style = &self.session.style;
+        let name = style.paint(Tone::Strong, &self.item.name);
+        let right = self
+            .clock()
+            .unwrap_or_else(|| style.paint(Tone::Dim, self.position()));
+        justify(&name, &right, self.session.size.width, style)
+    }
+
+    fn breadcrumb_line(&self) -> String {
+        let session = self.session;
+        let style = &session.style;
+        let width = session.size.width;
+        let dot = style.mark(Mark::Dot);
+
+        let course = style.paint(Tone::Strong, &session.course_name);
+        if let Some(clock) = self.clock() {
+            return justify(
+                &format!("{course} {dot} Mock interview"),
+                &clock,
+                width,
+                style,
+            );
+        }
+        let breadcrumb = format!("{course} {dot} {}", self.item.topic);
+
+        let mut right = format!("{} {}", self.unit(), self.position());
+        if let Some(schedule_status) = session.shown_schedule_status() {
+            let both = format!("{schedule_status} {dot} {right}");
+            if text::width(&breadcrumb) + text::width(&both) + 2 <= width {
+                right = both;
+            }
+        }
+        justify(&breadcrumb, &style.paint(Tone::Dim, right), width, style)
+    }
+
+    fn title_line(&self) -> String {
+        let style = &self.session.style;
+        let width = self.session.size.width;
+        let dot = style.mark(Mark::Dot);
+
+        let name = style.paint(Tone::Dim, format!("{dot} {}", self.item.name));
+        let title = format!("{} {name}", style.paint(Tone::Strong, &self.item.title));
+        let facts = self.facts();
+
+        let room = width.saturating_sub(text::width(&facts) + 2);
+        let room = if room < MIN_TITLE_WIDTH { width } else { room };
+        justify(
+            &style.cut(&title, room),
+            &style.paint(Tone::Dim, facts),
+            width,
+            style,
+        )
+    }
+
+    /// Lists the exercise's status, language, difficulty or part, and duration.
+    fn facts(&self) -> String {
+        let session = self.session;
+        let item = self.item;
+        let mut facts = Vec::new();
+
+        if session.is_done(item) {
+            if session.current.details.in_review && self.index == session.current.item {
+                facts.push("review".to_string());
+            } else {
+                facts.push(format!("{} done", session.style.mark(Mark::Passed)));
+            }
+        }
+        if let Some(language) = item.other_language {
+            facts.push(format!("in {language}"));
+        }
+
+        let steps = session.sequence.steps_of(&item.name);
+        if self.open_part.is_some() && steps.len() > 1 {
+            let step = self.step();
+            facts.push(format!("part {step}/{}", steps.len()));
+            facts.push(format!("{} min", steps[step - 1].minutes));
+        } else {
+            facts.push(item.difficulty.name().to_string());
+            facts.push(format!("{} min", item.minutes));
+        }
+
+        facts.join(&format!(" {} ", session.style.mark(Mark::Dot)))
+    }
+
+    /// Renders an interview's remaining time, followed by the position.
+    fn clock(&self) -> Option<String> {
+        let style = &self.session.style;
+        let left = self.session.left()?;
+
+        let tone = if left <= LOW_ON_TIME {
+            Tone::Warn
+        } else {
+            Tone::Info
+        };
+        let seconds = left.as_secs();
+        let clock = style.strong(tone, format!("{}:{:02} left", seconds / 60, seconds % 60));
+
+        let position = format!("{} {}", style.mark(Mark::Dot), self.position());
+        Some(format!("{clock} {}", style.paint(Tone::Dim, position)))
+    }
+
+    fn position(&self) -> String {
+        let sequence = &self.session.sequence;
+        match sequence.position(&self.item.name) {
+            Some(first) => format!("{}/{}", first + self.step(), sequence.steps().len()),
+            None => "(extra)".into(),
+        }
+    }
+
+    /// Returns which of the exercise's own steps the learner is at, counted from 1.
+    fn step(&self) -> usize {
+        let steps = self.session.sequence.steps_of(&self.item.name).len();
+        self.open_part.map_or(steps, |number| number.min(steps))
+    }
+
+    /// Names what the position counts.
+    fn unit(&self) -> &'static str {
+        let sequence = &self.session.sequence;
+        let has_steps = !sequence.steps_of(&self.item.name).is_empty();
+        let has_parts = sequence.steps().iter().any(|step| step.part.is_some());
+        if has_steps && has_parts {
+            "step"
+        } else {
+            "exercise"
+        }
+    }
+}
