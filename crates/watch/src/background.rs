@@ -10,8 +10,8 @@ use backlings_course::{Course, Exercise};
 use backlings_judge::Judge;
 use backlings_workspace::Workspace;
 
-use super::Message;
 use super::exercise_list::ExerciseList;
+use super::message::Message;
 
 /// What a background thread works with.
 #[derive(Clone)]

@@ -8,8 +8,8 @@ use backlings_base::logging::LogError;
 use backlings_ui::editor::{Editor, EditorError, Host, Location, NoEditor, Running};
 use backlings_workspace::AutoOpen;
 
-use super::Message;
 use super::effects::EffectRunner;
+use super::message::Message;
 use super::session::{Event, Notice};
 
 /// The name under which the tip about `--auto-open` is stored.

@@ -16,14 +16,15 @@ use backlings_ui::terminal::{Terminal, with_default_stop};
 use backlings_workspace::{LearnerSpeed, Occasion, Saved, WorkingCopy, Workspace, activity};
 use jiff::Timestamp;
 
+use super::Options;
 use super::background::{BackgroundTask, Shared};
 use super::exercise_list::ExerciseList;
 use super::input::Signals;
+use super::message::Message;
 use super::mode::Mode;
 use super::session::{Effect, Event, Judged, Notice, Purpose, Reload};
 use super::watcher::FileWatcher;
 use super::worker::{Job, Worker};
-use super::{Message, Options};
 
 /// Runs the session's effects and owns the resources they need.
 pub(super) struct EffectRunner {

@@ -8,12 +8,8 @@ use std::sync::mpsc::{Sender, channel};
 use backlings_base::sync;
 use backlings_ui::keyboard;
 
-use super::Message;
+use super::message::Message;
 use super::session::{End, Event};
-
-/// Accompanies a key. The next key isn't read until this is dropped, so that the reader can't steal
-/// input from an editor that the key opened in this terminal.
-pub(super) type KeyHandled = Sender<()>;
 
 /// Starts the thread that reads keys. It sends each one and waits until it has been handled.
 ///
@@ -58,6 +54,7 @@ impl Signals {
         let mut signals = signal_hook::iterator::Signals::new([
             SIGINT, SIGTERM, SIGHUP, SIGTSTP, SIGCONT, SIGWINCH,
         ])?;
+
         let listen = move || {
             let mut ending = false;
             for number in &mut signals {
@@ -80,6 +77,7 @@ impl Signals {
                 }
             }
         };
+
         sync::spawn("signals", listen)?;
         Ok(Self { editor_active })
     }

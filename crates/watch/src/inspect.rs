@@ -5,9 +5,9 @@ use backlings_judge::Sources;
 use backlings_ops::evidence::{CollectError, Request};
 use backlings_ui::dashboard::html;
 
-use super::Message;
 use super::background::{BackgroundTask, Shared};
 use super::effects::EffectRunner;
+use super::message::Message;
 use super::session::{Event, Inspection, Notice};
 
 impl EffectRunner {

@@ -17,10 +17,14 @@ use super::session::{End, Event, Interview, InterviewProblem, Reload};
 pub(super) fn state(mock: &Mock, list: &ExerciseList, sequence: &Sequence) -> Interview {
     let problems = (0..list.len()).map(|item| {
         let exercise = list.exercise(item);
-        let stored = mock.problems.iter().find(|one| one.name == exercise.name);
+        let stored = mock
+            .problems
+            .iter()
+            .find(|problem| problem.name == exercise.name);
         let complexity = exercise.complexity.clone();
         let complexity = complexity.filter(|table| table.errors().is_empty());
         let answered = stored.is_some_and(|problem| problem.complexity.is_some());
+
         InterviewProblem {
             debriefed: answered || (sequence.is_done(&exercise.name) && complexity.is_none()),
             hints_unlocked: stored.is_some_and(|problem| problem.help.contains(&Help::Hint)),
@@ -45,6 +49,7 @@ impl EffectRunner {
         let workspace = &self.workspace;
         let list = &self.exercise_list;
         let mocks = workspace.mocks(list.course());
+
         match &mut self.mode {
             Mode::Course { mocks_seen } => {
                 let count = mocks.count();
@@ -62,11 +67,17 @@ impl EffectRunner {
                 if mock.ended.is_some() {
                     return Some(Event::Leave(End::InterviewOver));
                 }
+
                 let used = stopwatch.keep_time(&workspace.state_dir(), Some(&self.store), &mock);
-                let answered = mock.problems.iter().filter(|one| one.complexity.is_some());
+                let answered = mock
+                    .problems
+                    .iter()
+                    .filter(|problem| problem.complexity.is_some());
                 Some(Event::Interview {
                     left: time_left(&mock, used),
-                    answered: answered.filter_map(|one| list.item(&one.name)).collect(),
+                    answered: answered
+                        .filter_map(|problem| list.item(&problem.name))
+                        .collect(),
                 })
             }
         }

@@ -16,6 +16,7 @@ mod inspect;
 mod interview;
 mod joining;
 mod keybindings;
+mod message;
 mod mode;
 mod options;
 mod reading;
@@ -45,11 +46,12 @@ pub use workspace_guard::WorkspaceGuard;
 
 use auto_open::Arrivals;
 use effects::EffectRunner;
-use input::{KeyHandled, Signals};
+use input::Signals;
+use message::Message;
 use mode::Mode;
 use session::{Effect, Event, Judged, Notice, Purpose, Reload, Session, Start, Tip};
 use update_notice::Installation;
-use watcher::{Change, FileWatcher, FsEvent};
+use watcher::{Change, FileWatcher};
 use worker::Worker;
 
 use backlings_base::logging::{LogError, Milestone};
@@ -65,32 +67,6 @@ const TICK: Duration = Duration::from_secs(1);
 /// The polling interval while the elapsed time is on screen.
 const BUSY_TICK: Duration = Duration::from_millis(200);
 
-/// A message from a background thread to the event loop.
-enum Message {
-    Input(Input, KeyHandled),
-    #[cfg_attr(not(unix), expect(dead_code, reason = "only Unix has signals"))]
-    Resized,
-    FsEvent(FsEvent),
-    /// An event that goes to the session as it is.
-    Event(Event),
-    /// An event about the work on an item, which means nothing once the list has been replaced.
-    Work(Event),
-    /// A part has passed in the run with this ID, which continues.
-    PartPassed(u64, Arc<Judged>),
-    Judged(u64, Option<Arc<Judged>>),
-    Broken,
-}
-
-impl Message {
-    /// Whether the message reports on the work on an item of the current list.
-    fn is_about_work(&self) -> bool {
-        matches!(
-            self,
-            Self::Work(_) | Self::PartPassed(..) | Self::Judged(..)
-        )
-    }
-}
-
 /// Runs watch mode until the learner quits, a termination signal arrives or the terminal closes.
 ///
 /// # Errors
@@ -104,6 +80,7 @@ pub fn run(mut context: Context, options: Options, reopen: Reopen<'_>) -> anyhow
     let workspace = context.workspace;
     let mut store = context.store;
     let course = context.course;
+
     let installation = Installation::current();
     let renamed = update_notice::renamed(&workspace, &course, &mut store);
 
@@ -186,6 +163,7 @@ pub fn run(mut context: Context, options: Options, reopen: Reopen<'_>) -> anyhow
         mode,
         may_switch_ticket: options.is_named,
     };
+
     let mut watch = Watch {
         session,
         presentation: options.presentation,

@@ -5,9 +5,9 @@ use backlings_base::supervise::Cancel;
 use backlings_judge::Sources;
 use backlings_ops::real_tools::Request;
 
-use super::Message;
 use super::background::BackgroundTask;
 use super::effects::EffectRunner;
+use super::message::Message;
 use super::session::{Event, Notice};
 
 impl EffectRunner {

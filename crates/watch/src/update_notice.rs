@@ -9,8 +9,8 @@ use backlings_course::Course;
 use backlings_progress::Store;
 use backlings_workspace::{Workspace, older_course_warning};
 
-use super::Message;
 use super::background::Shared;
+use super::message::Message;
 use super::session::{Event, Notice};
 
 /// Moves renamed exercises to their new directories so that they can be watched, and returns a

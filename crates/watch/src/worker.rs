@@ -14,8 +14,8 @@ use backlings_study::note::Audience;
 use backlings_ui::note;
 use backlings_workspace::{annotate, finished_hints};
 
-use super::Message;
 use super::background::{BackgroundTask, Shared};
+use super::message::Message;
 use super::session::{Checked, Event, Judged};
 
 /// A job for the thread.

@@ -205,7 +205,7 @@ impl Graph<'_> {
 
 /// Overlapping lines take turns, so that none of them is hidden. A bend takes priority, because its
 /// line would look broken without it.
-fn visible_stroke(cell: &Cell, column: usize) -> Option<(usize, Stroke)> {
+fn visible_stroke(cell: &[(usize, Stroke)], column: usize) -> Option<(usize, Stroke)> {
     let is_bend = |stroke| !matches!(stroke, Stroke::Flat | Stroke::Vertical);
 
     let (series, stroke) = *cell.get(column / 2 % cell.len().max(1))?;

@@ -46,16 +46,23 @@ impl Color {
     }
 
     fn of_outcome(value: &str) -> Option<Self> {
+        match value.as_bytes() {
+            [b'5', _, _] => return Some(Self::Failure),
+            [b'4', _, _] => return Some(Self::Rejection),
+            [b'2' | b'3', _, _] => return Some(Self::Success),
+            _ => {}
+        }
+
         let value = value.to_ascii_lowercase();
         let is_any = |stems: &[&str]| stems.iter().any(|stem| value.starts_with(stem));
-        match value.as_bytes() {
-            [b'5', _, _] => Some(Self::Failure),
-            [b'4', _, _] => Some(Self::Rejection),
-            [b'2' | b'3', _, _] => Some(Self::Success),
-            _ if is_any(&["err", "fail", "timeout", "timed", "unavailable"]) => Some(Self::Failure),
-            _ if is_any(&["declined", "denied", "invalid", "rejected"]) => Some(Self::Rejection),
-            _ if is_any(&["ok", "succe", "accepted", "captured"]) => Some(Self::Success),
-            _ => None,
+        if is_any(&["err", "fail", "timeout", "timed", "unavailable"]) {
+            Some(Self::Failure)
+        } else if is_any(&["declined", "denied", "invalid", "rejected"]) {
+            Some(Self::Rejection)
+        } else if is_any(&["ok", "succe", "accepted", "captured"]) {
+            Some(Self::Success)
+        } else {
+            None
         }
     }
 

@@ -1,35 +1,11 @@
 //! Recognizes the editor that hosts this terminal, and finds its command even if that isn't on the
 //! `PATH`.
 
-use std::ffi::OsStr;
 use std::path::{Path, PathBuf};
 
 use super::known::{Interface, JETBRAINS, Syntax, program_name};
-use super::{Editor, Origin, ancestors, vscode};
-
-/// What a process can find out about where it runs.
-pub(super) struct System<'a> {
-    pub(super) environment: &'a dyn Fn(&str) -> Option<String>,
-    /// Returns the executables of the process's ancestors, starting with its parent.
-    pub(super) ancestors: &'a dyn Fn() -> Vec<PathBuf>,
-}
-
-impl System<'_> {
-    pub(super) const REAL: System<'static> = System {
-        environment: &|name| std::env::var(name).ok(),
-        ancestors: &ancestors::executables,
-    };
-
-    /// Returns a variable's value, unless it is blank.
-    pub(super) fn variable(&self, name: &str) -> Option<String> {
-        (self.environment)(name).filter(|value| !value.trim().is_empty())
-    }
-
-    /// Finds an executable by its absolute path, or by its name on the `PATH`.
-    pub(super) fn find(&self, program: impl AsRef<OsStr>) -> Option<PathBuf> {
-        which::which_in(program, self.variable("PATH"), "/").ok()
-    }
-}
+use super::system::System;
+use super::{Editor, Origin, vscode};
 
 /// An editor that has a built-in terminal.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

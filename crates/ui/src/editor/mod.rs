@@ -9,6 +9,7 @@ pub mod command_line;
 mod host;
 mod known;
 mod running;
+mod system;
 mod vscode;
 
 use std::ffi::{OsStr, OsString};
@@ -17,9 +18,9 @@ use std::process::Command;
 
 use command_line::split;
 pub use host::Host;
-use host::System;
 use known::{Interface, Syntax};
 pub use running::{EditorError, Running};
+use system::System;
 
 /// The variable that stands in for `--edit-cmd`.
 const COMMAND_VARIABLE: &str = "BACKLINGS_EDIT_CMD";

@@ -12,7 +12,7 @@
 use std::path::{Path, PathBuf};
 use std::{env, fs};
 
-use super::host::System;
+use super::system::System;
 
 /// A script in the application directory, which the built-in Git extension names in each terminal.
 const ASKPASS: &str = "VSCODE_GIT_ASKPASS_MAIN";

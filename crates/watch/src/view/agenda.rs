@@ -46,19 +46,8 @@ pub(super) fn lines(session: &Session, rows: usize) -> Vec<String> {
     Vec::new()
 }
 
-/// Renders what takes the place of the verdict, if anything does: the week and everything that the
-/// learner can start, if they asked for the agenda, or else a summary.
-pub(super) fn screen(session: &Session, rows: usize) -> Option<Vec<String>> {
-    let mut lines = if session.agenda_panel == AgendaPanel::Requested {
-        requested(session, session.agenda.as_ref()?, rows)
-    } else {
-        super::summary::screen(session, rows)?
-    };
-    lines.resize(rows, String::new());
-    Some(lines)
-}
-
-fn requested(session: &Session, agenda: &Agenda, rows: usize) -> Vec<String> {
+/// Renders the week and everything that the learner can start, for when they ask for the agenda.
+pub(super) fn requested(session: &Session, agenda: &Agenda, rows: usize) -> Vec<String> {
     let width = session.size.width.min(MAX_WIDTH);
     let panel_rows = panel(session, agenda).fit(rows * 2 / 5).len();
     let mut lines = week::lines(

@@ -12,7 +12,7 @@ use backlings_ui::{Mark, Style, Tone, agenda, invocation, markdown, paths, sanit
 use super::status::status;
 use super::{part_pass, pass};
 use crate::keybindings::{self, Action};
-use crate::session::{Chapter, Kind, Notice, Overlay, Question, Session, Work};
+use crate::session::{AgendaPanel, Chapter, Kind, Notice, Overlay, Question, Session, Work};
 
 /// Returns the number of rows that show the first failure in full, along with whatever is below it.
 pub(super) fn wanted_rows(session: &Session) -> usize {
@@ -29,8 +29,8 @@ pub(super) fn lines(session: &Session, rows: usize) -> Vec<String> {
         return super::debrief::lines(session, debrief, rows);
     }
     let below = bottom(session, rows);
-    if let Some(agenda) = super::agenda::screen(session, rows.saturating_sub(below.len())) {
-        return [agenda, below].concat();
+    if let Some(cover) = cover(session, rows.saturating_sub(below.len())) {
+        return [cover, below].concat();
     }
 
     let room = rows.saturating_sub(session.failure_rows()).min(rows / 2);
@@ -42,6 +42,18 @@ pub(super) fn lines(session: &Session, rows: usize) -> Vec<String> {
     lines.resize(rows, String::new());
     lines.extend(bottom);
     lines
+}
+
+/// Renders what takes the place of the verdict, if anything does: the agenda if the learner asked for
+/// it, or else a summary.
+fn cover(session: &Session, rows: usize) -> Option<Vec<String>> {
+    let mut lines = if session.agenda_panel == AgendaPanel::Requested {
+        super::agenda::requested(session, session.agenda.as_ref()?, rows)
+    } else {
+        super::summary::screen(session, rows)?
+    };
+    lines.resize(rows, String::new());
+    Some(lines)
 }
 
 fn main_lines(session: &Session, rows: usize) -> Vec<String> {
