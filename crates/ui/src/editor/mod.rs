@@ -9,6 +9,7 @@ pub mod command_line;
 mod host;
 mod known;
 mod running;
+mod system;
 mod vscode;
 
 use std::ffi::{OsStr, OsString};
@@ -17,9 +18,9 @@ use std::process::Command;
 
 use command_line::split;
 pub use host::Host;
-use host::System;
 use known::{Interface, Syntax};
 pub use running::{EditorError, Running};
+use system::System;
 
 /// The variable that stands in for `--edit-cmd`.
 const COMMAND_VARIABLE: &str = "BACKLINGS_EDIT_CMD";
@@ -104,7 +105,19 @@ impl Editor {
     /// # Errors
     /// Fails if no editor is configured or its command can't be parsed.
     pub fn find(command: Option<&str>) -> Result<Self, NoEditor> {
-        Self::choose(command, &System::REAL)
+        let found = Self::choose(command, &System::REAL);
+
+        // The command itself isn't logged, because it may come from the environment.
+        match &found {
+            Ok(editor) => log::debug!(
+                "the editor's command comes from {:?}, and its interface is {:?}",
+                editor.origin,
+                editor.interface
+            ),
+            Err(NoEditor::Malformed(_)) => log::debug!("the editor's command is malformed"),
+            Err(error) => log::debug!("found no editor: {error}"),
+        }
+        found
     }
 
     /// Whether the editor may be started without a key press, because it has its own window. A
@@ -129,6 +142,10 @@ impl Editor {
         if let Some(editor) = host.and_then(|host| host.editor(system)) {
             return Ok(editor);
         }
+        if let Some(host) = host {
+            log::debug!("this terminal is in {host:?}, but its command wasn't found");
+        }
+
         if system.variable("ZELLIJ").is_some() {
             return Self::parse("zellij edit --line-number {line} {file}", Origin::Zellij);
         }
@@ -213,7 +230,11 @@ impl Editor {
 
     fn arguments(&self, location: &Location) -> Vec<OsString> {
         let has = |text: &str| self.args.iter().any(|arg| arg.contains(text));
-        let mut arguments = Vec::from_iter(self.args.iter().map(|it| fill_template(it, location)));
+        let mut arguments: Vec<OsString> = self
+            .args
+            .iter()
+            .map(|arg| fill_template(arg, location))
+            .collect();
         if has("{file}") {
             return arguments;
         }
