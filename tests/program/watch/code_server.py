@@ -19,6 +19,8 @@ from playwright.sync_api import expect, sync_playwright
 STEPS = ["first_step_back", "insert_position"]
 TIMEOUT_MS = 120_000
 ATTEMPTS = 5
+# VS Code pins the running command above the terminal, in a second terminal widget.
+NOT_STICKY = ":not(.terminal-sticky-scroll *)"
 BROWSER_FLAGS = [
     "--disable-quic",
     "--disable-background-networking",
@@ -78,7 +80,7 @@ class Window:
         self.page = page
         self.address = address
         self.directory = directory
-        self.terminal = page.locator(".xterm-rows").last
+        self.terminal = page.locator(f".xterm-rows{NOT_STICKY}").last
 
     def open_folder(self, folder):
         self.page.goto(f"{self.address}?folder={folder}")
@@ -100,7 +102,7 @@ class Window:
         expect(self.page.locator(".tab.active")).to_contain_text(name)
 
     def type(self, text):
-        self.page.locator(".xterm-screen").last.click()
+        self.page.locator(f".xterm-screen{NOT_STICKY}").last.click()
         self.page.keyboard.type(text)
 
     def replace_code(self, code):
