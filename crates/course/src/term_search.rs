@@ -69,10 +69,9 @@ impl Match {
             Self::Name => is_query(&term.name),
             Self::OldName => term.old_names.iter().any(is_query),
             Self::Synonym => term.aliases.iter().any(is_query),
-            Self::Variant => names.chain(&term.old_names).any(|name| {
-                let name = bare_term(name);
-                contains_words(name, query) && contains_words(query, name)
-            }),
+            Self::Variant => names
+                .chain(&term.old_names)
+                .any(|name| has_same_words(bare_term(name), query)),
             Self::Words => names.any(has_query),
             Self::Definition => has_query(&term.text),
             Self::Subject => course
@@ -82,6 +81,10 @@ impl Match {
             Self::Prefix => names.any(|name| has_word_with_prefix(name, query)),
         }
     }
+}
+
+fn has_same_words(one: &str, other: &str) -> bool {
+    contains_words(one, other) && contains_words(other, one)
 }
 
 fn has_subject(course: &Course, exercise: &Exercise, query: &str) -> bool {

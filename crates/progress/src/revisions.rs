@@ -105,9 +105,13 @@ impl RevisionsDir {
         index.retain(|it| kept.contains(&it.number));
         replace_without_sync(&RealDisk, &self.0.join(INDEX), &serde_json::to_vec(&index)?)?;
 
-        let mut unused = entries(&self.0);
-        unused.retain(|dir| dir.is_dir() && kept.iter().all(|it| self.path_of(*it) != *dir));
-        unused.iter().try_for_each(fs::remove_dir_all)
+        let kept_dirs: Vec<_> = kept.iter().map(|number| self.path_of(*number)).collect();
+        for dir in entries(&self.0) {
+            if dir.is_dir() && !kept_dirs.contains(&dir) {
+                fs::remove_dir_all(dir)?;
+            }
+        }
+        Ok(())
     }
 
     /// Writes a revision's directory, and returns the size of the files that had to be copied.

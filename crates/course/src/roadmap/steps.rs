@@ -45,10 +45,14 @@ impl BlockStep {
 
 /// Fills in the `sections` and `also` of each block that has steps, and returns the errors.
 pub(crate) fn derive_sections(roadmaps: &mut [Roadmap], topics: &[Topic]) -> Vec<String> {
-    let section_of: HashMap<&String, &Section> = topics
+    let section_of: HashMap<&str, &Section> = topics
         .iter()
         .flat_map(|topic| &topic.sections)
-        .flat_map(|section| section.exercises().map(move |name| (name, section)))
+        .flat_map(|section| {
+            section
+                .exercises()
+                .map(move |name| (name.as_str(), section))
+        })
         .collect();
     let blocks = roadmaps
         .iter_mut()
@@ -67,17 +71,17 @@ pub(crate) fn derive_sections(roadmaps: &mut [Roadmap], topics: &[Topic]) -> Vec
         }
 
         for step in &block.steps {
-            let id = match step {
-                BlockStep::Chapter(id) => id,
-                BlockStep::Exercise(name) => {
-                    let Some(section) = section_of.get(name) else {
-                        continue;
-                    };
-                    if section.deeper.contains(name) {
-                        block.also.push(name.clone());
-                    }
-                    &section.id
-                }
+            let section = step.exercise().and_then(|name| section_of.get(name));
+            if let (BlockStep::Exercise(name), Some(section)) = (step, section)
+                && section.deeper.contains(name)
+            {
+                block.also.push(name.clone());
+            }
+
+            let id = match (step, section) {
+                (BlockStep::Chapter(id), _) => id,
+                (BlockStep::Exercise(_), Some(section)) => &section.id,
+                (BlockStep::Exercise(_), None) => continue,
             };
             if !block.sections.contains(id) {
                 block.sections.push(id.clone());

@@ -46,12 +46,12 @@ impl GoToolchain {
 
         let settings = query(OFFLINE).or_else(|_| query(LOCAL)).map_err(broken)?;
         let lines: Vec<&str> = settings.lines().collect();
-        let [root, version, cache, compiler] = lines[..] else {
+        let [root, version_text, cache, compiler] = lines[..] else {
             return Err(broken(format!("its output is unexpected: {settings:.200}")));
         };
-        let Some(version) = Version::find(version).filter(|it| *it >= MINIMUM) else {
+        let Some(version) = Version::find(version_text).filter(|it| *it >= MINIMUM) else {
             let what =
-                format!("the exercises need Go {MINIMUM} or later, but {root} has {version}");
+                format!("the exercises need Go {MINIMUM} or later, but {root} has {version_text}");
             return Err(EnvironmentError::new(what, INSTALL));
         };
 

@@ -199,12 +199,12 @@ impl Tracker {
             .collect();
 
         for name in &changed {
-            // The service writes data files, and types of files that the learner has none of.
             let is_new = !before.hashes.contains_key(name);
-            let is_regular = self.record.changed_in_tests.contains(name);
-            if !learners_extensions.contains(&Path::new(name).extension())
-                || (is_data(name) && (is_new || is_regular))
-            {
+            let changed_last_time = self.record.changed_in_tests.contains(name);
+            let is_services_data = is_data(name) && (is_new || changed_last_time);
+            let is_foreign_type = !learners_extensions.contains(&Path::new(name).extension());
+
+            if is_services_data || is_foreign_type {
                 self.record.writers.insert(name.clone(), Writer::Tool);
             }
         }

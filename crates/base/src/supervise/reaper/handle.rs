@@ -75,9 +75,13 @@ impl Reaper {
         ours.set_nonblocking(true).map_err(pipe_error)?;
 
         // The path must be absolute because the reaper has a different working directory.
-        let parent = job.scratch.as_deref().map(std::path::absolute);
-        let parent = parent.transpose().map_err(pipe_error)?;
-        let scratch = parent.as_deref().map(scratch::name_in);
+        let scratch = match &job.scratch {
+            Some(parent) => {
+                let parent = std::path::absolute(parent).map_err(pipe_error)?;
+                Some(scratch::name_in(&parent))
+            }
+            None => None,
+        };
 
         let mut command = reaper_command(program, sandbox, launch, job, scratch.as_deref());
         command.stdin(OwnedFd::from(theirs));

@@ -71,21 +71,21 @@ fn init_with_identity(project: Git<'_>, export: Git<'_>) -> anyhow::Result<Ident
     // Settings such as `includeIf "gitdir:..."` only apply once the repository exists.
     export.init(&[])?;
 
-    let is_chosen = project.run(&["config", "--local", "user.email"]).is_ok();
-    let places = if is_chosen && !had_repository {
+    let project_has_own_identity = project.run(&["config", "--local", "user.email"]).is_ok();
+    let lookup_order = if project_has_own_identity && !had_repository {
         [project, export]
     } else {
         [export, project]
     };
-    let found = places.into_iter().find_map(identity);
+    let author = lookup_order.into_iter().find_map(identity);
 
-    if found.is_none() && !had_repository {
+    if author.is_none() && !had_repository {
         fs::remove_dir_all(export.0.join(".git")).log_error("removing the new repository");
         if !had_dir {
             let _ = fs::remove_dir(export.0);
         }
     }
-    found.context(
+    author.context(
         "Git doesn't know who you are; run `git config --global user.name \"Your Name\"` and `git \
          config --global user.email you@example.com`, then export again",
     )
