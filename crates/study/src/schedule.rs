@@ -173,7 +173,10 @@ impl Schedule {
             });
         }
 
-        let ahead = Amount::of(done.into_iter().filter(|(_, day)| *day > today));
+        // Resuming postpones the steps that were left behind. The done ones among them aren't a lead.
+        let resumed_until = progress.plan.as_ref().and_then(|plan| plan.earliest_due);
+        let expected_by = resumed_until.map_or(today, |day| day.max(today));
+        let ahead = Amount::of(done.into_iter().filter(|(_, day)| *day > expected_by));
         let pace = match (behind.exercises, ahead.exercises) {
             (0, 0) => Pace::OnSchedule,
             (0, _) => Pace::Ahead(ahead),
@@ -451,6 +454,7 @@ mod tests {
                 let resumed = schedule(&progress);
                 let status = resumed.status(&progress, today).unwrap();
                 assert_eq!(status.minutes_behind(), None, "{status}");
+                assert!(!status.to_string().contains("ahead"), "{status}");
 
                 let mut pending = resumed
                     .steps()

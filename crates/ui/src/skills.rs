@@ -5,19 +5,24 @@ use backlings_study::skills::{Action, Counts, Next, Outcome, Skills};
 
 use super::style::{Mark, Style};
 
-/// Returns one or two lines: how many skills are met, and the weakest one with its next step. Once all
-/// are met, it says what the learner didn't solve alone instead.
+/// Returns one or two lines: how many skills are met, and the weakest one once it has been started. Its
+/// next step is only named if the roadmap won't lead there. Once all skills are met, it says what the
+/// learner didn't solve alone instead.
 pub fn summary(skills: &Skills, columns: usize, style: &Style) -> Vec<String> {
     let met = format!("Skills: {} of {} met", skills.met, skills.total);
     let mut parts = vec![met];
 
-    if let Some(weakest) = skills.weakest() {
-        let is_started = weakest.counts.pending < weakest.counts.total;
-        let label = if is_started { "weakest" } else { "not started" };
-        parts.push(format!("{label}: {}", weakest.title));
-        parts.extend(weakest.next.iter().map(|it| format!("next: {}", next(it))));
-    } else {
-        parts.extend(exceptions(&skills.counts()));
+    match skills.weakest() {
+        Some(weakest) if weakest.counts.pending < weakest.counts.total => {
+            parts.push(format!("weakest: {}", weakest.title));
+            if let Some(step) = &weakest.next
+                && step.action != Action::Solve
+            {
+                parts.push(format!("next: {}", next(step)));
+            }
+        }
+        Some(_) => {}
+        None => parts.extend(exceptions(&skills.counts())),
     }
 
     let separator = format!(" {} ", style.mark(Mark::Dot));

@@ -68,7 +68,8 @@ fn due_reviews_are_mentioned_on_return_after_a_chapter_and_on_quitting() {
     project.save("second", "pub fn answer() -> u32 { 1 }");
     let mut watch = watch(&project, &["watch", "second"]);
     watch.wait_for("the verdict and the agenda together", |text| {
-        text.contains("2 of 2 tests failed") && text.contains("v  1 review due: The title of first")
+        text.contains("2 of 2 tests failed")
+            && text.contains("v  1 review for today: The title of first")
     });
     let screen = watch.text();
     assert!(
@@ -94,7 +95,7 @@ fn the_week_and_the_index_follow_the_learners_progress() {
     watch.wait_for("the week", |text| {
         text.contains("Week 1 of 1 · Basics")
             && text.contains("▸ The title of second")
-            && text.contains("1 review due")
+            && text.contains("1 review for today")
     });
     project.solve("second");
     crate::support::pty::eventually("the check mark", || {
@@ -111,7 +112,7 @@ fn a_review_outside_the_roadmap_starts_without_changing_the_count() {
     let project = workspace_after_a_break("third");
     assert!(stdout(&project.run(&["review"])).contains("1 review due"));
     let watch = watch(&project, &["watch", "first"]);
-    watch.wait_for_text("1 review due: The title of third");
+    watch.wait_for_text("1 review for today: The title of third");
     watch.send("vy");
     let screen = watch.wait_for("the review", |text| {
         text.contains("Reset third for review.") && text.contains("q quit")

@@ -205,8 +205,11 @@ pub(super) fn review(agenda: &Agenda) -> Option<String> {
     let time = minutes(agenda.review_minutes());
     Some(match agenda.reviews_today.len() {
         0 => format!("Finish your review of {}", review.title),
-        1 => format!("1 review due: {} ({time})", review.title),
-        due => format!("{due} reviews due ({time}), starting with {}", review.title),
+        1 => format!("1 review for today: {} ({time})", review.title),
+        due => format!(
+            "{due} reviews for today ({time}), starting with {}",
+            review.title
+        ),
     })
 }
 
