@@ -6,6 +6,7 @@ mod rustlings;
 use std::process::ExitCode;
 
 use backlings_base::exit::Exit;
+use backlings_base::paths;
 use backlings_base::supervise::reaper;
 use clap::builder::{PossibleValuesParser, Styles};
 use clap::{CommandFactory, FromArgMatches, Parser, Subcommand};
@@ -183,10 +184,26 @@ pub fn main() -> ExitCode {
     let matches = matches.unwrap_or_else(|_| help::grouped(Cli::command()).get_matches());
     let cli = Cli::from_arg_matches(&matches).unwrap_or_else(|error| error.exit());
 
+    if !prints_text(&matches) {
+        paths::keep_relative_to_root();
+    }
+
     let result = bug_report::start_log(matches.subcommand_name()).and_then(|()| run(cli));
     let exit = result.unwrap_or_else(|error| commands::report(&error));
     log::info!("exit code {}", exit as u8);
     exit.into()
+}
+
+/// Returns whether the command's `--format`, if it has one, is `text`.
+fn prints_text(matches: &clap::ArgMatches) -> bool {
+    if let Ok(Some(mut formats)) = matches.try_get_raw("format")
+        && formats.any(|format| format != "text")
+    {
+        return false;
+    }
+
+    let subcommand = matches.subcommand();
+    subcommand.is_none_or(|(_, matches)| prints_text(matches))
 }
 
 fn run(cli: Cli) -> anyhow::Result<Exit> {

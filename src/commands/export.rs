@@ -3,6 +3,7 @@
 use std::path::{Path, PathBuf};
 
 use backlings_base::exit::bail_usage;
+use backlings_base::paths;
 use backlings_course::Exercise;
 use backlings_judge::Sources;
 use backlings_ui::{Mark, Style, invocation, output};
@@ -55,13 +56,13 @@ fn check_options(context: &Context, exercise: &Exercise, options: &Options) -> a
     if exercise.is_ticket() {
         bail_usage!(
             "a ticket can't be exported; its code is a Git repository in {}",
-            exercise.code_dir()
+            paths::shown(exercise.code_dir())
         );
     }
     if exercise.is_on_call() {
         bail_usage!(
             "an incident's on-call version has no code to export; your handover is in {}",
-            exercise.dir()
+            paths::shown(exercise.dir())
         );
     }
     Ok(())
@@ -76,7 +77,7 @@ fn export_stage(
     let notes = context.export_stage(stage, sources, &options.dir, options.history)?;
 
     let done = Style::stdout().sign(Mark::Passed);
-    let from = stage.code_dir();
+    let from = paths::shown(stage.code_dir());
     let to = invocation::quoted(&options.dir);
     output::lines([
         format!("{done} Copied {from} to {to}."),

@@ -1,6 +1,7 @@
 //! `backlings reset`: resets a part, an exercise, several exercises or the whole course.
 
 use backlings_base::exit::{UsageError, bail_usage};
+use backlings_base::paths;
 use backlings_base::text::{self, count, first_few};
 use backlings_course::{Course, Exercise, Language};
 use backlings_study::note::Audience;
@@ -140,7 +141,7 @@ fn reset_stage_to(
     language: Language,
 ) -> anyhow::Result<()> {
     let reset = context.reset_stage_to(stage, language)?;
-    let dir = stage.code_dir();
+    let dir = paths::shown(stage.code_dir());
 
     let mut lines = vec![format!(
         "Reset {dir} to the {} starting code for {}.",
@@ -148,7 +149,8 @@ fn reset_stage_to(
         stage.name
     )];
     if context.course.map_path(stage, language).is_some() {
-        lines.push(format!("Read {dir}/{MAP} first."));
+        let map = paths::shown(format!("{}/{MAP}", stage.code_dir()));
+        lines.push(format!("Read {map} first."));
     }
     let previous = context.course.previous_stage(stage);
     if previous.is_some_and(|it| context.store.progress().is_bypassed(&it.name)) {
@@ -168,7 +170,7 @@ fn describe(context: &Context, reset: &Reset) -> Vec<String> {
         } else if exercise.edits_project() {
             format!(
                 "Reset {} to the code that {name} began from.",
-                exercise.code_dir()
+                paths::shown(exercise.code_dir())
             )
         } else if exercise.causes().is_empty() {
             format!("Reset {name} to its starting code.")
@@ -205,7 +207,8 @@ fn describe_bulk(context: &Context, headline: String, reset: &Reset) -> Vec<Stri
     lines.extend(reset.results.describe());
 
     if reset.code.iter().any(|code| code.saved.path.is_some()) {
-        lines.push(format!("Your code was saved in {STATE}/attempts"));
+        let attempts = paths::shown(format!("{STATE}/attempts"));
+        lines.push(format!("Your code was saved in {attempts}"));
     }
     let mut notes: Vec<_> = reset
         .code
@@ -256,7 +259,7 @@ fn switch_language(
     let switched = context.installed_exercise(Some(name))?;
     context.working_copy(switched).prefer_version()?;
     open::ticket(context, switched)?;
-    let path = switched.edit_path();
+    let path = paths::shown(switched.edit_path());
     output::lines([message, format!("Open {path}")])
 }
 

@@ -1,5 +1,6 @@
 //! `backlings review`: lists, starts and queues spaced repetition reviews.
 
+use backlings_base::paths;
 use backlings_base::text::count;
 use backlings_progress::Due;
 use backlings_study::reviews::Reviews;
@@ -118,6 +119,6 @@ pub(crate) fn start(global: &Global, word: &str) -> anyhow::Result<()> {
     }
     lines.extend(saved.describe(&context.workspace));
     lines.push(super::reset::WAY_BACK.into());
-    lines.push(format!("Open {}.", exercise.main_path()));
+    lines.push(format!("Open {}.", paths::shown(exercise.main_path())));
     output::lines(lines)
 }

@@ -4,6 +4,7 @@ use std::collections::BTreeSet;
 use std::path::Path;
 
 use backlings_base::logging::LogError;
+use backlings_base::paths;
 use backlings_base::supervise::Supervisor;
 use backlings_base::text::count;
 use backlings_course::{Course, LabServer, Runner, Utility};
@@ -269,8 +270,9 @@ pub(crate) fn cache(workspace: &Workspace) -> Option<Finding> {
     let judge = Judge::new(supervisor, workspace.root(), &workspace.state());
     let size = disk_use::cache_size(&judge);
     let detail = format!(
-        "{} in {STATE}/cache ({} of dependencies)",
+        "{} in {} ({} of dependencies)",
         format_size(size.total),
+        paths::shown(format!("{STATE}/cache")),
         format_size(size.dependencies)
     );
     Some(Finding::good("cache", detail))

@@ -1,6 +1,7 @@
 //! Adapts the findings to one learner's projects and roadmap.
 
 use backlings_base::logging::LogError;
+use backlings_base::paths;
 use backlings_base::supervise::Supervisor;
 use backlings_base::text::count;
 use backlings_course::project::config::ProjectConfig;
@@ -159,7 +160,10 @@ fn other_language(context: &Context, stage: &Exercise, language: Language) -> Op
             language.name(),
             State::Missing,
             format!("`{}` was not found on your PATH", escape_controls(program)),
-            format!("install it, or change {}/backlings.toml", stage.code_dir()),
+            format!(
+                "install it, or change {}",
+                paths::shown(format!("{}/backlings.toml", stage.code_dir()))
+            ),
         ),
     })
 }

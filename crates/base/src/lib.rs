@@ -8,6 +8,7 @@ pub mod fs_util;
 pub mod installation;
 pub mod invisible;
 pub mod logging;
+pub mod paths;
 pub mod pinned_dir;
 pub mod punctuation;
 pub mod supervise;

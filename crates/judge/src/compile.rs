@@ -5,6 +5,7 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use crate::artifacts::Artifacts;
+use crate::environment_error::shown_cache;
 use crate::prebuilt::{self, Executable};
 use crate::rustc::{self, Compilation, Compiled, Output};
 use crate::sources::staging::Stage;
@@ -75,7 +76,8 @@ pub(crate) fn build(
     }
 
     let what = "the compiler rejects the dependencies that it just built";
-    Err(EnvironmentError::new(what, "delete .backlings/cache, then save again").into())
+    let help = format!("delete {}, then save again", shown_cache());
+    Err(EnvironmentError::new(what, help).into())
 }
 
 /// One run of the compiler.

@@ -2,6 +2,7 @@
 
 use std::io;
 
+use backlings_base::paths;
 use backlings_base::supervise::{Cancel, Cancelled, SuperviseError};
 use backlings_course::CourseError;
 
@@ -68,11 +69,14 @@ impl From<CourseError> for EnvironmentError {
 
 impl From<io::Error> for EnvironmentError {
     fn from(error: io::Error) -> Self {
+        let cache = shown_cache();
         let remedy = match error.kind() {
-            io::ErrorKind::StorageFull => "the disk is full: free up some space, then save again",
-            _ => "check the permissions of .backlings/cache and the free disk space",
+            io::ErrorKind::StorageFull => {
+                "the disk is full: free up some space, then save again".into()
+            }
+            _ => format!("check the permissions of {cache} and the free disk space"),
         };
-        Self::new(format!("cannot write to .backlings/cache: {error}"), remedy)
+        Self::new(format!("cannot write to {cache}: {error}"), remedy)
     }
 }
 
@@ -85,12 +89,21 @@ impl From<SuperviseError> for EnvironmentError {
     }
 }
 
+/// Formats the path of the workspace's cache for a message.
+pub(super) fn shown_cache() -> String {
+    paths::shown(".backlings/cache")
+}
+
 /// Returns a suggested action if the output of rustc, the linker, cargo or a test mentions a known
 /// resource or permission error.
-pub(super) fn remedy(text: &str) -> Option<&'static str> {
+pub(super) fn remedy(text: &str) -> Option<String> {
+    if let Some(remedy) = resource_remedy(text) {
+        return Some(remedy.into());
+    }
+
     let is_denied = text.contains("Permission denied") || text.contains("Read-only file system");
-    let access = "backlings needs write access to .backlings/cache: check its permissions";
-    resource_remedy(text).or(is_denied.then_some(access))
+    let cache = shown_cache();
+    is_denied.then(|| format!("backlings needs write access to {cache}: check its permissions"))
 }
 
 /// Like [`remedy`], but only for a lack of disk space, memory or file descriptors.

@@ -2,6 +2,7 @@
 
 use std::path::{Path, PathBuf};
 
+use backlings_base::paths;
 use backlings_course::Exercise;
 
 use crate::Failure;
@@ -44,15 +45,7 @@ impl Invocation {
 
     /// Returns the path from the learner's directory to `target`, unless the absolute one is shorter.
     pub fn path_to(&self, target: &Path) -> Option<PathBuf> {
-        let mut ancestors = self.dir.as_ref()?.ancestors().enumerate();
-        let relative = ancestors.find_map(|(levels, ancestor)| {
-            Some(Path::new(&"../".repeat(levels)).join(target.strip_prefix(ancestor).ok()?))
-        });
-        let is_usable = |path: &PathBuf| {
-            path.as_os_str().len() < target.as_os_str().len()
-                && !path.to_string_lossy().starts_with('-')
-        };
-        Some(relative.filter(is_usable).unwrap_or_else(|| target.into()))
+        Some(paths::between(self.dir.as_ref()?, target))
     }
 
     /// Turns the seed or the scenario that a failed test reported into a command.

@@ -13,7 +13,7 @@ use backlings_base::supervise::{
 use serde::Deserialize;
 
 use super::artifacts::Artifacts;
-use super::environment_error::{INSTALL_C_TOOLCHAIN, remedy};
+use super::environment_error::{INSTALL_C_TOOLCHAIN, remedy, shown_cache};
 use super::line_buffer::by_line;
 use super::toolchain::{clean_env, set_env};
 use super::{Diagnostic, EnvironmentError, Level};
@@ -329,8 +329,11 @@ fn failed(exit: ExitKind, messages: Vec<Message>, raw: &str) -> Result<Compiled,
     if is_internal_error || exit != ExitKind::Code(1) {
         return Err(EnvironmentError::new(
             format!("the compiler crashed: {}", last_line(raw, exit)),
-            "save again; if it keeps happening, delete .backlings/cache and check for low \
-             memory or a full disk",
+            format!(
+                "save again; if it keeps happening, delete {} and check for low memory or a \
+                 full disk",
+                shown_cache()
+            ),
         ));
     }
     Ok(Compiled::Rejected(diagnostics(messages)))
@@ -352,7 +355,7 @@ fn environment_error(error: &Message) -> Option<EnvironmentError> {
         .iter()
         .any(|note| note.contains("link: extra operand"));
     let help = if is_linker_missing || is_wrong_linker {
-        INSTALL_C_TOOLCHAIN
+        INSTALL_C_TOOLCHAIN.into()
     } else {
         remedy(text).or_else(|| notes.iter().find_map(|note| remedy(note)))?
     };

@@ -1,5 +1,6 @@
 //! Describes one exercise, for `show`.
 
+use backlings_base::paths;
 use backlings_base::text::{self, count};
 use backlings_course::{CourseError, Exercise, Resource, Status};
 use backlings_judge::needs::missing_software;
@@ -98,7 +99,7 @@ impl Page<'_> {
             "difficulty",
             &format!("{}, about {time}", exercise.difficulty.name()),
         );
-        self.row("file", &exercise.main_path());
+        self.row("file", &paths::shown(exercise.main_path()));
         if let Some(mark) = language_mark(context.store.progress(), exercise) {
             self.row("language", &mark);
         }
@@ -120,13 +121,13 @@ impl Page<'_> {
         }
 
         if exercise.edits_project() {
-            self.row("project", &exercise.code_dir());
+            self.row("project", &paths::shown(exercise.code_dir()));
         }
         if let Some(stage) = self.context.course.previous_stage(exercise) {
             self.row("follows", &stage.name);
         }
         if let Some(runbook) = exercise.runbook_path() {
-            self.row("runbook", &runbook);
+            self.row("runbook", &paths::shown(runbook));
             self.row(
                 "dashboard",
                 &format!("run `backlings inspect {}`", exercise.name),

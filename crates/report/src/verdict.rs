@@ -1,12 +1,13 @@
 //! Describes a verdict on the command line, and says what to do next.
 
+use backlings_base::paths;
 use backlings_course::{Exercise, ExerciseKind};
 use backlings_judge::{Sources, Verdict, VerdictKind};
 use backlings_progress::Progress;
 use backlings_study::note::{Audience, Note};
 use backlings_study::recap::Recap;
 use backlings_ui::verdict::{self, Viewport};
-use backlings_ui::{Mark, Style, Tone, invocation, note, output, paths};
+use backlings_ui::{Mark, Style, Tone, invocation, note, output};
 use backlings_workspace::Context;
 
 /// Renders a verdict, followed by what the learner needs to go on.
@@ -25,6 +26,7 @@ pub fn lines(
 
     let failed = verdict.kind == VerdictKind::TestsFailed;
     if failed && let Some(runbook) = exercise.runbook_path() {
+        let runbook = paths::shown(runbook);
         lines.extend(paragraph(&format!(
             "{sign} Read {runbook}, and run `backlings inspect {name}` to see the dashboard."
         )));
@@ -74,14 +76,16 @@ pub fn after_pass(context: &Context, exercise: &Exercise, style: &Style) -> Vec<
     let next = sequence.next(Some(name));
     if let Some(next) = next.and_then(|it| context.course.exercise(&it.exercise)) {
         let name = style.strong(Tone::Info, &next.name);
-        let path = style.paint(Tone::Dim, paths::shown(&next.main_path()));
+        let path = style.paint(Tone::Dim, paths::shown(next.main_path()));
         lines.extend([String::new(), format!("next: {name} {path}")]);
     }
     lines
 }
 
 fn how_to_start(exercise: &Exercise) -> String {
-    let [main, dir] = [exercise.main_path(), exercise.code_dir()].map(|it| paths::shown(&it));
+    let main = paths::shown(exercise.main_path());
+    let dir = paths::shown(exercise.code_dir());
+
     match exercise.kind {
         ExerciseKind::Ticket(_) => format!("Read {main}, then investigate in {dir}."),
         ExerciseKind::Stage(_) => format!("Read {main}, then write your code in {dir}."),

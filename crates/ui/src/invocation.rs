@@ -54,9 +54,8 @@ pub fn command(line: &str) -> Cow<'_, str> {
     }
 }
 
-/// Rewrites the commands that a message quotes in backticks, and its [paths](crate::paths).
+/// Rewrites the commands that a message quotes in backticks.
 pub fn message(text: &str) -> Cow<'_, str> {
-    let text = crate::paths::in_message(text);
     if LAUNCHER.get().is_none() {
         return text.into();
     }

@@ -15,7 +15,6 @@ pub mod layout;
 pub mod markdown;
 pub mod note;
 pub mod output;
-pub mod paths;
 pub mod prompt;
 pub mod real_report;
 pub mod recap;

@@ -1,11 +1,10 @@
 //! Words the notes of the lower layers, with a key for watch mode and a command for everyone else.
 
+use backlings_base::paths;
 use backlings_base::text::count;
 use backlings_study::note::{
     Audience, CatchUp, ErrorHelp, JoinReason, Note, PatchOffer, StartingCode,
 };
-
-use crate::paths;
 
 /// Returns the text of a note.
 pub fn render(note: &Note, audience: Audience) -> String {
@@ -15,7 +14,7 @@ pub fn render(note: &Note, audience: Audience) -> String {
              file to {original}."
         ),
         Note::CloneEdit { clone, path } => {
-            let edited = paths::outside(&clone.join(path));
+            let edited = paths::shown(clone.join(path));
             let own = paths::shown(path);
             let remedy = match audience {
                 Audience::Watch => "Copy your edit there? (y/n)",
@@ -112,7 +111,10 @@ pub fn render(note: &Note, audience: Audience) -> String {
             "The reference uses {framework}, unlike your code. You don't have to switch, because \
              the tests accept any framework or none."
         ),
-        Note::AddedFilesKept { dir } => format!("The files that you added to {dir} were kept."),
+        Note::AddedFilesKept { dir } => format!(
+            "The files that you added to {} were kept.",
+            paths::shown(dir)
+        ),
         Note::AddedFilesUnreadable { error } => {
             format!("The files that you added were kept, so the tests still can't run: {error}.")
         }

@@ -6,6 +6,7 @@ use std::sync::mpsc::Sender;
 
 use anyhow::Result;
 use backlings_base::logging::LogError;
+use backlings_base::paths;
 use backlings_course::{Course, Exercise};
 use backlings_judge::{Judge, TestPlan, Verdict};
 use backlings_progress::{Entry, Event as Logged, Progress, Store};
@@ -340,7 +341,7 @@ impl EffectRunner {
             && let Some(open) = ticket.in_the_way()
         {
             let name = &exercise.name;
-            let dir = exercise.code_dir();
+            let dir = paths::shown(exercise.code_dir());
             return vec![Event::Unreadable(format!(
                 "{dir} still has {open}. Press r to put that aside, with your work, and open {name}."
             ))];

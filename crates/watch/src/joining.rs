@@ -1,6 +1,7 @@
 //! Gives the starting code to a learner who joins a project midway, or skips ahead in it, and applies
 //! a stage's patch.
 
+use backlings_base::paths;
 use backlings_progress::OperationKind;
 use backlings_study::catch_up::stage_ahead;
 use backlings_study::note::Note;
@@ -49,7 +50,7 @@ impl EffectRunner {
             Err(error) => return vec![Event::warning(error)],
         };
 
-        let dir = stage.code_dir();
+        let dir = paths::shown(stage.code_dir());
         let name = &stage.name;
         let backup_note = if offer.replaces_work {
             self.undo_note(&saved)
@@ -85,7 +86,7 @@ impl EffectRunner {
 
         match project.apply_patch(&mut self.store) {
             Ok(Some(_)) => {
-                let dir = stage.code_dir();
+                let dir = paths::shown(stage.code_dir());
                 let text = format!("Applied the patch to {dir}. Press u to undo that.");
                 self.after_replacement(vec![Event::Replaced(Notice::good(text))])
             }

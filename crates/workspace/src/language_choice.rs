@@ -4,6 +4,7 @@
 
 use anyhow::Context as _;
 use backlings_base::exit::{UsageError, bail_usage};
+use backlings_base::paths;
 
 use backlings_course::{Course, Exercise, Language, unknown};
 use backlings_progress::{Languages, Operation, OperationKind};
@@ -235,12 +236,12 @@ impl Context {
                 continue;
             }
             if self.workspace.project_language(first) == Some(project) {
-                switched.push(first.code_dir());
+                switched.push(paths::shown(first.code_dir()));
             } else {
                 notes.push(format!(
                     "The project in {} has your changes, so it was left as it is. To start it \
                      over, run `backlings reset {} --language {}`.",
-                    first.code_dir(),
+                    paths::shown(first.code_dir()),
                     first.name,
                     project.name()
                 ));

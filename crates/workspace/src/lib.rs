@@ -117,6 +117,7 @@ pub use working_copy::WorkingCopy;
 
 use std::path::{Path, PathBuf};
 
+use backlings_base::paths;
 use backlings_course::{Course, Exercise};
 
 /// The name of the state directory, where backlings stores its own files in a workspace.
@@ -154,9 +155,13 @@ impl Workspace {
         self.root.join(STATE)
     }
 
-    /// Formats a path for a message: relative to the workspace if possible, and with forward
-    /// slashes on every platform.
+    /// Formats an absolute path for a message (see [`paths::shown`]).
     pub fn display_path(&self, path: &Path) -> String {
+        paths::shown(self.relative_path(path))
+    }
+
+    /// Returns a path relative to the workspace if possible, with forward slashes on every platform.
+    fn relative_path(&self, path: &Path) -> String {
         let path = path.strip_prefix(&self.root).unwrap_or(path);
         path.to_string_lossy()
             .replace(std::path::MAIN_SEPARATOR, "/")

@@ -1,5 +1,6 @@
 //! Finds the line of the learner's code to show with a failure, or to open in the editor.
 
+use backlings_base::paths;
 use backlings_base::text::is_word_break;
 use backlings_course::{Course, Exercise, steps};
 use backlings_judge::{Failure, Sources};
@@ -116,7 +117,10 @@ fn broken_rules(course: &Course, exercise: &Exercise, test: &str) -> Option<Stri
         (only, []) => format!("rule {only}"),
         (last, others) => format!("rules {} and {last}", others.join(", ")),
     };
-    Some(format!("See {rules} in {}", exercise.main_path()))
+    Some(format!(
+        "See {rules} in {}",
+        paths::shown(exercise.main_path())
+    ))
 }
 
 /// Recognizes the gaps in a project's starter and in a mock interview's stub.

@@ -1,6 +1,7 @@
 //! Records verdicts in the progress store. This module decides which ones count, for every command.
 
 use backlings_base::logging::LogError;
+use backlings_base::paths;
 use backlings_judge::{Sources, Verdict, VerdictKind};
 use backlings_progress::{Code, Entry, Passed, Progress, SnapshotContents, StateError, Store};
 use backlings_study::note::{Audience, Note};
@@ -171,7 +172,7 @@ impl WorkingCopy<'_> {
 
         let copy = self.workspace.working_copy(self.course, &variant);
         copy.write_solution(progress).unwrap_or_else(|error| {
-            let dir = variant.solution_dir();
+            let dir = paths::shown(variant.solution_dir());
             vec![format!(
                 "the solution could not be written to {dir}: {error:#}"
             )]

@@ -1,6 +1,7 @@
 //! Starts or queues the review of an exercise that has passed.
 
 use backlings_base::exit::bail_usage;
+use backlings_base::paths;
 use backlings_course::Exercise;
 use backlings_progress::{Operation, OperationKind, Progress, Store};
 use backlings_study::today;
@@ -75,7 +76,7 @@ fn require_reviewable(exercise: &Exercise, progress: &Progress) -> anyhow::Resul
     if progress.in_review(name) {
         bail_usage!(
             "you are already reviewing {name}; open {} to continue",
-            exercise.main_path()
+            paths::shown(exercise.main_path())
         );
     }
     Ok(())

@@ -1,6 +1,7 @@
 //! Draws and reads the seed of an incident that has several causes.
 
 use backlings_base::fs_util::save;
+use backlings_base::paths;
 use backlings_course::causes::SEED;
 use backlings_course::{Exercise, File};
 use backlings_judge::Sources;
@@ -16,9 +17,9 @@ impl Workspace {
         let seed = self.seed(exercise).map(|bytes| File::new(SEED, bytes));
         exercise.variant_in(seed.as_slice()).ok_or_else(|| {
             anyhow::anyhow!(
-                "{}/{SEED} is missing or doesn't contain a number; undo your change, or delete the \
+                "{} is missing or doesn't contain a number; undo your change, or delete the \
                  file and run `backlings update` to draw a new cause",
-                exercise.dir()
+                paths::shown(format!("{}/{SEED}", exercise.dir()))
             )
         })
     }

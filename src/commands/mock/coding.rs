@@ -1,6 +1,7 @@
 //! Starts a timed mock coding interview.
 
 use backlings_base::exit::{Exit, UsageError, bail_usage};
+use backlings_base::paths;
 use backlings_base::text::count;
 use backlings_course::{COMPANIES, Exercise, unknown};
 use backlings_report::language::about_problems;
@@ -91,7 +92,8 @@ fn announcement(drawn: &[Exercise], mock: &Mock) -> Vec<String> {
         count(mock.minutes as usize, "minute")
     )];
     for exercise in drawn {
-        lines.push(format!("  {}  {}", exercise.title, exercise.main_path()));
+        let path = paths::shown(exercise.main_path());
+        lines.push(format!("  {}  {path}", exercise.title));
     }
     lines.push(
         "Test your code with `backlings run NAME`, and finish with `backlings mock end`.".into(),

@@ -1,5 +1,6 @@
 //! Ends a mock coding interview and formats its result.
 
+use backlings_base::paths;
 use backlings_base::text::{self, count};
 use backlings_course::{Course, Resource};
 use backlings_study::interview::{Mock, Problem};
@@ -60,7 +61,7 @@ fn problem_lines(problem: &Problem, style: &Style) -> Vec<String> {
     lines.extend(details(problem, style));
     if let Some(path) = &problem.earlier_work {
         lines.push("    Your code from before the interview is saved in".into());
-        lines.push(format!("    {}", path.display()));
+        lines.push(format!("    {}", paths::shown(path)));
     }
     lines
 }

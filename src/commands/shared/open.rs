@@ -5,10 +5,11 @@ use std::path::{Path, PathBuf};
 use anyhow::Context as _;
 use backlings_base::exit::UsageError;
 use backlings_base::logging::LogError;
+use backlings_base::paths;
 use backlings_course::Course;
 use backlings_judge::Invocation;
 use backlings_progress::Store;
-use backlings_ui::{invocation, output, paths};
+use backlings_ui::{invocation, output};
 use backlings_workspace::{Context, Workspace, migrate};
 
 use super::load_course;
@@ -54,7 +55,7 @@ pub(crate) fn created(
     course: Course,
     global: &Global,
 ) -> anyhow::Result<Opened> {
-    let store = open_store(&workspace, global)?;
+    let store = open_store(&workspace)?;
     Ok(Opened::new(Context {
         invocation: describe_invocation(&workspace, global),
         cwd: workspace.root().to_path_buf(),
@@ -66,7 +67,7 @@ pub(crate) fn created(
 
 /// Opens the given workspace.
 fn at(workspace: Workspace, global: &Global, cwd: PathBuf) -> anyhow::Result<Context> {
-    let mut store = open_store(&workspace, global)?;
+    let mut store = open_store(&workspace)?;
     let course = load_course::for_workspace(&workspace, &mut store, global)?;
 
     workspace
@@ -104,11 +105,14 @@ fn at(workspace: Workspace, global: &Global, cwd: PathBuf) -> anyhow::Result<Con
     Ok(context)
 }
 
-fn open_store(workspace: &Workspace, global: &Global) -> anyhow::Result<Store> {
+fn open_store(workspace: &Workspace) -> anyhow::Result<Store> {
     log::info!("workspace: {}", workspace.root().display());
 
     // Even the first notices can name files.
-    paths::set_workspace(workspace.root(), describe_invocation(workspace, global));
+    if let Ok(dir) = current_dir() {
+        paths::set_workspace(workspace.root(), &dir);
+    }
+
     let (store, notices) = Store::open(&workspace.state())?;
     notices.iter().for_each(output::note);
     Ok(store)

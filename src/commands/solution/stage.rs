@@ -1,6 +1,7 @@
 //! `backlings solution STAGE`: shows the reference's changes for a stage, or takes its code.
 
 use backlings_base::exit::bail_usage;
+use backlings_base::paths;
 use backlings_course::{Exercise, Language};
 use backlings_study::note::Audience;
 use backlings_ui::{Style, diff, note, output};
@@ -131,7 +132,7 @@ pub(super) fn take(
 
     let mut lines = vec![format!(
         "{} now has the {} reference's {description}.",
-        stage.code_dir(),
+        paths::shown(stage.code_dir()),
         language.name()
     )];
     lines.extend(saved.describe(&context.workspace));

@@ -3,7 +3,7 @@
 use std::fs::{self, File};
 use std::time::{Duration, SystemTime};
 
-use crate::support::{Exercise, TestProject, stdout, write};
+use crate::support::{Exercise, TestProject, assert_has, stdout, write};
 
 #[test]
 fn incremental_compilation_can_be_turned_off() {
@@ -121,4 +121,17 @@ fn the_toolchain_is_looked_up_again_only_if_rustups_choice_may_have_changed() {
     fs::remove_file(bin.join("rustc")).unwrap();
     script(&bin.join("rustc"), &format!("{rustup} # a shim"));
     assert!(asks_rustup("stable") && asks_rustup("stable"));
+}
+
+#[test]
+fn beside_the_workspace_only_json_names_the_cache_from_the_root() {
+    let project = TestProject::with_two_exercises();
+    write(&project.workspace().join(".backlings/cache/entry"), "");
+
+    let doctor = |format| {
+        let mut command = project.command(&["-C", "workspace", "doctor", "--format", format]);
+        stdout(&command.current_dir(project.path()).output().unwrap())
+    };
+    assert_has(&doctor("text"), " workspace/.backlings/cache");
+    assert_has(&doctor("json"), " in .backlings/cache");
 }

@@ -10,7 +10,7 @@ use super::fixture::export::{IDENTITY, assert_log, exit_with, export, export_com
 use super::fixture::released::released_workspace;
 use super::fixture::trees::chmod;
 use super::fixture::{pass, stage_of};
-use crate::support::{TestProject, assert_has, skip_without_git, stderr, write};
+use crate::support::{TestProject, assert_has, skip_without_git, stderr, stdout, write};
 
 #[test]
 fn naming_the_project_suggests_the_stage_that_the_learner_has_reached() {
@@ -18,6 +18,25 @@ fn naming_the_project_suggests_the_stage_that_the_learner_has_reached() {
     pass(&project, "one", "one");
     let error = project.fail(2, &["export", "counter", "../out"]);
     assert_has(&error, "one of its stages instead, such as two");
+}
+
+#[test]
+fn beside_the_workspace_the_destination_is_shown_as_typed() {
+    let project = TestProject::with_script_project();
+    let export = |code| {
+        let mut command = project.command(&["-C", "workspace", "export", "one"]);
+        command.arg("projects/counter").current_dir(project.path());
+        let output = command.output().unwrap();
+        assert_eq!(output.status.code(), Some(code), "{}", stderr(&output));
+        output
+    };
+
+    let copied = stdout(&export(0));
+    assert_has(&copied, "workspace/projects/counter to projects/counter.");
+
+    let error = stderr(&export(2));
+    assert_has(&error, "projects/counter is not empty");
+    assert!(!error.contains("workspace/projects"), "{error}");
 }
 
 #[test]

@@ -89,7 +89,7 @@ fn without_git_run_names_both_copies_and_the_workspace_keeps_the_original() {
     let mut run = project.command(&["-C", "workspace", "run", "bracket_check"]);
     run.current_dir(project.path()).env("RUSTC", "no-rustc");
     let text = one_line(&crate::support::stdout(&run.output().unwrap()));
-    let edited = format!("You edited ./{DIR}/{name}");
+    let edited = format!("You edited {DIR}/{name}");
     assert_has_all(&text, &[&edited, &format!("is workspace/{DIR}/{name}.")]);
 
     let courses = fs::read_to_string(base.join("courses")).unwrap();

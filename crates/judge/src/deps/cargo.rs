@@ -136,8 +136,9 @@ fn run(
 fn failure(build: &Build, outcome: &Outcome) -> EnvironmentError {
     let text = outcome.stderr.text();
     let mentions = |chunk: &str| text.contains(chunk);
-    let remedy = if let Some(known) = remedy(&text) {
-        known
+    let known = remedy(&text);
+    let remedy = if let Some(known) = &known {
+        known.as_str()
     } else if mentions("could not parse TOML") || mentions("could not load Cargo configuration") {
         "fix the cargo config file named above; no cargo command will work until you do"
     } else if is_offline(&text) {

@@ -17,6 +17,7 @@ use backlings_course::{Bundle, ContentHash, CourseError, Group};
 use serde::{Deserialize, Serialize};
 
 use super::artifacts::Artifacts;
+use super::environment_error::shown_cache;
 use super::first_builds::{Dependencies, FirstBuilds, State, take_turn};
 use super::self_test::canary::Canary;
 use super::sources::staging;
@@ -296,7 +297,10 @@ impl Dependencies for Arc<GroupBuild> {
 fn cannot_write(path: &Path, error: &std::io::Error) -> EnvironmentError {
     EnvironmentError::new(
         format!("cannot write {}: {error}", path.display()),
-        "check the permissions of .backlings/cache and the free disk space",
+        format!(
+            "check the permissions of {} and the free disk space",
+            shown_cache()
+        ),
     )
 }
 

@@ -79,7 +79,7 @@ pub(crate) fn listen(request: &Request<'_>, supervisor: &Supervisor, job: &Job) 
         let language = exercise.language();
         let what = format!("{language} can't run the tests: {cause}");
         let help = format!("run `backlings doctor` or reinstall {language}, then save again");
-        return Err(EnvironmentError::new(what, remedy(&errors).unwrap_or(&help)).into());
+        return Err(EnvironmentError::new(what, remedy(&errors).unwrap_or(help)).into());
     }
     Ok((report, outcome))
 }

@@ -83,7 +83,8 @@ impl Kit {
                     cause.unwrap_or(errors.trim())
                 );
                 let help = "check that you can write to `go env GOCACHE`, or reinstall Go";
-                Err(EnvironmentError::new(what, remedy(&errors).unwrap_or(help)).into())
+                let help = remedy(&errors).unwrap_or_else(|| help.into());
+                Err(EnvironmentError::new(what, help).into())
             }
         }
     }

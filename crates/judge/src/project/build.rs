@@ -3,6 +3,7 @@
 use std::path::PathBuf;
 use std::time::{Duration, Instant, SystemTime};
 
+use backlings_base::paths;
 use backlings_base::supervise::{
     Cancel, ExitKind, Job, Limits, Outcome, Stream, Supervisor, Termination,
 };
@@ -261,7 +262,8 @@ impl Build {
             }
         }
 
-        let what = format!("{}/{changed} changed during the build", self.shown_dir);
+        let path = paths::shown(format!("{}/{changed}", self.shown_dir));
+        let what = format!("{path} changed during the build");
         let help = "try again; if the build writes that file, add it to .gitignore";
         Err(EnvironmentError::new(what, help).into())
     }

@@ -6,7 +6,7 @@
 
 use std::path::{Path, PathBuf};
 
-use backlings_base::fs_util;
+use backlings_base::{fs_util, paths};
 use backlings_course::project::config::ProjectConfig;
 use backlings_course::{Course, CourseError, Exercise, File, Language};
 
@@ -245,7 +245,7 @@ fn broken(judge: &Judge, stage: &Exercise, origin: &Origin, why: &str) -> Enviro
     let why = console::strip_ansi_codes(why);
     let help = match origin {
         Origin::Own(dir) => {
-            let dir = dir.strip_prefix(&judge.dir).unwrap_or(dir).display();
+            let dir = paths::shown(dir.strip_prefix(&judge.dir).unwrap_or(dir));
             format!("that code is in {dir}; fix it there, then run the tests again")
         }
         Origin::Reference | Origin::BeforeFix | Origin::MainBranch => {

@@ -3,6 +3,7 @@
 use std::path::PathBuf;
 use std::time::Instant;
 
+use backlings_base::paths;
 use backlings_course::project::config::{CONFIG, ProjectConfig};
 
 use super::build::{self, Build, Built, Progress};
@@ -131,8 +132,8 @@ impl Service {
             Ok(None) => return verdict.update_sources(tracker.sources()),
             Ok(Some(name)) => EnvironmentError::new(
                 format!(
-                    "{}/{name} changed while the tests were running, so the pass was not recorded",
-                    self.build.shown_dir
+                    "{} changed while the tests were running, so the pass was not recorded",
+                    paths::shown(format!("{}/{name}", self.build.shown_dir))
                 ),
                 "run the tests again; if your service writes that file, add it to .gitignore",
             ),

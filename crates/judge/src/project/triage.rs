@@ -3,8 +3,8 @@
 use std::fs;
 use std::path::{Path, PathBuf};
 
-use backlings_base::fs_util;
 use backlings_base::supervise::Cancel;
+use backlings_base::{fs_util, paths};
 
 use super::build::{Build, Place};
 use super::go::{self, Go};
@@ -194,7 +194,7 @@ fn check_runtime(
     let help = format!(
         "run {} in {}, and fix its version or its settings{}",
         program.display(),
-        build.shown_dir,
+        paths::shown(&build.shown_dir),
         shell_settings(prefixes)
     );
     let args = args.iter().map(|it| it.to_string()).collect();
@@ -233,7 +233,10 @@ fn check_module_type(build: &Build, program: &Path) -> Result<(), EnvironmentErr
                 "{} sets \"type\": \"module\", so your code can't use `require`",
                 path.display()
             ),
-            format!("create {}/package.json with the text {{}}", build.shown_dir),
+            format!(
+                "create {} with the text {{}}",
+                paths::shown(format!("{}/package.json", build.shown_dir))
+            ),
         ));
     }
     Ok(())

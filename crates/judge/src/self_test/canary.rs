@@ -265,7 +265,7 @@ fn check_report(report: &Report) -> Option<Result<(), EnvironmentError>> {
             let why = why.unwrap_or_default().trim();
             return Some(Err(EnvironmentError::new(
                 format!("a known-good test fails on this machine: {why}"),
-                remedy(output).unwrap_or("fix that problem, then save again"),
+                remedy(output).unwrap_or_else(|| "fix that problem, then save again".into()),
             )));
         }
     }
@@ -275,7 +275,7 @@ fn check_report(report: &Report) -> Option<Result<(), EnvironmentError>> {
 fn build_error(why: &str) -> EnvironmentError {
     EnvironmentError::new(
         format!("a known-good program fails to build on this machine: {why}"),
-        remedy(why).unwrap_or(INSTALL_C_TOOLCHAIN),
+        remedy(why).unwrap_or_else(|| INSTALL_C_TOOLCHAIN.into()),
     )
 }
 

@@ -24,6 +24,7 @@ pub use inventory::inventory;
 pub use report::{Outcome, Report, Step};
 pub use request::Request;
 
+use backlings_base::paths;
 use backlings_base::supervise::{Cancel, Cancelled};
 use backlings_course::project::config::ProjectConfig;
 use backlings_course::{ContainerCheck, CourseError, File, RealCheck};
@@ -92,8 +93,8 @@ impl Request<'_> {
             return Ok(file.clone());
         }
 
-        let dir = self.exercise.code_dir();
-        let note = format!("Create {dir}/{name}, and make sure that it isn't in .gitignore.");
+        let path = paths::shown(format!("{}/{name}", self.exercise.code_dir()));
+        let note = format!("Create {path}, and make sure that it isn't in .gitignore.");
         session.report().notes.push(note);
         Err(Stop::Rejected)
     }

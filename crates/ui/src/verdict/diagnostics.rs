@@ -24,9 +24,10 @@ pub(super) fn rows(diagnostic: &Diagnostic, format: Format<'_>) -> Vec<Row> {
         let is_own_line = gutter
             .take_if(|gutter| first.starts_with(gutter.as_str()))
             .is_some();
-        let is_location = location.is_some_and(|location| first.ends_with(location));
-        if is_location || first.starts_with("--> ") {
-            group[0] = format.shorten_path(&group[0]);
+        let own_location = location.filter(|location| first.ends_with(location));
+        let is_location = own_location.is_some();
+        if let Some(named) = first.strip_prefix("--> ").or(own_location) {
+            group[0] = format.location_line(&group[0], named);
         }
 
         // Python's and Go's line has no number, and comes right after the location.

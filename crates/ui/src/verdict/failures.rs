@@ -173,7 +173,10 @@ fn location(failure: &Failure, format: Format<'_>) -> Vec<Row> {
     } else {
         LOCATION
     };
-    format.rows(rank, &format.shorten_path(&format!("    {line}")))
+    format.rows(
+        rank,
+        &format.location_line(&format!("    {line}"), location),
+    )
 }
 
 /// Whether a location is in an exercise's tests, in any language.

@@ -1,10 +1,12 @@
 //! Wraps and shortens a verdict's lines.
 
+use backlings_base::paths;
 use backlings_base::text::{self, shell};
+use backlings_course::project::{PROJECTS, TICKETS};
 
 use super::rows::{EXTRA, FILLER, Rank, Row, ranked};
+use crate::sanitize;
 use crate::style::{Mark, Style, Tone};
-use crate::{paths, sanitize};
 
 /// How many lines of a failed test's output come before the other failures.
 const OUTPUT_LINES: usize = 4;
@@ -14,6 +16,9 @@ const MAX_OUTPUT_LINES: usize = 100;
 const ROWS_PER_OUTPUT_LINE: usize = 2;
 /// A longer line of output is data, even if it begins like a command, as `DP=[0, 1, …]` does.
 const MAX_COMMAND_WIDTH: usize = 500;
+
+/// The workspace's directories that hold judged code. The kit is in `.backlings`.
+const CODE_DIRS: [&str; 4] = ["exercises", PROJECTS, TICKETS, ".backlings"];
 
 /// How a verdict is rendered.
 #[derive(Clone, Copy)]
@@ -38,9 +43,10 @@ impl<'a> Format<'a> {
         ranked(rank, text::fold_hanging(line, self.width))
     }
 
-    /// Drops leading directories from the path of an exercise's file, if that makes the line fit.
-    pub fn shorten_path(self, line: &str) -> String {
-        let line = paths::in_message(line);
+    /// Formats the `location` that a line names, and drops leading directories from the path of an
+    /// exercise's file if that makes the line fit.
+    pub fn location_line(self, line: &str, location: &str) -> String {
+        let line = line.replacen(location, &shown_location(location), 1);
         if !self.brief {
             return line;
         }
@@ -54,6 +60,15 @@ impl<'a> Format<'a> {
             Some(shortened) => format!("{before}{shortened}"),
             None => line,
         }
+    }
+}
+
+/// Formats a `path:line` from a compiler or a test. Any location outside the workspace, such as
+/// one in the standard library, stays as it is.
+fn shown_location(location: &str) -> String {
+    match location.split_once('/') {
+        Some((dir, _)) if CODE_DIRS.contains(&dir) => paths::shown(location),
+        _ => location.into(),
     }
 }
 

@@ -1,13 +1,14 @@
 //! Renders the area between the header and the footer: a verdict, a pass or the farewell message,
 //! with any hint and notice below it.
 
+use backlings_base::paths;
 use backlings_base::text::{self, count};
 use backlings_course::incident::RUNBOOK;
 use backlings_judge::{Failure, JudgeStep};
 use backlings_study::note::Note;
 use backlings_ui::markdown::preview;
 use backlings_ui::verdict::{self, Viewport};
-use backlings_ui::{Mark, Style, Tone, agenda, invocation, markdown, paths, sanitize};
+use backlings_ui::{Mark, Style, Tone, agenda, invocation, markdown, sanitize};
 
 use super::status::status;
 use super::{part_pass, pass};

@@ -1,7 +1,6 @@
 //! Names the file to edit, which is on the screen however small the terminal is.
 
-use backlings_base::text;
-use backlings_ui::paths;
+use backlings_base::{paths, text};
 
 use super::line::justify;
 use crate::session::Session;

@@ -2,10 +2,11 @@
 
 use std::sync::Arc;
 
+use backlings_base::paths;
 use backlings_judge::JudgeStep;
 use backlings_study::note::{Audience, Note};
 use backlings_ui::verdict::{self, Viewport};
-use backlings_ui::{Style, markdown, note, output, paths, sanitize};
+use backlings_ui::{Style, markdown, note, output, sanitize};
 
 use crate::session::{Judged, Pass, Session, Work};
 

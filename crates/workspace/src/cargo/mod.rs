@@ -20,6 +20,7 @@ use std::fs;
 use std::path::{Component, Path, PathBuf};
 
 use backlings_base::fs_util::{entries, write};
+use backlings_base::paths;
 use backlings_course::{Course, Exercise, File, Group};
 
 use super::Workspace;
@@ -158,9 +159,8 @@ impl<'a> CargoPackages<'a> {
         if current.is_some_and(|text| !text.contains(GENERATED))
             && move_to(&path, &path.with_extension("toml.orig"))?
         {
-            notes.push(format!(
-                "Your {LOCAL_MANIFEST} was renamed to {LOCAL_MANIFEST}.orig"
-            ));
+            let manifest = paths::shown(LOCAL_MANIFEST);
+            notes.push(format!("Your {manifest} was renamed to {manifest}.orig"));
         }
 
         notes.extend(write_manifest(workspace, &path, manifest)?);

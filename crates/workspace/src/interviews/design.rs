@@ -186,7 +186,8 @@ fn check_file(workspace: &Workspace, path: &Path, material: &Material, scope: Sc
     match read_answer_file(path) {
         Ok(text) => material.workload.check(&text, scope),
         Err(error) => {
-            let path = workspace.display_path(path);
+            // The report is also stored in the interview's review file.
+            let path = workspace.relative_path(path);
             Report::unreadable(format!("cannot read {path}: {error}"))
         }
     }

@@ -3,6 +3,7 @@
 use std::io;
 use std::path::{Path, PathBuf};
 
+use backlings_base::paths;
 use backlings_course::{Course, Exercise, Language};
 use backlings_judge::{PROJECT_JOURNAL, PROJECT_STAGING, ProjectTree};
 use backlings_progress::{Code, Lock, Results, Store, write_atomically};
@@ -139,7 +140,7 @@ impl ProjectCode<'_> {
             notes.push(format!(
                 "an interrupted command was replacing {}, and that is now finished; `backlings \
                  restore {} --list` lists your earlier code",
-                stage.code_dir(),
+                paths::shown(stage.code_dir()),
                 stage.name
             ));
         }

@@ -10,6 +10,7 @@ use std::path::{Path, PathBuf};
 use anyhow::Context as _;
 use backlings_base::exit::bail_usage;
 use backlings_base::fs_util::{create_dir_all, create_parent, save};
+use backlings_base::paths;
 use backlings_course::project::TICKETS;
 use backlings_course::{Course, Exercise, File};
 use backlings_judge::{Sources, TicketDirs, read_project};
@@ -82,7 +83,7 @@ impl TicketRepository<'_> {
         require_server(self.ticket)?;
 
         let name = &self.ticket.name;
-        let dir = self.ticket.code_dir();
+        let dir = paths::shown(self.ticket.code_dir());
         log::info!("opening the ticket {name} in {dir}");
         let _lock = self.workspace.state_dir().lock()?;
         let aside = self.switch();
@@ -248,7 +249,7 @@ impl Context {
             && let Some(open) = self.ticket(exercise).and_then(|it| it.in_the_way())
         {
             let current = &exercise.name;
-            let dir = exercise.code_dir();
+            let dir = paths::shown(exercise.code_dir());
             bail_usage!(
                 "the current exercise is {current}, but {dir} still has {open}; run `backlings \
                  {command} {current}` to switch, or `backlings {command} {open}` to stay"

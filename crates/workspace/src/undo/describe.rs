@@ -1,5 +1,6 @@
 //! Says what `undo` has done, in the same words for the command line and watch mode.
 
+use backlings_base::paths;
 use backlings_base::text::{count, first_few};
 use backlings_course::Exercise;
 use backlings_progress::{Operation, OperationKind};
@@ -64,7 +65,7 @@ impl Undone {
 /// Returns a project's directory, or else the exercise's name.
 fn code_name(exercise: &Exercise) -> String {
     if exercise.is_stage() {
-        exercise.code_dir()
+        paths::shown(exercise.code_dir())
     } else {
         exercise.name.clone()
     }

@@ -3,6 +3,7 @@
 use std::fs;
 
 use anyhow::{Context as _, ensure};
+use backlings_base::paths;
 use backlings_course::File;
 use backlings_progress::Store;
 
@@ -38,7 +39,7 @@ impl WorkingCopy<'_> {
             ensure!(
                 is_plain_path(name),
                 "the history names a file outside of {}: {name}",
-                exercise.dir()
+                paths::shown(exercise.dir())
             );
             let name = current_file_name(exercise, name);
 

@@ -8,6 +8,7 @@ pub(super) mod renames;
 use std::{fmt, fs};
 
 use backlings_base::fs_util::write;
+use backlings_base::paths;
 use backlings_course::{Course, Exercise, File, Language};
 use backlings_progress::{Entry, Event, Store};
 use jiff::Timestamp;
@@ -111,27 +112,44 @@ impl Change {
 impl fmt::Display for Change {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
-            Self::Add(target) => write!(f, "add       {}", target.path),
-            Self::Replace(target) => write!(f, "replace   {}", target.path),
-            Self::ReplaceEdited(target) => write!(
-                f,
-                "replace   {} (your changes are saved in a snapshot)",
-                target.path
-            ),
-            Self::Merge(target) => write!(f, "merge     {} (keeps your changes)", target.path),
-            Self::MergeText(Target { path, .. }) => write!(
-                f,
-                "merge     {path} (your code is unchanged, but the new stub's code differs; see \
-                 {STATE}/laid/{path})"
-            ),
-            Self::WriteAlongside(target) => {
-                write!(f, "add       {}.new (your file is unchanged)", target.path)
+            Self::Add(target) => write!(f, "add       {}", paths::shown(&target.path)),
+            Self::Replace(target) => write!(f, "replace   {}", paths::shown(&target.path)),
+            Self::ReplaceEdited(target) => {
+                let path = paths::shown(&target.path);
+                write!(f, "replace   {path} (your changes are saved in a snapshot)")
             }
-            Self::Rename { from, to } => write!(f, "rename    {from} to {to}"),
-            Self::Retire { dir } => write!(
-                f,
-                "retire    {dir} (removed from the course; your files are kept)"
-            ),
+            Self::Merge(target) => {
+                let path = paths::shown(&target.path);
+                write!(f, "merge     {path} (keeps your changes)")
+            }
+            Self::MergeText(target) => {
+                let path = paths::shown(&target.path);
+                let stub = paths::shown(format!("{STATE}/laid/{}", target.path));
+                write!(
+                    f,
+                    "merge     {path} (your code is unchanged, but the new stub's code differs; \
+                     see {stub})"
+                )
+            }
+            Self::WriteAlongside(target) => {
+                let path = paths::shown(format!("{}.new", target.path));
+                write!(f, "add       {path} (your file is unchanged)")
+            }
+            Self::Rename { from, to } => {
+                write!(
+                    f,
+                    "rename    {} to {}",
+                    paths::shown(from),
+                    paths::shown(to)
+                )
+            }
+            Self::Retire { dir } => {
+                let dir = paths::shown(dir);
+                write!(
+                    f,
+                    "retire    {dir} (removed from the course; your files are kept)"
+                )
+            }
         }
     }
 }

@@ -1,6 +1,7 @@
 //! Handles exercises that the course has renamed or moved to another topic.
 
 use backlings_base::fs_util::{self, entries};
+use backlings_base::paths;
 use backlings_course::{Course, Exercise, File, Runner};
 use backlings_judge::Sources;
 use backlings_progress::{Names, Store};
@@ -108,8 +109,9 @@ impl Workspace {
             match renamed.and_then(|saved| self.record_installed(course).map(|()| saved)) {
                 Ok(saved) => {
                     notes.push(format!(
-                        "{from} has moved to {}: open it there",
-                        exercise.shared_dir()
+                        "{} has moved to {}: open it there",
+                        paths::shown(&from),
+                        paths::shown(exercise.shared_dir())
                     ));
                     notes.extend(saved);
                 }
