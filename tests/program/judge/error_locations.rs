@@ -1,6 +1,6 @@
-//! Tests that a compiler error in a provided file points to the learner's line.
+//! Tests that errors and failures point to the learner's line.
 
-use crate::support::{Exercise, TestProject, assert_has};
+use crate::support::{Exercise, TestProject, assert_has, stdout};
 
 #[test]
 fn an_error_in_the_tests_points_to_the_changed_signature() {
@@ -17,5 +17,18 @@ fn an_error_in_the_tests_points_to_the_changed_signature() {
         let shown = project.fail(1, &["run", "one"]);
         assert_has(&shown, &format!("at exercises/01_basics/one/one.rs:{line}"));
         assert_has(&shown, "tests.rs:");
+    }
+}
+
+#[test]
+fn locations_are_right_from_beside_the_workspace() {
+    let project = TestProject::new(&[Exercise::answer("one")]);
+    for (body, marker) in [("missing", "-->"), ("panic!()", "at")] {
+        project.save("one", &format!("pub fn answer() -> u32 {{ {body} }}"));
+
+        let mut run = project.command(&["-C", "workspace", "run", "one"]);
+        let shown = stdout(&run.current_dir(project.path()).output().unwrap());
+        let location = format!("{marker} workspace/exercises/01_basics/one/one.rs:");
+        assert_has(&shown, &location);
     }
 }
