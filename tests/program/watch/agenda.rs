@@ -172,7 +172,7 @@ fn the_search_covers_the_whole_course() {
 fn the_flashcards_and_a_mock_interview_return_to_watch_mode() {
     let project = workspace_after_a_break("first");
     let mut watch = watch(&project, &["watch", "second"]);
-    watch.wait_for_text("1 review due");
+    watch.wait_for_text("1 review for today");
     watch.send("w");
     watch.wait_for_text("z  Learn new flashcards");
     watch.send("z");
