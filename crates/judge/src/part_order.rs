@@ -16,12 +16,15 @@ pub(crate) fn test_in_order(
     test: &dyn Fn(&Request<'_>, &mut Verdict) -> Result<(), JudgeError>,
 ) -> Result<(), JudgeError> {
     let plan = &request.judge.plan;
-    let (Some(open_part), None) = (plan.open_part, &plan.filter) else {
+    let parts = &request.exercise.parts;
+    let Some(open_part) = plan.open_part else {
         return test(request, verdict);
     };
+    if parts.is_empty() || plan.filter.is_some() {
+        return test(request, verdict);
+    }
 
     let tests = request.course.apparent_tests(request.exercise)?;
-    let parts = &request.exercise.parts;
     let last_part = tests.iter().filter_map(|it| parts.of_test(it)).max();
 
     let mut passed = Vec::new();

@@ -38,7 +38,8 @@ impl Session {
     /// Returns the last part whose tests the next run starts with. In an exercise that is done, all
     /// tests run at once until one fails.
     pub(super) fn part_to_test(&self) -> Option<usize> {
-        if self.open_part().is_some() {
+        // The first run starts before the details, which have the parts, are loaded.
+        if !self.is_done(self.item()) || self.current.details.in_review {
             Some(self.parts_passed() + 1)
         } else {
             self.current_part()
