@@ -6,6 +6,7 @@ use std::path::{Path, PathBuf};
 use crate::support::{Exercise, TestProject, write};
 
 /// Too large to read into memory. The file is sparse, so it takes no disk space.
+#[cfg(unix)]
 const HUGE: u64 = 1 << 40;
 
 /// Returns the path that follows `phrase` in a command's output.
@@ -19,6 +20,7 @@ fn read(path: &Path) -> String {
     fs::read_to_string(path).unwrap()
 }
 
+#[cfg(unix)]
 fn create_huge(path: &Path) {
     fs::File::create(path).unwrap().set_len(HUGE).unwrap();
 }

@@ -11,7 +11,7 @@ use std::process::Output;
 use serde_json::{Value, json};
 
 use crate::support::fixtures::incidents::{
-    NAME, assert_mentions, author, course, course_file, fix, inspect, replace, start,
+    NAME, assert_mentions, author, course, course_file, inspect, replace, start,
 };
 use crate::support::{TestProject, stderr, stdout, write};
 
@@ -159,7 +159,7 @@ fn watch_mode_shows_the_failures_and_a_live_dashboard() {
     let service = project.folder(NAME).join("checkout.rs");
     replace(service, "quantity == 0", "quantity <= 1");
     watch.wait_for_text("measured: 40 errors");
-    fix(&project);
+    crate::support::fixtures::incidents::fix(&project);
     watch.wait_for_text("Passed: 2 tests");
     watch.send("i");
     watch.wait_for_text("SLO met");
