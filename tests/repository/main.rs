@@ -17,6 +17,7 @@ mod gateway;
 mod go_modules;
 mod install;
 mod kit;
+mod markers;
 mod options_page;
 #[cfg(unix)]
 mod package;

@@ -3,6 +3,7 @@
 use backlings::course::Course;
 use backlings_course::project::patch;
 use backlings_course::{Exercise, ExpectedFailure};
+use backlings_judge::markers::PARTIAL_SOLUTION;
 
 const LONGEST_STEP_MINUTES: u32 = 120;
 /// A longer exercise needs partial solutions that prove its parts.
@@ -26,7 +27,7 @@ fn a_solution_of_the_first_parts_passes_them_and_fails_the_next() {
     for exercise in exercises.filter(|it| it.minutes > LONGEST_UNPROVEN_MINUTES) {
         let answers = course.record(exercise).unwrap().unwrap().failures.wrong;
         for finished in 1..exercise.parts.len() {
-            let name = format!("up_to_part_{finished}");
+            let name = format!("{PARTIAL_SOLUTION}{finished}");
             let has_name = |answer: &str| answer.split('.').next() == Some(name.as_str());
             let Some((_, failure)) = answers.iter().find(|(answer, _)| has_name(answer)) else {
                 panic!("{} has no record of the answer {name}", exercise.name);

@@ -46,6 +46,7 @@ pub use exercise::lab::LabServer;
 pub use exercise::load::BrokenExercise;
 pub use exercise::real_check::{RealCheck, TerraformPlan};
 pub use exercise::server::{PORT_VARIABLE, ServerTest};
+pub use exercise::sql_files::is_schema_file;
 pub use exercise::test_names::apparent_tests;
 pub(crate) use exercise::wrong_answer::NamedWrongAnswer;
 pub use exercise::wrong_answer::{WrongAnswer, WrongAnswerError};

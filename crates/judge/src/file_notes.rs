@@ -9,7 +9,9 @@ use std::path::Path;
 use backlings_base::text::is_word_break;
 use backlings_base::{invisible, punctuation};
 use backlings_course::project::config::{CONFIG, ProjectConfig};
-use backlings_course::{Exercise, ExerciseKind, File, Language, did_you_mean, problem_text};
+use backlings_course::{
+    Exercise, ExerciseKind, File, Language, did_you_mean, is_schema_file, problem_text,
+};
 
 use crate::{Sources, Verdict, VerdictKind, left_out};
 
@@ -140,7 +142,7 @@ fn about_contents(File { name, bytes }: &File) -> Vec<String> {
             "{name}:{line} has the key {key:?} twice in one object. Only the last value counts."
         ));
     }
-    if matches!(name.as_str(), "schema.sql" | "indexes.sql")
+    if is_schema_file(name)
         && let Some(line) = first_query(text)
     {
         notes.push(format!("The tests ignore the query at {name}:{line}."));

@@ -19,6 +19,7 @@ pub mod labs;
 mod left_out;
 pub mod line_buffer;
 mod lookup;
+pub mod markers;
 mod mistakes;
 pub mod needs;
 mod part_order;
@@ -67,8 +68,8 @@ pub use sources::{Sources, Unreadable, added_files};
 pub use toolchain::{Overrides, Toolchain, clean_env, set_env};
 pub use untrusted::Confirmed;
 pub use verdict::{
-    Diagnostic, EnvironmentError, Failure, KnownMistake, Level, TODO_PREFIX, TestOutput, TimeLimit,
-    Verdict, VerdictKind,
+    Diagnostic, EnvironmentError, Failure, KnownMistake, Level, TestOutput, TimeLimit, Verdict,
+    VerdictKind,
 };
 
 use std::io;

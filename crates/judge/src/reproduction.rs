@@ -5,12 +5,7 @@ use std::path::{Path, PathBuf};
 use backlings_course::Exercise;
 
 use crate::Failure;
-
-/// How `kit/seeded` reports a failed case, up to the seed. It doesn't know the exercise's name.
-const SEED_MARKER: &str = "`backlings run EXERCISE --seed ";
-
-/// The line after which an incident's test reports its scenario.
-const SCENARIO_HEADING: &str = "To see the evidence for this test, run:\n";
+use crate::markers::{SCENARIO_HEADING, SEED_COMMAND};
 
 /// How and where the learner runs backlings.
 #[derive(Clone, Debug)]
@@ -67,7 +62,7 @@ impl Invocation {
             &mut failure.output,
             &mut failure.details,
         ] {
-            *text = expand(text, SEED_MARKER, |seed| {
+            *text = expand(text, SEED_COMMAND, |seed| {
                 format!("`{}", self.command(&["run", name, "--seed", seed]))
             });
         }

@@ -7,10 +7,7 @@ use backlings_course::{ContentHash, ExpectedFailure, Parts, Runner, VerdictName}
 
 use super::labs::Endpoint;
 use super::mistakes::{context, normalize};
-use super::{Sources, TestFilter};
-
-/// The prefix of a `todo!` panic message.
-pub const TODO_PREFIX: &str = "not yet implemented";
+use super::{Sources, TestFilter, markers};
 
 /// The result of judging one set of sources.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -246,10 +243,8 @@ impl Verdict {
 
     /// Returns whether a test failed because a simulator can't run a file that may be valid.
     pub(crate) fn hit_simulator_limit(&self) -> bool {
-        // `simkit::limitation` in the kit writes these words.
-        const MARKER: &str = "This is a limitation of the simulator";
         let mut failures = self.failures.iter();
-        failures.any(|failure| failure.message.contains(MARKER))
+        failures.any(|failure| failure.message.contains(markers::SIMULATOR_LIMITATION))
     }
 }
 
@@ -303,19 +298,19 @@ pub struct Failure {
 impl Failure {
     /// Returns whether the test failed because it reached a `todo!`.
     pub fn is_todo(&self) -> bool {
-        self.message.starts_with(TODO_PREFIX)
+        self.message.starts_with(markers::TODO_PREFIX)
     }
 
     /// Returns the input that the test was checking, such as `max_area([])`, if it reported one.
     pub fn context(&self) -> Option<&str> {
-        let in_message = self.message.split_once("? While testing: ");
+        let in_message = self.message.split_once(markers::TIMEOUT_CONTEXT);
         let printed = || {
             let mut lines = self.output.lines();
-            lines.find_map(|line| line.strip_prefix("while testing: "))
+            lines.find_map(|line| line.strip_prefix(markers::CONTEXT_LINE))
         };
         let before_results = || {
-            let (input, results) = self.message.split_once("\nexpected: ")?;
-            results.contains("\nactual: ").then_some(input)
+            let (input, results) = self.message.split_once(markers::EXPECTED)?;
+            results.contains(markers::ACTUAL).then_some(input)
         };
         let context = in_message
             .map(|(_, context)| context)

@@ -6,12 +6,12 @@ use std::sync::{Arc, Mutex, MutexGuard};
 
 use backlings_base::sync::lock;
 use backlings_course::{Course, Exercise, ExerciseKind, FULL_ROADMAP};
+use backlings_ops::serve::DEFAULT_PORT;
 use backlings_progress::Progress;
 use backlings_study::Sequence;
 use backlings_study::interview::Mock;
 use backlings_study::outline::outline;
 
-use super::serve::DEFAULT_PORT;
 use super::session::{Chapter, Item, Kind, Stage};
 
 /// The exercises on the learner's roadmap, in order, followed by any others that they switched to.

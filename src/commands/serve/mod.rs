@@ -8,10 +8,10 @@ use std::sync::Arc;
 
 use backlings_base::exit::UsageError;
 use backlings_course::{Course, Exercise};
-use backlings_ops::serve::own_port;
+use backlings_ops::serve::{DEFAULT_PORT, own_port};
 use backlings_study::labs;
 use backlings_ui::Style;
-use backlings_watch::serve::{DEFAULT_PORT, Session, quit_on_signal};
+use backlings_watch::serve::{Session, quit_on_signal};
 
 use super::shared::open;
 use super::shared::options::Global;

@@ -86,7 +86,7 @@ pub(super) fn version(
             let modules = python_kit.needed_by(&stub, &tests).into_iter();
             version.given.extend(modules.map(String::from));
             version.is_repair =
-                !stub.contains("raise NotImplementedError") && stub.contains("TODO step ");
+                !stub.contains("raise NotImplementedError") && stub.contains(steps::TODO_COMMENT);
         }
         Runner::Go => {
             let stub = bundle.text(&version.main_path());

@@ -29,6 +29,7 @@ pub(super) mod real_check;
 mod runner;
 pub(super) mod server;
 mod spec;
+pub(super) mod sql_files;
 pub mod steps;
 pub(super) mod test_names;
 mod versions;

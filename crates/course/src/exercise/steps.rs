@@ -4,6 +4,9 @@ use std::ops::Range;
 
 use super::{Exercise, Runner};
 
+/// Starts the comment that marks a step in a stub that has no `todo!`.
+pub const TODO_COMMENT: &str = "TODO step ";
+
 /// How a step starts in Go.
 pub const GO_STEP: &str = "panic(\"step ";
 

@@ -9,6 +9,7 @@
 
 pub mod config;
 pub mod export;
+pub mod frameworks;
 pub mod history;
 pub mod patch;
 mod reference;

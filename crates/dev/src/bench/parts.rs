@@ -12,6 +12,7 @@ use backlings_base::logging::Milestone;
 use backlings_base::supervise::{Cancel, Supervisor};
 use backlings_course::project::config::{CONFIG, ProjectConfig};
 use backlings_course::{Course, Exercise, File};
+use backlings_judge::markers::PARTIAL_SOLUTION;
 use backlings_judge::{Sources, TestFilter, TestPlan, unavailable};
 use backlings_progress::{OperationKind, Store};
 use backlings_workspace::Workspace;
@@ -73,14 +74,15 @@ pub fn measure(
 
     ensure!(
         !rows.is_empty(),
-        "none of these stages can run here and has the wrong answer `up_to_part_1`"
+        "none of these stages can run here and has the wrong answer `{PARTIAL_SOLUTION}1`"
     );
     Ok(rows)
 }
 
 fn solution_of_first_part(course: &Course, stage: &Exercise) -> anyhow::Result<Option<Vec<File>>> {
     let answers = course.wrong_answers(stage)?;
-    let is_partial = |name: &str| name.split('.').next() == Some("up_to_part_1");
+    let first_part = format!("{PARTIAL_SOLUTION}1");
+    let is_partial = |name: &str| name.split('.').next() == Some(first_part.as_str());
     let Some((name, answer)) = answers.into_iter().find(|(name, _)| is_partial(name)) else {
         return Ok(None);
     };

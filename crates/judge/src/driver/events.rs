@@ -6,8 +6,9 @@ use std::time::Duration;
 use backlings_course::Exercise;
 use serde::Deserialize;
 
-use crate::runner::libtest::TestResult;
-use crate::{Diagnostic, Failure, JudgeStep, Level, TODO_PREFIX};
+use crate::markers::TODO_PREFIX;
+use crate::runner::report::TestResult;
+use crate::{Diagnostic, Failure, JudgeStep, Level};
 
 /// How many bytes from the end of a test's output to retain.
 const KEEP_OUTPUT: usize = 32 << 10;

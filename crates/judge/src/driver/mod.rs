@@ -12,13 +12,11 @@ use backlings_base::supervise::{Cancelled, Job, Outcome, Stream, Supervisor, Ter
 
 use crate::environment_error::remedy;
 use crate::line_buffer::LineBuffer;
+use crate::markers::PYTHON_TIME_LIMIT;
 use crate::part_order::test_in_order;
 use crate::runner::{self, Results, failure};
 use crate::toolchain::Overrides;
 use crate::{EnvironmentError, JudgeError, JudgeStep, Request, Verdict, mistakes};
-
-/// How the message ends if a call exceeded the time limit of `kit/python/practice.py`.
-const TOO_SLOW: &str = "exceeded the CPU time limit (an infinite loop, or too slow)";
 
 /// The events of one run of a driver, and how its process ended.
 pub(crate) type Run = Result<(Report, Outcome), JudgeError>;
@@ -54,7 +52,9 @@ pub(crate) fn listen(request: &Request<'_>, supervisor: &Supervisor, job: &Job) 
         let mut on = |step: JudgeStep| match &step {
             JudgeStep::Failed(_) if !request.judge.plan.interactive => {}
             // After an infinite loop, each of the remaining tests would use up its time too.
-            JudgeStep::Failed(failure) if failure.message.ends_with(TOO_SLOW) => stop.cancel(),
+            JudgeStep::Failed(failure) if failure.message.ends_with(PYTHON_TIME_LIMIT) => {
+                stop.cancel()
+            }
             _ => request.report(step),
         };
         supervisor.run(job, stop, &mut |stream, bytes| {

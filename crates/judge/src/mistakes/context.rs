@@ -10,9 +10,7 @@ use backlings_course::ExpectedFailures;
 
 use super::normalize::{hash, hash_with_transcript};
 use crate::Failure;
-
-/// How the context starts, in the course's tests and in the kit.
-const MARKS: [&str; 2] = ["\nwhile testing: ", "\nsimulation trace ("];
+use crate::markers::{CONTEXT_LINE, SIMULATION_TRACE};
 
 /// Rewrites the recorded hashes as if the tests had failed in the same order as in this run, and as
 /// if this release had recorded them.
@@ -40,13 +38,19 @@ pub(crate) fn hashes(failure: &Failure) -> BTreeSet<String> {
 
 /// Returns the message without the context if it includes it, and with the context if it doesn't.
 fn other_form(failure: &Failure) -> Option<String> {
-    let start = |text: &str| MARKS.iter().filter_map(|mark| text.find(mark)).min();
     let message = &failure.message;
-    if let Some(start) = start(message) {
+    if let Some(start) = context_start(message) {
         return Some(message[..start].to_string());
     }
     let output = format!("\n{}", failure.output);
-    Some(format!("{message}{}", &output[start(&output)?..]))
+    Some(format!("{message}{}", &output[context_start(&output)?..]))
+}
+
+/// Returns the index of the line break before the context.
+fn context_start(text: &str) -> Option<usize> {
+    let input = text.find(&format!("\n{CONTEXT_LINE}"));
+    let trace = text.find(SIMULATION_TRACE);
+    input.into_iter().chain(trace).min()
 }
 
 #[cfg(test)]

@@ -4,10 +4,11 @@ pub(super) mod context;
 pub(super) mod normalize;
 
 use backlings_course::project::config::ProjectConfig;
-use backlings_course::{Exercise, ExpectedFailure, ExpectedFailures};
+use backlings_course::{Exercise, ExpectedFailure, ExpectedFailures, steps};
 
-use super::{KnownMistake, Sources, TODO_PREFIX, Verdict};
+use super::{KnownMistake, Sources, Verdict};
 use crate::Request;
+use crate::markers::{PARTIAL_SOLUTION, TODO_PREFIX};
 
 /// Returns the known mistake that the sources clearly match, if any. A missing or unreadable record
 /// of wrong answers is not the learner's fault, so it yields no hint instead of an error.
@@ -17,7 +18,7 @@ pub(super) fn recognize_mistake(request: &Request<'_>, verdict: &Verdict) -> Opt
     let sources = request.sources;
 
     let is_unfinished = !exercise.is_repair && unfinished(sources, verdict);
-    let has_queries = exercise.files == ["queries.sql"];
+    let has_queries = exercise.has_independent_queries();
     if verdict.filter.is_some() || (is_unfinished && exercise.parts.is_empty() && !has_queries) {
         return None;
     }
@@ -39,7 +40,7 @@ pub(super) fn recognize_mistake(request: &Request<'_>, verdict: &Verdict) -> Opt
         recognize_in_record(exercise, recorded, verdict).or(in_part)?
     };
     // A correct solution of the first parts is unfinished, not mistaken.
-    if name.starts_with("up_to_part_") {
+    if name.starts_with(PARTIAL_SOLUTION) {
         return None;
     }
 
@@ -130,7 +131,7 @@ fn recognize_stopped<'a>(
 /// Returns whether some steps are still unimplemented. Failures caused by missing steps say nothing
 /// about the code that was written.
 fn unfinished(sources: &Sources, verdict: &Verdict) -> bool {
-    const MARK: &[u8] = b"TODO step ";
+    const MARK: &[u8] = steps::TODO_COMMENT.as_bytes();
     let reached = verdict.failures.iter().any(|failure| {
         failure.message.contains(TODO_PREFIX) || failure.output.contains(TODO_PREFIX)
     });

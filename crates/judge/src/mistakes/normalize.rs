@@ -3,9 +3,7 @@
 
 use backlings_course::ContentHash;
 
-/// How the transcript of a `loopback` client starts. It differs between runs, because it has dates
-/// and random keys, and depends on how much had arrived.
-const TRANSCRIPT: &str = "\n  transcript for ";
+use crate::markers::{CASE_LINE, TRANSCRIPT};
 
 /// Returns a short hash of the normalized message. Expected and actual values are included, because
 /// the same mistake produces the same values.
@@ -26,9 +24,7 @@ pub(super) fn hash_with_transcript(message: &str) -> String {
 /// Replaces addresses, ports, thread IDs, temporary paths and durations with `_`, and drops the
 /// lines that the kit adds.
 fn normalize(message: &str) -> String {
-    let lines = message
-        .lines()
-        .filter(|line| !line.starts_with("this was "));
+    let lines = message.lines().filter(|line| !line.starts_with(CASE_LINE));
     let words: Vec<&str> = lines.flat_map(str::split_whitespace).collect();
     let words = words.iter().enumerate().map(|(index, word)| {
         // Ignore punctuation around the value.

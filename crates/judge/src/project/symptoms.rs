@@ -2,25 +2,15 @@
 
 use std::path::Path;
 
+use backlings_course::project::frameworks::{FRAMEWORKS, HASHERS, HASHING_VARIABLE};
 use backlings_course::{Course, Exercise};
 
 use super::build::Build;
+use crate::markers::{ACTUAL_STATUS, REPRODUCTION_HEADING, RESPONSE_LABEL};
 use crate::{KnownMistake, Verdict, VerdictKind};
 
 /// Programs that use whichever Python comes first in `PATH`, unlike `uv run` or a script.
 const PYTHON_PROGRAMS: [&str; 5] = ["python", "fastapi", "flask", "gunicorn", "uvicorn"];
-
-/// Calls that hash a password with a framework's default parameters, and names of algorithms.
-const HASHERS: [&str; 8] = [
-    "make_password",
-    "set_password",
-    "create_user(",
-    "generate_password_hash",
-    "argon2",
-    "bcrypt",
-    "pbkdf2",
-    "scrypt",
-];
 
 pub(super) fn recognize(
     course: &Course,
@@ -30,7 +20,7 @@ pub(super) fn recognize(
 ) -> Option<KnownMistake> {
     let project = course.project_of(stage);
     if matches!(verdict.kind, VerdictKind::TimedOut { .. })
-        && project.is_some_and(|it| it.env.contains_key("PASSWORD_HASHING"))
+        && project.is_some_and(|it| it.env.contains_key(HASHING_VARIABLE))
         && let Some(mistake) = slow_hashing(build)
     {
         return Some(mistake);
@@ -62,36 +52,48 @@ fn code(build: &Build) -> String {
 /// Recognizes a service that hashes passwords at full cost in the tests.
 fn slow_hashing(build: &Build) -> Option<KnownMistake> {
     let code = code(build).to_lowercase();
-    if code.contains("password_hashing") || !HASHERS.iter().any(|it| code.contains(it)) {
+    let reads_variable = code.contains(&HASHING_VARIABLE.to_lowercase());
+    let hashes_passwords = HASHERS.iter().any(|hasher| code.contains(hasher));
+    if reads_variable || !hashes_passwords {
         return None;
     }
-    let advice = if code.contains("from django") {
-        "set PASSWORD_HASHERS to a hasher with one iteration. `backlings read conduit_frameworks` \
-         has the code."
-    } else {
-        "use your algorithm's cheapest parameters."
+
+    let framework = FRAMEWORKS
+        .iter()
+        .find(|framework| code.contains(framework.import));
+    let advice = match framework {
+        Some(framework) => framework.hashing_advice,
+        None => "use your algorithm's cheapest parameters.",
     };
     Some(KnownMistake {
         name: "slow_password_hashing".into(),
         why: "the service hashes passwords at full cost in the tests.".into(),
         hint: format!(
-            "The tests hash dozens of passwords, and your code doesn't read PASSWORD_HASHING. When \
-             that variable is `fast`, as it is in the tests, {advice}"
+            "The tests hash dozens of passwords, and your code doesn't read {HASHING_VARIABLE}. \
+             When that variable is `fast`, as it is in the tests, {advice}"
         ),
     })
 }
 
-/// Recognizes Django's error page. By default, Django only prints a traceback with `DEBUG = True`.
+/// Recognizes a framework's error page when the log has no traceback.
 fn hidden_traceback(build: &Build, report: &str) -> Option<KnownMistake> {
     let is_logged = ["File \"", "Error: "].iter().any(|it| report.contains(it));
-    let is_hidden =
-        report.contains("Server Error (500)") && !is_logged && !code(build).contains("LOGGING");
-    is_hidden.then(|| KnownMistake {
-        name: "hidden_django_traceback".into(),
-        why: "a Django view raises an exception, and nothing logs it.".into(),
-        hint: "A view raised an exception. To see its traceback with `DEBUG = False`, set LOGGING \
-               so that the root logger has a `logging.StreamHandler`."
-            .into(),
+    if is_logged {
+        return None;
+    }
+
+    let mut symptoms = FRAMEWORKS
+        .iter()
+        .map(|framework| &framework.hidden_traceback);
+    let symptom = symptoms.find(|symptom| report.contains(symptom.error_page))?;
+    if code(build).contains(symptom.setting) {
+        return None;
+    }
+
+    Some(KnownMistake {
+        name: symptom.name.into(),
+        why: symptom.why.into(),
+        hint: symptom.hint.into(),
     })
 }
 
@@ -212,16 +214,16 @@ fn installation_advice(dir: &Path, program: &str) -> String {
 /// Looks for `to_string()` on a field that the failed request sent. The extra quotes either show in
 /// the response, or make the service reject that field.
 fn quoted_json_string(build: &Build, message: &str, report: &str) -> Option<KnownMistake> {
-    let (request, response) = report.split_once("Response:")?;
-    let response = response.split("To reproduce").next()?;
+    let (request, response) = report.split_once(RESPONSE_LABEL)?;
+    let response = response.split(REPRODUCTION_HEADING).next()?;
 
     let has_quotes = |text: &str| text.contains(r#""\""#);
     let is_echoed = has_quotes(response) && !has_quotes(request);
+    let has_status = |status: u16| message.contains(&format!("{ACTUAL_STATUS}{status}"));
     let is_rejected = |key: &str| {
         let key = format!("\"{key}\":");
-        let bad_login = message.contains("got 401") && response.contains("\"credentials\"");
-        request.contains(&key)
-            && (bad_login || message.contains("got 422") && response.contains(&key))
+        let bad_login = has_status(401) && response.contains("\"credentials\"");
+        request.contains(&key) && (bad_login || has_status(422) && response.contains(&key))
     };
     let mut sources = build
         .files

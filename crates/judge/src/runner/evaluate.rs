@@ -5,8 +5,8 @@ use std::mem::take;
 use backlings_course::Exercise;
 
 use super::failure;
-use super::libtest::TestResult;
 use super::plan::TestPlan;
+use super::report::TestResult;
 use super::results::{MAX_SIMULATOR_NOTES, Results};
 use crate::{Failure, TestOutput, Verdict, VerdictKind};
 

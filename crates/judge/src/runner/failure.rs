@@ -6,7 +6,7 @@ use std::time::Duration;
 use backlings_base::supervise::{ExitKind, LimitExceeded, Outcome, Termination};
 use backlings_course::{Exercise, ExerciseLimits};
 
-use crate::{EnvironmentError, Failure, TimeLimit, VerdictKind};
+use crate::{EnvironmentError, Failure, TimeLimit, VerdictKind, markers};
 
 /// The start of the line that Rust prints after the first panic message.
 pub const BACKTRACE_NOTE: &str = "note: run with `RUST_BACKTRACE=1`";
@@ -196,13 +196,16 @@ fn without_library_notices(output: &str) -> String {
 /// code under test keeps running after such a failure, because a thread can't be killed. A service's
 /// endless output counts too, because each of the remaining tests would wait for it to end.
 pub(crate) fn is_deadline(message: &str) -> bool {
-    const ENDLESS_OUTPUT: [&str; 3] = [
-        " doesn't stop writing",
-        " doesn't stop sending",
-        "the service sent more than ",
+    const ENDLESS: [&str; 3] = [
+        markers::ENDLESS_OUTPUT,
+        markers::ENDLESS_RESPONSE,
+        markers::OVERSIZED_RESPONSE,
     ];
-    message.starts_with("timed out after ") && message.contains("? While testing:")
-        || ENDLESS_OUTPUT.iter().any(|words| message.contains(words))
+
+    // Messages are trimmed, so the marker loses its trailing space if the context is empty.
+    let has_context = message.contains(markers::TIMEOUT_CONTEXT.trim_end());
+    let timed_out = message.starts_with(markers::TIMED_OUT) && has_context;
+    timed_out || ENDLESS.iter().any(|marker| message.contains(marker))
 }
 
 /// A panic parsed from a test's output.
@@ -233,7 +236,7 @@ pub fn panic(text: &str) -> Option<Panic> {
     // `counted::expect!` catches a panic, and repeats it along with the test's input.
     let is_repeated = |caught: &&Found<'_>| {
         let first_line = message(caught).lines().next().unwrap_or_default();
-        message(found).contains(&format!("\nactual:   panicked: {first_line}"))
+        message(found).contains(&format!("{}{first_line}", markers::CAUGHT_PANIC))
     };
     let cause = all[..index].last().filter(is_repeated).unwrap_or(found);
 

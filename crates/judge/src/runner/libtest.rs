@@ -5,12 +5,10 @@
 //! The exit code can't be trusted, because a test can call `exit(0)`. A pass therefore requires an
 //! `ok` event for each expected test, plus the final summary.
 
-use std::time::Instant;
-
 use serde::{Deserialize, Serialize};
 
 use super::libtest_text::Plain;
-use crate::Failure;
+use super::report::{KEEP_OTHER, Report, TestResult};
 use crate::line_buffer::{Line, LineBuffer};
 
 /// libtest's output format.
@@ -32,60 +30,6 @@ impl Format {
         }
     }
 }
-
-/// Everything that libtest reported during one run.
-#[derive(Debug, Default)]
-pub struct Report {
-    /// The tests that started, in order.
-    pub tests: Vec<TestRun>,
-    /// The number of tests that libtest planned to run.
-    pub planned: usize,
-    /// Whether the final summary was seen.
-    pub finished: bool,
-    /// The names and output of the passing tests that printed something. Requires `--show-output`.
-    pub printed: Vec<(String, String)>,
-    /// Any output other than libtest's events.
-    pub other: Vec<u8>,
-}
-
-/// A test that has started.
-#[derive(Debug)]
-pub struct TestRun {
-    /// The test's full name, as libtest reports it.
-    pub name: String,
-    /// The result, or `None` while the test is running.
-    pub end: Option<TestResult>,
-    /// When its start event arrived.
-    pub since: Instant,
-}
-
-impl TestRun {
-    fn new(name: String, end: Option<TestResult>) -> Self {
-        Self {
-            name,
-            end,
-            since: Instant::now(),
-        }
-    }
-}
-
-/// The result of one test.
-#[derive(Debug, PartialEq, Eq)]
-pub enum TestResult {
-    Ok,
-    Ignored,
-    Failed {
-        /// The test's output, including the panic message.
-        output: String,
-        /// libtest's own explanation, if it gave one.
-        message: Option<String>,
-    },
-    /// A failure that needs no parsing, because the test runner described it.
-    Described(Failure),
-}
-
-/// How many bytes of other output to retain.
-const KEEP_OTHER: usize = 64 << 10;
 
 /// Builds a [`Report`] from chunks of output.
 #[derive(Default)]
@@ -110,7 +54,7 @@ impl Reader {
         let plain = &mut self.plain;
         let mut saw_event = false;
         self.lines
-            .push(bytes, &mut |line| saw_event |= report.consume(line, plain));
+            .push(bytes, &mut |line| saw_event |= consume(line, plain, report));
         saw_event
     }
 
@@ -125,7 +69,7 @@ impl Reader {
     /// Consumes any unterminated last line and returns the report.
     pub fn finish(mut self) -> Report {
         if let Some(line) = self.lines.finish() {
-            self.report.consume(line, &mut self.plain);
+            consume(line, &mut self.plain, &mut self.report);
         }
         self.report
     }
@@ -145,76 +89,54 @@ struct Event {
 /// The prefix of every event. It may appear mid-line if a test printed something without a newline.
 const EVENT: &[u8] = b"{ \"type\": \"";
 
-impl Report {
-    fn consume(&mut self, line: Line, plain: &mut Option<Plain>) -> bool {
-        match plain {
-            Some(plain) => plain.line(&String::from_utf8_lossy(&line.head), self),
-            None => self.line(line),
-        }
+/// Adds a line to the report. Returns whether it had an event.
+fn consume(line: Line, plain: &mut Option<Plain>, report: &mut Report) -> bool {
+    match plain {
+        Some(plain) => plain.line(&String::from_utf8_lossy(&line.head), report),
+        None => consume_json(&line, report),
     }
+}
 
-    /// Records that a test started.
-    pub fn start(&mut self, name: String) {
-        self.tests.push(TestRun::new(name, None));
+fn consume_json(line: &Line, report: &mut Report) -> bool {
+    let start = line
+        .head
+        .windows(EVENT.len())
+        .position(|window| window == EVENT);
+    let event = start.and_then(|start| parse(line, start));
+    let printed = match (&event, start) {
+        (Some(_), Some(start)) => &line.head[..start],
+        _ => line.head.as_slice(),
+    };
+    if !(event.is_some() && printed.is_empty()) && report.other.len() < KEEP_OTHER {
+        report.other.extend_from_slice(printed);
+        report.other.push(b'\n');
     }
+    event.is_some_and(|event| record(event, report))
+}
 
-    /// Records a line that didn't come from libtest.
-    pub fn print(&mut self, line: &str) {
-        if self.other.len() < KEEP_OTHER {
-            self.other.extend_from_slice(line.as_bytes());
-            self.other.push(b'\n');
+fn record(event: Event, report: &mut Report) -> bool {
+    match (event.kind.as_str(), event.event.as_str(), event.name) {
+        ("suite", "started", _) => report.planned = event.test_count.unwrap_or(0),
+        ("suite", _, _) => report.finished = true,
+        ("test", "started", Some(name)) => report.start(name),
+        ("test", "ok", Some(name)) => {
+            report.end(&name, TestResult::Ok);
+            report.printed.extend(event.stdout.map(|text| (name, text)));
         }
-    }
-
-    fn line(&mut self, line: Line) -> bool {
-        let start = line
-            .head
-            .windows(EVENT.len())
-            .position(|window| window == EVENT);
-        let event = start.and_then(|start| parse(&line, start));
-        let printed = match (&event, start) {
-            (Some(_), Some(start)) => &line.head[..start],
-            _ => line.head.as_slice(),
-        };
-        if !(event.is_some() && printed.is_empty()) && self.other.len() < KEEP_OTHER {
-            self.other.extend_from_slice(printed);
-            self.other.push(b'\n');
+        ("test", "ignored", Some(name)) => report.end(&name, TestResult::Ignored),
+        ("test", "failed", Some(name)) => {
+            let output = event.stdout.unwrap_or_default();
+            report.end(
+                &name,
+                TestResult::Failed {
+                    output,
+                    message: event.message,
+                },
+            );
         }
-        event.is_some_and(|event| self.event(event))
+        _ => return false,
     }
-
-    fn event(&mut self, event: Event) -> bool {
-        match (event.kind.as_str(), event.event.as_str(), event.name) {
-            ("suite", "started", _) => self.planned = event.test_count.unwrap_or(0),
-            ("suite", _, _) => self.finished = true,
-            ("test", "started", Some(name)) => self.start(name),
-            ("test", "ok", Some(name)) => {
-                self.end(&name, TestResult::Ok);
-                self.printed.extend(event.stdout.map(|text| (name, text)));
-            }
-            ("test", "ignored", Some(name)) => self.end(&name, TestResult::Ignored),
-            ("test", "failed", Some(name)) => {
-                let output = event.stdout.unwrap_or_default();
-                self.end(
-                    &name,
-                    TestResult::Failed {
-                        output,
-                        message: event.message,
-                    },
-                );
-            }
-            _ => return false,
-        }
-        true
-    }
-
-    /// Records a test's result.
-    pub fn end(&mut self, name: &str, end: TestResult) {
-        match self.tests.iter_mut().find(|test| test.name == name) {
-            Some(test) => test.end = Some(end),
-            None => self.tests.push(TestRun::new(name.to_string(), Some(end))),
-        }
-    }
+    true
 }
 
 fn parse(line: &Line, start: usize) -> Option<Event> {

@@ -1,6 +1,6 @@
 //! Parses libtest's human-readable output, for toolchains that can't produce JSON.
 
-use super::libtest::{Report, TestResult};
+use super::report::{Report, TestResult};
 
 /// A line-by-line parser for the text format.
 #[derive(Default)]

@@ -9,6 +9,7 @@ pub(super) mod failure;
 pub(super) mod libtest;
 mod libtest_text;
 pub(super) mod plan;
+pub(super) mod report;
 mod results;
 
 use std::collections::HashSet;
@@ -26,8 +27,9 @@ use super::labs::{self, Endpoint};
 use super::toolchain::{clean_env, set_env};
 use super::{EnvironmentError, JudgeError, JudgeStep, prebuilt};
 use failure::AbnormalExit;
-use libtest::{Format, Reader, TestResult};
+use libtest::{Format, Reader};
 use plan::TestPlan;
+use report::TestResult;
 pub(crate) use results::Results;
 use results::{KEEP, Run, append_capped};
 

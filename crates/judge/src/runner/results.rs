@@ -6,12 +6,10 @@ use std::time::Duration;
 use backlings_base::supervise::Outcome;
 
 use super::failure::AbnormalExit;
-use super::libtest::{Report, TestResult};
+use super::report::{Report, TestResult};
+use crate::markers::SIMULATOR_NOTE;
 
-/// The prefix of a line on stderr that one of the kit's simulators addresses to the learner.
-/// The rows of a table may follow it.
-const SIMULATOR_NOTE: &str = "simulator note: ";
-/// The maximum number of such notes in a verdict.
+/// The maximum number of simulator notes in a verdict.
 pub(super) const MAX_SIMULATOR_NOTES: usize = 8;
 
 /// One run of the test binary.

@@ -8,3 +8,6 @@ pub use project::{
     invalid_port, own_data_dir, own_host, own_port, run_service, system_stage, temporary_data_dir,
 };
 pub use server_test::{run_server_test, scrape_ports};
+
+/// The port of a server unless the learner chooses another.
+pub const DEFAULT_PORT: u16 = 8080;

@@ -1,6 +1,7 @@
 //! What a verdict doesn't show during a coding interview.
 
-use backlings_judge::{TODO_PREFIX, Verdict};
+use backlings_judge::Verdict;
+use backlings_judge::markers::TODO_PREFIX;
 
 /// Removes the known mistake and the descriptions of the stub's steps. A practical problem keeps
 /// its steps, which only name the missing methods.

@@ -1,6 +1,7 @@
 //! Groups failed tests that hit the same `todo!` or have the same failure message.
 
-use backlings_judge::{Failure, TODO_PREFIX};
+use backlings_judge::Failure;
+use backlings_judge::markers::{CASE_LINE, TODO_PREFIX};
 
 /// Groups the failures, in order of first occurrence. If `brief`, it is enough that their messages
 /// only differ in how to reproduce them.
@@ -29,7 +30,7 @@ fn substance(failure: &Failure) -> impl Iterator<Item = &str> {
     failure
         .message
         .lines()
-        .filter(|line| !line.starts_with("this was "))
+        .filter(|line| !line.starts_with(CASE_LINE))
 }
 
 /// Returns the `todo!` message if that is what caused the failure.

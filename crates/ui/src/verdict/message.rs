@@ -1,6 +1,7 @@
 //! Lays out a failure's message around the first difference between its expected and actual results.
 
 use backlings_base::text::{self, shell};
+use backlings_judge::markers;
 use console::strip_ansi_codes;
 
 use super::rows::{ESSENTIAL, LEAD, Row, TEST_LOCATION, ranked};
@@ -8,14 +9,21 @@ use super::table;
 use super::wrapping::Format;
 
 const EXPECTED: [&str; 6] = [
-    "Expected:",
-    "expected:",
+    markers::EXPECTED_LABEL,
+    markers::EXPECTED.trim_ascii(),
     "expected",
     "want:",
     "want",
     "right:",
 ];
-const ACTUAL: [&str; 6] = ["Actual:", "Received:", "actual:", "got:", "got", "left:"];
+const ACTUAL: [&str; 6] = [
+    markers::ACTUAL_LABEL,
+    markers::RECEIVED_LABEL,
+    markers::ACTUAL.trim_ascii(),
+    "got:",
+    "got",
+    "left:",
+];
 
 /// Where a character is in a message. Spaces aren't counted, so wrapping doesn't move it.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]

@@ -2,8 +2,10 @@
 
 use std::ops::Range;
 
+use backlings_judge::markers::{LOG_LABEL, LOG_TAIL_LABEL, RESPONSE_LABEL};
+
 /// The labels under which the kit quotes a log. Its other lines are indented.
-const LABELS: [&str; 2] = ["Log:", "Log tail:"];
+const LABELS: [&str; 2] = [LOG_LABEL, LOG_TAIL_LABEL];
 
 /// A line with one of these words, in any case, reports an error.
 const ERROR_WORDS: [&str; 5] = ["error", "exception", "panic", "fatal", "failed"];
@@ -18,10 +20,11 @@ pub(super) fn error_lines(details: &[&str]) -> Option<Range<usize>> {
     let rest = details[start + 1..].iter();
     let end = start + 1 + rest.take_while(|line| line.starts_with(' ')).count();
 
+    let server_error = format!("{RESPONSE_LABEL} 5");
     // A stack trace quotes the code that raised the error before the error itself.
     let first = match (start..end).rfind(|&index| reports_error(details[index])) {
         Some(index) => index,
-        None if details.iter().any(|it| it.starts_with("Response: 5")) => start,
+        None if details.iter().any(|it| it.starts_with(&server_error)) => start,
         None => return None,
     };
 

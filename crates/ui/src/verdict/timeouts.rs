@@ -5,9 +5,9 @@
 
 use std::borrow::Cow;
 
+use backlings_judge::markers::{INFINITE_LOOP, OPERATION_LIMIT, TIMED_OUT};
 use backlings_judge::{Failure, Verdict};
 
-const QUESTION: &str = "Is there an infinite loop?";
 const TOO_SLOW: &str = "The input is large and smaller ones pass, so your code is probably too \
     slow. Check its time complexity.";
 const EITHER: &str = "Your code is either too slow or in an infinite loop.";
@@ -37,18 +37,18 @@ pub(super) fn message(failure: &Failure, small_inputs_pass: bool) -> Cow<'_, str
         return Cow::Borrowed(&failure.message);
     }
     let cause = match input_size(failure) {
-        InputSize::Small => QUESTION,
+        InputSize::Small => INFINITE_LOOP,
         InputSize::Large if small_inputs_pass => TOO_SLOW,
         InputSize::Large | InputSize::Unknown => EITHER,
     };
-    Cow::Owned(failure.message.replacen(QUESTION, cause, 1))
+    Cow::Owned(failure.message.replacen(INFINITE_LOOP, cause, 1))
 }
 
 /// Returns whether the test exceeded the kit's limit on time or on counted operations.
 fn hit_a_limit(failure: &Failure) -> bool {
     let message = &failure.message;
-    message.contains(QUESTION)
-        && (message.starts_with("timed out after ") || message.contains("operations on elements"))
+    message.contains(INFINITE_LOOP)
+        && (message.starts_with(TIMED_OUT) || message.contains(OPERATION_LIMIT))
 }
 
 fn input_size(failure: &Failure) -> InputSize {
@@ -98,10 +98,10 @@ mod tests {
             ("the heights 1 to 200,000", false, EITHER),
             ("the first placement of 17 queens", true, EITHER),
             ("", true, EITHER),
-            ("search([1, 4294967295], 5000)", true, QUESTION),
+            ("search([1, 4294967295], 5000)", true, INFINITE_LOOP),
         ] {
             let failure = Failure {
-                message: format!("timed out after 2.0 s. {QUESTION} While testing: {input}"),
+                message: format!("timed out after 2.0 s. {INFINITE_LOOP} While testing: {input}"),
                 ..Failure::default()
             };
             assert_eq!(

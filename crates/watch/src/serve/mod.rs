@@ -27,8 +27,6 @@ use super::WorkspaceGuard;
 use super::saves::Saves;
 use monitoring::Monitor;
 
-/// The port of a server unless the learner chooses another.
-pub const DEFAULT_PORT: u16 = 8080;
 /// How often to check for Ctrl-C while waiting for a save.
 pub const QUIT_INTERVAL: Duration = Duration::from_millis(50);
 /// How long a project may take to listen before we point out that it doesn't.

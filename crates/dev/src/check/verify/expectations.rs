@@ -5,6 +5,7 @@ use std::time::Duration;
 
 use backlings_course::project::ticket::REGRESSION_TEST;
 use backlings_course::{Exercise, ExerciseKind, File, HouseRule, Runner, escape_controls};
+use backlings_judge::markers::TODO_PREFIX;
 use backlings_judge::{Diagnostic, Failure, Level, Verdict, VerdictKind};
 
 use crate::check::finding::{Finding, Rule};
@@ -15,8 +16,6 @@ pub(crate) const MAX_CPU_TIME: Duration = Duration::from_secs(2);
 const MAX_STAGE_CPU_TIME: Duration = Duration::from_secs(5);
 /// A stage with a high time limit may use this fraction of it instead.
 const STAGE_HEADROOM: u32 = 12;
-/// The panic message of `todo!`.
-pub(crate) const TODO: &str = "not yet implemented";
 
 /// Summarizes a verdict for use in a finding.
 pub fn describe(verdict: &Verdict) -> String {
@@ -176,7 +175,7 @@ pub(crate) fn a_step(exercise: &Exercise) -> &'static str {
 }
 
 fn at_a_todo(failure: &Failure) -> bool {
-    failure.message.contains(TODO) || failure.output.contains(TODO)
+    failure.message.contains(TODO_PREFIX) || failure.output.contains(TODO_PREFIX)
 }
 
 /// Checks that the solution passes every run without warnings and within the time limit, and that
