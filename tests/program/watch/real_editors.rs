@@ -32,7 +32,7 @@ fn deep_code_server_takes_a_learner_through_the_first_steps() {
     let dir = tempfile::tempdir().unwrap();
 
     let output = Command::new(format!("{}/python", install(&[PLAYWRIGHT])))
-        .arg(repository.join("tests/program/watch/code_server.py"))
+        .arg(repository.join("tools/editor/first_steps.py"))
         .arg(env!("CARGO_BIN_EXE_backlings"))
         .args([repository, dir.path(), &browser()])
         .env("PATH", path_with(install(&[CODE_SERVER]).as_ref()))
