@@ -18,6 +18,18 @@ const FNV_OFFSET_BASIS: u64 = 0xcbf2_9ce4_8422_2325;
 
 fn main() {
     let root = PathBuf::from(env::var_os("CARGO_MANIFEST_DIR").expect("set by cargo"));
+    let files = course_files(&root);
+
+    println!("cargo:rerun-if-changed=build.rs");
+    let opt_level = env::var("OPT_LEVEL").expect("set by cargo");
+    println!("cargo:rustc-env=OPT_LEVEL={opt_level}");
+
+    write_embedded_course(files);
+}
+
+/// Returns each course file's name and its path on disk, sorted by name, and tells cargo to watch
+/// them.
+fn course_files(root: &Path) -> Vec<(String, PathBuf)> {
     let (exercises, kit) = if root.join("kit").is_dir() {
         ("exercises", "kit")
     } else {
@@ -28,35 +40,43 @@ fn main() {
         "the course is incomplete. If the packages were made from a checkout that has plain files \
          in place of symlinks, make them again from a clone with `core.symlinks=true`."
     );
+
     let mut files = Vec::new();
     for file in TOP_LEVEL_FILES {
         println!("cargo:rerun-if-changed={file}");
         files.push((file.to_string(), root.join(file)));
     }
-    for (part, from) in [
+    for (course_dir, source_dir) in [
         ("course", "course"),
         ("exercises", exercises),
         ("solutions", "solutions"),
         ("kit", kit),
     ] {
-        println!("cargo:rerun-if-changed={from}");
-        walk(&root.join(from), part, &mut files);
+        println!("cargo:rerun-if-changed={source_dir}");
+        walk(&root.join(source_dir), course_dir, &mut files);
     }
-    println!("cargo:rerun-if-changed=build.rs");
-    let opt_level = env::var("OPT_LEVEL").expect("set by cargo");
-    println!("cargo:rustc-env=OPT_LEVEL={opt_level}");
+
     files.retain(|(name, _)| name != "solutions/README.md");
     if let Ok(patterns) = fs::read_to_string(root.join(FILE_MANAGER_PATTERNS)) {
         println!("cargo:rerun-if-changed={FILE_MANAGER_PATTERNS}");
         let patterns = Vec::from_iter(patterns.lines());
         files.retain(|(path, _)| !is_file_manager_metadata(path, &patterns));
     }
-    files.sort();
 
-    let (mut index, mut data) = (Vec::new(), Vec::new());
-    let (mut fingerprint, mut kit_fingerprint) = (FNV_OFFSET_BASIS, FNV_OFFSET_BASIS);
+    files.sort();
+    files
+}
+
+/// Writes the files' names and contents, their index and the code that embeds both to `OUT_DIR`.
+fn write_embedded_course(files: Vec<(String, PathBuf)>) {
+    let mut index = Vec::new();
+    let mut data = Vec::new();
+    let mut fingerprint = FNV_OFFSET_BASIS;
+    let mut kit_fingerprint = FNV_OFFSET_BASIS;
     for (name, path) in files {
         let contents = fs::read(path).expect("course files should be readable");
+
+        // An index entry has three offsets: the file's start, its name's end and its contents' end.
         index.extend(end_of(&data));
         for part in [name.as_bytes(), &contents] {
             data.extend_from_slice(part);
@@ -67,6 +87,7 @@ fn main() {
             }
         }
     }
+
     let code = format!(
         r#"Embedded {{
     index: include_bytes!("index.bin"),
@@ -76,6 +97,7 @@ fn main() {
     original_stubs: None,
 }}"#
     );
+
     let out = PathBuf::from(env::var_os("OUT_DIR").expect("set by cargo"));
     for (name, bytes) in [
         ("official.rs", code.into()),
@@ -116,7 +138,7 @@ fn hash(mut state: u64, bytes: &[u8]) -> u64 {
 }
 
 /// Recursively collects the files in `dir`, each with its path relative to the course root.
-fn walk(dir: &Path, shown: &str, files: &mut Vec<(String, PathBuf)>) {
+fn walk(dir: &Path, course_dir: &str, files: &mut Vec<(String, PathBuf)>) {
     let entries =
         fs::read_dir(dir).unwrap_or_else(|error| panic!("cannot read {}: {error}", dir.display()));
     for entry in entries {
@@ -128,10 +150,10 @@ fn walk(dir: &Path, shown: &str, files: &mut Vec<(String, PathBuf)>) {
         };
         if path.is_dir() {
             if name != "target" && !name.starts_with('.') {
-                walk(&path, &format!("{shown}/{name}"), files);
+                walk(&path, &format!("{course_dir}/{name}"), files);
             }
         } else {
-            files.push((format!("{shown}/{name}"), path));
+            files.push((format!("{course_dir}/{name}"), path));
         }
     }
 }
