@@ -21,13 +21,15 @@ pub struct Causes {
 }
 
 impl Causes {
-    /// Checks the `causes` key. `listed` contains the names in `files` and `given`.
+    /// Checks the `causes` key. `file_names` contains the names in `files` and `given`.
     pub(super) fn new<'a>(
         names: Vec<String>,
-        mut listed: impl Iterator<Item = &'a String>,
+        mut file_names: impl Iterator<Item = &'a String>,
     ) -> Result<Self, String> {
+        // The list is empty for an incident that always has the same cause.
         let is_unique = |name| names.iter().filter(|other| *other == name).count() == 1;
-        if names.len() == 1 || !names.iter().all(|name| is_name(name) && is_unique(name)) {
+        let has_valid_names = names.iter().all(|name| is_name(name) && is_unique(name));
+        if names.len() == 1 || !has_valid_names {
             return Err(
                 "`causes` needs two or more different names, using lowercase letters, digits and \
                  underscores"
@@ -35,7 +37,8 @@ impl Causes {
             );
         }
 
-        if !names.is_empty() && listed.any(|name| name == SEED) {
+        let lists_seed = file_names.any(|name| name == SEED);
+        if !names.is_empty() && lists_seed {
             return Err(format!(
                 "remove {SEED} from `files` and `given`, because backlings creates it"
             ));

@@ -70,14 +70,11 @@ pub(super) fn version(
         ..exercise.clone()
     };
 
-    if let Some(what) = limits_error(version.minutes, version.limits)
-        .or_else(|| hint_steps_error(&version.hints, &version.hint_steps))
-        .or_else(|| hints::error(&version.hints, version.parts.len(), false))
-        .or_else(|| given_error(&version))
-    {
+    if let Some(what) = first_error(&version) {
         return Err(bundle.wrong(&path, what));
     }
 
+    // A repair's stub is complete code to fix, so it has no placeholder that fails the tests.
     match runner {
         Runner::Rust => {}
         Runner::Python => {
@@ -94,6 +91,15 @@ pub(super) fn version(
         }
     }
     Ok(Some(version))
+}
+
+/// Returns the first mistake in a version's settings.
+fn first_error(version: &Exercise) -> Option<String> {
+    let is_stage = false;
+    limits_error(version.minutes, version.limits)
+        .or_else(|| hint_steps_error(&version.hints, &version.hint_steps))
+        .or_else(|| hints::error(&version.hints, version.parts.len(), is_stage))
+        .or_else(|| given_error(version))
 }
 
 fn given_error(version: &Exercise) -> Option<String> {

@@ -46,14 +46,15 @@ pub(super) fn version(
         return Ok(None);
     }
 
-    let mut own: Table = bundle.toml(&path)?;
-    let is_on_call = base.is_incident() && own.get("kind") == Some(&base.kind.name().into());
+    let mut overrides: Table = bundle.toml(&path)?;
+    // A version that repeats the incident's `kind` is an on-call version of the same service.
+    let is_on_call = base.is_incident() && overrides.get("kind") == Some(&base.kind.name().into());
     if is_on_call {
-        own.remove("kind");
+        overrides.remove("kind");
     }
 
-    let shared: Table = bundle.toml(&format!("{}/exercise.toml", base.dir()))?;
-    let mut version = merge(shared, own)
+    let shared_keys: Table = bundle.toml(&format!("{}/exercise.toml", base.dir()))?;
+    let mut version = merge(shared_keys, overrides)
         .and_then(|spec| spec.into_exercise(bundle, manifest, base.topic_index, &base.name, &dir))
         .map_err(|what| bundle.wrong(&path, what))?;
     if is_on_call {

@@ -64,61 +64,59 @@ fn function_at(source: &str, line: usize) -> Option<String> {
 /// Infers the steps that each hint is about from the step numbers and functions that it mentions.
 /// A hint without a step number also continues the subject of the last hint that had one.
 fn infer(hints: &[Hint], steps: &OpenSteps) -> Vec<Vec<u32>> {
-    let mut subject = BTreeSet::new();
-    let mut subjects = Vec::new();
+    let mut current_steps = BTreeSet::new();
+    let mut steps_by_hint = Vec::new();
     for hint in hints {
-        let numbered = numbered_steps(&hint.text);
-        if !numbered.is_empty() {
-            subject = numbered;
+        let mentioned_steps = numbered_steps(&hint.text);
+        if !mentioned_steps.is_empty() {
+            current_steps = mentioned_steps;
         }
 
-        let mut about: Vec<u32> = subject.iter().copied().collect();
+        let mut hint_steps: Vec<u32> = current_steps.iter().copied().collect();
         for (number, function) in steps {
             if let Some(name) = function
                 && hint.text.contains(&format!("`{name}`"))
             {
-                about.push(*number);
+                hint_steps.push(*number);
             }
         }
-        subjects.push(about);
+        steps_by_hint.push(hint_steps);
     }
-    subjects
+    steps_by_hint
 }
 
 /// Finds references such as "step 2", "steps 1, 2 and 4" and "steps 2 to 5".
 fn numbered_steps(hint: &str) -> BTreeSet<u32> {
-    let mut found = BTreeSet::new();
+    let mut steps = BTreeSet::new();
     let mut in_list = false;
     let mut in_range = false;
-    let mut last = None;
+    let mut previous_step = None;
 
     for word in hint.split_whitespace() {
-        let bare = word.trim_matches(|each: char| !each.is_alphanumeric());
-        match (bare.to_lowercase().as_str(), bare.parse::<u8>()) {
+        let bare_word = word.trim_matches(|each: char| !each.is_alphanumeric());
+        match (bare_word.to_lowercase().as_str(), bare_word.parse::<u8>()) {
             ("step" | "steps", _) => {
                 in_list = true;
                 in_range = false;
-                last = None;
+                previous_step = None;
             }
             (_, Ok(number)) if in_list => {
                 let number = u32::from(number);
-                let from = if in_range {
-                    last.unwrap_or(number)
-                } else {
-                    number
-                };
-                found.extend(from..=number);
+                match previous_step {
+                    Some(range_start) if in_range => steps.extend(range_start..=number),
+                    _ => steps.extend([number]),
+                }
 
-                last = Some(number);
+                previous_step = Some(number);
                 in_range = false;
                 in_list = !word.ends_with(['.', ':', ')']);
             }
             ("and" | "or", _) => {}
-            ("to" | "through", _) if last.is_some() => in_range = true,
+            ("to" | "through", _) if previous_step.is_some() => in_range = true,
             _ => in_list = false,
         }
     }
-    found
+    steps
 }
 
 #[cfg(test)]

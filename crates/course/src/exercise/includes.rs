@@ -20,34 +20,36 @@ impl Course {
         }
     }
 
+    /// Reads an exercise's file, replacing a `same_as` directive with the other exercise's file and
+    /// each `solution_of` line with the other exercise's solution.
     fn with_includes(&self, exercise: &Exercise, name: &str) -> Result<File, CourseError> {
         let mut file = self.bundle.file(&self.source_dir(exercise, name), name)?;
-        if let Some(other) = argument("same_as", &file.text()) {
-            let same_language = self
-                .exercise(other)
-                .and_then(|other| other.in_language(exercise.language()));
-            let other = match &same_language {
+        if let Some(owner_name) = argument("same_as", &file.text()) {
+            let version_in_same_language = self
+                .exercise(owner_name)
+                .and_then(|owner| owner.in_language(exercise.language()));
+            let owner = match &version_in_same_language {
                 Some(version) => version,
-                None => self.included_exercise(other, exercise, name)?,
+                None => self.included_exercise(owner_name, exercise, name)?,
             };
-            file = self.bundle.file(&self.source_dir(other, name), name)?;
+            file = self.bundle.file(&self.source_dir(owner, name), name)?;
         }
 
         let Ok(source) = std::str::from_utf8(&file.bytes) else {
             return Ok(file);
         };
-        let mut whole = String::new();
+        let mut expanded_source = String::new();
         for line in source.split_inclusive('\n') {
-            let Some(other) = argument("solution_of", line) else {
-                whole.push_str(line);
+            let Some(dependency_name) = argument("solution_of", line) else {
+                expanded_source.push_str(line);
                 continue;
             };
-            let other = self.included_exercise(other, exercise, name)?;
-            let path = format!("{}/{}", other.solution_dir(), other.main_file());
-            whole.push_str(code(&path, &self.bundle.text(&path)?));
-            whole.push('\n');
+            let dependency = self.included_exercise(dependency_name, exercise, name)?;
+            let path = format!("{}/{}", dependency.solution_dir(), dependency.main_file());
+            expanded_source.push_str(code(&path, &self.bundle.text(&path)?));
+            expanded_source.push('\n');
         }
-        file.bytes = whole.into_bytes();
+        file.bytes = expanded_source.into_bytes();
         Ok(file)
     }
 

@@ -25,18 +25,15 @@ pub(crate) fn read_each(
     bundle: &Bundle,
     manifest: &Manifest,
 ) -> Vec<Result<Exercise, BrokenExercise>> {
-    let mut wanted = Vec::new();
+    let mut entries = Vec::new();
     for (topic_index, topic) in manifest.topics.iter().enumerate() {
-        wanted.extend(
-            topic
-                .exercises
-                .iter()
-                .map(|name| (topic_index, name.as_str())),
-        );
+        for name in &topic.exercises {
+            entries.push((topic_index, name.as_str()));
+        }
     }
 
     let python_kit = python::Kit::of(bundle);
-    in_parallel(&wanted, |&(topic_index, name)| {
+    in_parallel(&entries, |&(topic_index, name)| {
         read(bundle, manifest, &python_kit, topic_index, name).map_err(|error| BrokenExercise {
             name: name.to_string(),
             topic_index,
@@ -49,19 +46,23 @@ pub(crate) fn read_each(
 /// small files, which parallelizes well.
 fn in_parallel<T: Sync, R: Send>(items: &[T], work: impl Fn(&T) -> R + Sync) -> Vec<R> {
     const MIN_ITEMS_PER_THREAD: usize = 64;
-    let cores = backlings_base::supervise::cores().min(8);
-    let part = items.len().div_ceil(cores).max(MIN_ITEMS_PER_THREAD);
-    let (first, rest) = items.split_at(part.min(items.len()));
+    const MAX_THREADS: usize = 8;
+
+    let cores = backlings_base::supervise::cores().min(MAX_THREADS);
+    let chunk_size = items.len().div_ceil(cores).max(MIN_ITEMS_PER_THREAD);
+    let (first_chunk, later_items) = items.split_at(chunk_size.min(items.len()));
 
     std::thread::scope(|scope| {
-        let others: Vec<_> = rest
-            .chunks(part)
+        let workers: Vec<_> = later_items
+            .chunks(chunk_size)
             .map(|chunk| scope.spawn(|| chunk.iter().map(&work).collect::<Vec<_>>()))
             .collect();
-        let mut results: Vec<R> = first.iter().map(&work).collect();
-        for other in others {
-            match other.join() {
-                Ok(part) => results.extend(part),
+
+        // This thread takes the first chunk, so a small course starts no threads.
+        let mut results: Vec<R> = first_chunk.iter().map(&work).collect();
+        for worker in workers {
+            match worker.join() {
+                Ok(chunk_results) => results.extend(chunk_results),
                 Err(panic) => std::panic::resume_unwind(panic),
             }
         }
@@ -88,7 +89,7 @@ fn read(
         ExerciseKind::Code(_) | ExerciseKind::Files | ExerciseKind::Incident(_) => {
             versions(bundle, manifest, python_kit, exercise)?
         }
-        ExerciseKind::Ticket(own) => ticket::versions(bundle, &exercise, own),
+        ExerciseKind::Ticket(ticket) => ticket::versions(bundle, &exercise, ticket),
         ExerciseKind::Stage(_) => vec![exercise],
     };
 
@@ -110,7 +111,8 @@ fn versions(
 ) -> Result<Vec<Exercise>, CourseError> {
     let mut versions = Vec::new();
     for language in Language::for_versions().filter(|language| *language != base.language) {
-        if language == Language::Any || !base.kind.has_own_root() {
+        let is_files_version = language == Language::Any || !base.kind.has_own_root();
+        if is_files_version {
             versions.extend(files_version::version(bundle, manifest, &base, language)?);
         } else if !base.is_incident()
             && let Some(runner @ (Runner::Python | Runner::Go)) = Runner::of(language)
@@ -120,8 +122,9 @@ fn versions(
     }
 
     let has_file = |name: &str| bundle.contains(&format!("{}/{name}", base.dir()));
-    let has_own_tests = || base.kind.has_own_root() && has_file(&base.tests_file());
-    if versions.is_empty() || has_file(base.main_file()) || has_own_tests() {
+    let base_has_files =
+        || has_file(base.main_file()) || (base.kind.has_own_root() && has_file(&base.tests_file()));
+    if versions.is_empty() || base_has_files() {
         versions.insert(0, base);
     }
     Ok(versions)

@@ -47,16 +47,15 @@ impl Exercise {
     pub fn part_text_errors(&self, statement: &str) -> Vec<String> {
         let mut errors = Vec::new();
         for (part, number) in self.parts.iter().zip(1..) {
-            for title in part
-                .sections
-                .iter()
-                .filter(|title| section(statement, title).is_none())
-            {
-                errors.push(format!(
-                    "part {number} has \"{title}\" in `sections`, but no heading or paragraph of the \
-                     statement starts with that"
-                ));
+            for title in &part.sections {
+                if section(statement, title).is_none() {
+                    errors.push(format!(
+                        "part {number} has \"{title}\" in `sections`, but no heading or paragraph of \
+                         the statement starts with that"
+                    ));
+                }
             }
+
             if part.goal.is_none() {
                 continue;
             }
@@ -123,23 +122,28 @@ fn section<'s>(statement: &'s str, title: &str) -> Option<&'s str> {
     let source = |block: &Range<usize>| statement[block.clone()].trim();
 
     let heading = format!("## {title}");
-    let (first, length) =
-        if let Some(first) = blocks.iter().position(|block| source(block) == heading) {
-            let body = blocks[first + 1..]
-                .iter()
-                .take_while(|block| !source(block).starts_with("## "));
-            (first, body.count())
-        } else {
-            let first = blocks
-                .iter()
-                .position(|block| source(block).starts_with(title))?;
-            let attached = blocks[first + 1..]
-                .iter()
-                .take_while(|block| is_code_or_table(statement, block));
-            (first, attached.count())
-        };
+    let heading_index = blocks.iter().position(|block| source(block) == heading);
+    let first_index = match heading_index {
+        Some(index) => index,
+        None => blocks
+            .iter()
+            .position(|block| source(block).starts_with(title))?,
+    };
 
-    Some(statement[blocks[first].start..blocks[first + length].end].trim_end())
+    let start = blocks[first_index].start;
+    let mut end = blocks[first_index].end;
+    for block in &blocks[first_index + 1..] {
+        let continues_section = match heading_index {
+            Some(_) => !source(block).starts_with("## "),
+            None => is_code_or_table(statement, block),
+        };
+        if !continues_section {
+            break;
+        }
+        end = block.end;
+    }
+
+    Some(statement[start..end].trim_end())
 }
 
 fn is_code_or_table(statement: &str, block: &Range<usize>) -> bool {
@@ -177,35 +181,42 @@ struct Excerpt<'s> {
     rules: String,
 }
 
-/// Copies the wanted rules, along with any paragraph such as "The server:" that introduces them.
-fn excerpt<'s>(statement: &'s str, wanted: &[u32]) -> Option<Excerpt<'s>> {
+/// Copies the rules with these numbers, along with any paragraph such as "The server:" that
+/// introduces them.
+fn excerpt<'s>(statement: &'s str, rule_numbers: &[u32]) -> Option<Excerpt<'s>> {
     let mut text = String::new();
     let mut rules_start = statement.len();
     let mut block_end = 0;
-    let mut number = 0;
+    let mut current_rule = 0;
     let mut lead_in: Option<Range<usize>> = None;
 
     for (event, range) in Parser::new(statement).into_offset_iter() {
-        if range.start < block_end {
+        let is_nested = range.start < block_end;
+        if is_nested {
             continue;
         }
 
         let source = statement[range.clone()].trim_end();
         match event {
             // Other lists, such as an example's steps, don't continue the numbering.
-            Event::Start(Tag::List(Some(first))) if first == u64::from(number) + 1 => {
-                rules_start = rules_start.min(lead_in.as_ref().unwrap_or(&range).start);
+            Event::Start(Tag::List(Some(first))) if first == u64::from(current_rule) + 1 => {
+                let list_start = lead_in.as_ref().unwrap_or(&range).start;
+                rules_start = rules_start.min(list_start);
+                // Leave `block_end` unchanged, so that the list's items aren't skipped.
                 continue;
             }
             Event::Start(Tag::Item) => {
-                number += 1;
-                if wanted.contains(&number) {
-                    if let Some(lead_in) = lead_in.take() {
-                        text += &format!("\n{}\n", &statement[lead_in]);
-                    } else if !text.is_empty() && !wanted.contains(&(number - 1)) {
+                current_rule += 1;
+                if rule_numbers.contains(&current_rule) {
+                    let follows_gap =
+                        !text.is_empty() && !rule_numbers.contains(&(current_rule - 1));
+                    if let Some(paragraph) = lead_in {
+                        text += &format!("\n{}\n", &statement[paragraph]);
+                    } else if follows_gap {
                         text += LIST_BREAK;
                     }
                     text += &format!("{source}\n");
+                    lead_in = None;
                 }
             }
             Event::Start(Tag::Paragraph) if source.ends_with(':') => lead_in = Some(range.clone()),

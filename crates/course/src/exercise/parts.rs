@@ -105,29 +105,35 @@ impl Parts {
             if part.title.trim().is_empty() {
                 errors.push(format!("part {number} needs a `title`"));
             }
-            if part.tests.is_empty() && !(has_regression_tests && number == self.len()) {
+
+            // The last part may consist of the earlier stages' tests alone.
+            let may_have_no_tests = has_regression_tests && number == self.len();
+            if part.tests.is_empty() && !may_have_no_tests {
                 errors.push(format!("part {number} needs `tests`"));
             }
         }
 
-        let used: Vec<_> = tests
+        let used_patterns: Vec<_> = tests
             .iter()
             .filter_map(|test| self.best_match(test))
             .collect();
-        for (number, pattern) in self.patterns().filter(|pattern| !used.contains(pattern)) {
-            let others = tests
+        let unused_patterns = self
+            .patterns()
+            .filter(|pattern| !used_patterns.contains(pattern));
+        for (number, pattern) in unused_patterns {
+            let test_names = tests
                 .iter()
                 .map(String::as_str)
                 .filter(|test| *test != pattern);
             errors.push(format!(
                 "\"{pattern}\" in part {number} matches no test, or only those listed elsewhere{}",
-                names::hint(pattern, others)
+                names::hint(pattern, test_names)
             ));
         }
 
         if !self.is_empty() {
-            let unlisted = tests.iter().filter(|test| self.of_test(test).is_none());
-            errors.extend(unlisted.map(|test| format!("add the test \"{test}\" to a part")));
+            let unlisted_tests = tests.iter().filter(|test| self.of_test(test).is_none());
+            errors.extend(unlisted_tests.map(|test| format!("add the test \"{test}\" to a part")));
         }
         errors
     }

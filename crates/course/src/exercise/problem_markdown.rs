@@ -31,10 +31,9 @@ impl Exercise {
             .collect();
 
         let text = lines.join("\n");
-        let text = text
-            .strip_prefix(&format!("{}\n", self.title))
-            .unwrap_or(&text);
-        fence_examples(text)
+        let title_line = format!("{}\n", self.title);
+        let body = text.strip_prefix(&title_line).unwrap_or(&text);
+        fence_examples(body)
     }
 }
 

@@ -53,13 +53,16 @@ pub(super) fn extend_header(
     paragraphs: &[String],
     columns: usize,
 ) -> String {
-    if let Some(old) = docstring(file, source) {
-        let mut new = format!("{}\n", old.trim_end());
+    if let Some(old_docstring) = docstring(file, source) {
+        let mut new_docstring = format!("{}\n", old_docstring.trim_end());
         for paragraph in paragraphs {
             let escaped = paragraph.replace('\\', r"\\").replace(QUOTES, r#"\"\"\""#);
-            new += &format!("\n{}\n", text::wrap(&escaped, columns, "", "").join("\n"));
+            let lines = text::wrap(&escaped, columns, "", "");
+            new_docstring += &format!("\n{}\n", lines.join("\n"));
         }
-        return format!("{QUOTES}{new}{}", &source[QUOTES.len() + old.len()..]);
+
+        let closing_quotes_and_code = &source[QUOTES.len() + old_docstring.len()..];
+        return format!("{QUOTES}{new_docstring}{closing_quotes_and_code}");
     }
 
     let Some(marker) = markers(file)
@@ -68,14 +71,15 @@ pub(super) fn extend_header(
     else {
         return source.into();
     };
-    let (old, code) = source.split_at(header(file, source).len());
+
+    let (old_comment, code) = source.split_at(header(file, source).len());
     let prefix = format!("{marker} ");
-    let mut new = format!("{}\n", old.trim_end());
+    let mut new_comment = format!("{}\n", old_comment.trim_end());
     for paragraph in paragraphs {
         let lines = text::wrap(paragraph, columns, &prefix, &prefix);
-        new += &format!("{marker}\n{}\n", lines.join("\n"));
+        new_comment += &format!("{marker}\n{}\n", lines.join("\n"));
     }
-    new + code
+    new_comment + code
 }
 
 /// Copies the stub's problem statement into a solution that has no leading comment.

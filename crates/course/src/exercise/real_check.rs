@@ -108,20 +108,22 @@ impl RealCheck {
         };
 
         let var_files = plans.iter().filter_map(|plan| plan.var_file.as_ref());
-        let mut named = modules.keys().chain(var_files);
-        if let Some(file) = named.find(|file| !files.contains(file)) {
-            return Err(format!(
-                "`real` refers to \"{file}\", which is not listed in `files` or `given`"
-            ));
+        for file in modules.keys().chain(var_files) {
+            if !files.contains(&file) {
+                return Err(format!(
+                    "`real` refers to \"{file}\", which is not listed in `files` or `given`"
+                ));
+            }
         }
 
-        let mut dirs = modules.values();
-        match dirs.find(|dir| !dir.split('/').all(names::is_file_name)) {
-            Some(dir) => Err(format!(
-                "\"{dir}\" is not allowed in `real.modules`: use a relative path such as \
-                 \"modules/vpc\""
-            )),
-            None => Ok(()),
+        for dir in modules.values() {
+            if !dir.split('/').all(names::is_file_name) {
+                return Err(format!(
+                    "\"{dir}\" is not allowed in `real.modules`: use a relative path such as \
+                     \"modules/vpc\""
+                ));
+            }
         }
+        Ok(())
     }
 }

@@ -53,27 +53,27 @@ impl Course {
     pub fn server_test(
         &self,
         exercise: &Exercise,
-        learner: &[File],
+        learner_files: &[File],
     ) -> Result<Option<ServerTest>, CourseError> {
         match exercise.runner() {
             Runner::Rust => {}
             Runner::Python | Runner::Go => return Ok(None),
         }
 
-        let provided = exercise
+        let provided_names = exercise
             .given
             .iter()
             .map(String::as_str)
             .filter(|name| !exercise.hides(name))
             .chain(["tests.rs"]);
-        let provided: Vec<File> = provided
+        let provided_files: Vec<File> = provided_names
             .map(|name| self.bundle.file(&self.source_dir(exercise, name), name))
             .collect::<Result<_, _>>()?;
-        let editable = learner
+        let editable_files = learner_files
             .iter()
             .filter(|file| exercise.files.contains(&file.name));
 
-        for file in editable.chain(&provided) {
+        for file in editable_files.chain(&provided_files) {
             if let Some(test) = server_test_in(exercise, file) {
                 return Ok(Some(test));
             }

@@ -114,8 +114,8 @@ impl Spec {
         let group_index = self.group_index(manifest)?;
         self.check_settings()?;
         if let Some(real) = &self.real {
-            let known: Vec<&String> = files.iter().chain(&given).collect();
-            real.validate(&known, self.project.is_some())?;
+            let file_names: Vec<&String> = files.iter().chain(&given).collect();
+            real.validate(&file_names, self.project.is_some())?;
         }
 
         Ok(Exercise {
@@ -258,6 +258,7 @@ impl Spec {
         })
     }
 
+    /// Returns the files that the learner edits. The default is the crate root, if the kind has one.
     fn editable_files(&self, kind: &ExerciseKind, name: &str) -> Result<Vec<String>, String> {
         let root = format!("{name}.rs");
         let mut files = self.files.clone();

@@ -8,21 +8,21 @@ use backlings_base::text::is_word_break;
 /// The judge relies on it only if the test harness can't list its tests.
 pub fn apparent_tests(source: &str) -> Vec<String> {
     let mut names = Vec::new();
-    let mut marked = false;
-    let mut ignored = false;
+    let mut has_test_attribute = false;
+    let mut has_ignore_attribute = false;
     for mut line in source.lines().map(str::trim) {
         if let Some(attribute) = line.strip_prefix("#[") {
-            marked |= is_test(attribute);
-            ignored |= attribute.starts_with("ignore");
+            has_test_attribute |= is_test(attribute);
+            has_ignore_attribute |= attribute.starts_with("ignore");
             // Handle `#[test] fn name() {}` on a single line.
             line = line.rsplit(']').next().unwrap_or_default();
         }
-        if marked && let Some(name) = function(line) {
-            if !ignored {
+        if has_test_attribute && let Some(name) = function(line) {
+            if !has_ignore_attribute {
                 names.push(name);
             }
-            marked = false;
-            ignored = false;
+            has_test_attribute = false;
+            has_ignore_attribute = false;
         }
     }
     names

@@ -77,21 +77,15 @@ impl WrongAnswer {
     /// Fails if a header line or the diff is missing.
     pub fn parse(name: &str, text: &str) -> Result<Self, WrongAnswerError> {
         let text = text.replace("\r\n", "\n");
+
+        // The diff begins with a line that starts with `--- a/`.
         let (head, body) = match text.find("--- a/") {
             Some(at) if at == 0 || text[..at].ends_with('\n') => text.split_at(at),
             _ => (text.as_str(), ""),
         };
 
-        let line = |key: &'static str| {
-            head.lines()
-                .find_map(|line| line.strip_prefix(key)?.strip_prefix(':'))
-                .map(str::trim)
-                .filter(|value| !value.is_empty())
-                .map(str::to_string)
-                .ok_or(WrongAnswerError::MissingHeader(key))
-        };
-        let why = line("why")?;
-        let hint = line("hint")?;
+        let why = header_value(head, "why")?;
+        let hint = header_value(head, "hint")?;
 
         let diffs = split_by_file(body);
         if diffs.is_empty() {
@@ -130,7 +124,7 @@ impl WrongAnswer {
 
             let target = files
                 .iter_mut()
-                .find(|known| known.name == *file)
+                .find(|candidate| candidate.name == *file)
                 .ok_or_else(|| WrongAnswerError::NoSuchFile { file: file.clone() })?;
             let before = target.text().replace("\r\n", "\n");
             let after = apply_patch(file, &before, &patch).map_err(|what| {
@@ -146,49 +140,59 @@ impl WrongAnswer {
 /// Applies a patch, locating each hunk by its content if its lines have moved.
 fn apply_patch(file: &str, before: &str, patch: &diffy::Patch<'_, str>) -> Result<String, String> {
     // A Python or Go diff may count its lines from the start of the code, as in the course's file.
-    let header = problem_text::header(file, before).lines().count();
-    let skips_header =
-        problem_text::docstring(file, before).is_some() || file.ends_with(".go") && header > 0;
-    let code_start = if skips_header { header + 1 } else { 0 };
+    let header_length = problem_text::header(file, before).lines().count();
+    let has_docstring = problem_text::docstring(file, before).is_some();
+    let has_go_header = file.ends_with(".go") && header_length > 0;
+    let may_skip_header = has_docstring || has_go_header;
 
-    let before: Vec<&str> = before.split_inclusive('\n').collect();
+    let file_lines: Vec<&str> = before.split_inclusive('\n').collect();
     let mut after = String::new();
-    let mut done = 0;
+    let mut next_line = 0;
+    // How far the previous hunk was from the position in its header.
     let mut shift = 0;
     for (hunk, number) in patch.hunks().iter().zip(1..) {
         // Ignore context lines from the problem statement, which may have been reworded.
-        let above = if skips_header {
+        let ignored_lines = if may_skip_header {
             0
         } else {
             statement_context(file, hunk)
         };
-        let lines = &hunk.lines()[above..];
-        let old: Vec<&str> = lines
-            .iter()
-            .filter_map(|line| match line {
-                diffy::Line::Context(line) | diffy::Line::Delete(line) => Some(*line),
-                diffy::Line::Insert(_) => None,
-            })
-            .collect();
+        let (old_lines, new_lines) = old_and_new_lines(&hunk.lines()[ignored_lines..]);
 
-        let expected = hunk.old_range().start().saturating_sub(1) + above;
-        let mut found = locate_hunk(&before, done, &old, expected.saturating_add_signed(shift));
-        if found.is_err() && code_start > 0 {
-            found = locate_hunk(&before, done, &old, expected + code_start);
+        let stated_start = hunk.old_range().start().saturating_sub(1) + ignored_lines;
+        let locate_near = |index| locate_hunk(&file_lines, next_line, &old_lines, index);
+        let mut location = locate_near(stated_start.saturating_add_signed(shift));
+        if location.is_err() && may_skip_header {
+            let code_start = header_length + 1;
+            location = locate_near(code_start + stated_start);
         }
-        let start = found.map_err(|what| format!("hunk {number}: {what}"))?;
-        shift = start as isize - expected as isize;
+        let start = location.map_err(|what| format!("hunk {number}: {what}"))?;
+        shift = start as isize - stated_start as isize;
 
-        after.extend(before[done..start].iter().copied());
-        after.extend(lines.iter().filter_map(|line| match line {
-            diffy::Line::Context(line) | diffy::Line::Insert(line) => Some(*line),
-            diffy::Line::Delete(_) => None,
-        }));
-        done = start + old.len();
+        after.extend(file_lines[next_line..start].iter().copied());
+        after.extend(new_lines);
+        next_line = start + old_lines.len();
     }
 
-    after.extend(before[done..].iter().copied());
+    after.extend(file_lines[next_line..].iter().copied());
     Ok(after)
+}
+
+/// Returns the text that a hunk's lines describe, before and after the change.
+fn old_and_new_lines<'t>(lines: &[diffy::Line<'t, str>]) -> (Vec<&'t str>, Vec<&'t str>) {
+    let mut old_lines = Vec::new();
+    let mut new_lines = Vec::new();
+    for line in lines {
+        match *line {
+            diffy::Line::Context(text) => {
+                old_lines.push(text);
+                new_lines.push(text);
+            }
+            diffy::Line::Delete(text) => old_lines.push(text),
+            diffy::Line::Insert(text) => new_lines.push(text),
+        }
+    }
+    (old_lines, new_lines)
 }
 
 /// Counts the context lines at the start of a hunk that belong to the problem statement.
@@ -212,15 +216,27 @@ fn locate_hunk(
     if expected >= from && matches_at(&expected) {
         return Ok(expected);
     }
-    let mut found = (from..text.len()).filter(matches_at);
-    match (found.next(), found.next()) {
-        (Some(place), None) => Ok(place),
-        (None, _) => Err("its lines were not found".into()),
-        (Some(one), Some(two)) => Err(format!(
+
+    let matches: Vec<usize> = (from..text.len()).filter(matches_at).take(2).collect();
+    match matches[..] {
+        [] => Err("its lines were not found".into()),
+        [index] => Ok(index),
+        [first, second, ..] => Err(format!(
             "its lines appear more than once, at {} and {}, so it needs more context lines",
-            one + 1,
-            two + 1
+            first + 1,
+            second + 1
         )),
+    }
+}
+
+/// Returns the value of the first `KEY: VALUE` line in `head`, which must not be empty.
+fn header_value(head: &str, key: &'static str) -> Result<String, WrongAnswerError> {
+    let prefix = format!("{key}:");
+    let value = head.lines().find_map(|line| line.strip_prefix(&prefix));
+
+    match value.map(str::trim) {
+        None | Some("") => Err(WrongAnswerError::MissingHeader(key)),
+        Some(value) => Ok(value.to_string()),
     }
 }
 

@@ -39,19 +39,22 @@ impl Course {
     ) -> Result<Vec<Vec<File>>, CourseError> {
         let mut files = self.starter(stage, language)?;
         let mut revisions = vec![files.clone()];
-        for stage in stage
-            .project()
-            .into_iter()
-            .flat_map(|name| self.all_stages(name))
-        {
-            if self.has_reference(stage, language) {
-                let mut after = files.clone();
-                self.apply(&Self::changes_path(stage, language), &mut after)?;
-                if !stage.is_optional_stage() {
-                    files.clone_from(&after);
-                }
-                revisions.push(after);
+        let Some(project) = stage.project() else {
+            return Ok(revisions);
+        };
+
+        for project_stage in self.all_stages(project) {
+            if !self.has_reference(project_stage, language) {
+                continue;
             }
+
+            let mut reference = files.clone();
+            self.apply(&Self::changes_path(project_stage, language), &mut reference)?;
+            // Later stages don't build on an optional one.
+            if !project_stage.is_optional_stage() {
+                files.clone_from(&reference);
+            }
+            revisions.push(reference);
         }
         Ok(revisions)
     }

@@ -39,6 +39,7 @@ pub struct Commit {
 }
 
 impl History {
+    /// Parses the planted diff, followed by the commits. Each has an author, a message and a diff.
     fn parse(text: &str) -> Self {
         let mut history = Self::default();
         for line in text.split_inclusive('\n') {
@@ -51,14 +52,17 @@ impl History {
                 continue;
             }
 
-            let part = match history.commits.last_mut() {
-                None => history.planted.get_or_insert_default(),
-                Some(commit) if commit.diff.is_empty() && !line.starts_with("--- ") => {
-                    &mut commit.message
-                }
-                Some(commit) => &mut commit.diff,
+            let Some(commit) = history.commits.last_mut() else {
+                history.planted.get_or_insert_default().push_str(line);
+                continue;
             };
-            part.push_str(line);
+
+            let is_in_diff = !commit.diff.is_empty() || line.starts_with("--- ");
+            if is_in_diff {
+                commit.diff.push_str(line);
+            } else {
+                commit.message.push_str(line);
+            }
         }
         history
     }
@@ -105,30 +109,30 @@ impl Course {
         Ok(History::parse(&text))
     }
 
-    /// Applies a ticket's history to `files`, and calls `each` with the files after every step.
+    /// Applies a ticket's history to `files`, and calls `on_step` with the files after every step.
     pub(super) fn replay_history(
         &self,
         ticket: &Exercise,
         language: Language,
         mut files: Vec<File>,
-        mut each: impl FnMut(Step<'_>, &[File]),
+        mut on_step: impl FnMut(Step<'_>, &[File]),
     ) -> Result<Vec<File>, CourseError> {
         let history = self.history(ticket, language)?;
-        let planted = history
-            .planted
-            .iter()
-            .map(|diff| (diff, Step::Planted(diff)));
-        let commits = history
-            .commits
-            .iter()
-            .map(|change| (&change.diff, Step::Commit(change)));
 
-        for (diff, step) in planted.chain(commits) {
+        let mut steps = Vec::new();
+        if let Some(diff) = &history.planted {
+            steps.push((diff, Step::Planted(diff)));
+        }
+        for change in &history.commits {
+            steps.push((&change.diff, Step::Commit(change)));
+        }
+
+        for (diff, step) in steps {
             patch::apply(diff, &mut files).map_err(|error| {
                 self.bundle
                     .wrong(&ticket.history_path(language), error.to_string())
             })?;
-            each(step, &files);
+            on_step(step, &files);
         }
         Ok(files)
     }

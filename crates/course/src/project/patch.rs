@@ -26,7 +26,7 @@ pub fn apply(diff: &str, files: &mut Vec<File>) -> Result<(), PatchError> {
     for patch in PatchSet::parse(diff, ParseOptions::unidiff()) {
         let patch = patch.map_err(|error| PatchError::Malformed(error.to_string()))?;
         let operation = patch.operation().strip_prefix(1);
-        let (old, new) = match &operation {
+        let (old_name, new_name) = match &operation {
             FileOperation::Create(name) => (None, Some(name)),
             FileOperation::Delete(name) => (Some(name), None),
             FileOperation::Modify { original, modified } => (Some(original), Some(modified)),
@@ -36,11 +36,13 @@ pub fn apply(diff: &str, files: &mut Vec<File>) -> Result<(), PatchError> {
         };
 
         let does_not_apply = || {
-            let name = old.or(new).map(|name| name.to_string());
+            let name = old_name.or(new_name).map(|name| name.to_string());
             PatchError::DoesNotApply(name.unwrap_or_default())
         };
         let position = |files: &[File], name: &str| files.iter().position(|file| file.name == name);
-        let before = match old {
+
+        // Every operation removes the old file and adds the new one, if each exists.
+        let before = match old_name {
             Some(name) => {
                 let index = position(files, name).ok_or_else(does_not_apply)?;
                 files.remove(index).bytes
@@ -48,7 +50,7 @@ pub fn apply(diff: &str, files: &mut Vec<File>) -> Result<(), PatchError> {
             None => Vec::new(),
         };
 
-        let Some(name) = new else { continue };
+        let Some(name) = new_name else { continue };
         if !is_plain_path(name) {
             return Err(PatchError::BadPath(name.to_string()));
         }
@@ -56,7 +58,8 @@ pub fn apply(diff: &str, files: &mut Vec<File>) -> Result<(), PatchError> {
         let hunks = patch.patch().as_text().ok_or_else(does_not_apply)?;
         let after =
             diffy::apply(&String::from_utf8_lossy(&before), hunks).map_err(|_| does_not_apply())?;
-        if position(files, name).is_some() {
+        let name_is_taken = position(files, name).is_some();
+        if name_is_taken {
             return Err(does_not_apply());
         }
         files.push(File::new(&**name, after));
@@ -102,22 +105,29 @@ pub fn align(old: &[impl AsRef<str>], new: &[impl AsRef<str>]) -> Vec<(usize, us
 
 /// Maps each added file that is at least half the same as a deleted one to that file's name.
 fn renames<'a>(old: &'a [File], new: &'a [File]) -> HashMap<&'a str, &'a str> {
-    let added = lines_of_files_only_in(new, old);
+    const MIN_SIMILARITY_PERCENT: usize = 50;
+
+    let added_files = lines_of_files_only_in(new, old);
+    let deleted_files = lines_of_files_only_in(old, new);
 
     let mut candidates = Vec::new();
-    for (from, before) in lines_of_files_only_in(old, new) {
-        for (to, after) in &added {
-            let shared = before.intersection(after).count();
-            let percent = 200 * shared / (before.len() + after.len()).max(1);
-            candidates.push((percent, from, *to));
+    for (old_name, old_lines) in deleted_files {
+        for (new_name, new_lines) in &added_files {
+            // A shared line counts once in each of the two files.
+            let shared_lines = 2 * old_lines.intersection(new_lines).count();
+            let total_lines = old_lines.len() + new_lines.len();
+            let similarity = 100 * shared_lines / total_lines.max(1);
+            candidates.push((similarity, old_name, *new_name));
         }
     }
     candidates.sort_unstable();
 
+    // Pair the most similar files first, and use each file only once.
     let mut renames = HashMap::new();
-    for (percent, from, to) in candidates.into_iter().rev() {
-        if percent >= 50 && renames.values().all(|&taken| taken != from) {
-            renames.entry(to).or_insert(from);
+    for (similarity, old_name, new_name) in candidates.into_iter().rev() {
+        let is_paired = renames.values().any(|&name| name == old_name);
+        if similarity >= MIN_SIMILARITY_PERCENT && !is_paired {
+            renames.entry(new_name).or_insert(old_name);
         }
     }
     renames
@@ -179,9 +189,10 @@ pub fn diff(old: &[File], new: &[File]) -> String {
         let after = after.unwrap_or_default();
         let patch = diffy::create_patch(&before, &after).to_string();
         // An empty or unchanged file needs a hunk too, or its header would run into the next one.
-        diff += patch
-            .find("@@")
-            .map_or("@@ -0,0 +0,0 @@\n", |start| &patch[start..]);
+        diff += match patch.find("@@") {
+            Some(first_hunk) => &patch[first_hunk..],
+            None => "@@ -0,0 +0,0 @@\n",
+        };
     }
     diff
 }

@@ -61,20 +61,21 @@ impl Project {
 
     /// Returns the mistakes in `web_client` and `monitoring`.
     pub(crate) fn serving_errors(&self, is_exercise: impl Fn(&String) -> bool) -> Vec<String> {
-        let client = self
-            .web_client
-            .iter()
-            .map(|client| ("web_client", &client.from, &client.dir));
-        let monitoring = self
-            .monitoring
-            .iter()
-            .map(|monitoring| ("monitoring", &monitoring.from, &monitoring.rules));
+        let mut settings = Vec::new();
+        if let Some(client) = &self.web_client {
+            settings.push(("web_client", &client.from, &client.dir));
+        }
+        if let Some(monitoring) = &self.monitoring {
+            settings.push(("monitoring", &monitoring.from, &monitoring.rules));
+        }
 
         let mut errors = Vec::new();
-        for (key, from, path) in client.chain(monitoring) {
+        for (key, first_stage, path) in settings {
             let place = format!("project \"{}\": `{key}`", self.name);
-            if !is_exercise(from) {
-                errors.push(format!("{place} starts from the unknown stage \"{from}\""));
+            if !is_exercise(first_stage) {
+                errors.push(format!(
+                    "{place} starts from the unknown stage \"{first_stage}\""
+                ));
             }
             let is_name = |part| matches!(part, Component::Normal(_));
             if path.ends_with('/') || !Path::new(path).components().all(is_name) {
