@@ -9,26 +9,26 @@ use backlings_base::text::skip_printable_ascii;
 pub fn escape_controls(text: &str) -> Cow<'_, str> {
     // Fast path: every string in a course passes through here at startup, and nearly all of them
     // are printable ASCII.
-    let mut rest = skip_printable_ascii(text.as_bytes());
-    while let [b'\n', line @ ..] = rest {
-        rest = skip_printable_ascii(line);
+    let mut unchecked = skip_printable_ascii(text.as_bytes());
+    while let [b'\n', line @ ..] = unchecked {
+        unchecked = skip_printable_ascii(line);
     }
-    if rest.is_empty() {
+    if unchecked.is_empty() {
         return text.into();
     }
 
-    let mut plain = String::with_capacity(text.len());
-    for (at, each) in text.char_indices() {
-        match each {
-            '\n' | '\t' => plain.push(each),
-            '\r' if text[at..].starts_with("\r\n") => plain.push(each),
+    let mut escaped = String::with_capacity(text.len());
+    for (index, character) in text.char_indices() {
+        match character {
+            '\n' | '\t' => escaped.push(character),
+            '\r' if text[index..].starts_with("\r\n") => escaped.push(character),
             '\0'..='\x1f'
             | '\x7f'..='\u{9f}'
             | '\u{202a}'..='\u{202e}'
             | '\u{2066}'..='\u{2069}'
-            | '\u{fffe}'..='\u{ffff}' => plain.extend(each.escape_unicode()),
-            _ => plain.push(each),
+            | '\u{fffe}'..='\u{ffff}' => escaped.extend(character.escape_unicode()),
+            _ => escaped.push(character),
         }
     }
-    plain.into()
+    escaped.into()
 }

@@ -120,26 +120,31 @@ impl Filter {
         Self::read(words, course, 1, name_substring)
     }
 
-    /// Exact names are treated as search terms unless there are at least `min_exact_names` of them.
-    /// `plain` converts a search term to a condition.
+    /// Parses the words of a filter. Words that are exercises' exact names select those exercises if
+    /// there are at least `min_exact_names` of them, and are search terms otherwise.
     fn read<S: AsRef<str>>(
         words: &[S],
         course: &Course,
         min_exact_names: usize,
-        plain: fn(&str, &Course) -> Result<Condition, FilterError>,
+        parse_search_term: fn(&str, &Course) -> Result<Condition, FilterError>,
     ) -> Result<Self, FilterError> {
         let mut words = distinct(words.iter().map(AsRef::as_ref));
-        let named = words.iter().filter_map(|word| course.exercise(word));
-        let named: HashSet<String> = named.map(|exercise| exercise.name.clone()).collect();
+        let exact_names: HashSet<String> = words
+            .iter()
+            .filter_map(|word| course.exercise(word))
+            .map(|exercise| exercise.name.clone())
+            .collect();
+
         let mut conditions = Vec::new();
-        if named.len() >= min_exact_names {
+        if exact_names.len() >= min_exact_names {
             words.retain(|word| course.exercise(word).is_none());
-            conditions.push(Condition::OneOf(named));
+            conditions.push(Condition::OneOf(exact_names));
         }
+
         for word in words {
             conditions.push(match word.split_once('=') {
                 Some((key, values)) => condition(key, values, course)?,
-                None => plain(word, course)?,
+                None => parse_search_term(word, course)?,
             });
         }
         Ok(Self { conditions })
@@ -288,10 +293,10 @@ impl Filter {
 
 impl Condition {
     fn matches(&self, exercise: &Exercise, status: Status) -> bool {
-        let any = |wanted: &[String], have: &[String]| {
-            wanted
+        let overlaps = |requested_tags: &[String], tags: &[String]| {
+            requested_tags
                 .iter()
-                .any(|want| have.iter().any(|has| has.eq_ignore_ascii_case(want)))
+                .any(|requested| tags.iter().any(|tag| tag.eq_ignore_ascii_case(requested)))
         };
 
         match self {
@@ -305,8 +310,8 @@ impl Condition {
                 names.contains(&exercise.name)
             }
             Self::Difficulty(levels) => levels.contains(&exercise.difficulty),
-            Self::Concept(concepts) => any(concepts, &exercise.concepts),
-            Self::Company(companies) => any(companies, &exercise.companies),
+            Self::Concept(concepts) => overlaps(concepts, &exercise.concepts),
+            Self::Company(companies) => overlaps(companies, &exercise.companies),
             Self::Status { wanted, started } => {
                 let is_started = |names: &HashSet<String>| names.contains(&exercise.name);
                 wanted.contains(&status) || started.as_ref().is_some_and(is_started)
@@ -323,6 +328,7 @@ impl Condition {
     }
 }
 
+/// Parses the filter `key=list`, where `list` has comma-separated values.
 fn condition(key: &str, list: &str, course: &Course) -> Result<Condition, FilterError> {
     let values = distinct(list.split(',').map(str::trim));
     if values.iter().any(|value| value.is_empty()) {
@@ -337,8 +343,8 @@ fn condition(key: &str, list: &str, course: &Course) -> Result<Condition, Filter
             topics.collect::<Result<_, _>>().map(Condition::Topic)
         }
         "section" => {
-            let known: Vec<_> = course.sections().map(|(_, section)| section).collect();
-            let sections = choose(key, &values, &known, |it| &it.id)?;
+            let all_sections: Vec<_> = course.sections().map(|(_, section)| section).collect();
+            let sections = choose(key, &values, &all_sections, |it| &it.id)?;
             let names = sections.into_iter().flat_map(|section| section.exercises());
             Ok(Condition::OneOf(names.cloned().collect()))
         }
@@ -358,19 +364,19 @@ fn condition(key: &str, list: &str, course: &Course) -> Result<Condition, Filter
         }
         "language" => language_condition(key, &values, course),
         "version" => {
-            let known: Vec<_> = Language::for_versions().collect();
-            choose(key, &values, &known, |it| it.name()).map(Condition::Version)
+            let languages: Vec<_> = Language::for_versions().collect();
+            choose(key, &values, &languages, |it| it.name()).map(Condition::Version)
         }
         "company" => {
             choose(key, &values, &COMPANIES.map(String::from), |it| it).map(Condition::Company)
         }
         "concept" => {
-            let known: Vec<String> = course
+            let concepts: Vec<String> = course
                 .exercises()
                 .iter()
                 .flat_map(|exercise| exercise.concepts.clone())
                 .collect();
-            choose(key, &values, &known, |it| it).map(Condition::Concept)
+            choose(key, &values, &concepts, |it| it).map(Condition::Concept)
         }
         "roadmap" => roadmap_condition(key, &values, course),
         _ => Err(unknown("filter", key, KEYS)),
@@ -408,6 +414,7 @@ fn language_condition(
     Ok(Condition::Language(languages, stages))
 }
 
+/// Builds the condition that selects the exercises on the named roadmaps, apart from the warm-up.
 fn roadmap_condition(
     key: &str,
     values: &[&str],
@@ -421,8 +428,8 @@ fn roadmap_condition(
         exercises.retain(|exercise| !course.is_warm_up(exercise));
         names.extend(exercises.iter().map(|exercise| exercise.name.clone()));
 
-        let added = course.exercises_without_rust(&roadmap.name);
-        without_rust.extend(added.iter().map(|exercise| exercise.name.clone()));
+        let extra_exercises = course.exercises_without_rust(&roadmap.name);
+        without_rust.extend(extra_exercises.iter().map(|exercise| exercise.name.clone()));
     }
     Ok(Condition::Roadmap {
         names,

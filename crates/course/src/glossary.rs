@@ -19,9 +19,9 @@ impl Course {
             }
         }
 
-        for (old, new) in guide.renamed_terms {
-            if let Some(term) = entry(&mut terms, &new) {
-                term.old_names.push(old);
+        for (old_name, new_name) in guide.renamed_terms {
+            if let Some(term) = entry(&mut terms, &new_name) {
+                term.old_names.push(old_name);
             }
         }
 

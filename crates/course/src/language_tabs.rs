@@ -48,25 +48,28 @@ pub fn passages(source: &str) -> Vec<Passage<'_>> {
     let blocks = blocks(source);
 
     let mut passages = Vec::new();
-    let mut copied = 0;
-    let mut rest = &blocks[..];
-    while let Some(first) = rest.first() {
-        let (tabs, after) = leading_tabs(source, rest);
+    let mut shared_start = 0;
+    let mut remaining_blocks = &blocks[..];
+    while let Some(first_block) = remaining_blocks.first() {
+        let (tabs, later_blocks) = leading_tabs(source, remaining_blocks);
         if tabs.len() < 2 {
-            rest = &rest[1..];
+            remaining_blocks = &remaining_blocks[1..];
             continue;
         }
 
-        passages.push(Passage::Shared(&source[copied..first.range.start]));
+        passages.push(Passage::Shared(
+            &source[shared_start..first_block.range.start],
+        ));
         passages.push(Passage::Tabs(tabs));
-        copied = match (first.kind, after.first()) {
-            (BlockKind::Heading(_), Some(end)) if end.kind == BlockKind::Rule => end.range.end,
-            _ => start_of(source, after),
+        let tabs_are_sections = matches!(first_block.kind, BlockKind::Heading(_));
+        shared_start = match later_blocks.first() {
+            Some(next) if tabs_are_sections && next.kind == BlockKind::Rule => next.range.end,
+            _ => start_of(source, later_blocks),
         };
-        rest = after;
+        remaining_blocks = later_blocks;
     }
 
-    passages.push(Passage::Shared(&source[copied..]));
+    passages.push(Passage::Shared(&source[shared_start..]));
     passages
 }
 
@@ -74,29 +77,34 @@ pub fn passages(source: &str) -> Vec<Passage<'_>> {
 /// the same kind, and in different languages.
 fn leading_tabs<'t, 'b>(source: &'t str, blocks: &'b [Block]) -> (Vec<Tab<'t>>, &'b [Block]) {
     let mut tabs: Vec<Tab<'t>> = Vec::new();
-    let mut after = blocks;
-    while let [block, below @ ..] = after
-        && block.kind == blocks[0].kind
-        && let Some(language) = block.language
-        && tabs.iter().all(|tab| tab.language != language)
-    {
-        let length = below
+    let mut remaining_blocks = blocks;
+    while let [block, later_blocks @ ..] = remaining_blocks {
+        let Some(language) = block.language else {
+            break;
+        };
+        let repeats_language = tabs.iter().any(|tab| tab.language == language);
+        if repeats_language || block.kind != blocks[0].kind {
+            break;
+        }
+
+        // A heading's tab includes the blocks in its section.
+        let section_length = later_blocks
             .iter()
             .take_while(|later| block.contains(later))
             .count();
-        after = &below[length..];
+        remaining_blocks = &later_blocks[section_length..];
 
-        let body = match block.kind {
+        let body_start = match block.kind {
             BlockKind::Heading(_) => block.range.end,
             _ => block.range.start,
         };
         tabs.push(Tab {
             language,
-            heading: &source[block.range.start..body],
-            body: &source[body..start_of(source, after)],
+            heading: &source[block.range.start..body_start],
+            body: &source[body_start..start_of(source, remaining_blocks)],
         });
     }
-    (tabs, after)
+    (tabs, remaining_blocks)
 }
 
 /// Returns the offset of the first block, or the end of `source` if there is none.
@@ -132,13 +140,14 @@ impl Block {
     }
 }
 
+/// Returns the top-level blocks of a text, with the language that each one names, if any.
 pub(crate) fn blocks(source: &str) -> Vec<Block> {
     let mut blocks: Vec<Block> = Vec::new();
     for (event, range) in Parser::new(source).into_offset_iter() {
-        if blocks
+        let is_nested = blocks
             .last()
-            .is_some_and(|last| range.start < last.range.end)
-        {
+            .is_some_and(|last| range.start < last.range.end);
+        if is_nested {
             continue;
         }
 

@@ -168,27 +168,28 @@ impl Course {
     /// Drops the exercises that have an unreadable file and returns them. This reads every file, so
     /// it is meant for commands that do so anyway.
     pub fn drop_broken(&mut self) -> &[BrokenExercise] {
-        let known = self.faults.len();
+        let earlier_fault_count = self.faults.len();
         // Restart the search each time, because an exercise may include the solution of one that
         // was just dropped.
-        while let Some((at, error)) = self.first_unreadable() {
+        while let Some((removed_index, error)) = self.first_unreadable() {
             let Exercise {
                 name, topic_index, ..
-            } = self.exercises.remove(at);
+            } = self.exercises.remove(removed_index);
             self.faults.push(BrokenExercise {
                 name,
                 topic_index,
                 error,
             });
 
-            self.by_name.retain(|_, index| *index != at);
+            // The exercises after the removed one have moved down by one.
+            self.by_name.retain(|_, index| *index != removed_index);
             for index in self.by_name.values_mut() {
-                if *index > at {
+                if *index > removed_index {
                     *index -= 1;
                 }
             }
         }
-        &self.faults[known..]
+        &self.faults[earlier_fault_count..]
     }
 
     /// Returns the index of the first exercise that has an unreadable file in any version.

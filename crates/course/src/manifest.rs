@@ -63,8 +63,8 @@ impl Manifest {
     /// Reads and validates `info.toml`.
     pub(super) fn read(bundle: &Bundle) -> Result<Self, CourseError> {
         let place = bundle.describe(PATH);
-        let (read, mut errors) = toml_reader::read::<Self>(&place, &bundle.text(PATH)?);
-        let Some(mut manifest) = read else {
+        let (manifest, mut errors) = toml_reader::read::<Self>(&place, &bundle.text(PATH)?);
+        let Some(mut manifest) = manifest else {
             return Err(CourseError::All(errors));
         };
 
@@ -87,8 +87,10 @@ impl Manifest {
 
         let mut inconsistencies = steps::derive_sections(&mut manifest.roadmaps, &manifest.topics);
         inconsistencies.extend(manifest.validate());
-        // A missing name has already been reported, so don't also report its empty placeholder.
-        inconsistencies.retain(|what| errors.is_empty() || !what.contains("\"\" is"));
+        if !errors.is_empty() {
+            // A missing name has already been reported, so don't also report its empty placeholder.
+            inconsistencies.retain(|what| !what.contains("\"\" is"));
+        }
         errors.extend(
             inconsistencies
                 .into_iter()
@@ -123,12 +125,12 @@ impl Manifest {
             errors.push("`format_version = 1` is missing".into());
         }
 
-        let mut known = Known::default();
-        errors.extend(self.topic_errors(&mut known));
+        let mut known_names = Known::default();
+        errors.extend(self.topic_errors(&mut known_names));
         if let Some(id) = self.warm_up.as_deref()
-            && !known.topics.contains(id)
+            && !known_names.topics.contains(id)
         {
-            let hint = names::hint(id, known.topics.iter().copied());
+            let hint = names::hint(id, known_names.topics.iter().copied());
             errors.push(names::dangling("`warm_up`", "topic", id) + &hint);
         }
 
@@ -140,12 +142,12 @@ impl Manifest {
         }
 
         errors.extend(self.project_errors());
-        errors.extend(self.roadmap_errors(&known));
+        errors.extend(self.roadmap_errors(&known_names));
         errors
     }
 
-    /// Checks the topics, and adds their names and those of their contents to `known`.
-    fn topic_errors<'m>(&'m self, known: &mut Known<'m>) -> Vec<String> {
+    /// Checks the topics, and adds their names and those of their contents to `known_names`.
+    fn topic_errors<'m>(&'m self, known_names: &mut Known<'m>) -> Vec<String> {
         let mut errors = Vec::new();
         let mut numbers = HashSet::new();
         let mut exercises = HashSet::new();
@@ -156,7 +158,11 @@ impl Manifest {
                     topic.id, topic.number
                 ));
             }
-            errors.extend(insert_unique("topic id", &topic.id, &mut known.topics));
+            errors.extend(insert_unique(
+                "topic id",
+                &topic.id,
+                &mut known_names.topics,
+            ));
 
             for name in &topic.exercises {
                 errors.extend(insert_unique("exercise name", name, &mut exercises));
@@ -165,9 +171,9 @@ impl Manifest {
                 errors.extend(insert_unique(
                     "section id",
                     &section.id,
-                    &mut known.sections,
+                    &mut known_names.sections,
                 ));
-                known
+                known_names
                     .in_sections
                     .extend(section.exercises().map(String::as_str));
             }
@@ -195,18 +201,21 @@ impl Manifest {
         errors
     }
 
-    fn roadmap_errors(&self, known: &Known<'_>) -> Vec<String> {
+    /// Checks each roadmap's name, weeks and references.
+    fn roadmap_errors(&self, known_names: &Known<'_>) -> Vec<String> {
         let mut errors = Vec::new();
-        for (at, roadmap) in self.roadmaps.iter().enumerate() {
+        for (index, roadmap) in self.roadmaps.iter().enumerate() {
             errors.extend(check_name("roadmap name", &roadmap.name));
             errors.extend(roadmap.validate().err());
-            errors.extend(known.unknown_references(roadmap));
+            errors.extend(known_names.unknown_references(roadmap));
 
             // A roadmap may only build on an earlier one, which rules out cycles.
             let is_base = |other: &Roadmap| other.name == roadmap.after;
-            let (above, below) = self.roadmaps.split_at(at);
-            let base_is_generated = roadmap.after == FULL_ROADMAP && !below.iter().any(is_base);
-            if !(roadmap.after.is_empty() || base_is_generated || above.iter().any(is_base)) {
+            let (earlier_roadmaps, remaining_roadmaps) = self.roadmaps.split_at(index);
+            let base_is_generated =
+                roadmap.after == FULL_ROADMAP && !remaining_roadmaps.iter().any(is_base);
+            let base_exists = base_is_generated || earlier_roadmaps.iter().any(is_base);
+            if !roadmap.after.is_empty() && !base_exists {
                 errors.push(format!(
                     "roadmap \"{}\": `after` refers to \"{}\", which is not a roadmap defined \
                      above it",
@@ -231,9 +240,9 @@ impl Known<'_> {
     fn unknown_references(&self, roadmap: &Roadmap) -> Vec<String> {
         let place = format!("roadmap \"{}\"", roadmap.name);
         let mut errors = Vec::new();
-        let mut check = |what: &str, name: &str, known: &HashSet<&str>| {
-            if !known.contains(name) {
-                let hint = names::hint(name, known.iter().copied());
+        let mut check = |what: &str, name: &str, valid_names: &HashSet<&str>| {
+            if !valid_names.contains(name) {
+                let hint = names::hint(name, valid_names.iter().copied());
                 errors.push(names::dangling(&place, what, name) + &hint);
             }
         };

@@ -97,7 +97,11 @@ impl Course {
                 }
             }
             for name in &subject.keep {
-                if self.exercise(name).is_none_or(|found| found.name != *name) {
+                // An exercise's former name doesn't count.
+                let exists = self
+                    .exercise(name)
+                    .is_some_and(|exercise| exercise.name == *name);
+                if !exists {
                     report(&format!("the exercise \"{name}\" does not exist"));
                 }
             }

@@ -140,8 +140,14 @@ impl Course {
             errors.extend(unknown.map(|name| dangling("`plan`", what, name)));
         };
         let is_design = |name: &str| guide.design(name).is_some();
+        let is_topic = |id: &str| self.topic_of_id(id).is_some();
+        let is_checklist = |name: &str| guide.checklists.iter().any(|list| list.name == name);
+        let is_company = |name: &str| guide.company(name).is_some();
         let is_section = |id: &str| self.section(id).is_some();
-        let is_exercise = |name: &str| self.exercise(name).is_some_and(|found| found.name == name);
+        let is_exercise = |name: &str| {
+            self.exercise(name)
+                .is_some_and(|exercise| exercise.name == name)
+        };
 
         for names in plan.sql.values() {
             check("exercise", names, &is_exercise);
@@ -152,18 +158,14 @@ impl Course {
             &plan.design_without_rust,
             &plan.behavioral,
         ] {
-            check("topic", &material.topics, &|id| {
-                self.topic_of_id(id).is_some()
-            });
+            check("topic", &material.topics, &is_topic);
             check("section", &material.sections, &is_section);
             check("section", &material.before_mock, &is_section);
             let lists = [&material.exercises, &material.classics, &material.excluded];
             for names in lists.into_iter().chain(&material.rounds) {
                 check("exercise", names, &is_exercise);
             }
-            check("checklist", &material.checklists, &|name| {
-                guide.checklists.iter().any(|list| list.name == name)
-            });
+            check("checklist", &material.checklists, &is_checklist);
         }
 
         for (name, sections) in &plan.before_design {
@@ -172,9 +174,7 @@ impl Course {
         }
         for (name, emphasis) in &plan.companies {
             check("section", emphasis.chapter.as_slice(), &is_section);
-            check("company", std::slice::from_ref(name), &|name| {
-                guide.company(name).is_some()
-            });
+            check("company", std::slice::from_ref(name), &is_company);
             check("section", &emphasis.sections, &is_section);
             check("design problem", &emphasis.designs, &is_design);
         }

@@ -36,12 +36,12 @@ pub fn under<'c>(title: &str, chapter: &'c str) -> Vec<Question<'c>> {
 
     let headings = headings(chapter);
     let mut questions = Vec::new();
-    let mut is_in_questions = false;
+    let mut is_under_title = false;
     for (index, heading) in headings.iter().enumerate() {
         if heading.level < HeadingLevel::H3 {
-            is_in_questions =
+            is_under_title =
                 heading.level == HeadingLevel::H2 && heading.text.eq_ignore_ascii_case(title);
-        } else if is_in_questions {
+        } else if is_under_title {
             let next = headings.get(index + 1);
             let end = next.map_or(chapter.len(), |next| next.start);
             let answer = chapter[heading.end..end]

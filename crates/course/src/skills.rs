@@ -77,6 +77,7 @@ impl Course {
         errors
     }
 
+    /// Checks that a roadmap's skills have unique names and valid references, and that none is empty.
     fn skill_set_errors(&self, roadmap: &str, set: &SkillSet) -> Vec<String> {
         let on_roadmap: Vec<_> = self
             .all_exercises_by_block(roadmap)
@@ -91,7 +92,11 @@ impl Course {
             errors.extend(self.filter_errors(&place, &skill.filters));
 
             for name in &skill.exercises {
-                if self.exercise(name).is_none_or(|it| it.name != *name) {
+                // An exercise's former name doesn't count.
+                let exists = self
+                    .exercise(name)
+                    .is_some_and(|exercise| exercise.name == *name);
+                if !exists {
                     errors.push(dangling(&place, "exercise", name));
                 }
             }

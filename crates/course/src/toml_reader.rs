@@ -21,16 +21,17 @@ pub(super) fn read<T: DeserializeOwned>(file: &str, text: &str) -> (Option<T>, V
     let root = Spanned::new(table.span(), DeValue::Table(table.into_inner()));
     let diagnostics = Diagnostics::default();
 
-    let mut lines = std::collections::BTreeSet::new();
+    let mut lines_with_errors = std::collections::BTreeSet::new();
     for error in &syntax_errors {
-        let at = error.span().map_or(0, |span| span.start);
-        // Report only the first syntax error on each line.
-        if lines.insert(position(text, at).0) {
-            diagnostics.report(at, error.message().trim().into());
+        let offset = error.span().map_or(0, |span| span.start);
+        let (line, _) = position(text, offset);
+        let is_first_on_line = lines_with_errors.insert(line);
+        if is_first_on_line {
+            diagnostics.report(offset, error.message().trim().into());
         }
     }
 
-    let read = if syntax_errors.is_empty() {
+    let value = if syntax_errors.is_empty() {
         diagnostics.read(&root)
     } else {
         None
@@ -38,13 +39,13 @@ pub(super) fn read<T: DeserializeOwned>(file: &str, text: &str) -> (Option<T>, V
 
     let mut errors = diagnostics.errors.into_inner();
     errors.sort();
-    let errors = errors.into_iter().map(|(at, what)| {
-        let (line, column) = position(text, at);
+    let errors = errors.into_iter().map(|(offset, what)| {
+        let (line, column) = position(text, offset);
         let place = format!("{file}:{line}:{column}");
         let what = escape_controls(&what).into_owned();
         CourseError::Content { place, what }
     });
-    (read, errors.collect())
+    (value, errors.collect())
 }
 
 /// Converts a byte offset to a line and column.
@@ -159,7 +160,11 @@ impl<'a> Node<'a> {
 
     /// Returns a table's entries. For a struct, it reports unknown fields and adds placeholders for
     /// missing ones.
-    fn entries(self, name: &str, fields: Option<&[&str]>) -> std::vec::IntoIter<(&'a str, Self)> {
+    fn entries(
+        self,
+        struct_name: &str,
+        fields: Option<&[&str]>,
+    ) -> std::vec::IntoIter<(&'a str, Self)> {
         let table = self.expect("a table such as { key = value }", DeValue::as_table);
         let mut entries = Vec::new();
         for (key, value) in table.into_iter().flatten() {
@@ -182,7 +187,10 @@ impl<'a> Node<'a> {
         }
 
         for &(owner, key) in self.diagnostics.required.borrow().iter() {
-            if owner == name && entries.iter().all(|(present, _)| *present != key) {
+            let is_missing =
+                owner == struct_name && entries.iter().all(|(present, _)| *present != key);
+            if is_missing {
+                // A value that isn't a table has already been reported.
                 if table.is_some() {
                     self.report(format!("missing field `{key}`: add it"));
                 }

@@ -183,6 +183,7 @@ fn product(one: &Term, two: &Term, power: i32) -> Term {
 
 /// Whether `larger` grows at least as fast as `smaller` in every variable.
 fn dominates(larger: &Term, smaller: &Term) -> bool {
+    // In `larger / smaller`, factors with a positive exponent grow and the others shrink.
     let quotient = product(larger, smaller, -1);
 
     // Each factor that shrinks must be outgrown by a factor in the same variable.
@@ -199,9 +200,9 @@ fn dominates(larger: &Term, smaller: &Term) -> bool {
         }
     }
 
-    shrinking.into_iter().all(|(name, rank)| {
-        growing
-            .iter()
-            .any(|&(other, higher)| other == name && higher > rank)
+    shrinking.into_iter().all(|(variable, rank)| {
+        growing.iter().any(|&(growing_variable, growing_rank)| {
+            growing_variable == variable && growing_rank > rank
+        })
     })
 }

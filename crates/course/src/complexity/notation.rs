@@ -84,21 +84,24 @@ pub(super) fn tokens(text: &str) -> Result<Vec<Token>, NotationError> {
         return Err(NotationError::TooLong);
     }
 
-    let respell = |text: String, (from, to): &(&str, &str)| text.replace(from, to);
-    let text = SPELLINGS.iter().fold(text.to_lowercase(), respell);
+    let mut text = text.to_lowercase();
+    for (spelling, replacement) in SPELLINGS {
+        text = text.replace(spelling, replacement);
+    }
 
-    let mut rest = text.trim_end().trim_end_matches('.');
+    let mut unread = text.trim_end().trim_end_matches('.');
     let mut tokens = Vec::new();
-    while let Some(first) = rest.chars().next() {
-        if let Some((word, token)) = KEYWORDS.iter().find(|(word, _)| rest.starts_with(word)) {
+    while let Some(first) = unread.chars().next() {
+        if let Some((word, token)) = KEYWORDS.iter().find(|(word, _)| unread.starts_with(word)) {
             tokens.push(*token);
-            rest = &rest[word.len()..];
+            unread = &unread[word.len()..];
             continue;
         }
 
-        let mut length = first.len_utf8();
-        let after = &rest[length..];
+        let mut token_length = first.len_utf8();
+        let after = &unread[token_length..];
         match first {
+            // The O of `O(…)` is not a variable.
             'o' if after.trim_start().starts_with('(') => {}
             'a'..='z' => {
                 tokens.push(Token::Variable(first));
@@ -108,9 +111,11 @@ pub(super) fn tokens(text: &str) -> Result<Vec<Token>, NotationError> {
                 }
             }
             '0'..='9' => {
-                let end = rest.find(|next: char| !next.is_ascii_digit() && next != '.');
-                length = end.unwrap_or(rest.len());
-                let number = rest[..length].parse().map_err(|_| NotationError::Syntax)?;
+                let end = unread.find(|next: char| !next.is_ascii_digit() && next != '.');
+                token_length = end.unwrap_or(unread.len());
+                let number = unread[..token_length]
+                    .parse()
+                    .map_err(|_| NotationError::Syntax)?;
                 tokens.push(Token::Number(number));
             }
             '+' | '-' | '*' | '/' | '^' | '!' | '(' | ')' | ',' => {
@@ -119,7 +124,7 @@ pub(super) fn tokens(text: &str) -> Result<Vec<Token>, NotationError> {
             _ if first.is_whitespace() => {}
             _ => return Err(NotationError::Syntax),
         }
-        rest = &rest[length..];
+        unread = &unread[token_length..];
     }
     Ok(tokens)
 }
@@ -212,6 +217,7 @@ impl Parser<'_> {
         })
     }
 
+    /// Parses a number, a variable, a function call or an expression in parentheses.
     fn operand(&mut self) -> Option<Value> {
         let (&token, rest) = self.rest.split_first()?;
         self.rest = rest;
@@ -221,12 +227,16 @@ impl Parser<'_> {
                 growth: Growth::constant(),
             },
             Token::Variable(name) => Growth::variable(name).into(),
-            // This is `log² n`.
-            Token::Log if self.eat('^') => {
-                let exponent = self.operand()?;
-                raise(self.argument()?.log().into(), exponent)
+            Token::Log => {
+                // The exponent in `log² n` comes before the argument.
+                let has_exponent = self.eat('^');
+                if has_exponent {
+                    let exponent = self.operand()?;
+                    raise(self.argument()?.log().into(), exponent)
+                } else {
+                    self.argument()?.log().into()
+                }
             }
-            Token::Log => self.argument()?.log().into(),
             Token::Root => self.argument()?.pow(0.5).into(),
             Token::Min => self.arguments(Growth::smaller)?.into(),
             Token::Max => self.arguments(Growth::plus)?.into(),

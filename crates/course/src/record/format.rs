@@ -46,83 +46,93 @@ pub(super) fn into_records(file: BTreeMap<String, Variant>) -> BTreeMap<String, 
 }
 
 impl Variant {
+    /// Collects each target's entries from the separate tables into its expected failure.
     fn into_record(mut self) -> Record {
-        let mut failure = |target: &str, mut messages: Messages| {
-            let tests = messages.keys().cloned().collect();
-            messages.retain(|_, hash| !hash.is_empty());
-            messages.extend(self.intermittent.remove(target).unwrap_or_default());
-            let verdict = self.verdicts.remove(target);
-            ExpectedFailure {
-                verdict: verdict.unwrap_or_else(|| USUAL_VERDICT.into()),
-                tests,
-                messages,
-            }
-        };
+        let stub_messages = std::mem::take(&mut self.stub);
+        let stub = self.take_failure(STUB, stub_messages);
 
-        let stub = failure(STUB, self.stub);
-        let wrong = self.wrong.into_iter().map(|(name, tests)| {
-            let failure = failure(&wrong_target(&name), tests);
-            (name, failure)
-        });
+        let wrong_messages = std::mem::take(&mut self.wrong);
+        let mut wrong = BTreeMap::new();
+        for (name, messages) in wrong_messages {
+            let failure = self.take_failure(&wrong_target(&name), messages);
+            wrong.insert(name, failure);
+        }
+
         let own_files = self
             .verified
             .get(OWN_FILES)
             .and_then(|entry| entry.get("key")?.as_str());
 
         Record {
-            failures: ExpectedFailures {
-                stub,
-                wrong: wrong.collect(),
-            },
+            failures: ExpectedFailures { stub, wrong },
             own_files: own_files.map(String::from),
+        }
+    }
+
+    /// Removes a target's verdict and intermittent messages, and combines them with the messages of
+    /// the tests that it always fails.
+    fn take_failure(&mut self, target: &str, mut messages: Messages) -> ExpectedFailure {
+        let tests = messages.keys().cloned().collect();
+        messages.retain(|_, hash| !hash.is_empty());
+        messages.extend(self.intermittent.remove(target).unwrap_or_default());
+
+        let verdict = self.verdicts.remove(target);
+        ExpectedFailure {
+            verdict: verdict.unwrap_or_else(|| USUAL_VERDICT.into()),
+            tests,
+            messages,
         }
     }
 }
 
 /// Renders the whole file.
 pub(super) fn render(records: &BTreeMap<String, Record>) -> String {
-    let variants = records.iter().map(|(name, it)| variant(&key(name), it));
+    let variants = records
+        .iter()
+        .map(|(name, it)| render_variant(&key(name), it));
     HEADER.to_string() + &variants.collect::<String>()
 }
 
-fn variant(name: &str, record: &Record) -> String {
+/// Renders one variant's tables, leaving out the empty ones.
+fn render_variant(name: &str, record: &Record) -> String {
     let ExpectedFailures { stub, wrong } = &record.failures;
+
+    let mut targets = vec![(STUB.to_string(), stub)];
+    let mut wrong_entries = Vec::new();
+    for (answer, failure) in wrong {
+        targets.push((wrong_target(answer), failure));
+        wrong_entries.push(table_entry(answer, &failing_tests(failure)));
+    }
 
     let mut verdicts = Vec::new();
     let mut intermittent = Vec::new();
-    let failures = wrong
-        .iter()
-        .map(|(name, failure)| (wrong_target(name), failure));
-    for (target, failure) in [(STUB.to_string(), stub)].into_iter().chain(failures) {
+    for (target, failure) in targets {
         if failure.verdict != USUAL_VERDICT {
             verdicts.push(string_entry(&target, &failure.verdict));
         }
 
-        let mut others = Vec::new();
+        let mut intermittent_tests = Vec::new();
         for (test, hash) in &failure.messages {
             if !failure.tests.contains(test) {
-                others.push(string_entry(test, hash));
+                intermittent_tests.push(string_entry(test, hash));
             }
         }
-        if !others.is_empty() {
-            intermittent.push(table_entry(&target, &others));
+        if !intermittent_tests.is_empty() {
+            intermittent.push(table_entry(&target, &intermittent_tests));
         }
     }
 
-    let wrong = wrong
-        .iter()
-        .map(|(name, failure)| table_entry(name, &failing_tests(failure)));
-    let verified = record
-        .own_files
-        .iter()
-        .map(|hash| table_entry(OWN_FILES, &[string_entry("key", hash)]));
+    let mut verified = Vec::new();
+    if let Some(hash) = &record.own_files {
+        verified.push(table_entry(OWN_FILES, &[string_entry("key", hash)]));
+    }
 
     let tables = [
         (".stub", failing_tests(stub)),
-        (".wrong", wrong.collect()),
+        (".wrong", wrong_entries),
         (".verdicts", verdicts),
         (".intermittent", intermittent),
-        (".verified", verified.collect()),
+        (".verified", verified),
     ];
     tables
         .iter()

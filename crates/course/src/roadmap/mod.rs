@@ -129,40 +129,30 @@ impl Roadmap {
     /// Builds the roadmap that covers the entire course. After the warm-up, sections follow the
     /// order of the other roadmaps, so that terms are explained before they are used. The remaining
     /// sections come next, followed by the exercises that aren't in any section.
-    pub(super) fn full(topics: &[Topic], others: &[Self], warm_up: Option<&str>) -> Self {
+    pub(super) fn full(topics: &[Topic], other_roadmaps: &[Self], warm_up: Option<&str>) -> Self {
         let sections: Vec<_> = topics.iter().flat_map(|topic| &topic.sections).collect();
 
-        // The warm-up comes first, then what the other roadmaps teach, and then the rest.
-        let mut unplaced: HashSet<&String> = sections.iter().map(|section| &section.id).collect();
-        let ordered_ids = topics
-            .iter()
-            .filter(|topic| Some(&*topic.id) == warm_up)
-            .flat_map(|topic| &topic.sections)
-            .map(|section| &section.id)
-            .chain(others.iter().flat_map(Self::sections))
-            .chain(sections.iter().map(|section| &section.id))
-            .filter(|id| unplaced.remove(id));
-
-        let by_topic = Block {
+        let topics_block = Block {
             topics: topics.iter().map(|topic| topic.id.clone()).collect(),
             ..Block::default()
         };
         let mut blocks = vec![Block {
-            sections: ordered_ids.cloned().collect(),
+            sections: Self::section_order(topics, other_roadmaps, warm_up),
             also: sections
                 .iter()
                 .flat_map(|section| section.deeper.clone())
                 .collect(),
-            ..by_topic.clone()
+            ..topics_block.clone()
         }];
 
-        let in_sections = sections
+        let count_in_sections = sections
             .iter()
             .flat_map(|section| section.exercises())
             .count();
-        let exercises: usize = topics.iter().map(|topic| topic.exercises.len()).sum();
-        if !sections.is_empty() && in_sections < exercises {
-            blocks.push(by_topic);
+        let total_count: usize = topics.iter().map(|topic| topic.exercises.len()).sum();
+        let has_exercises_outside_sections = count_in_sections < total_count;
+        if !sections.is_empty() && has_exercises_outside_sections {
+            blocks.push(topics_block);
         }
 
         Self {
@@ -175,6 +165,32 @@ impl Roadmap {
             }],
             ..Self::default()
         }
+    }
+
+    /// Returns each section's id once: first the warm-up, then what `roadmaps` teach, and then the
+    /// rest.
+    fn section_order(topics: &[Topic], roadmaps: &[Self], warm_up: Option<&str>) -> Vec<String> {
+        let sections = topics.iter().flat_map(|topic| &topic.sections);
+        let all_ids: Vec<&String> = sections.map(|section| &section.id).collect();
+
+        let mut candidates = Vec::new();
+        for topic in topics {
+            if warm_up == Some(topic.id.as_str()) {
+                candidates.extend(topic.sections.iter().map(|section| &section.id));
+            }
+        }
+        candidates.extend(roadmaps.iter().flat_map(Self::sections));
+        candidates.extend(&all_ids);
+
+        let mut unplaced_ids: HashSet<&String> = all_ids.into_iter().collect();
+        let mut order = Vec::new();
+        for id in candidates {
+            let was_unplaced = unplaced_ids.remove(id);
+            if was_unplaced {
+                order.push(id.clone());
+            }
+        }
+        order
     }
 
     /// Returns the topic ids in order, including repeats.
@@ -280,14 +296,14 @@ impl Course {
         };
 
         // An exercise belongs to the first block that has it.
-        let mut seen = HashSet::new();
+        let mut claimed_names = HashSet::new();
         let mut claim_exercises = |block: &Block| {
             let mut exercises = if block.sections.is_empty() && block.steps.is_empty() {
                 self.topic_exercises(block)
             } else {
                 self.block_exercises(block)
             };
-            exercises.retain(|exercise| seen.insert(exercise.name.as_str()));
+            exercises.retain(|exercise| claimed_names.insert(exercise.name.as_str()));
             exercises
         };
 
@@ -299,15 +315,16 @@ impl Course {
             });
         }
 
+        // The topics to study throughout the roadmap belong to no block, and come last.
         if !roadmap.beside.is_empty() {
-            let beside = Block {
+            let beside_block = Block {
                 topics: roadmap.beside.clone(),
                 sections: roadmap.beside_sections.clone(),
                 ..Block::default()
             };
             blocks.push(BlockExercises {
                 block: None,
-                exercises: claim_exercises(&beside),
+                exercises: claim_exercises(&beside_block),
             });
         }
         blocks
@@ -401,19 +418,24 @@ impl Course {
         if practice.alternatives.iter().any(Vec::is_empty) {
             return Some("each list in `or` needs at least one exercise".into());
         }
-        let mut others = practice.alternatives.iter().flatten();
-        if let Some(name) = others.find(|name| self.exercise(name).is_none()) {
-            return Some(format!("there is no exercise \"{name}\""));
+        for name in practice.alternatives.iter().flatten() {
+            if self.exercise(name).is_none() {
+                return Some(format!("there is no exercise \"{name}\""));
+            }
         }
-        let found = self.practice(practice).len();
-        let wanted = practice.count.unwrap_or(1).max(practice.exercises.len());
-        match (found >= wanted, practice.planned) {
-            (false, false) => Some(format!(
-                "only {found} of {wanted} exercises exist; set `planned = true` if the rest \
-                 will be added later"
-            )),
-            (true, true) => Some("all of its exercises exist, so remove `planned`".into()),
-            _ => None,
+
+        let existing_count = self.practice(practice).len();
+        let required_count = practice.count.unwrap_or(1).max(practice.exercises.len());
+        let is_complete = existing_count >= required_count;
+        if !is_complete && !practice.planned {
+            return Some(format!(
+                "only {existing_count} of {required_count} exercises exist; set `planned = true` if \
+                 the rest will be added later"
+            ));
         }
+        if is_complete && practice.planned {
+            return Some("all of its exercises exist, so remove `planned`".into());
+        }
+        None
     }
 }

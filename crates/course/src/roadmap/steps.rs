@@ -45,15 +45,13 @@ impl BlockStep {
 
 /// Fills in the `sections` and `also` of each block that has steps, and returns the errors.
 pub(crate) fn derive_sections(roadmaps: &mut [Roadmap], topics: &[Topic]) -> Vec<String> {
-    let section_of: HashMap<&str, &Section> = topics
-        .iter()
-        .flat_map(|topic| &topic.sections)
-        .flat_map(|section| {
-            section
-                .exercises()
-                .map(move |name| (name.as_str(), section))
-        })
-        .collect();
+    let mut section_of: HashMap<&str, &Section> = HashMap::new();
+    for section in topics.iter().flat_map(|topic| &topic.sections) {
+        for name in section.exercises() {
+            section_of.insert(name, section);
+        }
+    }
+
     let blocks = roadmaps
         .iter_mut()
         .flat_map(|roadmap| &mut roadmap.phases)
@@ -62,7 +60,9 @@ pub(crate) fn derive_sections(roadmaps: &mut [Roadmap], topics: &[Topic]) -> Vec
 
     let mut errors = Vec::new();
     for block in blocks {
-        if !(block.sections.is_empty() && block.also.is_empty() && block.exercises.is_empty()) {
+        let has_only_steps =
+            block.sections.is_empty() && block.also.is_empty() && block.exercises.is_empty();
+        if !has_only_steps {
             errors.push(format!(
                 "the block of weeks \"{}\" has `steps`, so remove its `sections`, `also` and \
                  `exercises`",
@@ -71,17 +71,17 @@ pub(crate) fn derive_sections(roadmaps: &mut [Roadmap], topics: &[Topic]) -> Vec
         }
 
         for step in &block.steps {
-            let section = step.exercise().and_then(|name| section_of.get(name));
-            if let (BlockStep::Exercise(name), Some(section)) = (step, section)
-                && section.deeper.contains(name)
-            {
-                block.also.push(name.clone());
-            }
-
-            let id = match (step, section) {
-                (BlockStep::Chapter(id), _) => id,
-                (BlockStep::Exercise(_), Some(section)) => &section.id,
-                (BlockStep::Exercise(_), None) => continue,
+            let id = match step {
+                BlockStep::Chapter(id) => id,
+                BlockStep::Exercise(name) => {
+                    let Some(section) = section_of.get(name.as_str()) else {
+                        continue;
+                    };
+                    if section.deeper.contains(name) {
+                        block.also.push(name.clone());
+                    }
+                    &section.id
+                }
             };
             if !block.sections.contains(id) {
                 block.sections.push(id.clone());
@@ -104,7 +104,7 @@ impl Course {
         let mut errors = Vec::new();
         let mut add = |what| errors.push(format!("roadmap \"{}\": {what}", roadmap.name));
 
-        let mut seen = HashSet::new();
+        let mut seen_names = HashSet::new();
         let steps = roadmap.blocks().flat_map(|block| &block.steps);
         for name in steps.filter_map(BlockStep::exercise) {
             let Some(exercise) = self.exercise(name) else {
@@ -113,15 +113,18 @@ impl Course {
                 continue;
             };
 
-            if !seen.insert(name) {
+            if !seen_names.insert(name) {
                 add(format!("\"{name}\" is listed twice; remove one"));
             }
 
-            let previous = self.previous_stage(exercise).map(|it| &it.name);
-            for needed in exercise.prerequisites.iter().chain(previous) {
-                if position(needed) > position(name) {
+            let mut prerequisites: Vec<&String> = exercise.prerequisites.iter().collect();
+            if let Some(stage) = self.previous_stage(exercise) {
+                prerequisites.push(&stage.name);
+            }
+            for prerequisite in prerequisites {
+                if position(prerequisite) > position(name) {
                     add(format!(
-                        "\"{needed}\" prepares for \"{name}\", so list it earlier"
+                        "\"{prerequisite}\" prepares for \"{name}\", so list it earlier"
                     ));
                 }
             }
