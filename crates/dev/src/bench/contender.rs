@@ -134,9 +134,9 @@ impl Contender {
             });
         }
 
-        let printed = stdout(&mut self.command(&["run", exercise, "--format", "json"]))?;
+        let json = stdout(&mut self.command(&["run", exercise, "--format", "json"]))?;
         let total = millis(start.elapsed());
-        let verdict: Verdict = serde_json::from_str(&printed)?;
+        let verdict: Verdict = serde_json::from_str(&json)?;
         Ok(Timing {
             total,
             compile: verdict.compile_ms,

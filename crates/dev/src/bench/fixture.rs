@@ -183,23 +183,6 @@ pub(super) fn workspace(dir: &Path, course: &Course) -> anyhow::Result<Workspace
     Ok(Workspace::init(dir, course, &options)?.workspace)
 }
 
-/// Creates a workspace in which only the stages aren't skipped. Otherwise, watch mode would build the next
-/// exercises' dependencies during a measurement.
-#[cfg(unix)]
-pub(super) fn stage_workspace(dir: &Path, course: &Course) -> anyhow::Result<Workspace> {
-    let workspace = workspace(dir, course)?;
-    let (mut store, _) = Store::open(&workspace.state())?;
-
-    store.update(|progress| {
-        for exercise in course.exercises() {
-            if !exercise.is_stage() {
-                progress.set_skipped(&exercise.name, true);
-            }
-        }
-    })?;
-    Ok(workspace)
-}
-
 /// Marks every exercise as done and adds its current source to the pass cache.
 pub(super) fn all_done(workspace: &Workspace, course: &Course) -> anyhow::Result<()> {
     let compiler = Toolchain::find(workspace.root())?.describe();

@@ -23,6 +23,8 @@ pub mod project;
 #[cfg(unix)]
 mod rustlings;
 #[cfg(unix)]
+mod stage_workspace;
+#[cfg(unix)]
 mod watch;
 #[cfg(unix)]
 mod watched_stage;

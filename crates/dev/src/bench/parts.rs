@@ -13,11 +13,12 @@ use backlings_base::supervise::{Cancel, Supervisor};
 use backlings_course::project::config::{CONFIG, ProjectConfig};
 use backlings_course::{Course, Exercise, File};
 use backlings_judge::markers::PARTIAL_SOLUTION;
-use backlings_judge::{Sources, TestFilter, TestPlan, unavailable};
+use backlings_judge::{Sources, TestFilter, TestPlan};
 use backlings_progress::{OperationKind, Store};
 use backlings_workspace::Workspace;
 
 use super::row::Row;
+use super::stage_workspace::{StageWorkspace, announce_stage};
 use super::stats::Samples;
 use super::watched_stage::WatchedStage;
 
@@ -37,36 +38,34 @@ pub fn measure(
     runs: usize,
     on: &mut dyn FnMut(&str),
 ) -> anyhow::Result<Vec<Row>> {
-    let temp_dir = tempfile::TempDir::with_prefix("backlings-bench-")?;
-    let workspace = super::fixture::stage_workspace(&temp_dir.path().join("workspace"), course)?;
+    let setup = StageWorkspace::new(course)?;
 
     let mut rows = Vec::new();
     for stage in stages {
         let Some(code) = solution_of_first_part(course, stage)? else {
             continue;
         };
-        if let Some(error) = unavailable(stage) {
-            on(&format!("skipping {}: {}", stage.name, error.what));
+        let can_run = announce_stage(stage, on);
+        if !can_run {
             continue;
         }
-        on(&stage.name);
 
         let bench = PartBench {
             program,
             course,
-            workspace: &workspace,
+            workspace: &setup.workspace,
             stage,
             runs,
         };
         bench.install(code)?;
-        let alone = bench.time_own_tests()?;
-        let shown = bench.time_saves()?;
+        let test_times = bench.time_own_tests()?;
+        let save_times = bench.time_saves()?;
 
         let name = &stage.name;
-        let delay = shown.median() - alone.median();
+        let delay = save_times.median() - test_times.median();
         rows.extend([
-            Row::samples(&format!("{name}, part 1's tests alone"), "ms", &alone),
-            Row::samples(&format!("{name}, save to part 1's pass"), "ms", &shown),
+            Row::samples(&format!("{name}, part 1's tests alone"), "ms", &test_times),
+            Row::samples(&format!("{name}, save to part 1's pass"), "ms", &save_times),
             Row::number(&format!("{name}, later than its tests"), "ms", delay)
                 .at_most(MAX_DELAY_MS),
         ]);
@@ -123,7 +122,10 @@ impl PartBench<'_> {
     fn time_own_tests(&self) -> anyhow::Result<Samples> {
         let mut later_tests = self.course.apparent_tests(self.stage)?;
         later_tests.retain(|test| self.stage.parts.of_test(test) != Some(1));
-        let plan = TestPlan::interactive(Some(TestFilter::Except(later_tests)), false);
+        let filter = TestFilter::Except(later_tests);
+        let show_output = false;
+        let plan = TestPlan::interactive(Some(filter), show_output);
+
         let supervisor = Supervisor::new(self.program);
         let judge = self
             .workspace

@@ -8,11 +8,12 @@ use anyhow::{Context as _, ensure};
 use backlings_base::fs_util;
 use backlings_base::logging::{LogError, Milestone};
 use backlings_course::{Course, Exercise};
-use backlings_judge::{Toolchain, unavailable};
+use backlings_judge::Toolchain;
 use backlings_progress::Store;
 use backlings_workspace::Workspace;
 
 use super::row::Row;
+use super::stage_workspace::{StageWorkspace, announce_stage};
 use super::stats::{Samples, millis};
 use super::watch::settle;
 use super::watched_stage::{PATIENCE, WatchedStage};
@@ -45,43 +46,50 @@ pub fn measure(
     runs: usize,
     on: &mut dyn FnMut(&str),
 ) -> anyhow::Result<Vec<Row>> {
-    let temp_dir = tempfile::TempDir::with_prefix("backlings-bench-")?;
-    let workspace = super::fixture::stage_workspace(&temp_dir.path().join("workspace"), course)?;
+    let setup = StageWorkspace::new(course)?;
+    let workspace = &setup.workspace;
     let (mut store, _) = Store::open(&workspace.state())?;
 
-    let mut measured = Vec::new();
+    let mut stage_times = Vec::new();
     for stage in stages {
-        if let Some(error) = unavailable(stage) {
-            on(&format!("skipping {}: {}", stage.name, error.what));
+        let can_run = announce_stage(stage, on);
+        if !can_run {
             continue;
         }
-        on(&stage.name);
 
         let project = workspace.project(course, stage);
         let language = project.reference_language(store.progress());
         project.take_reference(language, &mut store)?;
 
-        let plain = temp_dir.path().join("plain");
-        if plain.join("src").exists() {
-            fs::remove_dir_all(plain.join("src")).log_error("removing the previous stage's code");
-        }
-        for file in course.solution(stage)? {
-            fs_util::write(&plain.join(&file.name), file.bytes)?;
-        }
-        let times = time_saves(program, course, &workspace, stage, &plain, runs)?;
-        measured.push((*stage, times));
+        let plain_dir = setup.temp_dir.path().join("plain");
+        write_plain_copy(course, stage, &plain_dir)?;
+        let times = time_saves(program, course, workspace, stage, &plain_dir, runs)?;
+        stage_times.push((*stage, times));
     }
 
-    let (alone, with_servers): (Vec<_>, Vec<_>) = measured
+    let (without_servers, with_servers): (Vec<_>, Vec<_>) = stage_times
         .into_iter()
         .partition(|(stage, _)| stage.needs().servers.is_empty());
-    let mut rows = summary(&alone, "", MAX_DELAY_MS);
+    let mut rows = summary(&without_servers, "", MAX_DELAY_MS);
     rows.extend(summary(
         &with_servers,
         ", with servers",
         MAX_DELAY_WITH_SERVERS_MS,
     ));
     Ok(rows)
+}
+
+/// Writes a stage's reference to `dir`, replacing the previous stage's code but not its build cache.
+fn write_plain_copy(course: &Course, stage: &Exercise, dir: &Path) -> anyhow::Result<()> {
+    let source_dir = dir.join("src");
+    if source_dir.exists() {
+        fs::remove_dir_all(source_dir).log_error("removing the previous stage's code");
+    }
+
+    for file in course.solution(stage)? {
+        fs_util::write(&dir.join(&file.name), file.bytes)?;
+    }
+    Ok(())
 }
 
 /// Returns a row for each stage, followed by the rows for all of them, whose names end in `suffix`.
@@ -91,84 +99,88 @@ fn summary(stages: &[(&Exercise, Times)], suffix: &str, max_delay: f64) -> Vec<R
     }
 
     let mut rows = Vec::new();
-    let mut all = Times::default();
-    let mut delay = Samples::default();
+    let mut medians = Times::default();
+    let mut delays = Samples::default();
     for (stage, times) in stages {
-        let later = times.stage.median() - times.cargo.median();
+        let delay = times.stage.median() - times.cargo.median();
         let name = format!("{}, later than cargo build", stage.name);
-        rows.push(Row::number(&name, "ms", later));
-        delay.push(later);
-        all.cargo.push(times.cargo.median());
-        all.stage.push(times.stage.median());
-        all.regressions.push(times.regressions.median());
+        rows.push(Row::number(&name, "ms", delay));
+        delays.push(delay);
+        medians.cargo.push(times.cargo.median());
+        medians.stage.push(times.stage.median());
+        medians.regressions.push(times.regressions.median());
     }
 
     let row = |name: &str, samples| Row::samples(&format!("{name}{suffix}"), "ms", samples);
     rows.extend([
-        row("cargo build alone", &all.cargo),
-        row("save to the stage's result", &all.stage),
-        row("  later than cargo build", &delay).at_most(max_delay),
-        row("save to the regression tests' result", &all.regressions),
+        row("cargo build alone", &medians.cargo),
+        row("save to the stage's result", &medians.stage),
+        row("  later than cargo build", &delays).at_most(max_delay),
+        row("save to the regression tests' result", &medians.regressions),
     ]);
     rows
 }
 
-/// Makes the same edits in the workspace's project and in its copy at `plain`, in turns.
+/// Makes the same edits in the workspace's project and in its copy at `plain_dir`, in turns.
 fn time_saves(
     program: &Path,
     course: &Course,
     workspace: &Workspace,
     stage: &Exercise,
-    plain: &Path,
+    plain_dir: &Path,
     runs: usize,
 ) -> anyhow::Result<Times> {
-    let source = fs::read_to_string(plain.join(MAIN))
+    let source = fs::read_to_string(plain_dir.join(MAIN))
         .with_context(|| format!("the reference for {} has no {MAIN}", stage.name))?;
 
-    let toolchain = Toolchain::find(plain)?;
+    let toolchain = Toolchain::find(plain_dir)?;
     let mut cargo = toolchain.cargo_command();
-    cargo.arg("build").current_dir(plain);
-    cargo.env("CARGO_TARGET_DIR", plain.join("target"));
+    cargo.arg("build").current_dir(plain_dir);
+    cargo.env("CARGO_TARGET_DIR", plain_dir.join("target"));
 
-    let own = workspace.root().join(stage.code_dir()).join(MAIN);
+    let workspace_main = workspace.root().join(stage.code_dir()).join(MAIN);
     let edit = |statement: &str| {
         edited(&source, statement).with_context(|| format!("{MAIN} has no `fn main`"))
     };
-    let mut plain_build = |edited: &str| {
-        fs::write(plain.join(MAIN), edited)?;
+    let mut time_plain_build = |code: &str| {
+        fs::write(plain_dir.join(MAIN), code)?;
         let start = Instant::now();
         stdout(&mut cargo).map(|_| start.elapsed())
     };
 
     // A revision that fails at startup fills the caches without running the regression tests.
     let warm_up = edit("assert_eq!(std::env::args().count(), 0);")?;
-    plain_build(&warm_up)?;
-    fs::write(&own, warm_up)?;
+    time_plain_build(&warm_up)?;
+    fs::write(&workspace_main, warm_up)?;
     let (store, _) = Store::open(&workspace.state())?;
     let mut watched = WatchedStage::start(program, workspace, stage)?;
 
+    // A stage's servers keep running, so they aren't background work that will end.
+    let settle_timeout = if stage.needs().servers.is_empty() {
+        PATIENCE
+    } else {
+        Duration::from_secs(2)
+    };
+    // A first stage has no regression tests, so its own tests give the verdict.
+    let milestone = if course.earlier_stages(stage).is_empty() {
+        Milestone::Verdict
+    } else {
+        Milestone::OwnTestsPassed
+    };
+
     let mut times = Times::default();
     for run in 0..runs {
-        let edited = edit(&format!("let _edit = {run};"))?;
-        // A stage's servers keep running, so they aren't background work that will end.
-        let patience = if stage.needs().servers.is_empty() {
-            PATIENCE
-        } else {
-            Duration::from_secs(2)
-        };
-        settle(&watched.terminal, patience);
-        times.cargo.push_time(plain_build(&edited)?);
+        let revision = edit(&format!("let _edit = {run};"))?;
 
-        let known = attempts(&store)?.len();
-        let own_result = if course.earlier_stages(stage).is_empty() {
-            Milestone::Verdict
-        } else {
-            Milestone::OwnTestsPassed
-        };
+        settle(&watched.terminal, settle_timeout);
+        times.cargo.push_time(time_plain_build(&revision)?);
+
+        let earlier_attempts = attempts(&store)?.len();
 
         let start = Instant::now();
-        let stage_time = millis(watched.time(own_result, || fs::write(&own, edited))?);
-        let build_time = wait_for_attempt(&store, known)?
+        let save = || fs::write(&workspace_main, revision);
+        let stage_time = millis(watched.time(milestone, save)?);
+        let build_time = wait_for_attempt(&store, earlier_attempts)?
             .with_context(|| format!("the reference for {} doesn't pass", stage.name))?;
         times.regressions.push_time(start.elapsed());
         ensure!(

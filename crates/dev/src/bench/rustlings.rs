@@ -37,10 +37,11 @@ const FILLED: &str = r"
 /// exceeds this fraction.
 const MAX_FRACTION: f64 = 0.25;
 
-/// Benchmarks rustlings and compares it with `ours`. Returns no rows if rustlings is not installed.
+/// Benchmarks rustlings and compares it with `our_rows`. Returns no rows if rustlings is not
+/// installed.
 pub(super) fn measure(
     dir: &Path,
-    ours: &[Row],
+    our_rows: &[Row],
     plan: &Plan,
     on: &mut dyn FnMut(&str),
 ) -> anyhow::Result<Vec<Row>> {
@@ -74,21 +75,22 @@ pub(super) fn measure(
         samples: plan.samples,
         on,
     };
-    let failing = benchmark.time_saves(&text, FAILED)?;
+    // The exercise fails as it is, and passes once its gap is filled.
+    let failing_times = benchmark.time_saves(&text, FAILED)?;
     let (before, after) = text
         .split_once(GAP)
         .with_context(|| format!("{version} has unexpected code in {EXERCISE}"))?;
-    let passing = benchmark.time_saves(&format!("{before}{FILLED}{GAP}{after}"), PASSED)?;
+    let passing_times = benchmark.time_saves(&format!("{before}{FILLED}{GAP}{after}"), PASSED)?;
 
     terminal.send("q")?;
 
     let [failing_case, passing_case] = super::watch::CASES;
     let name = |case: &str| format!("{version}, {EXERCISE}, {case}");
     Ok(vec![
-        Row::samples(&name(failing_case), "ms", &failing),
-        ratio_row(ours, &failing, failing_case),
-        Row::samples(&name(passing_case), "ms", &passing),
-        ratio_row(ours, &passing, passing_case).at_most(MAX_FRACTION),
+        Row::samples(&name(failing_case), "ms", &failing_times),
+        ratio_row(our_rows, &failing_times, failing_case),
+        Row::samples(&name(passing_case), "ms", &passing_times),
+        ratio_row(our_rows, &passing_times, passing_case).at_most(MAX_FRACTION),
     ])
 }
 

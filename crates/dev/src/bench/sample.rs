@@ -103,11 +103,12 @@ pub fn measure(
             sample.len()
         ));
         let timings = time(exercise, &contenders, plan.runs)?;
-        for (times, timings) in results.iter_mut().zip(timings) {
-            times.push(ExerciseTimes::of(exercise, &timings));
+        for (contender_results, runs) in results.iter_mut().zip(timings) {
+            contender_results.push(ExerciseTimes::of(exercise, &runs));
         }
     }
 
+    // The first contender is `program`, and the second is what it is compared with, if anything.
     let this = Measured::of(results.remove(0));
     let other = results.pop().map(Measured::of);
     Ok(SampleReport {
@@ -139,11 +140,13 @@ fn contenders(
     };
 
     let mut contenders = vec![contender(program, "bench-this")?];
-    if let Some(other) = &plan.against {
-        contenders.push(contender(other, "bench-other")?);
+    if let Some(other_program) = &plan.against {
+        contenders.push(contender(other_program, "bench-other")?);
     } else if plan.language == Language::Go {
-        contenders.push(contender(program, "bench-other")?);
-        contenders[1].go = Some(GoToolchain::find(dir)?);
+        // Without another binary, Go exercises are compared with a plain `go test`.
+        let mut go_test = contender(program, "bench-other")?;
+        go_test.go = Some(GoToolchain::find(dir)?);
+        contenders.push(go_test);
     }
     Ok(contenders)
 }
@@ -165,7 +168,11 @@ fn choose<'c>(
         sample.retain(|exercise| exercise.runner() == Runner::Go);
     }
     sample.retain(|exercise| !(plan.offline && needs_registry(course, exercise)));
-    sample.retain(|exercise| contenders.iter().all(|each| each.has(&exercise.name)));
+    sample.retain(|exercise| {
+        contenders
+            .iter()
+            .all(|contender| contender.has(&exercise.name))
+    });
 
     let seed = plan.seed.to_le_bytes();
     sample.sort_by_cached_key(|exercise| {
@@ -221,8 +228,8 @@ fn edited(solution: &str, exercise: &Exercise, run: usize) -> String {
     for line in solution.split_inclusive('\n') {
         end += line.len();
         let line = line.trim();
-        if (line.starts_with("pub fn ") || line.starts_with("pub async fn ")) && line.ends_with('{')
-        {
+        let is_public_function = line.starts_with("pub fn ") || line.starts_with("pub async fn ");
+        if is_public_function && line.ends_with('{') {
             let (before, after) = solution.split_at(end);
             return format!("{before}let _edit = {run};\n{after}");
         }

@@ -30,33 +30,33 @@ pub(super) fn measure(
     plan: &Plan,
     on: &mut dyn FnMut(&str),
 ) -> anyhow::Result<Vec<Row>> {
-    let many = format!("{} exercises", plan.exercises);
-    on(&many);
+    let course_size = format!("{} exercises", plan.exercises);
+    on(&course_size);
     let course = fixture::course(&dir.join("track"), plan.exercises)?;
     let workspace = fixture::workspace(&dir.join("workspace"), &course)?;
 
     let mut rows = Vec::new();
-    for done in [false, true] {
-        if done {
+    for is_all_done in [false, true] {
+        if is_all_done {
             fixture::all_done(&workspace, &course)?;
         }
-        let state = if done { "all done" } else { "none done" };
+        let state = if is_all_done { "all done" } else { "none done" };
 
         #[cfg(unix)]
         {
-            let mut screen = Samples::default();
+            let mut screen_times = Samples::default();
             for _ in 0..plan.samples {
                 on(&format!("first screen, {state}"));
-                screen.push_time(first_screen(program, workspace.root())?);
+                screen_times.push_time(first_screen(program, workspace.root())?);
             }
-            let what = format!("first screen of watch, {many}, {state}");
-            rows.push(Row::samples(&what, "ms", &screen).at_most(SCREEN));
+            let what = format!("first screen of watch, {course_size}, {state}");
+            rows.push(Row::samples(&what, "ms", &screen_times).at_most(SCREEN));
         }
 
         for command in ["list", "progress"] {
             on(&format!("{command}, {state}"));
             let time = commands(program, workspace.root(), command, plan.samples)?;
-            let what = format!("{command}, {many}, {state}");
+            let what = format!("{command}, {course_size}, {state}");
             rows.push(Row::samples(&what, "ms", &time).at_most(COMMAND));
         }
     }
@@ -65,11 +65,15 @@ pub(super) fn measure(
 
     on("check");
     let time = commands(program, workspace.root(), "check", plan.samples)?;
-    let each = time.median() / plan.exercises as f64;
+    let time_per_exercise = time.median() / plan.exercises as f64;
     rows.push(
-        Row::number(&format!("check, each of {many}, unchanged"), "ms", each)
-            .labeled(format!("check, per unchanged exercise, {many}"))
-            .at_most(UNCHANGED),
+        Row::number(
+            &format!("check, each of {course_size}, unchanged"),
+            "ms",
+            time_per_exercise,
+        )
+        .labeled(format!("check, per unchanged exercise, {course_size}"))
+        .at_most(UNCHANGED),
     );
     Ok(rows)
 }
@@ -89,12 +93,12 @@ fn long_history(
         "progress, {} exercises, {HISTORY} lines of history",
         plan.exercises
     );
-    let first = commands(program, workspace.root(), "progress", 1)?;
-    let later = commands(program, workspace.root(), "progress", plan.samples)?;
+    let first_read = commands(program, workspace.root(), "progress", 1)?;
+    let later_reads = commands(program, workspace.root(), "progress", plan.samples)?;
     Ok(vec![
-        Row::samples(&format!("{what}, read first"), "ms", &first)
+        Row::samples(&format!("{what}, read first"), "ms", &first_read)
             .labeled(format!("{what}, first read")),
-        Row::samples(&what, "ms", &later).at_most(COMMAND),
+        Row::samples(&what, "ms", &later_reads).at_most(COMMAND),
     ])
 }
 

@@ -124,7 +124,8 @@ fn verdicts(
     plan: &Plan,
     on: &mut dyn FnMut(&str),
 ) -> anyhow::Result<Vec<Row>> {
-    let mut times = <[(Samples, Samples); 2]>::default();
+    // Each of the `CASES` has the times of watch mode and those of the baseline.
+    let mut times_by_case = <[(Samples, Samples); 2]>::default();
     let mut overhead = Samples::default();
 
     // Warm up, so that one-time setup isn't measured.
@@ -138,27 +139,31 @@ fn verdicts(
             sample + 1,
             plan.samples
         ));
-        for ((ours, alone), passing) in times.iter_mut().zip([false, true]) {
-            let time = if passing {
+        for ((watch_times, baseline_times), should_pass) in
+            times_by_case.iter_mut().zip([false, true])
+        {
+            let time = if should_pass {
                 process.passing()?
             } else {
                 process.failing()?
             };
-            ours.push_time(time);
+            watch_times.push_time(time);
             // The history truncates both times to whole milliseconds, which loses 1 ms in total on
             // average.
             overhead.push(millis(time) - process.last_judged()? - 1.0);
-            alone.push_time(baseline.measure(&fixture::source(process.mark, passing))?);
+
+            let same_source = fixture::source(process.mark, should_pass);
+            baseline_times.push_time(baseline.measure(&same_source)?);
         }
     }
 
     let mut rows = Vec::new();
-    for ((ours, alone), name) in times.iter().zip(CASES) {
-        let ratio = ours.median() / alone.median();
+    for ((watch_times, baseline_times), name) in times_by_case.iter().zip(CASES) {
+        let ratio = watch_times.median() / baseline_times.median();
         rows.extend([
-            Row::samples(&format!("bare rustc and run, {name}"), "ms", alone)
+            Row::samples(&format!("bare rustc and run, {name}"), "ms", baseline_times)
                 .labeled(format!("rustc and tests alone, {name}")),
-            Row::samples(&format!("save to verdict, {name}"), "ms", ours),
+            Row::samples(&format!("save to verdict, {name}"), "ms", watch_times),
             Row::number(&format!("  of bare, {name}"), "x", ratio)
                 .labeled(format!("  relative to rustc alone, {name}"))
                 .at_most(MAX_RATIO),
@@ -186,10 +191,7 @@ fn floods(
 
     let mut rows = memory_rows(process, &format!("after {} verdicts", process.mark));
 
-    let mut before = Samples::default();
-    for _ in 0..plan.samples.div_ceil(2) {
-        before.push_time(process.failing()?);
-    }
+    let time_before = median_verdict_time(process, plan)?;
 
     let floods = [
         (
@@ -201,16 +203,12 @@ fn floods(
             "for _ in 0..200 { print!(\"{}\", \"x\".repeat(1_000_000)); }",
         ),
     ];
-    for (name, print) in floods {
+    for (name, statement) in floods {
         on(&format!("after {name}"));
-        process.verdict(|mark| fixture::noisy(mark, print), fixture::mark)?;
+        process.verdict(|mark| fixture::noisy(mark, statement), fixture::mark)?;
         rows.extend(memory_rows(process, &format!("after printing {name}")));
 
-        let mut after = Samples::default();
-        for _ in 0..plan.samples.div_ceil(2) {
-            after.push_time(process.failing()?);
-        }
-        let ratio = after.median() / before.median();
+        let ratio = median_verdict_time(process, plan)? / time_before;
         rows.push(
             Row::number(
                 &format!("  next verdicts after {name}, of before"),
@@ -222,6 +220,15 @@ fn floods(
         );
     }
     Ok(rows)
+}
+
+/// Returns the median time of a few failing saves, in milliseconds.
+fn median_verdict_time(process: &mut WatchProcess, plan: &Plan) -> anyhow::Result<f64> {
+    let mut times = Samples::default();
+    for _ in 0..plan.samples.div_ceil(2) {
+        times.push_time(process.failing()?);
+    }
+    Ok(times.median())
 }
 
 /// Returns watch mode's current memory use. `what` says when it was measured.
