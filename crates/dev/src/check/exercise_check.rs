@@ -27,21 +27,21 @@ impl<'a> ExerciseCheck<'a> {
         course: &Course,
         exercise: &'a Exercise,
         keys: &Keys<'_>,
-        mut cached: TargetResults,
-        names: bool,
+        mut cached_results: TargetResults,
+        check_shadowing: bool,
     ) -> Self {
         // The static checks report unreadable files.
         let targets = keys
             .exercise(course, exercise)
-            .and_then(|inputs| targets(course, exercise, inputs, names))
+            .and_then(|inputs| targets(course, exercise, inputs, check_shadowing))
             .unwrap_or_default();
 
-        cached.retain(|kind, result| is_cache_hit(exercise, &targets, kind, result));
+        cached_results.retain(|kind, result| is_cache_hit(exercise, &targets, kind, result));
 
         Self {
             exercise,
             recorded: Recorded::load(course, exercise, &targets),
-            results: cached,
+            results: cached_results,
             targets,
         }
     }
@@ -113,7 +113,9 @@ impl<'a> ExerciseCheck<'a> {
                 Some(recorded) => recorded.difference(result),
                 None => Some(Difference::New),
             };
-            differences.extend(difference.map(|difference| (name, difference)));
+            if let Some(difference) = difference {
+                differences.push((name, difference));
+            }
         }
 
         if let Some(record) = &self.recorded.record {
@@ -154,22 +156,25 @@ fn is_cache_hit(
     true
 }
 
+/// Returns everything that can be judged for an exercise, with the cache key of each target.
 fn targets(
     course: &Course,
     exercise: &Exercise,
-    context: Inputs,
-    names: bool,
+    inputs: Inputs,
+    check_shadowing: bool,
 ) -> Result<Vec<Target>, CourseError> {
     let solution = course.solution(exercise)?;
     let stub = course.stub(exercise)?;
-    let mut sources = course.original_files(exercise)?;
-    sources.extend_from_slice(&solution);
+    let mut linted_files = course.original_files(exercise)?;
+    linted_files.extend_from_slice(&solution);
 
     let mut targets = Vec::new();
     let mut add = |kind: TargetKind, files: Vec<File>| {
-        let key = target_key(context.own, &kind, &files);
+        let key = target_key(inputs.own, &kind, &files);
         targets.push(Target {
-            regression_key: context.with_regressions.map(|all| format!("{key} {all}")),
+            regression_key: inputs
+                .with_regressions
+                .map(|regressions| format!("{key} {regressions}")),
             key,
             kind,
             files,
@@ -200,10 +205,10 @@ fn targets(
         Runner::Python | Runner::Go => false,
     };
     if course.enforces(HouseRule::Style) && has_style_check {
-        add(TargetKind::Lints, sources);
+        add(TargetKind::Lints, linted_files);
     }
 
-    if names
+    if check_shadowing
         && exercise.runner().uses_cargo()
         && let Some(files) = super::verify::shadowing::with_shadowed_prelude(exercise, solution)
     {

@@ -67,7 +67,7 @@ pub struct Checker<'a> {
 }
 
 impl Checker<'_> {
-    /// Checks the selected exercises. If `whole` is set, also runs the course-wide rules.
+    /// Checks the selected exercises. With `is_whole_course`, also runs the course-wide rules.
     ///
     /// # Errors
     /// Fails if the toolchain is unavailable or a course file cannot be written.
@@ -75,12 +75,12 @@ impl Checker<'_> {
         &self,
         selected: &[&Exercise],
         broken_exercises: &[&BrokenExercise],
-        whole: bool,
+        is_whole_course: bool,
         on: &mut dyn FnMut(Progress),
     ) -> anyhow::Result<Report> {
         let options = &self.options;
-        let full = options.scope.is_full();
-        let cache = if full {
+        let is_full_run = options.scope.is_full();
+        let cache = if is_full_run {
             LocalCache::of_full_run(self.state)
         } else {
             LocalCache::open(self.state)
@@ -98,9 +98,9 @@ impl Checker<'_> {
         let keys = Keys::new(self.course, self.judge, to_judge)?;
         let mut checks = self.prepare(&variants, &keys, &cache);
 
-        let load = options.load.then(cpu_load::Load::start);
+        let background_load = options.load.then(cpu_load::Load::start);
         self.judge_scheduled(&mut checks, &cache, on);
-        drop(load);
+        drop(background_load);
 
         if options.agree {
             self.check_parity(&mut checks, &cache, on);
@@ -109,9 +109,13 @@ impl Checker<'_> {
             self.write(&mut checks)?;
         }
 
-        let report = self.report(&checks, broken_exercises, whole);
-        let complete = whole && selected.iter().all(|exercise| can_run(exercise));
-        if full && complete && options.agree && report.findings().count() == 0 {
+        let report = self.report(&checks, broken_exercises, is_whole_course);
+
+        // A full run can be resumed until it has checked everything without a finding.
+        let checked_everything =
+            is_whole_course && options.agree && selected.iter().all(|exercise| can_run(exercise));
+        let is_clean = report.findings().count() == 0;
+        if is_full_run && checked_everything && is_clean {
             if options.write {
                 self.write_full_run(&keys.compilers())?;
             }
@@ -129,12 +133,13 @@ impl Checker<'_> {
     ) -> Vec<ExerciseCheck<'e>> {
         let options = &self.options;
         let prepare = |_, exercise| {
-            let cached = if options.scope == Scope::Records {
+            let cached_results = if options.scope == Scope::Records {
                 TargetResults::new()
             } else {
                 cache.get(exercise)
             };
-            let mut check = ExerciseCheck::new(self.course, exercise, keys, cached, options.names);
+            let mut check =
+                ExerciseCheck::new(self.course, exercise, keys, cached_results, options.names);
             if can_run(exercise) {
                 plan::schedule(&mut check, options);
             }
@@ -149,6 +154,7 @@ impl Checker<'_> {
         checks.into_values().collect()
     }
 
+    /// Judges the scheduled targets, and stores the results in `checks` and in the cache.
     fn judge_scheduled(
         &self,
         checks: &mut [ExerciseCheck<'_>],
@@ -156,15 +162,25 @@ impl Checker<'_> {
         on: &mut dyn FnMut(Progress),
     ) {
         let options = &self.options;
-        let mut results: Vec<TargetResults> = checks
-            .iter_mut()
-            .map(|check| std::mem::take(&mut check.results))
-            .collect();
-        let items = scheduled_items(checks, options);
-        let measured = LazyCell::new(|| calibration::slowdown(self.judge, self.state));
-        let slowdown = &|| if options.load { None } else { Some(*measured) };
 
-        let mut remaining: Vec<usize> = checks
+        // The results are moved out while they change, because the items borrow the checks.
+        let mut results_by_check = Vec::new();
+        for check in checks.iter_mut() {
+            results_by_check.push(std::mem::take(&mut check.results));
+        }
+        let items = scheduled_items(checks, options);
+
+        // Times mean nothing under an artificial load, so they aren't checked then.
+        let calibrated_slowdown = LazyCell::new(|| calibration::slowdown(self.judge, self.state));
+        let slowdown = &|| {
+            if options.load {
+                None
+            } else {
+                Some(*calibrated_slowdown)
+            }
+        };
+
+        let mut remaining_targets: Vec<usize> = checks
             .iter()
             .map(|check| check.scheduled().count())
             .collect();
@@ -178,18 +194,18 @@ impl Checker<'_> {
             &mut |item, output| {
                 let check = &checks[item.index];
                 let exercise = check.exercise;
-                let results = &mut results[item.index];
+                let results = &mut results_by_check[item.index];
 
-                let before = results.remove(&item.target.kind);
+                let previous_result = results.remove(&item.target.kind);
                 if let Some(mut result) = self.evaluate(check, item.target, output, slowdown) {
-                    if let Some(before) = before {
-                        result.merge(before, item.target, options.scope.reruns_all());
+                    if let Some(previous_result) = previous_result {
+                        result.merge(previous_result, item.target, options.scope.reruns_all());
                     }
                     results.insert(item.target.kind.clone(), result);
                 }
 
-                remaining[item.index] -= 1;
-                if remaining[item.index] == 0 {
+                remaining_targets[item.index] -= 1;
+                if remaining_targets[item.index] == 0 {
                     // Save after each exercise, so that an interrupted check can resume.
                     cache.save(exercise, results);
                 }
@@ -203,7 +219,7 @@ impl Checker<'_> {
             },
         );
 
-        for (check, results) in checks.iter_mut().zip(results) {
+        for (check, results) in checks.iter_mut().zip(results_by_check) {
             check.results = results;
         }
     }
@@ -216,24 +232,24 @@ impl Checker<'_> {
         output: RunOutput,
         slowdown: &dyn Fn() -> Option<f64>,
     ) -> Option<TargetResult> {
-        let exercise = check.exercise;
-        let mut result = match &output {
-            RunOutput::Verdicts(verdicts) => TargetResult::of_runs(verdicts)?,
-            RunOutput::Lints(_) => TargetResult {
-                outcome: ExpectedFailure::new("passed", Vec::new()),
-                ..TargetResult::default()
-            },
-        };
-        result.key = target.key(&result.outcome).into();
-
         let verdicts = match output {
             RunOutput::Verdicts(verdicts) => verdicts,
-            RunOutput::Lints(found) => {
-                result.findings = found;
-                return Some(result);
+            RunOutput::Lints(findings) => {
+                let outcome = ExpectedFailure::new("passed", Vec::new());
+                return Some(TargetResult {
+                    key: target.key(&outcome).into(),
+                    outcome,
+                    findings,
+                    ..TargetResult::default()
+                });
             }
         };
-        let first = verdicts.first()?;
+
+        let exercise = check.exercise;
+        let first_verdict = verdicts.first()?;
+        let mut result = TargetResult::of_runs(&verdicts)?;
+        result.key = target.key(&result.outcome).into();
+
         result.findings = unmet_expectations(exercise, target, &verdicts, slowdown);
         result
             .findings
@@ -248,10 +264,12 @@ impl Checker<'_> {
             // A solution that doesn't build has one verdict, and repeating it wouldn't help.
             result.runs = self.options.repeat;
         }
+
         let fastest = verdicts.iter().map(|verdict| verdict.run.as_millis()).min();
         result.run_ms = fastest.and_then(|time| u64::try_from(time).ok());
-        result.verdict_ms = u64::try_from((first.compile + first.run).as_millis()).ok();
-        result.near_limit = expectations::near_limit(exercise, first);
+        result.verdict_ms =
+            u64::try_from((first_verdict.compile + first_verdict.run).as_millis()).ok();
+        result.near_limit = expectations::near_limit(exercise, first_verdict);
         Some(result)
     }
 
@@ -262,15 +280,16 @@ impl Checker<'_> {
         cache: &LocalCache,
         on: &mut dyn FnMut(Progress),
     ) {
-        let mut results: Vec<TargetResults> =
+        // The results are updated in a copy, because the jobs borrow the checks.
+        let mut results_by_check: Vec<TargetResults> =
             checks.iter().map(|check| check.results.clone()).collect();
         let parity_jobs = self.parity_jobs(checks);
 
         let mut done = 0;
         let total = parity_jobs.iter().map(|job| job.cases.len()).sum();
-        let mut apply = |command: &str, comparisons: Vec<ParityResult>| {
+        let mut record = |command: &str, comparisons: Vec<ParityResult>| {
             for comparison in comparisons {
-                let results = &mut results[comparison.index];
+                let results = &mut results_by_check[comparison.index];
                 if let Some(result) = results.get_mut(&comparison.kind) {
                     result.set_parity(comparison.mismatch);
                 }
@@ -281,18 +300,23 @@ impl Checker<'_> {
             on(Progress { done, total, name });
         };
 
-        let (rust, others): (Vec<_>, Vec<_>) = parity_jobs
+        let (cargo_jobs, other_jobs): (Vec<_>, Vec<_>) = parity_jobs
             .into_iter()
             .partition(|job| job.exercise.runner().uses_cargo());
         let work = |_, job: &ParityJob<'_>| Some(command_parity::run(self, job));
-        run_parallel(&others, self.options.jobs, &work, &mut |_, comparisons| {
-            apply("plain tests", comparisons)
-        });
-        if !rust.is_empty() {
-            self.compare_with_cargo(rust, &mut |comparisons| apply("cargo test", comparisons));
+        run_parallel(
+            &other_jobs,
+            self.options.jobs,
+            &work,
+            &mut |_, comparisons| record("plain tests", comparisons),
+        );
+        if !cargo_jobs.is_empty() {
+            self.compare_with_cargo(cargo_jobs, &mut |comparisons| {
+                record("cargo test", comparisons)
+            });
         }
 
-        for (check, results) in checks.iter_mut().zip(results) {
+        for (check, results) in checks.iter_mut().zip(results_by_check) {
             check.results = results;
         }
     }

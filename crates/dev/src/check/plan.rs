@@ -27,23 +27,24 @@ pub(super) fn schedule(check: &mut ExerciseCheck<'_>, options: &Options) {
         return;
     }
 
-    let mut selected = match &options.scope {
+    let mut forced_targets = match &options.scope {
         Scope::Sample(seed) => sample(seed, &check.exercise.name, &check.targets),
         _ => BTreeSet::new(),
     };
     if options.scope.is_full() || options.scope.is_sample() {
-        let failed = check
-            .results
-            .iter()
-            .filter(|(_, result)| !result.findings.is_empty());
-        selected.extend(failed.map(|(kind, _)| kind.clone()));
+        // Judge the targets that had findings again, instead of repeating the cached findings.
+        for (kind, result) in &check.results {
+            if !result.findings.is_empty() {
+                forced_targets.insert(kind.clone());
+            }
+        }
         check.results.retain(|_, result| result.findings.is_empty());
     }
 
     for index in 0..check.targets.len() {
         let kind = &check.targets[index].kind;
         check.targets[index].scheduled = options.scope.reruns_all()
-            || selected.contains(kind)
+            || forced_targets.contains(kind)
             || needs_result(check, kind, options);
     }
 }
@@ -86,29 +87,35 @@ pub(super) fn parity_cases<'s>(check: &'s ExerciseCheck<'_>, scope: &Scope) -> V
     };
     let reruns_all = scope.reruns_all() || scope.is_sample();
 
-    let mut selected = Vec::new();
-    let mut wrong = Vec::new();
+    let mut cases = Vec::new();
+    let mut wrong_answers = Vec::new();
     for target in &check.targets {
         let Some(case) = comparable_case(check, target) else {
             continue;
         };
         if matches!(target.kind, TargetKind::Wrong(_)) {
-            wrong.push((target, case));
+            wrong_answers.push((target, case));
         } else if reruns_all || !case.confirmed {
-            selected.push(case);
+            cases.push(case);
         }
     }
 
+    let has_confirmed_wrong_answer = wrong_answers.iter().any(|(_, case)| case.confirmed);
     if scope.is_full() {
-        let cases = wrong.into_iter().map(|(_, case)| case);
-        selected.extend(cases.filter(|case| reruns_all || !case.confirmed));
-    } else if reruns_all || !wrong.iter().any(|(_, case)| case.confirmed) {
-        let drawn = wrong
+        for (_, case) in wrong_answers {
+            if reruns_all || !case.confirmed {
+                cases.push(case);
+            }
+        }
+    } else if reruns_all || !has_confirmed_wrong_answer {
+        let random_pick = wrong_answers
             .into_iter()
-            .min_by_key(|(target, ..)| draw(seed, &check.exercise.name, target));
-        selected.extend(drawn.map(|(_, case)| case));
+            .min_by_key(|(target, _)| draw(seed, &check.exercise.name, target));
+        if let Some((_, case)) = random_pick {
+            cases.push(case);
+        }
     }
-    selected
+    cases
 }
 
 /// Returns a target's case, unless its result can't be compared with that of the plain tests.
@@ -122,11 +129,11 @@ fn comparable_case<'s>(check: &'s ExerciseCheck<'_>, target: &'s Target) -> Opti
     }
 
     let result = check.results.get(&target.kind)?;
-    if result
+    let has_other_findings = result
         .findings
         .iter()
-        .any(|finding| finding.rule != Rule::Agreement)
-    {
+        .any(|finding| finding.rule != Rule::Agreement);
+    if has_other_findings {
         return None;
     }
 

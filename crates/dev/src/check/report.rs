@@ -78,11 +78,12 @@ impl Report {
 }
 
 impl Checker<'_> {
+    /// Runs the static checks, and combines their findings with the judged results in course order.
     pub(super) fn report(
         &self,
         checks: &[ExerciseCheck<'_>],
         broken_exercises: &[&BrokenExercise],
-        whole: bool,
+        is_whole_course: bool,
     ) -> Report {
         let topics = self.course.topics();
         let mut exercises: Vec<(usize, Checked)> = Vec::new();
@@ -90,6 +91,7 @@ impl Checker<'_> {
             exercises.push((broken.topic_index, self.broken(broken)));
         }
         for check in checks {
+            // The variants of an exercise are adjacent, and share one entry.
             let checked = self.checked(check);
             match exercises.last_mut() {
                 Some((_, last)) if last.name == checked.name => last.add_variant(checked),
@@ -99,30 +101,29 @@ impl Checker<'_> {
 
         let order = |name: &str, topic: usize| {
             let names = &topics[topic].exercises;
-            names.iter().position(|known| known == name)
+            names.iter().position(|listed_name| listed_name == name)
         };
         exercises.sort_by_key(|(topic, checked)| (*topic, order(&checked.name, *topic)));
 
-        let mut found = Vec::new();
-        if whole {
-            found.extend(layout::unlisted_files(self.course));
-            found.extend(metadata::roadmaps(self.course));
-            found.extend(terms::order(self.course));
+        let mut findings = Vec::new();
+        if is_whole_course {
+            findings.extend(layout::unlisted_files(self.course));
+            findings.extend(metadata::roadmaps(self.course));
+            findings.extend(terms::order(self.course));
         }
         for (index, topic) in topics.iter().enumerate() {
-            if whole
-                || exercises
-                    .iter()
-                    .any(|(checked_topic, _)| *checked_topic == index)
-            {
-                found.extend(layout::topic(self.course, topic));
-                found.extend(figures::topic(self.course, topic));
+            let has_checked_exercise = exercises
+                .iter()
+                .any(|(checked_topic, _)| *checked_topic == index);
+            if is_whole_course || has_checked_exercise {
+                findings.extend(layout::topic(self.course, topic));
+                findings.extend(figures::topic(self.course, topic));
             }
         }
 
-        found.retain(|finding| finding.counts(self.course));
+        findings.retain(|finding| finding.counts(self.course));
         Report {
-            course: found,
+            course: findings,
             exercises: exercises.into_iter().map(|(_, checked)| checked).collect(),
         }
     }
@@ -142,6 +143,7 @@ impl Checker<'_> {
         }
     }
 
+    /// Returns an exercise's findings from the static checks, the judged targets and its record.
     fn findings(
         &self,
         check: &ExerciseCheck<'_>,
@@ -167,6 +169,7 @@ impl Checker<'_> {
         findings
     }
 
+    /// Summarizes the check of one variant for the report.
     fn checked(&self, check: &ExerciseCheck<'_>) -> Checked {
         let exercise = check.exercise;
         let expected_failures = check.failures();
@@ -174,13 +177,15 @@ impl Checker<'_> {
         let tests = self.course.apparent_tests(exercise).ok();
 
         let solution = check.results.get(&TargetKind::Solution);
-        let near_limit = check
-            .results
-            .iter()
-            .filter_map(|(kind, result)| match kind {
-                TargetKind::Wrong(name) if result.near_limit => Some(name.clone()),
-                _ => None,
-            });
+        let mut near_limit = Vec::new();
+        for (kind, result) in &check.results {
+            if let TargetKind::Wrong(name) = kind
+                && result.near_limit
+            {
+                near_limit.push(name.clone());
+            }
+        }
+
         let mut outdated = BTreeSet::new();
         if check.recorded.status == Status::Outdated {
             outdated.insert(exercise.listed_language());
@@ -194,7 +199,7 @@ impl Checker<'_> {
             tests: tests.map(|tests| tests.len()),
             run_ms: solution.and_then(|result| result.run_ms),
             unseen_hints: expected_failures.iter().flat_map(unseen_hints).collect(),
-            near_limit: near_limit.collect(),
+            near_limit,
             expected_failures,
             outdated,
         }
@@ -216,7 +221,7 @@ impl Checker<'_> {
                 let (target, difference) = differences.first()?;
                 let more = match differences.len() - 1 {
                     0 => String::new(),
-                    more => format!(", and {more} more"),
+                    other_count => format!(", and {other_count} more"),
                 };
                 format!(
                     "the outcomes differ from the verification record ({target} {difference}{more}): \

@@ -22,12 +22,15 @@ pub fn select<'t>(
         .collect();
 
     let filter = match Filter::parse(terms, course) {
+        Ok(filter) => filter,
+        // The filter doesn't know the names of broken exercises.
         Err(_) if !broken_exercises.is_empty() => return Ok((Vec::new(), broken_exercises)),
-        filter => filter?,
+        Err(error) => return Err(error.into()),
     };
 
     let selected = filter.select(course);
-    if selected.is_empty() && broken_exercises.is_empty() && !terms.is_empty() {
+    let has_no_match = selected.is_empty() && broken_exercises.is_empty();
+    if has_no_match && !terms.is_empty() {
         return Err(no_match(terms).into());
     }
     Ok((selected, broken_exercises))

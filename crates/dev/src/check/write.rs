@@ -18,25 +18,20 @@ impl Checker<'_> {
     pub(super) fn write(&self, checks: &mut [ExerciseCheck<'_>]) -> anyhow::Result<()> {
         for check in checks {
             let exercise = check.exercise;
-            let Some(record) = updated(self.course, check) else {
+            let Some(record) = updated_record(self.course, check) else {
                 continue;
             };
-            if check
-                .recorded
-                .own_files
-                .is_some_and(|hash| record.is_for(hash))
-            {
+            let own_files = check.recorded.own_files;
+            let matches_files = own_files.is_some_and(|hash| record.is_for(hash));
+            if matches_files {
                 check.recorded.status = Status::Current;
             }
 
             let path = exercise.record_path();
             let text = self.course.record_file_with(exercise, record);
-            if !self
-                .course
-                .bundle()
-                .text(&path)
-                .is_ok_and(|saved| saved == text)
-            {
+            let saved_text = self.course.bundle().text(&path);
+            let is_unchanged = saved_text.is_ok_and(|saved| saved == text);
+            if !is_unchanged {
                 fs_util::save(&self.path(&path), &text)?;
             }
             self.remove_legacy_record(exercise)?;
@@ -69,17 +64,21 @@ impl Checker<'_> {
 }
 
 /// Returns the record to save. An exercise that couldn't be judged keeps the one it has.
-fn updated(course: &Course, check: &ExerciseCheck<'_>) -> Option<Record> {
-    let known = check.recorded.record.clone();
+fn updated_record(course: &Course, check: &ExerciseCheck<'_>) -> Option<Record> {
+    let saved_record = check.recorded.record.clone();
     if !can_run(check.exercise) {
-        return known;
+        return saved_record;
     }
     let Some(failures) = check.failures() else {
-        return known;
+        return saved_record;
     };
 
-    let mut findings = check.results.values().flat_map(|result| &result.findings);
-    if !findings.any(|finding| finding.counts(course)) {
+    let has_findings = check
+        .results
+        .values()
+        .flat_map(|result| &result.findings)
+        .any(|finding| finding.counts(course));
+    if !has_findings {
         return Some(Record {
             failures,
             own_files: check.recorded.own_files.map(|hash| hash.to_string()),
@@ -87,8 +86,8 @@ fn updated(course: &Course, check: &ExerciseCheck<'_>) -> Option<Record> {
     }
 
     // Without the hash, new outcomes stay outdated until the findings are fixed.
-    match known {
-        Some(known) if known.failures == failures => Some(known),
+    match saved_record {
+        Some(record) if record.failures == failures => Some(record),
         _ => Some(Record {
             failures,
             own_files: None,

@@ -17,17 +17,18 @@ pub fn topic(course: &Course, topic: &Topic) -> Vec<Finding> {
         .list(&format!("exercises/{}", topic.dir()))
         .unwrap_or_default();
 
-    let mut found = Vec::new();
+    let mut findings = Vec::new();
     for path in paths.iter().filter(|path| path.ends_with(".md")) {
         if let Ok(markdown) = bundle.text(path) {
-            found.extend(check(path, &markdown));
+            findings.extend(check(path, &markdown));
         }
     }
-    found
+    findings
 }
 
+/// Checks that each figure in a Markdown file has alt text and isn't too wide.
 fn check(path: &str, markdown: &str) -> Vec<Finding> {
-    let mut found = Vec::new();
+    let mut findings = Vec::new();
     let mut events = Parser::new(markdown).into_offset_iter();
     while let Some((event, range)) = events.next() {
         let Event::Start(Tag::CodeBlock(kind)) = event else {
@@ -44,7 +45,7 @@ fn check(path: &str, markdown: &str) -> Vec<Finding> {
 
         let mut report = |what: String| {
             let line = markdown[..range.start].matches('\n').count() + 1;
-            found.push(Finding::new(Rule::Figures, format!("{path}:{line}"), what));
+            findings.push(Finding::new(Rule::Figures, format!("{path}:{line}"), what));
         };
         if figure.caption.is_empty() {
             report(
@@ -61,5 +62,5 @@ fn check(path: &str, markdown: &str) -> Vec<Finding> {
             ));
         }
     }
-    found
+    findings
 }

@@ -38,20 +38,23 @@ impl Names {
         names
     }
 
+    /// Records the imports in `stream` and the unqualified names that it uses, at any depth.
     fn visit(&mut self, stream: TokenStream) {
         let tokens: Vec<TokenTree> = stream.into_iter().collect();
         for (index, token) in tokens.iter().enumerate() {
-            let follows =
-                |distance, mark| index >= distance && is_punct(&tokens[index - distance], mark);
-            let is_attribute = follows(1, '#');
-            let is_qualified = follows(1, '.') || (follows(1, ':') && follows(2, ':'));
-            let rest = &tokens[index + 1..];
+            let preceding = &tokens[..index];
+            let is_attribute = matches!(preceding, [.., last] if is_punct(last, '#'));
+            let is_member = matches!(preceding, [.., last] if is_punct(last, '.'));
+            let is_path_segment =
+                matches!(preceding, [.., one, two] if is_punct(one, ':') && is_punct(two, ':'));
+            let is_qualified = is_member || is_path_segment;
+            let following = &tokens[index + 1..];
 
             match token {
                 // Skip attributes. The names in `#[derive(…)]` are macros that are always in scope.
                 TokenTree::Group(group) if !is_attribute => self.visit(group.stream()),
-                TokenTree::Ident(word) if word == "use" && !rest.is_empty() => {
-                    self.add_import(word, rest)
+                TokenTree::Ident(word) if word == "use" && !following.is_empty() => {
+                    self.add_import(word, following)
                 }
                 TokenTree::Ident(word) if !is_qualified => {
                     self.used.insert(word.to_string());

@@ -8,9 +8,9 @@ use crate::check::finding::{Finding, Rule};
 /// Checks that an incident has a runbook and an evidence test, and that its code is complete.
 pub fn exercise(course: &Course, exercise: &Exercise) -> Vec<Finding> {
     let dir = exercise.dir();
-    let mut found = Vec::new();
+    let mut findings = Vec::new();
     if !exercise.given.iter().any(|name| name == RUNBOOK) {
-        found.push(Finding::new(
+        findings.push(Finding::new(
             Rule::Files,
             format!("{dir}/exercise.toml"),
             format!("an incident needs a runbook: write {RUNBOOK} and list it in `given`"),
@@ -18,8 +18,8 @@ pub fn exercise(course: &Course, exercise: &Exercise) -> Vec<Finding> {
     }
 
     // The layout rule reports missing files.
-    if !course.has_evidence_test(exercise).unwrap_or(true) {
-        found.push(Finding::new(
+    if let Ok(false) = course.has_evidence_test(exercise) {
+        findings.push(Finding::new(
             Rule::Tests,
             format!("{dir}/tests.rs"),
             format!(
@@ -29,11 +29,11 @@ pub fn exercise(course: &Course, exercise: &Exercise) -> Vec<Finding> {
         ));
     }
 
-    for dir in [dir, exercise.solution_dir()] {
+    for code_dir in [dir, exercise.solution_dir()] {
         for file in exercise.files.iter().filter(|file| file.ends_with(".rs")) {
-            let path = format!("{dir}/{file}");
+            let path = format!("{code_dir}/{file}");
             let source = course.bundle().text(&path).unwrap_or_default();
-            found.extend(steps::todos(&source).iter().map(|todo| {
+            findings.extend(steps::todos(&source).iter().map(|todo| {
                 Finding::new(
                     Rule::Stub,
                     format!("{path}:{}", todo.line),
@@ -42,5 +42,5 @@ pub fn exercise(course: &Course, exercise: &Exercise) -> Vec<Finding> {
             }));
         }
     }
-    found
+    findings
 }

@@ -30,7 +30,7 @@ pub fn topic(course: &Course, topic: &Topic) -> Vec<Finding> {
 pub(crate) fn unlisted_files(course: &Course) -> Vec<Finding> {
     let described = described_paths(course);
 
-    let mut found = Vec::new();
+    let mut findings = Vec::new();
     for root in ["exercises", "solutions"] {
         let Ok(paths) = course.bundle().list(root) else {
             continue;
@@ -41,15 +41,16 @@ pub(crate) fn unlisted_files(course: &Course) -> Vec<Finding> {
             }
 
             // An unlisted exercise is reported once, and not for each of its files.
+            // Its directory is `ROOT/TOPIC/NAME`.
             let place = path.split('/').take(3).collect::<Vec<_>>().join("/");
             let what = "not listed in info.toml: add it to its topic's `exercises`, or remove it";
             let finding = Finding::new(Rule::Files, place, what);
-            if !found.contains(&finding) {
-                found.push(finding);
+            if !findings.contains(&finding) {
+                findings.push(finding);
             }
         }
     }
-    found
+    findings
 }
 
 /// Returns the paths of the chapters, the design questions' material and the generated files.
@@ -91,33 +92,38 @@ pub fn exercise(course: &Course, exercise: &Exercise) -> Vec<Finding> {
     let diffs = super::stage::diffs(course, exercise);
 
     let mut exercise_files = exercise_files(course, exercise, diffs.in_exercise_dir);
+    // Leave out the files that are shared from another version's directory.
     exercise_files.retain(|name| {
         exercise.files.contains(name) || course.source_dir(exercise, name) == exercise.dir()
     });
-    let mut found = directory(course, exercise, &exercise.dir(), &exercise_files);
+    let mut findings = check_directory(course, exercise, &exercise.dir(), &exercise_files);
 
     let mut solution_files = stored_files(exercise);
     solution_files.retain(|name| course.solution_dir_of(exercise, name) != exercise.dir());
     solution_files.extend(diffs.in_solution_dir);
+
+    // `after.md` is in the solution directory unless several versions share it.
+    let has_shared_afterword = exercise.afterword_dir() != exercise.solution_dir();
     if exercise.subdirectory().is_some() {
-        found.extend(around_subdirectory(course, exercise));
-    } else if exercise.afterword_dir() != exercise.solution_dir() {
+        findings.extend(check_shared_files(course, exercise));
+    } else if has_shared_afterword {
         let path = format!("{}/after.md", exercise.afterword_dir());
         if !course.bundle().contains(&path) {
-            found.push(Finding::new(Rule::Files, path, "file is missing").under(HouseRule::Texts));
+            findings
+                .push(Finding::new(Rule::Files, path, "file is missing").under(HouseRule::Texts));
         }
     } else {
         solution_files.push("after.md".into());
     }
-    found.extend(directory(
+    findings.extend(check_directory(
         course,
         exercise,
         &exercise.solution_dir(),
         &solution_files,
     ));
 
-    found.extend(outside_causes(course, exercise));
-    found
+    findings.extend(outside_causes(course, exercise));
+    findings
 }
 
 /// Returns the learner's files that the course stores, which excludes seeds.
@@ -155,7 +161,7 @@ fn exercise_files(course: &Course, exercise: &Exercise, diffs: Vec<String>) -> V
 
 /// Checks the files that a version needs outside its subdirectories. If another version has no
 /// subdirectory, its check covers the shared ones.
-fn around_subdirectory(course: &Course, exercise: &Exercise) -> Vec<Finding> {
+fn check_shared_files(course: &Course, exercise: &Exercise) -> Vec<Finding> {
     let mut kit_files = Vec::new();
     for name in &exercise.given {
         if exercise.is_from_python_kit(name) {
@@ -166,23 +172,24 @@ fn around_subdirectory(course: &Course, exercise: &Exercise) -> Vec<Finding> {
         kit_files.push(format!("{}/go.mod", go::KIT));
     }
 
-    let mut found = Vec::new();
+    let mut findings = Vec::new();
     let what = "file is missing: the tests import it, so copy it from the backlings repository";
     for path in kit_files {
         if !course.bundle().contains(&path) {
-            found.push(Finding::new(Rule::Files, path, what));
+            findings.push(Finding::new(Rule::Files, path, what));
         }
     }
 
-    if exercise
+    let all_have_subdirectories = exercise
         .versions()
-        .all(|version| version.subdirectory().is_some())
-    {
-        let check = |dir: String, name: &str| directory(course, exercise, &dir, &[name.into()]);
-        found.extend(check(exercise.shared_dir(), "exercise.toml"));
-        found.extend(check(exercise.solution_root(), "after.md"));
+        .all(|version| version.subdirectory().is_some());
+    if all_have_subdirectories {
+        let check =
+            |dir: String, name: &str| check_directory(course, exercise, &dir, &[name.into()]);
+        findings.extend(check(exercise.shared_dir(), "exercise.toml"));
+        findings.extend(check(exercise.solution_root(), "after.md"));
     }
-    found
+    findings
 }
 
 /// Reports the solution files of an incident with several causes that belong to none of them.
@@ -214,35 +221,40 @@ fn belongs_to_variant(exercise: &Exercise, path: &str) -> bool {
     })
 }
 
-/// Checks that `dir` contains exactly the `wanted` files. Wrong answers and the files of other
+/// Checks that `dir` contains exactly the `expected_files`. Wrong answers and the files of other
 /// versions are checked elsewhere.
-fn directory(course: &Course, exercise: &Exercise, dir: &str, wanted: &[String]) -> Vec<Finding> {
-    let present = match course.bundle().list(dir) {
-        Ok(present) => present,
+fn check_directory(
+    course: &Course,
+    exercise: &Exercise,
+    dir: &str,
+    expected_files: &[String],
+) -> Vec<Finding> {
+    let paths = match course.bundle().list(dir) {
+        Ok(paths) => paths,
         Err(error) => return vec![Finding::new(Rule::Files, dir, error.to_string())],
     };
     let name_of = |path: &str| path[dir.len() + 1..].to_string();
 
-    let mut found = Vec::new();
-    for name in wanted {
-        if present.iter().any(|path| name_of(path) == *name) {
+    let mut findings = Vec::new();
+    for name in expected_files {
+        if paths.iter().any(|path| name_of(path) == *name) {
             continue;
         }
-        let mut missing = Finding::new(Rule::Files, format!("{dir}/{name}"), "file is missing");
+        let mut finding = Finding::new(Rule::Files, format!("{dir}/{name}"), "file is missing");
         if name == "after.md" {
-            missing = missing.under(HouseRule::Texts);
+            finding = finding.under(HouseRule::Texts);
         }
-        found.push(missing);
+        findings.push(finding);
     }
 
-    for path in &present {
+    for path in &paths {
         let name = name_of(path);
-        if !wanted.contains(&name) && !is_checked_elsewhere(course, exercise, dir, &name) {
+        if !expected_files.contains(&name) && !is_checked_elsewhere(course, exercise, dir, &name) {
             let what = "unexpected file: remove it, or list it in exercise.toml";
-            found.push(Finding::new(Rule::Files, path, what));
+            findings.push(Finding::new(Rule::Files, path, what));
         }
     }
-    found
+    findings
 }
 
 /// Returns whether the file `name` in `dir` is a record, a wrong answer or part of another version.

@@ -15,13 +15,13 @@ pub fn roadmaps(course: &Course) -> Vec<Finding> {
         let path = course.bundle().locate(file);
         Rule::Metadata.findings(path.as_deref().unwrap_or(file), errors)
     };
-    let mut found = of("info.toml", course.roadmap_errors());
-    found.extend(of("guide.toml", course.guide_errors()));
-    found.extend(of("guide.toml", Material::errors(course)));
-    found.extend(of("placement.toml", course.placement_errors()));
-    found.extend(of("info.toml", course.synonym_errors()));
-    found.extend(of("guide.toml", course.renamed_term_errors()));
-    found
+    let mut findings = of("info.toml", course.roadmap_errors());
+    findings.extend(of("guide.toml", course.guide_errors()));
+    findings.extend(of("guide.toml", Material::errors(course)));
+    findings.extend(of("placement.toml", course.placement_errors()));
+    findings.extend(of("info.toml", course.synonym_errors()));
+    findings.extend(of("guide.toml", course.renamed_term_errors()));
+    findings
 }
 
 /// Validates an exercise's `exercise.toml`.
@@ -29,14 +29,14 @@ pub fn exercise(course: &Course, exercise: &Exercise) -> Vec<Finding> {
     let shared = format!("{}/exercise.toml", exercise.shared_dir());
     let own = format!("{}/exercise.toml", exercise.dir());
 
-    let mut found = Vec::new();
-    for finding in Rule::Metadata.findings(&shared, by_house_rules(exercise)) {
-        found.push(finding.under(HouseRule::Metadata));
+    let mut findings = Vec::new();
+    for finding in Rule::Metadata.findings(&shared, house_rule_errors(exercise)) {
+        findings.push(finding.under(HouseRule::Metadata));
     }
-    found.extend(Rule::Metadata.findings(&shared, structure(course, exercise)));
-    found.extend(Rule::Metadata.findings(&own, parts_and_rules(course, exercise)));
-    found.extend(Rule::Hints.findings(&own, hints(exercise)));
-    found
+    findings.extend(Rule::Metadata.findings(&shared, structure(course, exercise)));
+    findings.extend(Rule::Metadata.findings(&own, parts_and_rules(course, exercise)));
+    findings.extend(Rule::Hints.findings(&own, hints(exercise)));
+    findings
 }
 
 fn structure(course: &Course, exercise: &Exercise) -> Vec<String> {
@@ -64,26 +64,26 @@ fn structure(course: &Course, exercise: &Exercise) -> Vec<String> {
 fn prerequisite_problem(
     course: &Course,
     exercise: &Exercise,
-    needed: &str,
+    prerequisite: &str,
 ) -> Option<&'static str> {
     let position = |name: &str| {
         course
             .exercises()
             .iter()
-            .position(|other| other.name == name)
+            .position(|candidate| candidate.name == name)
     };
-    if position(needed).is_none() {
+    if position(prerequisite).is_none() {
         return Some("does not exist");
     }
-    if position(needed) < position(&exercise.name) {
+    if position(prerequisite) < position(&exercise.name) {
         return None;
     }
 
     let is_taught_first = course
         .exercises_in_order(FULL_ROADMAP)
         .into_iter()
-        .take_while(|other| other.name != exercise.name)
-        .any(|earlier| earlier.name == needed);
+        .take_while(|candidate| candidate.name != exercise.name)
+        .any(|earlier| earlier.name == prerequisite);
     if is_taught_first {
         return None;
     }
@@ -113,7 +113,8 @@ fn parts_and_rules(course: &Course, exercise: &Exercise) -> Vec<String> {
     errors
 }
 
-fn by_house_rules(exercise: &Exercise) -> Vec<String> {
+/// Checks the title, the tags and the time estimate against the house rules.
+fn house_rule_errors(exercise: &Exercise) -> Vec<String> {
     let mut errors = Vec::new();
     if exercise.title.trim().is_empty() || exercise.title.chars().count() > 80 {
         errors.push("`title` must be 1 to 80 characters long".into());
@@ -137,33 +138,37 @@ fn by_house_rules(exercise: &Exercise) -> Vec<String> {
         }
     }
 
-    let per_part = if exercise.edits_project() { 240 } else { 120 };
-    let longest = per_part * exercise.parts.len().max(1);
-    if !(2..=longest).contains(&(exercise.minutes as usize)) {
+    let max_minutes_per_part = if exercise.edits_project() { 240 } else { 120 };
+    let max_minutes = max_minutes_per_part * exercise.parts.len().max(1);
+    if !(2..=max_minutes).contains(&(exercise.minutes as usize)) {
         errors.push(format!(
-            "`minutes` must be between 2 and {longest}, found {}",
+            "`minutes` must be between 2 and {max_minutes}, found {}",
             exercise.minutes
         ));
     }
     errors
 }
 
+/// Checks the number of hints and the length of each.
 fn hints(exercise: &Exercise) -> Vec<String> {
     let mut errors = Vec::new();
-    let (fewest, most) = if exercise.is_incident() {
+    let (min_hints, max_per_part) = if exercise.is_incident() {
         (3, 5)
     } else {
         (2, 4)
     };
-    let hints = exercise.hints.len();
-    let are_by_part = exercise.hints.iter().any(|hint| !hint.parts.is_empty());
-    let most = if are_by_part {
-        most * exercise.parts.len()
+    let has_hints_by_part = exercise.hints.iter().any(|hint| !hint.parts.is_empty());
+    let max_hints = if has_hints_by_part {
+        max_per_part * exercise.parts.len()
     } else {
-        most
+        max_per_part
     };
-    if !(fewest..=most).contains(&hints) {
-        errors.push(format!("expected {fewest} to {most} hints, found {hints}"));
+
+    let count = exercise.hints.len();
+    if !(min_hints..=max_hints).contains(&count) {
+        errors.push(format!(
+            "expected {min_hints} to {max_hints} hints, found {count}"
+        ));
     }
 
     for (hint, number) in exercise.hints.iter().zip(1..) {

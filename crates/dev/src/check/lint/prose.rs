@@ -23,22 +23,22 @@ const MIN_WRONG_FIXES: usize = 2;
 const MIN_DRILL_WRONG_ANSWERS: usize = 2;
 const DRILLS: &str = "coding_practice";
 
-/// Runs static checks on an exercise. If `named` is set, its tests must not use a glob import from
+/// Runs static checks on an exercise. With `forbid_glob`, its tests must not use a glob import from
 /// `super`.
-pub fn exercise(course: &Course, exercise: &Exercise, named: bool) -> Vec<Finding> {
-    let mut found = metadata::exercise(course, exercise);
-    found.extend(layout::exercise(course, exercise));
-    found.extend(test_imports(course, exercise, named));
-    found.extend(problem(course, exercise));
-    found.extend(afterword(course, exercise));
-    found.extend(wrong_answers(course, exercise));
-    found.extend(line_lengths(course, exercise));
-    found
+pub fn exercise(course: &Course, exercise: &Exercise, forbid_glob: bool) -> Vec<Finding> {
+    let mut findings = metadata::exercise(course, exercise);
+    findings.extend(layout::exercise(course, exercise));
+    findings.extend(test_imports(course, exercise, forbid_glob));
+    findings.extend(problem(course, exercise));
+    findings.extend(afterword(course, exercise));
+    findings.extend(wrong_answers(course, exercise));
+    findings.extend(line_lengths(course, exercise));
+    findings
 }
 
-/// Checks that the tests don't rely on the learner's imports and, if `named` is set, that they
+/// Checks that the tests don't rely on the learner's imports and, with `forbid_glob`, that they
 /// don't use `super::*`.
-fn test_imports(course: &Course, exercise: &Exercise, named: bool) -> Option<Finding> {
+fn test_imports(course: &Course, exercise: &Exercise, forbid_glob: bool) -> Option<Finding> {
     if !exercise.declares_tests() {
         return None;
     }
@@ -46,20 +46,21 @@ fn test_imports(course: &Course, exercise: &Exercise, named: bool) -> Option<Fin
     let place = format!("{}/tests.rs", exercise.dir());
     let text = |path: &str| course.bundle().text(path).ok();
     let tests = text(&place)?;
-    if named && shadowing::has_glob_import(&tests) {
+    if forbid_glob && shadowing::has_glob_import(&tests) {
         let what = "`use super::*` lets the learner's names shadow the ones the tests use: import each \
             item from `super` by name";
         return Some(Finding::new(Rule::Tests, place, what));
     }
 
-    let borrowed = imports::borrowed(&text(&exercise.main_path())?, &tests);
-    if borrowed.is_empty() {
+    let stub = text(&exercise.main_path())?;
+    let borrowed_names = imports::borrowed(&stub, &tests);
+    if borrowed_names.is_empty() {
         return None;
     }
     let what = format!(
         "the tests rely on the learner's imports for {}: add the imports to tests.rs so \
          that other solutions also compile",
-        borrowed.join(", ")
+        borrowed_names.join(", ")
     );
     Some(Finding::new(Rule::Tests, place, what))
 }
@@ -72,23 +73,25 @@ fn problem(course: &Course, exercise: &Exercise) -> Vec<Finding> {
     }
 
     let main = &exercise.files[0];
-    let place = exercise.main_path();
-    let solved = format!("{}/{main}", course.solution_dir_of(exercise, main));
+    let stub_path = exercise.main_path();
+    let solution_path = format!("{}/{main}", course.solution_dir_of(exercise, main));
     // The layout rule reports missing files.
-    let (Ok(stub), Ok(solution)) = (course.bundle().text(&place), course.bundle().text(&solved))
-    else {
+    let (Ok(stub), Ok(solution)) = (
+        course.bundle().text(&stub_path),
+        course.bundle().text(&solution_path),
+    ) else {
         return Vec::new();
     };
 
-    let text = statement_lines(main, &stub);
-    let repeated = statement_lines(main, &solution);
-    let mut found = statement_length(exercise, &place, text.len());
-    if !repeated.is_empty() && repeated != text {
-        found.push(Finding::new(
+    let stub_statement = statement_lines(main, &stub);
+    let solution_statement = statement_lines(main, &solution);
+    let mut findings = statement_length(exercise, &stub_path, stub_statement.len());
+    if !solution_statement.is_empty() && solution_statement != stub_statement {
+        findings.push(Finding::new(
             Rule::Header,
-            &solved,
+            &solution_path,
             format!(
-                "the problem statement differs from the one in {place}: remove it here, and the \
+                "the problem statement differs from the one in {stub_path}: remove it here, and the \
                  stub's statement will be used"
             ),
         ));
@@ -96,33 +99,34 @@ fn problem(course: &Course, exercise: &Exercise) -> Vec<Finding> {
 
     if exercise.is_incident() {
         if exercise.declares_tests() {
-            found.extend(ending(&place, &stub));
-            if solved != place {
-                found.extend(ending(&solved, &solution));
+            findings.extend(check_ending(&stub_path, &stub));
+            // A file that the fix doesn't change serves as both the stub and the solution.
+            if solution_path != stub_path {
+                findings.extend(check_ending(&solution_path, &solution));
             }
         }
-        found.extend(incident::exercise(course, exercise));
-        return found;
+        findings.extend(incident::exercise(course, exercise));
+        return findings;
     }
 
-    found.extend(stub_steps(course, exercise));
+    findings.extend(stub_steps(course, exercise));
     if exercise.has_failing_steps() {
         if exercise.declares_tests() {
-            found.extend(ending(&solved, &solution));
+            findings.extend(check_ending(&solution_path, &solution));
         }
         for step in steps::in_file(exercise, main, &solution) {
             let what = format!(
                 "the solution still contains {}",
                 expectations::a_step(exercise)
             );
-            found.push(Finding::new(
+            findings.push(Finding::new(
                 Rule::Steps,
-                format!("{solved}:{}", step.line),
+                format!("{solution_path}:{}", step.line),
                 what,
             ));
         }
     }
-    found
+    findings
 }
 
 fn statement_lines<'a>(file: &str, source: &'a str) -> Vec<&'a str> {
@@ -134,30 +138,30 @@ fn statement_lines<'a>(file: &str, source: &'a str) -> Vec<&'a str> {
 
 /// Checks that the stub has steps, and that they are numbered consecutively across its files.
 fn stub_steps(course: &Course, exercise: &Exercise) -> Vec<Finding> {
-    let mut found = Vec::new();
-    let mut steps = 0;
+    let mut findings = Vec::new();
+    let mut step_count = 0;
     for file in &exercise.files {
         let path = format!("{}/{file}", exercise.dir());
         let Ok(source) = course.bundle().text(&path) else {
             continue;
         };
 
-        let here = steps::in_file(exercise, file, &source);
-        if let Some((line, what)) = steps::gap(&here, steps + 1) {
-            found.push(Finding::new(Rule::Steps, format!("{path}:{line}"), what));
+        let file_steps = steps::in_file(exercise, file, &source);
+        if let Some((line, what)) = steps::gap(&file_steps, step_count + 1) {
+            findings.push(Finding::new(Rule::Steps, format!("{path}:{line}"), what));
         }
-        steps += u32::try_from(here.len()).unwrap_or(u32::MAX);
+        step_count += u32::try_from(file_steps.len()).unwrap_or(u32::MAX);
 
         if file.ends_with(".rs") && *file == exercise.files[0] {
-            found.extend(ending(&path, &source));
+            findings.extend(check_ending(&path, &source));
         }
     }
 
-    if steps == 0 {
+    if step_count == 0 {
         let what = format!("the stub has no steps: add {}", example_step(exercise));
-        found.push(Finding::new(Rule::Steps, exercise.main_path(), what));
+        findings.push(Finding::new(Rule::Steps, exercise.main_path(), what));
     }
-    found
+    findings
 }
 
 fn example_step(exercise: &Exercise) -> &'static str {
@@ -185,7 +189,7 @@ fn statement_length(exercise: &Exercise, place: &str, lines: usize) -> Vec<Findi
     vec![Finding::new(Rule::Header, place, what)]
 }
 
-fn ending(path: &str, source: &str) -> Option<Finding> {
+fn check_ending(path: &str, source: &str) -> Option<Finding> {
     let mut last = source
         .lines()
         .rev()
@@ -217,16 +221,16 @@ fn wrong_answers(course: &Course, exercise: &Exercise) -> Vec<Finding> {
     };
 
     let minimum = min_wrong_answers(course, exercise);
-    let mut found = Vec::new();
+    let mut findings = Vec::new();
     if answers.len() < minimum {
         let what = format!(
             "expected at least {minimum} wrong answers, found {}",
             answers.len()
         );
-        found.push(Finding::new(Rule::Wrong, &dir, what).under(HouseRule::WrongAnswers));
+        findings.push(Finding::new(Rule::Wrong, &dir, what).under(HouseRule::WrongAnswers));
     }
 
-    let mut seen: Vec<(String, Vec<File>)> = Vec::new();
+    let mut distinct_answers: Vec<(String, Vec<File>)> = Vec::new();
     for (name, answer) in answers {
         let place = format!("{dir}/{name}.diff");
         let applied = match answer {
@@ -236,21 +240,24 @@ fn wrong_answers(course: &Course, exercise: &Exercise) -> Vec<Finding> {
         let files = match applied {
             Ok(files) => files,
             Err(error) => {
-                found.push(Finding::new(Rule::Wrong, place, error.to_string()));
+                findings.push(Finding::new(Rule::Wrong, place, error.to_string()));
                 continue;
             }
         };
 
-        match seen.iter().find(|(_, known)| *known == files) {
-            Some((same, _)) => found.push(Finding::new(
+        match distinct_answers
+            .iter()
+            .find(|(_, earlier_files)| *earlier_files == files)
+        {
+            Some((earlier_name, _)) => findings.push(Finding::new(
                 Rule::Wrong,
                 place,
-                format!("duplicate of {same}.diff"),
+                format!("duplicate of {earlier_name}.diff"),
             )),
-            None => seen.push((name, files)),
+            None => distinct_answers.push((name, files)),
         }
     }
-    found
+    findings
 }
 
 fn min_wrong_answers(course: &Course, exercise: &Exercise) -> usize {
@@ -283,7 +290,7 @@ fn apply_wrong_answer(
 }
 
 fn line_lengths(course: &Course, exercise: &Exercise) -> Vec<Finding> {
-    let mut found = Vec::new();
+    let mut findings = Vec::new();
     for file in exercise.files.iter().chain(&exercise.given) {
         let path = format!("{}/{file}", exercise.dir());
         let Ok(source) = course.bundle().text(&path) else {
@@ -295,9 +302,9 @@ fn line_lengths(course: &Course, exercise: &Exercise) -> Vec<Finding> {
             if width > MAX_COLUMNS {
                 let what =
                     format!("line is too long: {width} columns, but the limit is {MAX_COLUMNS}");
-                found.push(Finding::new(Rule::Layout, format!("{path}:{number}"), what));
+                findings.push(Finding::new(Rule::Layout, format!("{path}:{number}"), what));
             }
         }
     }
-    found
+    findings
 }

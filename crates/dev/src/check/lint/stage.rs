@@ -12,47 +12,50 @@ const MIN_STATEMENT_WORDS: usize = 150;
 
 /// Checks a stage's statement, and that its starters and references can be used.
 pub(super) fn exercise(course: &Course, stage: &Exercise) -> Vec<Finding> {
-    let mut found = Vec::new();
+    let mut findings = Vec::new();
     // The layout rule reports missing files.
     if let Ok(statement) = course.statement(stage) {
         let place = stage.main_path();
-        found.extend(too_short(&place, &statement, MIN_STATEMENT_WORDS));
+        findings.extend(too_short(&place, &statement, MIN_STATEMENT_WORDS));
         if !statement.contains("```") {
             let what = "the statement needs an example in a code block";
-            found.push(Finding::new(Rule::Header, place, what).under(HouseRule::Texts));
+            findings.push(Finding::new(Rule::Header, place, what).under(HouseRule::Texts));
         }
     }
 
     match &stage.kind {
-        ExerciseKind::Stage(own) => found.extend(side_stage(course, stage, own)),
-        ExerciseKind::Ticket(own) => found.extend(regression_test(course, stage, own)),
+        ExerciseKind::Stage(settings) => findings.extend(side_stage(course, stage, settings)),
+        ExerciseKind::Ticket(ticket) => findings.extend(regression_test(course, stage, ticket)),
         ExerciseKind::Code(_) | ExerciseKind::Files | ExerciseKind::Incident(_) => {}
     }
 
+    let required_language = stage.needs().writes;
     for &language in course.project_languages(stage) {
-        if stage
-            .needs()
-            .writes
-            .is_none_or(|required| required == language)
-        {
-            found.extend(code_in(course, stage, language));
+        if required_language.is_none_or(|required| required == language) {
+            findings.extend(code_in(course, stage, language));
         }
     }
 
     if course.previous_stage(stage).is_none()
         && let Err(error) = course.former_starters(stage)
     {
-        found.push(Finding::new(Rule::Files, stage.dir(), error.to_string()));
+        findings.push(Finding::new(Rule::Files, stage.dir(), error.to_string()));
     }
-    found
+    findings
 }
 
 /// Checks that the stage's reference, or else the project's starter, applies and names its language.
 fn code_in(course: &Course, stage: &Exercise, language: Language) -> Option<Finding> {
     let (place, files) = if course.has_reference(stage, language) {
         let mut files = course.reference_after(stage, language);
-        if files.is_ok() && stage.stage().is_some_and(|own| own.side && !own.optional) {
-            files = course.added_files(stage, language).and(files);
+
+        // A required side stage may only add files, which `added_files` checks.
+        let is_required_side_stage = stage.stage().is_some_and(|it| it.side && !it.optional);
+        if files.is_ok()
+            && is_required_side_stage
+            && let Err(error) = course.added_files(stage, language)
+        {
+            files = Err(error);
         }
         (Course::changes_path(stage, language), files)
     } else if course.previous_stage(stage).is_none() {
@@ -62,16 +65,20 @@ fn code_in(course: &Course, stage: &Exercise, language: Language) -> Option<Find
         return None;
     };
 
-    let error = match files.map(|files| ProjectConfig::among(&files)) {
-        Ok(Ok(config)) if config.language == Some(language) => return None,
-        Ok(Ok(_)) => format!(
+    let finding = |what: String| Some(Finding::new(Rule::Files, place, what));
+    let files = match files {
+        Ok(files) => files,
+        Err(error) => return finding(error.to_string()),
+    };
+
+    match ProjectConfig::among(&files) {
+        Ok(config) if config.language == Some(language) => None,
+        Ok(_) => finding(format!(
             "backlings.toml must have `language = \"{}\"`",
             language.name()
-        ),
-        Ok(Err(error)) => error.to_string(),
-        Err(error) => error.to_string(),
-    };
-    Some(Finding::new(Rule::Files, place, error))
+        )),
+        Err(error) => finding(error.to_string()),
+    }
 }
 
 fn side_stage(course: &Course, exercise: &Exercise, stage: &Stage) -> Option<Finding> {
@@ -118,6 +125,7 @@ pub(super) fn diffs(course: &Course, stage: &Exercise) -> Diffs {
     }
 }
 
+/// Lists the starters, maps and references that belong in a stage's two directories.
 fn stage_diffs(course: &Course, stage: &Exercise, project: &Project) -> Diffs {
     let dir = format!("{}/", stage.dir());
     let mut diffs = Diffs::default();

@@ -10,46 +10,51 @@ use crate::check::finding::{Finding, Rule};
 /// Reports terms that a roadmap explains too late, and terms that a chapter lists but doesn't
 /// define.
 pub fn order(course: &Course) -> Vec<Finding> {
-    let mut found = BTreeSet::new();
+    let mut findings = BTreeSet::new();
     for (topic, section) in course.sections() {
-        found.extend(unexplained(course, topic, section));
+        findings.extend(unexplained(course, topic, section));
     }
     for roadmap in course.roadmaps() {
-        found.extend(roadmap_order(course, roadmap));
+        findings.extend(roadmap_order(course, roadmap));
     }
-    found.into_iter().collect()
+    findings.into_iter().collect()
 }
 
+/// Checks that each chapter on a roadmap can be reached, and that the terms it needs are explained
+/// before it.
 fn roadmap_order(course: &Course, roadmap: &Roadmap) -> Vec<Finding> {
     let blocks = course.all_exercises_by_block(&roadmap.name);
     let exercises = blocks.iter().flat_map(|block| &block.exercises);
-    let on_roadmap: HashSet<&String> = exercises.map(|exercise| &exercise.name).collect();
+    let roadmap_exercises: HashSet<&String> = exercises.map(|exercise| &exercise.name).collect();
 
-    let mut found = Vec::new();
-    let mut known = terms_before(course, roadmap);
+    let mut findings = Vec::new();
+    let mut explained_terms = terms_before(course, roadmap);
     for (topic, section) in roadmap.sections().filter_map(|id| course.section(id)) {
         let path = section.chapter_path(topic);
-        let is_reached = section.exercises().any(|name| on_roadmap.contains(name));
-        if !is_reached && section.core.is_empty() && !is_reading(roadmap, section) {
+        let is_reached = section
+            .exercises()
+            .any(|name| roadmap_exercises.contains(name));
+        let relies_on_deeper_exercises = section.core.is_empty() && !is_reading(roadmap, section);
+        if relies_on_deeper_exercises && !is_reached {
             let what = format!(
                 "no exercise on the \"{}\" roadmap leads to this chapter",
                 roadmap.name
             );
-            found.push(Finding::new(Rule::Terms, &path, what));
+            findings.push(Finding::new(Rule::Terms, &path, what));
         }
 
         for term in &section.needs {
-            if !known.contains(term.as_str()) {
-                found.push(Finding::new(
+            if !explained_terms.contains(term.as_str()) {
+                findings.push(Finding::new(
                     Rule::Terms,
                     &path,
                     not_yet_explained(course, roadmap, term),
                 ));
             }
         }
-        known.extend(section.explains.iter().map(String::as_str));
+        explained_terms.extend(section.explains.iter().map(String::as_str));
     }
-    found
+    findings
 }
 
 /// Returns whether a chapter stays on the roadmap without an exercise, because it has no optional

@@ -28,6 +28,7 @@ pub(super) enum Status {
 }
 
 impl Recorded {
+    /// Reads an exercise's verification record, and finds out whether it is current.
     pub(super) fn load(course: &Course, exercise: &Exercise, targets: &[Target]) -> Self {
         // The static checks report unreadable files.
         let own_files = own_files::fingerprint(course, exercise).ok();

@@ -42,9 +42,10 @@ pub(super) fn fingerprint(
         }
     }
 
-    let settings = bundle.text(&format!("{}/exercise.toml", exercise.dir()))?;
-    let settings: toml::Table = settings.parse().unwrap_or_default();
-    let mut settings = serde_json::json!(SETTINGS.map(|key| settings.get(key)));
+    // Only the settings that affect a verdict count, in a form that doesn't depend on their order.
+    let spec_text = bundle.text(&format!("{}/exercise.toml", exercise.dir()))?;
+    let spec: toml::Table = spec_text.parse().unwrap_or_default();
+    let mut settings = serde_json::json!(SETTINGS.map(|key| spec.get(key)));
     settings.sort_all_objects();
     Ok(hash(&settings.to_string(), files))
 }
@@ -58,7 +59,10 @@ fn sources(course: &Course, exercise: &Exercise) -> Result<Vec<String>, CourseEr
     }
 
     let mut files = course.original_files(exercise)?;
-    files.retain(|file| !(exercise.edits_project() && file.name == STATEMENT));
+    if exercise.edits_project() {
+        // A stage's statement doesn't affect any verdict.
+        files.retain(|file| file.name != STATEMENT);
+    }
 
     let mut paths = Vec::new();
     for file in &files {
@@ -66,6 +70,8 @@ fn sources(course: &Course, exercise: &Exercise) -> Result<Vec<String>, CourseEr
             paths.push(format!("{dir}/{}", file.name));
         }
     }
+
+    // Some files are shared from another version's directory.
     for file in &files {
         let dir = course.source_dir(exercise, &file.name);
         if dir != exercise.dir() {

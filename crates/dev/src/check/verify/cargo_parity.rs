@@ -10,7 +10,7 @@ use std::time::Duration;
 use anyhow::{Context, anyhow, bail};
 use backlings_base::fs_util;
 use backlings_base::logging::LogError;
-use backlings_base::supervise::{Cancel, ExitKind, Job, Limits, Termination, run_parallel};
+use backlings_base::supervise::{Cancel, ExitKind, Job, Limits, Stream, Termination, run_parallel};
 use backlings_course::{Exercise, ExpectedFailure, File, VerdictName};
 use backlings_judge::{group_env, set_env};
 use backlings_workspace::{InitOptions, Workspace, package_of};
@@ -52,6 +52,9 @@ pub struct ParityResult {
 
 /// The maximum number of exercises per cargo invocation.
 const BATCH: usize = 32;
+/// The time limit for a cargo invocation is the sum of a fixed part and a part for each exercise.
+const BATCH_TIMEOUT: Duration = Duration::from_secs(600);
+const TIMEOUT_PER_EXERCISE: Duration = Duration::from_secs(10);
 
 impl Checker<'_> {
     /// Returns whether cargo unifies features across all dependency groups, as the judge does, which
@@ -84,34 +87,42 @@ impl Checker<'_> {
         };
 
         parity_jobs.sort_by_key(batch_key);
-        let batches = parity_jobs.chunk_by(|one, two| batch_key(one) == batch_key(two));
-        let batches: Vec<_> = batches.flat_map(|alike| alike.chunks(BATCH)).collect();
+        let mut batches = Vec::new();
+        for compatible_jobs in parity_jobs.chunk_by(|one, two| batch_key(one) == batch_key(two)) {
+            batches.extend(compatible_jobs.chunks(BATCH));
+        }
 
         // An incident's causes share a directory, so they must take turns.
-        for batches in batches.chunk_by(|one, two| cause(&one[0]) == cause(&two[0])) {
+        for batches_of_cause in batches.chunk_by(|one, two| cause(&one[0]) == cause(&two[0])) {
             run_parallel(
-                batches,
+                batches_of_cause,
                 self.options.jobs,
-                &|_, batch| Some(self.batch(&workspace, batch)),
+                &|_, batch| Some(self.compare_batch(&workspace, batch)),
                 &mut |_, comparisons| on(comparisons),
             );
         }
     }
 
-    fn batch(&self, workspace: &Workspace, parity_jobs: &[ParityJob<'_>]) -> Vec<ParityResult> {
+    /// Compares all cases of a batch. Each round tests the next case of every exercise that has one.
+    fn compare_batch(
+        &self,
+        workspace: &Workspace,
+        parity_jobs: &[ParityJob<'_>],
+    ) -> Vec<ParityResult> {
         let mut comparisons = Vec::new();
-        let rounds = parity_jobs.iter().map(|job| job.cases.len());
-        for round in 0..rounds.max().unwrap_or(0) {
+        let case_counts = parity_jobs.iter().map(|job| job.cases.len());
+        let rounds = case_counts.max().unwrap_or(0);
+        for round in 0..rounds {
             let entries: Vec<_> = parity_jobs
                 .iter()
                 .filter_map(|job| Some((job, job.cases.get(round)?)))
                 .collect();
 
-            let mut together = self.cargo(workspace, &entries);
+            let mut combined_run = self.cargo(workspace, &entries);
             for &(job, case) in &entries {
                 let name = &job.exercise.name;
-                let reported = match &mut together {
-                    Ok(all) => Ok(all.remove(name)),
+                let outcome_if_any = match &mut combined_run {
+                    Ok(outcomes) => Ok(outcomes.remove(name)),
                     Err(error) if entries.len() == 1 => Err(anyhow!("{error:#}")),
                     // A single build failure stops cargo from running any tests, so retry each
                     // exercise separately.
@@ -119,13 +130,13 @@ impl Checker<'_> {
                         .cargo(workspace, &[(job, case)])
                         .map(|mut outcomes| outcomes.remove(name)),
                 };
-                let reported =
-                    reported.and_then(|outcome| outcome.context("cargo reported nothing"));
+                let cargo_outcome =
+                    outcome_if_any.and_then(|outcome| outcome.context("cargo reported nothing"));
 
                 comparisons.push(ParityResult {
                     index: job.index,
                     kind: case.kind.clone(),
-                    mismatch: compare(job.exercise, case, reported),
+                    mismatch: compare(job.exercise, case, cargo_outcome),
                 });
             }
         }
@@ -192,21 +203,31 @@ impl Checker<'_> {
         }
 
         let exercises: Vec<&Exercise> = entries.iter().map(|(job, _)| job.exercise).collect();
-        let mut job = self.job(workspace, &exercises)?;
-        let never = Cancel::new();
+        let mut cargo_job = self.job(workspace, &exercises)?;
+        let cancel = Cancel::new();
         // A lab is always alone in its batch.
         let servers = exercises[0].needs().servers;
-        let _leases = self.judge.servers().connect(servers, &mut job, &never)?;
+        let _leases = self
+            .judge
+            .servers()
+            .connect(servers, &mut cargo_job, &cancel)?;
 
-        let mut output = [Vec::new(), Vec::new()];
-        let mut collect = |stream, bytes: &[u8]| output[stream as usize].extend_from_slice(bytes);
-        let outcome = self.judge.supervisor().run(&job, &never, &mut collect)?;
-        let stdout = String::from_utf8_lossy(&output[0]);
-        let stderr = String::from_utf8_lossy(&output[1]);
+        let mut stdout_bytes = Vec::new();
+        let mut stderr_bytes = Vec::new();
+        let mut collect = |stream, bytes: &[u8]| match stream {
+            Stream::Out => stdout_bytes.extend_from_slice(bytes),
+            Stream::Err => stderr_bytes.extend_from_slice(bytes),
+        };
+        let outcome = self
+            .judge
+            .supervisor()
+            .run(&cargo_job, &cancel, &mut collect)?;
+        let stdout = String::from_utf8_lossy(&stdout_bytes);
+        let stderr = String::from_utf8_lossy(&stderr_bytes);
 
-        let reported = read(&stdout, &stderr);
-        if reported.len() == entries.len() {
-            return Ok(reported);
+        let outcomes_by_exercise = read(&stdout, &stderr);
+        if outcomes_by_exercise.len() == entries.len() {
+            return Ok(outcomes_by_exercise);
         }
         match outcome.termination {
             Termination::Exited(ExitKind::Code(_)) => {
@@ -217,6 +238,7 @@ impl Checker<'_> {
         }
     }
 
+    /// Builds the `cargo test` command for these exercises.
     fn job(&self, workspace: &Workspace, exercises: &[&Exercise]) -> anyhow::Result<Job> {
         let toolchain = self.judge.toolchain()?;
         let mut args: Vec<String> = ["test", "--offline", "--no-fail-fast", "--color", "never"]
@@ -234,22 +256,22 @@ impl Checker<'_> {
                 .collect();
             args.extend(packages);
         }
-        args.extend(
-            exercises
-                .iter()
-                .map(|exercise| format!("--test={}", exercise.name)),
-        );
+        for exercise in exercises {
+            args.push(format!("--test={}", exercise.name));
+        }
 
         let target = self.state.join("cache").join("deps");
         let mut env = group_env(toolchain, &target, self.judge.linker().as_deref());
         set_env(&mut env, "RUST_BACKTRACE", "0");
+
+        let timeout = BATCH_TIMEOUT + TIMEOUT_PER_EXERCISE * exercises.len() as u32;
         Ok(Job {
             program: toolchain.cargo.clone(),
             args: args.into_iter().map(Into::into).collect(),
             dir: workspace.root().into(),
             env,
             scratch: None,
-            limits: Limits::timeout(Duration::from_secs(600 + 10 * exercises.len() as u64)),
+            limits: Limits::timeout(timeout),
         })
     }
 }
@@ -281,26 +303,29 @@ pub(super) struct PlainOutcome {
 
 /// Parses cargo's output. The nth `Running tests/NAME.rs (…/NAME-hash)` line on stderr corresponds
 /// to the nth `running …` line on stdout.
-fn read(out: &str, err: &str) -> HashMap<String, PlainOutcome> {
-    let names = err.lines().filter_map(|line| {
+fn read(stdout: &str, stderr: &str) -> HashMap<String, PlainOutcome> {
+    let names = stderr.lines().filter_map(|line| {
         let path = line.trim().strip_prefix("Running ")?;
         let binary = path.rsplit(['/', '\\']).next()?.trim_end_matches(')');
-        Some(binary.rsplit_once('-')?.0.to_string())
+        let (name, _hash) = binary.rsplit_once('-')?;
+        Some(name.to_string())
     });
 
-    let mut blocks: Vec<PlainOutcome> = Vec::new();
-    for line in out.lines() {
+    let mut outcomes: Vec<PlainOutcome> = Vec::new();
+    for line in stdout.lines() {
         let words: Vec<&str> = line.split_whitespace().collect();
-        match (words.as_slice(), blocks.last_mut()) {
-            (["running", _, "test" | "tests"], _) => blocks.push(PlainOutcome::default()),
-            (["test", name, .., "FAILED"], Some(block)) => block.failed.push((*name).to_string()),
-            (["test", "result:", result, ..], Some(block)) => {
-                block.ok = Some(*result == "ok.");
+        match (words.as_slice(), outcomes.last_mut()) {
+            (["running", _, "test" | "tests"], _) => outcomes.push(PlainOutcome::default()),
+            (["test", name, .., "FAILED"], Some(outcome)) => {
+                outcome.failed.push((*name).to_string())
+            }
+            (["test", "result:", result, ..], Some(outcome)) => {
+                outcome.ok = Some(*result == "ok.");
             }
             _ => {}
         }
     }
-    names.zip(blocks).collect()
+    names.zip(outcomes).collect()
 }
 
 /// Returns a finding if the judge's outcome differs from the `reported` one.
@@ -310,7 +335,7 @@ pub(super) fn compare(
     reported: anyhow::Result<PlainOutcome>,
 ) -> Option<Finding> {
     let command = format!("`{}`", exercise.runner().test_command());
-    let judged = case.outcome;
+    let judge_outcome = case.outcome;
     let finding = |what: String| {
         let label = match case.kind {
             TargetKind::Wrong(name) => format!("{name}.diff"),
@@ -326,30 +351,35 @@ pub(super) fn compare(
     };
 
     let prefix = exercise.test_prefix();
-    let names = reported
+    let failed_tests = reported
         .failed
         .iter()
         .map(|name| name.strip_prefix(prefix).unwrap_or(name).into());
-    let failed = ExpectedFailure::new("tests_failed", names.collect());
-    let agrees = match judged.verdict.as_str() {
+    let plain_failure = ExpectedFailure::new("tests_failed", failed_tests.collect());
+    // `ok` is `None` if the tests ended without a summary, which agrees with a crash.
+    let agrees = match judge_outcome.verdict.as_str() {
         name if VerdictName::Passed.is(name) => reported.ok == Some(true),
-        "tests_failed" => reported.ok == Some(false) && judged.agrees(&failed, exercise.varies),
+        "tests_failed" => {
+            reported.ok == Some(false) && judge_outcome.agrees(&plain_failure, exercise.varies)
+        }
         _ => reported.ok != Some(true),
     };
     if agrees {
         return None;
     }
 
-    let theirs = match reported.ok {
+    let plain_summary = match reported.ok {
         Some(true) => "passes".to_string(),
-        Some(false) => format!("fails {}", failed.tests.join(", ")),
+        Some(false) => format!("fails {}", plain_failure.tests.join(", ")),
         None => "crashes".to_string(),
     };
-    let ours = match judged.verdict.as_str() {
-        "tests_failed" => format!("tests_failed ({})", judged.tests.join(", ")),
-        other => other.to_string(),
+    let judge_summary = match judge_outcome.verdict.as_str() {
+        "tests_failed" => format!("tests_failed ({})", judge_outcome.tests.join(", ")),
+        verdict => verdict.to_string(),
     };
-    finding(format!("the judge reports {ours}, but {command} {theirs}"))
+    finding(format!(
+        "the judge reports {judge_summary}, but {command} {plain_summary}"
+    ))
 }
 
 #[cfg(test)]

@@ -25,6 +25,7 @@ pub fn run(checker: &Checker<'_>, job: &ParityJob<'_>) -> Vec<ParityResult> {
     results.collect()
 }
 
+/// Runs `go test` or `unittest` on a case, in a fresh copy of the exercise in `dir`.
 fn run_tests(
     checker: &Checker<'_>,
     dir: &Path,
@@ -66,6 +67,7 @@ fn run_tests(
     let report = outcome.stderr.text();
     let has_summary = is_go || report.lines().any(|line| line.starts_with("Ran "));
     let succeeded = outcome.termination == Termination::Exited(ExitKind::Code(0));
+    // Only a Go solution is compared, so any failure is an error.
     if is_go && !succeeded {
         anyhow::bail!("{report}{}", outcome.stdout.text());
     }

@@ -99,47 +99,47 @@ pub fn stub(exercise: &Exercise, verdict: &Verdict) -> Vec<Finding> {
     let has_steps = exercise.has_steps();
 
     if verdict.kind == VerdictKind::CompileFailed {
-        let mut finding = finding(describe(verdict));
+        let compile_error = finding(describe(verdict));
         if has_steps {
-            finding = finding.under(HouseRule::Steps);
+            return vec![compile_error.under(HouseRule::Steps)];
         }
-        return vec![finding];
+        return vec![compile_error];
     }
 
-    let mut found = warnings(Rule::Stub, &place, verdict);
+    let mut findings = warnings(Rule::Stub, &place, verdict);
     if verdict.kind != VerdictKind::TestsFailed {
-        let how = stub_expectation(exercise);
-        found.push(finding(format!("{how}, but {}", describe(verdict))));
-        return found;
+        let expectation = stub_expectation(exercise);
+        findings.push(finding(format!("{expectation}, but {}", describe(verdict))));
+        return findings;
     }
 
-    let shows_symptom = |test: &str| !test.contains(REGRESSION_TEST) && !test.contains("::");
-    if exercise.ticket().is_some()
-        && !verdict
-            .failures
-            .iter()
-            .any(|failure| shows_symptom(&failure.test))
-    {
-        found.push(finding(
+    let is_own_test = |test: &str| !test.contains(REGRESSION_TEST) && !test.contains("::");
+    let fails_own_test = verdict
+        .failures
+        .iter()
+        .any(|failure| is_own_test(&failure.test));
+    if exercise.ticket().is_some() && !fails_own_test {
+        findings.push(finding(
             "none of the ticket's own tests shows the problem in its original code".into(),
         ));
     }
 
     if exercise.has_failing_steps() {
-        for failure in verdict
+        let other_failures = verdict
             .failures
             .iter()
-            .filter(|failure| !at_a_todo(failure))
-        {
+            .filter(|failure| !at_a_todo(failure));
+        for failure in other_failures {
             let step = a_step(exercise);
             let message = first_line(&failure.message);
             let what = format!("test {} fails, but not at {step}: {message}", failure.test);
-            found.push(finding(what).under(HouseRule::Steps));
+            findings.push(finding(what).under(HouseRule::Steps));
         }
     }
 
-    if !verdict.passed.is_empty() && has_steps && !exercise.is_repair {
-        found.push(
+    let must_fail_every_test = has_steps && !exercise.is_repair;
+    if must_fail_every_test && !verdict.passed.is_empty() {
+        findings.push(
             finding(format!(
                 "these tests pass before the learner has written anything: {}",
                 verdict.passed.join(", ")
@@ -147,7 +147,7 @@ pub fn stub(exercise: &Exercise, verdict: &Verdict) -> Vec<Finding> {
             .under(HouseRule::Steps),
         );
     }
-    found
+    findings
 }
 
 /// Says how this kind of exercise must fail before the learner has changed it.
@@ -190,19 +190,19 @@ pub fn solution(
     let place = exercise.solution_path();
     let finding = |what: String| Finding::new(Rule::Solution, &place, what);
 
-    let failed: Vec<&Verdict> = verdicts
+    let failed_runs: Vec<&Verdict> = verdicts
         .iter()
         .filter(|verdict| !verdict.passed())
         .collect();
-    if let Some(first) = failed.first() {
+    if let Some(first) = failed_runs.first() {
         if let Some(error) = environment(first, &place) {
             return vec![error];
         }
         let mut what = describe(first);
-        if failed.len() < verdicts.len() {
+        if failed_runs.len() < verdicts.len() {
             what = format!(
                 "flaky: failed in {} of {} runs ({what})",
-                failed.len(),
+                failed_runs.len(),
                 verdicts.len()
             );
         }
@@ -212,11 +212,11 @@ pub fn solution(
     let Some(first) = verdicts.first() else {
         return Vec::new();
     };
-    let mut found = warnings(Rule::Solution, &place, first);
-    found.extend(first.notes.iter().map(|note| finding(note.clone())));
-    found.extend(too_slow(exercise, verdicts, slowdown));
-    found.extend(unrequired_tests(exercise, files, first));
-    found
+    let mut findings = warnings(Rule::Solution, &place, first);
+    findings.extend(first.notes.iter().map(|note| finding(note.clone())));
+    findings.extend(too_slow(exercise, verdicts, slowdown));
+    findings.extend(unrequired_tests(exercise, files, first));
+    findings
 }
 
 /// Returns a finding if the solution's tests would exceed the limit on the reference machine.
@@ -253,13 +253,13 @@ fn too_slow(
 
 /// Returns a finding if the solution passed tests that the judge doesn't expect.
 fn unrequired_tests(exercise: &Exercise, files: &[File], verdict: &Verdict) -> Option<Finding> {
-    let extra: Vec<&str> = verdict
+    let extra_tests: Vec<&str> = verdict
         .passed
         .iter()
         .filter(|test| !verdict.expected.contains(test))
         .map(String::as_str)
         .collect();
-    if extra.is_empty() {
+    if extra_tests.is_empty() {
         return None;
     }
 
@@ -269,15 +269,16 @@ fn unrequired_tests(exercise: &Exercise, files: &[File], verdict: &Verdict) -> O
         format!(
             "the judge does not require these tests because their names are defined in \
              another file: {}; pass the names to the macro that generates them",
-            extra.join(", ")
+            extra_tests.join(", ")
         ),
     );
 
+    // Tests that the solution itself defines are only a matter of style.
     let is_in_solution = |test: &str| {
         let function = format!("fn {}()", test.rsplit("::").next().unwrap_or(test));
         files.iter().any(|file| file.text().contains(&function))
     };
-    if extra.into_iter().all(is_in_solution) {
+    if extra_tests.into_iter().all(is_in_solution) {
         return Some(finding.under(HouseRule::Style));
     }
     Some(finding)
@@ -288,13 +289,13 @@ pub fn names(exercise: &Exercise, verdict: &Verdict) -> Option<Finding> {
     let place = format!("{}/tests.rs", exercise.dir());
     // The shadowed names can also break a macro that the solution calls. That is not the fault of
     // `tests.rs`, so ignore errors in other files.
-    let mut places = verdict
+    let has_error_in_tests = verdict
         .diagnostics
         .iter()
-        .filter_map(|diagnostic| diagnostic.location.as_ref());
-    let elsewhere =
-        verdict.kind == VerdictKind::CompileFailed && !places.any(|at| at.starts_with(&place));
-    if verdict.passed() || elsewhere {
+        .filter_map(|diagnostic| diagnostic.location.as_ref())
+        .any(|location| location.starts_with(&place));
+    let fails_elsewhere = verdict.kind == VerdictKind::CompileFailed && !has_error_in_tests;
+    if verdict.passed() || fails_elsewhere {
         return None;
     }
     if let Some(error) = environment(verdict, &place) {
@@ -338,14 +339,14 @@ pub fn near_limit(exercise: &Exercise, verdict: &Verdict) -> bool {
 }
 
 fn warnings(rule: Rule, place: &str, verdict: &Verdict) -> Vec<Finding> {
-    let mut found = Vec::new();
+    let mut findings = Vec::new();
     for diagnostic in &verdict.diagnostics {
         if diagnostic.level == Level::Warning {
             let what = format!("compiler warning: {}", format_diagnostic(diagnostic));
-            found.push(Finding::new(rule, place, what).under(HouseRule::Style));
+            findings.push(Finding::new(rule, place, what).under(HouseRule::Style));
         }
     }
-    found
+    findings
 }
 
 #[cfg(test)]

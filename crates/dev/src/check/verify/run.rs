@@ -41,20 +41,20 @@ pub fn all<'a>(
         batches = items.chunks(1).collect();
     }
 
-    let work = |worker, items: &&[Item<'a>]| {
+    let work = |worker, batch: &&[Item<'a>]| {
         let judge = judge.for_worker(&format!("lane-{worker}"));
-        let done = items.iter().map(|item| one(course, &judge, item));
-        done.collect::<Option<Vec<_>>>()
+        let outputs = batch.iter().map(|item| judge_item(course, &judge, item));
+        outputs.collect::<Option<Vec<_>>>()
     };
-    run_parallel(&batches, jobs, &work, &mut |index, done| {
-        for (item, output) in batches[index].iter().zip(done) {
+    run_parallel(&batches, jobs, &work, &mut |index, outputs| {
+        for (item, output) in batches[index].iter().zip(outputs) {
             on(item, output);
         }
     });
 }
 
 /// Judges one item. Returns `None` only on cancellation, which never happens here.
-fn one(course: &Course, judge: &Judge, item: &Item<'_>) -> Option<RunOutput> {
+fn judge_item(course: &Course, judge: &Judge, item: &Item<'_>) -> Option<RunOutput> {
     if item.target.kind == TargetKind::Lints {
         return Some(RunOutput::Lints(style::exercise(
             course,
@@ -68,6 +68,7 @@ fn one(course: &Course, judge: &Judge, item: &Item<'_>) -> Option<RunOutput> {
     let request = judge.request(course, item.exercise, &sources, &cancel);
     let mut verdicts = request.judge_repeatedly(item.times).ok()?;
 
+    // A message that differs from the record may vary between runs, so repeat until that is clear.
     if let Some(recorded) = item.recorded {
         while recorded.needs_another_run(&TargetResult::of_runs(&verdicts)?) {
             verdicts.extend(request.judge_repeatedly(1).ok()?);

@@ -70,10 +70,13 @@ pub(crate) fn with_shadowed_prelude(
         .iter()
         .map(|file| file.text().into_owned())
         .collect();
-    let used: HashSet<&str> = texts.iter().flat_map(|text| words(text)).collect();
+    let used_words: HashSet<&str> = texts.iter().flat_map(|text| words(text)).collect();
 
     let mut text = texts.first()?.clone();
-    for name in PRELUDE_NAMES.iter().filter(|name| !used.contains(*name)) {
+    for name in PRELUDE_NAMES
+        .iter()
+        .filter(|name| !used_words.contains(*name))
+    {
         text.push_str(&format!("\n#[allow(warnings)]\npub struct {name};\n"));
     }
     solution.first_mut()?.bytes = text.into_bytes();

@@ -13,9 +13,9 @@ use crate::command;
 
 /// Returns the rustfmt and clippy findings for an exercise and its solution.
 pub fn exercise(course: &Course, exercise: &Exercise, judge: &Judge) -> Vec<Finding> {
-    let mut found = formatting(course, exercise).unwrap_or_default();
-    found.extend(clippy(course, exercise, judge).unwrap_or_default());
-    found
+    let mut findings = formatting(course, exercise).unwrap_or_default();
+    findings.extend(clippy(course, exercise, judge).unwrap_or_default());
+    findings
 }
 
 /// Checks formatting. Missing files are skipped because the layout rule reports them.
@@ -27,19 +27,19 @@ fn formatting(course: &Course, exercise: &Exercise) -> Result<Vec<Finding>, Cour
     };
 
     let course_dir = course.bundle().dir().unwrap_or(Path::new("."));
-    let mut found = Vec::new();
+    let mut findings = Vec::new();
     for (path, source) in rust_sources(course, exercise)? {
         match formatted(&rustfmt, course_dir, &source) {
             Ok(text) => {
                 if let Some(line) = first_difference(&source, &text) {
                     let what = "file is not formatted: run `rustfmt --edition 2024`";
-                    found.push(Finding::new(Rule::Layout, format!("{path}:{line}"), what));
+                    findings.push(Finding::new(Rule::Layout, format!("{path}:{line}"), what));
                 }
             }
-            Err(what) => found.push(Finding::new(Rule::Layout, path, what)),
+            Err(what) => findings.push(Finding::new(Rule::Layout, path, what)),
         }
     }
-    Ok(found)
+    Ok(findings)
 }
 
 /// Returns the location and the text of each Rust file in an exercise and its solution.
@@ -48,11 +48,16 @@ fn rust_sources(
     exercise: &Exercise,
 ) -> Result<Vec<(String, String)>, CourseError> {
     let dir = exercise.dir();
-    let own = exercise.files.iter().chain(&exercise.given);
-    let mut paths: Vec<String> = own.map(|name| format!("{dir}/{name}")).collect();
+    let file_names = exercise.files.iter().chain(&exercise.given);
+    let mut paths: Vec<String> = file_names.map(|name| format!("{dir}/{name}")).collect();
     paths.push(format!("{dir}/tests.rs"));
-    let solved = exercise.solution_dir();
-    paths.extend(exercise.files.iter().map(|name| format!("{solved}/{name}")));
+    let solution_dir = exercise.solution_dir();
+    paths.extend(
+        exercise
+            .files
+            .iter()
+            .map(|name| format!("{solution_dir}/{name}")),
+    );
     paths.retain(|path| path.ends_with(".rs"));
 
     let mut sources = Vec::new();
@@ -93,6 +98,7 @@ fn first_difference(one: &str, two: &str) -> Option<usize> {
     Some(alike + 1)
 }
 
+/// Returns a finding for each of Clippy's warnings about the solution.
 fn clippy(
     course: &Course,
     exercise: &Exercise,
@@ -100,29 +106,29 @@ fn clippy(
 ) -> Result<Vec<Finding>, CourseError> {
     let solution = Sources::from_files(course.solution(exercise)?);
     let place = exercise.solution_path();
-    let messages = match clippy::lints(&judge.request(course, exercise, &solution, &Cancel::new()))
-    {
-        Err(JudgeError::Cancelled) => return Ok(Vec::new()),
+    let cancel = Cancel::new();
+    let request = judge.request(course, exercise, &solution, &cancel);
+    let messages = match clippy::lints(&request) {
         Ok(messages) => messages,
+        Err(JudgeError::Cancelled) => return Ok(Vec::new()),
         Err(JudgeError::Environment(environment)) => {
             let what = environment.to_string().replace('\n', "; ");
             return Ok(vec![Finding::new(Rule::Environment, place, what)]);
         }
     };
 
-    let mut found = Vec::new();
+    let mut findings = Vec::new();
     for mut message in messages {
-        let place = match message.location.take() {
+        // The finding has the location, so remove it from the message.
+        let location = message.location.take();
+        let message_place = match location {
             Some(location) => location_in_solution(course, exercise, &location),
             None => place.clone(),
         };
-        found.push(Finding::new(
-            Rule::Clippy,
-            place,
-            format_diagnostic(&message),
-        ));
+        let what = format_diagnostic(&message);
+        findings.push(Finding::new(Rule::Clippy, message_place, what));
     }
-    Ok(found)
+    Ok(findings)
 }
 
 /// Maps a location back to the solution, which was compiled at the stub's path.
