@@ -33,6 +33,7 @@ impl Terminal {
         Self::run(command)
     }
 
+    /// Starts `command` in a new pseudo-terminal, with a thread that reads its output.
     pub(super) fn run(mut command: Command) -> anyhow::Result<Self> {
         // The child must not inherit the master side, or the terminal would never close. On systems
         // where `openpt` has no CLOEXEC flag, a process spawned at the same moment can still
@@ -72,13 +73,13 @@ impl Terminal {
             .with_context(|| format!("cannot start {}", command.get_program().display()))?;
 
         let master = File::from(master);
-        let (to, chunks) = mpsc::channel();
-        let mut from = master.try_clone()?;
+        let (sender, chunks) = mpsc::channel();
+        let mut reader = master.try_clone()?;
         backlings_base::sync::spawn("pty", move || {
             let mut buffer = [0; 16 << 10];
             // Linux reports a closed terminal as a read error, so treat errors as EOF.
-            while let Ok(count @ 1..) = from.read(&mut buffer) {
-                let _ = to.send(buffer[..count].to_vec());
+            while let Ok(count @ 1..) = reader.read(&mut buffer) {
+                let _ = sender.send(buffer[..count].to_vec());
             }
         })?;
 
@@ -127,29 +128,36 @@ impl Terminal {
         self.wait_for_within(any, TIMEOUT)
     }
 
-    pub(super) fn wait_for_within(&self, any: &[&str], time: Duration) -> anyhow::Result<()> {
-        let end = Instant::now() + time;
-        let mut written = self.output.borrow_mut();
+    /// Waits until the output contains one of the `needles`, for at most `timeout`.
+    pub(super) fn wait_for_within(
+        &self,
+        needles: &[&str],
+        timeout: Duration,
+    ) -> anyhow::Result<()> {
+        let deadline = Instant::now() + timeout;
+        let mut output = self.output.borrow_mut();
         loop {
-            written.extend(self.chunks.try_iter().flatten());
+            output.extend(self.chunks.try_iter().flatten());
             let appears = |needle: &&str| {
-                let mut windows = written.windows(needle.len());
+                let mut windows = output.windows(needle.len());
                 windows.any(|window| window == needle.as_bytes())
             };
-            if any.iter().any(appears) {
+            if needles.iter().any(appears) {
                 return Ok(());
             }
 
-            let left = end.checked_duration_since(Instant::now());
-            let Some(chunk) = left.and_then(|timeout| self.chunks.recv_timeout(timeout).ok())
-            else {
-                let text = String::from_utf8_lossy(&written);
+            let next_chunk = match deadline.checked_duration_since(Instant::now()) {
+                Some(time_left) => self.chunks.recv_timeout(time_left).ok(),
+                None => None,
+            };
+            let Some(chunk) = next_chunk else {
+                let text = String::from_utf8_lossy(&output);
                 anyhow::bail!(
-                    "expected one of {any:?} on the screen, but the output was: {}",
+                    "expected one of {needles:?} on the screen, but the output was: {}",
                     console::strip_ansi_codes(&text)
                 );
             };
-            written.extend(chunk);
+            output.extend(chunk);
         }
     }
 }

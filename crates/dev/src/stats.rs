@@ -74,13 +74,15 @@ pub fn count(course: &Course, cache: &LocalCache, guide: Option<&[String]>) -> S
     let mut total = Counts::default();
     for exercise in course.exercises() {
         let counts = count_exercise(course, cache, exercise);
-        topics[exercise.topic_index].1.add(&counts);
+        let (_, topic_counts) = &mut topics[exercise.topic_index];
+        topic_counts.add(&counts);
         total.add(&counts);
     }
 
-    let missing = guide
-        .map(|guide| missing(course, guide))
-        .unwrap_or_default();
+    let missing = match guide {
+        Some(items) => missing(course, items),
+        None => Vec::new(),
+    };
     let (written, planned) = practice(course);
     Stats {
         topics,
@@ -97,21 +99,21 @@ pub fn count(course: &Course, cache: &LocalCache, guide: Option<&[String]>) -> S
 fn practice(course: &Course) -> (usize, Vec<(String, String)>) {
     let guide = course.guide().unwrap_or_default();
 
-    let mut lines = Vec::new();
+    let mut items = Vec::new();
     for roadmap in course.roadmaps() {
         for block in roadmap.blocks() {
-            lines.extend(block.practice.iter().map(|line| (&roadmap.name, line)));
+            items.extend(block.practice.iter().map(|item| (&roadmap.name, item)));
         }
     }
     for list in &guide.checklists {
-        lines.extend(list.items.iter().map(|line| (&list.name, line)));
+        items.extend(list.items.iter().map(|item| (&list.name, item)));
     }
 
     let mut written = 0;
     let mut planned = Vec::new();
-    for (place, line) in lines {
-        if line.planned {
-            planned.push((place.clone(), line.line.clone()));
+    for (place, item) in items {
+        if item.planned {
+            planned.push((place.clone(), item.line.clone()));
         } else {
             written += 1;
         }
@@ -128,10 +130,9 @@ fn count_exercise(course: &Course, cache: &LocalCache, exercise: &Exercise) -> C
         let answers = course.wrong_answers(variant).unwrap_or_default();
         wrong_answers += answers.len();
         if let Ok(Some(failures)) = course.expected_failures(variant) {
-            let known = answers
+            recognised += answers
                 .iter()
-                .filter_map(|(name, _)| failures.wrong.get(name));
-            recognised += known
+                .filter_map(|(name, _)| failures.wrong.get(name))
                 .filter(|failure| failures.recognize(failure).is_some())
                 .count();
         }
@@ -208,28 +209,40 @@ pub fn guide_lines(text: &str) -> Result<Vec<String>, toml::de::Error> {
     Ok(lines)
 }
 
-fn collect(value: &toml::Value, take: bool, lines: &mut Vec<String>) {
+/// Adds the guide items in `value` to `lines`. A string is an item only if `holds_items`, which
+/// depends on the key that it is under.
+fn collect(value: &toml::Value, holds_items: bool, lines: &mut Vec<String>) {
     const KEYS: [&str; 4] = ["practice", "focus", "learn", "key_implementations"];
     match value {
-        toml::Value::String(line) if take => lines.push(line.clone()),
+        toml::Value::String(line) if holds_items => lines.push(line.clone()),
         toml::Value::Array(items) => {
             for item in items {
-                collect(item, take && item.is_str(), lines);
+                // The strings in a nested array aren't items.
+                collect(item, holds_items && item.is_str(), lines);
             }
         }
         toml::Value::Table(table) => {
             for (key, value) in table {
                 if key == "checklist" {
-                    let lists = value.as_table().into_iter().flatten();
-                    for (_, list) in lists.filter(|(_, list)| list.is_array()) {
-                        collect(list, true, lines);
-                    }
+                    collect_checklists(value, lines);
                 } else {
                     collect(value, KEYS.contains(&key.as_str()), lines);
                 }
             }
         }
         _ => {}
+    }
+}
+
+/// Adds the items in each of a `checklist` table's arrays to `lines`.
+fn collect_checklists(checklists: &toml::Value, lines: &mut Vec<String>) {
+    let Some(table) = checklists.as_table() else {
+        return;
+    };
+
+    let holds_items = true;
+    for list in table.values().filter(|list| list.is_array()) {
+        collect(list, holds_items, lines);
     }
 }
 

@@ -54,6 +54,16 @@ impl WalkReport {
         self.memory
             .is_none_or(|(first, last)| last - first <= MAX_GROWTH_MIB)
     }
+
+    /// Notes the memory in use after the exercise at `index`. The baseline stops changing once the
+    /// warm-up is over.
+    fn record_memory(&mut self, index: usize, memory: f64) {
+        let (mut baseline, _) = self.memory.unwrap_or_default();
+        if index < WARM_UP_EXERCISES {
+            baseline = memory;
+        }
+        self.memory = Some((baseline, memory));
+    }
 }
 
 /// Works through the roadmap in a new workspace, calling `on` before each exercise.
@@ -68,6 +78,7 @@ pub fn walk(
     on: &mut dyn FnMut(Progress),
 ) -> anyhow::Result<WalkReport> {
     let mut exercises = course.exercises_in_order(&walk_options.roadmap);
+    // The warm-up comes first.
     exercises.sort_by_key(|exercise| !course.is_warm_up(exercise));
     exercises.retain(|exercise| unavailable(exercise).is_none());
     let steps = selected_steps(&exercises, walk_options)?;
@@ -84,9 +95,9 @@ pub fn walk(
         copy_built_dependencies(built, &workspace)?;
     }
 
-    let first = steps.first().context("no exercises were selected")?;
+    let first_exercise = steps.first().context("no exercises were selected")?;
     let course_dir = dir.to_str().context("the course path is not valid UTF-8")?;
-    let args = ["--track", course_dir, "watch", &first.name];
+    let args = ["--track", course_dir, "watch", &first_exercise.name];
     let mut terminal = Terminal::spawn(program, workspace.root(), &args)?;
 
     let mut report = WalkReport::default();
@@ -105,14 +116,8 @@ pub fn walk(
         complete(&mut terminal, &workspace, course, &step, &mut report)
             .with_context(|| format!("failed at {} (exercise {})", exercise.name, index + 1))?;
 
-        if let Some(now) = terminal.memory() {
-            let (first, _) = report.memory.unwrap_or_default();
-            let first = if index < WARM_UP_EXERCISES {
-                now
-            } else {
-                first
-            };
-            report.memory = Some((first, now));
+        if let Some(memory) = terminal.memory() {
+            report.record_memory(index, memory);
         }
     }
 
@@ -173,17 +178,19 @@ fn complete(
     report: &mut WalkReport,
 ) -> anyhow::Result<()> {
     let exercise = step.exercise;
-    let here = format!("· {}", exercise.name);
-    terminal.wait_for(&[&here])?;
+    let heading = format!("· {}", exercise.name);
+    terminal.wait_for(&[&heading])?;
 
-    let section = |exercise| course.section_of(exercise).map(|section| &section.id);
-    if section(exercise).is_some() && section(exercise) != step.previous.and_then(section) {
+    let section_id = |exercise| course.section_of(exercise).map(|section| &section.id);
+    let section = section_id(exercise);
+    let previous_section = step.previous.and_then(section_id);
+    if section.is_some() && section != previous_section {
         terminal.clear();
         terminal.send("t")?;
         terminal.wait_for(&["Chapter, "])?;
         terminal.clear();
         terminal.send("q")?;
-        terminal.wait_for(&[&here])?;
+        terminal.wait_for(&[&heading])?;
         report.chapters += 1;
     }
 

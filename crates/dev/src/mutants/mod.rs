@@ -103,31 +103,32 @@ impl MutantRunner<'_> {
         )?;
 
         let path = self.state.join("mutants.json");
-        let known: ScoreCache = fs_util::read_cache(&path).unwrap_or_default();
+        let cached_scores: ScoreCache = fs_util::read_cache(&path).unwrap_or_default();
+        // Only Rust exercises in which the learner writes the code can be mutated.
         let mut selected = selected.to_vec();
         selected.retain(|it| it.has_steps() && it.declares_tests());
         let fingerprints = Fingerprints::new(self.course);
 
         let work = |worker, exercise: &&Exercise| {
-            Some(self.cached_or_new_score(&known, &fingerprints, &tool, exercise, worker))
+            Some(self.cached_or_new_score(&cached_scores, &fingerprints, &tool, exercise, worker))
         };
-        let mut updated = known.clone();
+        let mut updated_scores = cached_scores.clone();
         let mut reports = BTreeMap::new();
         run_parallel(&selected, self.jobs, &work, &mut |index, result| {
             let name = selected[index].name.clone();
             match &result {
-                Ok(scored) => updated.insert(name.clone(), scored.clone()),
-                Err(_) => updated.remove(&name),
+                Ok(keyed_score) => updated_scores.insert(name.clone(), keyed_score.clone()),
+                Err(_) => updated_scores.remove(&name),
             };
             // Save a new score immediately, so that an interrupted run can resume.
-            if updated.get(&name) != known.get(&name) {
-                save_scores(&path, &updated).log_error("caching the mutation scores");
+            if updated_scores.get(&name) != cached_scores.get(&name) {
+                save_scores(&path, &updated_scores).log_error("caching the mutation scores");
             }
 
             let score = result
                 .map(|(_, score)| score)
                 .map_err(|error| format!("{error:#}"));
-            reports.insert(index, judged(selected[index], score));
+            reports.insert(index, mutation_report(selected[index], score));
             on(Progress {
                 done: reports.len(),
                 total: selected.len(),
@@ -159,16 +160,25 @@ impl MutantRunner<'_> {
             "mutation score cache miss for {}: new, changed or forced",
             exercise.name
         );
-        let score = self.one(tool, exercise, worker)?;
+        let score = self.score_exercise(tool, exercise, worker)?;
         Ok((key, score))
     }
 
-    fn one(&self, tool: &Path, exercise: &Exercise, worker: usize) -> anyhow::Result<Score> {
+    /// Tests each mutant of the code that the learner writes in an exercise.
+    fn score_exercise(
+        &self,
+        tool: &Path,
+        exercise: &Exercise,
+        worker: usize,
+    ) -> anyhow::Result<Score> {
         let judge = self.judge.for_worker(&format!("lane-{worker}"));
-        let judge = judge.with_plan(TestPlan::interactive(None, false));
+        let show_output = false;
+        let judge = judge.with_plan(TestPlan::interactive(None, show_output));
         let solution = self.course.solution(exercise)?;
         let stubs = self.course.original_files(exercise)?;
-        if self.test(&judge, exercise, solution.clone())? != MutantOutcome::Survived {
+
+        let baseline = self.test(&judge, exercise, solution.clone())?;
+        if baseline != MutantOutcome::Survived {
             bail!("the unmodified solution does not pass");
         }
 
@@ -179,8 +189,10 @@ impl MutantRunner<'_> {
                 continue;
             }
             let code = file.text();
-            let stub = stubs.iter().find(|stub| stub.name == file.name);
-            let stub = String::from_utf8_lossy(stub.map_or(&[], |stub| &stub.bytes));
+            let stub = match stubs.iter().find(|stub| stub.name == file.name) {
+                Some(stub_file) => String::from_utf8_lossy(&stub_file.bytes),
+                None => "".into(),
+            };
 
             for mutant in listing::list(&judge, tool, &dir, &code)? {
                 if mutant.is_provided(&code, &stub) {
@@ -254,24 +266,24 @@ fn save_scores(path: &Path, scores: &ScoreCache) -> anyhow::Result<()> {
 }
 
 /// Compares the survivors with the mutants that the author declared equivalent.
-fn judged(exercise: &Exercise, score: Result<Score, String>) -> MutationReport {
+fn mutation_report(exercise: &Exercise, score: Result<Score, String>) -> MutationReport {
     let mut holes = Vec::new();
     let mut stale = Vec::new();
     if let Ok(Score { survivors, .. }) = &score {
-        let declared = &exercise.equivalent_mutants;
+        let equivalents = &exercise.equivalent_mutants;
         for survivor in survivors {
-            if !declared
+            let is_declared = equivalents
                 .iter()
-                .any(|equivalent| equivalent.mutant == survivor.name)
-            {
+                .any(|equivalent| equivalent.mutant == survivor.name);
+            if !is_declared {
                 holes.push(survivor.clone());
             }
         }
-        for equivalent in declared {
-            if !survivors
+        for equivalent in equivalents {
+            let has_survived = survivors
                 .iter()
-                .any(|survivor| survivor.name == equivalent.mutant)
-            {
+                .any(|survivor| survivor.name == equivalent.mutant);
+            if !has_survived {
                 stale.push(equivalent.mutant.clone());
             }
         }
@@ -309,10 +321,10 @@ mod tests {
             ],
         };
         assert_eq!(score.viable(), 10);
-        let found = judged(&exercise, Ok(score));
+        let found = mutation_report(&exercise, Ok(score));
         assert_eq!(found.holes, [survivor("delete ! in f")]);
         assert_eq!(found.stale, ["replace + with - in f"]);
-        let failed = judged(&exercise, Err("no disk".into()));
+        let failed = mutation_report(&exercise, Err("no disk".into()));
         assert!(failed.holes.is_empty() && failed.stale.is_empty());
     }
 }

@@ -30,53 +30,76 @@ pub(super) fn merge(
     wrong: &str,
     current: &str,
 ) -> Result<String, Conflict> {
-    let (base_header, base) = parse(file, base);
-    let (wrong_header, wrong) = parse(file, wrong);
-    let (header, current) = parse(file, current);
-    let in_wrong = align(&base, &wrong);
-    let in_current = align(&base, &current);
+    let (base_header, base_lines) = parse(file, base);
+    let (wrong_header, wrong_lines) = parse(file, wrong);
+    let (current_header, current_lines) = parse(file, current);
+    let wrong_alignment = align(&base_lines, &wrong_lines);
+    let current_alignment = align(&base_lines, &current_lines);
 
     // If the wrong answer only moved a comment, use the comment's current wording.
-    let reworded = |comment| {
-        let mut pairs = base.iter().zip(&in_current);
-        let same = pairs.find(|(line, _)| line.above == comment && !line.above.trim().is_empty());
-        same.and_then(|(_, at)| *at)
-            .map_or(comment, |at| current[at].above)
-    };
+    let reworded =
+        |comment| current_wording(comment, &base_lines, &current_lines, &current_alignment);
 
-    let mut merged = pick(base_header, wrong_header, header).to_string();
+    let mut merged = pick(base_header, wrong_header, current_header).to_string();
     let mut wrong_next = 0;
     let mut current_next = 0;
-    for (at, line) in base.iter().enumerate() {
-        let by_wrong = Edit::at(at, &wrong, &in_wrong, &mut wrong_next);
-        let by_current = Edit::at(at, &current, &in_current, &mut current_next);
-        if by_wrong.conflicts_with(&by_current) {
-            let code = line.code.trim().to_string();
+    for (index, base_line) in base_lines.iter().enumerate() {
+        let wrong_edit = Edit::at(index, &wrong_lines, &wrong_alignment, &mut wrong_next);
+        let current_edit = Edit::at(index, &current_lines, &current_alignment, &mut current_next);
+        if wrong_edit.conflicts_with(&current_edit) {
+            let code = base_line.code.trim().to_string();
             return Err(Conflict { code });
         }
 
-        let from_wrong = by_wrong
+        let wrong_insertions = wrong_edit
             .inserted
             .iter()
-            .map(|new| [reworded(new.above), new.text]);
-        let from_current = by_current.inserted.iter().map(|new| [new.above, new.text]);
+            .flat_map(|line| [reworded(line.above), line.text]);
+        let current_insertions = current_edit
+            .inserted
+            .iter()
+            .flat_map(|line| [line.above, line.text]);
         // The side that replaced the previous line goes first.
-        if by_wrong.removed_previous {
-            merged.extend(from_wrong.chain(from_current).flatten());
+        if wrong_edit.removed_previous {
+            merged.extend(wrong_insertions);
+            merged.extend(current_insertions);
         } else {
-            merged.extend(from_current.chain(from_wrong).flatten());
+            merged.extend(current_insertions);
+            merged.extend(wrong_insertions);
         }
 
-        if let (Some(wrong_line), Some(current_line)) = (by_wrong.kept, by_current.kept) {
-            if wrong_line.above == line.above {
+        // The line itself remains only if both sides kept it.
+        if let (Some(wrong_line), Some(current_line)) = (wrong_edit.kept, current_edit.kept) {
+            if wrong_line.above == base_line.above {
                 merged.push_str(current_line.above);
             } else {
                 merged.push_str(reworded(wrong_line.above));
             }
-            merged.push_str(pick(line.text, wrong_line.text, current_line.text));
+            merged.push_str(pick(base_line.text, wrong_line.text, current_line.text));
         }
     }
     Ok(merged)
+}
+
+/// Returns how the current solution words a comment from the base. Any other comment is returned
+/// as it is.
+fn current_wording<'a>(
+    comment: &'a str,
+    base_lines: &[Line<'a>],
+    current_lines: &[Line<'a>],
+    alignment: &[Option<usize>],
+) -> &'a str {
+    if comment.trim().is_empty() {
+        return comment;
+    }
+    let Some(base_index) = base_lines.iter().position(|line| line.above == comment) else {
+        return comment;
+    };
+
+    match alignment[base_index] {
+        Some(current_index) => current_lines[current_index].above,
+        None => comment,
+    }
 }
 
 /// What one side did at one line of the base.
@@ -136,28 +159,28 @@ fn pick<'a>(base: &str, wrong: &'a str, current: &'a str) -> &'a str {
 /// Splits a source file into its problem statement and its lines of code. An empty line is appended
 /// as a sentinel.
 fn parse<'a>(file: &str, source: &'a str) -> (&'a str, Vec<Line<'a>>) {
-    let markers: &[&str] = match file.rsplit('.').next() {
+    let comment_markers: &[&str] = match file.rsplit('.').next() {
         Some("rs") => &["//"],
         Some("sql" | "lua") => &["--"],
         _ => &["#", "//"],
     };
     let header = problem_text::header(file, source);
 
-    let mut start = header.len();
-    let mut end = header.len();
+    let mut comments_start = header.len();
+    let mut line_start = header.len();
     let mut lines = Vec::new();
-    for text in source[start..].split_inclusive('\n') {
-        let code = without_comment(text, markers);
+    for text in source[comments_start..].split_inclusive('\n') {
+        let code = without_comment(text, comment_markers);
         if !code.is_empty() {
-            let above = &source[start..end];
+            let above = &source[comments_start..line_start];
             lines.push(Line { above, text, code });
-            start = end + text.len();
+            comments_start = line_start + text.len();
         }
-        end += text.len();
+        line_start += text.len();
     }
 
     lines.push(Line {
-        above: &source[start..],
+        above: &source[comments_start..],
         text: "",
         code: "",
     });

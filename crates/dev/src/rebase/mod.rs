@@ -43,21 +43,31 @@ pub fn exercise(
     history: &History<'_>,
 ) -> anyhow::Result<Vec<(String, Outcome)>> {
     let solution = course.solution(exercise)?;
-    let mut earlier = None;
+    // Reading the history is slow, so it waits until a diff needs it.
+    let mut earlier_solutions = None;
 
     let mut outcomes = Vec::new();
     for (name, answer) in course.wrong_answers(exercise)? {
         let path = format!("{}/wrong/{name}.diff", exercise.solution_dir());
         let current = course.wrong_answer_base(exercise, &name, &solution)?;
 
-        let outcome = match answer.map(|answer| (answer.apply(&current), answer)) {
-            Ok((Ok(_), _)) => Outcome::UpToDate,
-            Ok((Err(WrongAnswerError::DoesNotApply { .. }), answer)) => {
-                let earlier = match &mut earlier {
-                    Some(earlier) => earlier,
-                    unread => unread.insert(history.solutions(exercise)?),
-                };
-                match rebase(&answer, earlier, &current) {
+        let answer = match answer {
+            Ok(answer) => answer,
+            Err(error) => {
+                outcomes.push((path, Outcome::Failed(error.into())));
+                continue;
+            }
+        };
+
+        let outcome = match answer.apply(&current) {
+            Ok(_) => Outcome::UpToDate,
+            Err(WrongAnswerError::DoesNotApply { .. }) => {
+                if earlier_solutions.is_none() {
+                    earlier_solutions = Some(history.solutions(exercise)?);
+                }
+                let bases = earlier_solutions.as_deref().unwrap_or_default();
+
+                match rebase(&answer, bases, &current) {
                     Ok(text) => {
                         std::fs::write(dir.join(&path), text)
                             .with_context(|| format!("cannot write {path}"))?;
@@ -66,7 +76,7 @@ pub fn exercise(
                     Err(error) => Outcome::Failed(error),
                 }
             }
-            Ok((Err(error), _)) | Err(error) => Outcome::Failed(error.into()),
+            Err(error) => Outcome::Failed(error.into()),
         };
         outcomes.push((path, outcome));
     }
@@ -80,26 +90,34 @@ fn rebase(
     earlier: &[Vec<File>],
     current: &[File],
 ) -> Result<String, RebaseError> {
-    let mut bases = earlier.iter();
-    let (base, wrong) = bases
+    let (base, wrong) = earlier
+        .iter()
         .find_map(|base| Some((base, answer.apply(base).ok()?)))
         .ok_or(RebaseError::NoBase)?;
 
     let mut diff = String::new();
-    for ((base, wrong), current) in base.iter().zip(&wrong).zip(current) {
-        let name = current.name.clone();
-        let bytes = match merge::merge(&name, &text_of(base), &text_of(wrong), &text_of(current)) {
+    for ((base_file, wrong_file), current_file) in base.iter().zip(&wrong).zip(current) {
+        let name = current_file.name.clone();
+        let result = merge::merge(
+            &name,
+            &text_of(base_file),
+            &text_of(wrong_file),
+            &text_of(current_file),
+        );
+        let bytes = match result {
             Ok(merged) => merged.into_bytes(),
             Err(merge::Conflict { code }) => {
                 return Err(RebaseError::Conflict { file: name, code });
             }
         };
-        diff.push_str(&unified_diff(current, &File { name, bytes }));
+        diff.push_str(&unified_diff(current_file, &File { name, bytes }));
     }
 
     if diff.is_empty() {
         return Err(RebaseError::NoMistake);
     }
+
+    // Make sure that the new diff can be read and applied.
     let text = format!("{}{diff}", answer.head);
     WrongAnswer::parse(&answer.name, &text)?.apply(current)?;
     Ok(text)

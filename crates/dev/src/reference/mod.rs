@@ -59,26 +59,29 @@ impl Reference<'_> {
         let mut revisions = Vec::new();
         let mut diffs = Vec::new();
         for &(commit, subject) in &commits {
-            let (expected, path) = targets
+            let (expected_subject, path) = targets
                 .next()
                 .with_context(|| format!("the commit \"{subject}\" follows the last stage"))?;
             ensure!(
-                subject == expected,
-                "expected a commit with the subject \"{expected}\", found \"{subject}\"; the \
+                subject == expected_subject,
+                "expected a commit with the subject \"{expected_subject}\", found \"{subject}\"; the \
                  repository needs one commit for the starter and then one for each stage"
             );
 
             let after = files_of(dir, commit)?;
-            let diff = patch::diff(revisions.last().map_or(&[], Vec::as_slice), &after);
+            let before = revisions.last().map_or(&[][..], Vec::as_slice);
+            let diff = patch::diff(before, &after);
             ensure!(!diff.is_empty(), "the commit \"{subject}\" changes nothing");
             diffs.push((path, diff));
             revisions.push(after);
         }
 
-        self.retire(&revisions, course_dir)?;
+        self.record_former_hashes(&revisions, course_dir)?;
         for (path, diff) in diffs {
             save(&course_dir.join(path), diff.as_bytes())?;
         }
+
+        // The first commit is the starter.
         Ok(commits.len() - 1)
     }
 
@@ -97,36 +100,41 @@ impl Reference<'_> {
         targets
     }
 
-    /// Records the READMEs and the code that the `new` revisions replace, because learners may still
-    /// have them.
-    fn retire(&self, new: &[Vec<File>], course_dir: &Path) -> anyhow::Result<()> {
+    /// Records the READMEs and the code that `new_revisions` replace, because learners may still have
+    /// them.
+    fn record_former_hashes(
+        &self,
+        new_revisions: &[Vec<File>],
+        course_dir: &Path,
+    ) -> anyhow::Result<()> {
         let course = self.course;
-        let first = self.stages[0];
-        let Some(mut list) = course.export_file(first, FORMER_HASHES)? else {
+        let first_stage = self.stages[0];
+        let Some(mut former_hashes) = course.export_file(first_stage, FORMER_HASHES)? else {
             return Ok(());
         };
 
         // A new language has no diffs yet.
-        let mut old = Vec::new();
-        old.extend(course.starter(first, self.language));
+        let mut old_revisions = Vec::new();
+        old_revisions.extend(course.starter(first_stage, self.language));
         for stage in &self.stages {
-            old.extend(course.reference_after(stage, self.language));
+            old_revisions.extend(course.reference_after(stage, self.language));
         }
 
         let hashes = |revisions: &[Vec<File>]| {
             let mut hashes = readme_hashes(revisions);
+            // The first revision is the starter, which is not a solution.
             hashes.extend(revisions.iter().skip(1).map(|files| code_hash(files)));
             hashes
         };
 
-        for hash in hashes(&old).difference(&hashes(new)) {
-            if !list.contains(hash) {
-                list += &format!("{hash}\n");
+        for hash in hashes(&old_revisions).difference(&hashes(new_revisions)) {
+            if !former_hashes.contains(hash) {
+                former_hashes += &format!("{hash}\n");
             }
         }
         save(
-            &course_dir.join(course.export_path(first, FORMER_HASHES)),
-            list,
+            &course_dir.join(course.export_path(first_stage, FORMER_HASHES)),
+            former_hashes,
         )
     }
 }

@@ -56,19 +56,21 @@ pub fn write(
     course_dir: &Path,
 ) -> anyhow::Result<()> {
     let mut commits = changes(dir)?;
-    let has_base = commits.first().is_some_and(|commit| commit.message == BASE);
-    let Some(fix) = commits.pop_if(|commit| has_base && commit.message == FIX) else {
-        bail!(
+    let starts_with_base = commits.first().is_some_and(|commit| commit.message == BASE);
+    let last_commit = commits.pop();
+    let fix = match last_commit {
+        Some(commit) if starts_with_base && commit.message == FIX => commit,
+        _ => bail!(
             "the first commit's message must be \"{BASE}\", and the last one's must be \"{FIX}\""
-        );
+        ),
     };
 
-    let mut commits = commits.into_iter().skip(1).peekable();
+    // The history is what lies between the base and the fix, and may start with a planted change.
+    let mut middle_commits = commits.into_iter().skip(1).peekable();
+    let planted_commit = middle_commits.next_if(|commit| commit.message == PLANTED);
     let history = History {
-        planted: commits
-            .next_if(|it| it.message == PLANTED)
-            .map(|it| it.diff),
-        commits: commits.collect(),
+        planted: planted_commit.map(|commit| commit.diff),
+        commits: middle_commits.collect(),
     };
 
     save(
@@ -81,6 +83,7 @@ pub fn write(
     )
 }
 
+/// Returns the commits of the repository in `dir`, oldest first, each with its diff.
 fn changes(dir: &Path) -> anyhow::Result<Vec<Change>> {
     let log = git::run(dir, &["log", "-z", "--reverse", "--format=%H%n%an%n%B"])?;
 

@@ -6,7 +6,7 @@ use anyhow::Context as _;
 use backlings_base::exit::bail_usage;
 use backlings_base::fs_util::save;
 use backlings_course::incident::RUNBOOK;
-use backlings_course::{Bundle, Course, Runner, Section, Topic, go, is_name, names};
+use backlings_course::{Bundle, Course, Runner, Topic, go, is_name, names};
 use toml::Spanned;
 use toml::de::{DeTable, DeValue};
 
@@ -50,40 +50,41 @@ pub fn make(dir: &Path, new: &NewExercise<'_>) -> anyhow::Result<Vec<String>> {
     let name = new.name;
     check_names(&course, topic, new)?;
 
-    let own = format!("exercises/{}/{name}", topic.dir());
-    let solution = format!("solutions/{}/{name}", topic.dir());
-    for taken in [&own, &solution] {
-        if dir.join(taken).exists() {
-            bail_usage!("{taken} already exists: add it to info.toml, or remove it");
+    let exercise_dir = format!("exercises/{}/{name}", topic.dir());
+    let solution_dir = format!("solutions/{}/{name}", topic.dir());
+    for new_dir in [&exercise_dir, &solution_dir] {
+        if dir.join(new_dir).exists() {
+            bail_usage!("{new_dir} already exists: add it to info.toml, or remove it");
         }
     }
 
     let manifest = dir.join("info.toml");
-    let text = std::fs::read_to_string(&manifest)
+    let manifest_text = std::fs::read_to_string(&manifest)
         .with_context(|| format!("cannot read {}", manifest.display()))?;
     let list = List::of(topic, new);
-    let updated = insert_name(&text, &list, name, new.after).with_context(|| {
-        format!(
-            "cannot add \"{name}\" to {} automatically: add `exercises = [\"{name}\"]` to its \
-             topic by hand",
-            manifest.display()
-        )
-    })?;
+    let updated_manifest =
+        insert_name(&manifest_text, &list, name, new.after).with_context(|| {
+            format!(
+                "cannot add \"{name}\" to {} automatically: add `exercises = [\"{name}\"]` to \
+                 its topic by hand",
+                manifest.display()
+            )
+        })?;
 
-    let mut written = Vec::new();
+    let mut written_paths = Vec::new();
     let readme = format!("exercises/{}/README.md", topic.dir());
-    let mut files = files(&own, &solution, name, new.template);
+    let mut files = files(&exercise_dir, &solution_dir, name, new.template);
     if !dir.join(&readme).exists() {
         files.push((readme, README.replace("TITLE", &topic.title)));
     }
 
     for (path, text) in files {
         save(&dir.join(&path), &text)?;
-        written.push(path);
+        written_paths.push(path);
     }
-    save(&manifest, &updated)?;
-    written.push("info.toml".into());
-    Ok(written)
+    save(&manifest, &updated_manifest)?;
+    written_paths.push("info.toml".into());
+    Ok(written_paths)
 }
 
 /// Checks that the new name is valid and unused, and that `after` names an exercise in the topic.
@@ -102,8 +103,8 @@ fn check_names(course: &Course, topic: &Topic, new: &NewExercise<'_>) -> anyhow:
     if let Some(after) = new.after
         && !topic.exercises.iter().any(|name| name == after)
     {
-        let known = topic.exercises.iter().map(String::as_str);
-        let hint = names::hint(after, known);
+        let exercise_names = topic.exercises.iter().map(String::as_str);
+        let hint = names::hint(after, exercise_names);
         bail_usage!(
             "the topic \"{}\" has no exercise \"{after}\"{hint}",
             topic.id
@@ -136,19 +137,26 @@ impl<'t> List<'t> {
     /// Chooses the list to add a new exercise to. Prefers the list that contains `after`, then the
     /// specified section, and finally the topic's last section.
     fn of(topic: &'t Topic, new: &NewExercise<'_>) -> Self {
-        let has = |names: &[String]| {
-            new.after
-                .is_some_and(|after| names.iter().any(|it| it == after))
+        let contains_after = |names: &[String]| match new.after {
+            Some(after) => names.iter().any(|name| name == after),
+            None => false,
         };
-        if let Some(section) = topic.sections.iter().find(|section| has(&section.deeper)) {
+        if let Some(section) = topic
+            .sections
+            .iter()
+            .find(|section| contains_after(&section.deeper))
+        {
             return Self {
                 id: &section.id,
                 key: "deeper",
             };
         }
 
-        let is_named = |section: &&Section| has(&section.core) || section.id == new.topic;
-        let mut section = topic.sections.iter().find(is_named);
+        // `new.topic` may be the id of one of the topic's sections.
+        let mut section = topic
+            .sections
+            .iter()
+            .find(|section| contains_after(&section.core) || section.id == new.topic);
         if section.is_none() && new.after.is_none() {
             section = topic.sections.last();
         }
@@ -194,15 +202,18 @@ fn insert_name(text: &str, list: &List<'_>, name: &str, after: Option<&str>) -> 
         .find_map(|table| table.get(list.key))?;
     let names = items(Some(array));
 
+    // The name goes after `after` or the last name, or else right after the opening bracket.
     let previous = match after {
         Some(_) => Some(names.iter().find(|listed| string(listed) == after)?),
         None => names.last(),
     };
+    let is_multiline = text[array.span()].contains('\n');
     let (offset, separator) = match previous {
         None => (array.span().start + 1, ""),
-        Some(previous) if text[array.span()].contains('\n') => (previous.span().end, ",\n    "),
+        Some(previous) if is_multiline => (previous.span().end, ",\n    "),
         Some(previous) => (previous.span().end, ", "),
     };
+
     let (start, end) = text.split_at(offset);
     Some(format!("{start}{separator}\"{name}\"{end}"))
 }
@@ -216,11 +227,19 @@ fn string<'a>(value: &'a Spanned<DeValue<'_>>) -> Option<&'a str> {
     value.get_ref().as_str()
 }
 
-fn files(own: &str, solution: &str, name: &str, kind: Template) -> Vec<(String, String)> {
-    let (file, keys, [stub, tests, solved]) = match kind {
+/// Returns the path and the contents of each file of a new exercise.
+fn files(
+    exercise_dir: &str,
+    solution_dir: &str,
+    name: &str,
+    kind: Template,
+) -> Vec<(String, String)> {
+    let (file, keys, [stub, tests, solution]) = match kind {
         Template::Rust => ("NAME.rs", "", RUST),
-        Template::Python => return version_files(own, solution, name, Runner::Python, PYTHON),
-        Template::Go => return version_files(own, solution, name, Runner::Go, GO),
+        Template::Python => {
+            return version_files(exercise_dir, solution_dir, name, Runner::Python, PYTHON);
+        }
+        Template::Go => return version_files(exercise_dir, solution_dir, name, Runner::Go, GO),
         Template::Files => ("NAME.txt", FILES_KEYS, FILES),
         Template::Incident => ("checkout.rs", INCIDENT_KEYS, INCIDENT),
     };
@@ -234,41 +253,54 @@ fn files(own: &str, solution: &str, name: &str, kind: Template) -> Vec<(String, 
     let spec = SPEC.replace("KIND\n", keys).replace("HINTS", hints);
 
     let mut files = vec![
-        (format!("{own}/{file}"), stub),
-        (format!("{own}/tests.rs"), tests),
-        (format!("{own}/exercise.toml"), spec.as_str()),
-        (format!("{solution}/{file}"), solved),
-        (format!("{solution}/after.md"), AFTER),
+        (format!("{exercise_dir}/{file}"), stub),
+        (format!("{exercise_dir}/tests.rs"), tests),
+        (format!("{exercise_dir}/exercise.toml"), spec.as_str()),
+        (format!("{solution_dir}/{file}"), solution),
+        (format!("{solution_dir}/after.md"), AFTER),
     ];
     if kind == Template::Incident {
-        files.insert(0, (format!("{own}/{name}.rs"), INCIDENT_ROOT));
-        files.insert(1, (format!("{own}/{RUNBOOK}"), INCIDENT_RUNBOOK));
+        files.insert(0, (format!("{exercise_dir}/{name}.rs"), INCIDENT_ROOT));
+        files.insert(1, (format!("{exercise_dir}/{RUNBOOK}"), INCIDENT_RUNBOOK));
     }
 
     let filled = files.into_iter().map(|(path, text)| (path, fill(text)));
     filled.collect()
 }
 
+/// Returns the path and the contents of each file of a new Python or Go exercise.
 fn version_files(
-    own: &str,
-    solution: &str,
+    exercise_dir: &str,
+    solution_dir: &str,
     name: &str,
     runner: Runner,
-    [stub, tests, solved]: [&str; 3],
+    [stub, tests, solution]: [&str; 3],
 ) -> Vec<(String, String)> {
     // The hints and the limits belong to the version, and the rest is shared.
-    let (shared, _) = SPEC.split_once("KIND\n").unwrap_or_default();
-    let spec = VERSION_SPEC.replace("HINTS", HINTS);
-    let dir = runner.language().name();
+    let (shared_spec, _) = SPEC.split_once("KIND\n").unwrap_or_default();
+    let version_spec = VERSION_SPEC.replace("HINTS", HINTS);
+    let language = runner.language().name();
     let extension = runner.extension();
 
     let files = [
-        (format!("{own}/{dir}/{name}.{extension}"), stub),
-        (format!("{own}/{dir}/{}", runner.tests_file(name)), tests),
-        (format!("{own}/{dir}/exercise.toml"), &spec),
-        (format!("{own}/exercise.toml"), shared),
-        (format!("{solution}/{dir}/{name}.{extension}"), solved),
-        (format!("{solution}/after.md"), AFTER),
+        (
+            format!("{exercise_dir}/{language}/{name}.{extension}"),
+            stub,
+        ),
+        (
+            format!("{exercise_dir}/{language}/{}", runner.tests_file(name)),
+            tests,
+        ),
+        (
+            format!("{exercise_dir}/{language}/exercise.toml"),
+            &version_spec,
+        ),
+        (format!("{exercise_dir}/exercise.toml"), shared_spec),
+        (
+            format!("{solution_dir}/{language}/{name}.{extension}"),
+            solution,
+        ),
+        (format!("{solution_dir}/after.md"), AFTER),
     ];
     files
         .map(|(path, text)| (path, text.replace("NAME", name)))

@@ -22,34 +22,16 @@ const GENERATED_MARKER: &str =
 /// Fails if a file cannot be written, a manifest is handwritten, or cargo cannot find a crate.
 pub fn make(course: &Course, dir: &Path) -> anyhow::Result<()> {
     let groups_dir = dir.join("kit/groups");
-    let declares = |group: &&Group| group.declared().next().is_some();
-    let declaring: Vec<&Group> = course.groups().iter().filter(declares).collect();
-    if declaring.is_empty() && !is_generated(&groups_dir) {
+    let declares_crates = |group: &&Group| group.declared().next().is_some();
+    let generated_groups: Vec<&Group> = course.groups().iter().filter(declares_crates).collect();
+    if generated_groups.is_empty() && !is_generated(&groups_dir) {
         return Ok(());
     }
 
-    for dir in backlings_base::fs_util::entries(&groups_dir) {
-        let wanted = declaring.iter().any(|group| dir.ends_with(&group.name));
-        if !wanted && is_generated(&dir) {
-            fs::remove_dir_all(dir)?;
-        }
-    }
+    remove_unused_groups(&groups_dir, &generated_groups)?;
+    write_root_package(course, &groups_dir)?;
 
-    let groups = course
-        .groups()
-        .iter()
-        .filter(|group| !group.crates.is_empty());
-    let names: Vec<&str> = groups.map(|group| group.name.as_str()).collect();
-    let mut group_crates = Table::new();
-    for name in &names {
-        let path = Table::from_iter([("path".into(), (*name).into())]);
-        group_crates.insert(format!("group-{name}"), path.into());
-    }
-    // With resolver 1 and no members, cargo unifies features across all groups.
-    let workspace = format!("[workspace]\nresolver = \"1\"\nexclude = {names:?}\n\n");
-    package(&groups_dir, &workspace, "groups", &group_crates)?;
-
-    for group in declaring {
+    for group in generated_groups {
         let name = format!("group-{}", group.name);
         package(
             &groups_dir.join(&group.name),
@@ -59,15 +41,51 @@ pub fn make(course: &Course, dir: &Path) -> anyhow::Result<()> {
         )?;
     }
 
-    let toolchain = Toolchain::find(dir)?;
+    update_lock_file(dir, &groups_dir)
+}
+
+/// Removes the generated packages that belong to none of `groups`.
+fn remove_unused_groups(groups_dir: &Path, groups: &[&Group]) -> std::io::Result<()> {
+    for dir in backlings_base::fs_util::entries(groups_dir) {
+        let is_used = groups.iter().any(|group| dir.ends_with(&group.name));
+        if !is_used && is_generated(&dir) {
+            fs::remove_dir_all(dir)?;
+        }
+    }
+    Ok(())
+}
+
+/// Writes the package that depends on every group with crates.
+fn write_root_package(course: &Course, groups_dir: &Path) -> anyhow::Result<()> {
+    let groups = course
+        .groups()
+        .iter()
+        .filter(|group| !group.crates.is_empty());
+    let names: Vec<&str> = groups.map(|group| group.name.as_str()).collect();
+
+    let mut group_crates = Table::new();
+    for name in &names {
+        let path = Table::from_iter([("path".into(), (*name).into())]);
+        group_crates.insert(format!("group-{name}"), path.into());
+    }
+
+    // With resolver 1 and no members, cargo unifies features across all groups.
+    let workspace = format!("[workspace]\nresolver = \"1\"\nexclude = {names:?}\n\n");
+    package(groups_dir, &workspace, "groups", &group_crates)
+}
+
+/// Resolves the dependencies. Unlike `cargo update`, `cargo tree` keeps the locked versions.
+fn update_lock_file(course_dir: &Path, groups_dir: &Path) -> anyhow::Result<()> {
+    let toolchain = Toolchain::find(course_dir)?;
     let mut cargo = toolchain.cargo_command();
     cargo.args(["tree", "--quiet", "--depth=0"]);
-    let locked = output(cargo.current_dir(&groups_dir))?;
+
+    let cargo_output = output(cargo.current_dir(groups_dir))?;
     ensure!(
-        locked.status.success(),
+        cargo_output.status.success(),
         "cargo cannot resolve the dependencies in info.toml: fix them, or check your network \
          connection\n{}",
-        String::from_utf8_lossy(&locked.stderr).trim_end()
+        String::from_utf8_lossy(&cargo_output.stderr).trim_end()
     );
     Ok(())
 }
@@ -99,38 +117,45 @@ fn package(dir: &Path, head: &str, name: &str, dependencies: &Table) -> anyhow::
 /// Returns a group's dependencies, with paths relative to the group's directory. A crate that is
 /// declared twice gets the features of both declarations.
 fn dependencies(group: &Group) -> anyhow::Result<Table> {
-    let mut all = Table::new();
-    for (name, declared) in group.declared() {
-        let mut spec = match declared {
+    let mut dependencies = Table::new();
+    for (name, declaration) in group.declared() {
+        let mut spec = match declaration {
             Value::Table(spec) => spec.clone(),
             version => Table::from_iter([("version".into(), version.clone())]),
         };
 
         if let Some(Value::String(path)) = spec.get_mut("path") {
-            let within = path.trim_start_matches("./").strip_prefix("kit/");
-            let within = within.with_context(|| {
+            let path_in_kit = path.trim_start_matches("./").strip_prefix("kit/");
+            let path_in_kit = path_in_kit.with_context(|| {
                 format!(
                     "info.toml: learners only receive the crates in kit/, so move `{name}` \
                      there and set `path = \"kit/{name}\"`"
                 )
             })?;
-            *path = format!("../../{within}");
+            *path = format!("../../{path_in_kit}");
         }
 
-        if let Some(Value::Table(before)) = all.remove(name) {
-            let mut features: Vec<Value> = Vec::new();
-            for declaration in [&before, &spec] {
-                if let Some(Value::Array(own)) = declaration.get("features") {
-                    features.extend_from_slice(own);
-                }
-            }
-            spec.insert("features".into(), features.into());
-            if before.get("default-features") != Some(&false.into()) {
-                spec.remove("default-features");
-            }
+        let earlier_declaration = dependencies.remove(name);
+        if let Some(Value::Table(earlier_spec)) = earlier_declaration {
+            merge_features(&mut spec, &earlier_spec);
         }
-
-        all.insert(name.clone(), spec.into());
+        dependencies.insert(name.clone(), spec.into());
     }
-    Ok(all)
+    Ok(dependencies)
+}
+
+/// Adds the features of an earlier declaration of the same crate to `spec`.
+fn merge_features(spec: &mut Table, earlier_spec: &Table) {
+    let mut features: Vec<Value> = Vec::new();
+    for declaration in [earlier_spec, spec] {
+        if let Some(Value::Array(names)) = declaration.get("features") {
+            features.extend_from_slice(names);
+        }
+    }
+    spec.insert("features".into(), features.into());
+
+    // The default features stay off only if both declarations turn them off.
+    if earlier_spec.get("default-features") != Some(&Value::Boolean(false)) {
+        spec.remove("default-features");
+    }
 }

@@ -52,8 +52,9 @@ impl<'a> Draft<'a> {
             solution,
         };
 
-        let known = draft.existing();
-        if let Some(answer) = known.and_then(|known| known.apply(&draft.solution).ok()) {
+        if let Some(existing_answer) = draft.existing()
+            && let Ok(answer) = existing_answer.apply(&draft.solution)
+        {
             draft.answer = answer;
         }
         Ok(draft)
@@ -75,10 +76,11 @@ impl<'a> Draft<'a> {
     /// # Errors
     /// Fails if a file cannot be read or is not part of the solution.
     pub fn load_files(&mut self, paths: &[PathBuf]) -> anyhow::Result<()> {
-        let only = self.answer.len() == 1;
+        // If the solution has a single file, the edited copy may have any name.
+        let has_one_file = self.answer.len() == 1;
         for path in paths {
             let bytes = std::fs::read(path).with_context(|| path.display().to_string())?;
-            let matches = |file: &&mut File| only || path.ends_with(&file.name);
+            let matches = |file: &&mut File| has_one_file || path.ends_with(&file.name);
             let Some(file) = self.answer.iter_mut().find(matches) else {
                 let names: Vec<&str> = self.solution.iter().map(|file| &*file.name).collect();
                 let names = names.join(", ");
