@@ -147,21 +147,26 @@ impl Grader<'_> {
         Ok(())
     }
 
-    /// Returns a grade for each task. An answer that is unchanged since `before` isn't judged again.
+    /// Returns a grade for each task. An answer that is unchanged since `previous_record` isn't judged
+    /// again.
     fn grades(
         &self,
         run: &Run<'_>,
         submission: &Submission,
-        before: Option<&Record>,
+        previous_record: Option<&Record>,
         worker: &str,
     ) -> Vec<Grade> {
-        let known = before.into_iter().flat_map(|record| &record.results);
-        let known: HashMap<_, _> = known.map(|grade| (&grade.key, grade)).collect();
+        let mut grades_by_key = HashMap::new();
+        if let Some(record) = previous_record {
+            for grade in &record.results {
+                grades_by_key.insert(&grade.key, grade);
+            }
+        }
 
         let reuse_or_judge = |task: &Task<'_>, sources: &Sources| {
             let name = &task.exercise.name;
             let key = Fingerprints::verdict(task.fingerprint, sources, &self.compiler);
-            if let Some(&grade) = known.get(&key) {
+            if let Some(&grade) = grades_by_key.get(&key) {
                 log::debug!(
                     "{}: reusing the journal's grade for {name}",
                     submission.name
@@ -172,6 +177,7 @@ impl Grader<'_> {
             log::debug!("{}: judging {name}", submission.name);
             run.judged.fetch_add(1, Ordering::Relaxed);
             let mut grade = self.grade_answer(task, sources, worker);
+            // A grade without a key is never reused.
             if !grade.is_environment_error() {
                 grade.key = key;
             }
@@ -190,6 +196,8 @@ impl Grader<'_> {
         grades
     }
 
+    /// Judges an answer. If it fails, the reference solution serves as a control that shows whether the
+    /// machine is at fault.
     fn grade_answer(&self, task: &Task<'_>, sources: &Sources, worker: &str) -> Grade {
         // If the dependencies failed to build, don't retry for every student.
         if let Some(Some(control)) = task.control.get()
@@ -199,7 +207,7 @@ impl Grader<'_> {
         }
 
         let exercise = task.exercise;
-        let control = || {
+        let judged_control = || {
             task.control
                 .get_or_init(|| self.judge_solution(exercise, worker))
                 .as_ref()
@@ -207,8 +215,9 @@ impl Grader<'_> {
 
         let grade = match self.judge_sources(exercise, sources, worker) {
             Ok((mut verdict, confirmed)) => {
+                // The answer must be confirmed to pass the same tests as the reference solution.
                 if !confirmed.is_complete {
-                    let reference = control().and_then(|control| control.confirmed.as_ref());
+                    let reference = judged_control().and_then(|control| control.confirmed.as_ref());
                     confirmed.require(reference, &mut verdict);
                 }
                 Grade::of(exercise, &verdict)
@@ -216,12 +225,13 @@ impl Grader<'_> {
             Err(reason) => Grade::new(exercise, GradeVerdict::ENVIRONMENT, &reason),
         };
 
-        if !grade.is_pass()
-            && let Some(control) = control()
-        {
-            return control.assess_failure(exercise, grade);
+        if grade.is_pass() {
+            return grade;
         }
-        grade
+        match judged_control() {
+            Some(control) => control.assess_failure(exercise, grade),
+            None => grade,
+        }
     }
 
     /// Judges the reference solution, if the course has one.

@@ -138,14 +138,15 @@ impl Journal {
             .write(true)
             .open(&path)?;
 
-        let locked = file.try_lock();
-        if let Err(TryLockError::WouldBlock) = locked {
+        let lock_result = file.try_lock();
+        if let Err(TryLockError::WouldBlock) = lock_result {
             bail!("another `backlings grade` process is writing to the file");
         }
         // Some file systems have no locks.
-        locked.log_error("locking the journal");
+        lock_result.log_error("locking the journal");
 
         let index = Index::read(&file)?;
+        // Remove a line that an interrupted run left incomplete.
         file.set_len(index.end)?;
         Ok(Self { path, file, index })
     }

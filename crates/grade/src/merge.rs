@@ -105,30 +105,33 @@ fn partition_errors(journals: &[JournalInfo]) -> Vec<String> {
     let Some(run) = most_common_run(journals) else {
         return Vec::new();
     };
-    let of = run.partitions;
+    let partition_count = run.partitions;
 
     let mut errors = Vec::new();
-    let mut files: HashMap<u16, Vec<&str>> = HashMap::new();
+    let mut files_by_partition: HashMap<u16, Vec<&str>> = HashMap::new();
     for JournalInfo { file, header, .. } in journals {
-        let part = header.partition;
-        if part.of != of {
+        let partition = header.partition;
+        if partition.of != partition_count {
             errors.push(format!(
-                "{file} is partition {part}, but the other journals use {of} partitions; \
-                 omit this file"
+                "{file} is partition {partition}, but the other journals use {partition_count} \
+                 partitions; omit this file"
             ));
             continue;
         }
-        files.entry(part.number).or_default().push(file);
+        files_by_partition
+            .entry(partition.number)
+            .or_default()
+            .push(file);
 
-        if let Some(other) = run.difference(header) {
+        if let Some(difference) = run.difference(header) {
             errors.push(format!(
-                "partition {part} ({file}) was graded with {other}; grade the outdated partitions \
-                 again"
+                "partition {partition} ({file}) was graded with {difference}; grade the outdated \
+                 partitions again"
             ));
         }
     }
 
-    errors.extend(missing_or_duplicated(of, &files));
+    errors.extend(missing_or_duplicated(partition_count, &files_by_partition));
     errors
 }
 

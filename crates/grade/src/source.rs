@@ -63,6 +63,7 @@ struct ZipEntry {
 }
 
 impl ZipIndex {
+    /// Reads a zip archive's list of entries, sorted by path.
     fn read(file: File, max_entries: usize) -> Result<Self> {
         let mut buffer = vec![0; rawzip::RECOMMENDED_BUFFER_SIZE];
         let archive = ZipArchive::from_file(file, &mut buffer).context("the archive is corrupt")?;
@@ -205,6 +206,8 @@ fn each_child_on_disk(dir: &Path, visit: &mut Visitor<'_>) -> Result<()> {
     Ok(())
 }
 
+/// Visits each direct child of a directory in a zip archive. `entries` is the range of the sorted
+/// entries inside the directory, whose own path takes up the first `prefix` bytes of theirs.
 fn each_child_in_zip(
     index: &Arc<ZipIndex>,
     entries: &Range<usize>,
@@ -212,7 +215,7 @@ fn each_child_in_zip(
     visit: &mut Visitor<'_>,
 ) -> Result<()> {
     let mut start = entries.start;
-    while let [first, rest @ ..] = &index.entries[start..entries.end] {
+    while let [first, later_entries @ ..] = &index.entries[start..entries.end] {
         let path = &first.path[prefix..];
         let slash = path.iter().position(|&byte| byte == b'/');
         let name = &path[..slash.unwrap_or(path.len())];
@@ -220,7 +223,9 @@ fn each_child_in_zip(
         // A subdirectory includes all the following entries that are inside it.
         let mut end = start + 1;
         if let Some(slash) = slash {
-            end += rest.partition_point(|entry| entry.path[prefix..].starts_with(&path[..=slash]));
+            let dir_with_slash = &path[..=slash];
+            end += later_entries
+                .partition_point(|entry| entry.path[prefix..].starts_with(dir_with_slash));
         }
 
         // The directory's own entry has no name.

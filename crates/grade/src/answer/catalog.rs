@@ -28,6 +28,7 @@ pub(super) struct Catalog<'a> {
 }
 
 impl<'a> Catalog<'a> {
+    /// Indexes the course's exercises by name, and adds a target for each `assigned` one.
     pub(super) fn new(course: &'a Course, assigned: &[&'a Exercise]) -> Result<Self, CourseError> {
         let mut exercises = HashMap::new();
         for exercise in course.exercises() {
@@ -122,8 +123,12 @@ impl<'a> Catalog<'a> {
             .filter(|&index| !self.targets[index].is_in_other_language(path))
             .collect();
 
-        if !self.has_file(parent, name) {
-            for &index in self.by_main.get(&canonical(name)).into_iter().flatten() {
+        // A file that belongs in its directory's exercise isn't a misplaced answer to another one.
+        if !self.has_file(parent, name)
+            && let Some(indexes) = self.by_main.get(&canonical(name))
+        {
+            for &index in indexes {
+                // A common name such as `queries.sql` only counts outside the exercises' directories.
                 if self.targets[index].has_unique_main() || !self.is_in_an_exercise(path) {
                     owners.push(index);
                 }

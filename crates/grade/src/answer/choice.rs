@@ -52,21 +52,23 @@ struct Choice<'c> {
 }
 
 impl<'f> Attempt<'f> {
+    /// Assigns each file to the exercises that its path points to, and keeps the student's other source
+    /// files as unclaimed.
     pub(super) fn new(catalog: &'f Catalog<'f>, contents: &'f Contents) -> Self {
         let mut claimed = vec![Vec::new(); catalog.targets.len()];
         let mut unclaimed = Vec::new();
 
-        for found in &contents.found {
-            let path = found.path.to_lowercase();
+        for file in &contents.found {
+            let path = file.path.to_lowercase();
             let owners = catalog.owners(&path);
             if owners.is_empty() && catalog.is_unclaimed_source(&path) {
-                let code = text(found);
+                let code = text(file);
                 if !catalog.provided.contains(code.as_bytes()) {
-                    unclaimed.push((found, code));
+                    unclaimed.push((file, code));
                 }
             }
             for owner in owners {
-                claimed[owner].push(found);
+                claimed[owner].push(file);
             }
         }
 
@@ -82,22 +84,15 @@ impl<'f> Attempt<'f> {
     /// Finds the answer to the assigned exercise at `index`.
     pub(super) fn find(&self, index: usize) -> Finding {
         let target = &self.catalog.targets[index];
-        let named = self.by_name(index);
-        let similar = self.by_contents(index);
+        let name_matches = self.by_name(index);
+        let content_matches = self.by_contents(index);
 
-        let mut finding = self
-            .set_aside(target, &named)
-            .or_else(|| self.choose(target, &named))
-            .or_else(|| {
-                target
-                    .equivalents
-                    .iter()
-                    .find_map(|it| self.in_equivalent(it))
-            })
-            .or_else(|| self.choose(target, &similar))
-            .unwrap_or_else(|| self.unattempted(index, &named));
+        let mut finding = match self.find_answer(target, &name_matches, &content_matches) {
+            Some(finding) => finding,
+            None => self.unattempted(index, &name_matches),
+        };
 
-        for note in self.unused_files(target, &finding, &similar) {
+        for note in self.unused_files(target, &finding, &content_matches) {
             finding.note(ReviewFlag::UnlessPassed, note);
         }
         if let Some(warnings) = self.contents.describe_warnings() {
@@ -110,20 +105,41 @@ impl<'f> Attempt<'f> {
         finding
     }
 
+    /// Looks for an answer in each place in turn, from the most reliable to the least.
+    fn find_answer(
+        &self,
+        target: &Target<'_>,
+        name_matches: &[Candidate<'_>],
+        content_matches: &[Candidate<'_>],
+    ) -> Option<Finding> {
+        if let Some(finding) = self.answer_saved_for_review(target, name_matches) {
+            return Some(finding);
+        }
+        if let Some(finding) = self.choose(target, name_matches) {
+            return Some(finding);
+        }
+        for version in &target.equivalents {
+            if let Some(finding) = self.in_equivalent(version) {
+                return Some(finding);
+            }
+        }
+        self.choose(target, content_matches)
+    }
+
     /// Returns notes about the files that might have been meant as part of the answer.
     fn unused_files(
         &self,
         target: &Target<'_>,
         finding: &Finding,
-        similar: &[Candidate<'_>],
+        content_matches: &[Candidate<'_>],
     ) -> Vec<String> {
         let Ok(answer) = &finding.answer else {
             return Vec::new();
         };
 
         let mut notes = Vec::new();
-        if let Some(others) = passed_over(target, answer, similar) {
-            notes.push(format!("did not use {others}"));
+        if let Some(files) = passed_over(target, answer, content_matches) {
+            notes.push(format!("did not use {files}"));
         }
         if let Some(files) = self.left_out(target, answer) {
             notes.push(format!(
@@ -143,7 +159,7 @@ impl<'f> Attempt<'f> {
         let evidence = Evidence::ExactName;
         let named: Vec<_> = files.map(|file| Candidate { file, evidence }).collect();
 
-        self.set_aside(version, &named)
+        self.answer_saved_for_review(version, &named)
             .or_else(|| self.choose(version, &named))
     }
 
@@ -158,16 +174,19 @@ impl<'f> Attempt<'f> {
         Some(paths(files)).filter(|paths| !paths.is_empty())
     }
 
+    /// Returns the files whose names match the main file of the assigned exercise at `index`.
     fn by_name(&self, index: usize) -> Vec<Candidate<'f>> {
         let target = &self.catalog.targets[index];
-        let mains = target.main_names();
+        let main_names = target.main_names();
 
         let mut candidates = Vec::new();
         for &file in &self.claimed[index] {
             let (_, name) = split(&file.path);
-            let evidence = if mains.iter().any(|main| main.eq_ignore_ascii_case(name)) {
+            let is_exact = |main: &String| main.eq_ignore_ascii_case(name);
+            let is_similar = |main: &String| canonical(main) == canonical(name);
+            let evidence = if main_names.iter().any(is_exact) {
                 Evidence::ExactName
-            } else if mains.iter().any(|main| canonical(main) == canonical(name)) {
+            } else if main_names.iter().any(is_similar) {
                 Evidence::SimilarName
             } else {
                 continue;
@@ -211,6 +230,8 @@ impl<'f> Attempt<'f> {
         all.filter(|other| other.exercise.name != target.exercise.name)
     }
 
+    /// Returns the files that look like an answer to the assigned exercise at `index`, whatever their
+    /// names. They are either in its directory or unclaimed.
     fn by_contents(&self, index: usize) -> Vec<Candidate<'f>> {
         let target = &self.catalog.targets[index];
         let has_type = |file: &Found| {
@@ -219,29 +240,32 @@ impl<'f> Attempt<'f> {
         let matches = |file: &Found, text: &str| has_type(file) && target.signature.matches(text);
         let is_provided = |file: &Found| {
             let name = canonical(split(&file.path).1);
-            let mut provided = target.exercise.files.iter().chain(&target.exercise.given);
-            provided.any(|it| canonical(it) == name)
+            let mut file_names = target.exercise.files.iter().chain(&target.exercise.given);
+            file_names.any(|file_name| canonical(file_name) == name)
         };
 
-        let own = self.claimed[index].iter().copied().filter(|file| {
-            target.encloses(&file.path) && !is_provided(file) && matches(file, &text(file))
-        });
-        let others = self
-            .unclaimed
-            .iter()
-            .filter(|(file, text)| matches(file, text));
-
-        let files = own.chain(others.map(|(file, _)| *file));
-        files
-            .map(|file| Candidate {
-                file,
-                evidence: Evidence::Contents,
-            })
-            .collect()
+        let evidence = Evidence::Contents;
+        let mut candidates = Vec::new();
+        for &file in &self.claimed[index] {
+            let is_added_by_student = target.encloses(&file.path) && !is_provided(file);
+            if is_added_by_student && matches(file, &text(file)) {
+                candidates.push(Candidate { file, evidence });
+            }
+        }
+        for (file, code) in &self.unclaimed {
+            if matches(file, code) {
+                candidates.push(Candidate { file, evidence });
+            }
+        }
+        candidates
     }
 
     /// Returns the saved answer to an exercise that the student is in the middle of reviewing.
-    fn set_aside(&self, target: &Target<'_>, named: &[Candidate<'_>]) -> Option<Finding> {
+    fn answer_saved_for_review(
+        &self,
+        target: &Target<'_>,
+        named: &[Candidate<'_>],
+    ) -> Option<Finding> {
         let path = &named.iter().min_by_key(|it| it.rank(target))?.file.path;
         if !self.reviews.contains(target, path) {
             return None;
@@ -330,35 +354,37 @@ impl<'f> Attempt<'f> {
     /// Explains why there is nothing to grade, and points out files that could be the answer.
     fn unattempted(&self, index: usize, stubs: &[Candidate<'_>]) -> Finding {
         let target = &self.catalog.targets[index];
-        let mut own = self.claimed[index].clone();
-        own.retain(|file| target.encloses(&file.path));
+        let mut files_in_dir = self.claimed[index].clone();
+        files_in_dir.retain(|file| target.encloses(&file.path));
 
         let mut finding = if !stubs.is_empty() {
             let reason = "the starting code is unchanged";
             Finding::new(Err((GradeVerdict::NotStarted, reason.into())))
-        } else if own.is_empty() {
+        } else if files_in_dir.is_empty() {
             let path = target.exercise.main_path();
             let reason = format!("{path} not found; {}", self.contents.describe());
             Finding::new(Err((GradeVerdict::Missing, reason)))
         } else {
-            let found = paths(own.into_iter());
-            return Finding::unreadable(format!("found {found}, but not {}", target.main()));
+            let listing = paths(files_in_dir.into_iter());
+            return Finding::unreadable(format!("found {listing}, but not {}", target.main()));
         };
 
-        let unknown = self.unrecognized(target, own, stubs);
-        if !unknown.is_empty() {
-            let note = format!("did not recognize {}", paths(unknown.into_iter()));
+        let unknown_files = self.unrecognized(target, files_in_dir, stubs);
+        if !unknown_files.is_empty() {
+            let note = format!("did not recognize {}", paths(unknown_files.into_iter()));
             finding.note(ReviewFlag::Always, note);
         } else if !self.contents.is_empty() && self.claimed.iter().all(Vec::is_empty) {
+            // No file belongs to any assigned exercise, so the wrong work may have been submitted.
             finding.flag = ReviewFlag::Always;
         }
 
         if let Some(stub) = stubs.first()
-            && let Some(saved) = snapshot::last_pass(target, &stub.file.path, &self.contents.found)
+            && let Some(saved_answer) =
+                snapshot::last_pass(target, &stub.file.path, &self.contents.found)
         {
             let note = format!(
                 "the exercise was reset; an earlier answer is in {}",
-                saved.path
+                saved_answer.path
             );
             finding.note(ReviewFlag::Always, note);
         }
@@ -367,36 +393,42 @@ impl<'f> Attempt<'f> {
     }
 
     /// Returns the student's files that have the main file's type, among those in the exercise's
-    /// directory (`own`) and those that no exercise claims.
+    /// directory and those that no exercise claims.
     fn unrecognized(
         &self,
         target: &Target<'_>,
-        own: Vec<&'f Found>,
+        files_in_dir: Vec<&'f Found>,
         stubs: &[Candidate<'_>],
     ) -> Vec<&'f Found> {
         let exercise = target.exercise;
         let is_provided = |path: &str| {
-            let mut names = exercise.files.iter().chain(&exercise.given);
-            let mut stubs = stubs.iter().take(MAX_CANDIDATES);
             let is_tests =
                 !exercise.runner().uses_cargo() && path.ends_with(&exercise.tests_file());
+            let mut file_names = exercise.files.iter().chain(&exercise.given);
+            let has_provided_name = file_names.any(|name| path.ends_with(name));
+            let is_stub = stubs
+                .iter()
+                .take(MAX_CANDIDATES)
+                .any(|stub| stub.file.path == path);
 
-            is_tests
-                || names.any(|name| path.ends_with(name))
-                || stubs.any(|stub| stub.file.path == path)
+            is_tests || has_provided_name || is_stub
         };
 
-        own.into_iter()
-            .filter(|file| !is_provided(&file.path))
-            .chain(self.unclaimed.iter().map(|(file, _)| *file))
-            .filter(|file| has_extension(file, extension(target.main())))
-            .collect()
+        let mut files = files_in_dir;
+        files.retain(|file| !is_provided(&file.path));
+        files.extend(self.unclaimed.iter().map(|(file, _)| *file));
+        files.retain(|file| has_extension(file, extension(target.main())));
+        files
     }
 }
 
 impl<'c> Choice<'c> {
-    /// Ranks the candidates among `all` files. Returns `None` if none of them has been edited.
-    fn among(candidates: &[Candidate<'c>], target: &Target<'_>, all: &[Found]) -> Option<Self> {
+    /// Ranks the candidates, which are among `all_files`. Returns `None` if none of them has been edited.
+    fn among(
+        candidates: &[Candidate<'c>],
+        target: &Target<'_>,
+        all_files: &[Found],
+    ) -> Option<Self> {
         let mut ranked = candidates.to_vec();
         ranked.sort_by_key(|it| it.rank(target));
         ranked.truncate(MAX_CANDIDATES);
@@ -405,10 +437,14 @@ impl<'c> Choice<'c> {
         let mut edited = Vec::new();
         let mut seen_texts = HashSet::new();
         for candidate in ranked {
-            let sources = target.sources(candidate.file, all);
+            let sources = target.sources(candidate.file, all_files);
             if sources.is_ok_and(|sources| target.is_stub(&sources)) {
                 stub.get_or_insert(candidate);
-            } else if seen_texts.insert(text(candidate.file)) {
+                continue;
+            }
+
+            let is_distinct = seen_texts.insert(text(candidate.file));
+            if is_distinct {
                 edited.push(candidate);
             }
         }

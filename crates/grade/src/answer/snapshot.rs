@@ -52,8 +52,8 @@ fn reviews_in(progress: &str) -> Option<toml::Table> {
 
 /// Returns the last passing snapshot of the exercise file at `path`, or else the one that a
 /// review replaced.
-pub(super) fn last_pass(target: &Target<'_>, path: &str, all: &[Found]) -> Option<Answer> {
-    let snapshots = under(all, &snapshots_dir(target, path)?);
+pub(super) fn last_pass(target: &Target<'_>, path: &str, all_files: &[Found]) -> Option<Answer> {
+    let snapshots = under(all_files, &snapshots_dir(target, path)?);
     let dir = best_snapshot(snapshots)?;
 
     // A snapshot leaves out the files that weren't edited.
@@ -61,9 +61,9 @@ pub(super) fn last_pass(target: &Target<'_>, path: &str, all: &[Found]) -> Optio
     for file in &target.stub {
         files.insert(file.name.clone(), file.bytes.clone());
     }
-    for found in under(snapshots, dir) {
-        let name = &found.path[dir.len()..];
-        if let Some(bytes) = student_file(target, name, found) {
+    for file in under(snapshots, dir) {
+        let name = &file.path[dir.len()..];
+        if let Some(bytes) = student_file(target, name, file) {
             files.insert(name.into(), bytes);
         }
     }
@@ -94,25 +94,41 @@ fn snapshots_dir(target: &Target<'_>, path: &str) -> Option<String> {
 
 /// Returns the directory of the latest pass, or else of the latest review.
 fn best_snapshot(snapshots: &[Found]) -> Option<&str> {
-    let ranked = snapshots.iter().filter_map(|found| {
-        let dir = found.path.strip_suffix(METADATA)?;
-        let metadata: toml::Table = text(found)
-            .parse()
-            .log_error("parsing a submitted snapshot")?;
-        let passed = match metadata.get("why")?.as_str()? {
-            "passed" => true,
-            "review" => false,
-            _ => return None,
-        };
-
-        // A name is a timestamp, followed by a counter if the timestamp isn't unique.
-        let (time, counter) = dir.trim_end_matches('/').rsplit_once('Z')?;
-        let rank = (passed, time, counter.len(), counter);
-        Some((rank, dir))
-    });
-
-    let (_, dir) = ranked.max()?;
+    let (_, dir) = snapshots.iter().filter_map(rank_snapshot).max()?;
     Some(dir)
+}
+
+/// Orders snapshots by these fields in turn, so that the best one is the greatest.
+#[derive(PartialEq, Eq, PartialOrd, Ord)]
+struct SnapshotRank<'f> {
+    is_pass: bool,
+    timestamp: &'f str,
+    /// Comparing the length first orders the counters numerically.
+    counter_length: usize,
+    counter: &'f str,
+}
+
+/// Returns a snapshot's rank and directory, if `file` is the metadata of a pass or a review.
+fn rank_snapshot(file: &Found) -> Option<(SnapshotRank<'_>, &str)> {
+    let dir = file.path.strip_suffix(METADATA)?;
+    let metadata: toml::Table = text(file)
+        .parse()
+        .log_error("parsing a submitted snapshot")?;
+    let is_pass = match metadata.get("why")?.as_str()? {
+        "passed" => true,
+        "review" => false,
+        _ => return None,
+    };
+
+    // A name is a timestamp, followed by a counter if the timestamp isn't unique.
+    let (timestamp, counter) = dir.trim_end_matches('/').rsplit_once('Z')?;
+    let rank = SnapshotRank {
+        is_pass,
+        timestamp,
+        counter_length: counter.len(),
+        counter,
+    };
+    Some((rank, dir))
 }
 
 /// Returns the contents of a snapshot's file, unless it is a link or isn't the student's.

@@ -40,6 +40,7 @@ pub(crate) fn equivalents(exercise: &Exercise) -> Vec<&Exercise> {
 }
 
 impl<'a> Target<'a> {
+    /// Reads the starting code of an exercise and of its equivalent versions.
     pub(super) fn new(course: &Course, exercise: &'a Exercise) -> Result<Self, CourseError> {
         let mut stub = course.original_files(exercise)?;
         stub.retain(|file| exercise.files.contains(&file.name) && !exercise.is_seed(&file.name));
@@ -47,13 +48,16 @@ impl<'a> Target<'a> {
             file.bytes = normalize(&file.bytes);
         }
 
-        let main = stub.iter().find(|file| file.name == exercise.files[0]);
-        let main = String::from_utf8_lossy(main.map_or(&[][..], |file| &file.bytes));
-        let signature = Signature::of(&exercise.files[0], &main);
+        let main_name = &exercise.files[0];
+        let main_code = match stub.iter().find(|file| file.name == *main_name) {
+            Some(file) => String::from_utf8_lossy(&file.bytes),
+            None => "".into(),
+        };
+        let signature = Signature::of(main_name, &main_code);
 
         let equivalents = equivalents(exercise)
             .into_iter()
-            .map(|it| Self::new(course, it));
+            .map(|version| Self::new(course, version));
         Ok(Self {
             equivalents: equivalents.collect::<Result<_, _>>()?,
             exercise,
@@ -77,26 +81,35 @@ impl<'a> Target<'a> {
 
     /// Returns whether a file in the exercise's directory belongs to a version that isn't graded.
     pub(super) fn is_in_other_language(&self, path: &str) -> bool {
-        let mut pairs = directories(path).zip(directories(path).skip(1));
-        let own = self.exercise.subdirectory();
-        let mut others = self.exercise.separate_versions().skip(1);
-        let name = split(path).1;
-        let has_it_at_the_top = |version: &Exercise| {
-            let mut names = version.files.iter().chain(&version.given);
-            version.subdirectory().is_none() && names.any(|it| it.eq_ignore_ascii_case(name))
-        };
+        let (_, name) = split(path);
+        let graded_subdirectory = self.exercise.subdirectory();
+        let mut other_versions = self.exercise.separate_versions().skip(1);
 
-        match pairs.find(|(_, above)| self.is_named(above)) {
-            Some((dir, _)) if own == Some(dir) => false,
-            Some((dir, _)) if others.any(|it| it.subdirectory() == Some(dir)) => true,
-            // In a workspace, two versions may have a file with the same name.
-            None if is_under_topic(path, "exercises") && others.any(has_it_at_the_top) => true,
-            // The graded version's files may have been submitted without their subdirectory.
-            _ => {
-                own.is_some()
-                    && Language::of_file(name).is_some_and(|it| it != self.exercise.language())
+        if let Some(dir) = self.subdirectory_in(path) {
+            if graded_subdirectory == Some(dir) {
+                return false;
             }
+            if other_versions.any(|version| version.subdirectory() == Some(dir)) {
+                return true;
+            }
+        } else if is_under_topic(path, "exercises")
+            && other_versions.any(|version| has_top_level_file(version, name))
+        {
+            // In a workspace, two versions may have a file with the same name.
+            return true;
         }
+
+        // The graded version's files may have been submitted without their subdirectory.
+        let has_other_extension =
+            Language::of_file(name).is_some_and(|language| language != self.exercise.language());
+        graded_subdirectory.is_some() && has_other_extension
+    }
+
+    /// Returns the directory in `path` that is directly below the exercise's, if there is one.
+    fn subdirectory_in<'p>(&self, path: &'p str) -> Option<&'p str> {
+        let mut dirs_and_parents = directories(path).zip(directories(path).skip(1));
+        let (dir, _) = dirs_and_parents.find(|(_, parent)| self.is_named(parent))?;
+        Some(dir)
     }
 
     /// Returns whether `path` is directly in the directory of the graded version.
@@ -147,22 +160,22 @@ impl<'a> Target<'a> {
     }
 
     /// Collects the answer whose main file is `main` from all the files of a submission.
-    pub(super) fn sources(&self, main: &Found, all: &[Found]) -> Result<Sources, String> {
+    pub(super) fn sources(&self, main: &Found, all_files: &[Found]) -> Result<Sources, String> {
         let code = normalize(contents(main)?);
-        let text = String::from_utf8_lossy(&code).into_owned();
-        let neighbors = self.neighbors(main, &text, all);
+        let main_text = String::from_utf8_lossy(&code).into_owned();
+        let neighbors = self.neighbors(main, &main_text, all_files);
 
         let mut files = BTreeMap::from([(self.main().to_string(), code)]);
         for (name, found) in neighbors.expected {
             files.insert(name.into(), normalize(contents(found)?));
         }
 
-        let main = File {
+        let main_file = File {
             name: self.main().into(),
-            bytes: text.into(),
+            bytes: main_text.into(),
         };
         let read = |skip: &dyn Fn(&str) -> bool| self.read_added(&neighbors.added, skip);
-        for file in added_files(self.exercise, &[main], read)? {
+        for file in added_files(self.exercise, &[main_file], read)? {
             files.insert(file.name, file.bytes);
         }
 
@@ -181,29 +194,46 @@ impl<'a> Target<'a> {
         self.check(files)
     }
 
-    /// Sorts the files in and below the directory of `main`, whose contents are `text`.
-    fn neighbors<'f>(&'f self, main: &Found, text: &str, all: &'f [Found]) -> Neighbors<'f> {
+    /// Classifies the files in and below the directory of `main`, whose contents are `main_text`.
+    fn neighbors<'f>(
+        &'f self,
+        main: &Found,
+        main_text: &str,
+        all_files: &'f [Found],
+    ) -> Neighbors<'f> {
         let (dir, _) = split(&main.path);
-        let modules: HashSet<&str> = modules(text).filter(|name| *name != "tests").collect();
-        let others = &self.exercise.files[1..];
+        let modules: HashSet<&str> = modules(main_text).filter(|name| *name != "tests").collect();
+        let editable_names = &self.exercise.files[1..];
 
         let mut neighbors = Neighbors::default();
-        for found in under(all, dir) {
-            let name = &found.path[dir.len()..];
-            if found.path == main.path || self.excludes(name, &found.path) {
+        for file in under(all_files, dir) {
+            let name = &file.path[dir.len()..];
+            if file.path == main.path || self.excludes(name, &file.path) {
                 continue;
             }
 
-            let module = name.split(['/', '.']).next().unwrap_or_default();
-            if let Some(own) = others.iter().find(|own| own.eq_ignore_ascii_case(name)) {
-                neighbors.expected.push((own, found));
-            } else if let Some(own) = others.iter().find(|own| canonical(own) == canonical(name)) {
-                neighbors.renamed.push((own, found));
-            } else if self.exercise.runner().ignores_unused_files()
-                || self.encloses(&found.path)
-                || modules.contains(module)
+            if let Some(editable) = editable_names
+                .iter()
+                .find(|it| it.eq_ignore_ascii_case(name))
             {
-                neighbors.added.push((name, found));
+                neighbors.expected.push((editable, file));
+                continue;
+            }
+            if let Some(editable) = editable_names
+                .iter()
+                .find(|it| canonical(it) == canonical(name))
+            {
+                neighbors.renamed.push((editable, file));
+                continue;
+            }
+
+            // Outside the exercise's directory, an extra Rust file must be a declared module.
+            let module = name.split(['/', '.']).next().unwrap_or_default();
+            let may_be_part_of_answer = self.exercise.runner().ignores_unused_files()
+                || self.encloses(&file.path)
+                || modules.contains(module);
+            if may_be_part_of_answer {
+                neighbors.added.push((name, file));
             }
         }
 
@@ -224,6 +254,8 @@ impl<'a> Target<'a> {
                 .any(|given| given.eq_ignore_ascii_case(name))
     }
 
+    /// Reads the files that the student added, except those that `skip` rejects. Source code is
+    /// normalized.
     fn read_added(
         &self,
         added: &[(&str, &Found)],
@@ -251,25 +283,24 @@ impl<'a> Target<'a> {
     pub(super) fn check(&self, mut files: BTreeMap<String, Vec<u8>>) -> Result<Sources, String> {
         files.retain(|name, _| is_portable(name));
         let exercise = self.exercise;
-        if let Some(file) = exercise
-            .files
-            .iter()
-            .find(|file| !files.contains_key(*file))
-        {
-            return Err(format!(
-                "{file} is missing; it belongs next to {}",
-                self.main()
-            ));
+        for name in &exercise.files {
+            if !files.contains_key(name) {
+                let main = self.main();
+                return Err(format!("{name} is missing; it belongs next to {main}"));
+            }
         }
 
-        let all = files.keys().chain(&exercise.given).map(String::as_str);
-        let tests = exercise.tests_file();
-        let all: HashSet<&str> = all.chain([tests.as_str()]).collect();
-        let dirs = all
+        let tests_file = exercise.tests_file();
+        let mut paths = HashSet::from([tests_file.as_str()]);
+        paths.extend(files.keys().map(String::as_str));
+        paths.extend(exercise.given.iter().map(String::as_str));
+
+        let parent_dirs = paths
             .iter()
-            .flat_map(|name| name.match_indices('/').map(|(at, _)| &name[..at]));
-        if let Some(both) = dirs.filter(|dir| all.contains(dir)).min() {
-            return Err(format!("{both} is both a file and a directory"));
+            .flat_map(|path| path.match_indices('/').map(|(slash, _)| &path[..slash]));
+        // Taking the minimum keeps the message the same in every run.
+        if let Some(conflict) = parent_dirs.filter(|dir| paths.contains(dir)).min() {
+            return Err(format!("{conflict} is both a file and a directory"));
         }
 
         let files = files.into_iter().map(|(name, bytes)| File { name, bytes });
@@ -281,6 +312,12 @@ impl<'a> Target<'a> {
 pub(super) fn under<'f>(all: &'f [Found], prefix: &str) -> &'f [Found] {
     let rest = &all[all.partition_point(|found| found.path.as_str() < prefix)..];
     &rest[..rest.partition_point(|found| found.path.starts_with(prefix))]
+}
+
+/// Returns whether `version` has a file with this name directly in the exercise's directory.
+fn has_top_level_file(version: &Exercise, name: &str) -> bool {
+    let mut file_names = version.files.iter().chain(&version.given);
+    version.subdirectory().is_none() && file_names.any(|file| file.eq_ignore_ascii_case(name))
 }
 
 /// Returns a file's contents as text, which is empty for a link.

@@ -61,30 +61,38 @@ pub(super) fn is_plausible(labels: &[Label<'_>]) -> bool {
 
 /// Parses a name at each time in it, and returns the label along with the word before that time.
 fn readings(name: &str) -> impl Iterator<Item = (&str, Label<'_>)> {
-    name.match_indices('_').filter_map(|(at, _)| {
-        let (time, rest) = name[at + 1..].split_at_checked("2030-01-02-12-00-00".len())?;
-        let role = match rest {
-            "" => Role::Container,
-            ".txt" => Role::Receipt,
-            _ => Role::File(rest.strip_prefix('_')?),
-        };
-        let attempt = DateTime::strptime("%Y-%m-%d-%H-%M-%S", time).ok()?;
+    name.match_indices('_')
+        .filter_map(|(underscore, _)| parse(name, underscore))
+}
 
-        let (submission, word) = name[..at].rsplit_once('_')?;
-        if word.contains(|it: char| it.is_ascii_digit()) {
-            return None;
-        }
+/// Parses `ASSIGNMENT_USERNAME_attempt_TIME…`, assuming that the time follows the underscore at this
+/// index. Returns the export's word for `attempt` along with the label.
+fn parse(name: &str, underscore: usize) -> Option<(&str, Label<'_>)> {
+    const TIME_LENGTH: usize = "2030-01-02-12-00-00".len();
 
-        // Both names can contain `_`, so the username in the receipt takes precedence.
-        let (_, username) = submission.split_once('_')?;
-        let label = Label {
-            submission: submission.into(),
-            student: username,
-            id: username,
-            role,
-            attempt: Some(attempt),
-            ..Label::default()
-        };
-        Some((word, label))
-    })
+    let (time, suffix) = name[underscore + 1..].split_at_checked(TIME_LENGTH)?;
+    let role = match suffix {
+        "" => Role::Container,
+        ".txt" => Role::Receipt,
+        _ => Role::File(suffix.strip_prefix('_')?),
+    };
+    let attempt = DateTime::strptime("%Y-%m-%d-%H-%M-%S", time).ok()?;
+
+    let (submission, attempt_word) = name[..underscore].rsplit_once('_')?;
+    if attempt_word.contains(|it: char| it.is_ascii_digit()) {
+        return None;
+    }
+
+    // This is a guess, because the assignment and the username can both contain `_`. The username in
+    // a receipt overrides it later.
+    let (_assignment, username) = submission.split_once('_')?;
+    let label = Label {
+        submission: submission.into(),
+        student: username,
+        id: username,
+        role,
+        attempt: Some(attempt),
+        ..Label::default()
+    };
+    Some((attempt_word, label))
 }

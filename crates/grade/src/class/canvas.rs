@@ -52,21 +52,22 @@ fn readings(name: &str) -> Vec<Label<'_>> {
     }
 }
 
-/// Parses a name, assuming that the user ID follows the underscore at index `at`.
-fn parse(name: &str, at: usize) -> Option<Label<'_>> {
-    let head = &name[..at];
-    let late_student = without_late_mark(head);
-    let student = late_student.unwrap_or(head);
+/// Parses `NAME_[LATE_]USER_UPLOAD_FILE`, assuming that the user ID follows the underscore at this
+/// index.
+fn parse(name: &str, underscore: usize) -> Option<Label<'_>> {
+    let name_and_late_mark = &name[..underscore];
+    let late_student = without_late_mark(name_and_late_mark);
+    let student = late_student.unwrap_or(name_and_late_mark);
     if student.contains(|it: char| it.is_uppercase() || it.is_whitespace()) {
         return None;
     }
 
-    let (id, rest) = name[at + 1..].split_once('_')?;
+    let (id, upload_and_file) = name[underscore + 1..].split_once('_')?;
     if !is_number(id) && student != ANONYMOUS {
         return None;
     }
 
-    let (upload, file) = split_upload(rest)?;
+    let (upload, file) = split_upload(upload_and_file)?;
     Some(Label {
         submission: format!("{student}_{id}"),
         student,
@@ -112,15 +113,17 @@ struct Evidence<'a> {
 }
 
 impl<'a> Evidence<'a> {
-    fn new(all: &[Vec<Label<'a>>]) -> Self {
-        let mut known = HashSet::new();
+    /// Gathers the evidence from every entry's readings. An entry with a single one is unambiguous.
+    fn new(readings_by_entry: &[Vec<Label<'a>>]) -> Self {
+        let mut known_students = HashSet::new();
         let mut uploads = Vec::new();
         let mut numbers: HashMap<_, HashSet<_>> = HashMap::new();
-        for readings in all {
-            if let [only] = &readings[..] {
-                known.insert((only.student, only.id));
-                if only.upload > 0 {
-                    uploads.push(only.upload);
+        for readings in readings_by_entry {
+            if let [label] = &readings[..] {
+                known_students.insert((label.student, label.id));
+                // A text or URL entry has no upload ID.
+                if label.upload > 0 {
+                    uploads.push(label.upload);
                 }
             } else if let Some(first) = readings.first() {
                 numbers.entry(first.student).or_default().insert(first.id);
@@ -129,7 +132,7 @@ impl<'a> Evidence<'a> {
 
         uploads.sort_unstable();
         Self {
-            known,
+            known: known_students,
             typical_upload: uploads.get(uploads.len() / 2).copied(),
             numbers,
         }

@@ -63,31 +63,43 @@ fn student_in_label(label: &Label<'_>) -> Option<Student> {
 /// whereas on Canvas an upload replaces the earlier ones of the same file.
 fn attempts(entries: &[Entry<'_>]) -> Vec<Vec<Part>> {
     let mut attempts: Vec<Vec<Part>> = Vec::new();
-    for entries in entries.chunk_by(|(one, _), (two, _)| one.attempt == two.attempt) {
-        let first = attempts.len();
-        attempts.push(Vec::new());
+    for same_attempt in entries.chunk_by(|(one, _), (two, _)| one.attempt == two.attempt) {
+        attempts.extend(split_by_upload(same_attempt));
+    }
 
-        // How many later uploads have replaced each file.
-        let mut ages: HashMap<String, usize> = HashMap::new();
-        for (label, item) in entries {
-            let (name, age) = match label.role {
-                Role::Receipt => continue,
-                Role::Container => (None, 0),
-                Role::File(name) if label.upload == 0 => (Some(name.into()), 0),
-                Role::File(name) => {
-                    let age = ages.entry(without_counter(name)).and_modify(|it| *it += 1);
-                    (Some(name.into()), *age.or_default())
-                }
-            };
+    attempts
+}
 
-            if first + age == attempts.len() {
-                attempts.push(Vec::new());
-            }
-            attempts[first + age].push(Part {
-                name,
-                source: item.source.clone(),
-            });
+/// Puts the newest upload of each file in the first attempt, the one that it replaced in the second,
+/// and so on. The entries are sorted newest first.
+fn split_by_upload(entries: &[Entry<'_>]) -> Vec<Vec<Part>> {
+    let mut attempts = vec![Vec::new()];
+    let mut upload_counts: HashMap<String, usize> = HashMap::new();
+
+    for (label, item) in entries {
+        let name = match label.role {
+            Role::Receipt => continue,
+            Role::Container => None,
+            Role::File(name) => Some(name),
+        };
+
+        // Only a file that was uploaded to Canvas has an upload ID, and can be replaced.
+        let mut newer_uploads = 0;
+        if let Some(name) = name
+            && label.upload > 0
+        {
+            let count = upload_counts.entry(without_counter(name)).or_default();
+            newer_uploads = *count;
+            *count += 1;
         }
+
+        if newer_uploads == attempts.len() {
+            attempts.push(Vec::new());
+        }
+        attempts[newer_uploads].push(Part {
+            name: name.map(String::from),
+            source: item.source.clone(),
+        });
     }
 
     attempts

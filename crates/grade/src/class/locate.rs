@@ -23,7 +23,7 @@ pub(super) struct Located {
 /// only student's work or a wrapper around the class, such as the downloaded zip.
 pub(super) fn locate(
     top: Directory,
-    given: Option<Layout>,
+    specified_layout: Option<Layout>,
     finder: &Finder<'_>,
 ) -> Result<Located> {
     let at_top = |dir, layout| Located {
@@ -31,7 +31,7 @@ pub(super) fn locate(
         layout,
         wrappers: Vec::new(),
     };
-    if let Some(layout) = layout_of(&top, given) {
+    if let Some(layout) = layout_of(&top, specified_layout) {
         return Ok(at_top(top, layout));
     }
 
@@ -42,8 +42,10 @@ pub(super) fn locate(
     {
         wrappers.push(name);
 
-        let mut layout = layout_of(&dir, given);
-        if layout.is_none() && given.is_none() && has_several_students(&dir, finder) {
+        // Folders have no telltale names, so they are only recognized by their answers.
+        let mut layout = layout_of(&dir, specified_layout);
+        let is_layout_unknown = layout.is_none() && specified_layout.is_none();
+        if is_layout_unknown && has_several_students(&dir, finder) {
             layout = Some(Layout::Folders);
         }
         if let Some(layout) = layout {
@@ -57,7 +59,7 @@ pub(super) fn locate(
         next = only_entry(&dir);
     }
 
-    if let Some(layout) = given {
+    if let Some(layout) = specified_layout {
         bail!("is not a {layout} export");
     }
     Ok(at_top(top, Layout::Folders))
@@ -104,14 +106,15 @@ fn has_several_students(dir: &Directory, finder: &Finder<'_>) -> bool {
         return false;
     }
 
-    let mut answered = HashSet::new();
+    let mut answered_exercises = HashSet::new();
     for item in dir.submissions() {
         let part = Part {
             name: None,
             source: item.source.clone(),
         };
         for exercise in finder.attempted(&[part]) {
-            if !answered.insert(exercise) {
+            let is_first_answer = answered_exercises.insert(exercise);
+            if !is_first_answer {
                 return true;
             }
         }

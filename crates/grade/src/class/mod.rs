@@ -103,11 +103,11 @@ fn group_entries(
     layout: Layout,
 ) -> (BTreeMap<String, Vec<Entry<'_>>>, Vec<String>) {
     let mut groups: BTreeMap<String, Vec<Entry<'_>>> = BTreeMap::new();
-    let mut ignored = dir.skipped.clone();
+    let mut ignored_names = dir.skipped.clone();
 
     for (item, label) in dir.items.iter().zip(layout.labels(dir)) {
         if label.is_none() && item.is_stray() {
-            ignored.push(item.name.clone());
+            ignored_names.push(item.name.clone());
             continue;
         }
 
@@ -118,12 +118,12 @@ fn group_entries(
         let entries = groups.entry(label.submission.clone()).or_default();
         entries.push((label, item));
     }
-    ignored.sort();
+    ignored_names.sort();
 
-    let named = groups
+    let named_groups = groups
         .into_iter()
         .map(|(group, entries)| (submission_name(group, &entries), entries));
-    (named.collect(), ignored)
+    (named_groups.collect(), ignored_names)
 }
 
 fn add_gradescope_metadata(file: &Item, submissions: &mut [Submission]) -> Result<()> {

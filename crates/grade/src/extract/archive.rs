@@ -84,26 +84,38 @@ impl Reader<'_> {
         }
     }
 
+    /// Reads the needed files of a tar archive, whose paths get `prefix`.
     fn tar(&mut self, stream: &mut dyn Read, prefix: &str) -> Result<()> {
         // The `tar` crate buffers long file names in memory without a size limit, so we impose one.
-        let left = &Cell::new(MAX_HEADER_BYTES);
-        let mut archive = tar::Archive::new(LimitedReader { stream, left });
+        let read_limit = Cell::new(MAX_HEADER_BYTES);
+        let mut archive = tar::Archive::new(LimitedReader {
+            stream,
+            left: &read_limit,
+        });
 
         let mut position = 0;
         for entry in archive.entries()? {
             let mut entry = entry.context("the archive is corrupt")?;
+
+            // Skipping an entry still decompresses it, so every entry counts toward the limit.
             let end = entry.raw_file_position().saturating_add(entry.size());
             self.unpack(end.saturating_sub(position))?;
             position = end;
 
+            // Allow for this entry's contents and the next entry's header.
+            read_limit.set(entry.size() + MAX_HEADER_BYTES);
+
+            let Some(path) = self.visit(prefix, &entry.path_bytes())? else {
+                continue;
+            };
             let kind = entry.header().entry_type();
-            left.set(entry.size() + MAX_HEADER_BYTES);
-            match self.visit(prefix, &entry.path_bytes())? {
-                Some(path) if kind.is_file() && self.lists_and_needs(&path) => {
+            if kind.is_file() {
+                let is_needed = self.lists_and_needs(&path);
+                if is_needed {
                     self.file(path, &mut entry)?;
                 }
-                Some(path) if !kind.is_file() && !kind.is_dir() => self.link(path)?,
-                _ => {}
+            } else if !kind.is_dir() {
+                self.link(path)?;
             }
         }
         Ok(())

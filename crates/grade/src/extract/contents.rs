@@ -47,24 +47,24 @@ impl Contents {
     /// Describes the files for a message.
     pub(crate) fn describe(&self) -> String {
         let paths: Vec<&str> = self.listed.iter().collect();
-        let unlisted = self.count - paths.len();
+        let unlisted_count = self.count - paths.len();
 
-        let files = if self.is_empty() {
+        let description = if self.is_empty() {
             "the submission has no files".into()
         } else if paths.is_empty() {
             "no files were read".into()
-        } else if unlisted == 0 {
+        } else if unlisted_count == 0 {
             format!("the submission contains {}", paths.join(", "))
         } else {
             format!(
-                "the submission contains {} and {unlisted} more",
+                "the submission contains {} and {unlisted_count} more",
                 paths.join(", ")
             )
         };
 
         match self.routine.join(", ") {
-            Some(paths) => format!("{files}; skipped {paths}"),
-            None => files,
+            Some(skipped_paths) => format!("{description}; skipped {skipped_paths}"),
+            None => description,
         }
     }
 

@@ -39,11 +39,16 @@ impl Reader<'_> {
                 continue;
             };
 
-            if !metadata.starts_with("100") {
+            // The modes of symbolic links and submodules start with 120 and 160.
+            let is_regular_file = metadata.starts_with("100");
+            if !is_regular_file {
                 self.link(path)?;
-            } else if self.lists_and_needs(&path) {
-                let bytes = git(dir, &["cat-file", "blob", hash], supervisor);
-                match bytes {
+                continue;
+            }
+
+            let is_needed = self.lists_and_needs(&path);
+            if is_needed {
+                match git(dir, &["cat-file", "blob", hash], supervisor) {
                     Ok(bytes) => self.file(path, &mut bytes.as_slice())?,
                     Err(error) => self.skip(&path, error)?,
                 }

@@ -23,26 +23,27 @@ pub(super) fn check(path: &str) -> Option<Ignored<'_>> {
     let mut start = 0;
 
     for name in path.split('/') {
-        let so_far = &path[..start + name.len()];
+        let path_to_here = &path[..start + name.len()];
         if name == ".." {
             return Some(Ignored::Invalid("the path leads outside the submission"));
         } else if is_routine(parent, name) {
-            return Some(Ignored::Routine(so_far));
-        } else if so_far.len() > MAX_PATH_LEN {
+            return Some(Ignored::Routine(path_to_here));
+        } else if path_to_here.len() > MAX_PATH_LEN {
             return Some(Ignored::Invalid("the path is too long"));
         } else if name.contains('\0') {
             return Some(Ignored::Invalid("the path contains a NUL character"));
         } else if name.starts_with('.') && name != STATE {
-            return Some(Ignored::Hidden(so_far));
+            return Some(Ignored::Hidden(path_to_here));
         }
 
         parent = name;
-        start = so_far.len() + 1;
+        start = path_to_here.len() + 1;
     }
 
     None
 }
 
+/// Returns whether an entry is something that tools create, which can never be part of an answer.
 fn is_routine(parent: &str, name: &str) -> bool {
     const NAMES: [&str; 12] = [
         "target",
@@ -59,9 +60,9 @@ fn is_routine(parent: &str, name: &str) -> bool {
         ".vscode",
     ];
 
-    NAMES.contains(&name)
-        || is_clutter(name)
-        || (parent == STATE && ![SNAPSHOTS, PROGRESS].contains(&name))
-        // WSL creates this file beside each download that is copied from Windows.
-        || name.ends_with(":Zone.Identifier")
+    let is_unused_state = parent == STATE && ![SNAPSHOTS, PROGRESS].contains(&name);
+    // WSL creates this file beside each download that is copied from Windows.
+    let is_zone_identifier = name.ends_with(":Zone.Identifier");
+
+    NAMES.contains(&name) || is_clutter(name) || is_unused_state || is_zone_identifier
 }

@@ -102,8 +102,8 @@ impl<'a> Reader<'a> {
             "the submission has more than {MAX_ENTRIES} files and directories"
         );
 
-        let path = format!("{prefix}{}", String::from_utf8_lossy(path));
-        let parts = path
+        let raw_path = format!("{prefix}{}", String::from_utf8_lossy(path));
+        let parts = raw_path
             .split(['/', '\\'])
             .filter(|part| !["", "."].contains(part));
         let path = parts.collect::<Vec<_>>().join("/");
@@ -113,9 +113,10 @@ impl<'a> Reader<'a> {
             Some(Ignored::Routine(name)) => self.contents.routine.insert(name.into()),
             Some(Ignored::Hidden(name)) => self.contents.hidden.insert(name.into()),
             Some(Ignored::Invalid(reason)) => {
-                const SHOWN: usize = 60;
-                let shown = console::truncate_str(&path, SHOWN, "...");
-                self.contents.warn(format!("skipped {shown} ({reason})"));
+                const MAX_WIDTH: usize = 60;
+                let short_path = console::truncate_str(&path, MAX_WIDTH, "...");
+                self.contents
+                    .warn(format!("skipped {short_path} ({reason})"));
             }
         }
         Ok(None)

@@ -61,6 +61,7 @@ pub fn print(
     Ok(Exit::Passed)
 }
 
+/// Writes which file would be graded for each submission and exercise, without judging anything.
 pub(crate) fn write(
     out: &mut dyn Write,
     class: &Class,
@@ -78,7 +79,7 @@ pub(crate) fn write(
     };
     out.write_all(header.as_bytes())?;
 
-    for (at, submission) in class.submissions.iter().enumerate() {
+    for (index, submission) in class.submissions.iter().enumerate() {
         let findings = exercises.iter().zip(finder.find(submission));
         let plan = Plan {
             submission: &submission.name,
@@ -90,7 +91,7 @@ pub(crate) fn write(
         };
 
         let text = match format {
-            GradeFormat::Json => json::item(at, &plan)?,
+            GradeFormat::Json => json::item(index, &plan)?,
             GradeFormat::Csv => csv(&plan),
             _ => table(&plan),
         };

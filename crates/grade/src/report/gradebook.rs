@@ -26,11 +26,17 @@ pub(super) fn rows(record: &Record) -> String {
         cell(&record.submission),
         cell(&notes.join(" | ")),
     ]);
-    let columns = columns.join(",");
+    let shared_columns = columns.join(",");
 
     authors(record)
         .iter()
-        .map(|author| format!("{},{},{columns}\r\n", cell(&author.name), cell(&author.id)))
+        .map(|author| {
+            format!(
+                "{},{},{shared_columns}\r\n",
+                cell(&author.name),
+                cell(&author.id)
+            )
+        })
         .collect()
 }
 

@@ -25,6 +25,7 @@ use backlings_ui::output;
 use super::{Grade, Record, Results};
 use table::Table;
 
+/// Prints the grades in `format`, and returns the exit code that summarizes them.
 pub fn print(
     results: &Results<'_>,
     format: GradeFormat,

@@ -58,16 +58,19 @@ pub(super) fn footer(perfect: usize, all: usize, layout: Option<Layout>) -> Stri
     format!("\n{perfect} of {submissions} passed all exercises{export}\n")
 }
 
+/// Returns the lines that explain a submission's failures. Adjacent exercises that fail for the same
+/// reason share a line.
 fn failures(record: &Record) -> String {
-    let mut failed: Vec<&Grade> = record
+    let mut failed_grades: Vec<&Grade> = record
         .results
         .iter()
         .filter(|grade| !grade.is_pass())
         .collect();
     // The unattempted exercises come last, and share a line for each verdict.
-    failed.sort_by_key(|grade| grade.is_unattempted().then_some(grade.verdict));
-    let groups = failed.chunk_by(|one, two| {
-        one.verdict == two.verdict && (one.is_unattempted() || one.reason == two.reason)
+    failed_grades.sort_by_key(|grade| grade.is_unattempted().then_some(grade.verdict));
+    let groups = failed_grades.chunk_by(|one, two| {
+        let has_same_reason = one.is_unattempted() || one.reason == two.reason;
+        one.verdict == two.verdict && has_same_reason
     });
 
     let mut lines = String::new();
