@@ -11,8 +11,9 @@ fn read(path: &str) -> String {
     fs::read_to_string(root().join(path)).unwrap()
 }
 
-/// Returns a kit file's code without its comments, docstrings and unit tests. Line breaks in its
-/// strings appear as they do in the output.
+/// Returns a kit file's code without its comments, docstrings and unit tests. Its only line breaks
+/// are those that its strings print, so a parameter such as `expected: u32` doesn't pass for a
+/// marker.
 fn code_of(path: &str) -> String {
     let source = read(&format!("kit/{path}"));
     let is_python = path.ends_with(".py");
@@ -28,7 +29,8 @@ fn code_of(path: &str) -> String {
     let code = lines.map(str::trim_start).collect::<Vec<_>>().join("\n");
 
     // A backslash at the end of a line continues a string.
-    code.replace("\\\n", "").replace("\\n", "\n")
+    let one_line = code.replace("\\\n", "").replace('\n', " ");
+    one_line.replace("\\n", "\n")
 }
 
 #[track_caller]

@@ -1,4 +1,4 @@
-//! The phrases that the kit writes in a test's output, and that backlings recognizes.
+//! The phrases that backlings recognizes, almost all of which the kit writes in a test's output.
 //!
 //! The kit can't import these constants, because it is built separately, and parts of it are in
 //! Python and Go. `tests/repository/markers.rs` checks that both sides agree, and lists the files
