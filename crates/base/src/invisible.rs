@@ -76,6 +76,7 @@ fn other_places(places: &[Place]) -> String {
     }
 }
 
+/// Returns the name of `character` if it is invisible, or looks like an ordinary space.
 fn name(character: char, previous: char) -> Option<&'static str> {
     Some(match character {
         ' '..='~' | '\t' => return None,

@@ -7,24 +7,25 @@ struct Typographic {
     replacement: String,
 }
 
-/// Describes the first such character in a file's code, which starts after `header` lines. Comments,
-/// strings and the punctuation of ordinary prose don't count.
+/// Describes the first typographic character in a file's code, which starts after `header` lines.
+/// Comments, strings and the punctuation of ordinary prose don't count.
 pub fn describe(file: &str, text: &str, header: usize) -> Option<String> {
     // In a script, single quotes usually hold more code, for awk or jq.
     let quotes = if file.ends_with(".sh") { "\"" } else { "\"'`" };
 
     let mut in_long_string = false;
     for (line, number) in text.lines().zip(1..).skip(header) {
-        if line.matches("\"\"\"").count() % 2 == 1 {
+        let opens_or_closes_string = line.matches("\"\"\"").count() % 2 == 1;
+        if opens_or_closes_string {
             in_long_string = !in_long_string;
         }
 
-        if !in_long_string && let Some(found) = find(line, quotes) {
+        if !in_long_string && let Some(typographic) = find(line, quotes) {
             let Typographic {
                 character,
                 name,
                 replacement,
-            } = found;
+            } = typographic;
             let code = u32::from(character);
             return Some(format!(
                 "{file}:{number} has {name}, {character} (U+{code:04X}), which usually comes from \
@@ -36,12 +37,15 @@ pub fn describe(file: &str, text: &str, header: usize) -> Option<String> {
     None
 }
 
-/// Returns the first such character in a line, outside of its strings and its comment.
+/// Returns the first typographic character in a line, outside of its strings and its comment.
 fn find(line: &str, quotes: &str) -> Option<Typographic> {
     let mut open_quote = None;
     for (at, character) in line.char_indices() {
         let before = &line[..at];
         let after = &line[at + character.len_utf8()..];
+
+        // The `//` in a URL doesn't start a comment.
+        let is_comment = starts_comment(&line[at..]) && !before.ends_with(':');
 
         if let Some(quote) = open_quote {
             if character == quote && !before.ends_with('\\') {
@@ -49,10 +53,10 @@ fn find(line: &str, quotes: &str) -> Option<Typographic> {
             }
         } else if quotes.contains(character) && after.contains(character) {
             open_quote = Some(character);
-        } else if starts_comment(&line[at..]) && !before.ends_with(':') {
+        } else if is_comment {
             return None;
-        } else if let Some(found) = classify(before, character, after) {
-            return Some(found);
+        } else if let Some(typographic) = classify(before, character, after) {
+            return Some(typographic);
         }
     }
 

@@ -92,13 +92,14 @@ impl UsageMonitor {
             return None;
         }
 
-        let used = job.usage();
+        let usage = job.usage();
         let mut headroom = u64::MAX;
         if let Some(limit) = self.memory {
-            let memory = if used.memory > limit {
-                job.exact_memory().unwrap_or(used.memory)
+            // Confirm the estimate with an exact measurement before ending the job.
+            let memory = if usage.memory > limit {
+                job.exact_memory().unwrap_or(usage.memory)
             } else {
-                used.memory
+                usage.memory
             };
             let available = job.available_memory().unwrap_or(u64::MAX);
             if memory > limit || is_low_on_memory(available, memory) {
@@ -109,9 +110,11 @@ impl UsageMonitor {
 
         let now = Instant::now();
         self.next = Some(now + interval(headroom, now - start));
-        self.check_cpu(now, used.cpu, job)
+        self.check_cpu(now, usage.cpu, job)
     }
 
+    /// Returns the limit that the job exceeded by using too much CPU time, or by being idle for too
+    /// long.
     fn check_cpu(
         &mut self,
         now: Instant,
@@ -120,17 +123,18 @@ impl UsageMonitor {
     ) -> Option<LimitExceeded> {
         let limit = self.cpu?;
         if cpu_used >= limit {
-            let counted = cpu_used.saturating_sub(job.free_cpu());
-            if counted >= limit {
-                return Some(LimitExceeded::Cpu(counted));
+            let charged_cpu = cpu_used.saturating_sub(job.free_cpu());
+            if charged_cpu >= limit {
+                return Some(LimitExceeded::Cpu(charged_cpu));
             }
         }
 
-        let (since, before) = self.last_progress;
-        if cpu_used >= before + limit / IDLE_DIVISOR {
+        let (progress_time, cpu_at_progress) = self.last_progress;
+        let has_progressed = cpu_used >= cpu_at_progress + limit / IDLE_DIVISOR;
+        if has_progressed {
             self.last_progress = (now, cpu_used);
-        } else if now - since >= limit {
-            return Some(LimitExceeded::Idle(now - since));
+        } else if now - progress_time >= limit {
+            return Some(LimitExceeded::Idle(now - progress_time));
         }
 
         None

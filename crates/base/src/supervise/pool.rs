@@ -19,7 +19,7 @@ pub fn run_parallel<'i, T: Sync, R: Send>(
     work: &(dyn Fn(usize, &'i T) -> Option<R> + Sync),
     on: &mut dyn FnMut(usize, R),
 ) {
-    let next = &AtomicUsize::new(0);
+    let next_index = &AtomicUsize::new(0);
     let (sender, results) = mpsc::channel();
 
     std::thread::scope(|scope| {
@@ -27,8 +27,11 @@ pub fn run_parallel<'i, T: Sync, R: Send>(
             let sender = sender.clone();
             scope.spawn(move || {
                 loop {
-                    let index = next.fetch_add(1, Ordering::Relaxed);
-                    let Some(result) = items.get(index).and_then(|item| work(worker, item)) else {
+                    let index = next_index.fetch_add(1, Ordering::Relaxed);
+                    let Some(item) = items.get(index) else {
+                        break;
+                    };
+                    let Some(result) = work(worker, item) else {
                         break;
                     };
                     if sender.send((index, result)).is_err() {
@@ -37,7 +40,7 @@ pub fn run_parallel<'i, T: Sync, R: Send>(
                 }
 
                 // This stops the other workers too.
-                next.store(items.len(), Ordering::Relaxed);
+                next_index.store(items.len(), Ordering::Relaxed);
             });
         }
         drop(sender);

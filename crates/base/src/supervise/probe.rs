@@ -68,6 +68,7 @@ pub(super) fn output_within(command: &mut Command, timeout: Duration) -> io::Res
     })
 }
 
+/// Collects a child's output and exit status. Fails if that takes longer than `timeout`.
 fn wait_for_output(child: &mut Child, timeout: Duration) -> io::Result<Output> {
     let deadline = Instant::now() + timeout;
     let receive = |stream: Receiver<Vec<u8>>| {

@@ -127,19 +127,21 @@ impl<'a> RunningJob<'a> {
             |source| SuperviseError::io("cannot read the output of a program; try again", source);
 
         loop {
-            let [control, out, err] = self.wait(reaper.control()).map_err(read_error)?;
+            let [control_ready, stdout_ready, stderr_ready] =
+                self.wait(reaper.control()).map_err(read_error)?;
 
             // Read messages first, so that a program that exited in time isn't reported as timed
             // out just because we were slow.
-            if control {
+            if control_ready {
                 self.receive(reaper)?;
             }
+            // Only the reaper's final message has this count.
             if self.left_behind.is_some() {
                 break;
             }
 
-            for (output, ready) in [out, err].into_iter().enumerate() {
-                if ready {
+            for (output, is_ready) in [stdout_ready, stderr_ready].into_iter().enumerate() {
+                if is_ready {
                     self.read(output).map_err(read_error)?;
                 }
             }
@@ -234,9 +236,9 @@ impl<'a> RunningJob<'a> {
                 output.pipe = None;
                 Ok(false)
             }
-            Ok(read) => {
-                let chunk = &self.buffer[..read];
-                self.written += read as u64;
+            Ok(length) => {
+                let chunk = &self.buffer[..length];
+                self.written += length as u64;
                 output.kept.push(chunk);
                 (self.sink)(output.stream, chunk);
                 Ok(true)
@@ -251,20 +253,21 @@ impl<'a> RunningJob<'a> {
     fn advance_phase(&mut self, reaper: &mut Reaper) -> Result<(), SuperviseError> {
         let is_past = |deadline: Instant| deadline <= Instant::now();
         if self.phase == Phase::Running && self.deadline.is_some_and(is_past) {
+            // Some of the elapsed time may not count against the limit, which extends the deadline.
             self.deadline = self
                 .start
                 .checked_add(self.job.limits.wall + reaper.free_time());
         }
 
-        let late = self.deadline.is_some_and(is_past);
-        let flooded = self.written > self.job.limits.max_output;
+        let is_late = self.deadline.is_some_and(is_past);
+        let has_too_much_output = self.written > self.job.limits.max_output;
         let all_closed = self.outputs.iter().all(|output| output.pipe.is_none());
 
         match self.phase {
-            Phase::Running if flooded => self.reason = Some(Termination::TooMuchOutput),
-            Phase::Running if late => self.reason = Some(Termination::TimedOut),
-            Phase::Exited if late || all_closed || flooded => {}
-            Phase::Closed if late => {
+            Phase::Running if has_too_much_output => self.reason = Some(Termination::TooMuchOutput),
+            Phase::Running if is_late => self.reason = Some(Termination::TimedOut),
+            Phase::Exited if is_late || all_closed || has_too_much_output => {}
+            Phase::Closed if is_late => {
                 reaper.abandon();
                 let what = format!(
                     "cannot kill all processes started by `{}`; use `ps` to find the remaining ones",

@@ -103,7 +103,8 @@ impl Script {
         rows
     }
 
-    /// Returns the places at which a line can be broken, and its comment.
+    /// Returns the places at which a line can be broken, and its comment. Remembers the quotes that
+    /// remain open for the next line.
     fn scan<'l>(&mut self, line: &'l str) -> (Vec<Break>, &'l str) {
         use Quoting::{Bare, Dollar, Double, Single};
 
@@ -121,7 +122,8 @@ impl Script {
 
             match (quoting, previous, character) {
                 (Bare | Double | Dollar, _, '\\') => {
-                    self.ends_with_backslash = characters.next().is_none();
+                    let escaped = characters.next();
+                    self.ends_with_backslash = escaped.is_none();
                     if line[at..].starts_with(r"\x") {
                         unbreakable_until = at + r"\xff".len();
                     }
@@ -143,6 +145,7 @@ impl Script {
     }
 }
 
+/// Breaks a line of shell code into rows with continuations, without changing its meaning.
 fn fold_code(code: &str, indent: &str, breaks: &[Break], columns: usize) -> Vec<String> {
     let mut rows = Vec::new();
     let mut prefix = indent.to_string();

@@ -1,6 +1,6 @@
 //! Wraps text without breaking its words, its commands or its colors.
 
-use std::{iter, mem};
+use std::iter;
 
 use console::{AnsiCodeIterator, strip_ansi_codes};
 
@@ -86,36 +86,47 @@ fn flow(text: &str, columns: usize, first: &str, rest: &str) -> Vec<String> {
     carry_colors(rows.iter().flat_map(|row| split(row, columns)).collect())
 }
 
-fn break_between_words(text: &str, columns: usize, first: &str, rest: &str) -> Vec<String> {
+/// Wraps text at spaces. The first row starts with `first_prefix`, and the others with
+/// `next_prefix`.
+fn break_between_words(
+    text: &str,
+    columns: usize,
+    first_prefix: &str,
+    next_prefix: &str,
+) -> Vec<String> {
     let mut rows = Vec::new();
-    let mut row = first.to_string();
-    let mut used = width(first);
+    let mut row = first_prefix.to_string();
+    let mut row_width = width(first_prefix);
     let mut has_words = false;
 
-    for spaced in words(text) {
-        let word = spaced.trim_end_matches(' ');
-        let needed = width(word);
-        if needed > 0 && has_words && used + needed > columns {
-            rows.push(mem::replace(&mut row, rest.into()));
-            used = width(rest);
+    for word_and_space in words(text) {
+        let word = word_and_space.trim_end_matches(' ');
+        let word_width = width(word);
+        let overflows = |row_width: usize| word_width > 0 && row_width + word_width > columns;
+
+        if has_words && overflows(row_width) {
+            rows.push(row);
+            row = next_prefix.into();
+            row_width = width(next_prefix);
         }
 
-        if needed > 0 && used + needed > columns {
+        if overflows(row_width) {
+            // The word is too long for any row. The text continues on its last one.
             rows.extend(long_word(&row, word, columns));
             row = rows.pop().unwrap_or_default();
-            used = width(&row);
+            row_width = width(&row);
         } else {
             row += word;
-            used += needed;
+            row_width += word_width;
         }
-        has_words |= needed > 0;
+        has_words |= word_width > 0;
 
-        if word.len() < spaced.len() {
+        if word.len() < word_and_space.len() {
             // A space beyond the edge couldn't be trimmed if a color code followed it.
-            if used < columns {
+            if row_width < columns {
                 row.push(' ');
             }
-            used += 1;
+            row_width += 1;
         }
     }
 
@@ -135,6 +146,7 @@ fn long_word(prefix: &str, word: &str, columns: usize) -> Vec<String> {
     }
 }
 
+/// Breaks a line at the last column, even in the middle of a word.
 fn split(line: &str, columns: usize) -> Vec<String> {
     if width(line) <= columns {
         return vec![line.into()];
@@ -142,21 +154,22 @@ fn split(line: &str, columns: usize) -> Vec<String> {
 
     let mut rows = Vec::new();
     let mut row = String::new();
-    let mut used = 0;
-    for (piece, is_code) in AnsiCodeIterator::new(line) {
-        if is_code {
-            row += piece;
+    let mut row_width = 0;
+    for (chunk, is_escape_code) in AnsiCodeIterator::new(line) {
+        if is_escape_code {
+            row += chunk;
             continue;
         }
 
-        for character in piece.chars() {
-            let needed = width(character.encode_utf8(&mut [0; 4]));
-            if used > 0 && used + needed > columns {
-                rows.push(mem::take(&mut row));
-                used = 0;
+        for character in chunk.chars() {
+            let character_width = width(character.encode_utf8(&mut [0; 4]));
+            if row_width > 0 && row_width + character_width > columns {
+                rows.push(row);
+                row = String::new();
+                row_width = 0;
             }
             row.push(character);
-            used += needed;
+            row_width += character_width;
         }
     }
 
@@ -168,7 +181,9 @@ fn split(line: &str, columns: usize) -> Vec<String> {
 fn carry_colors(mut rows: Vec<String>) -> Vec<String> {
     let mut colors = String::new();
     for row in &mut rows {
-        row.insert_str(0, &mem::take(&mut colors));
+        // The loop below reads these codes again, along with the rest of the row.
+        row.insert_str(0, &colors);
+        colors.clear();
         if !row.contains('\x1b') {
             continue;
         }

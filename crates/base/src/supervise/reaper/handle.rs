@@ -86,6 +86,7 @@ impl Reaper {
         let mut command = reaper_command(program, sandbox, launch, job, scratch.as_deref());
         command.stdin(OwnedFd::from(theirs));
         let process = start_unlogged(&mut command).map_err(|source| {
+            // A missing directory is the job's problem, so that error names the job's program.
             let blamed = if job.dir.is_dir() {
                 program
             } else {

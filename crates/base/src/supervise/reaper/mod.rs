@@ -50,16 +50,17 @@ pub fn dispatch() -> Option<ExitCode> {
     Some(ExitCode::SUCCESS)
 }
 
+/// Runs the job, removes its scratch directory, and tells backlings how the job ended.
 fn run(plan: &ReaperArgs) {
     let messages = match start(plan) {
-        Ok((tree, ended)) => {
-            let cpu = if tree::MEASURABLE {
+        Ok((tree, child_exits)) => {
+            let cpu_limit = if tree::MEASURABLE {
                 plan.limits.cpu_limit
             } else {
                 None
             };
-            let usage = UsageMonitor::new(plan.limits.memory, cpu);
-            watch(tree, ended, usage, plan.launch)
+            let monitor = UsageMonitor::new(plan.limits.memory, cpu_limit);
+            watch(tree, child_exits, monitor, plan.launch)
         }
         Err(failure) => vec![failure],
     };
@@ -150,13 +151,13 @@ fn unblock_signals() {
 /// limit is exceeded. Returns the messages that remain to be sent.
 fn watch(
     mut tree: Tree,
-    mut ended: UnixStream,
-    mut usage: UsageMonitor,
+    mut child_exits: UnixStream,
+    mut monitor: UsageMonitor,
     launch: Launch,
 ) -> Vec<ReaperMessage> {
     let mut exit_sent = false;
     loop {
-        let closed = wait(&mut ended, usage.next());
+        let is_control_closed = wait(&mut child_exits, monitor.next());
         tree.reap();
 
         let mut messages = Vec::new();
@@ -172,17 +173,17 @@ fn watch(
             exit_sent = true;
         }
 
-        if let Some(limit) = usage.sample(&tree) {
+        if let Some(limit) = monitor.sample(&tree) {
             send(&[ReaperMessage::Exceeded(limit)]);
             break;
         }
-        if closed {
+        if is_control_closed {
             break;
         }
     }
 
     if launch.quit_first {
-        quit(&mut tree, &mut ended);
+        quit(&mut tree, &mut child_exits);
     }
     let killed = tree.kill_all();
 
