@@ -128,12 +128,12 @@ impl Dashboard {
             return Err(format!("a series may have at most {MAX_POINTS} values"));
         }
 
-        let details = dashboard.changes.iter().map(|change| change.details.len());
+        let detail_counts = dashboard.changes.iter().map(|change| change.details.len());
         for (name, count) in [
             ("panels", dashboard.panels.len()),
             ("objectives", dashboard.objectives.len()),
             ("changes", dashboard.changes.len()),
-            ("details", details.max().unwrap_or(0)),
+            ("details", detail_counts.max().unwrap_or(0)),
         ] {
             if count > MAX_ITEMS {
                 return Err(format!("`{name}` may have at most {MAX_ITEMS} entries"));

@@ -41,6 +41,8 @@ impl Trace {
     fn new(mut spans: Vec<Span>) -> Self {
         spans.sort_by(|a, b| a.start_ms.total_cmp(&b.start_ms));
         let ids: HashSet<&Text> = spans.iter().map(|span| &span.span_id).collect();
+
+        // The roots are the children of `None`.
         let mut children: HashMap<Option<&Text>, Vec<usize>> = HashMap::new();
         for (index, span) in spans.iter().enumerate() {
             let parent = span.parent_id.as_ref().filter(|id| ids.contains(id));
@@ -55,13 +57,16 @@ impl Trace {
         let mut visited = vec![false; spans.len()];
         let mut ordered = Vec::with_capacity(spans.len());
         while let Some((index, depth)) = stack.pop() {
-            if std::mem::replace(&mut visited[index], true) {
+            if visited[index] {
                 continue;
             }
+            visited[index] = true;
 
             let span = &spans[index];
-            let below = children.remove(&Some(&span.span_id)).unwrap_or_default();
-            stack.extend(below.into_iter().rev().map(|child| (child, depth + 1)));
+            let child_indexes = children.remove(&Some(&span.span_id)).unwrap_or_default();
+            for child in child_indexes.into_iter().rev() {
+                stack.push((child, depth + 1));
+            }
             ordered.push(Span {
                 depth,
                 ..span.clone()

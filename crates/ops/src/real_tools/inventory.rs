@@ -23,8 +23,8 @@ pub fn inventory() -> Vec<(&'static str, Result<String, EnvironmentError>)> {
     };
 
     let mut entries = Vec::new();
-    for (name, found) in find_all(&session) {
-        match found {
+    for (name, result) in find_all(&session) {
+        match result {
             Ok(program) => entries.push((name, Ok(program.describe()))),
             Err(Stop::Environment(error)) => entries.push((name, Err(error))),
             Err(_) => {}

@@ -27,19 +27,21 @@ pub(super) fn check_if_installed(session: &mut Session<'_>, file: &File) -> Resu
     Ok(())
 }
 
+/// Starts etcd and an API server, and submits the manifest `file` to it.
 pub(super) fn check(session: &mut Session<'_>, file: &File) -> Result<(), Stop> {
-    let apiserver = session.require(&tool::KUBE_APISERVER)?;
-    let etcd = session.require(&tool::ETCD)?;
-    let kubectl = session.require(&tool::KUBECTL)?;
+    let apiserver_program = session.require(&tool::KUBE_APISERVER)?;
+    let etcd_program = session.require(&tool::ETCD)?;
+    let kubectl_program = session.require(&tool::KUBECTL)?;
     session.stage_file(file)?;
 
     let [client_port, peer_port, api_port] = free_ports()?;
     let token = secret();
-    let etcd = etcd_server(&etcd, client_port, peer_port);
-    let apiserver = api_server(session, &apiserver, api_port, client_port, &token)?;
+    let etcd = etcd_server(&etcd_program, client_port, peer_port);
+    let apiserver = api_server(session, &apiserver_program, api_port, client_port, &token)?;
 
     let kubeconfig = session.configure("kubeconfig", &kubeconfig(api_port, &token))?;
-    let kubectl = |args: &[&str]| Command::new(&kubectl, args).env("KUBECONFIG", &kubeconfig);
+    let kubectl =
+        |args: &[&str]| Command::new(&kubectl_program, args).env("KUBECONFIG", &kubeconfig);
 
     etcd.run(session, |session| {
         apiserver.run(session, |session| {
@@ -134,9 +136,9 @@ fn submit<'p>(
     let mut step = session.run(&kubectl(&["apply", "--dry-run=server", "-f", &file.name]))?;
 
     if !step.passed {
-        let served = session.run(&kubectl(&["api-versions"]))?;
-        if served.passed
-            && let Some(kinds) = only_custom_resources(&step.output, &served.output)
+        let api_versions = session.run(&kubectl(&["api-versions"]))?;
+        if api_versions.passed
+            && let Some(kinds) = only_custom_resources(&step.output, &api_versions.output)
         {
             step.passed = true;
             session.report().notes.push(format!(
@@ -150,19 +152,19 @@ fn submit<'p>(
 }
 
 /// Returns the kinds of the custom resources that kubectl couldn't find, unless it reported any
-/// other error. `served` lists the server's API versions, such as `apps/v1`.
-fn only_custom_resources(output: &str, served: &str) -> Option<Vec<String>> {
+/// other error. `api_versions` lists the server's API versions, such as `apps/v1`.
+fn only_custom_resources(output: &str, api_versions: &str) -> Option<Vec<String>> {
     let is_built_in = |group| {
-        let mut versions = served.lines().filter_map(|line| line.split_once('/'));
-        versions.any(|(known, _)| known == group)
+        let mut versions = api_versions.lines().filter_map(|line| line.split_once('/'));
+        versions.any(|(served_group, _)| served_group == group)
     };
 
     let mut kinds = Vec::new();
     for line in output.lines() {
-        if line.ends_with("(server dry run)")
+        let is_harmless = line.ends_with("(server dry run)")
             || line.starts_with("Warning: ")
-            || line == "ensure CRDs are installed first"
-        {
+            || line == "ensure CRDs are installed first";
+        if is_harmless {
             continue;
         }
 

@@ -24,7 +24,8 @@ pub(super) fn github_actions(session: &mut Session<'_>, files: &[File]) -> Resul
 
     let step = session.run(&command)?;
     let knows_anchors = actionlint.version.is_none_or(|it| it >= Version(1, 7, 10));
-    if !step.passed && !knows_anchors && step.output.contains("alias node") {
+    let failed_on_anchor = !step.passed && step.output.contains("alias node");
+    if failed_on_anchor && !knows_anchors {
         let what = "the workflow uses YAML anchors, which need actionlint 1.7.10 or later";
         return Err(Stop::Environment(tool::ACTIONLINT.problem(what.into())));
     }

@@ -45,22 +45,26 @@ impl Request<'_> {
         }
     }
 
+    /// Runs the check that the exercise names. The files that the learner edits come first in
+    /// `files`.
     fn run_steps(&self, session: &mut Session<'_>) -> Result<(), Stop> {
-        let (files, editable) = match self.check.project_file() {
+        let (files, editable_count) = match self.check.project_file() {
             Some(name) => (vec![self.project_file(session, name)?], 1),
             None => (self.files()?, self.exercise.files.len()),
         };
-        let main = &files[0];
+        let main_file = &files[0];
 
         match self.check {
-            RealCheck::GithubActions { .. } => linters::github_actions(session, &files[..editable]),
-            RealCheck::GitlabCi {} => linters::gitlab_ci(session, main),
-            RealCheck::Dockerfile {} => linters::dockerfile(session, main),
-            RealCheck::Compose { variables } => linters::compose(session, main, variables),
-            RealCheck::PrometheusRules { tests, .. } => {
-                linters::prometheus_rules(session, main, tests)
+            RealCheck::GithubActions { .. } => {
+                linters::github_actions(session, &files[..editable_count])
             }
-            RealCheck::Kubernetes {} => kubernetes::check(session, main),
+            RealCheck::GitlabCi {} => linters::gitlab_ci(session, main_file),
+            RealCheck::Dockerfile {} => linters::dockerfile(session, main_file),
+            RealCheck::Compose { variables } => linters::compose(session, main_file, variables),
+            RealCheck::PrometheusRules { tests, .. } => {
+                linters::prometheus_rules(session, main_file, tests)
+            }
+            RealCheck::Kubernetes {} => kubernetes::check(session, main_file),
             RealCheck::Terraform { modules, plans } => {
                 terraform::check(session, &files, modules, plans)
             }

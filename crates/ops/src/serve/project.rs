@@ -62,11 +62,15 @@ pub fn system_stage<'c>(
     let has_servers = !needed_servers(stage, sources).is_empty();
 
     let mut candidate = stage;
-    while !course
-        .is_server(candidate)
-        .log_error("looking for a server test")
-        .unwrap_or(false)
-    {
+    loop {
+        let has_server_test = course
+            .is_server(candidate)
+            .log_error("looking for a server test")
+            .unwrap_or(false);
+        if has_server_test {
+            return Some(candidate);
+        }
+
         candidate = if candidate.is_side_stage() {
             course.previous_stage(candidate)?
         } else if has_servers {
@@ -75,8 +79,6 @@ pub fn system_stage<'c>(
             return None;
         };
     }
-
-    Some(candidate)
 }
 
 /// Returns the data directory that is emptied each time the service starts, or `None` if the
@@ -106,7 +108,7 @@ pub fn run_service(
         set_env(&mut job.env, PORT_VARIABLE, port.to_string());
     }
 
-    let data = match temporary_data_dir(judge, stage, port) {
+    let data_dir = match temporary_data_dir(judge, stage, port) {
         Some(dir) => {
             supervise::remove_dir(&dir);
             fs_util::create_dir_all(&dir)?;
@@ -114,7 +116,7 @@ pub fn run_service(
         }
         None => own_data_dir().unwrap_or_default(),
     };
-    set_env(&mut job.env, DATA_VARIABLE, data);
+    set_env(&mut job.env, DATA_VARIABLE, data_dir);
 
     let forward = |_, line: &str| print(line);
     let outcome = by_line(forward, |sink| judge.supervisor().run(&job, cancel, sink));

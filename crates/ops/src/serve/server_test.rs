@@ -104,17 +104,19 @@ fn without_libtest(
     print: &mut dyn FnMut(&str),
 ) -> impl FnMut(Stream, &str) {
     let mut phase = Phase::LibtestHeader;
-    let failed = format!("{test} --- FAILED");
-    let thread = format!("thread '{test}'");
+    let failure_line = format!("{test} --- FAILED");
+    let panic_prefix = format!("thread '{test}'");
 
     move |stream, text| match (stream, phase) {
         // The binary has no debug info, so a backtrace would not help.
         (Stream::Err, _) if text.starts_with(BACKTRACE_NOTE) => {}
         // The kit reports a problem by panicking. Its message follows, and its location means nothing.
-        (Stream::Err, _) if !has_learner_code && text.starts_with(&thread) => {}
+        (Stream::Err, _) if !has_learner_code && text.starts_with(&panic_prefix) => {}
         (Stream::Err, _) => print(text),
         (_, Phase::LibtestHeader) if text.starts_with("running ") => phase = Phase::Server,
-        (_, Phase::Server) if text.ends_with(&failed) || text.starts_with("test result: ") => {
+        (_, Phase::Server)
+            if text.ends_with(&failure_line) || text.starts_with("test result: ") =>
+        {
             phase = Phase::LibtestReport;
         }
         (_, Phase::Server) => print(text),

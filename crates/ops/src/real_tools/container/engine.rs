@@ -43,6 +43,7 @@ pub(in crate::real_tools) fn first_usable<T>(
     Err(Stop::Environment(problem))
 }
 
+/// Pins the client to Docker's local engine. Fails if Docker is set to use a remote one.
 fn local_docker(client: Client) -> Result<Client, Stop> {
     let variable = |name| std::env::var(name).ok().filter(|it| !it.is_empty());
     let host = match variable("DOCKER_HOST") {
@@ -83,6 +84,7 @@ struct Connection {
     default: bool,
 }
 
+/// Pins the client to this computer or its Podman machine. Fails if it uses a remote service.
 fn local_podman(client: Client) -> Result<Client, Stop> {
     // Podman has no runtime options when it is only a client, as it is on macOS or with
     // `remote = true` in containers.conf.
@@ -90,8 +92,8 @@ fn local_podman(client: Client) -> Result<Client, Stop> {
         return Ok(client);
     }
 
-    let listed = client.query(&["system", "connection", "list", "--format=json"])?;
-    let connections: Vec<Connection> = serde_json::from_str(&listed)
+    let json = client.query(&["system", "connection", "list", "--format=json"])?;
+    let connections: Vec<Connection> = serde_json::from_str(&json)
         .log_error("parsing Podman's connections")
         .unwrap_or_default();
 

@@ -36,6 +36,8 @@ impl<'a> Container<'a> {
         }
     }
 
+    /// Builds the image and records that step. A failure that the machine caused is an environment
+    /// error.
     pub(super) fn build(&self, session: &mut Session<'_>) -> Result<(), Stop> {
         // Without the label, the result could be an image that the learner already has.
         let label = format!("--label={}", self.name);
@@ -62,20 +64,20 @@ impl<'a> Container<'a> {
         }
 
         let lines: Vec<&str> = step.output.lines().collect();
-        let end = lines[lines.len().saturating_sub(SHOWN_LINES)..].join("\n");
-        let problem = machine_problem(&step.output, &end);
+        let last_lines = lines[lines.len().saturating_sub(SHOWN_LINES)..].join("\n");
+        let problem = machine_problem(&step.output, &last_lines);
         if lines.len() > SHOWN_LINES {
-            step.summary = Some(end);
+            step.summary = Some(last_lines);
         }
 
-        let rejected = session.record(step);
+        let result = session.record(step);
         if let Some(problem) = problem {
             return Err(Stop::Environment(EnvironmentError::new(
                 problem,
                 "check your network, your registry settings and the free disk space",
             )));
         }
-        rejected
+        result
     }
 
     /// Starts the container, and returns the port of 127.0.0.1 on which it is published.
@@ -85,9 +87,9 @@ impl<'a> Container<'a> {
         check: &ContainerCheck,
     ) -> Result<u16, Stop> {
         (session.on_step)("starting the container");
-        let [published] = free_ports()?;
-        let port = self.exposed_port()?.unwrap_or(check.port);
-        let options = run_options(check, published, port);
+        let [host_port] = free_ports()?;
+        let container_port = self.exposed_port()?.unwrap_or(check.port);
+        let options = run_options(check, host_port, container_port);
 
         let mut args = vec!["run", "--detach", "--pull=never", "--name", &self.name];
         args.extend(options.iter().map(String::as_str));
@@ -98,7 +100,7 @@ impl<'a> Container<'a> {
         }
 
         let is_machine_problem = !step.passed && !is_about_the_image(&step.output);
-        let recorded = session.record(step);
+        let result = session.record(step);
         if is_machine_problem {
             let engine = self.client.program.name;
             return Err(Stop::Environment(EnvironmentError::new(
@@ -107,7 +109,8 @@ impl<'a> Container<'a> {
             )));
         }
 
-        recorded.map(|()| published)
+        result?;
+        Ok(host_port)
     }
 
     /// Returns the port in the image's `EXPOSE`, if there is exactly one.
@@ -161,20 +164,18 @@ impl<'a> Container<'a> {
     /// Removes the container, its anonymous volumes and the image. Returns a note about each one
     /// that may be left.
     pub(super) fn remove(&self) -> Vec<String> {
-        let mut container = vec!["container", "rm", "--force", "--volumes"];
+        let mut remove_container = vec!["container", "rm", "--force", "--volumes"];
         if self.client.is_podman() {
-            container.push("--time=0");
+            remove_container.push("--time=0");
         }
-        let image = vec!["image", "rm", "--no-prune"];
+        let remove_image = vec!["image", "rm", "--no-prune"];
 
         let mut notes = Vec::new();
-        for mut args in [container, image] {
+        for mut args in [remove_container, remove_image] {
             args.push(&self.name);
-            if !self
-                .client
-                .run(&args)
-                .is_ok_and(|step| is_gone_after(&step))
-            {
+            let result = self.client.run(&args);
+            let is_gone = result.is_ok_and(|step| is_gone_after(&step));
+            if !is_gone {
                 let kind = args[0];
                 let command = self.client.line(&args);
                 notes.push(format!("The {kind} couldn't be removed. Run `{command}`."));

@@ -36,7 +36,7 @@ pub(super) fn check(
     let client = engine::connect(session)?;
     session.report().tools.push(client.program.clone());
 
-    // An interrupted check may have left them behind.
+    // An interrupted check may have left the container and its image behind.
     let container = Container::of(&client, dir);
     container.remove();
 
@@ -83,12 +83,14 @@ impl From<Stop> for Failure {
     }
 }
 
+/// Starts the container, checks its responses, and then checks that it shuts down gracefully.
 fn check_service(
     session: &mut Session<'_>,
     container: &Container<'_>,
     check: &ContainerCheck,
 ) -> Result<(), Stop> {
-    let mut api = Api::new(container.start(session, check)?);
+    let port = container.start(session, check)?;
+    let mut api = Api::new(port);
     if let Err(failure) = wait_until_up(container, &api, &check.health, session.cancel) {
         return record(
             session,
@@ -139,6 +141,7 @@ enum Startup {
     Exited(i32),
 }
 
+/// Waits until the service responds to its health check.
 fn wait_until_up(
     container: &Container<'_>,
     api: &Api,
@@ -153,7 +156,7 @@ fn wait_until_up(
         })
     })?;
 
-    Err(Failure::Service(match outcome {
+    let problem = match outcome {
         Some(Startup::Responding) => return Ok(()),
         Some(Startup::Exited(status)) => {
             format!("The container exited with status {status} before it responded.")
@@ -163,9 +166,12 @@ fn wait_until_up(
              0.0.0.0, on the port in PORT.",
             STARTUP_TIMEOUT.as_secs()
         ),
-    }))
+    };
+    Err(Failure::Service(problem))
 }
 
+/// Sends the stop signal during a request. The service must stop accepting requests, finish that
+/// one and exit. Returns a summary of what it did.
 fn shut_down(
     container: &Container<'_>,
     signal: &StopSignal,

@@ -43,25 +43,25 @@ impl Api {
         let status = response.status_code;
 
         let mut body = Vec::new();
-        let read = io::Read::take(response, MAX_BODY_BYTES).read_to_end(&mut body);
-        read.map_err(|error| format!("The response was cut off: {error}."))?;
+        let read_result = io::Read::take(response, MAX_BODY_BYTES).read_to_end(&mut body);
+        read_result.map_err(|error| format!("The response was cut off: {error}."))?;
         let body = String::from_utf8_lossy(&body);
 
-        let expected = |what: String| format!("Expected {what}, but got {status} {body}");
+        let mismatch = |what: String| format!("Expected {what}, but got {status} {body}");
         if status != check.status {
-            return Err(expected(format!("status {}", check.status)));
+            return Err(mismatch(format!("status {}", check.status)));
         }
 
         let json: Value = serde_json::from_str(&body).unwrap_or_default();
         let field = |pointer: &str| json.pointer(pointer).and_then(Value::as_str);
         for (pointer, value) in &check.expect {
             if field(pointer) != Some(value) {
-                return Err(expected(format!("{value:?} at {pointer}")));
+                return Err(mismatch(format!("{value:?} at {pointer}")));
             }
         }
 
         for (name, pointer) in &check.save {
-            let value = field(pointer).ok_or_else(|| expected(format!("a string at {pointer}")))?;
+            let value = field(pointer).ok_or_else(|| mismatch(format!("a string at {pointer}")))?;
             self.saved.insert(name.clone(), value.into());
         }
 

@@ -60,24 +60,24 @@ pub(super) fn check(
     for file in files {
         session.stage(&staged_path(file, modules), &file.bytes)?;
     }
-    let syntax = [
+    let fmt_args = [
         "fmt",
         "-no-color",
         "-write=false",
         "-list=false",
         "-recursive",
     ];
-    prepare(session, &terraform.command(&syntax))?;
+    prepare(session, &terraform.command(&fmt_args))?;
 
-    let screened = screen(files, modules)?;
-    for (path, file) in &screened {
+    let screened_files = screen(files, modules)?;
+    for (path, file) in &screened_files {
         session.stage(path, &file.for_validation)?;
     }
     prepare(session, &terraform.command(&["get", "-no-color"]))?;
     let validate = run(session, &terraform.command(&["validate", "-no-color"]))?;
     session.record(validate)?;
 
-    for (path, file) in &screened {
+    for (path, file) in &screened_files {
         if let Some(what) = &file.needs_account {
             let note = format!("{what} can't be planned offline, so the plan was skipped.");
             session.report().notes.push(note);
@@ -118,6 +118,7 @@ fn screen(
     Ok(screened)
 }
 
+/// Runs and records each plan, until one of them turns out to need AWS.
 fn run_plans(
     session: &mut Session<'_>,
     terraform: &Terraform,

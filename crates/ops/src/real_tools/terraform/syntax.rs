@@ -39,7 +39,8 @@ fn check_heredocs(text: &str) -> Result<(), String> {
         if just_opened == Some(word) {
             return Err(format!("line {number}: the heredoc is empty"));
         }
-        if delimiters.contains(word) && line.trim_matches([' ', '\t']) != word {
+        let is_alone_on_line = line.trim_matches([' ', '\t']) == word;
+        if delimiters.contains(word) && !is_alone_on_line {
             return Err(format!("line {number}: `{word}` might end a heredoc"));
         }
 
