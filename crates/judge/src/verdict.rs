@@ -303,20 +303,18 @@ impl Failure {
 
     /// Returns the input that the test was checking, such as `max_area([])`, if it reported one.
     pub fn context(&self) -> Option<&str> {
-        let in_message = self.message.split_once(markers::TIMEOUT_CONTEXT);
-        let printed = || {
+        let context = if let Some((_, input)) = self.message.split_once(markers::TIMEOUT_CONTEXT) {
+            input
+        } else if let Some((input, results)) = self.message.split_once(markers::EXPECTED)
+            && results.contains(markers::ACTUAL)
+        {
+            input
+        } else {
             let mut lines = self.output.lines();
-            lines.find_map(|line| line.strip_prefix(markers::CONTEXT_LINE))
+            lines.find_map(|line| line.strip_prefix(markers::CONTEXT_LINE))?
         };
-        let before_results = || {
-            let (input, results) = self.message.split_once(markers::EXPECTED)?;
-            results.contains(markers::ACTUAL).then_some(input)
-        };
-        let context = in_message
-            .map(|(_, context)| context)
-            .or_else(before_results)
-            .or_else(printed);
-        context.filter(|context| !context.is_empty())
+
+        (!context.is_empty()).then_some(context)
     }
 }
 

@@ -115,7 +115,10 @@ impl Report {
                 });
             }
             Event::Output { text } => append(&mut self.output, &text),
-            Event::NextInput => append(&mut self.earlier_output, &std::mem::take(&mut self.output)),
+            Event::NextInput => {
+                append(&mut self.earlier_output, &self.output);
+                self.output.clear();
+            }
             Event::Passed { name } => {
                 let output = self.earlier_output.clone() + &self.output;
                 if !output.is_empty() {

@@ -49,7 +49,7 @@ pub(crate) fn listen(request: &Request<'_>, supervisor: &Supervisor, job: &Job) 
     let mut report = Report::default();
 
     let outcome = request.cancel.with_child(|stop| {
-        let mut on = |step: JudgeStep| match &step {
+        let mut on_step = |step: JudgeStep| match &step {
             JudgeStep::Failed(_) if !request.judge.plan.interactive => {}
             // After an infinite loop, each of the remaining tests would use up its time too.
             JudgeStep::Failed(failure) if failure.message.ends_with(PYTHON_TIME_LIMIT) => {
@@ -60,7 +60,7 @@ pub(crate) fn listen(request: &Request<'_>, supervisor: &Supervisor, job: &Job) 
         supervisor.run(job, stop, &mut |stream, bytes| {
             if stream == Stream::Out {
                 lines.push(bytes, &mut |line| {
-                    report.read(&line.head, exercise, &mut on)
+                    report.read(&line.head, exercise, &mut on_step)
                 });
             }
         })
@@ -102,6 +102,7 @@ pub(crate) fn job(
     })
 }
 
+/// Fills in the verdict from a driver's report and from how its process ended.
 fn fill(request: &Request<'_>, verdict: &mut Verdict, report: Report, outcome: &Outcome) {
     let judge = request.judge;
     let exercise = request.exercise;
@@ -114,18 +115,28 @@ fn fill(request: &Request<'_>, verdict: &mut Verdict, report: Report, outcome: &
     }
 
     let abnormal_exit = failure::abnormal_exit(outcome, report.is_finished, exercise);
-    let interrupted_output = abnormal_exit.is_some().then_some(report.output);
+
+    // If the run ended in the middle of a test, no result includes that test's output.
+    let mut output = if abnormal_exit.is_some() {
+        report.output
+    } else {
+        String::new()
+    };
+    output += &outcome.stderr.text();
+
     let mut results = Results {
         tests: report.results,
         printed: report.printed,
         stopped: outcome.termination == Termination::Cancelled,
         abnormal_exit: abnormal_exit.map(|exit| (exit, report.running)),
-        output: (interrupted_output.unwrap_or_default() + &outcome.stderr.text()).into(),
+        output: output.into(),
         left_behind: outcome.left_behind,
         wall: outcome.wall,
         processor: outcome.cpu,
         ..Results::default()
     };
-    results.printed.retain(|_| judge.plan.show_output);
+    if !judge.plan.show_output {
+        results.printed.clear();
+    }
     verdict.fill(results, &report.listed, &judge.plan, exercise);
 }

@@ -43,14 +43,15 @@ fn other_form(failure: &Failure) -> Option<String> {
         return Some(message[..start].to_string());
     }
     let output = format!("\n{}", failure.output);
-    Some(format!("{message}{}", &output[context_start(&output)?..]))
+    let start = context_start(&output)?;
+    Some(format!("{message}{}", &output[start..]))
 }
 
 /// Returns the index of the line break before the context.
 fn context_start(text: &str) -> Option<usize> {
     let input = text.find(&format!("\n{CONTEXT_LINE}"));
     let trace = text.find(SIMULATION_TRACE);
-    input.into_iter().chain(trace).min()
+    [input, trace].into_iter().flatten().min()
 }
 
 #[cfg(test)]

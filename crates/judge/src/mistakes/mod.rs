@@ -19,7 +19,9 @@ pub(super) fn recognize_mistake(request: &Request<'_>, verdict: &Verdict) -> Opt
 
     let is_unfinished = !exercise.is_repair && unfinished(sources, verdict);
     let has_queries = exercise.has_independent_queries();
-    if verdict.filter.is_some() || (is_unfinished && exercise.parts.is_empty() && !has_queries) {
+    // Unfinished code only gets a hint if a part or a query can be judged by itself.
+    let has_separate_results = has_queries || !exercise.parts.is_empty();
+    if verdict.filter.is_some() || (is_unfinished && !has_separate_results) {
         return None;
     }
 
@@ -30,14 +32,14 @@ pub(super) fn recognize_mistake(request: &Request<'_>, verdict: &Verdict) -> Opt
         recorded = recorded.for_language(language);
     }
 
-    let mut in_part = recognize_in_part(&recorded, verdict);
-    if in_part.is_none() && has_queries {
-        in_part = recognize_first(&recorded, verdict);
+    let mut partial_match = recognize_in_part(&recorded, verdict);
+    if partial_match.is_none() && has_queries {
+        partial_match = recognize_first(&recorded, verdict);
     }
     let name = if is_unfinished {
-        in_part?
+        partial_match?
     } else {
-        recognize_in_record(exercise, recorded, verdict).or(in_part)?
+        recognize_in_record(exercise, recorded, verdict).or(partial_match)?
     };
     // A correct solution of the first parts is unfinished, not mistaken.
     if name.starts_with(PARTIAL_SOLUTION) {
@@ -46,8 +48,8 @@ pub(super) fn recognize_mistake(request: &Request<'_>, verdict: &Verdict) -> Opt
 
     let answer = course.wrong_answer(exercise, &name).ok()?.ok()?;
     let solution = course.solution(exercise).ok()?;
-    let solution = course.wrong_answer_base(exercise, &name, &solution).ok()?;
-    if !answer.hint_fits(&sources.files, &solution, exercise.edits_project()) {
+    let base = course.wrong_answer_base(exercise, &name, &solution).ok()?;
+    if !answer.hint_fits(&sources.files, &base, exercise.edits_project()) {
         return None;
     }
 

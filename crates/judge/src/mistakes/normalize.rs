@@ -8,8 +8,8 @@ use crate::markers::{CASE_LINE, TRANSCRIPT};
 /// Returns a short hash of the normalized message. Expected and actual values are included, because
 /// the same mistake produces the same values.
 pub fn hash(message: &str) -> String {
-    let before = message.split_once(TRANSCRIPT).map(|(before, _)| before);
-    hash_with_transcript(before.unwrap_or(message))
+    let end = message.find(TRANSCRIPT).unwrap_or(message.len());
+    hash_with_transcript(&message[..end])
 }
 
 /// Returns the hash that releases up to 0.10 recorded.

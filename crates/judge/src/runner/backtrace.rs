@@ -11,7 +11,7 @@ use backlings_base::supervise::Cancelled;
 use super::TestRunner;
 use crate::compile::Built;
 use crate::rustc::{Compiled, Output};
-use crate::{JudgeError, Request, Verdict, cleanup, compile, rustc};
+use crate::{Failure, JudgeError, Request, Verdict, cleanup, compile, rustc};
 
 /// The maximum number of failures to trace, because each one keeps the learner waiting.
 const MAX_TRACED: usize = 3;
@@ -24,13 +24,18 @@ pub(crate) fn trace(
     tests: &TestRunner<'_>,
     verdict: &mut Verdict,
 ) -> Result<(), Cancelled> {
-    let own = format!("{}/", request.exercise.dir());
-    let foreign = verdict.failures.iter_mut().filter(|failure| {
-        let location = failure.location.as_deref();
-        location.is_some_and(|location| !location.starts_with(&own))
-    });
-    let mut foreign = foreign.take(MAX_TRACED).peekable();
-    if foreign.peek().is_none() {
+    let exercise_dir = format!("{}/", request.exercise.dir());
+    let is_outside = |failure: &Failure| match &failure.location {
+        Some(location) => !location.starts_with(&exercise_dir),
+        None => false,
+    };
+    let mut failures: Vec<&mut Failure> = verdict
+        .failures
+        .iter_mut()
+        .filter(|failure| is_outside(failure))
+        .collect();
+    failures.truncate(MAX_TRACED);
+    if failures.is_empty() {
         return Ok(());
     }
 
@@ -38,10 +43,12 @@ pub(crate) fn trace(
         return Ok(());
     };
     let traced = tests.traced(&path);
-    for failure in foreign {
+    for failure in failures {
         let name = format!("{}{}", request.exercise.test_prefix(), failure.test);
         let text = traced.backtrace(&name)?;
-        failure.location = location_in(&text, &own).or(failure.location.take());
+        if let Some(location) = location_in(&text, &exercise_dir) {
+            failure.location = Some(location);
+        }
     }
 
     if path != built.binary.path {

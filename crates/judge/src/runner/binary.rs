@@ -31,18 +31,21 @@ pub(crate) fn test(
     let data = built.and_then(|built| built.stage.data.as_deref());
     let is_trusted = judge.trust == Trust::Trusted;
 
+    let launch = Launch {
+        free_startups: exercise.edits_project(),
+        ..Launch::default()
+    };
+    let supervisor = untrusted::test_supervisor(judge, exercise, data).with_launch(launch);
+
     cancel.with_child(|stop| {
         let tests = TestRunner {
-            supervisor: &untrusted::test_supervisor(judge, exercise, data).with_launch(Launch {
-                free_startups: exercise.edits_project(),
-                ..Launch::default()
-            }),
+            supervisor: &supervisor,
             binary: &binary.path,
             exercise,
             endpoints: &endpoints,
             env: &binary.env,
             seed: judge.seed,
-            own: is_trusted,
+            runs_learner_tests: is_trusted,
             backtrace: false,
             format,
             scratch: &scratch,
@@ -53,15 +56,15 @@ pub(crate) fn test(
         };
         request.report(JudgeStep::Testing { done: 0, total: 0 });
 
-        let expected = || required_tests(course, &tests);
+        let list_expected = || required_tests(course, &tests);
         let add_commands = |failure: &mut _| judge.invocation.add_commands(failure, exercise);
-        let on = &mut |mut step| {
+        let on_step = &mut |mut step| {
             if let JudgeStep::Failed(failure) = &mut step {
                 add_commands(failure);
             }
             request.report(step);
         };
-        let (results, expected) = tests.run(&expected, on)?;
+        let (results, expected) = tests.run(&list_expected, on_step)?;
         verdict.fill(results, &expected, &judge.plan, exercise);
 
         if let Some(built) = built

@@ -20,12 +20,12 @@ impl Verdict {
         plan: &TestPlan,
         exercise: &Exercise,
     ) {
-        let short = |name: &str| short_name(name, exercise);
-        self.expected = expected.iter().map(|name| short(name)).collect();
+        let shorten = |name: &str| short_name(name, exercise);
+        self.expected = expected.iter().map(|name| shorten(name)).collect();
         let selected = plan.select(expected, exercise);
 
         let rank = |name: &String| {
-            let position = selected.iter().position(|known| known == name);
+            let position = selected.iter().position(|test| test == name);
             position.unwrap_or(usize::MAX)
         };
         results.printed.sort_by_key(|(name, _)| rank(name));
@@ -43,12 +43,12 @@ impl Verdict {
         if results.stopped {
             let unfinished = selected
                 .iter()
-                .filter(|name| !self.has_result_for(&short(name)));
+                .filter(|name| !self.has_result_for(&shorten(name)));
             self.unfinished = unfinished.count();
         }
 
         self.kind = match results.abnormal_exit {
-            Some((abnormal_exit, test)) => abnormal_exit.kind(test.map(|name| short(&name))),
+            Some((abnormal_exit, test)) => abnormal_exit.kind(test.map(|name| shorten(&name))),
             None => self.kind_after_normal_exit(&selected, &missing, exercise),
         };
     }
@@ -98,10 +98,10 @@ impl Verdict {
             .and_then(|(_, test)| test.as_ref());
         let mut missing = selected.to_vec();
 
-        for (name, end) in take(&mut results.tests) {
-            missing.retain(|known| *known != name);
+        for (name, result) in take(&mut results.tests) {
+            missing.retain(|missing_name| *missing_name != name);
             let test = short_name(&name, exercise);
-            match end {
+            match result {
                 Some(TestResult::Ok) => self.passed.push(test),
                 Some(TestResult::Ignored) if selected.contains(&name) => missing.push(name),
                 Some(TestResult::Ignored) => {}
@@ -125,6 +125,8 @@ impl Verdict {
             || self.failures.iter().any(|failure| failure.test == test)
     }
 
+    /// Decides the verdict of a run that finished. `missing` has the `selected` tests without a
+    /// result.
     fn kind_after_normal_exit(
         &self,
         selected: &[String],
@@ -182,17 +184,22 @@ pub(super) fn failure(
     }
 
     // The details may quote a panic from the service's log, but only the test's own starts a line.
-    let (before, panic) = output.split_at(output.find("\nthread '").unwrap_or(0));
+    let panic_start = output.find("\nthread '").unwrap_or(0);
+    let (before_panic, panic) = output.split_at(panic_start);
     let mut failure = failure::failure(test, panic, reason);
-    let after = take(&mut failure.output);
+    let after_panic = take(&mut failure.output);
 
-    let mut details: Vec<&str> = before
+    let mut details: Vec<&str> = before_panic
         .trim_end()
         .lines()
         .skip_while(|line| line.trim().is_empty())
         .collect();
     // A test that prints details after its panic starts with such a line, to end the message.
-    details.extend(after.lines().filter(|line| !line.starts_with("thread '")));
+    for line in after_panic.lines() {
+        if !line.starts_with("thread '") {
+            details.push(line);
+        }
+    }
     failure.details = details.join("\n");
     failure
 }

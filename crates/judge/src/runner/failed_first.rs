@@ -28,44 +28,50 @@ impl TestRunner<'_> {
             .flat_map(|test| libtest_names(test, prefix))
             .collect();
 
-        let mut only = vec!["--exact"];
-        let mut skip = vec!["--exact"];
+        let mut first_args = vec!["--exact"];
+        let mut remaining_args = vec!["--exact"];
         for name in &names {
-            only.push(name);
-            skip.extend(["--skip", name]);
+            first_args.push(name);
+            remaining_args.extend(["--skip", name]);
         }
 
         thread::scope(|scope| {
-            let (tx, steps) = mpsc::channel();
-            let spawn = |index: usize, args, tx: mpsc::Sender<_>| {
+            let (sender, steps) = mpsc::channel();
+            let spawn = |index: usize, args, sender: mpsc::Sender<_>| {
                 let args: Vec<&str> = args;
-                let run =
-                    move || self.start(&args, budget, &mut |step| drop(tx.send((index, step))));
+                let run = move || {
+                    self.start(&args, budget, &mut |step| {
+                        let _ = sender.send((index, step));
+                    })
+                };
                 thread::Builder::new()
                     .spawn_scoped(scope, run)
                     .map_err(|error| EnvironmentError::no_thread(&error))
             };
-            let threads = [spawn(0, only, tx.clone())?, spawn(1, skip, tx)?];
+            let first_thread = spawn(0, first_args, sender.clone())?;
+            let remaining_thread = spawn(1, remaining_args, sender)?;
 
-            let mut counts = [(0, 0); 2];
+            // Report the sum of both processes' progress.
+            let mut done_by_process = [0; 2];
+            let mut total_by_process = [0; 2];
             for (index, step) in steps {
-                on(match step {
-                    JudgeStep::Testing { done, total } => {
-                        counts[index] = (done, total);
-                        JudgeStep::Testing {
-                            done: counts[0].0 + counts[1].0,
-                            total: counts[0].1 + counts[1].1,
-                        }
-                    }
-                    other => other,
+                let JudgeStep::Testing { done, total } = step else {
+                    on(step);
+                    continue;
+                };
+                done_by_process[index] = done;
+                total_by_process[index] = total;
+                on(JudgeStep::Testing {
+                    done: done_by_process.iter().sum(),
+                    total: total_by_process.iter().sum(),
                 });
             }
 
-            let [first, rest] = threads.map(|thread| {
+            let [first, remaining] = [first_thread, remaining_thread].map(|thread| {
                 let run = thread.join();
                 run.unwrap_or_else(|panic| std::panic::resume_unwind(panic))
             });
-            let mut run = self.merge(first?, rest?);
+            let mut run = self.merge(first?, remaining?);
 
             // The CPU time limit applies to both processes together.
             if self.is_normal(&run) && run.outcome.cpu > budget.processor {

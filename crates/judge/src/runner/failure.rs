@@ -1,6 +1,5 @@
 //! Interprets abnormal exits and parses panic messages.
 
-use std::ops::Range;
 use std::time::Duration;
 
 use backlings_base::supervise::{ExitKind, LimitExceeded, Outcome, Termination};
@@ -59,17 +58,20 @@ pub(crate) fn abnormal_exit(
         Termination::TooMuchOutput => Some(AbnormalExit::TooMuchOutput),
         Termination::Exited(ExitKind::Code(0 | TESTS_FAILED)) if finished => None,
         Termination::Exited(exit) => {
-            let text = outcome.stderr.text();
-            if text.contains("memory allocation of ") && text.contains(" bytes failed") {
+            let stderr = outcome.stderr.text();
+            if stderr.contains("memory allocation of ") && stderr.contains(" bytes failed") {
                 return Some(AbnormalExit::OutOfMemory(limits.memory()));
             }
 
-            let mut how = describe_crash(exit, &text);
+            let mut description = describe_crash(exit, &stderr);
             if !exercise.runner().uses_cargo() {
                 // The examples are about Rust.
-                how.truncate(how.find(", for example").unwrap_or(how.len()));
+                let examples_start = description
+                    .find(", for example")
+                    .unwrap_or(description.len());
+                description.truncate(examples_start);
             }
-            Some(AbnormalExit::Crashed(how))
+            Some(AbnormalExit::Crashed(description))
         }
     }
 }
@@ -224,66 +226,88 @@ pub struct Panic {
 /// counts. If several threads panic, the first is the cause, and the others are usually
 /// consequences.
 pub fn panic(text: &str) -> Option<Panic> {
-    let all = panics(text);
-    let is_last_of_its_thread = |&index: &usize| {
-        let later = &all[index + 1..];
-        !later.iter().any(|found| found.thread == all[index].thread)
-    };
-    let index = (0..all.len()).find(is_last_of_its_thread)?;
-    let found = &all[index];
+    let all_panics = panics(text);
+    let index = first_uncaught(&all_panics)?;
+    let fatal = &all_panics[index];
 
-    let message = |panic: &Found<'_>| text[panic.message.clone()].trim_end();
-    // `counted::expect!` catches a panic, and repeats it along with the test's input.
-    let is_repeated = |caught: &&Found<'_>| {
-        let first_line = message(caught).lines().next().unwrap_or_default();
-        message(found).contains(&format!("{}{first_line}", markers::CAUGHT_PANIC))
+    // `counted::expect!` catches a panic, and repeats it along with the test's input. The caught
+    // panic has the more useful location.
+    let origin = match all_panics[..index].last() {
+        Some(previous) if fatal.repeats(previous) => previous,
+        _ => fatal,
     };
-    let cause = all[..index].last().filter(is_repeated).unwrap_or(found);
 
+    let before = &text[..origin.start];
+    let after = &text[fatal.end..];
     Some(Panic {
-        message: message(found).to_string(),
-        location: cause.location.replace('\\', "/"),
-        rest: format!("{}{}", &text[..cause.start], &text[found.end..])
-            .trim()
-            .to_string(),
+        message: fatal.message.to_string(),
+        location: origin.location.replace('\\', "/"),
+        rest: format!("{before}{after}").trim().to_string(),
     })
 }
 
-/// The position of a panic in the output.
-struct Found<'a> {
+/// Returns the index of the first panic whose thread doesn't panic again.
+fn first_uncaught(panics: &[PrintedPanic<'_>]) -> Option<usize> {
+    for (index, panic) in panics.iter().enumerate() {
+        let later_panics = &panics[index + 1..];
+        let was_caught = later_panics
+            .iter()
+            .any(|later| later.thread == panic.thread);
+        if !was_caught {
+            return Some(index);
+        }
+    }
+    None
+}
+
+/// A panic, and its position in the output.
+struct PrintedPanic<'a> {
     /// The thread's name and ID.
     thread: &'a str,
     location: &'a str,
-    message: Range<usize>,
+    message: &'a str,
     start: usize,
     end: usize,
 }
 
+impl PrintedPanic<'_> {
+    /// Returns whether this panic's message quotes `caught` as the actual result.
+    fn repeats(&self, caught: &Self) -> bool {
+        let first_line = caught.message.lines().next().unwrap_or_default();
+        let quotation = format!("{}{first_line}", markers::CAUGHT_PANIC);
+        self.message.contains(&quotation)
+    }
+}
+
 /// Returns every panic in `text`, in order.
-fn panics(text: &str) -> Vec<Found<'_>> {
-    let mut all = Vec::new();
-    let mut before = 0;
+fn panics(text: &str) -> Vec<PrintedPanic<'_>> {
+    let mut panics = Vec::new();
+    let mut line_end = 0;
     for line in text.split_inclusive('\n') {
-        let start = before;
-        before += line.len();
-        let Some((thread, location)) = line.trim_end().rsplit_once(" panicked at ") else {
+        let line_start = line_end;
+        line_end += line.len();
+
+        // A panic starts with `thread 'NAME' panicked at LOCATION:`, which may follow other output.
+        let Some((prefix, location)) = line.trim_end().rsplit_once(" panicked at ") else {
             continue;
         };
-        let (Some(at), Some(location)) = (thread.find("thread '"), location.strip_suffix(':'))
-        else {
+        let Some(thread_start) = prefix.find("thread '") else {
+            continue;
+        };
+        let Some(location) = location.strip_suffix(':') else {
             continue;
         };
 
-        let message_end = before + message_length(&text[before..]);
-        all.push(Found {
-            thread: &thread[at..],
+        let message_end = line_end + message_length(&text[line_end..]);
+        panics.push(PrintedPanic {
+            thread: &prefix[thread_start..],
             location,
-            message: before..message_end,
-            start: start + at,
+            message: text[line_end..message_end].trim_end(),
+            start: line_start + thread_start,
             end: message_end + backtrace_note_length(&text[message_end..]),
         });
     }
-    all
+    panics
 }
 
 /// Returns the length of the panic message that `text` starts with.

@@ -8,7 +8,7 @@
 use serde::{Deserialize, Serialize};
 
 use super::libtest_text::Plain;
-use super::report::{KEEP_OTHER, Report, TestResult};
+use super::report::{Report, TestResult};
 use crate::line_buffer::{Line, LineBuffer};
 
 /// libtest's output format.
@@ -97,23 +97,29 @@ fn consume(line: Line, plain: &mut Option<Plain>, report: &mut Report) -> bool {
     }
 }
 
+/// Adds a line of the JSON format to the report. Returns whether it had an event.
 fn consume_json(line: &Line, report: &mut Report) -> bool {
+    let Some((start, event)) = find_event(line) else {
+        report.print_bytes(&line.head);
+        return false;
+    };
+
+    if start > 0 {
+        report.print_bytes(&line.head[..start]);
+    }
+    record(event, report)
+}
+
+/// Returns the event in a line, and the index at which it starts.
+fn find_event(line: &Line) -> Option<(usize, Event)> {
     let start = line
         .head
         .windows(EVENT.len())
-        .position(|window| window == EVENT);
-    let event = start.and_then(|start| parse(line, start));
-    let printed = match (&event, start) {
-        (Some(_), Some(start)) => &line.head[..start],
-        _ => line.head.as_slice(),
-    };
-    if !(event.is_some() && printed.is_empty()) && report.other.len() < KEEP_OTHER {
-        report.other.extend_from_slice(printed);
-        report.other.push(b'\n');
-    }
-    event.is_some_and(|event| record(event, report))
+        .position(|window| window == EVENT)?;
+    Some((start, parse(line, start)?))
 }
 
+/// Applies an event to the report. Returns whether the event is of a known kind.
 fn record(event: Event, report: &mut Report) -> bool {
     match (event.kind.as_str(), event.event.as_str(), event.name) {
         ("suite", "started", _) => report.planned = event.test_count.unwrap_or(0),

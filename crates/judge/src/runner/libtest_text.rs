@@ -6,9 +6,9 @@ use super::report::{Report, TestResult};
 #[derive(Default)]
 pub struct Plain {
     /// The most recently started test. If it prints anything, its result appears on a later line.
-    open: Option<String>,
+    current_test: Option<String>,
     /// Whether the `failures:` section has started.
-    failures: bool,
+    in_failures_section: bool,
     /// The failed test whose output is being read.
     failed_test: Option<String>,
 }
@@ -20,34 +20,29 @@ impl Plain {
             report.finished = true;
             return true;
         }
-        if self.failures {
+        if self.in_failures_section {
             return self.failure_line(line, report);
         }
         if line == "failures:" {
-            self.failures = true;
+            self.in_failures_section = true;
             return true;
         }
 
-        let count = line.strip_prefix("running ").and_then(|rest| {
-            let count = rest.strip_suffix(" tests").or(rest.strip_suffix(" test"))?;
-            count.parse().ok()
-        });
-        if let Some(count) = count {
+        if let Some(count) = planned_count(line) {
             report.planned = count;
             return true;
         }
 
-        let test = line
-            .strip_prefix("test ")
-            .and_then(|rest| rest.split_once(" ... "));
-        if let Some((name, rest)) = test {
+        if let Some(text) = line.strip_prefix("test ")
+            && let Some((name, after_name)) = text.split_once(" ... ")
+        {
             let name = name.trim_end_matches(" - should panic");
-            self.open = Some(name.to_string());
-            match end(rest) {
-                Some(end) => report.end(name, end),
+            self.current_test = Some(name.to_string());
+            match parse_result(after_name) {
+                Some(result) => report.end(name, result),
                 None => {
                     report.start(name.to_string());
-                    report.print(rest);
+                    report.print(after_name);
                 }
             }
             return true;
@@ -55,18 +50,17 @@ impl Plain {
 
         // Output without a trailing newline may precede the result. If several lines look like a
         // result, the last one wins.
-        match (&self.open, end(line)) {
-            (Some(name), Some(end)) => {
-                report.end(name, end);
-                true
-            }
-            _ => {
-                if !line.is_empty() {
-                    report.print(line);
-                }
-                false
-            }
+        if let Some(name) = &self.current_test
+            && let Some(result) = parse_result(line)
+        {
+            report.end(name, result);
+            return true;
         }
+
+        if !line.is_empty() {
+            report.print(line);
+        }
+        false
     }
 
     fn failure_line(&mut self, line: &str, report: &mut Report) -> bool {
@@ -89,7 +83,14 @@ impl Plain {
     }
 }
 
-fn end(text: &str) -> Option<TestResult> {
+/// Parses a line such as `running 3 tests`.
+fn planned_count(line: &str) -> Option<usize> {
+    let text = line.strip_prefix("running ")?;
+    let count = text.strip_suffix(" tests").or(text.strip_suffix(" test"))?;
+    count.parse().ok()
+}
+
+fn parse_result(text: &str) -> Option<TestResult> {
     if text.ends_with("FAILED") {
         Some(TestResult::Failed {
             output: String::new(),

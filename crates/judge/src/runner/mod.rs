@@ -57,7 +57,7 @@ pub(super) struct TestRunner<'a> {
     /// If set, randomized tests run only the case with this seed.
     pub(super) seed: Option<u64>,
     /// Whether to also run tests that the learner wrote.
-    pub(super) own: bool,
+    pub(super) runs_learner_tests: bool,
     /// Whether panics print a backtrace.
     pub(super) backtrace: bool,
     pub(super) format: Format,
@@ -79,11 +79,19 @@ struct Budget {
 }
 
 impl Budget {
-    /// Creates a budget by dividing the exercise's limits by `part`.
-    fn new(limits: ExerciseLimits, part: u32) -> Self {
+    /// Creates a budget that has the exercise's whole limits.
+    fn full(limits: ExerciseLimits) -> Self {
         Self {
-            processor: limits.cpu() / part,
-            until: Instant::now() + limits.wall() / part,
+            processor: limits.cpu(),
+            until: Instant::now() + limits.wall(),
+        }
+    }
+
+    /// Creates a budget that has a fraction of the exercise's limits.
+    fn divided_by(limits: ExerciseLimits, divisor: u32) -> Self {
+        Self {
+            processor: limits.cpu() / divisor,
+            until: Instant::now() + limits.wall() / divisor,
         }
     }
 
@@ -95,7 +103,7 @@ impl Budget {
     }
 
     /// Deducts a run's CPU time. A run that timed out or printed too much uses up the whole budget.
-    fn take(&mut self, outcome: &Outcome, abnormal_exit: Option<&AbnormalExit>) {
+    fn deduct(&mut self, outcome: &Outcome, abnormal_exit: Option<&AbnormalExit>) {
         self.processor = match abnormal_exit {
             Some(AbnormalExit::TimedOut(..) | AbnormalExit::TooMuchOutput) => Duration::ZERO,
             _ => self.processor.saturating_sub(outcome.cpu),
@@ -114,25 +122,25 @@ struct Unfinished {
 pub(super) type Expected = Result<Vec<String>, JudgeError>;
 
 impl<'a> TestRunner<'a> {
-    /// Runs the tests that the plan selects. `expected` lists all required tests, and that list is
-    /// returned with the results.
+    /// Runs the tests that the plan selects. `list_expected` lists all required tests, and that
+    /// list is returned with the results.
     pub(super) fn run(
         &self,
-        expected: &(dyn Fn() -> Expected + Sync),
+        list_expected: &(dyn Fn() -> Expected + Sync),
         on: &mut dyn FnMut(JudgeStep),
     ) -> Result<(Results, Vec<String>), JudgeError> {
         let mut results = Results::default();
-        let budget = Budget::new(self.exercise.limits, 1);
+        let budget = Budget::full(self.exercise.limits);
 
         let expected = if self.exercise.isolate {
-            let expected = expected()?;
+            let expected = list_expected()?;
             let mut tests = self.plan.select(&expected, self.exercise);
             let prefix = self.exercise.test_prefix();
             tests.sort_by_key(|name| !self.plan.starts_first(name, prefix));
             self.run_individually(&tests, budget, &mut results, on)?;
             expected
         } else {
-            let (run, expected) = self.run_together(expected, &budget, on)?;
+            let (run, expected) = self.run_together(list_expected, &budget, on)?;
             if self.plan.show_output && run.outcome.termination == Termination::TooMuchOutput {
                 return self.run_without_output(&expected, on);
             }
@@ -171,12 +179,12 @@ impl<'a> TestRunner<'a> {
     /// the list of required tests, so the list is computed in parallel.
     fn run_together(
         &self,
-        expected: impl FnOnce() -> Expected + Send,
+        list_expected: impl FnOnce() -> Expected + Send,
         budget: &Budget,
         on: &mut dyn FnMut(JudgeStep),
     ) -> Result<(Run, Vec<String>), JudgeError> {
-        if !self.own {
-            let expected = expected()?;
+        if !self.runs_learner_tests {
+            let expected = list_expected()?;
             // Without a filter, libtest would run every test. An empty name matches no tests.
             let mut args = vec!["--exact", ""];
             args.extend(expected.iter().map(String::as_str));
@@ -185,7 +193,7 @@ impl<'a> TestRunner<'a> {
 
         thread::scope(|scope| {
             let listing = thread::Builder::new()
-                .spawn_scoped(scope, expected)
+                .spawn_scoped(scope, list_expected)
                 .map_err(|error| EnvironmentError::no_thread(&error))?;
             let run = self.start_planned(budget, on);
 
@@ -225,7 +233,7 @@ impl<'a> TestRunner<'a> {
         results: &mut Results,
         on: &mut dyn FnMut(JudgeStep),
     ) -> Result<(), JudgeError> {
-        results.take(&run);
+        results.add_output_and_times(&run);
         let abnormal_exit =
             failure::abnormal_exit(&run.outcome, run.report.finished, self.exercise);
         let Some(abnormal_exit) = abnormal_exit else {
@@ -242,7 +250,7 @@ impl<'a> TestRunner<'a> {
         let timed_out = matches!(abnormal_exit, AbnormalExit::TimedOut(..));
         let Unfinished { culprit, to_rerun } =
             self.take_finished(run, timed_out, expected, results);
-        let culprit_known = culprit.is_some();
+        let is_culprit_known = culprit.is_some();
         results.abnormal_exit = Some((abnormal_exit, culprit));
 
         if self.exercise.edits_project() && timed_out {
@@ -255,21 +263,22 @@ impl<'a> TestRunner<'a> {
 
         // Once the culprit is known, the remaining tests run only for completeness. The learner has
         // waited long enough, so they get a smaller budget.
-        let divisor = if culprit_known {
+        let divisor = if is_culprit_known {
             4
         } else if timed_out {
             2
         } else {
             1
         };
-        let budget = Budget::new(self.exercise.limits, divisor);
+        let budget = Budget::divided_by(self.exercise.limits, divisor);
 
-        let printed = std::mem::take(&mut results.output);
+        let first_output = std::mem::take(&mut results.output);
         self.run_individually(&to_rerun, budget, results, on)?;
 
         // Show the output only once, from the run in which the culprit failed.
-        if culprit_known || !results.has_culprit() {
-            results.output = printed;
+        let rerun_found_culprit = !is_culprit_known && results.has_culprit();
+        if !rerun_found_culprit {
+            results.output = first_output;
         }
         Ok(())
     }
@@ -295,7 +304,9 @@ impl<'a> TestRunner<'a> {
             if test.end.is_some() {
                 results.tests.push((test.name, test.end));
             } else if timed_out && now - test.since > hang_threshold {
-                culprit.get_or_insert_with(|| test.name.clone());
+                if culprit.is_none() {
+                    culprit = Some(test.name.clone());
+                }
                 results.tests.push((test.name, None));
             } else {
                 to_rerun.push(test.name);
@@ -303,7 +314,7 @@ impl<'a> TestRunner<'a> {
         }
 
         let has_started = |name: &String| {
-            to_rerun.contains(name) || results.tests.iter().any(|(done, _)| done == name)
+            to_rerun.contains(name) || results.tests.iter().any(|(recorded, _)| recorded == name)
         };
         let not_started: Vec<String> = expected
             .iter()
@@ -347,23 +358,23 @@ impl<'a> TestRunner<'a> {
         let run = self.start(&[name, "--exact", "--no-capture"], budget, &mut |_| {})?;
         let abnormal_exit =
             failure::abnormal_exit(&run.outcome, run.report.finished, self.exercise);
-        budget.take(&run.outcome, abnormal_exit.as_ref());
+        budget.deduct(&run.outcome, abnormal_exit.as_ref());
 
         let is_culprit = abnormal_exit.is_some() && !results.has_culprit();
         if is_culprit {
             results.output.clear();
         }
-        results.take(&run);
+        results.add_output_and_times(&run);
 
         let test = run.report.tests.into_iter().find(|test| test.name == name);
-        let mut end = test.and_then(|test| test.end);
-        if let Some(TestResult::Failed { output, .. }) = &mut end
+        let mut result = test.and_then(|test| test.end);
+        if let Some(TestResult::Failed { output, .. }) = &mut result
             && self.plan.interactive
         {
             // The output isn't captured in these runs, so the panic is on stderr.
-            let errors = run.outcome.stderr.text();
-            if failure::panic(&errors).is_some_and(|panic| failure::is_deadline(&panic.message)) {
-                *output = errors;
+            let stderr = run.outcome.stderr.text();
+            if failure::panic(&stderr).is_some_and(|panic| failure::is_deadline(&panic.message)) {
+                *output = stderr;
                 self.stop.cancel();
             }
         }
@@ -374,12 +385,13 @@ impl<'a> TestRunner<'a> {
                 results.abnormal_exit = Some((abnormal_exit, Some(name.into())));
                 results.crash_output = run.outcome.stderr.text();
             }
-        } else if end.is_some() {
-            results.tests.push((name.into(), end));
+        } else if result.is_some() {
+            results.tests.push((name.into(), result));
         }
         Ok(())
     }
 
+    /// Runs the test binary with `args` until it ends, and reports its progress to `on`.
     fn start(
         &self,
         args: &[&str],
@@ -394,20 +406,24 @@ impl<'a> TestRunner<'a> {
         let job = self.job(&args, budget);
 
         let mut reader = Reader::new(self.format);
-        let mut errors = Vec::new();
-        let mut reported = HashSet::new();
-        let outcome =
-            prebuilt::run_tests(self.supervisor, &job, self.stop, &mut |stream, bytes| {
-                if stream == Stream::Err {
-                    append_capped(&mut errors, bytes);
-                } else if reader.push(bytes) {
-                    let (done, total) = reader.progress();
-                    on(JudgeStep::Testing { done, total });
-                    if self.plan.interactive {
-                        self.report_failures(&reader, &mut reported, on);
-                    }
+        let mut stderr = Vec::new();
+        let mut reported_failures = HashSet::new();
+        let mut on_output = |stream: Stream, bytes: &[u8]| {
+            if stream == Stream::Err {
+                append_capped(&mut stderr, bytes);
+                return;
+            }
+
+            let saw_event = reader.push(bytes);
+            if saw_event {
+                let (done, total) = reader.progress();
+                on(JudgeStep::Testing { done, total });
+                if self.plan.interactive {
+                    self.report_failures(&reader, &mut reported_failures, on);
                 }
-            })?;
+            }
+        };
+        let outcome = prebuilt::run_tests(self.supervisor, &job, self.stop, &mut on_output)?;
 
         if self.cancel.is_cancelled() {
             return Err(JudgeError::Cancelled);
@@ -418,7 +434,7 @@ impl<'a> TestRunner<'a> {
         }
 
         let mut report = reader.finish();
-        report.other.extend_from_slice(&errors);
+        report.other.extend_from_slice(&stderr);
         Ok(Run { report, outcome })
     }
 
@@ -491,7 +507,7 @@ impl<'a> TestRunner<'a> {
 
     /// Runs a single test and returns its uncaptured output, which includes the backtrace.
     pub(super) fn backtrace(&self, name: &str) -> Result<String, Cancelled> {
-        let budget = Budget::new(self.exercise.limits, 4);
+        let budget = Budget::divided_by(self.exercise.limits, 4);
         match self.start(&[name, "--exact", "--no-capture"], &budget, &mut |_| {}) {
             Ok(run) => Ok(String::from_utf8_lossy(&run.report.other).into_owned()),
             Err(JudgeError::Environment(_)) => Ok(String::new()),
@@ -502,9 +518,9 @@ impl<'a> TestRunner<'a> {
     /// Lists the required tests: those defined in the staged `tests.rs`, which always comes from
     /// the course. Tests in any other file are the learner's own, regardless of their names.
     pub(super) fn list_required_tests(&self) -> Expected {
-        let budget = Budget::new(self.exercise.limits, 2);
+        let budget = Budget::divided_by(self.exercise.limits, 2);
         let mut output = Vec::new();
-        let listed = prebuilt::run_tests(
+        let outcome = prebuilt::run_tests(
             self.supervisor,
             &self.job(&["--list"], &budget),
             self.cancel,
@@ -515,7 +531,7 @@ impl<'a> TestRunner<'a> {
             },
         )?;
 
-        match listed.termination {
+        match outcome.termination {
             Termination::Cancelled => Err(JudgeError::Cancelled),
             Termination::Exited(ExitKind::Code(0)) => {
                 let source = format!("{}/tests.rs", self.exercise.dir());

@@ -5,7 +5,7 @@ use std::time::Instant;
 use crate::Failure;
 
 /// How many bytes of other output to retain.
-pub(super) const KEEP_OTHER: usize = 64 << 10;
+const KEEP_OTHER: usize = 64 << 10;
 
 /// Everything that libtest reported during one run.
 #[derive(Debug, Default)]
@@ -30,8 +30,13 @@ impl Report {
 
     /// Records a line that didn't come from libtest.
     pub fn print(&mut self, line: &str) {
+        self.print_bytes(line.as_bytes());
+    }
+
+    /// Like [`Report::print`], for a line that may not be UTF-8.
+    pub fn print_bytes(&mut self, line: &[u8]) {
         if self.other.len() < KEEP_OTHER {
-            self.other.extend_from_slice(line.as_bytes());
+            self.other.extend_from_slice(line);
             self.other.push(b'\n');
         }
     }

@@ -54,7 +54,8 @@ impl Results {
         abnormal_exit.is_some_and(|(_, test)| test.is_some())
     }
 
-    pub(super) fn take(&mut self, run: &Run) {
+    /// Adds a run's output and its times, but not its tests' results.
+    pub(super) fn add_output_and_times(&mut self, run: &Run) {
         append_capped(&mut self.output, &run.report.other);
         self.printed.extend_from_slice(&run.report.printed);
         self.take_simulator_notes(&run.outcome.stderr.text());
