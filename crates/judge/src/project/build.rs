@@ -105,6 +105,8 @@ impl Built {
 }
 
 impl Build {
+    /// Plans a build. The learner's project is built in place, and any other code in a checkout in
+    /// the cache.
     pub(super) fn new(
         judge: &Judge,
         stage: &ProjectExercise<'_>,
@@ -139,8 +141,9 @@ impl Build {
         };
 
         let toolchain = match judge.toolchain() {
+            Ok(toolchain) => Some(toolchain.clone()),
             Err(error) if config.uses_cargo() => return Err(error),
-            found => found.ok().cloned(),
+            Err(_) => None,
         };
 
         Ok(Self {
@@ -236,33 +239,39 @@ impl Build {
         allow_scripts(&self.config.start, &self.files, &self.dir);
 
         let mut tracker = Tracker::new(workspace, stage, &self.state, &self.config.build)?;
-        let mut changed = CONFIG.to_string();
+        let mut changed_file = CONFIG.to_string();
         for _ in 0..BUILDS_TO_CLASSIFY {
             let files = tracker.sources().files.clone();
-            if !ProjectConfig::among(&files).is_ok_and(|config| config == self.config) {
+            let has_same_config =
+                ProjectConfig::among(&files).is_ok_and(|config| config == self.config);
+            if !has_same_config {
                 break;
             }
 
-            let last = self.start()?;
-            let touched = freshness::touch_stale(&self.dir, &files, &tracker.difference(), last);
+            let last_build = self.start()?;
+            let touched =
+                freshness::touch_stale(&self.dir, &files, &tracker.difference(), last_build);
             tracker.start_build(touched);
-            let built = run(&Self {
+            let result = run(&Self {
                 files,
                 ..self.clone()
             });
             freshness::mark_build(&self.state)?;
 
-            let built = built.inspect_err(|_| tracker.abandon_build())?;
+            if result.is_err() {
+                tracker.abandon_build();
+            }
+            let built = result?;
             match tracker.finish_build()? {
                 Some(name) => {
                     log::debug!("{name} changed during the build");
-                    changed = name;
+                    changed_file = name;
                 }
                 None => return Ok((built, Some(tracker))),
             }
         }
 
-        let path = paths::shown(format!("{}/{changed}", self.shown_dir));
+        let path = paths::shown(format!("{}/{changed_file}", self.shown_dir));
         let what = format!("{path} changed during the build");
         let help = "try again; if the build writes that file, add it to .gitignore";
         Err(EnvironmentError::new(what, help).into())
@@ -316,6 +325,7 @@ impl Build {
         Ok(built)
     }
 
+    /// Runs a command in the build's directory, and stops it if it keeps repeating its output.
     pub(super) fn execute(
         &self,
         program: PathBuf,
@@ -340,7 +350,8 @@ impl Build {
         let mut outcome = cancel.with_child(|stop| {
             self.supervisor.run(&job, stop, &mut |stream, bytes| {
                 on_output(stream, bytes);
-                if repetition.push(bytes, Instant::now()) {
+                let is_looping = repetition.push(bytes, Instant::now());
+                if is_looping {
                     stop.cancel();
                 }
             })
@@ -350,6 +361,7 @@ impl Build {
             if cancel.is_cancelled() {
                 return Err(JudgeError::Cancelled);
             }
+            // The caller didn't cancel, so the command was stopped for looping.
             outcome.termination = Termination::TooMuchOutput;
         }
         Ok(outcome)
@@ -416,10 +428,13 @@ fn registry_error(output: &str) -> Option<EnvironmentError> {
         "ENOTCACHED",
         "E401",
     ];
-    let line = output.lines().find(|line| {
-        line.starts_with("npm ") && CODES.iter().any(|it| line.contains(it))
-            || line.contains("Failed to fetch: `")
-    })?;
+    let is_download_failure = |line: &&str| {
+        let is_from_npm = line.starts_with("npm ") && CODES.iter().any(|code| line.contains(code));
+        let is_from_uv = line.contains("Failed to fetch: `");
+        is_from_npm || is_from_uv
+    };
+    let line = output.lines().find(is_download_failure)?;
+
     Some(EnvironmentError::new(
         format!(
             "the project's packages could not be downloaded: {}",

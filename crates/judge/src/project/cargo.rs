@@ -28,26 +28,26 @@ impl Build {
 
         let mut messages = Vec::new();
         let mut executables = Vec::new();
-        let mut done = HashSet::new();
-        let read = |stream, line: &str| {
+        let mut compiled_packages = HashSet::new();
+        let on_line = |stream, line: &str| {
             if stream == Stream::Err && is_blocked(line) {
                 on(Progress::Blocked);
             }
-            let Ok(line) = serde_json::from_str::<Message>(line) else {
+            let Ok(event) = serde_json::from_str::<Message>(line) else {
                 return;
             };
-            if let Some(name) = line.compiled() {
-                done.insert(line.package_id.clone());
+            if let Some(name) = event.compiled() {
+                compiled_packages.insert(event.package_id.clone());
                 on(Progress::Compiled {
-                    done: done.len(),
+                    done: compiled_packages.len(),
                     name,
                 });
             }
-            messages.extend(line.message);
-            executables.extend(line.executable);
+            messages.extend(event.message);
+            executables.extend(event.executable);
         };
         let cargo = self.cargo_program();
-        let outcome = by_line(read, |sink| self.execute(cargo, &args, cancel, sink))?;
+        let outcome = by_line(on_line, |sink| self.execute(cargo, &args, cancel, sink))?;
 
         let succeeded = outcome.termination == Termination::Exited(ExitKind::Code(0));
         if !succeeded && !messages.iter().any(rustc::Message::is_error) {
@@ -55,7 +55,8 @@ impl Build {
         }
 
         // The messages are rustc's, so interpret them with the exit code that it would have had.
-        let exit = Termination::Exited(ExitKind::Code(i32::from(!succeeded)));
+        let exit_code = if succeeded { 0 } else { 1 };
+        let exit = Termination::Exited(ExitKind::Code(exit_code));
         let mut diagnostics = match rustc::interpret(&exit, messages, &outcome.stderr.text())? {
             Compiled::Done(diagnostics) | Compiled::Rejected(diagnostics) => diagnostics,
             Compiled::Stale => {
@@ -134,8 +135,9 @@ impl Build {
 
         // A script expects its executable in `target`, and we can't point it anywhere else.
         let names_executable = self.config.start.iter().any(|it| is_executable_path(it));
-        let is_own = matches!(self.place, Place::Own { .. });
-        if !(is_own && self.config.uses_cargo() && names_executable) {
+        let is_in_place = matches!(self.place, Place::Own { .. });
+        let allows_any_target_dir = is_in_place && self.config.uses_cargo() && names_executable;
+        if !allows_any_target_dir {
             set_env(&mut env, "CARGO_TARGET_DIR", self.dir.join("target"));
         }
         if let Place::Previous { dependencies, .. } = &self.place
@@ -182,26 +184,26 @@ impl Build {
         let text = outcome.stderr.text();
         let lines: Vec<&str> = text.lines().filter(|line| !is_progress(line)).collect();
         let text = lines.join("\n");
-        let first = lines
+        let first_error = lines
             .iter()
             .find_map(|line| line.strip_prefix("error: "))
             .unwrap_or_default();
-        let last = lines.last().map_or("", |line| line.trim());
+        let last_line = lines.last().map_or("", |line| line.trim());
 
-        if first.contains("toolchain '") {
+        if first_error.contains("toolchain '") {
             return Err(EnvironmentError::new(
-                format!("rustup can't run the project's toolchain: {first}"),
+                format!("rustup can't run the project's toolchain: {first_error}"),
                 "install it with `rustup toolchain install`, or change rust-toolchain.toml, then save again",
             ));
         }
-        if first.contains(" -vV`") || first.contains("failed to run `rustc`") {
+        if first_error.contains(" -vV`") || first_error.contains("failed to run `rustc`") {
             return Err(EnvironmentError::new(
-                format!("cargo can't run the compiler: {first}"),
+                format!("cargo can't run the compiler: {first_error}"),
                 "check `rustc-wrapper` and `rustflags` in your cargo configuration, and RUSTC_WRAPPER \
                  and RUSTFLAGS in your shell, then try again",
             ));
         }
-        if first.starts_with("rustc ") && first.contains(" is not supported by") {
+        if first_error.starts_with("rustc ") && first_error.contains(" is not supported by") {
             return Err(EnvironmentError::new(
                 format!("the project needs a newer Rust:\n{text}"),
                 "run `rustup update`, and check for a rust-toolchain.toml above the project",
@@ -209,7 +211,7 @@ impl Build {
         }
         if is_offline(&text) {
             return Err(EnvironmentError::new(
-                format!("the project's crates could not be downloaded: {last}"),
+                format!("the project's crates could not be downloaded: {last_line}"),
                 "connect to the network once, then save again; the other exercises don't depend \
                  on the project, so you can work on them in the meantime",
             ));

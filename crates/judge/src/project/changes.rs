@@ -155,42 +155,44 @@ impl Tracker {
     /// for that build.
     pub(super) fn finish_build(&mut self) -> Result<Option<String>, EnvironmentError> {
         let before = self.read_again()?;
-        let mut written = differing(&before.modified, &self.latest.modified);
-        let changed = differing(&before.hashes, &self.latest.hashes);
-        written.extend(changed.iter().cloned());
+        let mut written_files = differing(&before.modified, &self.latest.modified);
+        let changed_files = differing(&before.hashes, &self.latest.hashes);
+        written_files.extend(changed_files.iter().cloned());
 
-        let names: HashSet<&String> = written.iter().chain(before.hashes.keys()).collect();
+        // A file that a build leaves alone is the learner's, and one that every build writes is
+        // output.
+        let names: HashSet<&String> = written_files.iter().chain(before.hashes.keys()).collect();
         for name in names {
             let writer = match self.record.writer(name) {
-                Writer::Unknown(_) if !written.contains(name) => Writer::Learner,
+                Writer::Unknown(_) if !written_files.contains(name) => Writer::Learner,
                 Writer::Unknown(builds) if builds + 1 >= BUILDS_TO_CLASSIFY => Writer::Tool,
                 Writer::Unknown(builds) => Writer::Unknown(builds + 1),
-                known => known,
+                writer => writer,
             };
             self.record.writers.insert(name.clone(), writer);
         }
-        self.accept(&changed, |writer| writer != Writer::Learner);
+        self.save_with_hashes_of(&changed_files, |writer| writer != Writer::Learner);
 
         let may_be_edit = |name: &String| match self.record.writer(name) {
             Writer::Unknown(_) => true,
-            Writer::Learner => changed.contains(name),
+            Writer::Learner => changed_files.contains(name),
             Writer::Tool => false,
         };
-        Ok(written.into_iter().find(may_be_edit))
+        Ok(written_files.into_iter().find(may_be_edit))
     }
 
     /// Records what a build wrote before it was stopped, which says nothing about the other files.
     pub(super) fn abandon_build(&mut self) {
         if let Ok(before) = self.read_again() {
             let changed = differing(&before.hashes, &self.latest.hashes);
-            self.accept(&changed, |writer| writer == Writer::Tool);
+            self.save_with_hashes_of(&changed, |writer| writer == Writer::Tool);
         }
     }
 
     /// Records what the service has written. Returns a file that was edited since the build.
     pub(super) fn finish_tests(&mut self) -> Result<Option<String>, EnvironmentError> {
         let before = self.read_again()?;
-        let changed = differing(&before.hashes, &self.latest.hashes);
+        let changed_files = differing(&before.hashes, &self.latest.hashes);
         let learners_extensions: HashSet<_> = before
             .hashes
             .keys()
@@ -198,21 +200,22 @@ impl Tracker {
             .map(|name| Path::new(name).extension())
             .collect();
 
-        for name in &changed {
+        for name in &changed_files {
             let is_new = !before.hashes.contains_key(name);
             let changed_last_time = self.record.changed_in_tests.contains(name);
             let is_services_data = is_data(name) && (is_new || changed_last_time);
-            let is_foreign_type = !learners_extensions.contains(&Path::new(name).extension());
+            let has_unfamiliar_extension =
+                !learners_extensions.contains(&Path::new(name).extension());
 
-            if is_services_data || is_foreign_type {
+            if is_services_data || has_unfamiliar_extension {
                 self.record.writers.insert(name.clone(), Writer::Tool);
             }
         }
 
-        self.record.changed_in_tests.clone_from(&changed);
-        self.accept(&changed, |writer| writer == Writer::Tool);
+        self.record.changed_in_tests.clone_from(&changed_files);
+        self.save_with_hashes_of(&changed_files, |writer| writer == Writer::Tool);
         let is_edit = |name: &String| self.record.writer(name) != Writer::Tool;
-        Ok(changed.into_iter().find(is_edit))
+        Ok(changed_files.into_iter().find(is_edit))
     }
 
     /// Returns the snapshot that the new one replaces.
@@ -222,7 +225,7 @@ impl Tracker {
     }
 
     /// Saves the record, with the new contents of the files whose writer is `selected`.
-    fn accept(&mut self, changed: &BTreeSet<String>, selected: fn(Writer) -> bool) {
+    fn save_with_hashes_of(&mut self, changed: &BTreeSet<String>, selected: fn(Writer) -> bool) {
         for name in changed {
             if selected(self.record.writer(name)) {
                 match self.latest.hashes.get(name) {
@@ -263,15 +266,17 @@ pub fn cause_of_change(
     // Check this first, because a run updates the record before it releases the lock.
     let is_running = BuildLock::is_held(&state);
     let record = Record::load(&state);
-    let now = hashes(&now.files);
+    let old_hashes = hashes(&before.files);
+    let new_hashes = hashes(&now.files);
 
     let mut cause = Cause::Output;
-    for name in differing(&hashes(&before.files), &now) {
+    for name in differing(&old_hashes, &new_hashes) {
         if data_dir.is_some_and(|dir| Path::new(&name).starts_with(dir)) {
             continue;
         }
+        let is_recorded = record.hashes.get(&name) == new_hashes.get(&name);
         match record.writer(&name) {
-            Writer::Tool if record.hashes.get(&name) == now.get(&name) => {}
+            Writer::Tool if is_recorded => {}
             Writer::Tool | Writer::Unknown(_) if is_running => cause = Cause::Undecided,
             _ => return Cause::Edit,
         }

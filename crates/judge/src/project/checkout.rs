@@ -12,32 +12,36 @@ use crate::cleanup;
 
 /// Makes `dir` match `files`, and keeps the output of earlier builds.
 ///
-/// Cargo decides what to rebuild by modification time. A changed file therefore gets the
-/// current time. If a file was added or removed, all files
-/// count as changed, because cargo doesn't know about macros that read a directory.
+/// Cargo decides what to rebuild by modification time, so a changed file gets the current time. If
+/// a file was added or removed, all files count as changed, because cargo doesn't know about macros
+/// that read a directory.
 pub(super) fn sync(dir: &Path, files: &[File]) -> io::Result<()> {
     fs_util::create_dir_all(dir)?;
     let record = dir.with_extension("json");
-    let known: BTreeMap<String, String> = fs_util::read_cache(&record).unwrap_or_default();
-    let wanted = hashes(files);
-    let same_names = known.keys().eq(wanted.keys());
+    let old_hashes: BTreeMap<String, String> = fs_util::read_cache(&record).unwrap_or_default();
+    let new_hashes = hashes(files);
+    let has_same_names = old_hashes.keys().eq(new_hashes.keys());
 
     // If we are killed below, the next call must not trust any of the hashes.
-    let names = known.keys().chain(wanted.keys());
+    let names = old_hashes.keys().chain(new_hashes.keys());
     let untrusted: HashMap<&String, &str> = names.map(|name| (name, "")).collect();
     fs::write(&record, serde_json::to_vec(&untrusted)?)?;
 
-    for name in known.keys().filter(|name| !wanted.contains_key(*name)) {
-        remove(dir, name);
+    for name in old_hashes.keys() {
+        if !new_hashes.contains_key(name) {
+            remove(dir, name);
+        }
     }
     for file in files {
         let path = dir.join(&file.name);
         // Comparing with the record keeps what a build added to `Cargo.lock` or `go.mod`.
-        if !same_names || known.get(&file.name) != wanted.get(&file.name) || !path.is_file() {
+        let is_unchanged = old_hashes.get(&file.name) == new_hashes.get(&file.name);
+        let is_current = has_same_names && is_unchanged && path.is_file();
+        if !is_current {
             write(&path, &file.bytes)?;
         }
     }
-    fs::write(&record, serde_json::to_vec(&wanted)?)
+    fs::write(&record, serde_json::to_vec(&new_hashes)?)
 }
 
 /// Removes a file, and the directories that it leaves empty.

@@ -24,13 +24,17 @@ pub(super) fn for_service(course: &Course, stage: &Exercise, service: &Service) 
     overrides.retain(|(name, _)| configures_cargo(&name.to_string_lossy()));
     overrides.extend(service.build.go_environment());
 
-    let hidden = shell_variables(course, stage).into_iter();
-    overrides.extend(hidden.map(|name| (name.into(), None)));
-    for (name, value) in course.project_of(stage).iter().flat_map(|it| &it.env) {
-        set_env(&mut overrides, name, value);
+    for name in shell_variables(course, stage) {
+        overrides.push((name.into(), None));
+    }
+    if let Some(project) = course.project_of(stage) {
+        for (name, value) in &project.env {
+            set_env(&mut overrides, name, value);
+        }
     }
 
-    // The proxy itself stays, because a start command such as `uv run` may download packages.
+    // Requests to loopback must bypass a proxy. The proxy itself stays, because a start command
+    // such as `uv run` may download packages.
     let names = ["no_proxy", "NO_PROXY"];
     let mut lists = names.iter().filter_map(|name| env::var(name).ok());
     let hosts = match lists.find(|hosts| !hosts.is_empty()) {

@@ -95,19 +95,21 @@ impl<'a> Go<'a> {
 
         set_env(&mut env, "GOOS", os);
         set_env(&mut env, "GOARCH", arch);
-        if self.text("go.mod").is_none() || Version::find(version).is_some_and(|it| it < OLDEST) {
+        let is_too_old = Version::find(version).is_some_and(|version| version < OLDEST);
+        if self.text("go.mod").is_none() || is_too_old {
             return env;
         }
         set_env(&mut env, "GO111MODULE", "on");
 
-        let flags = self.flags().unwrap_or_default();
-        let mut flags: Vec<&str> = flags
+        let configured_flags = self.flags().unwrap_or_default();
+        let mut flags: Vec<&str> = configured_flags
             .split_whitespace()
             .filter(|flag| self.keeps(flag))
             .collect();
         // Stamping fails in a repository that is damaged or belongs to another user.
         flags.push("-buildvcs=false");
         set_env(&mut env, "GOFLAGS", flags.join(" "));
+
         if self.updates_go_mod(&flags) {
             set_env(&mut env, "GOWORK", "off");
         } else if self.text("go.work").is_some() {
@@ -179,13 +181,7 @@ impl<'a> Go<'a> {
             return Err(EnvironmentError::new(what, help));
         }
 
-        // The project's own commands may enable it.
-        let mut texts = self.files.iter().map(|it| it.text());
-        let is_direct = ProjectConfig::among(self.files).is_ok_and(|it| named_in(&it).is_some());
-        if self.imports(&CGO_IMPORTS)
-            && (is_direct || !texts.any(|it| it.contains("CGO_ENABLED=1")))
-            && self.query(&["env", "CGO_ENABLED"], LOCAL).as_deref() == Ok("0\n")
-        {
+        if self.lacks_cgo() {
             return Err(EnvironmentError::new(
                 "the project uses C code, such as SQLite, but cgo is disabled (CGO_ENABLED=0)",
                 format!(
@@ -195,6 +191,23 @@ impl<'a> Go<'a> {
             ));
         }
         Ok(())
+    }
+
+    /// Returns whether the code needs cgo, and the build would run without it.
+    fn lacks_cgo(&self) -> bool {
+        if !self.imports(&CGO_IMPORTS) {
+            return false;
+        }
+
+        // If a script runs `go`, that script may enable cgo itself.
+        let runs_go_directly =
+            ProjectConfig::among(self.files).is_ok_and(|config| named_in(&config).is_some());
+        let enables_cgo = |file: &File| file.text().contains("CGO_ENABLED=1");
+        if !runs_go_directly && self.files.iter().any(enables_cgo) {
+            return false;
+        }
+
+        self.query(&["env", "CGO_ENABLED"], LOCAL).as_deref() == Ok("0\n")
     }
 
     fn imports(&self, packages: &[&str]) -> bool {
@@ -230,11 +243,11 @@ impl<'a> Go<'a> {
         let mut env = self.overrides();
         set_env(&mut env, "GOWORK", "off");
         set_env(&mut env, OFFLINE.0, OFFLINE.1);
-        let place = format!("-C={}", module.path().display());
+        let dir_option = format!("-C={}", module.path().display());
         let sample = Sample {
             language: "Go",
             program: self.program.clone(),
-            args: vec!["run".into(), place, ".".into()],
+            args: vec!["run".into(), dir_option, ".".into()],
             env,
             help: format!(
                 "check the settings that `go env -changed` lists{}, and remove the wrong one with \
@@ -355,14 +368,15 @@ pub(super) fn download_error(output: &str) -> Option<EnvironmentError> {
         .take_while(|line| !line.starts_with("# "))
         .filter(|line| line.contains("go:") || line.starts_with('\t'))
         .collect();
-    CAUSES.iter().find_map(|(signs, help)| {
-        let line = lines
-            .iter()
-            .find(|line| signs.iter().any(|sign| line.contains(sign)))?;
-        let what = format!(
-            "the project's modules could not be downloaded: {}",
-            line.trim()
-        );
-        Some(EnvironmentError::new(what, *help))
-    })
+    for (signs, help) in CAUSES {
+        let has_sign = |line: &str| signs.iter().any(|sign| line.contains(sign));
+        if let Some(line) = lines.iter().find(|line| has_sign(line)) {
+            let what = format!(
+                "the project's modules could not be downloaded: {}",
+                line.trim()
+            );
+            return Some(EnvironmentError::new(what, help));
+        }
+    }
+    None
 }

@@ -25,6 +25,8 @@ pub(super) fn prepare(
     Ok(())
 }
 
+/// Builds the learner's own tests, and returns the command that runs them. The inner error
+/// describes a mistake in their code or configuration.
 fn build_tests(
     request: &Request<'_>,
     build: &Build,

@@ -60,15 +60,17 @@ use selection::Selection;
 use stage_tests::test_service;
 
 /// Builds the project once and runs the stage's tests `times` times. The earlier stages' tests
-/// follow the first run, if it passes. If the result is `None`, `built` says why.
+/// follow the first run, if it passes. If the result is `None`, `build_verdict` says why.
 pub(crate) fn attempt(
     request: &StageRequest<'_>,
     times: u32,
-    built: &mut Verdict,
+    build_verdict: &mut Verdict,
 ) -> Result<Option<Vec<Verdict>>, JudgeError> {
     let judge = request.judge;
     let stage = &request.stage;
-    built.notes.extend(ticket::repository_note(judge, stage));
+    build_verdict
+        .notes
+        .extend(ticket::repository_note(judge, stage));
 
     // The servers start while the project is being built.
     let servers = needed_servers(stage, request.sources);
@@ -77,14 +79,15 @@ pub(crate) fn attempt(
         .lease_all(&servers)
         // The error is only about the first server.
         .map_err(|error| missing_software(stage).unwrap_or(error))?;
-    let Some(mut service) = Service::build(request, built)? else {
+    let Some(mut service) = Service::build(request, build_verdict)? else {
         return Ok(None);
     };
-    built.notes.extend(slow_start::note(&service.build));
+    build_verdict.notes.extend(slow_start::note(&service.build));
 
     let selection = Selection::new(request);
+    // With two steps, the learner's tests are only built once the first step has passed.
     if !selection.has_two_steps() && selection.needs_learner_tests {
-        learner_tests::prepare(request, &mut service, built)?;
+        learner_tests::prepare(request, &mut service, build_verdict)?;
         if service.test.is_none() {
             return Ok(None);
         }
@@ -92,12 +95,13 @@ pub(crate) fn attempt(
 
     let mut verdicts = Vec::new();
     for run in 0..times {
-        let mut verdict = built.clone();
-        let tested = with_servers(request, &mut leases, &mut verdict, |verdict| {
-            test_once(request, &selection, &mut service, run == 0, verdict)
+        let is_first_run = run == 0;
+        let mut verdict = build_verdict.clone();
+        let result = with_servers(request, &mut leases, &mut verdict, |verdict| {
+            test_once(request, &selection, &mut service, is_first_run, verdict)
         });
         service.check_for_edits(&mut verdict);
-        tested?;
+        result?;
         verdicts.push(verdict);
     }
     Ok(Some(verdicts))

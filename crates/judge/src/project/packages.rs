@@ -24,15 +24,18 @@ pub(super) fn copy_ignored(project: &Path, to: &Path) -> io::Result<()> {
     for path in listing.dirs.iter().flat_map(|dir| entries(dir)) {
         let name = path.strip_prefix(project).unwrap_or(&path);
         let copy = to.join(name);
-        let is_source = |(source, _): &(String, _)| Path::new(source).starts_with(name);
-        if copy.symlink_metadata().is_ok() || !copy.parent().is_some_and(Path::is_dir) {
+        let is_within_entry = |(source, _): &(String, _)| Path::new(source).starts_with(name);
+        let already_exists = copy.symlink_metadata().is_ok();
+        let has_parent = copy.parent().is_some_and(Path::is_dir);
+        if already_exists || !has_parent {
             continue;
         }
 
         if path.join("pyvenv.cfg").is_file() {
             copy_tree(&path.canonicalize()?, &copy)?;
             relocate(&copy, project, to)?;
-        } else if listing.files.iter().any(is_source) {
+        } else if listing.files.iter().any(is_within_entry) {
+            // This is source code that the other revision doesn't have.
             continue;
         } else if path.is_dir() && PACKAGE_DIRS.iter().any(|dir| path.ends_with(dir)) {
             copy_tree(&path.canonicalize()?, &copy)?;
@@ -84,8 +87,8 @@ fn copy_tree(from: &Path, to: &Path) -> io::Result<()> {
 /// would otherwise run the current code.
 fn relocate(venv: &Path, project: &Path, to: &Path) -> io::Result<()> {
     let project = project.canonicalize()?;
-    let old = project.to_string_lossy();
-    let new = to.to_string_lossy();
+    let old_path = project.to_string_lossy();
+    let new_path = to.to_string_lossy();
 
     let mut dirs: Vec<_> = entries(&venv.join("lib"))
         .into_iter()
@@ -94,13 +97,13 @@ fn relocate(venv: &Path, project: &Path, to: &Path) -> io::Result<()> {
     dirs.push(venv.join("bin"));
 
     for path in dirs.iter().flat_map(|dir| entries(dir)) {
-        let found = path.symlink_metadata()?;
-        if found.is_file()
-            && found.len() <= MAX_SCRIPT_BYTES
+        let metadata = path.symlink_metadata()?;
+        let may_be_script = metadata.is_file() && metadata.len() <= MAX_SCRIPT_BYTES;
+        if may_be_script
             && let Ok(text) = fs::read_to_string(&path)
-            && text.contains(&*old)
+            && text.contains(&*old_path)
         {
-            with_spawns_paused(|| fs::write(&path, text.replace(&*old, &new)))?;
+            with_spawns_paused(|| fs::write(&path, text.replace(&*old_path, &new_path)))?;
         }
     }
     Ok(())

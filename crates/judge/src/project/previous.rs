@@ -60,17 +60,16 @@ pub(super) fn revision(
         Origin::MainBranch => format!("{}.main", stage.name),
         _ => stage.name.clone(),
     };
-    let kept = project_cache(judge, stage).join("previous").join(name);
-    let dir = kept.join(sources.hash.to_string());
-    let is_learners = judge.stage_starts.is_some();
+    let revisions_dir = project_cache(judge, stage).join("previous").join(name);
+    let dir = revisions_dir.join(sources.hash.to_string());
 
     // The start command is saved last, so it also marks the build as complete. It is saved with
     // the directory, because a build doesn't survive a move of the workspace.
     let marker = dir.with_extension("start");
-    let start = match fs_util::read_cache::<(String, Vec<String>)>(&marker) {
-        Some((built_in, start)) if built_in == dir.to_string_lossy() => {
+    let start_words = match fs_util::read_cache::<(String, Vec<String>)>(&marker) {
+        Some((built_in, start_words)) if built_in == dir.to_string_lossy() => {
             log::debug!("previous revision of {}: cache hit", stage.name);
-            start
+            start_words
         }
         _ => {
             log::debug!(
@@ -79,18 +78,21 @@ pub(super) fn revision(
                 dir.display()
             );
             request.report(JudgeStep::PreviousRevision);
-            cleanup::remove_dir(&kept);
-            let start = build_in(&dir, request, current, &origin, config, sources.files)?;
-            fs_util::write_cache(&marker, &(dir.to_string_lossy(), &start));
-            start
+            cleanup::remove_dir(&revisions_dir);
+            let start_words = build_in(&dir, request, current, &origin, config, sources.files)?;
+            fs_util::write_cache(&marker, &(dir.to_string_lossy(), &start_words));
+            start_words
         }
     };
 
     let note = "Your project continues from the reference, so the previous revision in these tests \
         is the reference's too.";
+    let is_learners = judge.stage_starts.is_some();
+    let needs_note = is_learners && matches!(origin, Origin::Reference);
+    let start = Command::find("start", &start_words, &dir)?.map_err(|why| broken(&why))?;
     Ok(Revision {
-        start: Command::find("start", &start, &dir)?.map_err(|why| broken(&why))?,
-        note: (is_learners && matches!(origin, Origin::Reference)).then(|| note.into()),
+        start,
+        note: needs_note.then(|| note.into()),
     })
 }
 
@@ -165,45 +167,49 @@ fn choose_for_stage(
     };
 
     let dir = starts.join(&stage.name);
-    let own = read_project(&dir).map_err(|error| EnvironmentError::new(error.to_string(), ""))?;
+    let previous_files =
+        read_project(&dir).map_err(|error| EnvironmentError::new(error.to_string(), ""))?;
     if let Some(language) = current.config.language
-        && follows_reference(course, stage, current, language, &own)?
+        && follows_reference(course, stage, current, language, &previous_files)?
     {
         let files = course.reference_before(stage, language)?;
         return Ok((Origin::Reference, files));
     }
-    if own.is_empty() {
+    if previous_files.is_empty() {
         return Err(missing(course, stage, current.config.language).into());
     }
-    Ok((Origin::Own(dir), own))
+    Ok((Origin::Own(dir), previous_files))
 }
 
 /// Returns whether the project has at least a third of the files of some stage's reference, and
-/// has little in common with the learner's `own` previous revision. The starter's files don't count.
+/// has little in common with the learner's `previous_files`. The starter's files don't count.
 fn follows_reference(
     course: &Course,
     stage: &Exercise,
     current: &Build,
     language: Language,
-    own: &[File],
+    previous_files: &[File],
 ) -> Result<bool, CourseError> {
-    let is_known = course
+    let supports_language = course
         .project_of(stage)
         .is_some_and(|it| it.languages.contains(&language));
-    if !is_known || !course.has_reference(stage, language) {
+    if !supports_language || !course.has_reference(stage, language) {
         return Ok(false);
     }
 
     let starter = course.starter(stage, language)?;
     let resembles = |files: &[File]| {
-        let files = files.iter().filter(|file| !starter.contains(file));
-        let shared = files
-            .clone()
-            .filter(|it| current.files.contains(it))
+        let added_files: Vec<&File> = files
+            .iter()
+            .filter(|file| !starter.contains(file))
+            .collect();
+        let shared_count = added_files
+            .iter()
+            .filter(|file| current.files.contains(file))
             .count();
-        shared > 0 && shared * 3 >= files.count()
+        shared_count > 0 && shared_count * 3 >= added_files.len()
     };
-    if resembles(own) {
+    if resembles(previous_files) {
         return Ok(false);
     }
 
@@ -216,17 +222,24 @@ fn follows_reference(
     Ok(false)
 }
 
-fn missing(course: &Course, stage: &Exercise, own: Option<Language>) -> EnvironmentError {
+/// Explains how to get a previous revision, preferably in the learner's language.
+fn missing(
+    course: &Course,
+    stage: &Exercise,
+    learners_language: Option<Language>,
+) -> EnvironmentError {
     let name = &stage.name;
-    let before = &course.previous_stage(stage).unwrap_or(stage).name;
+    let previous = course.previous_stage(stage);
+    let before = &previous.unwrap_or(stage).name;
 
-    let has_code = |language: &Language| {
-        course
-            .previous_stage(stage)
-            .is_some_and(|previous| course.has_reference(previous, *language))
+    let language = match (previous, learners_language) {
+        (Some(previous), Some(language)) if course.has_reference(previous, language) => language,
+        _ => course
+            .project_of(stage)
+            .map(|project| project.default_language())
+            .unwrap_or_default(),
     };
-    let default = course.project_of(stage).map(|it| it.default_language());
-    let language = own.filter(has_code).or(default).unwrap_or_default();
+
     EnvironmentError::new(
         format!(
             "the tests of {name} need the previous revision of your project, but there is none"

@@ -1,5 +1,6 @@
 //! Runs the tests of the earlier stages as regression tests.
 
+use std::cmp::Reverse;
 use std::fs;
 use std::time::Instant;
 
@@ -28,7 +29,7 @@ pub(super) fn test_earlier_stages(
     let passed = verdict.passed.len();
     let total = stages.len();
 
-    let progress = |done| {
+    let report_progress = |done| {
         if done < total {
             request.report(JudgeStep::Regressions {
                 passed,
@@ -37,7 +38,7 @@ pub(super) fn test_earlier_stages(
             });
         }
     };
-    progress(0);
+    report_progress(0);
 
     let started = Instant::now();
     let judge = request.judge.with_plan(TestPlan {
@@ -48,32 +49,36 @@ pub(super) fn test_earlier_stages(
     // After the stages that failed come the latest ones, which an edit is most likely to break.
     let record = project_cache(&judge, stage).join(FAILED_STAGES);
     let failed_before = fs::read_to_string(&record).unwrap_or_default();
-    let mut failed: Vec<&str> = failed_before.lines().collect();
+    let mut failed_stages: Vec<&str> = failed_before.lines().collect();
     let mut order: Vec<usize> = (0..total).rev().collect();
-    order.sort_by_key(|&index| !failed.contains(&stages[index].name.as_str()));
+    order.sort_by_key(|&index| {
+        let has_failed = failed_stages.contains(&stages[index].name.as_str());
+        Reverse(has_failed)
+    });
 
     // The workers can't share the request itself, because it reports progress on this thread.
     let course = request.course;
     let sources = request.sources;
     let cancel = request.cancel;
     let endpoints = &verdict.endpoints;
-    let work = |_, &index: &usize| {
+    let test_one = |_, &index: &usize| {
         let earlier = &stages[index];
-        let quiet = judge.request(course, earlier, sources, cancel);
-        let mut result = quiet.new_verdict();
+        let quiet_request = judge.request(course, earlier, sources, cancel);
+        let mut result = quiet_request.new_verdict();
         result.endpoints.clone_from(endpoints);
-        let tested = test_stage(&quiet.for_stage(*earlier), service, &mut result);
+        let tested = test_stage(&quiet_request.for_stage(*earlier), service, &mut result);
+        // Returning `None` after a cancellation keeps the remaining stages from starting.
         result.catch(tested).ok()?;
         qualify(&mut result, earlier);
         Some((index, result))
     };
 
     let mut results = Vec::new();
-    run_parallel(&order, cores(), &work, &mut |_, (index, result)| {
+    run_parallel(&order, cores(), &test_one, &mut |_, (index, result)| {
         let name = stages[index].name.as_str();
-        failed.retain(|other| *other != name);
+        failed_stages.retain(|failed| *failed != name);
         if !result.passed() {
-            failed.push(name);
+            failed_stages.push(name);
         }
 
         if judge.plan.interactive
@@ -82,12 +87,12 @@ pub(super) fn test_earlier_stages(
             request.report(JudgeStep::Failed(failure.clone()));
         }
         results.push((index, result));
-        progress(results.len());
+        report_progress(results.len());
     });
 
     // A learner often saves a fix before the run ends, so a canceled run counts too. Without the
     // file, only the order changes.
-    fs::write(&record, failed.join("\n")).log_error("recording the failed stages");
+    fs::write(&record, failed_stages.join("\n")).log_error("recording the failed stages");
     if results.len() < total {
         return Err(Cancelled);
     }
@@ -102,7 +107,7 @@ pub(super) fn test_earlier_stages(
 /// Adds the earlier stages' results to `verdict`. The first one that isn't a pass decides its kind.
 fn merge<'a>(
     verdict: &mut Verdict,
-    own: &Exercise,
+    exercise: &Exercise,
     results: impl Iterator<Item = (&'a ProjectExercise<'a>, Verdict)>,
 ) {
     let mut failing = Vec::new();
@@ -120,7 +125,7 @@ fn merge<'a>(
         return;
     }
 
-    let mut note = String::from(if own.starts_with_fault() {
+    let mut note = String::from(if exercise.starts_with_fault() {
         "The ticket's tests pass, but the rest of the service must keep working too."
     } else {
         "This stage's tests pass, but earlier stages must keep passing too."

@@ -23,16 +23,21 @@ impl Selection {
         let stage = &request.stage;
         let filter = request.judge.plan.filter.as_ref();
         let mut tests = request.course.apparent_tests(stage).unwrap_or_default();
-        tests.retain(|test| filter.is_none_or(|it| it.matches(test, "")));
-        let selects = |part: &str| filter.is_none() || tests.iter().any(|it| it.contains(part));
+        if let Some(filter) = filter {
+            tests.retain(|test| filter.matches(test, ""));
+        }
+
+        // Returns whether a test whose name contains `part` may run.
+        let selects = |part: &str| filter.is_none() || tests.iter().any(|test| test.contains(part));
         let has_regression_test = stage.asks_for_regression_test() && selects(REGRESSION_TEST);
+
         let settings = stage.tests;
-        let starts_previous = settings.previous_version
-            && settings
-                .previous_version_tests
-                .as_deref()
-                .is_none_or(selects);
+        let starts_previous = match &settings.previous_version_tests {
+            Some(part) => settings.previous_version && selects(part),
+            None => settings.previous_version,
+        };
         let always_runs_learner_tests = settings.learner_tests && !stage.asks_for_regression_test();
+
         Self {
             has_regression_test,
             has_other_tests: tests.iter().any(|it| !it.contains(REGRESSION_TEST)),

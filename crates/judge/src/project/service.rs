@@ -48,6 +48,8 @@ impl Service {
         built
     }
 
+    /// Builds the project and finds its start command. If the learner's code or configuration
+    /// prevents that, returns `None` and adds the errors to `verdict`.
     fn try_build(
         request: &StageRequest<'_>,
         verdict: &mut Verdict,
@@ -154,16 +156,15 @@ fn build_test_dependencies(
     let stage = &request.stage;
 
     // With prebuilt tests, only cargo needs a linker, and the smallest group is enough.
-    let group = if !judge.has_prebuilt_tests(request.course, stage) {
-        Some(request.course.group(stage))
-    } else if config.uses_cargo() {
-        request
-            .course
-            .groups()
-            .iter()
-            .find(|group| group.name == "core")
+    let has_prebuilt_tests = judge.has_prebuilt_tests(request.course, stage);
+    if has_prebuilt_tests && !config.uses_cargo() {
+        return Ok(());
+    }
+    let group = if has_prebuilt_tests {
+        let groups = request.course.groups();
+        groups.iter().find(|group| group.name == "core")
     } else {
-        None
+        Some(request.course.group(stage))
     };
     let Some(group) = group else {
         return Ok(());

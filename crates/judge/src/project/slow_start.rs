@@ -31,20 +31,24 @@ fn start_script(build: &Build) -> String {
     for file in &build.files {
         let content = file.text();
         let is_shell = file.name.ends_with(".sh") || content.starts_with("#!/bin/");
-        if is_shell
-            && start
-                .iter()
-                .any(|it| it.trim_start_matches("./") == file.name)
-        {
+        let is_in_command = start
+            .iter()
+            .any(|word| word.trim_start_matches("./") == file.name);
+
+        if is_shell && is_in_command {
             text += &format!("\n{content}");
-        } else if file.name == "package.json" && ["npm", "pnpm", "yarn"].contains(&&*start[0]) {
+        } else if file.name == "package.json"
+            && ["npm", "pnpm", "yarn"].contains(&start[0].as_str())
+        {
             let package: serde_json::Value = serde_json::from_str(&content).unwrap_or_default();
-            for name in start.iter().flat_map(|it| [format!("pre{it}"), it.clone()]) {
-                text.extend(
-                    package["scripts"][name]
-                        .as_str()
-                        .map(|it| format!("\n{it}")),
-                );
+            // Any word may name a script, and npm runs `preNAME` before `NAME`.
+            let script_names = start
+                .iter()
+                .flat_map(|word| [format!("pre{word}"), word.clone()]);
+            for name in script_names {
+                if let Some(script) = package["scripts"][name].as_str() {
+                    text += &format!("\n{script}");
+                }
             }
         }
     }
@@ -53,15 +57,24 @@ fn start_script(build: &Build) -> String {
 
 /// Returns the end of the note if `command` compiles.
 fn advice(command: &str, has_build: bool) -> Option<String> {
-    let is_prefix =
-        |it: &&str| ["sh", "bash", "-c", "exec", "env", "npx"].contains(it) || it.contains('=');
-    let words: Vec<&str> = command.split_whitespace().skip_while(is_prefix).collect();
+    let precedes_program = |word: &&str| {
+        let is_wrapper = ["sh", "bash", "-c", "exec", "env", "npx"].contains(word);
+        let is_assignment = word.contains('=');
+        is_wrapper || is_assignment
+    };
+    let words: Vec<&str> = command
+        .split_whitespace()
+        .skip_while(precedes_program)
+        .collect();
     let (program, args) = words.split_first()?;
+    let program_name = program.rsplit('/').next()?;
+
     let example = |build: &[&str], start: &[&str]| {
         format!(", such as build = {build:?} with start = {start:?}")
     };
-    let general = || ", and have `start` run its output".into();
-    match (program.rsplit('/').next()?, args) {
+    let general_advice = ", and have `start` run its output";
+
+    match (program_name, args) {
         ("java", _) => {
             let source = args.iter().find(|it| it.ends_with(".java"))?;
             let class = source.trim_end_matches(".java").rsplit('/').next()?;
@@ -70,13 +83,14 @@ fn advice(command: &str, has_build: bool) -> Option<String> {
                 &["java", "-cp", "target", class],
             ))
         }
-        (name, _) if COMPILERS.contains(&name) => Some(general()),
+        (name, _) if COMPILERS.contains(&name) => Some(general_advice.into()),
+        // The other commands find the output of the `build` step still current.
         _ if has_build => None,
         ("go", ["run", package]) => Some(example(
             &["go", "build", "-o", "target/main", package],
             &["target/main"],
         )),
-        (name, ["run" | "build", ..]) => BUILD_TOOLS.contains(&name).then(general),
+        (name, ["run" | "build", ..]) if BUILD_TOOLS.contains(&name) => Some(general_advice.into()),
         _ => None,
     }
 }

@@ -18,28 +18,32 @@ pub(super) fn test(
     let course = request.course;
     let stage = request.stage;
     let project = course.project_of(&stage);
-    let Some(part) = project.and_then(|project| project.soak_tests.clone()) else {
+    let Some(soak_pattern) = project.and_then(|project| project.soak_tests.clone()) else {
         return Ok(());
     };
-    let is_soak_test = |test: &String| test.contains(&part) && !test.contains("::");
-    let mut tests = verdict.passed.clone();
-    tests.retain(is_soak_test);
-    if tests.is_empty() {
+
+    // A name with `::` belongs to another stage or module.
+    let is_soak_test = |test: &String| test.contains(&soak_pattern) && !test.contains("::");
+    let mut soak_tests = verdict.passed.clone();
+    soak_tests.retain(is_soak_test);
+    if soak_tests.is_empty() {
         return Ok(());
     }
 
     let passed = verdict.passed.len();
     request.report(JudgeStep::Soak { passed });
     let mut judge = request.judge.clone();
-    judge.plan.filter = Some(TestFilter::AnyOf(tests));
-    let quiet = judge.request(course, &stage, request.sources, request.cancel);
-    let mut result = quiet.new_verdict();
-    let quiet = quiet.for_stage(stage);
+    judge.plan.filter = Some(TestFilter::AnyOf(soak_tests));
+
+    // Unlike `request`, this one reports no progress.
+    let quiet_request = judge.request(course, &stage, request.sources, request.cancel);
+    let mut result = quiet_request.new_verdict();
+    let soak_request = quiet_request.for_stage(stage);
     result.endpoints.clone_from(&verdict.endpoints);
 
-    let mut binary = tests_for(&quiet, service, &mut result)?;
+    let mut binary = tests_for(&soak_request, service, &mut result)?;
     set_env(&mut binary.env, "BACKLINGS_SOAK", "1");
-    run(&quiet, binary, &mut result)?;
+    run(&soak_request, binary, &mut result)?;
 
     verdict.passed.retain(|test| !is_soak_test(test));
     result.expected.clear();

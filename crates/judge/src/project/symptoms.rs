@@ -12,15 +12,19 @@ use crate::{KnownMistake, Verdict, VerdictKind};
 /// Programs that use whichever Python comes first in `PATH`, unlike `uv run` or a script.
 const PYTHON_PROGRAMS: [&str; 5] = ["python", "fastapi", "flask", "gunicorn", "uvicorn"];
 
+/// Returns a common mistake that the first failure and the project's code both point to.
 pub(super) fn recognize(
     course: &Course,
     stage: &Exercise,
     build: &Build,
     verdict: &Verdict,
 ) -> Option<KnownMistake> {
-    let project = course.project_of(stage);
-    if matches!(verdict.kind, VerdictKind::TimedOut { .. })
-        && project.is_some_and(|it| it.env.contains_key(HASHING_VARIABLE))
+    let has_timed_out = matches!(verdict.kind, VerdictKind::TimedOut { .. });
+    let allows_fast_hashing = course
+        .project_of(stage)
+        .is_some_and(|project| project.env.contains_key(HASHING_VARIABLE));
+    if has_timed_out
+        && allows_fast_hashing
         && let Some(mistake) = slow_hashing(build)
     {
         return Some(mistake);
@@ -101,30 +105,35 @@ fn hidden_traceback(build: &Build, report: &str) -> Option<KnownMistake> {
 fn late_header(build: &Build, message: &str) -> Option<KnownMistake> {
     let message = message.to_lowercase();
 
-    let mut sources = build.files.iter().filter(|file| file.name.ends_with(".go"));
-    let (file, (line, header)) = sources.find_map(|file| {
-        let code = str::from_utf8(&file.bytes).ok()?;
-        let late = late_headers(code)
-            .into_iter()
-            .find(|(_, header)| message.contains(&header.to_lowercase()))?;
-        Some((file, late))
-    })?;
+    for file in build.files.iter().filter(|file| file.name.ends_with(".go")) {
+        let Ok(code) = str::from_utf8(&file.bytes) else {
+            continue;
+        };
+        let mut headers = late_headers(code).into_iter();
+        let Some((line, header)) =
+            headers.find(|(_, header)| message.contains(&header.to_lowercase()))
+        else {
+            continue;
+        };
 
-    Some(KnownMistake {
-        name: "header_after_write_header".into(),
-        why: "a response header is set after `WriteHeader`, so Go doesn't send it.".into(),
-        hint: format!(
-            "{}:{line} sets {header} after `WriteHeader`, when Go ignores changes to the headers. \
-             Call `Header().Set` first, then `WriteHeader`, and then write the body.",
-            file.name
-        ),
-    })
+        return Some(KnownMistake {
+            name: "header_after_write_header".into(),
+            why: "a response header is set after `WriteHeader`, so Go doesn't send it.".into(),
+            hint: format!(
+                "{}:{line} sets {header} after `WriteHeader`, when Go ignores changes to the \
+                 headers. Call `Header().Set` first, then `WriteHeader`, and then write the body.",
+                file.name
+            ),
+        });
+    }
+    None
 }
 
 /// Returns the line and name of each header that is set after a `WriteHeader` in the same block.
 fn late_headers(code: &str) -> Vec<(usize, &str)> {
-    let mut late = Vec::new();
-    // The number of blocks that have been opened since the call.
+    let mut headers = Vec::new();
+    // How many blocks are open since the call of `WriteHeader`, or `None` outside that call's
+    // block.
     let mut depth: Option<usize> = None;
     for (number, line) in (1..).zip(code.lines().map(str::trim)) {
         if line.starts_with("//") {
@@ -140,17 +149,22 @@ fn late_headers(code: &str) -> Vec<(usize, &str)> {
         if depth.is_some()
             && let Some(header) = header_set_by(line)
         {
-            late.push((number, header));
+            headers.push((number, header));
         }
 
         let opened = line.matches('{').count();
         let closed = line.matches('}').count();
-        depth = depth.and_then(|it| (it + opened).checked_sub(closed));
-        if line.contains(".WriteHeader(") && closed == 0 {
-            depth = depth.or(Some(0));
+        if let Some(open_blocks) = depth {
+            depth = (open_blocks + opened).checked_sub(closed);
+        }
+
+        // A call in a block that ends on the same line affects no later line.
+        let affects_later_lines = line.contains(".WriteHeader(") && closed == 0;
+        if affects_later_lines && depth.is_none() {
+            depth = Some(0);
         }
     }
-    late
+    headers
 }
 
 /// Returns the name of the header that a line of Go sets.
@@ -160,16 +174,20 @@ fn header_set_by(line: &str) -> Option<&str> {
         .find_map(|call| line.split_once(call)?.1.split('"').next())
 }
 
+/// Recognizes a Python import error in a failure's report.
 fn missing_module(build: &Build, report: &str) -> Option<KnownMistake> {
-    let (_, rest) = report.split_once("No module named ")?;
-    let module = rest.split_whitespace().next()?.trim_matches(['\'', ';']);
+    let (_, after_phrase) = report.split_once("No module named ")?;
+    let module = after_phrase
+        .split_whitespace()
+        .next()?
+        .trim_matches(['\'', ';']);
     let package = module.split('.').next()?;
 
-    let is_own = build.files.iter().any(|file| {
+    let is_in_project = build.files.iter().any(|file| {
         let path = file.name.strip_suffix(".py").unwrap_or_default();
         path.split('/').any(|part| part == package)
     });
-    let advice = if is_own {
+    let advice = if is_in_project {
         "If you mean your own module, check its spelling and import it by its full path from the \
          project's directory."
             .into()
@@ -183,10 +201,11 @@ fn missing_module(build: &Build, report: &str) -> Option<KnownMistake> {
     })
 }
 
+/// Explains how to install a Python package so that the start command `program` finds it.
 fn installation_advice(dir: &Path, program: &str) -> String {
     if !PYTHON_PROGRAMS.iter().any(|it| program.starts_with(it)) {
-        let has_list = dir.join("requirements.txt").exists();
-        let list = if has_list {
+        let has_requirements = dir.join("requirements.txt").exists();
+        let list = if has_requirements {
             "requirements.txt"
         } else {
             "your dependencies"
@@ -222,18 +241,25 @@ fn quoted_json_string(build: &Build, message: &str, report: &str) -> Option<Know
     let has_status = |status: u16| message.contains(&format!("{ACTUAL_STATUS}{status}"));
     let is_rejected = |key: &str| {
         let key = format!("\"{key}\":");
-        let bad_login = has_status(401) && response.contains("\"credentials\"");
-        request.contains(&key) && (bad_login || has_status(422) && response.contains(&key))
+        let is_failed_login = has_status(401) && response.contains("\"credentials\"");
+        let is_invalid_field = has_status(422) && response.contains(&key);
+        request.contains(&key) && (is_failed_login || is_invalid_field)
     };
+
     let mut sources = build
         .files
         .iter()
         .filter(|file| file.name.starts_with("src/") && file.name.ends_with(".rs"));
-    let found = sources.any(|file| {
+    let has_mistake = sources.any(|file| {
         let code: String = file.text().split_whitespace().collect();
-        is_echoed && code.contains(".to_string()") || stringified_keys(&code).any(is_rejected)
+        let explains_echo = is_echoed && code.contains(".to_string()");
+        explains_echo || stringified_keys(&code).any(is_rejected)
     });
-    found.then(|| KnownMistake {
+    if !has_mistake {
+        return None;
+    }
+
+    Some(KnownMistake {
         name: "json_value_to_string".into(),
         why: "a JSON string is converted with `to_string()`, which keeps its quotes.".into(),
         hint: "`to_string()` on a `serde_json::Value` returns JSON, so a string keeps its quotes. \

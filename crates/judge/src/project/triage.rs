@@ -26,19 +26,22 @@ pub(super) fn failed_build(
     errors: &[Diagnostic],
     cancel: &Cancel,
 ) -> Result<(), JudgeError> {
-    let first = errors.iter().find(|it| it.level == Level::Error);
-    let (Place::Own { .. }, Some(first)) = (&build.place, first) else {
+    if !matches!(build.place, Place::Own { .. }) {
+        return Ok(());
+    }
+    let Some(first_error) = errors.iter().find(|error| error.level == Level::Error) else {
         return Ok(());
     };
+
     if build.uses_go() {
-        return failed_go_build(build, first, cancel);
+        return failed_go_build(build, first_error, cancel);
     }
 
     if build.config.uses_cargo() {
         // E0463 is a missing standard library.
         let signs = ["-D warnings", "E0463"];
-        let is_suspicious =
-            first.location.is_none() || signs.iter().any(|it| first.rendered.contains(it));
+        let is_suspicious = first_error.location.is_none()
+            || signs.iter().any(|it| first_error.rendered.contains(it));
         if is_suspicious {
             check_cargo(build, cancel)?;
         }
@@ -53,6 +56,7 @@ pub(super) fn failed_build(
     Ok(())
 }
 
+/// Fails if Go's `error` comes from a missing or broken toolchain.
 fn failed_go_build(build: &Build, error: &Diagnostic, cancel: &Cancel) -> Result<(), JudgeError> {
     let output = &error.rendered;
     let names_file = build
@@ -62,9 +66,9 @@ fn failed_go_build(build: &Build, error: &Diagnostic, cancel: &Cancel) -> Result
     // Go prints a package's name like this only once it has got as far as compiling it.
     let is_in_code = output.contains("\n# ") && names_file;
 
-    let missing = match Go::find(&build.dir, &build.files) {
+    let not_found = match Go::find(&build.dir, &build.files) {
         Ok(go) => return check_go(&go, build, !is_in_code, cancel),
-        Err(missing) => missing,
+        Err(not_found) => not_found,
     };
 
     // A script can run a Go that isn't on the `PATH`.
@@ -75,7 +79,7 @@ fn failed_go_build(build: &Build, error: &Diagnostic, cancel: &Cancel) -> Result
     if !output.contains("go: ") {
         return Ok(());
     }
-    Err(missing.into())
+    Err(not_found.into())
 }
 
 /// Fails if the machine is why the tests of `program` failed.
@@ -108,7 +112,8 @@ pub(super) fn failed_tests(
         .ancestors()
         .nth(2)
         .is_some_and(|it| it.ends_with("target"));
-    if program.ends_with("cargo") || build.config.uses_cargo() && !is_native {
+    let may_be_cross_compiled = build.config.uses_cargo() && !is_native;
+    if program.ends_with("cargo") || may_be_cross_compiled {
         return check_cargo(build, cancel);
     }
 
@@ -126,6 +131,7 @@ fn check_go(go: &Go, build: &Build, runs_sample: bool, cancel: &Cancel) -> Resul
     Ok(())
 }
 
+/// Fails if cargo can't build and run an empty program with the project's environment.
 fn check_cargo(build: &Build, cancel: &Cancel) -> Result<(), JudgeError> {
     // A mistake in the project's own settings would break the sample too.
     if build.files.iter().any(|it| it.name.starts_with(".cargo/")) {
@@ -142,8 +148,8 @@ fn check_cargo(build: &Build, cancel: &Cancel) -> Result<(), JudgeError> {
 
     let mut env = build.environment();
     set_env(&mut env, "CARGO_TARGET_DIR", package.path().join("target"));
-    let manifest = format!("--manifest-path={}", manifest.display());
-    let args = ["run", "--quiet", "--message-format=short", &manifest];
+    let manifest_option = format!("--manifest-path={}", manifest.display());
+    let args = ["run", "--quiet", "--message-format=short", &manifest_option];
     let sample = Sample {
         language: "Rust",
         program: build.cargo_program(),
@@ -170,16 +176,16 @@ fn check_runtime(
     env: Overrides,
     cancel: &Cancel,
 ) -> Result<(), JudgeError> {
-    if build
+    let is_project_file = build
         .files
         .iter()
-        .any(|it| program == build.dir.join(&it.name))
-    {
+        .any(|file| program == build.dir.join(&file.name));
+    if is_project_file {
         return Ok(());
     }
 
     let name = program.file_stem().unwrap_or_default().to_string_lossy();
-    let (language, args, prefixes): (_, &[&str], &[&str]) = match &*name {
+    let (language, args, variable_prefixes): (_, &[&str], &[&str]) = match &*name {
         "python" | "python3" => (
             "Python",
             &["-c", PYTHON_SAMPLE],
@@ -195,7 +201,7 @@ fn check_runtime(
         "run {} in {}, and fix its version or its settings{}",
         program.display(),
         paths::shown(&build.shown_dir),
-        shell_settings(prefixes)
+        shell_settings(variable_prefixes)
     );
     let args = args.iter().map(|it| it.to_string()).collect();
     let sample = Sample {
@@ -223,21 +229,30 @@ fn check_module_type(build: &Build, program: &Path) -> Result<(), EnvironmentErr
     }
 
     let mut manifests = build.dir.ancestors().map(|dir| dir.join("package.json"));
-    if let Some(path) = manifests.find(|it| it.is_file())
-        && !path.starts_with(&build.dir)
-        && let Ok(json) = fs::read(&path)
-        && serde_json::from_slice(&json).is_ok_and(|it: serde_json::Value| it["type"] == "module")
-    {
-        return Err(EnvironmentError::new(
-            format!(
-                "{} sets \"type\": \"module\", so your code can't use `require`",
-                path.display()
-            ),
-            format!(
-                "create {} with the text {{}}",
-                paths::shown(format!("{}/package.json", build.shown_dir))
-            ),
-        ));
+    let Some(path) = manifests.find(|path| path.is_file()) else {
+        return Ok(());
+    };
+    let is_in_project = path.starts_with(&build.dir);
+    if is_in_project || !has_module_type(&path) {
+        return Ok(());
     }
-    Ok(())
+
+    Err(EnvironmentError::new(
+        format!(
+            "{} sets \"type\": \"module\", so your code can't use `require`",
+            path.display()
+        ),
+        format!(
+            "create {} with the text {{}}",
+            paths::shown(format!("{}/package.json", build.shown_dir))
+        ),
+    ))
+}
+
+fn has_module_type(package_json: &Path) -> bool {
+    let Ok(json) = fs::read(package_json) else {
+        return false;
+    };
+    let package: serde_json::Value = serde_json::from_slice(&json).unwrap_or_default();
+    package["type"] == "module"
 }
