@@ -1,5 +1,7 @@
 //! Compares Rust source files, ignoring the changes that rustfmt makes under different settings.
 
+use std::iter::Peekable;
+
 use proc_macro2::{Delimiter, Group, Punct, Spacing, Span, TokenStream, TokenTree};
 
 use super::tokens::{canonical, is_punct};
@@ -94,53 +96,71 @@ impl Comments<'_> {
 
 /// Sorts imports, and removes the braces and punctuation that depend on where lines are broken.
 fn undo_style(tokens: TokenStream) -> TokenStream {
-    let mut out: Vec<TokenTree> = Vec::new();
+    let mut output: Vec<TokenTree> = Vec::new();
     let mut tokens = tokens.into_iter().peekable();
     while let Some(token) = tokens.next() {
+        let next = tokens.peek();
+        let precedes_generics = next.is_some_and(|next| is_punct(next, '<'));
+        let ends_generics = next.is_some_and(|next| is_punct(next, '>'));
+        let precedes_comma = next.is_some_and(|next| is_punct(next, ','));
+
         match token {
-            TokenTree::Ident(word)
-                if word == "use" && !tokens.peek().is_some_and(|it| is_punct(it, '<')) =>
-            {
-                let mut imports = Vec::new();
-                while imports.is_empty() || tokens.next_if(|next| is_word(next, "use")).is_some() {
-                    let path = tokens.by_ref().take_while(|next| !is_punct(next, ';'));
-                    imports.push(sort_import(&path.collect::<Vec<_>>()));
-                }
-                out.extend([word.into(), sorted_list(imports)]);
+            // `use<...>` is a bound on captured generics, not an import.
+            TokenTree::Ident(word) if word == "use" && !precedes_generics => {
+                let imports = take_imports(&mut tokens);
+                output.extend([word.into(), sorted_list(imports)]);
             }
             TokenTree::Group(block) if block.delimiter() == Delimiter::Brace => {
-                let is_arm = ends_with(&out, "=>");
+                let is_arm = ends_with(&output, "=>");
+                let is_closure_body = ends_with(&output, "|");
                 let inner = without_optional_semicolon(undo_style(block.stream()));
 
                 let is_expression = !inner.iter().any(|token| is_punct(token, ';'));
-                if is_expression && (is_arm || ends_with(&out, "|")) {
-                    out.extend(inner);
+                if is_expression && (is_arm || is_closure_body) {
+                    output.extend(inner);
                 } else {
-                    out.push(Group::new(Delimiter::Brace, inner.into_iter().collect()).into());
+                    output.push(Group::new(Delimiter::Brace, inner.into_iter().collect()).into());
                 }
 
-                if is_arm && !tokens.peek().is_some_and(|it| is_punct(it, ',')) {
-                    out.push(comma());
+                if is_arm && !precedes_comma {
+                    output.push(comma());
                 }
             }
             TokenTree::Group(group) => {
                 let mut inner: Vec<TokenTree> = undo_style(group.stream()).into_iter().collect();
+                let follows_arrow = ends_with(&output, "->") || ends_with(&output, "=>");
                 // After generics, `(a,)` is a list of parameters or arguments rather than a tuple.
-                if ends_with(&out, ">") && !ends_with(&out, "->") && !ends_with(&out, "=>") {
+                if ends_with(&output, ">") && !follows_arrow {
                     inner.pop_if(|last| is_punct(last, ','));
                 }
-                out.push(Group::new(group.delimiter(), inner.into_iter().collect()).into());
+                output.push(Group::new(group.delimiter(), inner.into_iter().collect()).into());
             }
             // Older style editions write `pair.0.1`, which ends in a float, as `pair.0 .1`.
-            TokenTree::Literal(fields) if ends_with(&out, ".") => {
-                out.extend(split_tuple_indexes(fields));
+            TokenTree::Literal(fields) if ends_with(&output, ".") => {
+                output.extend(split_tuple_indexes(fields));
             }
-            token if is_punct(&token, ',') && tokens.peek().is_some_and(|it| is_punct(it, '>')) => {
-            }
-            token => out.push(token),
+            token if is_punct(&token, ',') && ends_generics => {}
+            token => output.push(token),
         }
     }
-    out.into_iter().collect()
+    output.into_iter().collect()
+}
+
+/// Consumes consecutive imports, starting after the first one's `use`.
+fn take_imports(tokens: &mut Peekable<impl Iterator<Item = TokenTree>>) -> Vec<TokenStream> {
+    let mut imports = Vec::new();
+    loop {
+        let path: Vec<TokenTree> = tokens
+            .by_ref()
+            .take_while(|token| !is_punct(token, ';'))
+            .collect();
+        imports.push(sort_import(&path));
+
+        let next_keyword = tokens.next_if(|token| is_word(token, "use"));
+        if next_keyword.is_none() {
+            return imports;
+        }
+    }
 }
 
 /// Turns a literal such as `0.1` into the tokens of `0 .1`. Any other literal is unchanged.

@@ -58,14 +58,12 @@ impl Sources {
         }
 
         let tests = exercise.tests_file();
-        let known = |name: &str| {
-            name == tests
-                || exercise.is_foreign(name)
-                || exercise.files.iter().any(|own| own == name)
-                || exercise.given.iter().any(|given| given == name)
+        let is_course_file = |name: &str| {
+            let mut names = exercise.files.iter().chain(&exercise.given);
+            name == tests || exercise.is_foreign(name) || names.any(|file| file == name)
         };
         let added = added_files(exercise, &files, |is_unused| {
-            walk::sources(&dir, &|name| known(name) || is_unused(name))
+            walk::sources(&dir, &|name| is_course_file(name) || is_unused(name))
         })?;
         files.extend(added);
 

@@ -41,8 +41,8 @@ impl Stage {
         let dir = root.join(exercise.dir());
         fs_util::create_dir_all(&dir)?;
 
-        let waiting = &mut || request.report(JudgeStep::Waiting);
-        let (lock, is_locked) = lock(&lock_file(cache, &exercise.name), request.cancel, waiting)?;
+        let on_wait = &mut || request.report(JudgeStep::Waiting);
+        let (lock, is_locked) = lock(&lock_file(cache, &exercise.name), request.cancel, on_wait)?;
         // If this fails, the exercise's build outputs are evicted sooner, which only costs time.
         lock.set_modified(SystemTime::now())
             .log_error("recording when the exercise was staged");
@@ -52,10 +52,10 @@ impl Stage {
         if !exercise.edits_project() {
             files.extend(&request.sources.files);
         }
-        let given = original_files
+        let course_files = original_files
             .iter()
             .filter(|file| !exercise.files.contains(&file.name));
-        files.extend(given);
+        files.extend(course_files);
 
         let names: Vec<&str> = files.iter().map(|file| file.name.as_str()).collect();
         clean(&dir, "", &names)?;

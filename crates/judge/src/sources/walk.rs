@@ -19,13 +19,13 @@ const MAX_DEPTH: usize = 8;
 /// The maximum total size, in bytes.
 pub(super) const MAX_BYTES: u64 = 16 << 20;
 
-/// Returns the source files in `dir`, sorted by name, except those that `known` matches.
+/// Returns the source files in `dir`, sorted by name, except those that `skip` matches.
 ///
 /// # Errors
 /// Fails if a file cannot be read or a limit is exceeded, because an error is more useful than a
 /// verdict based on incomplete sources.
-pub fn sources(dir: &Path, known: &dyn Fn(&str) -> bool) -> Result<Vec<File>, Unreadable> {
-    Walk::new(true, Vec::new()).files(dir, known)
+pub fn sources(dir: &Path, skip: &dyn Fn(&str) -> bool) -> Result<Vec<File>, Unreadable> {
+    Walk::new(true, Vec::new()).files(dir, skip)
 }
 
 /// Returns the readable files in `dir`, sorted by name, for a snapshot. Files that would exceed
@@ -56,75 +56,81 @@ impl Walk {
         }
     }
 
-    fn files(mut self, dir: &Path, known: &dyn Fn(&str) -> bool) -> Result<Vec<File>, Unreadable> {
-        self.visit_dir(dir, "", known)?;
+    fn files(mut self, dir: &Path, skip: &dyn Fn(&str) -> bool) -> Result<Vec<File>, Unreadable> {
+        self.visit_dir(dir, "", skip)?;
         self.files.sort_by(|one, two| one.name.cmp(&two.name));
         Ok(self.files)
     }
 
+    /// Visits a directory's entries, unless a symbolic link has led back to one of its ancestors.
     fn visit_dir(
         &mut self,
         dir: &Path,
         prefix: &str,
-        known: &dyn Fn(&str) -> bool,
+        skip: &dyn Fn(&str) -> bool,
     ) -> Result<(), Unreadable> {
-        let Some(real) = self.if_present(dir, fs::canonicalize(dir))? else {
+        let Some(canonical) = self.if_present(dir, fs::canonicalize(dir))? else {
             return Ok(());
         };
-        if self.ancestors.contains(&real) {
+        if self.ancestors.contains(&canonical) {
             return Ok(());
         }
 
-        self.ancestors.push(real);
+        self.ancestors.push(canonical);
         let entries = self.if_present(dir, fs::read_dir(dir))?;
         for entry in entries.into_iter().flatten() {
             let Some(entry) = self.if_present(dir, entry)? else {
                 continue;
             };
             if let Ok(name) = entry.file_name().into_string()
-                && !known(&format!("{prefix}{name}"))
+                && !skip(&format!("{prefix}{name}"))
             {
-                self.entry(&entry.path(), prefix, &name, known)?;
+                self.visit_entry(&entry.path(), prefix, &name, skip)?;
             }
         }
         self.ancestors.pop();
         Ok(())
     }
 
-    fn entry(
+    /// Reads a file or visits a directory. `prefix` is its parent's relative path.
+    fn visit_entry(
         &mut self,
         path: &Path,
         prefix: &str,
         name: &str,
-        known: &dyn Fn(&str) -> bool,
+        skip: &dyn Fn(&str) -> bool,
     ) -> Result<(), Unreadable> {
-        let Some(found) = self.if_present(path, fs::metadata(path))? else {
+        let Some(metadata) = self.if_present(path, fs::metadata(path))? else {
             return Ok(());
         };
-        let hidden = name.starts_with('.');
-        let full = format!("{prefix}{name}");
+        let is_hidden = name.starts_with('.');
+        let relative_path = format!("{prefix}{name}");
 
-        if found.is_dir() {
-            if hidden || name == "target" || path.join("pyvenv.cfg").exists() {
+        if metadata.is_dir() {
+            let belongs_to_tool = is_hidden || name == "target" || path.join("pyvenv.cfg").exists();
+            if belongs_to_tool {
                 return Ok(());
             }
             self.count(path, 0)?;
             if !self.strict && path.is_symlink() {
-                return self.visit_linked_dir(path, &full);
+                return self.visit_linked_dir(path, &relative_path);
             }
-            return self.visit_dir(path, &format!("{full}/"), known);
+            return self.visit_dir(path, &format!("{relative_path}/"), skip);
         }
 
         let is_skipped = if self.strict {
-            hidden || is_editor_temp_file(name)
+            is_hidden || is_editor_temp_file(name)
         } else {
-            !self.has_room_for(found.len())
+            !self.has_room_for(metadata.len())
         };
         // Skip pipes and devices, because reading them might block forever.
-        if found.is_file() && !is_skipped {
-            self.count(path, found.len())?;
+        if metadata.is_file() && !is_skipped {
+            self.count(path, metadata.len())?;
             if let Some(bytes) = self.if_present(path, fs::read(path))? {
-                self.files.push(File { name: full, bytes });
+                self.files.push(File {
+                    name: relative_path,
+                    bytes,
+                });
             }
         }
         Ok(())
@@ -149,6 +155,7 @@ impl Walk {
         self.size.saturating_add(size) <= MAX_BYTES
     }
 
+    /// Counts an entry of `size` bytes. Fails if that exceeds a limit in a strict walk.
     fn count(&mut self, path: &Path, size: u64) -> Result<(), Unreadable> {
         self.entries += 1;
         self.size += size;

@@ -51,7 +51,7 @@ pub(super) enum Generated {
 impl Generated {
     /// Classifies the entry at `path`, which is relative to `project`.
     pub(super) fn of(project: &Path, path: &str) -> Option<Self> {
-        let (dir, name) = path.rsplit_once('/').unwrap_or(("", path));
+        let (parent, name) = path.rsplit_once('/').unwrap_or(("", path));
         if VERSION_CONTROL.contains(&name) || super::editor_files::contains(project, path) {
             return Some(Self::Private);
         }
@@ -68,14 +68,16 @@ impl Generated {
             if name.ends_with(".egg-info") || has_any(path, &MARKERS) {
                 return Some(Self::ByTool);
             }
+            // Such a name only means build output in the project's root, or next to a manifest.
             let is_output =
-                OUTPUT_DIRS.contains(&name) && (dir.is_empty() || has_any(dir, &MANIFESTS));
+                OUTPUT_DIRS.contains(&name) && (parent.is_empty() || has_any(parent, &MANIFESTS));
             return is_output.then_some(Self::OutputDir);
         }
 
         let ends_with_any = |endings: &[&str]| endings.iter().any(|ending| name.ends_with(ending));
         // Emacs locks a file with a symbolic link named `.#FILE`.
-        if name.starts_with(".#") || is_editor_temp_file(name) || ends_with_any(&TOOL_ENDINGS) {
+        let is_emacs_lock = name.starts_with(".#");
+        if is_emacs_lock || is_editor_temp_file(name) || ends_with_any(&TOOL_ENDINGS) {
             return Some(Self::ByTool);
         }
         ends_with_any(&DATA_ENDINGS).then_some(Self::DataFile)

@@ -136,6 +136,7 @@ impl Listing {
         Ok(files)
     }
 
+    /// Lists a directory recursively. `prefix` is its path in the project, with a trailing slash.
     fn visit(&mut self, dir: &Path, prefix: &str) -> Result<(), Unreadable> {
         let Some(entries) = if_present(dir, fs::read_dir(dir))? else {
             return Ok(());
@@ -146,7 +147,7 @@ impl Listing {
         }
 
         for entry in entries.flatten() {
-            let Ok(found) = entry.metadata() else {
+            let Ok(metadata) = entry.metadata() else {
                 continue;
             };
             let name = format!("{prefix}{}", entry.file_name().display());
@@ -158,46 +159,53 @@ impl Listing {
                 continue;
             }
 
-            let path = format!("{name}{}", if found.is_dir() { "/" } else { "" });
+            // The rules recognize a directory by its trailing slash.
+            let path = if metadata.is_dir() {
+                format!("{name}/")
+            } else {
+                name.clone()
+            };
             if self.rules.matches(&path) {
                 self.ignored.push(path);
             } else if let Some(generated) = self.generated(&path) {
                 if matches!(generated, Generated::OutputDir | Generated::DataFile) {
                     self.presumed_output.push(path);
                 }
-            } else if found.is_dir() {
-                if let Some(mode) = mode(&found) {
+            } else if metadata.is_dir() {
+                if let Some(mode) = mode(&metadata) {
                     self.attributes.dirs.insert(name, mode);
                 }
                 self.visit(&entry.path(), &path)?;
             } else {
-                self.add_file(name, found);
+                self.add_file(name, metadata);
             }
             self.check_limits()?;
         }
         Ok(())
     }
 
-    fn add_file(&mut self, name: String, mut found: fs::Metadata) {
+    /// Records a file's link target or mode, and lists it unless it is too large.
+    fn add_file(&mut self, name: String, mut metadata: fs::Metadata) {
         let path = self.root.join(&name);
-        if found.is_symlink() {
+        if metadata.is_symlink() {
             if let Ok(target) = path.read_link()
                 && target.to_str().is_some()
             {
                 self.attributes.links.insert(name.clone(), target);
             }
-            found = fs::metadata(&path).unwrap_or(found);
-        } else if found.len() > MAX_FILE_BYTES {
+            // Follow the link, unless it is broken.
+            metadata = fs::metadata(&path).unwrap_or(metadata);
+        } else if metadata.len() > MAX_FILE_BYTES {
             self.too_large.push(name.clone());
-        } else if found.is_file()
-            && let Some(mode) = mode(&found)
+        } else if metadata.is_file()
+            && let Some(mode) = mode(&metadata)
         {
             self.attributes.modes.insert(name.clone(), mode);
         }
 
-        if found.is_file() && found.len() <= MAX_FILE_BYTES {
-            self.bytes += found.len();
-            self.files.push((name, found));
+        if metadata.is_file() && metadata.len() <= MAX_FILE_BYTES {
+            self.bytes += metadata.len();
+            self.files.push((name, metadata));
         }
     }
 

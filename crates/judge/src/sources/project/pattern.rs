@@ -39,7 +39,7 @@ impl Pattern {
     pub(super) fn new(text: &str) -> Option<Self> {
         let mut rest = text.chars();
         let mut glob = component(&mut rest)?;
-        while skip(&mut rest, "/") || skip(&mut rest, "\\/") {
+        while consume(&mut rest, "/") || consume(&mut rest, "\\/") {
             glob.push('/');
             glob += &component(&mut rest)?;
         }
@@ -91,38 +91,61 @@ fn component(rest: &mut Chars<'_>) -> Option<String> {
 
 /// Translates what follows a `[`. `glob` has no escapes there, so each member becomes a range.
 fn bracket_expression(rest: &mut Chars<'_>) -> Option<String> {
-    let is_negated = skip(rest, "!") || skip(rest, "^");
-    let mut bracket = "";
+    let is_negated = consume(rest, "!") || consume(rest, "^");
+    let mut has_closing_bracket = false;
     let mut ranges = String::new();
+
     loop {
         if starts_with_class(rest.as_str()) {
-            rest.next();
-            ranges += CLASSES.iter().find(|(name, _)| skip(rest, name))?.1;
+            ranges += take_class(rest)?;
         } else {
-            let first = unescaped(rest)?;
-            let is_range = !rest.as_str().starts_with("-]") && skip(rest, "-");
-            let last = if is_range {
-                unescaped(rest)?.max(first)
-            } else {
-                first
-            };
+            let (mut first, mut last) = take_range(rest)?;
 
-            // A `]` can only come first, so it can't start or end a range.
-            if first == ']' || last == ']' {
-                bracket = "]";
+            // A `]` can only come first, so a range starts after it or ends before it instead.
+            if first == ']' {
+                has_closing_bracket = true;
+                first = '^';
             }
-            let first = if first == ']' { '^' } else { first };
-            let last = if last == ']' { '\\' } else { last };
+            if last == ']' {
+                has_closing_bracket = true;
+                last = '\\';
+            }
             if first <= last {
                 ranges.extend([first, '-', last]);
             }
         }
-        if skip(rest, "]") {
-            let not = if is_negated { "!" } else { "" };
-            // The slashes never match. They keep a literal `!` from coming first.
-            return Some(format!("[{not}{bracket}/-/{ranges}]"));
+
+        if consume(rest, "]") {
+            break;
         }
     }
+
+    let negation = if is_negated { "!" } else { "" };
+    let bracket = if has_closing_bracket { "]" } else { "" };
+    // The slashes never match. They keep a literal `!` from coming first.
+    Some(format!("[{negation}{bracket}/-/{ranges}]"))
+}
+
+/// Consumes a class such as `[:digit:]`, and returns its ranges.
+fn take_class(rest: &mut Chars<'_>) -> Option<&'static str> {
+    let text = rest.as_str().strip_prefix('[')?;
+    let (name, ranges) = CLASSES.iter().find(|(name, _)| text.starts_with(name))?;
+    *rest = text[name.len()..].chars();
+    Some(ranges)
+}
+
+/// Consumes a range such as `a-z` or a single character, and returns its first and last character.
+fn take_range(rest: &mut Chars<'_>) -> Option<(char, char)> {
+    let first = unescaped(rest)?;
+    // A `-` at the end of the expression is a literal.
+    let is_range = rest.as_str().starts_with('-') && !rest.as_str().starts_with("-]");
+    if !is_range {
+        return Some((first, first));
+    }
+
+    rest.next();
+    let last = unescaped(rest)?;
+    Some((first, last.max(first)))
 }
 
 /// Without a closing `:]`, the characters of `[:` are ordinary members.
@@ -132,12 +155,15 @@ fn starts_with_class(text: &str) -> bool {
 }
 
 fn unescaped(rest: &mut Chars<'_>) -> Option<char> {
-    skip(rest, "\\");
+    consume(rest, "\\");
     rest.next()
 }
 
 /// Consumes `prefix` if it comes next.
-fn skip(rest: &mut Chars<'_>, prefix: &str) -> bool {
-    let after = rest.as_str().strip_prefix(prefix);
-    after.map(|after| *rest = after.chars()).is_some()
+fn consume(rest: &mut Chars<'_>, prefix: &str) -> bool {
+    let Some(after) = rest.as_str().strip_prefix(prefix) else {
+        return false;
+    };
+    *rest = after.chars();
+    true
 }

@@ -68,11 +68,13 @@ impl ProjectTree {
         create_dir_all(dir)?;
         for (name, mode) in &self.attributes.dirs {
             create_dir_all(&dir.join(name))?;
+            // The owner needs full access in order to create the directory's files.
             set_mode(&dir.join(name), mode | 0o700);
         }
         for name in self.names() {
             create_parent(&dir.join(name))?;
         }
+
         for file in &self.files {
             let path = dir.join(&file.name);
             // A child that is forked while a script is open for writing would keep it from running.
@@ -84,9 +86,12 @@ impl ProjectTree {
                 created.write_all(&file.bytes)
             })?;
         }
+
         // Links come last, so that nothing is written through one.
-        let mut links = self.attributes.links.iter();
-        links.try_for_each(|(name, target)| symlink(target, &dir.join(name)))
+        for (name, target) in &self.attributes.links {
+            symlink(target, &dir.join(name))?;
+        }
+        Ok(())
     }
 
     /// Returns a file's mode or, if that is unknown, `default` with permission to run a script.
