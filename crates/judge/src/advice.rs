@@ -49,6 +49,7 @@ pub fn after_pass(
     advice.unwrap_or_default()
 }
 
+/// Prepares Ruff to check the Python files in `sources`, if it is installed.
 fn ruff(sources: &Sources) -> Option<Linter> {
     let options = [
         "check",
@@ -62,17 +63,19 @@ fn ruff(sources: &Sources) -> Option<Linter> {
         IGNORED_RUFF_RULES,
         "--",
     ];
-    let names = sources.files.iter().map(|file| file.name.as_str());
-    let modules = names.filter(|name| name.ends_with(".py"));
 
+    let mut args = Vec::from(options.map(String::from));
+    for file in &sources.files {
+        if file.name.ends_with(".py") {
+            args.push(file.name.clone());
+        }
+    }
+
+    let program = which::which("ruff").ok()?;
     Some(Linter {
         name: "Ruff",
-        program: std::path::absolute(which::which("ruff").ok()?).ok()?,
-        args: options
-            .into_iter()
-            .chain(modules)
-            .map(String::from)
-            .collect(),
+        program: std::path::absolute(program).ok()?,
+        args,
         env: Overrides::new(),
         files: Vec::new(),
     })
@@ -98,6 +101,7 @@ fn go_vet(request: &Request<'_>) -> Option<Linter> {
 }
 
 impl Linter {
+    /// Runs the linter on a copy of the learner's files. Returns `None` if it can't run.
     fn run(self, request: &Request<'_>) -> Option<Vec<Diagnostic>> {
         // In the staging directory, this would hold up a test run in another terminal.
         let scratch = request
@@ -122,8 +126,8 @@ impl Linter {
         let outcome = supervisor.run(&job, request.cancel, &mut |_, _| {}).ok()?;
 
         let output = outcome.stdout.text() + "\n" + &outcome.stderr.text();
-        let dir = request.exercise.dir();
-        let parse = |line| finding(self.name, line, &dir, &request.sources.files);
+        let exercise_dir = request.exercise.dir();
+        let parse = |line| finding(self.name, line, &exercise_dir, &request.sources.files);
         Some(output.lines().filter_map(parse).collect())
     }
 }

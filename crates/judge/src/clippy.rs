@@ -24,11 +24,11 @@ pub(crate) fn advice(
 
     let messages = lints(&judge.request(course, exercise, sources, cancel)).ok()?;
     let is_in_learners_file = |message: &Diagnostic| {
-        let place = message.location.as_deref().unwrap_or_default();
+        let location = message.location.as_deref().unwrap_or_default();
         exercise
             .files
             .iter()
-            .any(|file| place.starts_with(&format!("{}/{file}:", exercise.dir())))
+            .any(|file| location.starts_with(&format!("{}/{file}:", exercise.dir())))
     };
     Some(messages.into_iter().filter(is_in_learners_file).collect())
 }
@@ -51,7 +51,7 @@ pub fn lints(request: &Request<'_>) -> Result<Vec<Diagnostic>, JudgeError> {
     })?;
 
     let artifacts = request.dependencies(course.group(exercise), toolchain)?;
-    let project = match project::ProjectExercise::of(exercise) {
+    let project_messages = match project::ProjectExercise::of(exercise) {
         Some(stage) => project::lints(&request.for_stage(stage))?,
         None => Vec::new(),
     };
@@ -61,8 +61,12 @@ pub fn lints(request: &Request<'_>) -> Result<Vec<Diagnostic>, JudgeError> {
         dir: stage.root.clone(),
     };
     let compilation = compile::compilation(request, clippy, &stage, &artifacts, output);
-    match rustc::compile(&judge.supervisor, &compilation, request.cancel)?.0 {
-        Compiled::Done(messages) | Compiled::Rejected(messages) => Ok([messages, project].concat()),
+    let (compiled, _) = rustc::compile(&judge.supervisor, &compilation, request.cancel)?;
+
+    match compiled {
+        Compiled::Done(messages) | Compiled::Rejected(messages) => {
+            Ok([messages, project_messages].concat())
+        }
         Compiled::Stale => Err(EnvironmentError::new(
             "the dependencies were built by a different compiler",
             "run the exercise first to rebuild them",

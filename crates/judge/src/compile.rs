@@ -88,6 +88,7 @@ struct Attempt {
     built: Built,
 }
 
+/// Stages the exercise and runs the compiler once.
 fn try_build(request: &Request<'_>, toolchain: &Toolchain) -> Result<Attempt, JudgeError> {
     let judge = request.judge;
     let course = request.course;
@@ -116,6 +117,7 @@ fn try_build(request: &Request<'_>, toolchain: &Toolchain) -> Result<Attempt, Ju
     let compilation = compilation(request, &toolchain.rustc, &stage, &artifacts, output);
     let supervisor = untrusted::supervisor_for(judge, binary.parent());
     let result = rustc::compile(&supervisor, &compilation, request.cancel);
+    // The secrets must be removed even if the compiler couldn't run.
     judge.trust.remove_secrets(&stage, exercise)?;
     let (compiled, time) = result?;
 

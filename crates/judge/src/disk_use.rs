@@ -35,8 +35,8 @@ pub fn evict_old_builds(judge: &Judge, cancel: &Cancel) {
     let mut builds = Vec::new();
     for (name, paths) in build_outputs(judge) {
         // Anything that doesn't belong to an exercise may be a running compiler's temporary file.
-        if let Some(used) = staging::last_used(&judge.cache, &name) {
-            builds.push((Reverse(used), name, paths));
+        if let Some(last_used) = staging::last_used(&judge.cache, &name) {
+            builds.push((Reverse(last_used), name, paths));
         }
     }
     builds.sort();

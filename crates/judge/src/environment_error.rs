@@ -108,7 +108,7 @@ pub(super) fn remedy(text: &str) -> Option<String> {
 
 /// Like [`remedy`], but only for a lack of disk space, memory or file descriptors.
 pub(super) fn resource_remedy(text: &str) -> Option<&'static str> {
-    const KNOWN: [(&[&str], &str); 3] = [
+    const REMEDIES: [(&[&str], &str); 3] = [
         (
             &[
                 "No space left",
@@ -133,10 +133,13 @@ pub(super) fn resource_remedy(text: &str) -> Option<&'static str> {
             "too many files are open: raise the limit with `ulimit -n`, then save again",
         ),
     ];
-    let known = KNOWN
-        .iter()
-        .find(|(patterns, _)| patterns.iter().any(|pattern| text.contains(pattern)));
-    known.map(|(_, remedy)| *remedy)
+
+    for (patterns, remedy) in REMEDIES {
+        if patterns.iter().any(|pattern| text.contains(pattern)) {
+            return Some(remedy);
+        }
+    }
+    None
 }
 
 /// Returns whether cargo's output says that it couldn't reach a registry.

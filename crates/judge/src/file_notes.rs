@@ -36,21 +36,21 @@ pub(crate) fn add(workspace: &Path, exercise: &Exercise, sources: &Sources, verd
     notes.extend(misspelled_language(&sources.files));
     notes.extend(left_out::notes(&dir, exercise, sources, verdict));
 
-    let mut unread = added_hidden_paths(&dir, exercise);
+    let mut ignored_paths = added_hidden_paths(&dir, exercise);
     for file in &sources.files {
         notes.extend(about_punctuation(file, verdict));
 
         let is_configuration = has_format(file, CONFIGURATION);
+        let is_tested =
+            exercise.files.contains(&file.name) || (exercise.edits_project() && is_configuration);
         if has_format(file, CODE) {
             if !verdict.passed() {
                 notes.extend(about_contents(file));
             }
-        } else if exercise.files.contains(&file.name)
-            || exercise.edits_project() && is_configuration
-        {
+        } else if is_tested {
             notes.extend(about_contents(file));
         } else if is_configuration {
-            unread.push(&file.name);
+            ignored_paths.push(&file.name);
         }
     }
 
@@ -58,9 +58,11 @@ pub(crate) fn add(workspace: &Path, exercise: &Exercise, sources: &Sources, verd
         && exercise.data.is_empty()
         && exercise.needs().programs.is_empty();
     if reads_only_its_files {
-        let read = exercise.files.join(", ");
-        for name in unread {
-            notes.push(format!("The tests ignore {name}. They only read {read}."));
+        let tested_files = exercise.files.join(", ");
+        for name in ignored_paths {
+            notes.push(format!(
+                "The tests ignore {name}. They only read {tested_files}."
+            ));
         }
     }
 
@@ -122,12 +124,9 @@ fn format_of(path: &str) -> &str {
     }
 }
 
+/// Returns notes about problems that are hard to see in an editor, such as invisible characters.
 fn about_contents(File { name, bytes }: &File) -> Vec<String> {
-    if let [0xff, 0xfe, ..]
-    | [0xfe, 0xff, ..]
-    | [1..=0x7f, 0, 1..=0x7f, 0, ..]
-    | [0, 1..=0x7f, 0, 1..=0x7f, ..] = bytes[..]
-    {
+    if is_utf16(bytes) {
         return vec![format!("{name} is encoded as UTF-16. Save it as UTF-8.")];
     }
     let Ok(text) = str::from_utf8(bytes) else {
@@ -150,11 +149,22 @@ fn about_contents(File { name, bytes }: &File) -> Vec<String> {
     notes
 }
 
+/// Recognizes UTF-16 by its byte order mark, or by two ASCII characters that take two bytes each.
+fn is_utf16(bytes: &[u8]) -> bool {
+    matches!(
+        bytes,
+        [0xff, 0xfe, ..]
+            | [0xfe, 0xff, ..]
+            | [1..=0x7f, 0, 1..=0x7f, 0, ..]
+            | [0, 1..=0x7f, 0, 1..=0x7f, ..]
+    )
+}
+
 /// Returns the line of the first `SELECT` or `EXPLAIN` statement that isn't in a trigger's body
 /// or among the scratch queries.
 fn first_query(sql: &str) -> Option<usize> {
     let mut rest = sql.trim_start_matches('\u{feff}');
-    let mut is_start = true;
+    let mut starts_statement = true;
     let mut in_trigger = false;
 
     loop {
@@ -163,18 +173,19 @@ fn first_query(sql: &str) -> Option<usize> {
         rest = after;
 
         match token.to_uppercase().as_str() {
-            "SELECT" | "EXPLAIN" if is_start && !in_trigger => {
+            "SELECT" | "EXPLAIN" if starts_statement && !in_trigger => {
                 return Some(sql[..sql.len() - rest.len()].lines().count());
             }
             comment if comment.split_whitespace().collect::<String>() == "--NAME:SCRATCH" => {
                 return None;
             }
-            "BEGIN" if !is_start => in_trigger = true,
-            "END" if is_start => in_trigger = false,
+            // A `BEGIN` that starts a statement opens a transaction, not a trigger's body.
+            "BEGIN" if !starts_statement => in_trigger = true,
+            "END" if starts_statement => in_trigger = false,
             _ if token.starts_with("--") || token.starts_with("/*") => continue,
             _ => {}
         }
-        is_start = token == ";";
+        starts_statement = token == ";";
     }
 }
 
@@ -191,6 +202,7 @@ fn sql_token_length(sql: &str) -> Option<usize> {
 
 /// Returns the first key that its object already has, and its line.
 fn repeated_json_key(text: &str) -> Option<(usize, String)> {
+    // The keys so far of each object that is still open, with the innermost last.
     let mut objects = Vec::new();
     let mut rest = text;
     loop {
@@ -203,11 +215,19 @@ fn repeated_json_key(text: &str) -> Option<(usize, String)> {
             rest = after;
         } else {
             let mut strings = serde_json::Deserializer::from_str(rest).into_iter::<String>();
-            let key = strings.next()?.ok()?;
+            let string = strings.next()?.ok()?;
             rest = &rest[strings.byte_offset()..];
-            if rest.trim_start().starts_with(':') && !objects.last_mut()?.insert(key.clone()) {
-                return Some((text[..text.len() - rest.len()].lines().count(), key));
+            let is_key = rest.trim_start().starts_with(':');
+            if !is_key {
+                continue;
             }
+
+            let keys = objects.last_mut()?;
+            if keys.contains(&string) {
+                let line = text[..text.len() - rest.len()].lines().count();
+                return Some((line, string));
+            }
+            keys.insert(string);
         }
     }
 }

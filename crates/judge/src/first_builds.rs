@@ -139,36 +139,43 @@ impl FirstBuilds {
         let mut count = Count::default();
         while !build.is_built() {
             let running = self.running_or_new(build)?;
-            let mut first_done = None;
+            let mut done_at_start = None;
 
             // Report the build even if it is waiting or has already ended.
-            let mut latest = STARTING;
+            let mut state = STARTING;
             let result = loop {
-                match latest {
+                match state {
                     State::Finished(result) => break result,
                     _ if cancel.is_cancelled() => return Err(JudgeError::Cancelled),
                     State::Building { done, total, name } => {
                         // One crate can take a minute, so stop only when one has just finished.
                         if running.has_one_core && done < total {
-                            let first_done = *first_done.get_or_insert(done);
-                            if done > first_done {
-                                running.quit.cancel();
+                            match done_at_start {
+                                None => done_at_start = Some(done),
+                                Some(before) if done > before => running.quit.cancel(),
+                                Some(_) => {}
                             }
                         }
                         on(count.advance(done, total, name));
                     }
-                    State::Waiting | State::Blocked => on(latest),
+                    State::Waiting | State::Blocked => on(state),
                 }
                 thread::sleep(POLL_INTERVAL);
-                latest = lock(&running.state).clone();
+                state = lock(&running.state).clone();
             };
 
             if running.key != build.dependencies_key() {
                 // The manifest has changed in the meantime.
                 count = Count::default();
-            } else if !matches!(result, Err(JudgeError::Cancelled)) {
+                continue;
+            }
+
+            let was_stopped = matches!(result, Err(JudgeError::Cancelled));
+            if !was_stopped {
                 return result;
-            } else if !D::RECOUNTS {
+            }
+            if !D::RECOUNTS {
+                // The restarted build only reports the work that remains.
                 count.offset = count.done;
             }
         }
@@ -184,6 +191,7 @@ impl FirstBuilds {
         Ok(builds[build.dir()].handle.clone())
     }
 
+    /// Starts a build on a new thread. An early build only uses one core.
     fn spawn(build: &impl Dependencies, is_early: bool) -> Result<FirstBuild, EnvironmentError> {
         let handle = Handle {
             key: build.dependencies_key(),
@@ -197,10 +205,10 @@ impl FirstBuilds {
             build.dir().display()
         );
         let build = build.clone();
-        let own = handle.clone();
+        let thread_handle = handle.clone();
         let work = move || {
-            let result = build.build(is_early, &own.quit, &own.state);
-            *lock(&own.state) = State::Finished(result);
+            let result = build.build(is_early, &thread_handle.quit, &thread_handle.state);
+            *lock(&thread_handle.state) = State::Finished(result);
         };
         let thread = sync::spawn("first build", work);
         let thread = thread.map_err(|error| EnvironmentError::no_thread(&error))?;

@@ -13,7 +13,8 @@ use crate::{Sources, Verdict};
 /// A larger file isn't searched for a missing declaration.
 const MAX_SOURCE_BYTES: u64 = 1 << 20;
 
-/// Returns a note about each such file in `dir`, which is the exercise's directory.
+/// Returns a note about each file in the exercise's `dir` that the tests ignore, if the errors show
+/// that the answer needs it.
 pub(crate) fn notes(
     dir: &Path,
     exercise: &Exercise,
@@ -30,12 +31,17 @@ pub(crate) fn notes(
 
     let mut paths = entries(dir);
     paths.sort();
-    let notes = paths.iter().filter_map(|path| {
-        let name = path.file_name()?.to_str()?;
-        let answer = sources.files.iter().map(|file| &file.name);
-        let mut tested = answer.chain(&exercise.given);
-        if name == exercise.tests_file() || tested.any(|file| Path::new(file).starts_with(name)) {
-            return None;
+
+    let mut notes = Vec::new();
+    for path in &paths {
+        let Some(name) = path.file_name().and_then(|name| name.to_str()) else {
+            continue;
+        };
+        let answer_files = sources.files.iter().map(|file| &file.name);
+        let mut tested_files = answer_files.chain(&exercise.given);
+        let is_tested = tested_files.any(|file| Path::new(file).starts_with(name));
+        if is_tested || name == exercise.tests_file() {
+            continue;
         }
 
         let reason = match exercise.runner() {
@@ -43,12 +49,13 @@ pub(crate) fn notes(
             Runner::Go => go_reason(path, name, &errors),
             Runner::Rust => None,
         };
-        Some(format!(
-            "The tests don't use your {name}, because {}.",
-            reason?
-        ))
-    });
-    notes.collect()
+        if let Some(reason) = reason {
+            notes.push(format!(
+                "The tests don't use your {name}, because {reason}."
+            ));
+        }
+    }
+    notes
 }
 
 fn python_reason(name: &str, errors: &str) -> Option<&'static str> {
@@ -70,6 +77,8 @@ fn python_reason(name: &str, errors: &str) -> Option<&'static str> {
     })
 }
 
+/// Returns why the tests ignore a file or directory, if Go's `errors` show that the answer needs
+/// it.
 fn go_reason(path: &Path, name: &str, errors: &str) -> Option<&'static str> {
     let is_embedded = errors.contains(&format!("pattern {name}"));
     let is_imported = path.is_dir() && errors.contains(&format!("/go/{name}\""));
@@ -77,21 +86,21 @@ fn go_reason(path: &Path, name: &str, errors: &str) -> Option<&'static str> {
         return Some("an answer can only have Go files, all in one directory");
     }
 
-    let found = fs::metadata(path).ok()?;
-    if !name.ends_with(".go") || !found.is_file() || found.len() > MAX_SOURCE_BYTES {
+    let metadata = fs::metadata(path).ok()?;
+    if !name.ends_with(".go") || !metadata.is_file() || metadata.len() > MAX_SOURCE_BYTES {
         return None;
     }
     let code = fs::read_to_string(path).ok()?;
-    let mut undefined = errors
-        .split("undefined: ")
-        .skip(1)
-        .filter_map(|it| it.split(is_word_break).next());
-    let mut methods = errors
-        .split("no field or method ")
-        .skip(1)
-        .filter_map(|it| it.split(is_word_break).next());
-    let is_in_file = |name: &str| has_word(&code, name);
-    if !undefined.any(is_in_file) && !methods.any(is_in_file) {
+    let mentions_name_after = |prefix: &str| {
+        let mut names = errors
+            .split(prefix)
+            .skip(1)
+            .filter_map(|text| text.split(is_word_break).next());
+        names.any(|name| has_word(&code, name))
+    };
+    let has_missing_name =
+        mentions_name_after("undefined: ") || mentions_name_after("no field or method ");
+    if !has_missing_name {
         return None;
     }
 

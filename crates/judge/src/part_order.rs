@@ -27,22 +27,25 @@ pub(crate) fn test_in_order(
     let tests = request.course.apparent_tests(request.exercise)?;
     let last_part = tests.iter().filter_map(|it| parts.of_test(it)).max();
 
-    let mut passed = Vec::new();
+    let mut passed_tests = Vec::new();
+    // The last part is left to the run of all tests.
     for part in open_part..last_part.unwrap_or(0) {
-        let first = if part == open_part { 1 } else { part };
+        let first_part = if part == open_part { 1 } else { part };
         let mut judge = request.judge.clone();
-        judge.plan.filter = Some(only_parts(request, &tests, first..=part));
+        judge.plan.filter = Some(only_parts(request, &tests, first_part..=part));
 
         let mut result = verdict.clone();
         test(&request.with_judge(&judge), &mut result)?;
         let has_passed = result.passed();
-        passed.append(&mut result.passed);
-        result.passed = in_test_order(&passed, &result.expected);
+        passed_tests.append(&mut result.passed);
+        result.passed = in_test_order(&passed_tests, &result.expected);
 
         if !has_passed {
             *verdict = result;
             return Ok(());
         }
+
+        // The exercise as a whole hasn't passed yet.
         result.kind = VerdictKind::TestsFailed;
         request.report(JudgeStep::PartPassed(Box::new(result)));
     }

@@ -175,8 +175,12 @@ pub(super) fn compile(
 
     let mut messages = Vec::new();
     // A line that was cut for its length isn't valid JSON, so it is skipped.
-    let read = |_, line: &str| messages.extend(serde_json::from_str::<Message>(line));
-    let outcome = by_line(read, |sink| supervisor.run(&job, cancel, sink))?;
+    let on_line = |_, line: &str| {
+        if let Ok(message) = serde_json::from_str::<Message>(line) {
+            messages.push(message);
+        }
+    };
+    let outcome = by_line(on_line, |sink| supervisor.run(&job, cancel, sink))?;
     if outcome.termination == Termination::Cancelled {
         return Err(JudgeError::Cancelled);
     }
@@ -271,13 +275,15 @@ struct Span {
     is_primary: bool,
 }
 
+/// Interprets how the compiler ended. Fails if the machine is at fault.
 pub(super) fn interpret(
-    ended: &Termination,
+    termination: &Termination,
     messages: Vec<Message>,
-    raw: &str,
+    stderr: &str,
 ) -> Result<Compiled, EnvironmentError> {
-    match ended {
+    match termination {
         Termination::Exited(ExitKind::Code(0)) => Ok(Compiled::Done(diagnostics(messages))),
+        // The usage is below the limit if the machine itself ran out of memory.
         Termination::Exceeded(LimitExceeded::Memory(used)) if *used < UNTRUSTED_MEMORY => {
             Err(EnvironmentError::new(
                 "there is not enough memory to run the compiler",
@@ -302,14 +308,19 @@ pub(super) fn interpret(
             "the compiler produced too much output",
             "save again, or run `backlings doctor` to see which compiler is in use",
         )),
-        Termination::Exited(exit) => failed(*exit, messages, raw),
+        Termination::Exited(exit) => interpret_failure(*exit, messages, stderr),
     }
 }
 
 /// rustc's error codes for dependencies that are corrupt or were built by a different compiler.
 const STALE: [&str; 5] = ["E0460", "E0461", "E0462", "E0514", "E0786"];
 
-fn failed(exit: ExitKind, messages: Vec<Message>, raw: &str) -> Result<Compiled, EnvironmentError> {
+/// Distinguishes errors in the code from stale dependencies, a broken machine and a crash.
+fn interpret_failure(
+    exit: ExitKind,
+    messages: Vec<Message>,
+    stderr: &str,
+) -> Result<Compiled, EnvironmentError> {
     let errors: Vec<&Message> = messages.iter().filter(|it| it.is_error()).collect();
     if errors.iter().any(|error| error.is_about_stale_dependency()) {
         return Ok(Compiled::Stale);
@@ -328,7 +339,7 @@ fn failed(exit: ExitKind, messages: Vec<Message>, raw: &str) -> Result<Compiled,
         .is_some_and(|error| error.level == "error: internal compiler error");
     if is_internal_error || exit != ExitKind::Code(1) {
         return Err(EnvironmentError::new(
-            format!("the compiler crashed: {}", last_line(raw, exit)),
+            format!("the compiler crashed: {}", last_line(stderr, exit)),
             format!(
                 "save again; if it keeps happening, delete {} and check for low memory or a \
                  full disk",
@@ -356,8 +367,10 @@ fn environment_error(error: &Message) -> Option<EnvironmentError> {
         .any(|note| note.contains("link: extra operand"));
     let help = if is_linker_missing || is_wrong_linker {
         INSTALL_C_TOOLCHAIN.into()
+    } else if let Some(help) = remedy(text) {
+        help
     } else {
-        remedy(text).or_else(|| notes.iter().find_map(|note| remedy(note)))?
+        notes.iter().find_map(|note| remedy(note))?
     };
 
     let first_line = text.lines().next().unwrap_or_default();

@@ -65,16 +65,18 @@ pub fn build(request: &Request<'_>) -> Result<Result<ServerBuild, Verdict>, Canc
         }));
     }
 
-    let used = judge.workarounds();
+    let workarounds = judge.workarounds();
     let attempt = || request.build_with(|verdict| compile::build(request, verdict));
-    let mut built = attempt()?;
-    if let Err(verdict) = &mut built
-        && verdict.catch(triage::triage(request, verdict, &used))? == Some(Triage::Retry)
-    {
-        built = attempt()?;
+    let mut result = attempt()?;
+    if let Err(verdict) = &mut result {
+        // If the environment caused the failure and has been repaired, try once more.
+        let triaged = triage::triage(request, verdict, &workarounds);
+        if verdict.catch(triaged)? == Some(Triage::Retry) {
+            result = attempt()?;
+        }
     }
 
-    Ok(built.map(|built| ServerBuild {
+    Ok(result.map(|built| ServerBuild {
         binary: built.binary.path,
         data: built.stage.data.clone(),
         env: built.binary.env,

@@ -7,12 +7,12 @@ use crate::part_order::test_in_order;
 use crate::runner::binary;
 use crate::{JudgeError, Request, Verdict, mistakes};
 
-/// Compiles the code once and runs the tests `times` times. Each verdict starts from `verdict`,
-/// which describes the build. The result is `None` if that fails.
+/// Compiles the code once and runs the tests `times` times. Each verdict starts from
+/// `build_verdict`. The result is `None` if the build fails.
 pub(crate) fn attempt(
     request: &Request<'_>,
     times: u32,
-    verdict: &mut Verdict,
+    build_verdict: &mut Verdict,
 ) -> Result<Option<Vec<Verdict>>, JudgeError> {
     if let Some(error) = unsupported(request.exercise) {
         return Err(error.into());
@@ -20,20 +20,22 @@ pub(crate) fn attempt(
     // A lab's server starts while the code is being compiled.
     let servers = request.exercise.needs().servers;
     let mut leases = request.judge.servers.lease_all(servers)?;
-    let Some(built) = compile::build(request, verdict)? else {
+    let Some(built) = compile::build(request, build_verdict)? else {
         return Ok(None);
     };
 
     let test = |request: &Request<'_>, verdict: &mut Verdict| {
         binary::test(request, &built.binary, Some(&built), verdict)
     };
-    let run = |_| {
-        let mut verdict = verdict.clone();
+
+    let mut verdicts = Vec::new();
+    for _ in 0..times {
+        let mut verdict = build_verdict.clone();
         with_servers(request, &mut leases, &mut verdict, |verdict| {
             test_in_order(request, verdict, &test)
         })?;
         verdict.known_mistake = mistakes::recognize_mistake(request, &verdict);
-        Ok(Some(verdict))
-    };
-    (0..times).map(run).collect()
+        verdicts.push(verdict);
+    }
+    Ok(Some(verdicts))
 }

@@ -37,8 +37,10 @@ pub fn build(
     quit: &Cancel,
     state: &Mutex<State>,
 ) -> Result<Artifacts, EnvironmentError> {
-    let args = ["tree", "--edges=normal,build", "--prefix=depth"];
-    let tree = packages(&run(supervisor, build, place, &args, quit, &mut |_| {})?);
+    let tree_args = ["tree", "--edges=normal,build", "--prefix=depth"];
+    let tree_output = run(supervisor, build, place, &tree_args, quit, &mut |_| {})?;
+    let tree = packages(&tree_output);
+
     let total = tree
         .iter()
         .map(|package| (&package.name, &package.version))
@@ -57,7 +59,7 @@ pub fn build(
 
     let mut built_packages = HashSet::new();
     let mut artifacts = Artifacts::default();
-    let mut found = Vec::new();
+    let mut found_crates = Vec::new();
     run(supervisor, build, place, &args, quit, &mut |line| {
         let Ok(message) = serde_json::from_str::<Message>(line) else {
             return;
@@ -66,18 +68,19 @@ pub fn build(
             built_packages.insert(message.package_id.clone());
             report(built_packages.len(), name.into());
         }
-        let listed = collect(
+        let crate_name = collect(
             &mut artifacts,
             &message,
             &tree,
             &build.crates,
             &build.renamed,
         );
-        found.extend(listed);
+        found_crates.extend(crate_name);
     })?;
     drop_host_duplicates(&mut artifacts, &build.target.join(&build.toolchain.host));
 
-    if let Some(missing) = build.crates.iter().find(|name| !found.contains(name)) {
+    let mut listed_crates = build.crates.iter();
+    if let Some(missing) = listed_crates.find(|name| !found_crates.contains(name)) {
         return Err(EnvironmentError::new(
             format!(
                 "dependency group \"{}\" lists the crate `{missing}`, but its Cargo.toml has no \
@@ -105,6 +108,7 @@ fn manifest(build: &Build) -> [String; 4] {
     ["--locked".into(), manifest, option, target]
 }
 
+/// Runs cargo on the group, and passes each line that it prints to `on`. Returns its stdout.
 fn run(
     supervisor: &Supervisor,
     build: &Build,
@@ -133,12 +137,13 @@ fn run(
     }
 }
 
+/// Explains why a cargo command failed, with a remedy that fits cargo's output.
 fn failure(build: &Build, outcome: &Outcome) -> EnvironmentError {
     let text = outcome.stderr.text();
     let mentions = |chunk: &str| text.contains(chunk);
-    let known = remedy(&text);
-    let remedy = if let Some(known) = &known {
-        known.as_str()
+    let known_remedy = remedy(&text);
+    let help = if let Some(known_remedy) = &known_remedy {
+        known_remedy.as_str()
     } else if mentions("could not parse TOML") || mentions("could not load Cargo configuration") {
         "fix the cargo config file named above; no cargo command will work until you do"
     } else if is_offline(&text) {
@@ -167,7 +172,7 @@ fn failure(build: &Build, outcome: &Outcome) -> EnvironmentError {
             build.group
         ),
     };
-    EnvironmentError::new(what, remedy)
+    EnvironmentError::new(what, help)
 }
 
 #[derive(Deserialize)]
@@ -239,34 +244,36 @@ fn collect<'c>(
     crates: &'c [String],
     renamed: &[(String, String)],
 ) -> Option<&'c String> {
-    let mut search = |path: String| {
+    let mut add_search_path = |path: String| {
         if !artifacts.search.contains(&path) {
             artifacts.search.push(path);
         }
     };
     if message.reason == "build-script-executed" {
-        message.linked_paths.iter().cloned().for_each(&mut search);
+        for path in &message.linked_paths {
+            add_search_path(path.clone());
+        }
     }
     let library = message.compiled_library()?;
     for dir in message.filenames.iter().filter_map(|path| path.parent()) {
-        search(format!("dependency={}", dir.display()));
+        add_search_path(format!("dependency={}", dir.display()));
     }
 
-    let direct = tree.iter().find(|package| {
+    let dependency = tree.iter().find(|package| {
         package.depth == 1
             && package.name == message.package()
             && package.version == message.version()
     })?;
 
     // A library's name can differ from its package's: the package `md-5` provides `md5`.
-    let package = direct.name.replace('-', "_");
-    let name = match renamed.iter().find(|(known, _)| *known == package) {
+    let package = dependency.name.replace('-', "_");
+    let name = match renamed.iter().find(|(original, _)| *original == package) {
         Some((_, name)) => name.clone(),
         None => library.replace('-', "_"),
     };
-    let listed = crates
+    let crate_name = crates
         .iter()
-        .find(|listed| **listed == name || **listed == package)?;
+        .find(|entry| **entry == name || **entry == package)?;
 
     // The metadata may be in a separate file from the library, so pass both to rustc, as cargo
     // does.
@@ -275,7 +282,7 @@ fn collect<'c>(
             artifacts.crates.push((name.clone(), path.clone()));
         }
     }
-    Some(listed)
+    Some(crate_name)
 }
 
 fn is_library_file(path: &Path) -> bool {

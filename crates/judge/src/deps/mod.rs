@@ -71,6 +71,7 @@ impl Request<'_> {
         }
 
         let groups = &self.judge.groups;
+        // After a successful wait, the next iteration finds the artifacts.
         loop {
             let build = groups.plan(group, self.course.bundle(), toolchain)?;
             if let Some(artifacts) = build.artifacts.get() {
@@ -249,10 +250,10 @@ impl Dependencies for Arc<GroupBuild> {
     /// Builds the group and checks that a program using its crates works. If the workspace's cargo
     /// settings prevent that, tries again without them.
     fn build(&self, is_early: bool, quit: &Cancel, state: &Mutex<State>) -> Result<(), JudgeError> {
-        let _guard = lock(&self.lock);
+        let _thread_lock = lock(&self.lock);
         // Cargo has a lock of its own, but with `--quiet`, it doesn't say that it is waiting.
         let path = self.cargo.target.with_extension("lock");
-        let _lock = take_turn(state, |on| staging::lock(&path, quit, on))?;
+        let _process_lock = take_turn(state, |on| staging::lock(&path, quit, on))?;
 
         let canary = &self.canary;
         let mut build = self.cargo.clone();
@@ -264,11 +265,12 @@ impl Dependencies for Arc<GroupBuild> {
 
         let attempt = |place| {
             let artifacts = cargo::build(&canary.supervisor, &build, &place, quit, state)?;
-            canary.run(&artifacts, quit).map(|_| artifacts)
+            canary.run(&artifacts, quit)?;
+            Ok::<_, JudgeError>(artifacts)
         };
         let (place, fallback) = cargo_config::places(&build, &canary.cache);
-        let mut built = attempt(place);
-        if built.is_err()
+        let mut result = attempt(place);
+        if result.is_err()
             && let Some(fallback) = fallback
         {
             log::info!(
@@ -277,16 +279,16 @@ impl Dependencies for Arc<GroupBuild> {
             );
             // If this fails too, the learner sees the first error.
             if let Ok(artifacts) = attempt(fallback) {
-                built = Ok(artifacts);
+                result = Ok(artifacts);
             }
         }
-        if built.is_err() && quit.is_cancelled() {
+        if result.is_err() && quit.is_cancelled() {
             return Err(JudgeError::Cancelled);
         }
 
         let record = Record {
             key: self.key.clone(),
-            artifacts: built?,
+            artifacts: result?,
         };
         fs_util::write_cache(&self.record, &record);
         self.artifacts.get_or_init(|| Arc::new(record.artifacts));

@@ -32,30 +32,32 @@ impl Daemon {
         job: Job,
         ready: &'static str,
     ) -> Result<Self, EnvironmentError> {
-        let (started, starting) = mpsc::channel();
+        let (ready_sender, ready_receiver) = mpsc::channel();
         let stop = Cancel::new();
-        let running = stop.clone();
+        let job_cancel = stop.clone();
         let marker = ready.as_bytes();
 
         // The closure owns the sender, so waiting ends as soon as the server exits.
         let serve = move || {
-            let mut recent = Vec::new();
-            supervisor.run(&job, &running, &mut |_, chunk| {
-                recent.extend_from_slice(chunk);
-                if recent.windows(marker.len()).any(|text| text == marker) {
-                    let _ = started.send(());
+            let mut recent_output = Vec::new();
+            supervisor.run(&job, &job_cancel, &mut |_, chunk| {
+                recent_output.extend_from_slice(chunk);
+                let mut windows = recent_output.windows(marker.len());
+                if windows.any(|window| window == marker) {
+                    let _ = ready_sender.send(());
                 }
                 // The marker may be split between two chunks.
-                recent.drain(..recent.len().saturating_sub(marker.len()));
+                recent_output.drain(..recent_output.len().saturating_sub(marker.len()));
             })
         };
 
-        let thread = backlings_base::sync::spawn(name, serve);
+        let thread = backlings_base::sync::spawn(name, serve)
+            .map_err(|error| EnvironmentError::no_thread(&error))?;
         Ok(Self {
             name,
             stop,
-            starting: Some(starting),
-            thread: Some(thread.map_err(|error| EnvironmentError::no_thread(&error))?),
+            starting: Some(ready_receiver),
+            thread: Some(thread),
             failure_log: String::new(),
         })
     }

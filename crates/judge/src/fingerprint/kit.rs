@@ -75,23 +75,27 @@ fn is_ignored(path_in_crate: &str) -> bool {
     IGNORED.iter().any(|part| path_in_crate.starts_with(part))
 }
 
-/// Adds a crate's directory to `found`, along with those of its transitive path dependencies.
+/// Adds a crate's directory to `dirs`, along with those of its transitive path dependencies.
 fn add_path_dependencies(
     bundle: &Bundle,
     dir: &str,
-    found: &mut BTreeSet<String>,
+    dirs: &mut BTreeSet<String>,
 ) -> Result<(), CourseError> {
-    let manifest = format!("{dir}/Cargo.toml");
-    if !bundle.contains(&manifest) || !found.insert(dir.to_string()) {
+    let manifest_path = format!("{dir}/Cargo.toml");
+    if !bundle.contains(&manifest_path) || dirs.contains(dir) {
         return Ok(());
     }
+    dirs.insert(dir.to_string());
+
     // Cargo reports an invalid manifest later.
-    let manifest: toml::Table = toml::from_str(&bundle.text(&manifest)?).unwrap_or_default();
+    let manifest: toml::Table = toml::from_str(&bundle.text(&manifest_path)?).unwrap_or_default();
     for table in ["dependencies", "build-dependencies"] {
-        let dependencies = manifest.get(table).and_then(toml::Value::as_table);
-        for dependency in dependencies.into_iter().flat_map(toml::Table::values) {
+        let Some(dependencies) = manifest.get(table).and_then(toml::Value::as_table) else {
+            continue;
+        };
+        for dependency in dependencies.values() {
             if let Some(path) = dependency.get("path").and_then(toml::Value::as_str) {
-                add_path_dependencies(bundle, &Bundle::join(dir, path), found)?;
+                add_path_dependencies(bundle, &Bundle::join(dir, path), dirs)?;
             }
         }
     }
@@ -102,32 +106,32 @@ fn add_path_dependencies(
 fn locked(lock: &str, root: &str) -> Option<String> {
     let lock: toml::Table = toml::from_str(lock).ok()?;
     let packages = lock.get("package")?.as_array()?;
-    let text = |package: &toml::Value, key: &str| {
-        let found = package.get(key).and_then(toml::Value::as_str);
-        found.unwrap_or_default().to_string()
+    let field = |package: &toml::Value, key: &str| {
+        let value = package.get(key).and_then(toml::Value::as_str);
+        value.unwrap_or_default().to_string()
     };
 
-    let mut open = vec![root.to_string()];
-    let mut found = BTreeSet::new();
-    while let Some(wanted) = open.pop() {
-        // An entry is `name`, or `name version` if several versions are locked.
-        let mut words = wanted.split(' ');
+    let mut pending = vec![root.to_string()];
+    let mut entries = BTreeSet::new();
+    while let Some(dependency) = pending.pop() {
+        // A dependency is `name`, or `name version` if several versions are locked.
+        let mut words = dependency.split(' ');
         let name = words.next()?;
         let version = words.next();
         let is_match = |package: &&toml::Value| {
-            text(package, "name") == name
-                && version.is_none_or(|version| text(package, "version") == version)
+            field(package, "name") == name
+                && version.is_none_or(|version| field(package, "version") == version)
         };
         let package = packages.iter().find(is_match)?;
 
-        let entry = ["name", "version", "checksum"].map(|key| text(package, key));
-        if found.insert(entry.join(" ")) {
-            let dependencies = package.get("dependencies").and_then(toml::Value::as_array);
-            let names = dependencies.into_iter().flatten();
-            open.extend(names.filter_map(|name| Some(name.as_str()?.to_string())));
+        let entry = ["name", "version", "checksum"].map(|key| field(package, key));
+        let is_new = entries.insert(entry.join(" "));
+        if is_new && let Some(toml::Value::Array(dependencies)) = package.get("dependencies") {
+            let names = dependencies.iter().filter_map(toml::Value::as_str);
+            pending.extend(names.map(String::from));
         }
     }
-    Some(found.into_iter().collect::<Vec<_>>().join("\n"))
+    Some(entries.into_iter().collect::<Vec<_>>().join("\n"))
 }
 
 #[cfg(test)]

@@ -54,26 +54,29 @@ impl<'a> Fingerprints<'a> {
     pub fn own_tests(&self, exercise: &Exercise) -> Result<ContentHash, CourseError> {
         let settings = self.settings(exercise)?;
 
-        let given = self.course.original_files(exercise)?;
+        let files = self.course.original_files(exercise)?;
         // A stage's patches are for the learner, unless its tests name one.
         let names_patch =
             |file: &File| file.name.ends_with(".rs") && file.text().contains(".diff\"");
-        let ignores_patches = exercise.is_stage() && !given.iter().any(names_patch);
+        let ignores_patches = exercise.is_stage() && !files.iter().any(names_patch);
 
-        let given = given
-            .into_iter()
-            .filter(|file| !exercise.files.contains(&file.name))
-            .filter(|file| !(exercise.edits_project() && file.name == STATEMENT))
-            .filter(|file| !(ignores_patches && file.name.ends_with(".diff")))
-            .map(|file| {
-                let content = if exercise.data.contains(&file.name) {
-                    text(&file.bytes)
-                } else {
-                    code(&file.name, &file.bytes)
-                };
-                (file.name, content)
-            });
-        Ok(hash(&settings.to_string(), given))
+        let mut contents = Vec::new();
+        for file in files {
+            let is_answer = exercise.files.contains(&file.name);
+            let is_statement = exercise.edits_project() && file.name == STATEMENT;
+            let is_ignored_patch = ignores_patches && file.name.ends_with(".diff");
+            if is_answer || is_statement || is_ignored_patch {
+                continue;
+            }
+
+            let content = if exercise.data.contains(&file.name) {
+                text(&file.bytes)
+            } else {
+                code(&file.name, &file.bytes)
+            };
+            contents.push((file.name, content));
+        }
+        Ok(hash(&settings.to_string(), contents))
     }
 
     /// Returns everything other than the exercise's files that affects its verdicts.

@@ -109,6 +109,8 @@ impl Dependencies for Kit {
         archive.is_some_and(|it| Path::new(it.trim()).exists()) && self.driver().exists()
     }
 
+    /// Installs the kit, fills Go's build cache with and without the race detector, and builds the
+    /// driver.
     fn build(&self, is_early: bool, quit: &Cancel, state: &Mutex<State>) -> Result<(), JudgeError> {
         fs_util::create_dir_all(&self.dir)?;
         let path = self.dir.with_extension("lock");
@@ -123,12 +125,16 @@ impl Dependencies for Kit {
         }
 
         let query = |args: &[&str]| self.run(args, quit, &mut |_| {});
-        let listed = query(&[["list", "-deps"], PACKAGES].concat())?;
+        let packages = query(&[["list", "-deps"], PACKAGES].concat())?;
         let mut done = 0;
-        let total = 2 * listed.lines().count();
-        let mut build = |race: &str| {
-            let mut args = vec!["build", "-v", race];
-            args.extend(is_early.then_some("-p=1").into_iter().chain(PACKAGES));
+        // Each package is built twice: without the race detector, and with it.
+        let total = 2 * packages.lines().count();
+        let mut build_packages = |race_flag: &str| {
+            let mut args = vec!["build", "-v", race_flag];
+            if is_early {
+                args.push("-p=1");
+            }
+            args.extend(PACKAGES);
             self.run(&args, quit, &mut |name| {
                 done = total.min(done + 1);
                 let name = name.into();
@@ -136,12 +142,15 @@ impl Dependencies for Kit {
             })
         };
 
-        build("-race=false")?;
-        let package = format!("./{}", go::DRIVER);
-        query(&["build", "-o", &self.driver().to_string_lossy(), &package])?;
+        build_packages("-race=false")?;
+        let driver = format!("./{}", go::DRIVER);
+        query(&["build", "-o", &self.driver().to_string_lossy(), &driver])?;
 
-        let probe = |_| query(&["run", "-race", &format!("{package}/probe")]);
-        let problem = match build("-race").and_then(probe) {
+        let race_check = match build_packages("-race") {
+            Ok(_) => query(&["run", "-race", &format!("{driver}/probe")]),
+            Err(error) => Err(error),
+        };
+        let race_problem = match race_check {
             Ok(_) => String::new(),
             Err(JudgeError::Cancelled) => return Err(JudgeError::Cancelled),
             Err(_) if self.go.c_compiler.is_none() => {
@@ -154,11 +163,11 @@ impl Dependencies for Kit {
                 self.dir.display()
             ),
         };
-        fs::write(self.dir.join("race"), problem)?;
+        fs::write(self.dir.join("race"), race_problem)?;
+
+        // `is_built` looks for this archive, because Go evicts files from its cache.
         let archive = query(&["list", "-export", "-f={{.Export}}", "testing"])?;
-        Ok(fs::write(
-            self.dir.join("built"),
-            self.dependencies_key() + &archive,
-        )?)
+        fs::write(self.dir.join("built"), self.dependencies_key() + &archive)?;
+        Ok(())
     }
 }

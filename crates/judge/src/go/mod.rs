@@ -42,10 +42,10 @@ pub(crate) fn run(request: &Request<'_>) -> driver::Run {
     let dependent = Dependent::Group("the Go exercises".into());
     judge.first_builds.wait(&kit, &dependent, request)?;
 
-    let mut given = course.original_files(exercise)?;
-    given.extend(go::own_module(course.bundle(), exercise)?);
-    let own = &request.sources.files;
-    let stage = Stage::create(request, &given)?;
+    let mut course_files = course.original_files(exercise)?;
+    course_files.extend(go::own_module(course.bundle(), exercise)?);
+    let answer_files = &request.sources.files;
+    let stage = Stage::create(request, &course_files)?;
     let dir = std::path::absolute(&stage.dir)?;
     let output = tempfile::tempdir_in(&dir)?;
 
@@ -54,25 +54,25 @@ pub(crate) fn run(request: &Request<'_>) -> driver::Run {
         let options = options
             .iter()
             .flat_map(|(name, value)| [name.into(), value.clone()]);
-        let files = own.iter().map(|file| OsString::from(&file.name));
+        let files = answer_files.iter().map(|file| OsString::from(&file.name));
         let args = options.chain([command.into()]).chain(files).collect();
         driver::job(request, &kit.driver(), args, kit.go.env())
     };
 
     request.report(JudgeStep::Compiling);
     // The driver rejects cgo, so a build runs none of the code and reads only its directory.
-    let build = Job {
+    let build_job = Job {
         limits: BUILD_LIMITS,
         ..job("build")?
     };
-    let (build_report, built) = driver::listen(request, &judge.supervisor, &build)?;
+    let (build_report, build_outcome) = driver::listen(request, &judge.supervisor, &build_job)?;
     if !build_report.load_errors.is_empty() {
-        return Ok((build_report, built));
+        return Ok((build_report, build_outcome));
     }
 
     let supervisor = untrusted::driver_supervisor(judge, vec![kit.driver()]);
     let (mut report, outcome) = driver::listen(request, &supervisor, &job("run")?)?;
-    report.compile = built.wall;
+    report.compile = build_outcome.wall;
     report.notes.extend(build_report.notes);
     Ok((report, outcome))
 }

@@ -49,17 +49,17 @@ impl GoToolchain {
         let [root, version_text, cache, compiler] = lines[..] else {
             return Err(broken(format!("its output is unexpected: {settings:.200}")));
         };
-        let Some(version) = Version::find(version_text).filter(|it| *it >= MINIMUM) else {
+        let Some(version) = Version::find(version_text).filter(|version| *version >= MINIMUM)
+        else {
             let what =
                 format!("the exercises need Go {MINIMUM} or later, but {root} has {version_text}");
             return Err(EnvironmentError::new(what, INSTALL));
         };
 
+        // `CC` may include arguments.
         let is_installed = |command: &&str| {
-            command
-                .split(' ')
-                .next()
-                .is_some_and(|it| which::which(it).is_ok())
+            let program = command.split(' ').next().unwrap_or_default();
+            which::which(program).is_ok()
         };
         let c_compiler = [compiler, "gcc", "clang"].into_iter().find(is_installed);
 

@@ -69,7 +69,7 @@ const RABBITMQ: Tool = Tool {
 /// Returns the first usable installation. A successful search is cached. A failed one is repeated,
 /// so that a server can be installed while watch mode is running.
 pub fn find_server(server: LabServer) -> Result<Program, EnvironmentError> {
-    static FOUND: Mutex<BTreeMap<&str, Program>> = Mutex::new(BTreeMap::new());
+    static CACHE: Mutex<BTreeMap<&str, Program>> = Mutex::new(BTreeMap::new());
     let product = server.product();
     if cfg!(windows) {
         return Err(EnvironmentError::new(
@@ -78,8 +78,8 @@ pub fn find_server(server: LabServer) -> Result<Program, EnvironmentError> {
         ));
     }
 
-    let mut found = lock(&FOUND);
-    if let Some(program) = found.get(product) {
+    let mut cache = lock(&CACHE);
+    if let Some(program) = cache.get(product) {
         return Ok(program.clone());
     }
 
@@ -89,7 +89,8 @@ pub fn find_server(server: LabServer) -> Result<Program, EnvironmentError> {
         LabServer::Rabbitmq => (&RABBITMQ, probe_rabbitmq),
     };
     let program = search(product, tool, probe)?;
-    Ok(found.entry(product).or_insert(program).clone())
+    cache.insert(product, program.clone());
+    Ok(program)
 }
 
 /// Finds a server that needs nothing but its own executable.

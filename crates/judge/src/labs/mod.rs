@@ -126,7 +126,11 @@ impl Lease<'_> {
             }
 
             match instance.prepare(cancel) {
-                Ok(()) => return Ok(self.instance.insert(instance).endpoints.clone()),
+                Ok(()) => {
+                    let endpoints = instance.endpoints.clone();
+                    self.instance = Some(instance);
+                    return Ok(endpoints);
+                }
                 Err(JudgeError::Cancelled) => {
                     self.instance = Some(instance);
                     return Err(JudgeError::Cancelled);
@@ -195,10 +199,18 @@ pub(super) fn with_servers(
         if let Err(error) = lease.check() {
             verdict.blame(error);
             verdict.endpoints.clear();
-        } else if let VerdictKind::TimedOut { .. } | VerdictKind::OutOfMemory { .. } = verdict.kind
-            && lease.stop_unless_resettable()
-        {
-            verdict.endpoints.clear();
+            continue;
+        }
+
+        let hit_limit = matches!(
+            verdict.kind,
+            VerdictKind::TimedOut { .. } | VerdictKind::OutOfMemory { .. }
+        );
+        if hit_limit {
+            let was_stopped = lease.stop_unless_resettable();
+            if was_stopped {
+                verdict.endpoints.clear();
+            }
         }
     }
     Ok(())

@@ -27,14 +27,14 @@ pub enum Rechecked {
     Broken(CourseError),
 }
 
-/// Judges an exercise in the workspace at `root`, unless `known` shows that the same sources
+/// Judges an exercise in the workspace at `root`, unless `cache` shows that the same sources
 /// have already passed.
 pub fn recheck(
     judge: &Judge,
     root: &Path,
     exercise: &Exercise,
     fingerprints: &Fingerprints<'_>,
-    known: Option<&PassCache>,
+    cache: Option<&PassCache>,
     cancel: &Cancel,
     on: &mut dyn FnMut(JudgeStep),
 ) -> Result<Rechecked, Cancelled> {
@@ -56,12 +56,18 @@ pub fn recheck(
     if cancel.is_cancelled() {
         return Err(Cancelled);
     }
-    if let Some(tests) = known.and_then(|known| known.passed(exercise, &key)) {
+    if let Some(cache) = cache
+        && let Some(tests) = cache.passed(exercise, &key)
+    {
         return Ok(Rechecked::Unchanged(tests));
     }
 
     let verdict = judge.judge(course, exercise, &sources, cancel, on)?;
-    let key = verdict.updated_sources.as_deref().map_or(key, key_of);
+    // A project's build may have changed the sources, for example by updating a lock file.
+    let key = match &verdict.updated_sources {
+        Some(updated) => key_of(updated),
+        None => key,
+    };
     Ok(Rechecked::Judged {
         verdict: Box::new(verdict),
         sources,

@@ -27,6 +27,23 @@ pub(super) fn adapt(source: &str, module: &str, answer: &[String]) -> String {
     source
 }
 
+/// Returns whether `tokens` start with a call such as `crate::name!(...)`.
+fn is_exported_macro_call(tokens: &[TokenTree]) -> bool {
+    let [
+        TokenTree::Ident(root),
+        _colon,
+        _second_colon,
+        _name,
+        bang,
+        TokenTree::Group(_),
+        ..,
+    ] = tokens
+    else {
+        return false;
+    };
+    root == "crate" && is_punct(bang, '!')
+}
+
 struct Adapter<'a> {
     module: &'a str,
     answer: &'a [String],
@@ -34,24 +51,18 @@ struct Adapter<'a> {
 }
 
 impl Adapter<'_> {
+    /// Records the edits that make the tests work as a module, and read the answer at run time.
     fn visit(&mut self, stream: TokenStream) {
         let tokens: Vec<TokenTree> = stream.into_iter().collect();
         for (index, token) in tokens.iter().enumerate() {
-            // These characters precede `'static`, `*const` and const generics.
-            let is_item = index == 0 || !"'*<,".chars().any(|it| is_punct(&tokens[index - 1], it));
+            // These characters precede `'static`, `*const` and const generics, which aren't items.
+            let follows = |character| index > 0 && is_punct(&tokens[index - 1], character);
+            let is_item = !"'*<,".chars().any(follows);
 
             match &tokens[index..] {
                 [TokenTree::Group(group), ..] => self.visit(group.stream()),
                 // `#[macro_export]` puts a macro at the root of the whole crate.
-                [
-                    TokenTree::Ident(word),
-                    _,
-                    _,
-                    _,
-                    bang,
-                    TokenTree::Group(_),
-                    ..,
-                ] if word == "crate" && is_punct(bang, '!') => {}
+                call if is_exported_macro_call(call) => {}
                 [TokenTree::Ident(word), next, ..] if word == "crate" && is_punct(next, ':') => {
                     self.replace(token, format!("crate::{}", self.module));
                 }

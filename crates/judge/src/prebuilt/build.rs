@@ -46,21 +46,22 @@ pub fn build(judge: &Judge, course: &Course, dir: &Path) -> anyhow::Result<Summa
     let toolchain = judge.toolchain()?;
     // Another build in the same target directory may have replaced a recorded group's dependencies.
     judge.groups.discard_records();
-    let sources = judge.cache.join("prebuilt");
-    cleanup::remove_dir(&sources);
+    let source_dir = judge.cache.join("prebuilt");
+    cleanup::remove_dir(&source_dir);
 
-    let mut root = String::from(ROOT);
-    let mut contents = format!("version {VERSION}\nkit {}\n", judge.groups.kit.display());
+    let mut main_code = String::from(ROOT);
+    let mut index = format!("version {VERSION}\nkit {}\n", judge.groups.kit.display());
     let mut modules = BTreeSet::new();
-    let mut names = BTreeSet::new();
+    let mut exercise_names = BTreeSet::new();
     let mut notes = Vec::new();
     let mut crates = BTreeSet::new();
-    let mut search = BTreeSet::new();
+    let mut search_paths = BTreeSet::new();
 
     for exercise in versions {
         let module = module_of(course, exercise)?;
         // The languages of a ticket share their tests.
-        if !modules.insert(module.clone()) {
+        let is_new = modules.insert(module.clone());
+        if !is_new {
             continue;
         }
 
@@ -77,36 +78,37 @@ pub fn build(judge: &Judge, course: &Course, dir: &Path) -> anyhow::Result<Summa
             continue;
         }
 
-        write_module(exercise, &files, &module, &sources)?;
-        root += &format!("#[path = {:?}]\nmod {module};\n", exercise.root_path());
+        write_module(exercise, &files, &module, &source_dir)?;
+        main_code += &format!("#[path = {:?}]\nmod {module};\n", exercise.root_path());
         // The wheel's bill of materials lists the crates of these groups.
-        contents += &format!("module {module}\ngroup {}\n", course.group(exercise).name);
-        names.insert(&exercise.name);
+        index += &format!("module {module}\ngroup {}\n", course.group(exercise).name);
+        exercise_names.insert(&exercise.name);
 
-        let answer = Sources::from_files(Vec::new());
+        let no_answer = Sources::from_files(Vec::new());
         let never = Cancel::new();
-        let request = judge.request(course, exercise, &answer, &never);
+        let request = judge.request(course, exercise, &no_answer, &never);
         let artifacts = request.dependencies(course.group(exercise), toolchain)?;
         crates.extend(artifacts.crates.clone());
-        search.extend(artifacts.search.clone());
+        search_paths.extend(artifacts.search.clone());
     }
-    root += &format!("const CONTENTS: &str = {contents:?};\n");
-    fs_util::write(&sources.join("main.rs"), root)?;
+    main_code += &format!("const CONTENTS: &str = {index:?};\n");
+    fs_util::write(&source_dir.join("main.rs"), main_code)?;
 
     fs::create_dir_all(dir).with_context(|| format!("cannot create {}", dir.display()))?;
     let program = program::path_in(&std::path::absolute(dir)?);
     let artifacts = Artifacts {
         crates: crates.into_iter().collect(),
-        search: search.into_iter().collect(),
+        search: search_paths.into_iter().collect(),
     };
-    compile(judge, &sources, &artifacts, &program)?;
+    compile(judge, &source_dir, &artifacts, &program)?;
     Ok(Summary {
         program,
-        exercises: names.len(),
+        exercises: exercise_names.len(),
         notes,
     })
 }
 
+/// Compiles the crate in the directory `sources` into the test executable `program`.
 fn compile(
     judge: &Judge,
     sources: &Path,

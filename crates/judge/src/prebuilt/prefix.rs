@@ -22,16 +22,19 @@ pub fn run_tests(
     cancel: &Cancel,
     sink: &mut dyn FnMut(Stream, &[u8]),
 ) -> Result<Outcome, EnvironmentError> {
+    // Only a prebuilt binary's test names have a prefix, which the caller must not see.
     let variable = job.env.iter().find(|(name, _)| name == PREFIX_VARIABLE);
     let Some(prefix) = variable.and_then(|(_, value)| value.as_ref()?.to_str()) else {
         return Ok(supervisor.run(job, cancel, sink)?);
     };
+    let tests = list(&job.program, prefix)?;
     let job = Job {
-        args: arguments(&job.args, prefix, &list(&job.program, prefix)?),
+        args: arguments(&job.args, prefix, &tests),
         ..job.clone()
     };
 
-    let [mut out, mut err] = [prefix; 2].map(Stripper::new);
+    let mut out = Stripper::new(prefix);
+    let mut err = Stripper::new(prefix);
     let mut outcome = supervisor.run(&job, cancel, &mut |stream, bytes| match stream {
         Stream::Out => sink(stream, &out.push(bytes)),
         Stream::Err => sink(stream, &err.push(bytes)),
@@ -90,15 +93,17 @@ fn arguments(original: &[OsString], prefix: &str, tests: &[String]) -> Vec<OsStr
             .iter()
             .any(|pattern| test == *pattern || (!is_exact && test.contains(pattern)))
     };
-    let selected = tests
-        .iter()
-        .filter(|test| (filters.is_empty() || matches(test, &filters)) && !matches(test, &skipped))
-        .map(|test| format!("{prefix}{test}").into());
 
     // Without a filter, libtest would run every test. An empty name matches no tests.
     options.extend(["--exact", ""]);
-    let options = options.into_iter().map(OsString::from);
-    options.chain(selected).collect()
+    let mut args: Vec<OsString> = options.into_iter().map(OsString::from).collect();
+    for test in tests {
+        let is_selected = filters.is_empty() || matches(test, &filters);
+        if is_selected && !matches(test, &skipped) {
+            args.push(format!("{prefix}{test}").into());
+        }
+    }
+    args
 }
 
 /// Deletes the prefix from a stream, even where it is split between two chunks.

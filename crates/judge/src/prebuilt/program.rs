@@ -94,18 +94,23 @@ pub(super) fn query(path: &Path, args: &[&str]) -> Result<String, Unavailable> {
     if !path.exists() {
         return Err(Unavailable::Missing(path.into()));
     }
+
     let mut command = Command::new(path);
     for (name, _) in clean_env() {
         command.env_remove(name);
     }
+
     let cause = match probe(command.args(args)) {
-        Ok(done) if done.status.success() => {
-            return Ok(String::from_utf8_lossy(&done.stdout).into());
+        Ok(output) if output.status.success() => {
+            return Ok(String::from_utf8_lossy(&output.stdout).into());
         }
-        Ok(done) => match String::from_utf8_lossy(&done.stderr).trim().lines().next() {
-            Some(message) => message.into(),
-            None => done.status.to_string(),
-        },
+        Ok(output) => {
+            let stderr = String::from_utf8_lossy(&output.stderr);
+            match stderr.trim().lines().next() {
+                Some(message) => message.into(),
+                None => output.status.to_string(),
+            }
+        }
         Err(error) => error.to_string(),
     };
     let path = path.into();

@@ -29,8 +29,8 @@ pub(super) fn imports(source: &[u8]) -> Option<Modules> {
         return None;
     }
     let key = ContentHash::of([("", source)]);
-    if let Some(known) = lock(&CACHE).get(&key) {
-        return known.clone();
+    if let Some(modules) = lock(&CACHE).get(&key) {
+        return modules.clone();
     }
 
     let modules = parse(source);

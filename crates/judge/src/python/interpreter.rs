@@ -120,12 +120,12 @@ impl Python {
 
         let broken = |cause: &str| {
             let what = format!("{} doesn't work: {cause}", program.display());
-            let fix = format!("repair it, select another version in its manager, or {INSTALL}");
-            EnvironmentError::new(what, fix)
+            let help = format!("repair it, select another version in its manager, or {INSTALL}");
+            EnvironmentError::new(what, help)
         };
         let output = supervise::probe(&mut command).map_err(|error| broken(&error.to_string()))?;
-        let text = String::from_utf8_lossy(&output.stdout);
-        let lines: Vec<&str> = text.lines().collect();
+        let stdout = String::from_utf8_lossy(&output.stdout);
+        let lines: Vec<&str> = stdout.lines().collect();
 
         if let [.., version, prefix, path] = lines[..]
             && output.status.success()
@@ -142,7 +142,7 @@ impl Python {
             });
         }
 
-        let errors = String::from_utf8_lossy(&output.stderr) + "\n" + text.as_ref();
+        let errors = String::from_utf8_lossy(&output.stderr) + "\n" + stdout.as_ref();
         let status = output.status.to_string();
         let cause = errors.trim().lines().next().unwrap_or(&status);
         if cause.starts_with("Python was not found") {

@@ -22,9 +22,11 @@ const RUN_TESTS: &str = include_str!("run_tests.py");
 pub(crate) fn run(request: &Request<'_>) -> driver::Run {
     let judge = request.judge;
     let exercise = request.exercise;
+
     let python = judge.python()?;
     let stage = Stage::create(request, &request.course.original_files(exercise)?)?;
     request.report(JudgeStep::Testing { done: 0, total: 0 });
+
     let mut args = Vec::from(Python::OPTIONS.map(OsString::from));
     args.extend([
         "-c".into(),
@@ -40,7 +42,10 @@ pub(crate) fn run(request: &Request<'_>) -> driver::Run {
         Some(TestFilter::Except(names)) => args.extend(["except".into(), names.join(",").into()]),
         Some(TestFilter::AnyOf(_) | TestFilter::Lacks { .. }) | None => {}
     }
+
     let job = driver::job(request, &python.path, args, Python::env())?;
+
+    // In a sandbox, the interpreter must be able to read its own installation.
     let mut installation = vec![python.path.clone()];
     installation.extend(["lib", "lib64"].map(|dir| python.prefix.join(dir)));
     let supervisor = untrusted::driver_supervisor(judge, installation);

@@ -14,7 +14,7 @@ use super::imports::{Modules, imports};
 /// An export includes the learner's own README.
 const README: &str = "README.md";
 
-/// Returns the added files that the code in `own` uses, directly or through other added files.
+/// Returns the added files that the code in `answer` uses, directly or through other added files.
 ///
 /// `read` returns the added files in the exercise's directory, except the paths that its argument
 /// matches.
@@ -23,30 +23,33 @@ const README: &str = "README.md";
 /// Fails if `read` does.
 pub fn used_files<E>(
     exercise: &Exercise,
-    own: &[File],
+    answer: &[File],
     read: impl Fn(&dyn Fn(&str) -> bool) -> Result<Vec<File>, E>,
 ) -> Result<Vec<File>, E> {
     let mut code = BTreeMap::new();
-    add_code(&mut code, own);
+    add_code(&mut code, answer);
     // A directory named `practice` isn't what `import practice` refers to.
     let is_course_module = |entry: &str| {
         let mut files = exercise.files.iter().chain(&exercise.given);
         files.any(|file| file == entry || file.strip_suffix(".py") == Some(entry))
     };
-    let tests = exercise.tests_file();
+    let tests_file = exercise.tests_file();
 
+    // Each round reads the files that the code so far uses, until it finds no new code.
     loop {
-        let files = read(&|path| {
+        let is_excluded = |path: &str| {
             let entry = path.split('/').next().unwrap_or(path);
-            if is_course_module(entry) || entry == tests {
+            if is_course_module(entry) || entry == tests_file {
                 return true;
             }
-            entry != README && !code.values().any(|file| file.uses(entry))
-        })?;
+            let is_used = entry == README || code.values().any(|file| file.uses(entry));
+            !is_used
+        };
+        let files = read(&is_excluded)?;
 
-        let known = code.len();
+        let count_before = code.len();
         add_code(&mut code, &files);
-        if code.len() == known {
+        if code.len() == count_before {
             return Ok(files);
         }
     }

@@ -85,11 +85,11 @@ impl Canary {
         &self,
         dir: &Path,
         artifacts: &Artifacts,
-        known: &Workarounds,
+        workarounds: &Workarounds,
         cancel: &Cancel,
     ) -> Result<Option<String>, JudgeError> {
-        let mut linkers = vec![known.linker.clone()];
-        if known.linker.is_some() {
+        let mut linkers = vec![workarounds.linker.clone()];
+        if workarounds.linker.is_some() {
             linkers.push(None);
         }
 
@@ -115,9 +115,11 @@ impl Canary {
             );
             first_error.get_or_insert(error);
 
+            // Reading cargo's configuration is only necessary once the first candidates have
+            // failed.
             if tried == linkers.len() && linkers.len() <= 2 {
-                let more = configured_linkers(&self.toolchain, &self.dir);
-                linkers.extend(more.into_iter().map(Some));
+                let configured = configured_linkers(&self.toolchain, &self.dir);
+                linkers.extend(configured.into_iter().map(Some));
             }
         }
 
@@ -151,18 +153,18 @@ impl Canary {
         Ok(rustc::compile(&self.supervisor, &compilation, cancel)?.0)
     }
 
-    /// Finds a libtest output format that we can parse.
+    /// Finds a libtest output format that we can parse, starting with the `preferred` one.
     fn detect_format(
         &self,
         dir: &Path,
-        known: Format,
+        preferred: Format,
         cancel: &Cancel,
     ) -> Result<Format, JudgeError> {
-        let other = match known {
+        let fallback = match preferred {
             Format::Json => Format::Plain,
             Format::Plain => Format::Json,
         };
-        for format in [known, other] {
+        for format in [preferred, fallback] {
             if format == Format::Json && !self.lists_tests(dir, cancel)? {
                 continue;
             }
@@ -245,21 +247,20 @@ fn source(artifacts: &Artifacts) -> String {
 /// Checks the canary's report. Returns `None` if the output wasn't parsed correctly, and an error
 /// if a test that should pass failed.
 fn check_report(report: &Report) -> Option<Result<(), EnvironmentError>> {
-    let end = |name: &str| {
-        report
-            .tests
-            .iter()
-            .find(|test| test.name == name)?
-            .end
-            .as_ref()
+    let result_of = |name: &str| {
+        let test = report.tests.iter().find(|test| test.name == name)?;
+        test.end.as_ref()
     };
-    let failed_on_purpose = |end: &TestResult| matches!(end, TestResult::Failed { output, .. } if output.contains("intentional"));
-    if !report.finished || !end("fails").is_some_and(failed_on_purpose) {
+    let failed_on_purpose = match result_of("fails") {
+        Some(TestResult::Failed { output, .. }) => output.contains("intentional"),
+        _ => false,
+    };
+    if !report.finished || !failed_on_purpose {
         return None;
     }
 
     for name in ["passes", "connects"] {
-        if let Some(TestResult::Failed { output, .. }) = end(name) {
+        if let Some(TestResult::Failed { output, .. }) = result_of(name) {
             let why = output
                 .lines()
                 .find(|line| line.contains("(os error") || line.contains(": "));
@@ -270,7 +271,11 @@ fn check_report(report: &Report) -> Option<Result<(), EnvironmentError>> {
             )));
         }
     }
-    (end("passes") == Some(&TestResult::Ok)).then_some(Ok(()))
+
+    match result_of("passes") {
+        Some(TestResult::Ok) => Some(Ok(())),
+        _ => None,
+    }
 }
 
 fn build_error(why: &str) -> EnvironmentError {

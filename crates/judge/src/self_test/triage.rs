@@ -83,6 +83,7 @@ fn may_be_environmental(verdict: &Verdict) -> bool {
         VerdictKind::Passed
         | VerdictKind::TooMuchOutput { .. }
         | VerdictKind::OutOfMemory { .. } => false,
+        // E0463 is a missing crate, such as the standard library.
         VerdictKind::CompileFailed => verdict
             .diagnostics
             .iter()

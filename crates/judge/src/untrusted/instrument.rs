@@ -78,22 +78,25 @@ impl Rewriter<'_> {
         }
     }
 
+    /// Nests a test in a function of the same name, which signs a receipt if the test succeeds.
     fn wrap(&mut self, test: &Test, scope: Scope<'_>) {
         let name = &test.name;
         let signer = self.signer;
-        let id = format!("{signer}::module_path!(), {signer}::stringify!({name})");
+        let test_id = format!("{signer}::module_path!(), {signer}::stringify!({name})");
         let (keyword, call) = if test.is_async {
             ("async fn", format!("{name}().await"))
         } else {
             ("fn", format!("{name}()"))
         };
+
         let wrapper = match test.success {
-            Success::Returns => format!("{{ {call}; {signer}::sign({id});"),
+            Success::Returns => format!("{{ {call}; {signer}::sign({test_id});"),
             Success::ReturnsOk => {
-                format!("-> {signer}::ExitCode {{ return {signer}::sign_if_ok({call}, {id});")
+                format!("-> {signer}::ExitCode {{ return {signer}::sign_if_ok({call}, {test_id});")
             }
-            Success::Panics => format!("{{ let _guard = {signer}::SignOnPanic({id}); {call};"),
+            Success::Panics => format!("{{ let _guard = {signer}::SignOnPanic({test_id}); {call};"),
         };
+
         self.insert(test.start, &format!(" {keyword} {name}() {wrapper}"));
         self.insert(test.end, " }");
         match scope {
@@ -157,7 +160,10 @@ impl Test {
         let is_qualifier = |token: &&TokenTree| {
             is(token, "pub") || is(token, "async") || is_group(token, Delimiter::Parenthesis)
         };
-        let (qualifiers, tokens) = tokens.split_at(tokens.iter().take_while(is_qualifier).count());
+        let qualifier_count = tokens.iter().take_while(is_qualifier).count();
+        let (qualifiers, tokens) = tokens.split_at(qualifier_count);
+
+        // In a macro, the name and the body may be metavariables, such as `$name`.
         let (name, tokens) = match tokens {
             [keyword, ..] if !is(keyword, "fn") => return None,
             [_, dollar, name, rest @ ..] if is(dollar, "$") => (format!("${name}"), rest),
@@ -172,7 +178,7 @@ impl Test {
         }
 
         let is_body = |token: &TokenTree| is_group(token, Delimiter::Brace);
-        let (body, success) = match tokens {
+        let (body_index, success) = match tokens {
             [first, ..] if is_body(first) => (0, Success::Returns),
             [dollar, _, ..] if is(dollar, "$") => (1, Success::Returns),
             [arrow, ..] if is(arrow, "-") => (tokens.iter().position(is_body)?, Success::ReturnsOk),
@@ -188,9 +194,9 @@ impl Test {
                 success
             },
             start,
-            end: tokens[body].span().byte_range().end,
+            end: tokens[body_index].span().byte_range().end,
         };
-        Some((test, &tokens[body + 1..]))
+        Some((test, &tokens[body_index + 1..]))
     }
 }
 

@@ -60,6 +60,7 @@ pub fn judge(
     worker: &str,
     sandboxed: bool,
 ) -> Result<(Verdict, Confirmed), EnvironmentError> {
+    // A missing toolchain is the grader's problem, so it must not become a verdict.
     judge.compiler(exercise.runner())?;
 
     let mut judge = judge.for_worker(worker);
@@ -77,17 +78,18 @@ pub fn judge(
         }
     };
 
-    let verdict = judge.judge(course, exercise, sources, &Cancel::new(), &mut |_| {});
-    let checked = verdict.map(|mut verdict| {
-        let confirmed = match &judge.trust {
-            Trust::Untrusted { receipts, .. } => receipts.check(exercise, &mut verdict),
-            _ => Confirmed::as_reported(&verdict),
-        };
-        (verdict, confirmed)
-    });
-    remove_dir(&judge.cache);
+    let Ok(mut verdict) = judge.judge(course, exercise, sources, &Cancel::new(), &mut |_| {})
+    else {
+        remove_dir(&judge.cache);
+        return Err(EnvironmentError::new("judging was canceled", "try again"));
+    };
 
-    checked.map_err(|_| EnvironmentError::new("judging was canceled", "try again"))
+    let confirmed = match &judge.trust {
+        Trust::Untrusted { receipts, .. } => receipts.check(exercise, &mut verdict),
+        _ => Confirmed::as_reported(&verdict),
+    };
+    remove_dir(&judge.cache);
+    Ok((verdict, confirmed))
 }
 
 /// Returns the supervisor for compiling the code. In the sandbox, the compiler can write only
@@ -115,12 +117,17 @@ pub(crate) fn test_supervisor(
     else {
         return judge.supervisor.clone();
     };
+
     let mut sandbox = sandbox(judge, write);
     // A program from conda or in the teacher's home directory isn't among the system's files.
-    let programs = exercise.needs().programs.iter();
-    for path in programs.filter_map(|it| find_program(*it).ok()?.canonicalize().ok()) {
-        sandbox.read.extend([path.with_file_name("../lib"), path]);
+    for program in exercise.needs().programs {
+        if let Ok(path) = find_program(*program)
+            && let Ok(path) = path.canonicalize()
+        {
+            sandbox.read.extend([path.with_file_name("../lib"), path]);
+        }
     }
+
     sandbox.write.push(receipts.dir.clone());
     sandbox.offline = Sandbox::network_gap().is_none();
     judge.supervisor.sandboxed(sandbox)

@@ -85,24 +85,35 @@ impl Receipts {
 
     /// Corrects `verdict` if it counts a test as passed that should have a receipt but doesn't.
     pub(super) fn check(&self, exercise: &Exercise, verdict: &mut Verdict) -> Confirmed {
-        let passed = verdict.passed.iter();
-        let tests: BTreeSet<String> = passed
+        let confirmed_tests: BTreeSet<String> = verdict
+            .passed
+            .iter()
             .filter(|test| self.has_receipt(exercise, test))
             .cloned()
             .collect();
-        let wrapped = self.instrumented.tests.iter();
-        let missing: Vec<&String> = wrapped.filter(|test| !tests.contains(*test)).collect();
-        let forged = missing.iter().filter(|test| verdict.passed.contains(test));
-        let forged: Vec<&String> = forged.copied().collect();
-        reject(verdict, &forged);
+
+        let mut has_all_receipts = true;
+        let mut forged_passes = Vec::new();
+        for test in &self.instrumented.tests {
+            if confirmed_tests.contains(test) {
+                continue;
+            }
+            has_all_receipts = false;
+            if verdict.passed.contains(test) {
+                forged_passes.push(test);
+            }
+        }
+        reject(verdict, &forged_passes);
+
         // Keep reports reproducible if the compiler quotes a rewritten line.
         for diagnostic in &mut verdict.diagnostics {
             diagnostic.rendered = diagnostic.rendered.replace(&self.module, "receipts");
         }
+
         Confirmed {
-            is_complete: missing.is_empty() && !self.instrumented.has_generated,
+            is_complete: has_all_receipts && !self.instrumented.has_generated,
             listed: verdict.expected.clone(),
-            tests,
+            tests: confirmed_tests,
         }
     }
 
