@@ -21,7 +21,7 @@ pub(super) enum Block<'a> {
     Output,
 }
 
-pub(super) fn blocks(verdict: &Verdict, brief: bool) -> Vec<Block<'_>> {
+pub(super) fn blocks<'v>(verdict: &'v Verdict, format: Format<'_>) -> Vec<Block<'v>> {
     let diagnostics = |level| {
         verdict
             .diagnostics
@@ -30,7 +30,7 @@ pub(super) fn blocks(verdict: &Verdict, brief: bool) -> Vec<Block<'_>> {
     };
 
     // Unimplemented steps come last, so that they can't push a bug off the screen.
-    let groups = group(verdict.current_failures(), brief).into_iter();
+    let groups = group(verdict.current_failures(), format.brief).into_iter();
     let (steps, bugs): (Vec<_>, Vec<_>) = groups.partition(|group| group[0].is_todo());
 
     let mut blocks: Vec<Block<'_>> = diagnostics(Level::Error).map(Block::Error).collect();
@@ -44,7 +44,8 @@ pub(super) fn blocks(verdict: &Verdict, brief: bool) -> Vec<Block<'_>> {
         verdict.kind,
         VerdictKind::Passed | VerdictKind::TestsFailed | VerdictKind::CompileFailed
     );
-    if !verdict.output.trim_end().is_empty() && (was_cut_short || !brief) {
+    let has_output = !verdict.output.trim_end().is_empty();
+    if has_output && (was_cut_short || !format.brief) {
         blocks.push(Block::Output);
     }
     blocks.extend(diagnostics(Level::Warning).map(Block::Warning));
@@ -54,7 +55,7 @@ pub(super) fn blocks(verdict: &Verdict, brief: bool) -> Vec<Block<'_>> {
 impl Block<'_> {
     pub fn render(&self, verdict: &Verdict, format: Format<'_>) -> Ranking {
         let style = format.style;
-        let output = |title: String, text, indent| {
+        let output_rows = |title: String, text, indent| {
             let mut rows = format.rows(ESSENTIAL, &title);
             rows.extend(excerpt(text, indent, format));
             rows
@@ -68,12 +69,12 @@ impl Block<'_> {
                 Some(step) => step_rows(step, group, format),
                 None => failure_rows(group, timeouts::small_inputs_pass(verdict), format),
             },
-            Self::Printed(printed) => output(
+            Self::Printed(printed) => output_rows(
                 title(Mark::Passed, &printed.test, style),
                 &printed.output,
                 "    ",
             ),
-            Self::Output => output(
+            Self::Output => output_rows(
                 style.paint(Tone::Dim, "Test output:"),
                 &verdict.output,
                 "  ",

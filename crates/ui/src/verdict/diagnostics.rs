@@ -11,30 +11,38 @@ use crate::style::Style;
 /// Wraps and ranks the message. Its title, its location and the learner's line are essential.
 pub(super) fn rows(diagnostic: &Diagnostic, format: Format<'_>) -> Vec<Row> {
     let location = diagnostic.location.as_deref();
-    let mut gutter = location.and_then(gutter_of);
+    // The line number in front of the learner's line, until that line has been seen.
+    let mut awaited_gutter = location.and_then(gutter_of);
 
     let mut rows = Vec::new();
     let mut follows_location = false;
     for mut group in snippet::wrap(lines(diagnostic, format.style), format.width) {
-        let first = console::strip_ansi_codes(&group[0])
+        let text = console::strip_ansi_codes(&group[0])
             .trim_start()
             .to_string();
 
         // A suggestion repeats the line under the same number, so only the first one counts.
-        let is_own_line = gutter
-            .take_if(|gutter| first.starts_with(gutter.as_str()))
-            .is_some();
-        let own_location = location.filter(|location| first.ends_with(location));
-        let is_location = own_location.is_some();
-        if let Some(named) = first.strip_prefix("--> ").or(own_location) {
-            group[0] = format.location_line(&group[0], named);
+        let is_learners_line = awaited_gutter
+            .as_ref()
+            .is_some_and(|gutter| text.starts_with(gutter));
+        if is_learners_line {
+            awaited_gutter = None;
         }
 
-        // Python's and Go's line has no number, and comes right after the location.
-        let is_essential = rows.is_empty() || is_location || is_own_line || follows_location;
-        follows_location = is_location && first.starts_with("at ");
+        let is_location = location.is_some_and(|location| text.ends_with(location));
+        if let Some(any_location) = text.strip_prefix("--> ") {
+            group[0] = format.location_line(&group[0], any_location);
+        } else if is_location && let Some(location) = location {
+            group[0] = format.location_line(&group[0], location);
+        }
+
+        let is_title = rows.is_empty();
+        let is_essential = is_title || is_location || is_learners_line || follows_location;
         let rank = if is_essential { ESSENTIAL } else { DETAIL };
         rows.extend(group.iter().flat_map(|line| format.rows(rank, line)));
+
+        // Python's and Go's line has no number, and comes right after the location.
+        follows_location = is_location && text.starts_with("at ");
     }
     rows
 }

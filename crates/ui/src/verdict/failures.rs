@@ -38,10 +38,12 @@ pub(super) fn failure_rows(
 
     // A table or a stage's details need the rows more than the other tests' names do.
     let is_long = !first.details.is_empty() || table::count_rows(&message) > 1;
-    let max_names = match (format.brief, is_long) {
-        (false, _) => usize::MAX,
-        (true, false) => MAX_NAMES,
-        (true, true) => 1,
+    let max_names = if !format.brief {
+        usize::MAX
+    } else if is_long {
+        1
+    } else {
+        MAX_NAMES
     };
     let mut rows = name_rows(failures, max_names, format);
 
@@ -119,16 +121,18 @@ fn details(details: &str, format: Format<'_>) -> Vec<Row> {
         .collect();
 
     let mut rows = message::rows(&lines, format);
+    // Rank the rows below those of the message.
     for row in rows.iter_mut().filter(|row| row.rank != ESSENTIAL) {
         row.rank = if row.rank < DETAIL { DETAIL } else { EXTRA };
     }
 
     let unstyled: Vec<String> = sanitize::lines(details, &Style::plain()).collect();
     let unstyled: Vec<&str> = unstyled.iter().map(String::as_str).collect();
-    if let Some(error) = server_log::error_lines(&unstyled) {
-        let rows_before = |line| message::rows(&lines[..line], format).len();
-        let error_rows = rows.iter_mut().take(rows_before(error.end));
-        for row in error_rows.skip(rows_before(error.start)) {
+    if let Some(error_lines) = server_log::error_lines(&unstyled) {
+        // A line may wrap into several rows.
+        let first_row = message::rows(&lines[..error_lines.start], format).len();
+        let end_row = message::rows(&lines[..error_lines.end], format).len();
+        for row in rows.iter_mut().take(end_row).skip(first_row) {
             row.rank = row.rank.min(LEAD);
         }
     }

@@ -23,10 +23,11 @@ pub(super) fn lines(
     lines.extend(advice.lines);
 
     // The final count needs a row.
-    let blocks = blocks(verdict, true);
-    let mut spare = height.saturating_sub(lines.len() + 1);
-    let shown = share_rows(&blocks, &mut spare, verdict, format);
-    let (block_lines, is_shortened) = render_blocks(&shown, spare, advice.separator, format);
+    let mut spare_rows = height.saturating_sub(lines.len() + 1);
+    let blocks = blocks(verdict, format);
+    let shown_blocks = share_rows(&blocks, &mut spare_rows, verdict, format);
+    let (block_lines, is_shortened) =
+        render_blocks(&shown_blocks, spare_rows, advice.separator, format);
     lines.extend(block_lines);
 
     let mut omitted = Vec::new();
@@ -36,15 +37,13 @@ pub(super) fn lines(
     if advice.is_cut {
         omitted.push("more advice".into());
     }
-    omitted.extend(describe(&blocks[shown.len()..]));
+    omitted.extend(describe(&blocks[shown_blocks.len()..]));
 
     if !omitted.is_empty() {
+        // Make room for the count, but always keep the headline.
         lines.truncate(height.saturating_sub(1).max(1));
-        lines.push(
-            format
-                .style
-                .paint(Tone::Dim, summary(&omitted, more, format)),
-        );
+        let count_line = summary(&omitted, more, format);
+        lines.push(format.style.paint(Tone::Dim, count_line));
     }
     lines.truncate(height);
     lines
@@ -58,7 +57,7 @@ struct Advice {
     is_cut: bool,
 }
 
-/// `height` is the number of rows below the headline.
+/// Cuts the advice down to its share of the `height` rows below the headline.
 fn fit_advice(verdict: &Verdict, height: usize, format: Format<'_>) -> Advice {
     let mut lines = advice(verdict, format);
     let room = advice_rows(verdict, height, format);
@@ -70,6 +69,7 @@ fn fit_advice(verdict: &Verdict, height: usize, format: Format<'_>) -> Advice {
         };
     }
 
+    // One more line fits if it replaces the blank line before the first block.
     let is_cut = lines.len() > room + 1;
     if is_cut {
         lines.truncate(room + 1);
@@ -113,7 +113,7 @@ fn share_rows(
 }
 
 /// Renders each block in its share and any `spare` rows that the earlier ones leave. Also returns
-/// whether a block lost rows.
+/// whether a block lost rows. A `separator` replaces the blank line before the first block.
 fn render_blocks(
     shown: &[Shown],
     mut spare: usize,
@@ -125,20 +125,23 @@ fn render_blocks(
 
     for Shown { rows, share } in shown {
         let room = share + spare;
-        let block = if room < rows.height(LEAD) {
-            // In an editor's panel, blank lines and markers would crowd out the failure's cause.
-            let room = room + usize::from(separator.is_none());
-            lines.extend(separator.take());
+        let line_above = separator.take();
+
+        let block_lines = if room >= rows.height(LEAD) {
+            lines.push(line_above.unwrap_or_default());
+            let block_lines = rows.lines(room, format.style);
+            spare = room - block_lines.len();
+            block_lines
+        } else if let Some(line_above) = line_above {
+            lines.push(line_above);
             rows.tight_lines(room, format.width, format.style)
         } else {
-            lines.push(separator.take().unwrap_or_default());
-            let block = rows.lines(room, format.style);
-            spare = room - block.len();
-            block
+            // In an editor's panel, blank lines and markers would crowd out the failure's cause.
+            rows.tight_lines(room + 1, format.width, format.style)
         };
 
-        is_shortened |= block.len() < rows.full_height();
-        lines.extend(block);
+        is_shortened |= block_lines.len() < rows.full_height();
+        lines.extend(block_lines);
     }
     (lines, is_shortened)
 }
@@ -178,26 +181,26 @@ fn advice_rows(verdict: &Verdict, height: usize, format: Format<'_>) -> usize {
 /// Counts the rows that the first block needs and those that it wants. Both include the blank line
 /// above it and the summary below it.
 pub(super) fn first_block_rows(verdict: &Verdict, format: Format<'_>) -> (usize, usize) {
-    blocks(verdict, true).first().map_or((0, 0), |block| {
+    blocks(verdict, format).first().map_or((0, 0), |block| {
         let rows = block.render(verdict, format);
         (rows.height(LEAD) + 2, rows.wanted_height() + 2)
     })
 }
 
 /// Counts the blocks that didn't fit.
-fn describe(blocks: &[Block<'_>]) -> impl Iterator<Item = String> {
+fn describe(blocks: &[Block<'_>]) -> Vec<String> {
     let mut errors = 0;
     let mut tests = 0;
     let mut blocked_tests = 0;
     let mut warnings = 0;
-    let mut output = None;
+    let mut has_output = false;
     for block in blocks {
         match block {
             Block::Error(_) => errors += 1,
             Block::Failures(group) if group[0].is_todo() => blocked_tests += group.len(),
             Block::Failures(group) => tests += group.len(),
             Block::Warning(_) => warnings += 1,
-            Block::Printed(_) | Block::Output => output = Some("test output".into()),
+            Block::Printed(_) | Block::Output => has_output = true,
         }
     }
 
@@ -207,6 +210,14 @@ fn describe(blocks: &[Block<'_>]) -> impl Iterator<Item = String> {
         (blocked_tests, "blocked test"),
         (warnings, "more warning"),
     ];
-    let counts = counts.into_iter().filter(|(number, _)| *number > 0);
-    counts.map(|(number, one)| count(number, one)).chain(output)
+    let mut descriptions = Vec::new();
+    for (number, noun) in counts {
+        if number > 0 {
+            descriptions.push(count(number, noun));
+        }
+    }
+    if has_output {
+        descriptions.push("test output".into());
+    }
+    descriptions
 }

@@ -28,7 +28,7 @@ pub fn headline(verdict: &Verdict, style: &Style) -> Vec<String> {
         VerdictKind::Environment { .. } => Mark::Attention,
         _ => Mark::Failed,
     };
-    let (mark, what) = parts::headline(verdict, (usual_mark, outcome(verdict)), style);
+    let (mark, text) = parts::headline(verdict, (usual_mark, outcome(verdict)), style);
     let tone = match mark {
         Mark::Current => Tone::Info,
         Mark::Passed => Tone::Good,
@@ -36,7 +36,7 @@ pub fn headline(verdict: &Verdict, style: &Style) -> Vec<String> {
         _ => Tone::Bad,
     };
 
-    let mut lines = vec![format!("{} {}", style.sign(mark), style.strong(tone, what))];
+    let mut lines = vec![format!("{} {}", style.sign(mark), style.strong(tone, text))];
     if let Some(advice) = advice(verdict) {
         lines.push(format!("  {advice}"));
     }

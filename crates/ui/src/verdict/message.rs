@@ -34,23 +34,43 @@ struct Position {
 
 /// Wraps and ranks the lines of a message, which may have tables and shell commands.
 pub(super) fn rows(lines: &[String], format: Format<'_>) -> Vec<Row> {
+    // These are the labels of the expected and actual results and, last, their first difference.
     let essentials = comparison(lines).unwrap_or_default();
-    let spared_column = essentials
+    let differing_column = essentials
         .last()
         .map(|&difference| column_of(difference, lines));
 
+    let rows_by_line = wrap(lines, differing_column, format);
     let mut rows = Vec::new();
-    let mut line_number = 0;
+    for (line_number, mut line_rows) in rows_by_line.into_iter().enumerate() {
+        for essential in essentials.iter().filter(|it| it.line == line_number) {
+            let index = row_of(essential.offset, &line_rows);
+            line_rows[index].rank = ESSENTIAL;
+        }
+        rows.extend(line_rows);
+    }
+
+    rank_by_distance(&mut rows);
+    keep_with_introductions(&mut rows);
+    rows
+}
+
+/// Returns the rows of each line, wrapped as a table, a shell command or prose. In a table,
+/// `spared_column` shrinks last.
+fn wrap(lines: &[String], spared_column: Option<usize>, format: Format<'_>) -> Vec<Vec<Row>> {
+    let mut rows_by_line = Vec::new();
     let mut script = shell::Script::default();
+
+    // A chunk is a whole table or any other single line.
     for chunk in lines.chunk_by(|above, below| table::continues(above, below)) {
-        let first = &chunk[0];
         let continues_command = script.continues();
         // A sentence can also begin with a program's name.
-        let is_command = line_number > 0 && shell::is_command(first) && !first.ends_with('.');
+        let is_sentence = rows_by_line.is_empty() || chunk[0].ends_with('.');
+        let starts_command = !is_sentence && shell::is_command(&chunk[0]);
 
         let wrapped_lines = if let Some(table) = table::fit(chunk, spared_column, format) {
             table
-        } else if is_command || continues_command {
+        } else if starts_command || continues_command {
             chunk
                 .iter()
                 .map(|line| script.fold(line, format.width))
@@ -62,23 +82,15 @@ pub(super) fn rows(lines: &[String], format: Format<'_>) -> Vec<Row> {
                 .collect()
         };
 
-        for wrapped in wrapped_lines {
-            let mut line = ranked(LEAD, wrapped);
-            for row in &mut line {
+        for wrapped_line in wrapped_lines {
+            let mut rows = ranked(LEAD, wrapped_line);
+            for row in &mut rows {
                 row.continues |= continues_command;
             }
-            for essential in essentials.iter().filter(|it| it.line == line_number) {
-                let index = row_of(essential.offset, &line);
-                line[index].rank = ESSENTIAL;
-            }
-            rows.extend(line);
-            line_number += 1;
+            rows_by_line.push(rows);
         }
     }
-
-    rank_by_distance(&mut rows);
-    keep_with_introductions(&mut rows);
-    rows
+    rows_by_line
 }
 
 /// Returns the index of the table column that a position is in.

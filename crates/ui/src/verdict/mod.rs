@@ -70,7 +70,7 @@ pub fn lines(verdict: &Verdict, viewport: Viewport, style: &Style) -> Vec<String
             format.brief = false;
             let mut lines = wrapped_headline(verdict, format);
             lines.extend(advice(verdict, format));
-            for block in block::blocks(verdict, false) {
+            for block in block::blocks(verdict, format) {
                 lines.push(String::new());
                 lines.extend(block.render(verdict, format).lines(usize::MAX, style));
             }

@@ -12,14 +12,12 @@ pub(super) fn headline(verdict: &Verdict, usual: (Mark, String), style: &Style) 
     };
 
     let is_in_part = |test: &str| verdict.part_of(test) == Some(number);
-    let tests = count(
-        verdict
-            .expected
-            .iter()
-            .filter(|test| is_in_part(test))
-            .count(),
-        "test",
-    );
+    let test_count = verdict
+        .expected
+        .iter()
+        .filter(|test| is_in_part(test))
+        .count();
+    let tests = count(test_count, "test");
     let failed = verdict
         .failures
         .iter()

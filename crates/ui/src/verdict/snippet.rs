@@ -16,18 +16,23 @@ pub(super) fn wrap(
     let mut lines = lines.peekable();
     iter::from_fn(move || {
         let source = lines.next()?;
-        let gutter = gutter_width(&source);
+        let gutter_columns = gutter_width(&source);
         let mut snippet = vec![source];
-        while let Some(annotation) = lines.next_if(|line| is_annotation(line, gutter)) {
+        while let Some(annotation) = lines.next_if(|line| is_annotation(line, gutter_columns)) {
             snippet.push(annotation);
         }
 
         let fits = snippet.iter().all(|line| text::width(line) <= width);
-        let is_source_line = gutter > 0 || snippet.len() > 1;
-        if fits || width <= gutter || !is_source_line {
-            return Some(snippet);
+        let is_source_line = gutter_columns > 0 || snippet.len() > 1;
+        let has_room_for_code = width > gutter_columns;
+        if is_source_line && !fits && has_room_for_code {
+            return Some(wrap_snippet(
+                &snippet,
+                gutter_columns,
+                width - gutter_columns,
+            ));
         }
-        Some(wrap_snippet(&snippet, gutter, width - gutter))
+        Some(snippet)
     })
 }
 
@@ -51,7 +56,7 @@ fn is_annotation(line: &str, gutter: usize) -> bool {
 /// Splits all lines where the source line has a space, and puts each piece of an annotation below
 /// its piece of the source line.
 fn wrap_snippet(snippet: &[String], gutter: usize, columns: usize) -> Vec<String> {
-    let unnumbered = match gutter {
+    let blank_gutter = match gutter {
         0 => String::new(),
         _ => text::pad_left("| ", gutter),
     };
@@ -64,28 +69,37 @@ fn wrap_snippet(snippet: &[String], gutter: usize, columns: usize) -> Vec<String
     let mut rows = Vec::new();
     loop {
         let cut = break_column(&console::strip_ansi_codes(&code), columns);
-        let (piece, rest) = split_at(&code, cut);
-        rows.push(prefix + &piece);
+        let (code_row, remaining_code) = split_at(&code, cut);
+        rows.push(prefix + &code_row);
+        let is_last_row = remaining_code.is_empty();
 
-        for (prefix, annotation) in &mut annotations {
-            let plain = console::strip_ansi_codes(annotation);
-            let marks = plain.len() - plain.trim_start_matches(MARKS).len();
-            let has_more = marks > cut && !rest.is_empty();
-            let (piece, later) = split_at(annotation, if has_more { cut } else { usize::MAX });
+        for (annotation_prefix, annotation) in &mut annotations {
+            // An annotation whose marks end in this row is printed in full, with its label.
+            let continues = !is_last_row && marks_width(annotation) > cut;
+            let split_column = if continues { cut } else { usize::MAX };
+            let (below_row, remainder) = split_at(annotation, split_column);
+            *annotation = remainder;
 
-            if !console::strip_ansi_codes(&piece).trim().is_empty() {
-                let pieces = text::fold_at_spaces(piece.trim_end(), columns).into_iter();
-                rows.extend(pieces.map(|piece| format!("{prefix}{piece}")));
+            let is_blank = console::strip_ansi_codes(&below_row).trim().is_empty();
+            if !is_blank {
+                for row in text::fold_at_spaces(below_row.trim_end(), columns) {
+                    rows.push(format!("{annotation_prefix}{row}"));
+                }
             }
-            *annotation = later;
         }
 
-        if rest.is_empty() {
+        if is_last_row {
             return rows;
         }
-        prefix = unnumbered.clone();
-        code = rest;
+        prefix = blank_gutter.clone();
+        code = remaining_code;
     }
+}
+
+/// Returns the width of the spaces and marks that an annotation begins with.
+fn marks_width(annotation: &str) -> usize {
+    let plain = console::strip_ansi_codes(annotation);
+    plain.len() - plain.trim_start_matches(MARKS).len()
 }
 
 /// Returns the width of the first row of `code`, which ends after a space or a separator if it can.

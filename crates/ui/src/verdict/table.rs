@@ -39,29 +39,54 @@ pub(super) fn fit(
     if lines.iter().all(|line| text::width(line) <= format.width) {
         return None;
     }
-    let (labels, rows): (Vec<_>, Vec<_>) =
-        lines.iter().map(|it| parse(it)).collect::<Option<_>>()?;
 
-    let margin = text::width(labels[0]);
-    let value_widths = widest_cells(&rows[1..]);
-    let shrink_priority = |column, width| {
-        let has_slack = width > HEADING_WIDTH && Some(&width) > value_widths.get(column);
-        (width > MIN_WIDTH).then_some((has_slack, Some(column) != spared, width))
-    };
-    let room = format.width.saturating_sub(margin);
-    let widths = shrink(widest_cells(&rows), SEPARATOR.len(), room, shrink_priority);
+    let mut labels = Vec::new();
+    let mut rows = Vec::new();
+    for line in lines {
+        let (label, cells) = parse(line)?;
+        labels.push(label);
+        rows.push(cells);
+    }
 
-    let mut fitted = Vec::new();
+    let label_width = text::width(labels[0]);
+    let widths = column_widths(&rows, spared, format.width.saturating_sub(label_width));
+
+    let mut rows_by_line = Vec::new();
     for (label, cells) in labels.into_iter().zip(rows) {
         let cells: Vec<Vec<String>> = cells
             .iter()
             .zip(&widths)
             .map(|(cell, &width)| fit_cell(cell, width, format))
             .collect();
-        let row = side_by_side(&cells, &widths, SEPARATOR);
-        fitted.push(side_by_side(&[vec![label.into()], row], &[margin, 0], ""));
+        let cell_lines = side_by_side(&cells, &widths, SEPARATOR);
+        let label_lines = vec![label.into()];
+        rows_by_line.push(side_by_side(
+            &[label_lines, cell_lines],
+            &[label_width, 0],
+            "",
+        ));
     }
-    Some(fitted)
+    Some(rows_by_line)
+}
+
+/// Narrows the columns to fit in `room`. The first row has the headings.
+fn column_widths(rows: &[Vec<String>], spared: Option<usize>, room: usize) -> Vec<usize> {
+    let value_widths = widest_cells(&rows[1..]);
+
+    // A column that only its heading makes wide shrinks first, and then the widest one that isn't
+    // spared.
+    let shrink_priority = |column: usize, width: usize| {
+        if width <= MIN_WIDTH {
+            return None;
+        }
+        let is_wider_than_values = value_widths
+            .get(column)
+            .is_none_or(|&widest| width > widest);
+        let has_slack = is_wider_than_values && width > HEADING_WIDTH;
+        let is_spared = spared == Some(column);
+        Some((has_slack, !is_spared, width))
+    };
+    shrink(widest_cells(rows), SEPARATOR.len(), room, shrink_priority)
 }
 
 fn fit_cell(cell: &str, width: usize, format: Format<'_>) -> Vec<String> {

@@ -89,6 +89,7 @@ pub(super) fn excerpt(output: &str, indent: &str, format: Format<'_>) -> Vec<Row
 
     let mut rows = Vec::new();
     for (index, line) in lines.iter().enumerate() {
+        // The further a line is from the end, the sooner it is dropped.
         let later_lines = lines.len() - 1 - index;
         let rank = if later_lines < OUTPUT_LINES {
             EXTRA
