@@ -54,18 +54,21 @@ pub(super) fn panel(
     width: usize,
     style: &Style,
 ) -> Vec<String> {
-    let (rows, listed) = match detail {
+    if !panel.has_data() {
+        let message = match &panel.why_empty {
+            Some(why) => format!("No data. {why}"),
+            None => "No data".into(),
+        };
+        return text::wrap(&message, width, "  ", "  ");
+    }
+
+    // The legend may list more series than the graph can draw.
+    let (rows, max_listed) = match detail {
         Detail::Compact => (7, MAX_LINES),
         Detail::Full => (11, 10),
     };
-    let series = panel.top_series(listed);
-    if !panel.has_data() {
-        let why = panel
-            .why_empty
-            .as_ref()
-            .map_or(String::new(), |why| format!(". {why}"));
-        return text::wrap(&format!("No data{why}"), width, "  ", "  ");
-    }
+    let series = panel.top_series(max_listed);
+    let drawn_series = &series[..series.len().min(MAX_LINES)];
 
     let graph = Graph {
         dashboard,
@@ -74,10 +77,10 @@ pub(super) fn panel(
         columns: width.saturating_sub(LABEL_WIDTH + 2).max(2),
         style,
     };
-    let mut lines = graph.plot(&series[..series.len().min(MAX_LINES)]);
+    let mut lines = graph.plot(drawn_series);
     lines.extend(graph.time_axis());
     lines.extend(legend(&graph, &series, detail, width));
-    if let Some(note) = panel.omitted(listed) {
+    if let Some(note) = panel.omitted(max_listed) {
         lines.extend(text::wrap(&note, width, "     ", "     "));
     }
     lines
@@ -117,11 +120,11 @@ impl Graph<'_> {
             .collect();
 
         let mut lines = Vec::new();
-        for (row, cells) in cells.iter().enumerate().rev() {
+        for (row, row_cells) in cells.iter().enumerate().rev() {
             let mut plot = String::new();
-            for (column, cell) in cells.iter().enumerate() {
+            for (column, cell) in row_cells.iter().enumerate() {
                 plot += &match visible_stroke(cell, column) {
-                    Some((series, stroke)) => pen(series, colors[series], stroke, self.style),
+                    Some((index, stroke)) => pen(index, colors[index], stroke, self.style),
                     None if change_columns.contains(&column) => self.symbol("┊", ":"),
                     None => " ".into(),
                 };
@@ -140,23 +143,24 @@ impl Graph<'_> {
         color: Color,
         scale: Scale,
     ) {
-        let top = (self.rows - 1) as f64;
+        let top_row = (self.rows - 1) as f64;
         let values = resample(&series.values, self.dashboard.points(), self.columns);
 
-        let mut previous = None;
+        let mut previous_row = None;
         for (column, value) in values.into_iter().enumerate() {
             let Some(value) = value else {
-                previous = None;
+                previous_row = None;
                 continue;
             };
-            let row = steady_row(scale.height(value) * top, previous);
+            let row = steady_row(scale.height(value) * top_row, previous_row);
             let is_failing = color == Color::Failure && value > 0.0;
 
-            for (row, stroke) in strokes(previous.unwrap_or(row), row) {
-                let cell = &mut cells[row][column];
+            for (stroke_row, stroke) in strokes(previous_row.unwrap_or(row), row) {
+                let cell = &mut cells[stroke_row][column];
                 // Many series idle on the bottom row, where taking turns would only be noise. The
                 // first one is drawn, unless another one shows failures.
-                if row == 0 && stroke == Stroke::Flat && !cell.is_empty() {
+                let is_idle = stroke_row == 0 && stroke == Stroke::Flat;
+                if is_idle && !cell.is_empty() {
                     if !is_failing {
                         continue;
                     }
@@ -164,7 +168,7 @@ impl Graph<'_> {
                 }
                 cell.push((index, stroke));
             }
-            previous = Some(row);
+            previous_row = Some(row);
         }
     }
 
@@ -283,7 +287,7 @@ fn legend(graph: &Graph<'_>, series: &[&Series], detail: Detail, width: usize) -
     let panel = graph.panel;
     let style = graph.style;
 
-    let numbers = statistics(graph, series, detail);
+    let all_statistics = statistics(graph, series, detail);
     let name_width = series
         .iter()
         .map(|series| text::width(&series.name))
@@ -291,25 +295,23 @@ fn legend(graph: &Graph<'_>, series: &[&Series], detail: Detail, width: usize) -
         .unwrap_or(0);
 
     let mut lines = Vec::new();
-    for (index, (series, numbers)) in series.iter().zip(numbers).enumerate() {
-        let sample = if index < MAX_LINES {
-            format!(
-                "  {} ",
-                pen(index, Color::of(panel, series), Stroke::Flat, style).repeat(2)
-            )
+    for (index, (series, numbers)) in series.iter().zip(all_statistics).enumerate() {
+        let swatch = if index < MAX_LINES {
+            let stroke = pen(index, Color::of(panel, series), Stroke::Flat, style);
+            format!("  {} ", stroke.repeat(2))
         } else {
             INDENT.into()
         };
 
-        let line = format!("{sample}{}{numbers}", text::pad(&series.name, name_width));
+        let line = format!("{swatch}{}{numbers}", text::pad(&series.name, name_width));
         if text::width(&line) <= width {
             lines.push(line);
             continue;
         }
 
-        let name = text::fold(&series.name, width.saturating_sub(INDENT.len()));
-        for (row, part) in name.iter().enumerate() {
-            let prefix = if row == 0 { &sample } else { INDENT };
+        let name_rows = text::fold(&series.name, width.saturating_sub(INDENT.len()));
+        for (row, part) in name_rows.iter().enumerate() {
+            let prefix = if row == 0 { &swatch } else { INDENT };
             lines.push(format!("{prefix}{part}"));
         }
         lines.extend(text::fold_hanging(&format!("{INDENT}{numbers}"), width));
@@ -320,14 +322,15 @@ fn legend(graph: &Graph<'_>, series: &[&Series], detail: Detail, width: usize) -
 /// Renders each series' last, smallest and largest values in aligned columns.
 fn statistics(graph: &Graph<'_>, series: &[&Series], detail: Detail) -> Vec<String> {
     let last_point = graph.dashboard.points() - 1;
-    let mut last = statistic(graph, series, "last", |series| series.at(last_point));
-    for (cell, series) in last.iter_mut().zip(series) {
+    let mut last_values = statistic(graph, series, "last", |series| series.at(last_point));
+    // A series that ended early says so instead.
+    for (cell, series) in last_values.iter_mut().zip(series) {
         if let Some(ending) = timeline::ending(graph.dashboard, series) {
             *cell = graph.style.paint(Tone::Dim, ending);
         }
     }
 
-    let mut columns = vec![last];
+    let mut columns = vec![last_values];
     if detail == Detail::Full {
         columns.push(statistic(graph, series, "min", Series::min));
     }

@@ -16,6 +16,26 @@ const RIGHT: f64 = 456.0;
 const TOP: f64 = 18.0;
 const BOTTOM: f64 = 166.0;
 
+const TOOLTIP_WIDTH: f64 = 186.0;
+
+/// A series as it appears in every tooltip of its panel.
+struct TooltipRow<'a> {
+    series: &'a Series,
+    class: String,
+    name: String,
+}
+
+impl<'a> TooltipRow<'a> {
+    fn new(panel: &Panel, series: &'a Series) -> Self {
+        const MAX_NAME_WIDTH: usize = 20;
+        Self {
+            series,
+            class: Color::of(panel, series).class(),
+            name: escape(&Style::plain().cut(&series.short_name(), MAX_NAME_WIDTH)),
+        }
+    }
+}
+
 /// Renders the page.
 pub fn page(dashboard: &Dashboard) -> String {
     let mut html = head(&format!("{} dashboard", dashboard.service), CSS);
@@ -114,7 +134,9 @@ fn axes(dashboard: &Dashboard, scale: Scale, unit: Unit) -> String {
         );
     }
 
-    for (time, position) in timeline::ticks(dashboard, 60) {
+    // The axis is about as wide as this many characters.
+    const AXIS_COLUMNS: usize = 60;
+    for (time, position) in timeline::ticks(dashboard, AXIS_COLUMNS) {
         let x = x(position);
         svg += &format!(
             "<path class=\"grid\" d=\"M{x} {BOTTOM}v5\"/>\
@@ -161,16 +183,13 @@ fn path(series: &Series, scale: Scale, points: usize) -> String {
 /// pointer.
 fn tooltips(dashboard: &Dashboard, panel: &Panel, series: &[&Series], scale: Scale) -> String {
     const MAX_STRIPS: usize = 200;
-    const WIDTH: f64 = 186.0;
-    const LINE: usize = 14;
-
     let points = dashboard.points();
     let stride = points.div_ceil(MAX_STRIPS);
-    let strip = (RIGHT - LEFT) * stride as f64 / (points - 1) as f64;
-    let name = |series: &Series| escape(&Style::plain().cut(&series.short_name(), 20));
-    let keys: Vec<_> = series
+    let strip_width = (RIGHT - LEFT) * stride as f64 / (points - 1) as f64;
+    let strip_height = BOTTOM - TOP;
+    let rows: Vec<_> = series
         .iter()
-        .map(|series| (Color::of(panel, series).class(), name(series)))
+        .map(|series| TooltipRow::new(panel, series))
         .collect();
 
     let mut svg = String::new();
@@ -179,36 +198,26 @@ fn tooltips(dashboard: &Dashboard, panel: &Panel, series: &[&Series], scale: Sca
         let x = LEFT + position * (RIGHT - LEFT);
 
         let mut dots = String::new();
-        let time = timeline::point_time(dashboard, point);
-        let mut rows = format!("<text x=\"6\" y=\"{LINE}\">{time}</text>");
-        for (row, (series, (class, name))) in (2..).zip(series.iter().zip(&keys)) {
-            let value = series.at(point);
-            if let Some(y) = value.map(|value| y(scale.height(value))) {
+        for TooltipRow { series, class, .. } in &rows {
+            if let Some(value) = series.at(point) {
+                let y = y(scale.height(value));
                 dots += &format!("<circle class=\"{class}\" cx=\"{x:.1}\" cy=\"{y}\" r=\"3\"/>");
             }
-
-            let y = row * LINE;
-            let value = units::optional(value, panel.unit);
-            rows += &format!(
-                "<text class=\"{class}\" x=\"6\" y=\"{y}\">{name}</text>\
-                 <text class=\"value\" x=\"{}\" y=\"{y}\">{value}</text>",
-                WIDTH - 6.0
-            );
         }
 
-        let left = if position < 0.5 {
+        // The tooltip opens toward the middle, so that it stays inside the plot.
+        let tooltip_left = if position < 0.5 {
             x + 8.0
         } else {
-            x - 8.0 - WIDTH
+            x - 8.0 - TOOLTIP_WIDTH
         };
+        let tooltip = tooltip(dashboard, &rows, panel.unit, point);
+        let strip_left = x - strip_width / 2.0;
         svg += &format!(
-            "<rect class=\"strip\" x=\"{:.2}\" y=\"{TOP}\" width=\"{strip:.2}\" height=\"{}\"/>\
+            "<rect class=\"strip\" x=\"{strip_left:.2}\" y=\"{TOP}\" width=\"{strip_width:.2}\" \
+             height=\"{strip_height}\"/>\
              <g class=\"tip\"><path d=\"M{x:.1} {TOP}V{BOTTOM}\"/>{dots}\
-             <g transform=\"translate({left:.1} {TOP})\">\
-             <rect width=\"{WIDTH}\" height=\"{}\" rx=\"3\"/>{rows}</g></g>\n",
-            x - strip / 2.0,
-            BOTTOM - TOP,
-            (series.len() + 1) * LINE + 6,
+             <g transform=\"translate({tooltip_left:.1} {TOP})\">{tooltip}</g></g>\n"
         );
     }
     svg
@@ -237,6 +246,35 @@ fn legend(dashboard: &Dashboard, panel: &Panel, series: &[&Series]) -> String {
         );
     }
     html + "</table>\n"
+}
+
+/// Draws a box with a point's time and the value of each series.
+fn tooltip(dashboard: &Dashboard, rows: &[TooltipRow<'_>], unit: Unit, point: usize) -> String {
+    const LINE_HEIGHT: usize = 14;
+
+    let height = (rows.len() + 1) * LINE_HEIGHT + 6;
+    let time = timeline::point_time(dashboard, point);
+    let mut svg = format!(
+        "<rect width=\"{TOOLTIP_WIDTH}\" height=\"{height}\" rx=\"3\"/>\
+         <text x=\"6\" y=\"{LINE_HEIGHT}\">{time}</text>"
+    );
+
+    let value_x = TOOLTIP_WIDTH - 6.0;
+    let mut y = LINE_HEIGHT;
+    for TooltipRow {
+        series,
+        class,
+        name,
+    } in rows
+    {
+        y += LINE_HEIGHT;
+        let value = units::optional(series.at(point), unit);
+        svg += &format!(
+            "<text class=\"{class}\" x=\"6\" y=\"{y}\">{name}</text>\
+             <text class=\"value\" x=\"{value_x}\" y=\"{y}\">{value}</text>"
+        );
+    }
+    svg
 }
 
 fn history(dashboard: &Dashboard) -> String {

@@ -37,6 +37,7 @@ pub fn overview(dashboard: &Dashboard, width: usize, style: &Style) -> Vec<Strin
     lines.extend(heading("Alert rule", width, style));
     lines.extend(promql(&dashboard.alert.query, Tone::Dim, width, style));
 
+    // The last panel in a row needs no gap after it.
     let per_row = ((width + GAP) / (MIN_PANEL_WIDTH + GAP)).clamp(1, 3);
     let panel_width = (width + GAP) / per_row - GAP;
     let header = |panel: &Panel| {
@@ -75,6 +76,7 @@ pub fn query(dashboard: &Dashboard, panel: &Panel, width: usize, style: &Style) 
 /// Renders the names and labels of the metrics.
 pub fn metrics(dashboard: &Dashboard, width: usize, style: &Style) -> Vec<String> {
     const MAX_METRICS: usize = 200;
+    const MAX_LABELS: usize = 50;
     let metrics = &dashboard.metrics[..dashboard.metrics.len().min(MAX_METRICS)];
 
     let mut table = Table::new([
@@ -83,9 +85,14 @@ pub fn metrics(dashboard: &Dashboard, width: usize, style: &Style) -> Vec<String
         ("series", Column::Right),
         ("labels", Column::Left),
     ]);
-    let mut list = Vec::new();
+    let mut list_lines = Vec::new();
     for metric in metrics {
-        let labels: Vec<&str> = metric.labels.iter().take(50).map(|it| &**it).collect();
+        let labels: Vec<&str> = metric
+            .labels
+            .iter()
+            .take(MAX_LABELS)
+            .map(|it| &**it)
+            .collect();
         let labels = labels.join(", ");
         let name = &metric.name;
         let kind = &metric.kind;
@@ -93,8 +100,8 @@ pub fn metrics(dashboard: &Dashboard, width: usize, style: &Style) -> Vec<String
 
         let by = if labels.is_empty() { "" } else { " by " };
         let facts = format!("{kind}, {series} series{by}{labels}");
-        list.extend(text::fold(&style.paint(Tone::Strong, &**name), width));
-        list.extend(text::wrap(&facts, width, "  ", "  "));
+        list_lines.extend(text::fold(&style.paint(Tone::Strong, &**name), width));
+        list_lines.extend(text::wrap(&facts, width, "  ", "  "));
         table.row([
             name.to_string(),
             kind.to_string(),
@@ -106,12 +113,12 @@ pub fn metrics(dashboard: &Dashboard, width: usize, style: &Style) -> Vec<String
     // The learner needs the names in full, so use a list if the table would have to be truncated.
     let mut lines = table.lines(None, style);
     if lines.iter().any(|line| text::width(line) > width) {
-        lines = list;
+        lines = list_lines;
     }
 
-    let more = dashboard.metrics.len() - metrics.len();
-    if more > 0 {
-        lines.push(format!("and {more} more in {METRICS}"));
+    let omitted = dashboard.metrics.len() - metrics.len();
+    if omitted > 0 {
+        lines.push(format!("and {omitted} more in {METRICS}"));
     }
     lines
 }

@@ -22,6 +22,7 @@ pub(super) enum Color {
 }
 
 impl Color {
+    /// Colors a series by the outcome that it counts, or else by its name.
     pub(super) fn of(panel: &Panel, series: &Series) -> Self {
         let labels = series.labels();
         for (name, value) in &labels {

@@ -19,40 +19,37 @@ pub(super) fn lines(dashboard: &Dashboard, width: usize, style: &Style) -> Vec<S
     let titles = dashboard.panels.iter().map(|it| text::width(&it.title));
     let title_width = titles.max().unwrap_or(0).min(width * 3 / 10);
     let name_width = width / 5;
-    let columns = width
+    // The graph gets what the other three columns and the spaces between them leave.
+    let graph_width = width
         .saturating_sub(title_width + PEAK_WIDTH + name_width + 3)
         .max(2);
 
-    let row = |title: &str, graph: &str, peak: &str, name: &str| {
+    let render_row = |title: &str, graph: &str, peak: &str, name: &str| {
         let line = format!(
             "{} {} {} {}",
             text::pad(&style.cut(title, title_width), title_width),
-            text::pad(graph, columns),
+            text::pad(graph, graph_width),
             text::pad_left(peak, PEAK_WIDTH),
             style.paint(Tone::Dim, style.cut(name, name_width)),
         );
         style.cut(line.trim_end(), width).into_owned()
     };
 
-    let mut axis = vec![style.sign(Mark::Rule); columns];
+    let mut axis = vec![style.sign(Mark::Rule); graph_width];
     mark_axis(&mut axis, dashboard, style);
     let mut lines = vec![
         String::new(),
-        row("", &axis.concat(), &style.paint(Tone::Dim, "max"), "series"),
+        render_row("", &axis.concat(), &style.paint(Tone::Dim, "max"), "series"),
     ];
 
     for panel in &dashboard.panels {
         let Some(series) = headline(panel) else {
-            lines.push(row(
-                &panel.title,
-                &style.paint(Tone::Dim, "No data"),
-                "",
-                "",
-            ));
+            let no_data = style.paint(Tone::Dim, "No data");
+            lines.push(render_row(&panel.title, &no_data, "", ""));
             continue;
         };
 
-        let values = resample(&series.values, dashboard.points(), columns);
+        let values = resample(&series.values, dashboard.points(), graph_width);
         let graph = bars(&values, series, panel.unit, style);
         let graph = Color::of(panel, series).paint(&graph, style);
         let peak = units::optional(series.max(), panel.unit);
@@ -61,7 +58,7 @@ pub(super) fn lines(dashboard: &Dashboard, width: usize, style: &Style) -> Vec<S
         } else {
             series.short_name()
         };
-        lines.push(row(&panel.title, &graph, &peak, &name));
+        lines.push(render_row(&panel.title, &graph, &peak, &name));
     }
     lines
 }

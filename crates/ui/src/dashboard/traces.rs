@@ -27,33 +27,35 @@ fn sample<'a>(traces: &[&'a Trace]) -> Vec<&'a Trace> {
     varied.take(LISTED).collect()
 }
 
-/// Renders the three lists.
+/// Lists the slowest, the failed and the typical traces.
 pub fn lines(traces: &[Trace], width: usize, style: &Style) -> Vec<String> {
     let id_length = unique_prefix_length(traces);
-    let list = |title: String, traces: &[&Trace]| {
-        let title = text::wrap(&title, width, "", "").into_iter();
-        let mut lines: Vec<String> = title.map(|it| style.paint(Tone::Strong, it)).collect();
+    let titled_table = |title: String, traces: &[&Trace]| {
+        let mut lines = Vec::new();
+        for line in text::wrap(&title, width, "", "") {
+            lines.push(style.paint(Tone::Strong, line));
+        }
         lines.extend(table(&sample(traces), id_length, width, style));
         lines
     };
 
     let total = text::count(traces.len(), "trace");
     let slowest = Trace::slowest_first(traces);
-    let mut lines = list(format!("Slowest of {total}"), &slowest);
+    let mut lines = titled_table(format!("Slowest of {total}"), &slowest);
     lines.push(String::new());
 
     let failed: Vec<&Trace> = traces.iter().filter(|trace| trace.failed()).collect();
     let with_errors = text::count(failed.len(), "trace") + " with errors";
     lines.extend(match failed.len() {
         0 => text::wrap("No trace has an error.", width, "", ""),
-        1..=LISTED_PER_NAME => list(with_errors, &failed),
-        _ => list(format!("Earliest of {with_errors}"), &failed),
+        1..=LISTED_PER_NAME => titled_table(with_errors, &failed),
+        _ => titled_table(format!("Earliest of {with_errors}"), &failed),
     });
 
     let typical = Trace::typical(traces);
     if !typical.is_empty() {
         lines.push(String::new());
-        lines.extend(list("Typical successful traces".into(), &typical));
+        lines.extend(titled_table("Typical successful traces".into(), &typical));
     }
     lines
 }
@@ -82,8 +84,10 @@ fn table(traces: &[&Trace], id_length: usize, width: usize, style: &Style) -> Ve
             Tone::Info,
             String::from_iter(trace.id().chars().take(id_length)),
         );
-        let start = root.start.parse::<jiff::Timestamp>();
-        let start = start.map_or("?".into(), |time| time.strftime("%H:%M:%S").to_string());
+        let start = match root.start.parse::<jiff::Timestamp>() {
+            Ok(time) => time.strftime("%H:%M:%S").to_string(),
+            Err(_) => "?".into(),
+        };
         let status = match (trace.failed(), trace.is_open()) {
             (true, true) => style.paint(Tone::Bad, "error, open"),
             (true, false) => style.paint(Tone::Bad, "error"),

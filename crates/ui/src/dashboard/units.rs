@@ -6,24 +6,28 @@ use backlings_ops::evidence::{Series, Unit};
 pub(super) fn format(value: f64, unit: Unit) -> String {
     const COUNTS: [(f64, &str); 4] = [(1.0, ""), (1e3, "k"), (1e6, "M"), (1e9, "G")];
     const KIB: f64 = 1024.0;
-    let scaled = |scales: &[(f64, &str)]| {
-        // The margin keeps 999.7 from being shown as 1000.
-        let fits = |(size, _): &&(f64, &str)| value.abs() >= size * 0.9995;
-        let (size, suffix) = scales.iter().rfind(fits).unwrap_or(&scales[0]);
-        format!("{}{suffix}", digits(value / size))
-    };
+    const BYTES: [(f64, &str); 4] = [
+        (1.0, " B"),
+        (KIB, " KiB"),
+        (KIB * KIB, " MiB"),
+        (KIB * KIB * KIB, " GiB"),
+    ];
+
     match unit {
-        Unit::Number => scaled(&COUNTS),
-        Unit::PerSecond => scaled(&COUNTS) + "/s",
+        Unit::Number => scaled(value, &COUNTS),
+        Unit::PerSecond => scaled(value, &COUNTS) + "/s",
         Unit::Ratio => digits(value * 100.0) + "%",
-        Unit::Seconds => scaled(&[(1e-3, " ms"), (1.0, " s")]),
-        Unit::Bytes => scaled(&[
-            (1.0, " B"),
-            (KIB, " KiB"),
-            (KIB * KIB, " MiB"),
-            (KIB * KIB * KIB, " GiB"),
-        ]),
+        Unit::Seconds => scaled(value, &[(1e-3, " ms"), (1.0, " s")]),
+        Unit::Bytes => scaled(value, &BYTES),
     }
+}
+
+/// Formats a value in the largest of the ascending `units` that it reaches, or else in the smallest.
+fn scaled(value: f64, units: &[(f64, &str)]) -> String {
+    // The margin keeps 999.7 from being shown as 1000.
+    let largest = units.iter().rfind(|(size, _)| value.abs() >= size * 0.9995);
+    let (size, suffix) = largest.unwrap_or(&units[0]);
+    format!("{}{suffix}", digits(value / size))
 }
 
 /// Like [`format`], but shows a missing value as a dash.

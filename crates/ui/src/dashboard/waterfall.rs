@@ -129,39 +129,7 @@ pub fn lines(trace: &Trace, width: usize, style: &Style) -> Vec<String> {
     lines.push(String::new());
 
     let (rows, omitted) = rows(spans);
-    let starts = spans.iter().map(|span| span.start_ms);
-    let begin = starts.fold(root.start_ms, f64::min);
-    let ends = spans
-        .iter()
-        .map(|span| span.start_ms + span.duration_ms.unwrap_or(0.0));
-    let total = ends.fold(begin, f64::max) - begin;
-
-    let took_width = rows.iter().map(|row| row.took().len()).max().unwrap_or(0);
-    let room = width.saturating_sub(took_width + 4);
-    let labels = rows.iter().map(|row| text::width(&row.label(width, style)));
-    let label_width = labels.max().unwrap_or(0).min(room * 3 / 5);
-    let bar_width = (room - label_width).max(1);
-
-    let axis = format!("0{}", text::pad_left(&duration(Some(total)), bar_width - 1));
-    let axis = text::pad_left(&style.paint(Tone::Dim, axis), width);
-    lines.push(style.cut(&axis, width).into());
-
-    let column = |time: f64| ((time - begin) / total * bar_width as f64).round() as usize;
-    for row in &rows {
-        let from = column(row.0[0].start_ms).min(bar_width - 1);
-        let to = row
-            .end()
-            .map_or(bar_width, column)
-            .clamp(from + 1, bar_width);
-        lines.push(format!(
-            "{}  {:>took_width$}  {:from$}{}",
-            text::pad(&row.label(label_width, style), label_width),
-            row.took(),
-            "",
-            row.bar(to - from, style),
-        ));
-        lines.extend(row.notes(label_width, width, style));
-    }
+    lines.extend(chart(trace, &rows, width, style));
 
     if omitted > 0 {
         let note = format!("and {} in {TRACES}", text::count(omitted, "more span"));
@@ -170,33 +138,92 @@ pub fn lines(trace: &Trace, width: usize, style: &Style) -> Vec<String> {
     lines
 }
 
+/// Renders the time axis and, for each row, its name, its duration and its bar.
+fn chart(trace: &Trace, rows: &[Row<'_>], width: usize, style: &Style) -> Vec<String> {
+    let (start_ms, length_ms) = extent(trace);
+
+    // The names get at most three fifths of what the durations and the two gaps leave.
+    let took_width = rows.iter().map(|row| row.took().len()).max().unwrap_or(0);
+    let room = width.saturating_sub(took_width + 4);
+    let label_widths = rows.iter().map(|row| text::width(&row.label(width, style)));
+    let label_width = label_widths.max().unwrap_or(0).min(room * 3 / 5);
+    let bar_width = (room - label_width).max(1);
+
+    let axis = format!(
+        "0{}",
+        text::pad_left(&duration(Some(length_ms)), bar_width - 1)
+    );
+    let axis = text::pad_left(&style.paint(Tone::Dim, axis), width);
+    let mut lines = vec![style.cut(&axis, width).into_owned()];
+
+    let column_at = |time: f64| ((time - start_ms) / length_ms * bar_width as f64).round() as usize;
+    for row in rows {
+        // Every bar fills at least one column, and an unfinished one reaches the right edge.
+        let bar_start = column_at(row.0[0].start_ms).min(bar_width - 1);
+        let bar_end = match row.end() {
+            Some(end_ms) => column_at(end_ms).clamp(bar_start + 1, bar_width),
+            None => bar_width,
+        };
+
+        let label = text::pad(&row.label(label_width, style), label_width);
+        let took = row.took();
+        let indent = " ".repeat(bar_start);
+        let bar = row.bar(bar_end - bar_start, style);
+        lines.push(format!("{label}  {took:>took_width$}  {indent}{bar}"));
+        lines.extend(row.notes(label_width, width, style));
+    }
+    lines
+}
+
+/// Returns when a trace's earliest span starts, and the time from then until its last one ends.
+fn extent(trace: &Trace) -> (f64, f64) {
+    let mut start_ms = trace.root().start_ms;
+    for span in trace.spans() {
+        start_ms = start_ms.min(span.start_ms);
+    }
+
+    let mut end_ms = start_ms;
+    for span in trace.spans() {
+        end_ms = end_ms.max(span.start_ms + span.duration_ms.unwrap_or(0.0));
+    }
+    (start_ms, end_ms - start_ms)
+}
+
 /// Collapses siblings that repeat, alone or in a pattern, keeping only the descendants of the first of
 /// each kind. Also returns the number of spans that didn't fit.
 fn rows(spans: &[Span]) -> (Vec<Row<'_>>, usize) {
     let mut rows = Vec::new();
-    let mut covered = vec![false; spans.len()];
-    // The repetitions of the spans that haven't been reached yet.
+    let mut is_in_a_row = vec![false; spans.len()];
+    // For each span of a pattern's first round, that span and its repetitions.
     let mut runs = HashMap::<usize, Vec<&Span>>::new();
-    for at in 0..spans.len() {
-        if covered[at] || rows.len() == MAX_ROWS {
+
+    for index in 0..spans.len() {
+        if is_in_a_row[index] || rows.len() == MAX_ROWS {
             continue;
         }
 
-        if !runs.contains_key(&at) {
-            let (period, siblings) = pattern(spans, at);
-            for (index, &sibling) in siblings.iter().enumerate() {
-                let run = runs.entry(siblings[index % period]).or_default();
-                run.push(&spans[sibling]);
-                if index >= period {
-                    covered[sibling..][..subtree(spans, sibling).len()].fill(true);
+        if !runs.contains_key(&index) {
+            let (period, siblings) = pattern(spans, index);
+            for (position, &sibling) in siblings.iter().enumerate() {
+                let first_of_kind = siblings[position % period];
+                runs.entry(first_of_kind).or_default().push(&spans[sibling]);
+
+                // The first one's row stands for a repetition and its descendants.
+                if sibling != first_of_kind {
+                    let subtree_end = sibling + subtree(spans, sibling).len();
+                    is_in_a_row[sibling..subtree_end].fill(true);
                 }
             }
         }
 
-        covered[at] = true;
-        rows.extend(runs.remove(&at).map(Row));
+        is_in_a_row[index] = true;
+        if let Some(run) = runs.remove(&index) {
+            rows.push(Row(run));
+        }
     }
-    (rows, covered.iter().filter(|covered| !**covered).count())
+
+    let omitted = is_in_a_row.iter().filter(|&&is_shown| !is_shown).count();
+    (rows, omitted)
 }
 
 fn subtree(spans: &[Span], at: usize) -> &[Span] {
@@ -206,27 +233,38 @@ fn subtree(spans: &[Span], at: usize) -> &[Span] {
 
 /// Finds the shortest pattern that repeats from a span on. Returns the number of siblings in the
 /// pattern, and the indices of all the siblings that follow it. Without one, that is just the span.
-fn pattern(spans: &[Span], at: usize) -> (usize, Vec<usize>) {
-    let siblings = successors(Some(at), |&index| {
+fn pattern(spans: &[Span], first: usize) -> (usize, Vec<usize>) {
+    // The spans are in depth-first order, so a span's next sibling follows its subtree.
+    let next_sibling = |&index: &usize| {
         let next = index + subtree(spans, index).len();
-        (spans.get(next)?.depth == spans[at].depth).then_some(next)
-    });
-
-    let repeats = |&(a, b): &(usize, usize)| {
-        let a = subtree(spans, a);
-        let b = subtree(spans, b);
-        a.len() == b.len() && a.iter().zip(b).all(|(a, b)| similar(a, b))
+        let is_sibling = spans.get(next)?.depth == spans[first].depth;
+        is_sibling.then_some(next)
     };
+    let siblings = successors(Some(first), next_sibling);
 
     for period in 1..=MAX_PERIOD {
-        let pairs = siblings.clone().zip(siblings.clone().skip(period));
-        let length = period + pairs.take_while(repeats).count();
-        // The last attempt has no backoff, so the third repetition may be incomplete.
-        if length >= MIN_RUN.max(2 * period + 1) {
+        // The pattern lasts for as long as each sibling resembles the one a period later.
+        let later_siblings = siblings.clone().skip(period);
+        let repetitions = siblings
+            .clone()
+            .zip(later_siblings)
+            .take_while(|&(earlier, later)| {
+                similar_trees(subtree(spans, earlier), subtree(spans, later))
+            })
+            .count();
+        let length = period + repetitions;
+
+        // The last attempt has no backoff, so the third round may be incomplete.
+        let min_length = MIN_RUN.max(2 * period + 1);
+        if length >= min_length {
             return (period, siblings.take(length).collect());
         }
     }
-    (1, vec![at])
+    (1, vec![first])
+}
+
+fn similar_trees(a: &[Span], b: &[Span]) -> bool {
+    a.len() == b.len() && a.iter().zip(b).all(|(a, b)| similar(a, b))
 }
 
 /// Whether two spans are the same operation with the same outcome. Their attributes may differ in
