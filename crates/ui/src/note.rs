@@ -15,14 +15,14 @@ pub fn render(note: &Note, audience: Audience) -> String {
         ),
         Note::CloneEdit { clone, path } => {
             let edited = paths::shown(clone.join(path));
-            let own = paths::shown(path);
+            let workspace_file = paths::shown(path);
             let remedy = match audience {
                 Audience::Watch => "Copy your edit there? (y/n)",
                 Audience::CommandLine | Audience::Script => "Copy your edit there.",
             };
             format!(
                 "You edited {edited}, which is the course's source and isn't tested. The file to \
-                 edit is {own}. {remedy}"
+                 edit is {workspace_file}. {remedy}"
             )
         }
         Note::EditedVersion { edited, default } => {
@@ -162,33 +162,33 @@ fn error_help(help: &ErrorHelp, audience: Audience) -> String {
 fn starting_code(offer: &StartingCode, audience: Audience) -> String {
     let language = offer.language;
     let reset = format!("reset {} --language {}", offer.stage, language.name());
-    let ask = press_or_run(audience, 'j', &reset);
+    let instruction = press_or_run(audience, 'j', &reset);
     let backup = if offer.replaces_work {
         " (yours is saved first)"
     } else {
         ""
     };
-    let get = format!("{ask} to get the starting code in {language}{backup}.");
+    let how_to_get = format!("{instruction} to get the starting code in {language}{backup}.");
 
-    let do_stages = |CatchUp { first, stages }: &CatchUp| {
+    let how_to_catch_up = |CatchUp { first, stages }: &CatchUp| {
         let stages = count(*stages, "stage");
         format!("do the {stages} before this one with `backlings watch {first}`")
     };
     match &offer.reason {
-        JoinReason::NotStarted => format!("You can join the project here. {get}"),
+        JoinReason::NotStarted => format!("You can join the project here. {how_to_get}"),
         JoinReason::NotPassed { previous, catch_up } => format!(
-            "This stage builds on {previous}, which you haven't passed. {get} To go on with your \
-             own code, {}.",
-            do_stages(catch_up)
+            "This stage builds on {previous}, which you haven't passed. {how_to_get} To go on with \
+             your own code, {}.",
+            how_to_catch_up(catch_up)
         ),
         JoinReason::OtherLanguage {
             own,
             project,
             catch_up,
         } => format!(
-            "The code that this stage builds on isn't available in {own}. {get} To stay in {own}, \
-             {}, or leave the project out with `backlings skip project={project}`.",
-            do_stages(catch_up)
+            "The code that this stage builds on isn't available in {own}. {how_to_get} To stay in \
+             {own}, {}, or leave the project out with `backlings skip project={project}`.",
+            how_to_catch_up(catch_up)
         ),
     }
 }

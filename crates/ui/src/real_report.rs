@@ -48,6 +48,7 @@ fn headline(report: &Report) -> (Mark, String) {
 
     match &report.outcome {
         Outcome::Passed => (Mark::Passed, format!("Accepted by {tools}")),
+        // A failure without a failed step means that a tool had nothing to run on.
         Outcome::Failed if report.steps.iter().all(|step| step.passed) => {
             (Mark::Failed, "A file for the real tool is missing.".into())
         }

@@ -49,14 +49,14 @@ pub fn layout(recap: &Recap, agenda: &Agenda, width: usize, style: &Style) -> La
         style.marked(Mark::Passed, &headline, width),
     );
 
-    for (index, (what, priority)) in recap.built.iter().zip(BUILT).enumerate() {
-        let lead = if index == 0 { "You built:" } else { "" };
-        let line = format!("  {lead:10} {what}");
+    for (index, (achievement, priority)) in recap.built.iter().zip(BUILT).enumerate() {
+        let label = if index == 0 { "You built:" } else { "" };
+        let line = format!("  {label:10} {achievement}");
         layout.add(priority, vec![style.cut(&line, width).into_owned()]);
     }
     if recap.built.len() > BUILT.len() {
-        let rest = format!("  {:10} and {} more", "", recap.built.len() - BUILT.len());
-        layout.add(Priority::Medium, vec![style.paint(Tone::Dim, rest)]);
+        let more = format!("  {:10} and {} more", "", recap.built.len() - BUILT.len());
+        layout.add(Priority::Medium, vec![style.paint(Tone::Dim, more)]);
     }
     if !recap.pending.is_empty() {
         let pending = format!("Left to do: {}", first_few(&recap.pending));
@@ -68,6 +68,8 @@ pub fn layout(recap: &Recap, agenda: &Agenda, width: usize, style: &Style) -> La
     layout
 }
 
+/// Adds what follows the recap: the next week or, after the last one, the learner's skills and the
+/// next roadmap.
 fn add_next(layout: &mut Layout, agenda: &Agenda, width: usize, style: &Style) {
     match &agenda.focus {
         Focus::Week(week) => {
@@ -82,11 +84,9 @@ fn add_next(layout: &mut Layout, agenda: &Agenda, width: usize, style: &Style) {
             );
 
             if !week.why.is_empty() {
-                let why = text::wrap(&week.why, width, "  ", "  ").into_iter();
-                layout.add(
-                    Priority::Low,
-                    why.map(|it| style.paint(Tone::Dim, it)).collect(),
-                );
+                let why_lines = text::wrap(&week.why, width, "  ", "  ");
+                let dimmed_lines = why_lines.iter().map(|line| style.paint(Tone::Dim, line));
+                layout.add(Priority::Low, dimmed_lines.collect());
             }
         }
         Focus::Finished {

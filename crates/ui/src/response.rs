@@ -93,12 +93,12 @@ impl Replay<'_> {
 
     /// Renders the actions that the learner can take, and how to take them.
     pub fn available_actions(&self) -> Vec<String> {
-        let all = &self.response.available_actions;
-        let Some(first) = all.first() else {
+        let actions = &self.response.available_actions;
+        let Some(first_action) = actions.first() else {
             return self.wrap(&format!("{} has no actions to take.", self.name));
         };
 
-        let rows = all.iter().map(|it| (&*it.action, &*it.description));
+        let rows = actions.iter().map(|it| (&*it.action, &*it.description));
         let mut lines = self.list("Actions you can take", rows.collect());
         lines.push(String::new());
 
@@ -109,9 +109,11 @@ impl Replay<'_> {
             self.clock(self.response.paged_at.saturating_add(10))
         )));
 
-        let scenario = self.response.other_scenario();
-        let scenario = scenario.map_or(String::new(), |it| format!("--scenario {} ", it.name));
-        lines.extend(self.command(&format!("{scenario}--do '{}'", first.action)));
+        let scenario_option = match self.response.other_scenario() {
+            Some(scenario) => format!("--scenario {} ", scenario.name),
+            None => String::new(),
+        };
+        lines.extend(self.command(&format!("{scenario_option}--do '{}'", first_action.action)));
         lines.extend(self.mitigation_reminder());
         lines
     }
@@ -192,37 +194,42 @@ impl Replay<'_> {
 /// Describes how an objective fared compared with doing nothing.
 fn compare(effect: &Effect) -> (Mark, String) {
     let Effect { with, without, .. } = effect;
-    let counts = with.bad_events.zip(without.bad_events);
-    let change = match counts {
-        Some((now, then)) => then.cmp(&now),
-        None => with.met.cmp(&without.met),
-    };
-    let (mark, result) = match change {
-        Ordering::Greater if with.met => (Mark::Passed, "Better"),
-        Ordering::Greater => (Mark::Attention, "Better, but not enough"),
-        Ordering::Equal if with.met => (Mark::Passed, "Still met"),
-        Ordering::Equal => (Mark::Attention, "No effect"),
-        Ordering::Less => (Mark::Failed, "Worse"),
+    let (Some(bad_events), Some(baseline)) = (with.bad_events, without.bad_events) else {
+        let (mark, _) = rate(with.met.cmp(&without.met), with.met);
+        let message = format!(
+            "Measured {}, and {} with no action.",
+            with.measured, without.measured
+        );
+        return (mark, message);
     };
 
-    let Some((now, then)) = counts else {
-        let now = &with.measured;
-        let then = &without.measured;
-        return (mark, format!("Measured {now}, and {then} with no action."));
-    };
-
-    let events = text::count(now as usize, "bad event");
-    let mut message = if now == then {
-        format!("{result}: {events} either way.")
+    // Fewer bad events are better.
+    let (mark, rating) = rate(baseline.cmp(&bad_events), with.met);
+    let events = text::count(bad_events as usize, "bad event");
+    let mut message = if bad_events == baseline {
+        format!("{rating}: {events} either way.")
     } else {
-        format!("{result}: {events} instead of {then}.")
+        format!("{rating}: {events} instead of {baseline}.")
     };
-    if let Some(budget) = effect.error_budget.filter(|budget| *budget > 0.0) {
+    if let Some(budget) = effect.error_budget
+        && budget > 0.0
+    {
         // A budget of 10 may have been computed as 9.999999999999998.
         let allowed = (budget + 1e-6).floor();
         message += &format!(" The SLO's error budget allows {allowed}.");
     }
     (mark, message)
+}
+
+/// Rates an action. `improvement` is `Greater` if it did better than doing nothing.
+fn rate(improvement: Ordering, is_objective_met: bool) -> (Mark, &'static str) {
+    match improvement {
+        Ordering::Greater if is_objective_met => (Mark::Passed, "Better"),
+        Ordering::Greater => (Mark::Attention, "Better, but not enough"),
+        Ordering::Equal if is_objective_met => (Mark::Passed, "Still met"),
+        Ordering::Equal => (Mark::Attention, "No effect"),
+        Ordering::Less => (Mark::Failed, "Worse"),
+    }
 }
 
 #[cfg(test)]

@@ -21,27 +21,30 @@ pub fn one_line(text: &str, style: &Style) -> String {
     line(&backlings_base::text::one_line(text), style.color())
 }
 
+/// Makes one line of output safe to print, and truncates it if it is too long.
 fn line(raw: &str, color: bool) -> String {
     // Progress bars use carriage returns to overwrite the line, so keep only the final text.
-    let seen = raw
+    let final_text = raw
         .trim_end_matches('\r')
         .rsplit('\r')
         .next()
         .unwrap_or_default();
-    let limit = seen.floor_char_boundary(LINE_LIMIT);
+    let end = final_text.floor_char_boundary(LINE_LIMIT);
     let mut safe = SafeLine {
         color,
         ..SafeLine::default()
     };
-    let mut rest = seen[..limit].chars();
-    while let Some(character) = rest.next() {
+    let mut characters = final_text[..end].chars();
+    while let Some(character) = characters.next() {
         match character {
-            '\x1b' => safe.escape(&mut rest),
+            '\x1b' => safe.escape(&mut characters),
             '\t' => safe.tab(),
             _ => safe.push(character),
         }
     }
-    safe.finish(seen.len() - limit)
+
+    let omitted_bytes = final_text.len() - end;
+    safe.finish(omitted_bytes)
 }
 
 /// Builds one sanitized line.
@@ -83,16 +86,19 @@ impl SafeLine {
     }
 
     /// Consumes the escape sequence that follows an ESC, and keeps it only if it sets a color.
-    fn escape(&mut self, rest: &mut std::str::Chars<'_>) {
-        let start = rest.as_str();
-        match rest.next() {
+    fn escape(&mut self, input: &mut std::str::Chars<'_>) {
+        let after_escape = input.as_str();
+        match input.next() {
             Some('[') => {
-                let end = rest.find(|c| matches!(c, '\x40'..='\x7e'));
-                let sequence = &start[..start.len() - rest.as_str().len()];
-                let plain = sequence[1..]
+                let final_byte = input.find(|c| matches!(c, '\x40'..='\x7e'));
+                let consumed = after_escape.len() - input.as_str().len();
+                let sequence = &after_escape[..consumed];
+
+                let has_only_numbers = sequence[1..]
                     .bytes()
                     .all(|byte| byte.is_ascii_digit() || b";:m".contains(&byte));
-                if end == Some('m') && plain && self.color {
+                let sets_color = final_byte == Some('m') && has_only_numbers;
+                if sets_color && self.color {
                     self.line.push('\x1b');
                     self.line.push_str(sequence);
                     self.colored = true;
@@ -101,14 +107,14 @@ impl SafeLine {
             // Skip control strings, such as operating system commands (OSC), up to their
             // terminator.
             Some(']' | 'P' | 'X' | '^' | '_') => {
-                let end = rest.find(|c| matches!(c, '\x07' | '\u{9c}' | '\x1b'));
-                if end == Some('\x1b') && rest.as_str().starts_with('\\') {
-                    rest.next();
+                let terminator = input.find(|c| matches!(c, '\x07' | '\u{9c}' | '\x1b'));
+                if terminator == Some('\x1b') && input.as_str().starts_with('\\') {
+                    input.next();
                 }
             }
             // Skip sequences with intermediate bytes up to their final byte.
             Some(' '..='/') => {
-                rest.find(|c| matches!(c, '\x30'..='\x7e'));
+                input.find(|c| matches!(c, '\x30'..='\x7e'));
             }
             _ => {}
         }

@@ -26,16 +26,21 @@ pub fn summary(skills: &Skills, columns: usize, style: &Style) -> Vec<String> {
     }
 
     let separator = format!(" {} ", style.mark(Mark::Dot));
-    let joined = |count: usize| parts[..count].join(&separator);
-    let fitting = (1..=parts.len()).rfind(|count| text::width(&joined(*count)) <= columns);
-    let fitting = fitting.unwrap_or(1);
-
-    let mut lines = vec![joined(fitting)];
-    if fitting < parts.len() {
-        lines.push(format!("  {}", parts[fitting..].join(&separator)));
+    // The first line takes as many parts as fit, and at least one.
+    let mut split = parts.len();
+    while split > 1 && text::width(&parts[..split].join(&separator)) > columns {
+        split -= 1;
     }
-    let cut = |line: &String| style.cut(line, columns).into_owned();
-    lines.iter().map(cut).collect()
+    let (first_line, overflow) = parts.split_at(split);
+
+    let mut lines = vec![first_line.join(&separator)];
+    if !overflow.is_empty() {
+        lines.push(format!("  {}", overflow.join(&separator)));
+    }
+    lines
+        .iter()
+        .map(|line| style.cut(line, columns).into_owned())
+        .collect()
 }
 
 /// Names the next step in a few words.

@@ -342,14 +342,18 @@ fn supports_links(env: Env) -> bool {
         "rio",
     ];
     let terms = ["kitty", "alacritty", "foot", "ghostty", "wezterm"];
-    programs.contains(&program.as_str())
-        || terms.iter().any(|known| term.contains(known))
-        || env("VTE_VERSION")
-            .and_then(|version| version.parse::<u32>().ok())
-            .is_some_and(|version| version >= 5000)
-        || ["WT_SESSION", "KONSOLE_VERSION"]
-            .iter()
-            .any(|name| env(name).is_some())
+    let is_known_terminal =
+        programs.contains(&program.as_str()) || terms.iter().any(|name| term.contains(name));
+
+    // GNOME Terminal and its relatives have had them since VTE 0.50.
+    let vte_version = env("VTE_VERSION").unwrap_or_default();
+    let is_recent_vte = vte_version
+        .parse::<u32>()
+        .is_ok_and(|version| version >= 5000);
+    let is_windows_terminal = env("WT_SESSION").is_some();
+    let is_konsole = env("KONSOLE_VERSION").is_some();
+
+    is_known_terminal || is_recent_vte || is_windows_terminal || is_konsole
 }
 
 fn at_least(version: &str, wanted: (u32, u32)) -> bool {

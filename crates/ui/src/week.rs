@@ -46,16 +46,17 @@ pub fn lines(agenda: &Agenda, width: usize, rows: usize, style: &Style) -> Vec<S
             .map(|line| style.paint(tone, line))
             .collect()
     };
-    let mut above = paragraph(&view.heading, "", Tone::Strong);
+    let mut header = paragraph(&view.heading, "", Tone::Strong);
     let why = paragraph(&view.why, "", Tone::Dim);
-    let below = paragraph(&view.facts, "  ", Tone::Info);
+    let footer = paragraph(&view.facts, "  ", Tone::Info);
 
     let fewest_items = view.items.len().min(MIN_ITEMS);
-    if fewest_items == 0 || above.len() + why.len() + fewest_items + below.len() <= rows {
-        above.extend(why);
+    let rows_with_why = header.len() + why.len() + fewest_items + footer.len();
+    if view.items.is_empty() || rows_with_why <= rows {
+        header.extend(why);
     }
 
-    let room = rows.saturating_sub(above.len() + below.len());
+    let room = rows.saturating_sub(header.len() + footer.len());
     let items: Vec<String> = view
         .item_lines(width.saturating_sub(2), style)
         .into_iter()
@@ -69,7 +70,7 @@ pub fn lines(agenda: &Agenda, width: usize, rows: usize, style: &Style) -> Vec<S
     } else {
         Vec::new()
     };
-    [above, gap.clone(), items, gap, below].concat()
+    [header, gap.clone(), items, gap, footer].concat()
 }
 
 impl View {
@@ -121,11 +122,12 @@ impl View {
             when: when(upcoming, week, agenda),
             minutes: upcoming.minutes,
         };
-        let place = week
-            .number
-            .map(|it| format!("Week {it} of {}{separator}", week.total));
+        let heading = match week.number {
+            Some(number) => format!("Week {number} of {}{separator}{}", week.total, week.theme),
+            None => week.theme.clone(),
+        };
         Self {
-            heading: place.unwrap_or_default() + &week.theme,
+            heading,
             why: week.why.clone(),
             items: week.upcoming.iter().map(item).collect(),
             facts: facts.join(separator),
@@ -136,12 +138,13 @@ impl View {
     pub fn item_lines(&self, width: usize, style: &Style) -> Vec<String> {
         let mut lines = Vec::new();
         for (index, item) in self.items.iter().take(MAX_ITEMS).enumerate() {
-            let has_room = width >= MIN_WIDTH_FOR_DATES;
-            let when = if has_room { item.when.as_str() } else { "" };
-            let right = format!("{when} {:>3} min", item.minutes);
+            let shows_dates = width >= MIN_WIDTH_FOR_DATES;
+            let when = if shows_dates { item.when.as_str() } else { "" };
+            let timing = format!("{when} {:>3} min", item.minutes);
 
-            let room = width.saturating_sub(text::width(&right) + 3);
-            let title = text::pad(&style.cut(&item.title, room), room);
+            // The mark and two spaces take three columns.
+            let title_width = width.saturating_sub(text::width(&timing) + 3);
+            let title = text::pad(&style.cut(&item.title, title_width), title_width);
             let mark = if index == 0 {
                 Mark::Current
             } else {
@@ -150,7 +153,7 @@ impl View {
             lines.push(format!(
                 "{} {title} {}",
                 style.sign(mark),
-                style.paint(Tone::Dim, right)
+                style.paint(Tone::Dim, timing)
             ));
         }
         lines

@@ -108,23 +108,16 @@ fn zed(system: &System<'_>) -> Option<PathBuf> {
         .or_else(|| system.find("zed"))
 }
 
-/// A JetBrains IDE's executable hands its arguments to the instance that is already running.
+/// Finds the launcher of the JetBrains IDE whose terminal this is. It hands its arguments to the
+/// instance that is already running.
 fn jetbrains(system: &System<'_>) -> Option<PathBuf> {
-    let running = (system.ancestors)().into_iter().find_map(|executable| {
+    for executable in (system.ancestors)() {
         if JETBRAINS.contains(&name_of(&executable).as_str()) {
             return Some(executable);
         }
-
-        // An older release is started by a script, which runs the bundled Java.
-        if !executable.ends_with("jbr/bin/java") {
-            return None;
+        if let Some(script) = jetbrains_script(&executable, system) {
+            return Some(script);
         }
-        let bin = executable.ancestors().nth(3)?.join("bin");
-        let mut scripts = JETBRAINS.iter().map(|name| bin.join(format!("{name}.sh")));
-        scripts.find_map(|script| system.find(script))
-    });
-    if running.is_some() {
-        return running;
     }
 
     // With several IDEs installed, a guess could start the wrong one.
@@ -133,6 +126,19 @@ fn jetbrains(system: &System<'_>) -> Option<PathBuf> {
         (Some(only), None) => Some(only),
         _ => None,
     }
+}
+
+/// Finds the script that starts an older IDE, if `executable` is the Java that the IDE bundles.
+fn jetbrains_script(executable: &Path, system: &System<'_>) -> Option<PathBuf> {
+    if !executable.ends_with("jbr/bin/java") {
+        return None;
+    }
+
+    let ide_dir = executable.ancestors().nth(3)?;
+    let bin = ide_dir.join("bin");
+    JETBRAINS
+        .iter()
+        .find_map(|name| system.find(bin.join(format!("{name}.sh"))))
 }
 
 fn neovim(system: &System<'_>) -> Option<PathBuf> {

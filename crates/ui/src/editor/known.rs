@@ -112,9 +112,10 @@ pub(super) fn describe(words: &[String]) -> (Interface, Syntax) {
 
     let opens_window = TERMINALS.contains(&name.as_str());
     if opens_window || WRAPPERS.contains(&name.as_str()) {
+        // The editor's own command follows the wrapper's options.
         let is_editor = |word: &String| by_name(&program_name(word)).is_some();
-        let editor = args.iter().position(is_editor).unwrap_or(args.len());
-        let (interface, syntax) = describe(&args[editor..]);
+        let editor_start = args.iter().position(is_editor).unwrap_or(args.len());
+        let (interface, syntax) = describe(&args[editor_start..]);
         if opens_window {
             return (Interface::Window, syntax);
         }

@@ -132,6 +132,8 @@ impl Editor {
         }
     }
 
+    /// Picks the first of these: the learner's edit command, the editor whose terminal this is,
+    /// Zellij, `VISUAL` and `EDITOR`.
     fn choose(command: Option<&str>, system: &System<'_>) -> Result<Self, NoEditor> {
         let command = command.map(String::from);
         if let Some(command) = command.or_else(|| system.variable(COMMAND_VARIABLE)) {
@@ -139,10 +141,10 @@ impl Editor {
         }
 
         let host = Host::of(system);
-        if let Some(editor) = host.and_then(|host| host.editor(system)) {
-            return Ok(editor);
-        }
         if let Some(host) = host {
+            if let Some(editor) = host.editor(system) {
+                return Ok(editor);
+            }
             log::debug!("this terminal is in {host:?}, but its command wasn't found");
         }
 
@@ -228,26 +230,31 @@ impl Editor {
         Some(command)
     }
 
+    /// Fills in the command's placeholders, and adds the location if they don't cover it.
     fn arguments(&self, location: &Location) -> Vec<OsString> {
-        let has = |text: &str| self.args.iter().any(|arg| arg.contains(text));
+        let has_placeholder = |text: &str| self.args.iter().any(|arg| arg.contains(text));
         let mut arguments: Vec<OsString> = self
             .args
             .iter()
             .map(|arg| fill_template(arg, location))
             .collect();
-        if has("{file}") {
+        if has_placeholder("{file}") {
             return arguments;
         }
 
         let ends_options = self.args.iter().any(|arg| arg == "--");
-        if has("{line}") || ends_options {
+        if has_placeholder("{line}") || ends_options {
             arguments.push(location.path.clone().into());
             return arguments;
         }
 
         let has_goto = self.args.iter().any(|arg| arg == "-g" || arg == "--goto");
-        let added = self.syntax.arguments(location).into_iter();
-        arguments.extend(added.filter(|arg| !(has_goto && arg == "-g")));
+        for argument in self.syntax.arguments(location) {
+            let is_duplicate = has_goto && argument == "-g";
+            if !is_duplicate {
+                arguments.push(argument);
+            }
+        }
         arguments
     }
 }

@@ -7,12 +7,12 @@ const ESCAPE: u8 = 0x1b;
 const PASTE_START: &[u8] = b"\x1b[200~";
 const PASTE_END: &[u8] = b"\x1b[201~";
 
-/// Moves all complete keys into `burst`, leaving any incomplete sequence in `bytes`. If `last` is
-/// set, no more bytes are expected, so a lone ESC is the Escape key.
-pub(super) fn extend(burst: &mut Burst, bytes: &mut Vec<u8>, last: bool) {
+/// Moves all complete keys into `burst`, leaving any incomplete sequence in `bytes`. If
+/// `is_complete` is set, no more bytes are expected, so a lone ESC is the Escape key.
+pub(super) fn extend(burst: &mut Burst, bytes: &mut Vec<u8>, is_complete: bool) {
     let mut rest = bytes.as_slice();
-    while let Some((key, taken)) = first(rest, last) {
-        match &rest[..taken] {
+    while let Some((key, length)) = first(rest, is_complete) {
+        match &rest[..length] {
             PASTE_START => {
                 burst.is_bracketed = true;
                 burst.is_open = true;
@@ -20,46 +20,48 @@ pub(super) fn extend(burst: &mut Burst, bytes: &mut Vec<u8>, last: bool) {
             PASTE_END => burst.is_open = false,
             _ => burst.keys.extend(key),
         }
-        rest = &rest[taken..];
+        rest = &rest[length..];
     }
     *bytes = rest.to_vec();
 }
 
 /// Decodes the first key (`None` if it's unsupported) and its length in bytes. Returns `None` if
 /// more bytes are needed.
-fn first(bytes: &[u8], last: bool) -> Option<(Option<Key>, usize)> {
+fn first(bytes: &[u8], is_complete: bool) -> Option<(Option<Key>, usize)> {
     let (&byte, rest) = bytes.split_first()?;
     let key = match byte {
-        ESCAPE => return escape(rest, last).map(|(key, taken)| (key, taken + 1)),
+        ESCAPE => return escape(rest, is_complete).map(|(key, length)| (key, length + 1)),
         b'\r' | b'\n' => Some(Key::Enter),
         b'\t' => Some(Key::Tab),
         0x7f | 0x08 => Some(Key::Backspace),
         0x01..=0x1a => Some(Key::Ctrl(char::from(byte - 1 + b'a'))),
         0x20..=0x7e => Some(Key::Char(char::from(byte))),
-        0x80.. => return character(bytes, last),
+        0x80.. => return character(bytes, is_complete),
         _ => None,
     };
     Some((key, 1))
 }
 
-/// Decodes the bytes that follow an ESC.
-fn escape(rest: &[u8], last: bool) -> Option<(Option<Key>, usize)> {
-    match rest {
-        [] => last.then_some((Some(Key::Escape), 0)),
+/// Decodes the bytes that follow an ESC. Like [`first`], returns the key if it's supported and the
+/// number of bytes that it used, or `None` if more are needed.
+fn escape(bytes: &[u8], is_complete: bool) -> Option<(Option<Key>, usize)> {
+    match bytes {
+        [] if is_complete => Some((Some(Key::Escape), 0)),
+        [] => None,
         // An ESC followed by another ESC is the Escape key.
         [ESCAPE, ..] => Some((Some(Key::Escape), 0)),
-        [b'[', parameters @ ..] => {
-            let Some(end) = parameters
-                .iter()
-                .position(|byte| matches!(byte, 0x40..=0x7e))
-            else {
+        [b'[', body @ ..] => {
+            let is_final_byte = |byte: &u8| matches!(byte, 0x40..=0x7e);
+            match body.iter().position(is_final_byte) {
+                // The length includes the bracket and the final byte.
+                Some(end) => Some((sequence(&body[..end], body[end]), end + 2)),
                 // Discard a truncated sequence.
-                return last.then_some((None, rest.len()));
-            };
-            Some((sequence(&parameters[..end], parameters[end]), end + 2))
+                None if is_complete => Some((None, bytes.len())),
+                None => None,
+            }
         }
         [b'O', end, ..] => Some((sequence(&[], *end), 2)),
-        [b'O'] if !last => None,
+        [b'O'] if !is_complete => None,
         // Alt plus a character.
         [_, ..] => Some((None, 1)),
     }
@@ -82,14 +84,14 @@ fn sequence(parameters: &[u8], end: u8) -> Option<Key> {
     })
 }
 
-fn character(bytes: &[u8], last: bool) -> Option<(Option<Key>, usize)> {
+fn character(bytes: &[u8], is_complete: bool) -> Option<(Option<Key>, usize)> {
     let chunk = bytes.utf8_chunks().next()?;
     if let Some(character) = chunk.valid().chars().next() {
         return Some((Some(Key::Char(character)), character.len_utf8()));
     }
     let broken = chunk.invalid().len();
     let cut_off = broken == bytes.len() && broken < 4;
-    (last || !cut_off).then_some((None, broken))
+    (is_complete || !cut_off).then_some((None, broken))
 }
 
 #[cfg(test)]

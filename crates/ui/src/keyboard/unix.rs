@@ -13,6 +13,7 @@ use super::decode;
 /// How long to wait for the rest of an escape sequence, which a network connection may split.
 const ESCAPE_PAUSE: Duration = Duration::from_millis(30);
 
+/// Reads keys until the input pauses.
 pub(super) fn read_burst() -> io::Result<Burst> {
     let mut burst = Burst::default();
     let mut bytes = Vec::new();
@@ -25,14 +26,19 @@ pub(super) fn read_burst() -> io::Result<Burst> {
             Err(Errno::INTR | Errno::AGAIN) => {}
             Err(error) => return Err(error.into()),
         }
-        decode::extend(&mut burst, &mut bytes, false);
+
+        let is_complete = false;
+        decode::extend(&mut burst, &mut bytes, is_complete);
+
+        // Bytes that are left over may be the start of an escape sequence.
         let pause = if bytes.is_empty() {
             burst.pause()
         } else {
             burst.pause().max(ESCAPE_PAUSE)
         };
         if !wait_for_input(pause) {
-            decode::extend(&mut burst, &mut bytes, true);
+            let is_complete = true;
+            decode::extend(&mut burst, &mut bytes, is_complete);
             return Ok(burst);
         }
     }

@@ -51,9 +51,11 @@ impl Inline {
                 self.links.push((self.text.len(), dest_url.into_string()));
             }
             Event::End(TagEnd::Link | TagEnd::Image) => {
-                if let Some((start, url)) = self.links.pop()
-                    && self.text.get(start..) != Some(&url)
-                {
+                let Some((text_start, url)) = self.links.pop() else {
+                    return;
+                };
+                let text_is_url = self.text.get(text_start..) == Some(&url);
+                if !text_is_url {
                     self.push(&format!(" ({url})"));
                 }
             }

@@ -109,17 +109,19 @@ impl Page<'_> {
             Tag::CodeBlock(kind) => {
                 self.start_block(offset);
                 self.caption = Figure::of(&kind).map(|figure| figure.caption.into());
-                self.is_shell =
-                    matches!(&kind, CodeBlockKind::Fenced(it) if matches!(&**it, "sh" | "bash"));
+                self.is_shell = match &kind {
+                    CodeBlockKind::Fenced(language) => matches!(&**language, "sh" | "bash"),
+                    CodeBlockKind::Indented => false,
+                };
                 self.code = Some(String::new());
             }
             Tag::BlockQuote(_) => {
                 self.flush();
                 self.prefixes.push(QUOTE_INDENT.into());
             }
-            Tag::List(first) => {
+            Tag::List(first_number) => {
                 self.flush();
-                self.lists.push(first);
+                self.lists.push(first_number);
             }
             Tag::Item => {
                 self.start_block(offset);
@@ -135,7 +137,9 @@ impl Page<'_> {
         match tag {
             TagEnd::Paragraph | TagEnd::HtmlBlock => self.flush(),
             TagEnd::Heading(_) => {
-                let title = std::mem::replace(&mut self.inline, Inline::new(*self.style)).take();
+                let title = self.inline.take();
+                // Turn the colors back on after the heading.
+                self.inline = Inline::new(*self.style);
                 for line in self.wrap(&title) {
                     self.lines.push(self.style.paint(Tone::Strong, line));
                 }
@@ -144,8 +148,11 @@ impl Page<'_> {
             TagEnd::Item | TagEnd::BlockQuote(_) => {
                 self.flush();
                 // An empty item still shows its marker.
-                let prefix = self.prefixes.last();
-                if prefix.is_some_and(|prefix| !prefix.trim().is_empty()) {
+                let has_unused_marker = self
+                    .prefixes
+                    .last()
+                    .is_some_and(|prefix| !prefix.trim().is_empty());
+                if has_unused_marker {
                     self.unwrapped("", Tone::Dim);
                 }
                 self.prefixes.pop();
@@ -228,26 +235,29 @@ impl Page<'_> {
     /// Adds a code block. A long line continues on further rows, unless it belongs to a figure.
     fn code_block(&mut self, code: &str) {
         // The line that ends a here-document only works without an indentation.
-        let has_document = self.is_shell && code.lines().any(|it| document_end(it).is_some());
-        let margin = if has_document { "" } else { CODE_INDENT };
+        let has_here_document = self.is_shell && code.lines().any(|it| document_end(it).is_some());
+        let margin = if has_here_document { "" } else { CODE_INDENT };
 
         let mut script = shell::Script::default();
         // The delimiter that ends the open here-document.
-        let mut document = None;
+        let mut open_delimiter = None;
         for source in sanitize::lines(code, &Style::plain()) {
             let line = format!("{margin}{}", invocation::command(&source));
-            if self.caption.is_some() {
+            let is_figure = self.caption.is_some();
+            if is_figure {
                 self.unwrapped(&line, Tone::Info);
                 continue;
             }
 
             let line = self.indent() + &line;
             let is_command = self.is_shell || source.starts_with("$ ") || script.continues();
-            let rows = if is_command && document.is_none() {
-                document = document_end(&source);
+            let rows = if is_command && open_delimiter.is_none() {
+                open_delimiter = document_end(&source);
                 script.fold(line.trim_end(), self.columns)
             } else {
-                document.take_if(|end| *end == source);
+                if open_delimiter.as_ref() == Some(&source) {
+                    open_delimiter = None;
+                }
                 text::fold_hanging(line.trim_end(), self.columns)
             };
 

@@ -68,10 +68,11 @@ pub fn lines(
     style: &Style,
 ) -> Vec<String> {
     let source = super::without_title(statement);
-    let whole = super::lines(source, columns, style);
-    if whole.len() <= rows {
-        return whole;
+    let all_lines = super::lines(source, columns, style);
+    if all_lines.len() <= rows {
+        return all_lines;
     }
+    // The last row says what was left out.
     let Some(room) = rows.checked_sub(1) else {
         return Vec::new();
     };
@@ -94,11 +95,11 @@ pub fn lines(
         .iter()
         .filter(|passage| passage.role == Role::Rule && passage.shown == 0)
         .count();
-    let rest = match hidden_rules {
-        0 => count(whole.len() - lines.len(), "more line"),
+    let omitted = match hidden_rules {
+        0 => count(all_lines.len() - lines.len(), "more line"),
         rules => count(rules, "more rule"),
     };
-    lines.push(style.paint(Tone::Dim, format!("{cut} {rest}: {more}")));
+    lines.push(style.paint(Tone::Dim, format!("{cut} {omitted}: {more}")));
     lines
 }
 
@@ -127,21 +128,24 @@ fn render(block: &Block<'_>, columns: usize, style: &Style) -> Passage {
 fn share_rows(passages: &mut [Passage], room: usize) {
     // The first rule often completes the task, so a long example has to share the room with it.
     let first_rule = passages.iter().find(|it| it.role == Role::Rule);
-    let first_rule = first_rule.map_or(0, |it| it.lines.len());
+    let first_rule_lines = first_rule.map_or(0, |rule| rule.lines.len());
 
-    for (role, limit) in [
+    // Each round lets the passages of one role grow to a number of lines.
+    let rounds = [
         (Role::Task, room * 2 / 3),
         (Role::Example, room / 2),
-        (Role::Rule, first_rule),
+        (Role::Rule, first_rule_lines),
         (Role::Task, room),
         (Role::Example, room),
         (Role::Story, room),
         (Role::Rule, room),
         (Role::Other, room),
-    ] {
-        let fits = show(passages, role, limit, room);
+    ];
+    for (role, max_lines) in rounds {
+        let fits = show(passages, role, max_lines, room);
+        let is_full = !fits && max_lines == room;
         // A story that doesn't fit is left out, so the rules may still have room.
-        if !fits && limit == room && role != Role::Story {
+        if is_full && role != Role::Story {
             break;
         }
     }
@@ -154,18 +158,21 @@ fn show(passages: &mut [Passage], role: Role, mut limit: usize, room: usize) -> 
             continue;
         }
 
-        let before = passages[index].shown;
-        let wanted = passages[index].lines.len().min(limit).max(before);
-        limit = limit.saturating_sub(wanted);
-        passages[index].shown = wanted;
+        // A passage never loses the lines that an earlier round gave it.
+        let old_count = passages[index].shown;
+        let new_count = passages[index].lines.len().min(limit).max(old_count);
+        limit = limit.saturating_sub(new_count);
+        passages[index].shown = new_count;
 
-        let excess = join(passages, str::to_string).len().saturating_sub(room);
-        if excess > 0 {
+        let total_rows = join(passages, str::to_string).len();
+        if total_rows > room {
+            // The important passages are cut short, and the others are shown whole or not at all.
+            let excess = total_rows - room;
             passages[index].shown = match role {
                 Role::Task | Role::Rule | Role::Example => {
-                    wanted.saturating_sub(excess).max(before)
+                    new_count.saturating_sub(excess).max(old_count)
                 }
-                Role::Story | Role::Other => before,
+                Role::Story | Role::Other => old_count,
             };
             return false;
         }
@@ -178,13 +185,16 @@ fn join(passages: &[Passage], mark_cut: impl Fn(&str) -> String) -> Vec<String> 
     let mut lines = Vec::new();
     let mut previous = None;
     for passage in passages.iter().filter(|it| it.shown > 0) {
-        match (previous.replace(passage.role), passage.role) {
+        // Passages that belong together have no blank line between them.
+        match (previous, passage.role) {
             (None, _)
             | (Some(Role::Story | Role::Task), Role::Task)
             | (Some(Role::Task | Role::Rule), Role::Rule)
             | (Some(Role::Example), Role::Example) => {}
             _ => lines.push(String::new()),
         }
+        previous = Some(passage.role);
+
         lines.extend_from_slice(&passage.lines[..passage.shown]);
         if passage.shown < passage.lines.len()
             && let Some(last) = lines.last_mut()
@@ -195,41 +205,42 @@ fn join(passages: &[Passage], mark_cut: impl Fn(&str) -> String) -> Vec<String> 
     lines
 }
 
+/// Splits Markdown into its top-level blocks and list items. The items of a numbered list are rules.
 fn blocks(markdown: &str) -> Vec<Block<'_>> {
     let mut blocks = Vec::new();
-    let mut end = 0;
-    let mut is_rule = false;
-    let mut numbers = None;
+    let mut block_end = 0;
+    let mut is_numbered_list = false;
+    let mut item_numbers = None;
 
     for (event, range) in Parser::new_ext(markdown, Options::ENABLE_TABLES).into_offset_iter() {
-        let is_nested = range.start < end;
+        let is_nested = range.start < block_end;
         if is_nested {
             continue;
         }
 
         let (kind, role) = match event {
-            Event::Start(Tag::List(first)) => {
-                is_rule = first.is_some();
-                numbers = first.map(|first| first..);
+            Event::Start(Tag::List(first_number)) => {
+                is_numbered_list = first_number.is_some();
+                item_numbers = first_number.map(|first_number| first_number..);
                 continue;
             }
-            Event::Start(Tag::Item) if is_rule => (Kind::Item, Role::Rule),
+            Event::Start(Tag::Item) if is_numbered_list => (Kind::Item, Role::Rule),
             Event::Start(Tag::Item) => (Kind::Item, Role::Other),
             Event::Start(Tag::Heading { .. }) => (Kind::Heading, Role::Other),
             Event::Start(Tag::Paragraph) => (Kind::Paragraph, Role::Other),
             Event::Start(_) => (Kind::Verbatim, Role::Other),
             _ => continue,
         };
-        let number = match &mut numbers {
-            Some(numbers) if kind == Kind::Item => numbers.next(),
+        let number = match &mut item_numbers {
+            Some(item_numbers) if kind == Kind::Item => item_numbers.next(),
             _ => None,
         };
 
         // The range of a code block leaves out its indentation.
         let start = markdown[..range.start].trim_end_matches(' ').len();
-        end = range.end;
+        block_end = range.end;
         blocks.push(Block {
-            source: &markdown[start..end],
+            source: &markdown[start..block_end],
             kind,
             number,
             role,
@@ -246,23 +257,25 @@ fn mark_example(blocks: &mut [Block<'_>]) {
     blocks[start].role = Role::Example;
     let follows_rules = blocks[..start].iter().any(|it| it.role == Role::Rule);
 
-    let mut rest = start + 1;
+    let mut body_start = start + 1;
     if blocks[start].kind == Kind::Heading {
-        // The prose of such a section only says how to run its commands.
-        let mut section = blocks[rest..]
+        // The prose of such a section only says how to run its commands, so skip to its code.
+        let code_offset = blocks[body_start..]
             .iter()
-            .take_while(|it| it.kind != Kind::Heading);
-        rest += section
-            .position(|it| it.kind == Kind::Verbatim)
-            .unwrap_or(0);
-        if let Some(block) = blocks.get_mut(rest) {
+            .take_while(|block| block.kind != Kind::Heading)
+            .position(|block| block.kind == Kind::Verbatim);
+        body_start += code_offset.unwrap_or(0);
+
+        if let Some(block) = blocks.get_mut(body_start) {
             block.role = Role::Example;
         }
     }
 
-    for block in &mut blocks[rest..] {
-        let is_part = block.kind == Kind::Verbatim || (block.kind == Kind::Item && follows_rules);
-        if !is_part {
+    for block in &mut blocks[body_start..] {
+        // Before the rules, a list may be the rules themselves.
+        let continues_example =
+            block.kind == Kind::Verbatim || (block.kind == Kind::Item && follows_rules);
+        if !continues_example {
             break;
         }
         block.role = Role::Example;
@@ -289,6 +302,7 @@ fn example_start(blocks: &[Block<'_>]) -> Option<usize> {
         |block: &Block<'_>| block.kind == Kind::Verbatim || block.source.contains("Example:");
     if let Some(offset) = blocks[last_rule..].iter().position(is_example) {
         let start = last_rule + offset;
+        // Include a paragraph that leads into it with a colon.
         let is_introduced = offset > 0 && blocks[start - 1].source.trim_end().ends_with(':');
         return Some(if is_introduced { start - 1 } else { start });
     }
@@ -302,45 +316,53 @@ fn example_start(blocks: &[Block<'_>]) -> Option<usize> {
 /// Divides the introduction into the task and the story. If no sentence reads like a task, the
 /// first paragraph stands for it.
 fn mark_task(blocks: &mut Vec<Block<'_>>) {
-    let mut paragraphs = Vec::new();
-    for (index, block) in blocks
-        .iter_mut()
-        .take_while(|it| it.role == Role::Other)
-        .enumerate()
-    {
-        block.role = Role::Story;
-        if block.kind == Kind::Paragraph {
-            paragraphs.push((index, block.source));
-        }
-    }
-
-    let stated = paragraphs
+    let intro_length = blocks
         .iter()
-        .rev()
-        .find_map(|&(index, source)| Some((index, task_start(source)?)));
-    let Some((index, start)) = stated.or(paragraphs.first().map(|&(index, _)| (index, 0))) else {
+        .take_while(|block| block.role == Role::Other)
+        .count();
+    let introduction = &mut blocks[..intro_length];
+    for block in introduction.iter_mut() {
+        block.role = Role::Story;
+    }
+    let Some((index, task_offset)) = find_task(introduction) else {
         return;
     };
 
     // A task often introduces the code, table or list that follows it.
-    blocks[index + 1..]
-        .iter_mut()
-        .take_while(|block| {
-            block.role == Role::Story && matches!(block.kind, Kind::Verbatim | Kind::Item)
-        })
-        .for_each(|block| block.role = Role::Task);
+    for block in &mut introduction[index + 1..] {
+        if !matches!(block.kind, Kind::Verbatim | Kind::Item) {
+            break;
+        }
+        block.role = Role::Task;
+    }
 
-    let (story, source) = blocks[index].source.split_at(start);
+    // The task may begin in the middle of its paragraph.
+    let (story, task) = blocks[index].source.split_at(task_offset);
     blocks[index].source = story;
-    blocks.insert(
-        index + 1,
-        Block {
-            source,
-            kind: Kind::Paragraph,
-            number: None,
-            role: Role::Task,
-        },
-    );
+    let task_block = Block {
+        source: task,
+        kind: Kind::Paragraph,
+        number: None,
+        role: Role::Task,
+    };
+    blocks.insert(index + 1, task_block);
+}
+
+/// Returns the index of the last paragraph that states a task, and the task's offset in it. Falls
+/// back to the start of the first paragraph.
+fn find_task(introduction: &[Block<'_>]) -> Option<(usize, usize)> {
+    for (index, block) in introduction.iter().enumerate().rev() {
+        if block.kind == Kind::Paragraph
+            && let Some(offset) = task_start(block.source)
+        {
+            return Some((index, offset));
+        }
+    }
+
+    let first_paragraph = introduction
+        .iter()
+        .position(|block| block.kind == Kind::Paragraph)?;
+    Some((first_paragraph, 0))
 }
 
 /// Returns the offset of the first sentence that reads like a task. If that sentence can't stand

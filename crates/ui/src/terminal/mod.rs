@@ -179,10 +179,10 @@ pub(super) fn with_handler<T>(
     // SAFETY: an all-zero `sigaction` is valid (empty mask, no flags), and all pointers refer to
     // live values.
     let _restore = unsafe {
-        let mut other: libc::sigaction = std::mem::zeroed();
-        other.sa_sigaction = handler;
+        let mut action: libc::sigaction = std::mem::zeroed();
+        action.sa_sigaction = handler;
         let mut previous: libc::sigaction = std::mem::zeroed();
-        libc::sigaction(signal, &other, &mut previous);
+        libc::sigaction(signal, &action, &mut previous);
         RestoreHandler(signal, previous)
     };
     work()
