@@ -25,23 +25,26 @@ pub(super) struct Arrivals {
 }
 
 impl Arrivals {
-    /// Returns whether to open the current exercise now. That is true at most once per arrival.
-    fn is_due(&mut self, session: &Session, now: Duration) -> bool {
+    /// Records where the learner is, and returns whether to open that exercise now. That is true at
+    /// most once per arrival.
+    fn observe(&mut self, session: &Session, now: Duration) -> bool {
         let place = place(session);
         let follows_pass = self.was_pass_shown || session.is_pass_shown();
         self.was_pass_shown = session.is_pass_shown();
 
-        let due = match &self.current {
-            Some((known, due)) if *known == place => *due,
+        let opens_at = match &self.current {
+            Some((last_place, opens_at)) if *last_place == place => *opens_at,
+            // The learner may only be browsing past this exercise.
             Some(_) if !follows_pass => now + BROWSING_PAUSE,
             _ => now,
         };
-        self.current = Some((place.clone(), due));
+        self.current = Some((place.clone(), opens_at));
 
         if session.is_being_edited() {
             self.settle(session);
         }
-        if self.opened.as_ref() == Some(&place) || session.is_exercise_covered() || now < due {
+        let is_already_open = self.opened.as_ref() == Some(&place);
+        if is_already_open || session.is_exercise_covered() || now < opens_at {
             return false;
         }
         self.opened = Some(place);
@@ -64,7 +67,11 @@ fn place(session: &Session) -> Place {
 impl Watch {
     pub(super) fn open_automatically(&mut self) {
         let is_leaving = self.end.is_some() || self.reload.is_some();
-        if is_leaving || !self.arrivals.is_due(&self.session, self.started.elapsed()) {
+        if is_leaving {
+            return;
+        }
+        let is_due = self.arrivals.observe(&self.session, self.started.elapsed());
+        if !is_due {
             return;
         }
 
@@ -100,7 +107,7 @@ mod tests {
 
         fn opens_at(&mut self, second: u64) -> bool {
             let now = Duration::from_secs(second);
-            self.arrivals.is_due(&self.play.session, now)
+            self.arrivals.observe(&self.play.session, now)
         }
 
         fn pass(&mut self) {

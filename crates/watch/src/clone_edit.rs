@@ -9,29 +9,34 @@ use super::session::{Event, Overlay, Question};
 use super::{Presentation, Watch};
 
 impl Watch {
+    /// Tells the learner if they have saved the exercise in the course's clone instead of their
+    /// workspace. In full-screen mode, it offers to copy the edit.
     pub(super) fn check_clone(&mut self) {
         let session = &self.session;
         // A key that is meant for something else mustn't answer the question.
-        if matches!(
+        let is_taking_input = matches!(
             session.overlay,
             Some(Overlay::List(_) | Overlay::Confirm(_))
-        ) || session.debrief().is_some()
-        {
+        );
+        if is_taking_input || session.debrief().is_some() {
             return;
         }
 
         let copy = self.runner.working_copy(session.current());
-        let saved = copy.saved_in_clone().map(|time| (session.current(), time));
-        // An earlier edit waits until the learner has left the previous exercise's pass.
-        let is_old = |(_, time): (_, SystemTime)| time + self.started.elapsed() < SystemTime::now();
-        if session.passed.as_ref().is_some_and(|it| it.moved) && saved.is_some_and(is_old) {
+        let saved_at = copy.saved_in_clone();
+
+        // An edit from before this session waits until the learner has left the previous pass.
+        let is_old_edit =
+            saved_at.is_some_and(|time| time + self.started.elapsed() < SystemTime::now());
+        if session.is_previous_pass_shown() && is_old_edit {
             return;
         }
 
-        if saved == self.clone_saved {
+        let last_save = saved_at.map(|time| (session.current(), time));
+        if last_save == self.clone_saved {
             return;
         }
-        self.clone_saved = saved;
+        self.clone_saved = last_save;
 
         let Some(edit) = copy.clone_edit() else {
             return;
@@ -39,7 +44,11 @@ impl Watch {
         if self.presentation != Presentation::FullScreen {
             let text = note::render(&edit.note(), Audience::CommandLine);
             self.event(Event::warning(text));
-        } else if edit.mark_as_offered(&self.runner.workspace) {
+            return;
+        }
+
+        let is_first_offer = edit.mark_as_offered(&self.runner.workspace);
+        if is_first_offer {
             self.event(Event::Ask(Question::CopyEdit(edit.note())));
         }
     }

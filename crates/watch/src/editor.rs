@@ -92,6 +92,7 @@ impl EffectRunner {
             return warning;
         }
 
+        // The tip only applies to a terminal inside the editor.
         Host::current()?;
         self.tip(
             FOCUS_TIP,

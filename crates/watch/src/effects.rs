@@ -326,38 +326,17 @@ impl EffectRunner {
         (!notes.is_empty()).then(|| Event::Notice(Notice::warn(notes.join("; "))))
     }
 
+    /// Submits an item's files to the worker as run `id`. Returns what the session can show in the
+    /// meantime, or why the run can't start.
     fn judge(&mut self, id: u64, item: usize, plan: TestPlan) -> Vec<Event> {
-        let list = &self.exercise_list;
-        let course = list.course();
-        let exercise = list.exercise(item);
         if self.has_changed_version(item) {
             return vec![Event::Outdated(Reload::Version)];
         }
 
-        let ticket = self.workspace.ticket(course, exercise);
-        let may_switch_ticket = std::mem::replace(&mut self.may_switch_ticket, true);
-        if !may_switch_ticket
-            && let Some(ticket) = &ticket
-            && let Some(open) = ticket.in_the_way()
-        {
-            let name = &exercise.name;
-            let dir = paths::shown(exercise.code_dir());
-            return vec![Event::Unreadable(format!(
-                "{dir} still has {open}. Press r to put that aside, with your work, and open {name}."
-            ))];
-        }
-
-        let opened = match ticket.map_or(Ok(None), |ticket| ticket.resume(&self.store)) {
-            Ok(note) => note.map(|note| Event::Notice(Notice::info(note))),
-            Err(error) => {
-                log::info!("run {id} can't start: {error:#}");
-                return vec![Event::Unreadable(format!("{error:#}"))];
-            }
+        let ticket_notice = match self.resume_ticket(id, item) {
+            Ok(notice) => notice,
+            Err(why) => return vec![Event::Unreadable(why)],
         };
-        if opened.is_some() {
-            self.files.follow_ticket();
-        }
-
         let sources = match self.files.read() {
             Ok(sources) => sources,
             Err(why) => {
@@ -378,12 +357,45 @@ impl EffectRunner {
             plan,
         });
 
-        events.extend(opened);
+        events.extend(ticket_notice.map(Event::Notice));
         let version = self.working_copy(item).version_note(self.progress());
         events.extend(version.map(|note| Event::Notice(Notice::note(&note))));
         // The judge always uses the course's own tests, regardless of the copy in the workspace.
         events.extend(self.restore_tests(item));
         events
+    }
+
+    /// Opens an item's ticket if it is one and isn't open yet. Returns a notice about that, or the
+    /// reason why run `id` can't start.
+    fn resume_ticket(&mut self, id: u64, item: usize) -> Result<Option<Notice>, String> {
+        // Only the first run can be one that the learner didn't ask for.
+        let may_switch_ticket = self.may_switch_ticket;
+        self.may_switch_ticket = true;
+
+        let course = self.exercise_list.course();
+        let exercise = self.exercise_list.exercise(item);
+        let Some(ticket) = self.workspace.ticket(course, exercise) else {
+            return Ok(None);
+        };
+        if !may_switch_ticket && let Some(open) = ticket.in_the_way() {
+            let name = &exercise.name;
+            let dir = paths::shown(exercise.code_dir());
+            return Err(format!(
+                "{dir} still has {open}. Press r to put that aside, with your work, and open {name}."
+            ));
+        }
+
+        match ticket.resume(&self.store) {
+            Ok(None) => Ok(None),
+            Ok(Some(note)) => {
+                self.files.follow_ticket();
+                Ok(Some(Notice::info(note)))
+            }
+            Err(error) => {
+                log::info!("run {id} can't start: {error:#}");
+                Err(format!("{error:#}"))
+            }
+        }
     }
 
     /// Verdicts on untouched stubs aren't recorded, but the editor still needs their dependencies.
@@ -393,6 +405,7 @@ impl EffectRunner {
         (!notes.is_empty()).then(|| Event::DeferredNotice(Notice::warn(notes.join("; "))))
     }
 
+    /// Stores a verdict, and returns the events that bring the session up to date.
     fn record(&mut self, item: usize, judged: &Judged, occasion: Occasion) -> Vec<Event> {
         let verdict = &judged.verdict;
         let before = self.progress().clone();
@@ -402,7 +415,7 @@ impl EffectRunner {
 
         let mut events: Vec<Event> = self.notices().collect();
         if is_pass || self.progress().parts != before.parts {
-            // The session drew the pass without waiting for the disk, which has the last word.
+            // The session has already drawn the pass, but the stored progress is authoritative.
             events.extend(self.progress_events());
             events.extend(self.week_ended(&before));
         }
@@ -414,6 +427,7 @@ impl EffectRunner {
             let notes = self
                 .working_copy(item)
                 .notes_after_pass(self.progress(), Audience::Watch);
+            // Each one goes in front of the others, so they are sent in reverse.
             for note in notes.iter().rev() {
                 events.push(Event::LeadingNotice(Notice::note(note)));
             }

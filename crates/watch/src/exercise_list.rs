@@ -216,16 +216,13 @@ impl ExerciseList {
 
     fn describe(&self, exercise: &Exercise, progress: &Progress) -> Item {
         // In an interview, the concepts and the chapter would give away the pattern.
-        let concepts = if self.interview {
-            Vec::new()
-        } else {
-            exercise.concepts.clone()
-        };
-        let chapter = if self.interview {
-            None
-        } else {
-            self.chapter(exercise)
-        };
+        let mut concepts = Vec::new();
+        let mut chapter = None;
+        if !self.interview {
+            concepts = exercise.concepts.clone();
+            chapter = self.chapter(exercise);
+        }
+
         let weeks = match self.weeks.get(&exercise.name) {
             Some(heading) if self.sequence.contains(&exercise.name) => heading.clone(),
             _ => String::new(),
@@ -250,12 +247,12 @@ impl ExerciseList {
     }
 }
 
+/// Maps each exercise of the roadmap to the heading of the first week that has it. An interview
+/// plan has no weeks.
 fn weeks(course: &Course, progress: &Progress) -> HashMap<String, String> {
     let mut weeks = HashMap::new();
-    if progress
-        .active_interview_plan(backlings_study::today())
-        .is_some()
-    {
+    let interview_plan = progress.active_interview_plan(backlings_study::today());
+    if interview_plan.is_some() {
         return weeks;
     }
 

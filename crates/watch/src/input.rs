@@ -56,7 +56,7 @@ impl Signals {
         ])?;
 
         let listen = move || {
-            let mut ending = false;
+            let mut is_ending = false;
             for number in &mut signals {
                 let message = match number {
                     SIGWINCH => Message::Resized,
@@ -65,10 +65,12 @@ impl Signals {
                     SIGINT if ignore_sigint.load(Ordering::SeqCst) => continue,
                     number => {
                         let number = u8::try_from(number).unwrap_or(SIGTERM as u8);
-                        if std::mem::replace(&mut ending, true) {
+                        // A second signal exits right away, in case the event loop is stuck.
+                        if is_ending {
                             backlings_ui::terminal::restore();
                             std::process::exit(128 + i32::from(number));
                         }
+                        is_ending = true;
                         Message::Event(Event::Signal(Signal::End(number)))
                     }
                 };

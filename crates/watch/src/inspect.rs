@@ -18,9 +18,9 @@ impl EffectRunner {
         let work = move |cancel: &Cancel| {
             let result = inspect(&shared, item, cancel);
             if !cancel.is_cancelled() {
-                let result =
+                let inspection =
                     result.unwrap_or_else(|error| Inspection::Failed(format!("{error:#}")));
-                shared.send(Message::Work(Event::Inspected(item, result)));
+                shared.send(Message::Work(Event::Inspected(item, inspection)));
             }
         };
 
@@ -37,6 +37,7 @@ impl EffectRunner {
     }
 }
 
+/// Runs an incident's workload against the learner's code, and saves the evidence.
 fn inspect(shared: &Shared, item: usize, cancel: &Cancel) -> anyhow::Result<Inspection> {
     let workspace = &shared.workspace;
     let (course, exercise) = shared.exercise(item);
@@ -51,7 +52,7 @@ fn inspect(shared: &Shared, item: usize, cancel: &Cancel) -> anyhow::Result<Insp
     };
     let evidence = match request.collect(&shared.judge, cancel, &mut |_| {}) {
         Err(error @ CollectError::Build(_)) => anyhow::bail!("{error}; press q to see why"),
-        other => other?,
+        result => result?,
     };
 
     let (dir, notes) =

@@ -53,12 +53,13 @@ impl EffectRunner {
         match &mut self.mode {
             Mode::Course { mocks_seen } => {
                 let count = mocks.count();
-                if std::mem::replace(mocks_seen, count) == count {
+                if count == *mocks_seen {
                     return None;
                 }
-                mocks
-                    .live_coding()
-                    .map(|_| Event::Outdated(Reload::InterviewStarted))
+                *mocks_seen = count;
+
+                let has_started = mocks.live_coding().is_some();
+                has_started.then_some(Event::Outdated(Reload::InterviewStarted))
             }
             Mode::Interview {
                 mock, stopwatch, ..
@@ -68,16 +69,17 @@ impl EffectRunner {
                     return Some(Event::Leave(End::InterviewOver));
                 }
 
-                let used = stopwatch.keep_time(&workspace.state_dir(), Some(&self.store), &mock);
+                let time_used =
+                    stopwatch.keep_time(&workspace.state_dir(), Some(&self.store), &mock);
                 let answered = mock
                     .problems
                     .iter()
-                    .filter(|problem| problem.complexity.is_some());
+                    .filter(|problem| problem.complexity.is_some())
+                    .filter_map(|problem| list.item(&problem.name))
+                    .collect();
                 Some(Event::Interview {
-                    left: time_left(&mock, used),
-                    answered: answered
-                        .filter_map(|problem| list.item(&problem.name))
-                        .collect(),
+                    left: time_left(&mock, time_used),
+                    answered,
                 })
             }
         }

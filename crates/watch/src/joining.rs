@@ -41,19 +41,17 @@ impl EffectRunner {
 
         let course = self.exercise_list.course();
         let stage = self.exercise_list.exercise(item);
-        let saved = match self.workspace.project(course, stage).reset_to_language(
-            offer.language,
-            OperationKind::Join,
-            &mut self.store,
-        ) {
-            Ok(saved) => saved,
+        let project = self.workspace.project(course, stage);
+        let reset = project.reset_to_language(offer.language, OperationKind::Join, &mut self.store);
+        let backup = match reset {
+            Ok(backup) => backup,
             Err(error) => return vec![Event::warning(error)],
         };
 
         let dir = paths::shown(stage.code_dir());
         let name = &stage.name;
         let backup_note = if offer.replaces_work {
-            self.undo_note(&saved)
+            self.undo_note(&backup)
         } else {
             String::new()
         };

@@ -214,24 +214,31 @@ pub const OTHERS: &[(&str, &[(&str, &str)])] = &[
 
 /// Renders the help screen.
 pub fn help(width: usize, style: &Style) -> Vec<String> {
-    let mut lines = Vec::new();
-    let line = |keys: &str, help: &str| {
-        let keys = style.paint(Tone::Info, text::pad(keys, 16));
-        text::wrap(help, width, &format!("  {keys} "), &" ".repeat(19))
+    const KEYS_WIDTH: usize = 16;
+    let describe_keys = |keys: &str, help: &str| {
+        let keys = style.paint(Tone::Info, text::pad(keys, KEYS_WIDTH));
+        let indent = format!("  {:KEYS_WIDTH$} ", "");
+        text::wrap(help, width, &format!("  {keys} "), &indent)
     };
+
+    let mut lines = Vec::new();
     for (title, bindings) in MAIN {
         lines.push(style.paint(Tone::Strong, title));
         for binding in *bindings {
             let names: Vec<String> = binding.keys.iter().map(|&key| name(key)).collect();
-            lines.extend(line(&names.join(" "), binding.help));
+            lines.extend(describe_keys(&names.join(" "), binding.help));
         }
         lines.push(String::new());
     }
-    for (title, keys) in OTHERS {
+    for (title, entries) in OTHERS {
         lines.push(style.paint(Tone::Strong, title));
-        lines.extend(keys.iter().flat_map(|(keys, help)| line(keys, help)));
+        for (keys, help) in *entries {
+            lines.extend(describe_keys(keys, help));
+        }
         lines.push(String::new());
     }
+
+    // No blank line follows the last group.
     lines.pop();
     lines
 }

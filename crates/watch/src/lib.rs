@@ -82,14 +82,9 @@ pub fn run(mut context: Context, options: Options, reopen: Reopen<'_>) -> anyhow
     let course = context.course;
 
     let installation = Installation::current();
-    let renamed = update_notice::renamed(&workspace, &course, &mut store);
+    let rename_notice = update_notice::renamed(&workspace, &course, &mut store);
 
-    let remembered = store.progress().current.clone();
-    let start = options.start.clone();
-    let (mode, start) = match options.interview.clone() {
-        Some(mock) => (Mode::interview(mock, remembered), start),
-        None => (Mode::Course { mocks_seen: 0 }, start.or(remembered)),
-    };
+    let (mode, start) = starting_point(&options, store.progress().current.clone());
     let (exercise_list, listing) =
         reload::list(Arc::new(course), store.progress(), &mode, start.as_deref())?;
 
@@ -102,7 +97,7 @@ pub fn run(mut context: Context, options: Options, reopen: Reopen<'_>) -> anyhow
         listing,
         advance: options.settings.advance,
         has_editor: Editor::find(options.edit_command.as_deref()).is_ok(),
-        notice: renamed.or(options.notice.as_ref().map(Notice::info)),
+        notice: rename_notice.or(options.notice.as_ref().map(Notice::info)),
         tips: Tip::ALL.into_iter().filter(is_unseen).collect(),
         style: Style::stdout(),
         size: Terminal::size(),
@@ -185,6 +180,18 @@ pub fn run(mut context: Context, options: Options, reopen: Reopen<'_>) -> anyhow
     watch.run(reopen)
 }
 
+/// Returns the mode to start in, and the name of the exercise to start at, if there is one.
+fn starting_point(options: &Options, last_exercise: Option<String>) -> (Mode, Option<String>) {
+    let requested_exercise = options.start.clone();
+    match options.interview.clone() {
+        Some(mock) => (Mode::interview(mock, last_exercise), requested_exercise),
+        None => (
+            Mode::Course { mocks_seen: 0 },
+            requested_exercise.or(last_exercise),
+        ),
+    }
+}
+
 /// The event loop and its state.
 struct Watch {
     session: Session,
@@ -237,11 +244,13 @@ impl Watch {
         self.perform(vec![Effect::LoadAgenda(purpose)]);
     }
 
+    /// Lists the exercises again, and restarts the session with the new list.
     fn reload(&mut self, reason: Reload, reopen: Reopen<'_>) -> anyhow::Result<()> {
-        let shown = self.session.item().name.clone();
-        let listing = self.runner.reload(reason, shown, reopen)?;
+        let current_name = self.session.item().name.clone();
+        let listing = self.runner.reload(reason, current_name, reopen)?;
 
-        let waiting: Vec<Message> = self
+        // Results of background work refer to the old list, so they are dropped.
+        let queued_messages: Vec<Message> = self
             .messages
             .try_iter()
             .filter(|message| !message.is_about_work())
@@ -257,20 +266,23 @@ impl Watch {
             self.events(events);
         }
 
-        for message in waiting {
+        for message in queued_messages {
             self.handle_message(message)?;
         }
         Ok(())
     }
 
+    /// Runs the event loop until the session ends.
     fn run(mut self, reopen: Reopen<'_>) -> anyhow::Result<Summary> {
         let mut next_tick = Instant::now() + TICK;
         loop {
             self.guard.check()?;
             self.open_automatically();
-            let is_staying = self.end.is_none() && self.reload.is_none();
-            if is_staying && self.draw().log_error("drawing the screen").is_none() {
-                self.end = Some(End::TerminalClosed);
+            if self.end.is_none() && self.reload.is_none() {
+                let drawn = self.draw().log_error("drawing the screen");
+                if drawn.is_none() {
+                    self.end = Some(End::TerminalClosed);
+                }
             }
 
             // Do this even when quitting, so that a pass that just arrived is saved.
@@ -289,25 +301,33 @@ impl Watch {
                 continue;
             }
 
-            let tick = if self.session.is_busy() {
-                BUSY_TICK
-            } else {
-                TICK
-            };
-            next_tick = next_tick.min(Instant::now() + tick);
-            self.receive_until(next_tick.min(self.runner.files.next_scan()))?;
-            self.guard.check()?;
-
-            let now = Instant::now();
-            if now >= self.runner.files.next_scan() {
-                let changes = self.runner.files.scan(now);
-                self.changed(changes);
-            }
-            if now >= next_tick {
-                next_tick = now + tick;
-                self.tick();
-            }
+            next_tick = self.wait_for_events(next_tick)?;
         }
+    }
+
+    /// Handles messages until a tick or a scan of the files is due, and then runs that. Returns the
+    /// time of the following tick.
+    fn wait_for_events(&mut self, next_tick: Instant) -> anyhow::Result<Instant> {
+        let interval = if self.session.is_busy() {
+            BUSY_TICK
+        } else {
+            TICK
+        };
+        let next_tick = next_tick.min(Instant::now() + interval);
+        self.receive_until(next_tick.min(self.runner.files.next_scan()))?;
+        self.guard.check()?;
+
+        let now = Instant::now();
+        if now >= self.runner.files.next_scan() {
+            let changes = self.runner.files.scan(now);
+            self.changed(changes);
+        }
+        if now < next_tick {
+            return Ok(next_tick);
+        }
+
+        self.tick();
+        Ok(now + interval)
     }
 
     /// Waits for a message until `deadline`, and then handles all that have arrived.
@@ -326,6 +346,8 @@ impl Watch {
         Ok(())
     }
 
+    /// Updates the screen or the transcript. Without a full screen, it also ends the session once
+    /// there is nothing more to show.
     fn draw(&mut self) -> io::Result<()> {
         if self.presentation == Presentation::FullScreen {
             return self
@@ -442,6 +464,7 @@ impl Watch {
         }
     }
 
+    /// Handles the changes that the file watcher found.
     fn changed(&mut self, changes: Vec<Change>) {
         for change in changes {
             match change {
@@ -455,6 +478,7 @@ impl Watch {
                     self.events(self.runner.saved_other_version(item, language));
                 }
                 Change::TestsDeleted(file) => {
+                    // Don't restore the tests if the whole workspace is being deleted.
                     if self.guard.check_after_deletion_of(&file).is_ok() {
                         self.changed(vec![Change::TestsTouched]);
                     }
@@ -504,25 +528,28 @@ impl Watch {
         self.perform_now(now);
     }
 
+    /// Performs the effects that involve the screen or the event loop, and passes the others to
+    /// the runner.
     fn perform_now(&mut self, effects: Vec<Effect>) {
         for effect in effects {
             match effect {
                 Effect::Quit(end) => self.end = Some(end),
+                // Of several reasons, the one that reloads the most applies.
                 Effect::Reload(reason) => self.reload = self.reload.max(Some(reason)),
                 Effect::Suspend => {
-                    let back = self.runner.terminal.suspend();
-                    self.resumed(back);
+                    let reentry = self.runner.terminal.suspend();
+                    self.resumed(reentry);
                 }
                 Effect::Redraw => {
-                    let back = self.runner.terminal.take();
-                    self.resumed(back);
+                    let reentry = self.runner.terminal.take();
+                    self.resumed(reentry);
                 }
                 Effect::Open(item, location) => {
                     self.arrivals.settle(&self.session);
-                    let (notice, back) = self.runner.open(item, location.as_deref());
+                    let (notice, reentry) = self.runner.open(item, location.as_deref());
                     self.events(notice.map(Event::Notice));
-                    if let Some(back) = back {
-                        self.resumed(back);
+                    if let Some(reentry) = reentry {
+                        self.resumed(reentry);
                     }
                 }
                 Effect::OpenDocument(document) => self.open_document(&document),
@@ -543,14 +570,15 @@ impl Watch {
     }
 
     /// Forces a full redraw after another program has used the terminal.
-    fn resumed(&mut self, back: io::Result<()>) {
-        if back.log_error("returning to the screen").is_none() {
+    fn resumed(&mut self, reentry: io::Result<()>) {
+        if reentry.log_error("returning to the screen").is_none() {
             self.end = Some(End::TerminalClosed);
         }
         self.screen.forget();
         self.event(Event::Resized(Terminal::size()));
     }
 
+    /// Returns the learner to the exercise that an interview interrupted, and sums up the session.
     fn finish(mut self, end: End) -> anyhow::Result<Summary> {
         log::info!("watch mode ends: {end:?}");
         if let Mode::Interview {

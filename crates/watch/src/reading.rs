@@ -1,6 +1,6 @@
 //! Loads the texts that watch mode shows: chapters, problem statements and solutions.
 
-use backlings_course::{File, problem_text};
+use backlings_course::problem_text;
 use backlings_study::note::Audience;
 use backlings_study::reading::{self, leading_to};
 use backlings_ui::diff::stage_caption;
@@ -53,22 +53,24 @@ impl EffectRunner {
         let builds_on_reading = reading
             .iter()
             .all(|section| reading::builds_on(course, exercise, section));
-        let reading = reading
+        let chapters = reading
             .into_iter()
             .map(|section| (section.id.clone(), Chapter::from(section)))
             .collect();
+        let statement = problem.unwrap_or_else(|error| error.to_string());
 
         Event::Details(Box::new(Details {
-            reading,
+            reading: chapters,
             builds_on_reading,
             language: self.workspace.language_of(exercise),
             in_review: progress.in_review(&exercise.name),
             code_offers: self.code_offers(item),
-            ..self.statement(problem.unwrap_or_else(|it| it.to_string()))
+            ..self.statement(statement)
         }))
     }
 
-    /// Divides the current item's statement by part, and adds their outline or the revealed ones.
+    /// Splits the current item's statement into the rules of each part. The statement gets an outline
+    /// of the parts or, for a practical problem, the text of the parts that have been revealed.
     fn statement(&self, mut statement: String) -> Details {
         let exercise = self.exercise(self.current);
         let parts = exercise.parts.clone();
@@ -83,10 +85,13 @@ impl EffectRunner {
 
         // The judge needs the same file, and reports it if it is unreadable.
         let revealed = revealed_parts(self.course(), exercise, &self.store).unwrap_or_default();
-        for (rules, text) in rules.iter_mut().skip(1).zip(revealed) {
-            *rules = text.split_once('\n').unwrap_or_default().1.into();
-            statement += &format!("\n\n{text}");
+        // The first part is in the statement itself.
+        for (part_rules, part_text) in rules.iter_mut().skip(1).zip(revealed) {
+            let (_heading, body) = part_text.split_once('\n').unwrap_or_default();
+            *part_rules = body.into();
+            statement += &format!("\n\n{part_text}");
         }
+
         Details {
             statement,
             first_part,
@@ -96,6 +101,7 @@ impl EffectRunner {
         }
     }
 
+    /// Loads an item's solution for the pager: a diff for a project, and otherwise the files.
     pub(super) fn solution(&self, item: usize) -> anyhow::Result<Event> {
         let course = self.course();
         let exercise = self.exercise(item);
@@ -108,23 +114,25 @@ impl EffectRunner {
             if exercise.is_stage() {
                 notes.push(stage_caption(language));
             }
-            let framework = project.framework_note(language);
-            notes.extend(framework.map(|it| note::render(&it, Audience::Watch)));
+            if let Some(framework_note) = project.framework_note(language) {
+                notes.push(note::render(&framework_note, Audience::Watch));
+            }
             return Ok(Event::Show(Source::Reference { notes, diff }, title));
         }
         if backlings_workspace::has_new_cause(exercise, self.progress()) {
             let why = "This review has a different cause, so its solution unlocks when you pass.";
             return Ok(Event::Notice(Notice::info(why)));
         }
+
         let variant = self.workspace.variant(exercise)?;
-        let code = |file: File| {
+        let mut files = Vec::new();
+        for file in course.changed_by_solution(&variant)? {
             let text = String::from_utf8_lossy(&file.bytes);
             // Skip the problem statement, which the learner has already read.
-            let problem = problem_text::header(&file.name, &text).len();
-            let code = text[problem..].trim_start().to_string();
-            (file.name, code)
-        };
-        let files = course.changed_by_solution(&variant)?.into_iter().map(code);
-        Ok(Event::Show(Source::Solution(files.collect()), title))
+            let statement_end = problem_text::header(&file.name, &text).len();
+            let code = text[statement_end..].trim_start().to_string();
+            files.push((file.name, code));
+        }
+        Ok(Event::Show(Source::Solution(files), title))
     }
 }

@@ -5,7 +5,7 @@ use std::sync::Arc;
 use backlings_base::logging::LogError;
 use backlings_course::Course;
 use backlings_progress::Progress;
-use backlings_study::{current_exercise, first_project, today};
+use backlings_study::{Sequence, current_exercise, first_project, today};
 use backlings_workspace::{Context, refresh_index, write_index};
 
 use super::effects::EffectRunner;
@@ -39,12 +39,7 @@ pub(super) fn list(
     }
 
     let sequence = list.sequence(progress);
-    // An interview doesn't return to a solved problem.
-    let start = start.filter(|name| mode.mock().is_none() || !sequence.is_done(name));
-    let current = start
-        .and_then(|name| list.item(name))
-        .or_else(|| list.item(&sequence.next(None)?.exercise))
-        .unwrap_or(0);
+    let current = first_item(&list, &sequence, mode, start).unwrap_or(0);
 
     let plan = progress.active_interview_plan(today());
     let farewell = if plan.is_some_and(|plan| plan.exercises().next().is_some()) {
@@ -65,6 +60,27 @@ pub(super) fn list(
     Ok((Arc::new(list), listing))
 }
 
+/// Returns the item named `start` if it can be opened, and otherwise the sequence's next step.
+fn first_item(
+    list: &ExerciseList,
+    sequence: &Sequence,
+    mode: &Mode,
+    start: Option<&str>,
+) -> Option<usize> {
+    if let Some(name) = start
+        && let Some(item) = list.item(name)
+    {
+        // An interview doesn't return to a solved problem.
+        let is_solved_problem = mode.mock().is_some() && sequence.is_done(name);
+        if !is_solved_problem {
+            return Some(item);
+        }
+    }
+
+    let next_step = sequence.next(None)?;
+    list.item(&next_step.exercise)
+}
+
 impl EffectRunner {
     /// Checks off new passes in the index, and returns any notes. This runs on a tick rather than
     /// after a verdict, so that no save waits for it.
@@ -74,7 +90,8 @@ impl EffectRunner {
             .unwrap_or_default()
     }
 
-    /// Returns why the exercises have to be listed again, if they do.
+    /// Catches up with the stored progress. Returns why the exercises have to be listed again, if
+    /// they do.
     pub(super) fn reason_to_reload(&mut self) -> Option<Reload> {
         let progress = self.store.progress();
         if *progress == self.last_progress {
@@ -115,12 +132,12 @@ impl EffectRunner {
         !has_new_pass && !has_only_moved
     }
 
-    /// Lists the exercises again while the learner is at `shown`, and queues the notices about
-    /// that. No work on the old list is running afterward.
+    /// Lists the exercises again while the learner is at `current_name`, and queues the notices
+    /// about that. No work on the old list is running afterward.
     pub(super) fn reload(
         &mut self,
         mut reason: Reload,
-        shown: String,
+        current_name: String,
         reopen: Reopen<'_>,
     ) -> anyhow::Result<Listing> {
         self.worker.cancel();
@@ -130,30 +147,34 @@ impl EffectRunner {
         if self.mode.mock().is_none()
             && let Some(mock) = self.live_mock()
         {
-            self.mode = Mode::interview(mock, Some(shown.clone()));
+            self.mode = Mode::interview(mock, Some(current_name.clone()));
             reason = Reload::InterviewStarted;
         }
-        log::info!("listing the exercises again at {shown}: {reason:?}");
+        log::info!("listing the exercises again at {current_name}: {reason:?}");
 
-        let stays_at = match reason {
-            Reload::Sequence | Reload::Order | Reload::Place => None,
-            Reload::Language => self.mode.mock().is_some().then_some(shown.as_str()),
-            Reload::Version | Reload::Practiced => Some(shown.as_str()),
-            Reload::InterviewStarted => self.mode.mock().is_none().then_some(shown.as_str()),
+        let is_interview = self.mode.mock().is_some();
+        let keeps_exercise = match reason {
+            Reload::Sequence | Reload::Order | Reload::Place => false,
+            Reload::Language => is_interview,
+            Reload::Version | Reload::Practiced => true,
+            Reload::InterviewStarted => !is_interview,
         };
+        let stay_at = keeps_exercise.then_some(current_name.as_str());
         let course = match reason {
             Reload::Sequence | Reload::Order | Reload::Place => self.exercise_list.shared_course(),
-            _ => self.reopen(reopen, stays_at)?,
+            _ => self.reopen(reopen, stay_at)?,
         };
 
         let mut notices = Vec::new();
         notices.extend(self.reload_notice(reason).map(Notice::info));
-        // The other terminal may not have replanned yet.
-        let follows_sequence = stays_at.is_none() && self.mode.mock().is_none();
-        if follows_sequence && let Err(error) = self.workspace.adapt_plan(&course, &mut self.store)
-        {
-            let text = format!("Your interview plan could not be updated: {error:#}");
-            notices.push(Notice::warn(text));
+        let follows_sequence = !keeps_exercise && !is_interview;
+        if follows_sequence {
+            // The other terminal may not have replanned yet.
+            let adapted = self.workspace.adapt_plan(&course, &mut self.store);
+            if let Err(error) = adapted {
+                let text = format!("Your interview plan could not be updated: {error:#}");
+                notices.push(Notice::warn(text));
+            }
         }
         // A read-only workspace works with an outdated index.
         let notes =
@@ -164,7 +185,7 @@ impl EffectRunner {
         let start = if follows_sequence {
             current_exercise(&course, progress).map(|exercise| exercise.name.as_str())
         } else {
-            stays_at
+            stay_at
         };
         let (list, listing) = list(Arc::clone(&course), progress, &self.mode, start)?;
 
@@ -174,6 +195,7 @@ impl EffectRunner {
         self.worker = Worker::start(self.shared()).map_err(WatchError::Terminal)?;
         self.may_switch_ticket = false;
 
+        // Each one goes in front of the others, so they are queued in reverse.
         let notices = notices.into_iter().rev().map(Event::LeadingNotice);
         self.events_after_reload.extend(notices);
         Ok(listing)
@@ -200,10 +222,8 @@ impl EffectRunner {
         let has_plan = progress.active_interview_plan(today()).is_some();
         Some(match reason {
             Reload::Place | Reload::Version | Reload::Practiced => return None,
-            Reload::InterviewStarted => {
-                self.mode.mock()?;
-                "A mock interview was started in another terminal.".into()
-            }
+            Reload::InterviewStarted if self.mode.mock().is_none() => return None,
+            Reload::InterviewStarted => "A mock interview was started in another terminal.".into(),
             Reload::Language => "The language was changed in another terminal.".into(),
             Reload::Sequence => "Your list of exercises was changed in another terminal.".into(),
             Reload::Order if has_plan => {

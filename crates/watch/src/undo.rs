@@ -25,36 +25,36 @@ impl EffectRunner {
         Ok(self.after_replacement(vec![Event::Replaced(notice)]))
     }
 
-    /// Asks first if the learner has edited the code that would be replaced.
+    /// Undoes the last operation. Asks first if the learner has edited the code that would be
+    /// replaced.
     pub(super) fn undo(&mut self, is_confirmed: bool) -> Result<Vec<Event>> {
         let course = self.exercise_list.course();
-        let Some(last) = self.workspace.last_operation(course, &self.store)? else {
+        let Some(last_operation) = self.workspace.last_operation(course, &self.store)? else {
             let name = &self.exercise(self.current).name;
             return Ok(vec![Event::Notice(Notice::info(format!(
                 "There is nothing to undo. `backlings restore {name} --list` lists your earlier code."
             )))]);
         };
 
-        let edited = last.edited_since();
+        let edited = last_operation.edited_since();
         if !edited.is_empty() && !is_confirmed {
             return Ok(vec![Event::Ask(Question::Undo {
-                operation: describe_operation(last.operation()),
+                operation: describe_operation(last_operation.operation()),
                 edited: first_few(&edited),
             })]);
         }
 
         let before = self.store.progress().clone();
-        let undone = last.undo(&mut self.store)?;
+        let undone = last_operation.undo(&mut self.store)?;
         let text = undone.describe(&self.workspace).join(" ");
         let events = vec![Event::Replaced(Notice::good(text))];
 
         let progress = self.progress();
-        let shown = &self.exercise(self.current).name;
+        let current_name = &self.exercise(self.current).name;
+        let has_moved = progress.current.as_ref() != Some(current_name);
         let reload = if progress.languages != before.languages {
             Reload::Version
-        } else if progress.current.as_ref() != Some(shown)
-            || self.exercise_list.is_outdated(progress)
-        {
+        } else if has_moved || self.exercise_list.is_outdated(progress) {
             Reload::Place
         } else {
             return Ok(self.after_replacement(events));

@@ -6,6 +6,7 @@ use std::sync::{Arc, Condvar, Mutex, MutexGuard, PoisonError};
 
 use backlings_base::supervise::{Cancel, cores, run_parallel};
 use backlings_base::sync::lock;
+use backlings_course::{Exercise, Runner};
 use backlings_judge::{
     Fingerprints, JudgeStep, PassCache, Rechecked, Sources, TestPlan, Unreadable, Verdict,
     VerdictKind, advice, disk_use, needed_servers,
@@ -170,6 +171,7 @@ impl WorkerThread {
         }
     }
 
+    /// Judges an item as run `id`, and reports each step to the session. Returns `None` if canceled.
     fn judge(
         &self,
         id: u64,
@@ -181,7 +183,7 @@ impl WorkerThread {
         let (course, exercise) = self.shared.exercise(item);
         let copy = self.shared.workspace.working_copy(course, exercise);
 
-        let mut last: Option<JudgeStep> = None;
+        let mut last_step: Option<JudgeStep> = None;
         let mut on_step = |mut step: JudgeStep| {
             if let JudgeStep::PartPassed(verdict) = step {
                 let judged = Judged::so_far(*verdict, sources.clone());
@@ -190,8 +192,8 @@ impl WorkerThread {
             if let JudgeStep::Failed(failure) = &mut step {
                 copy.relocate(sources, failure);
             }
-            if last.as_ref() != Some(&step) {
-                last = Some(step.clone());
+            if last_step.as_ref() != Some(&step) {
+                last_step = Some(step.clone());
                 self.shared.send(Message::Work(Event::Step(id, step)));
             }
         };
@@ -208,6 +210,7 @@ impl WorkerThread {
         Some(verdict)
     }
 
+    /// Adds what the session shows with a verdict: notes for the learner, and a pass's explanation.
     fn judged(&self, item: usize, mut verdict: Verdict, sources: Sources) -> Arc<Judged> {
         let (course, exercise) = self.shared.exercise(item);
         let workspace = &self.shared.workspace;
@@ -243,45 +246,52 @@ impl WorkerThread {
 
     /// Builds the dependencies of upcoming exercises while the learner works on this one.
     fn prepare(&self, item: usize) {
+        let course = self.shared.list.course();
+        for exercise in self.upcoming(item) {
+            // Build one group at a time, so that the learner's own runs keep a core.
+            let is_already_built = self.shared.judge.prepare(course, exercise);
+            if !is_already_built {
+                break;
+            }
+        }
+    }
+
+    /// Returns the exercises that the learner may reach soon after `item`, most urgent first.
+    fn upcoming(&self, item: usize) -> Vec<&Exercise> {
         /// Roughly the number of exercises in a topic.
         const AHEAD: usize = 16;
         /// A project's build is much larger, so it waits until the learner is about an hour away.
         const PROJECT_AHEAD: usize = 4;
 
+        let list = &self.shared.list;
         let (course, current) = self.shared.exercise(item);
-        // A learner who works in Python may never reach the Rust exercises further on.
-        let ahead = if current.runner().uses_cargo() {
-            AHEAD
-        } else {
-            1
-        };
-
-        let next = (item + 1..self.shared.list.len())
-            .take(AHEAD)
-            .filter_map(|next| {
-                let exercise = self.shared.list.exercise(next);
-                let limit = if exercise.edits_project() {
-                    PROJECT_AHEAD
-                } else {
-                    ahead
-                };
-                (next - item <= limit).then_some(exercise)
-            });
 
         // A learner may go straight from one stage to the next, however far apart the roadmap has them.
         let stages = iter::successors(course.next_stage(current), |stage| course.next_stage(stage));
-        // All Go exercises share one build, which takes a minute if Go's cache is cold.
-        let go = (item..self.shared.list.len())
-            .take(AHEAD)
-            .map(|next| self.shared.list.exercise(next))
-            .find(|exercise| exercise.runner() == backlings_course::Runner::Go);
+        let mut upcoming: Vec<&Exercise> = stages.take(PROJECT_AHEAD).collect();
 
-        for exercise in stages.take(PROJECT_AHEAD).chain(next).chain(go) {
-            // Build one group at a time, so that the learner's own runs keep a core.
-            if !self.shared.judge.prepare(course, exercise) {
-                break;
+        for index in (item + 1..list.len()).take(AHEAD) {
+            let exercise = list.exercise(index);
+            let max_distance = if exercise.edits_project() {
+                PROJECT_AHEAD
+            } else if current.runner().uses_cargo() {
+                AHEAD
+            } else {
+                // A learner who works in Python may never reach the Rust exercises further on.
+                1
+            };
+            if index - item <= max_distance {
+                upcoming.push(exercise);
             }
         }
+
+        // All Go exercises share one build, which takes a minute if Go's cache is cold.
+        let first_go_exercise = (item..list.len())
+            .take(AHEAD)
+            .map(|index| list.exercise(index))
+            .find(|exercise| exercise.runner() == Runner::Go);
+        upcoming.extend(first_go_exercise);
+        upcoming
     }
 
     fn advise(&self, item: usize, sources: &Sources, cancel: &Cancel) {
@@ -296,26 +306,31 @@ impl WorkerThread {
 
     /// Rechecks items on all cores, skipping those that haven't changed since they passed.
     fn check(&self, id: u64, items: &[usize], cancel: &Cancel) -> Option<Vec<(usize, Checked)>> {
-        let known = PassCache::open(&self.shared.workspace.state());
+        let mut cache = PassCache::open(&self.shared.workspace.state());
         let fingerprints = Fingerprints::new(self.shared.list.course());
-        let work = |_, &item| self.check_one(item, &fingerprints, &known, cancel);
+        let work = |_, &item| self.check_one(item, &fingerprints, &cache, cancel);
 
         let total = items.len();
-        let mut found = Vec::new();
-        run_parallel(items, cores(), &work, &mut |index, (result, key)| {
-            found.push((items[index], result, key));
-            let done = found.len();
-            self.shared
-                .send(Message::Work(Event::Checking { id, done, total }));
-        });
-        if found.len() < total {
+        let mut finished = Vec::new();
+        run_parallel(
+            items,
+            cores(),
+            &work,
+            &mut |index, (result, cache_entry)| {
+                finished.push((items[index], result, cache_entry));
+                let done = finished.len();
+                self.shared
+                    .send(Message::Work(Event::Checking { id, done, total }));
+            },
+        );
+        let was_canceled = finished.len() < total;
+        if was_canceled {
             return None;
         }
 
-        let mut cache = known;
         let mut results = Vec::with_capacity(total);
-        for (item, result, key) in found {
-            if let Some((key, tests)) = key {
+        for (item, result, cache_entry) in finished {
+            if let Some((key, tests)) = cache_entry {
                 cache.remember(self.shared.list.exercise(item), key, tests);
             }
             results.push((item, result));
@@ -331,7 +346,7 @@ impl WorkerThread {
         &self,
         item: usize,
         fingerprints: &Fingerprints<'_>,
-        known: &PassCache,
+        cache: &PassCache,
         cancel: &Cancel,
     ) -> Option<(Checked, Option<(String, usize)>)> {
         let exercise = self.shared.list.exercise(item);
@@ -341,7 +356,7 @@ impl WorkerThread {
             root,
             exercise,
             fingerprints,
-            Some(known),
+            Some(cache),
             cancel,
             &mut |_| {},
         )

@@ -102,6 +102,7 @@ impl WorkspaceGuard {
             gone: OnceLock::new(),
         });
 
+        // The thread polls until the guard drops `stop`.
         let (stop, stopped) = mpsc::channel();
         let shared = Arc::clone(&monitor);
         sync::spawn("workspace guard", move || {

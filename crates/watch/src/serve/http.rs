@@ -92,6 +92,7 @@ pub(super) fn spawn(
     Ok(port)
 }
 
+/// Reads one request and passes it to `handler`, unless it has to be rejected.
 fn receive(
     client: &TcpStream,
     handler: &dyn Fn(&Request<'_>, &TcpStream) -> io::Result<()>,
@@ -103,7 +104,8 @@ fn receive(
     let head = read_head(&mut reader)?;
     let mut headers = [httparse::EMPTY_HEADER; MAX_HEADERS];
     let mut parsed = httparse::Request::new(&mut headers);
-    if !parsed.parse(&head).is_ok_and(|it| it.is_complete()) {
+    let status = parsed.parse(&head);
+    if !matches!(status, Ok(httparse::Status::Complete(_))) {
         return reject("400 Bad Request", "This is not valid HTTP.\n");
     }
 
@@ -122,8 +124,8 @@ fn receive(
     }
 
     let Some(length) = request.body_length() else {
-        let limit = MAX_BODY_BYTES >> 20;
-        let why = format!("A body needs a Content-Length of at most {limit} MiB.\n");
+        let limit_mib = MAX_BODY_BYTES >> 20;
+        let why = format!("A body needs a Content-Length of at most {limit_mib} MiB.\n");
         return reject("400 Bad Request", &why);
     };
     request.body.resize(length, 0);

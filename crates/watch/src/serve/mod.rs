@@ -124,15 +124,18 @@ impl Session {
 
         thread::scope(|scope| {
             let mut running: Option<Running<'_>> = None;
-            let mut latest = None;
+            let mut last_sources = None;
             while !self.quit.is_cancelled() {
-                match self.build(&mut latest) {
+                match self.build(&mut last_sources) {
                     Some(server) => {
-                        // The old server has to release the port first.
-                        let verb = match running.take() {
-                            Some(_) => "Restarted",
-                            None => "Serving",
+                        let verb = if running.is_some() {
+                            "Restarted"
+                        } else {
+                            "Serving"
                         };
+                        // Dropping the old server stops it, which releases the port.
+                        drop(running.take());
+
                         let stop = Cancel::new();
                         let token = stop.clone();
                         let thread = scope.spawn(move || self.run(server, verb, sidecars, &token));
@@ -146,7 +149,7 @@ impl Session {
 
                 while !self.quit.is_cancelled() {
                     let is_saved = saves.wait(QUIT_INTERVAL) && guard.check().is_ok();
-                    if is_saved && self.needs_restart(running.as_ref(), latest.as_ref()) {
+                    if is_saved && self.needs_restart(running.as_ref(), last_sources.as_ref()) {
                         break;
                     }
                 }
@@ -250,13 +253,17 @@ impl Session {
         }
 
         // A whole system takes longer, and explains by itself why a process doesn't start.
-        let patience = matches!(server, Server::Project(_)).then_some(SLOW_START);
+        let warn_after = match server {
+            Server::Project(_) => Some(SLOW_START),
+            Server::Exercise(..) => None,
+        };
         thread::scope(|scope| {
             scope.spawn(|| {
                 self.supervise(server, stop);
                 stop.cancel();
             });
-            if !self.wait_until_listening(address, patience, stop) {
+            let is_listening = self.wait_until_listening(address, warn_after, stop);
+            if !is_listening {
                 return;
             }
 
@@ -326,19 +333,20 @@ impl Session {
         SocketAddr::new(host.unwrap_or(Ipv4Addr::LOCALHOST.into()), self.port)
     }
 
-    /// Returns `false` if the server stops first. Prints a warning once `patience` has run out.
+    /// Returns `false` if the server stops first. Prints one warning if it takes over `warn_after`.
     fn wait_until_listening(
         &self,
         address: SocketAddr,
-        patience: Option<Duration>,
+        warn_after: Option<Duration>,
         stop: &Cancel,
     ) -> bool {
-        let mut warn_at = patience.map(|it| Instant::now() + it);
+        let mut warn_at = warn_after.map(|delay| Instant::now() + delay);
         while !stop.is_cancelled() {
             if TcpStream::connect_timeout(&address, QUIT_INTERVAL).is_ok() {
                 return true;
             }
-            if warn_at.take_if(|at| Instant::now() >= *at).is_some() {
+            if warn_at.is_some_and(|time| Instant::now() >= time) {
+                warn_at = None;
                 let message = format!(
                     "Nothing is listening on {address} yet. If the service has finished starting, \
                      check which address it binds."
@@ -372,9 +380,9 @@ impl Session {
         message
     }
 
-    /// Compiles the files that are on disk now. If that fails, prints the reason. `latest` holds
-    /// the files of the previous call.
-    fn build(&self, latest: &mut Option<Sources>) -> Option<Server> {
+    /// Compiles the files that are on disk now. If that fails, prints the reason. `last_sources`
+    /// holds the files of the previous call, and is updated.
+    fn build(&self, last_sources: &mut Option<Sources>) -> Option<Server> {
         let exercise = &self.exercise;
         let sources = match Sources::read(self.workspace.root(), exercise) {
             Ok(sources) => sources,
@@ -384,9 +392,10 @@ impl Session {
             }
         };
 
-        if let Some(before) = latest.replace(sources.clone())
+        let previous_sources = last_sources.replace(sources.clone());
+        if let Some(previous_sources) = previous_sources
             && exercise.edits_project()
-            && let Some(name) = project::changed_data_file(&before, &sources)
+            && let Some(name) = project::changed_data_file(&previous_sources, &sources)
         {
             let message = format!(
                 "{name} changed. If your service writes that file, add it to .gitignore, or else \
@@ -418,24 +427,30 @@ impl Session {
         if let Some(stage) = stage
             && system.is_none()
         {
-            let built = project::build_project(&request.reporting(on_step), stage).ok()?;
+            let outcome = project::build_project(&request.reporting(on_step), stage).ok()?;
             line.clear();
-            let service = built
-                .inspect_err(|failure| self.print_verdict(failure))
-                .ok()?;
+            let service = self.built_or_report(outcome)?;
             return Some(Server::Project(service));
         }
 
-        let built = server::build(&request.reporting(on_step)).ok()?;
+        let outcome = server::build(&request.reporting(on_step)).ok()?;
         line.clear();
-        let build = built
+        let build = self.built_or_report(outcome)?;
+
+        match self.server_test(exercise, sources) {
+            Ok(test) => Some(Server::Exercise(build, test)),
+            Err(error) => {
+                output::error(&error);
+                None
+            }
+        }
+    }
+
+    /// Returns what was built, or prints the verdict of a failed build.
+    fn built_or_report<T>(&self, outcome: Result<T, Verdict>) -> Option<T> {
+        outcome
             .inspect_err(|failure| self.print_verdict(failure))
-            .ok()?;
-        let test = self
-            .server_test(exercise, sources)
-            .inspect_err(output::error)
-            .ok()?;
-        Some(Server::Exercise(build, test))
+            .ok()
     }
 
     fn print_verdict(&self, failure: &Verdict) {
@@ -484,7 +499,7 @@ impl Session {
         let port = self.port;
 
         let is_project = matches!(server, Server::Project(_));
-        let ended = match server {
+        let termination = match server {
             Server::Exercise(build, test) => {
                 run_server_test(judge, exercise, build, &test, port, stop, &mut print)
             }
@@ -499,11 +514,11 @@ impl Session {
             ),
         };
 
-        let what = match ended {
+        let outcome = match termination {
             Ok(Termination::Cancelled) | Err(JudgeError::Cancelled) => return,
             Ok(Termination::Exited(ExitKind::Code(0))) => "exited".into(),
-            Ok(Termination::Exceeded(LimitExceeded::Memory(used))) => {
-                format!("was stopped because it used {} MiB of memory", used >> 20)
+            Ok(Termination::Exceeded(LimitExceeded::Memory(bytes))) => {
+                format!("was stopped because it used {} MiB of memory", bytes >> 20)
             }
             Ok(Termination::Exited(ExitKind::Code(code))) if is_project => {
                 if invalid_port().is_some() {
@@ -525,7 +540,7 @@ impl Session {
             }
         };
 
-        let message = format!("The server {what}. Save a change to start it again.");
+        let message = format!("The server {outcome}. Save a change to start it again.");
         self.status(Mark::Failed, &invocation::message(&message));
     }
 

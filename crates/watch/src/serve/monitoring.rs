@@ -54,8 +54,10 @@ impl<'a> Monitor<'a> {
         }
 
         while !stop.is_cancelled() {
-            if let Err(error) = daemons.iter_mut().try_for_each(Daemon::check) {
-                return self.warn("Monitoring is off until the next save", error.into());
+            for daemon in &mut daemons {
+                if let Err(error) = daemon.check() {
+                    return self.warn("Monitoring is off until the next save", error.into());
+                }
             }
             thread::sleep(QUIT_INTERVAL);
         }
@@ -67,6 +69,7 @@ impl<'a> Monitor<'a> {
         Ok((daemon, port))
     }
 
+    /// Starts Prometheus, and reports its address and whether it loaded the learner's rules.
     fn start_prometheus(
         &self,
         alertmanager_port: Option<u16>,
@@ -86,7 +89,7 @@ impl<'a> Monitor<'a> {
         };
         let (daemon, rules) = prometheus.start(&session.judge, stop)?;
 
-        let (mark, rules) = match rules {
+        let (mark, about_rules) = match rules {
             Rules::Loaded => (Mark::Passed, format!("with {rule_file}.")),
             Rules::Missing => (
                 Mark::Attention,
@@ -102,7 +105,7 @@ impl<'a> Monitor<'a> {
         };
         self.report(
             mark,
-            &format!("Prometheus is at http://127.0.0.1:{port}, {rules}"),
+            &format!("Prometheus is at http://127.0.0.1:{port}, {about_rules}"),
         );
         Ok(daemon)
     }

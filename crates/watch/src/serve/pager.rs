@@ -19,6 +19,7 @@ pub(super) fn start(style: Style) -> io::Result<u16> {
     })
 }
 
+/// Formats an alert from Alertmanager for the server's log.
 fn describe(alert: &Value, style: &Style) -> String {
     let is_resolved = alert["status"] == "resolved";
     let name = text(&alert["labels"]["alertname"], style);
@@ -35,11 +36,11 @@ fn describe(alert: &Value, style: &Style) -> String {
         lines.extend(fields(&alert["annotations"], ": ", style));
     }
 
-    let lines: String = lines
+    let block: String = lines
         .iter()
         .map(|line| format!("{:10} | {line}\n", "pager"))
         .collect();
-    format!("\n{lines}\n")
+    format!("\n{block}\n")
 }
 
 /// Renders each field of an object, except the alert's name.

@@ -62,6 +62,7 @@ fn content_type(name: &str) -> &'static str {
     }
 }
 
+/// Relays a request to the service on `port`, or responds with a 502 if that fails.
 fn forward(request: &Request<'_>, mut client: &TcpStream, port: u16) -> io::Result<()> {
     match call_service(request, port) {
         Ok((head, mut body)) => {
@@ -70,7 +71,7 @@ fn forward(request: &Request<'_>, mut client: &TcpStream, port: u16) -> io::Resu
         }
         Err(error) => {
             // Proxy-Status (RFC 9209) tells the client that this 502 isn't the service's own.
-            let (code, what) = match error.kind() {
+            let (code, problem) = match error.kind() {
                 ErrorKind::ConnectionRefused => ("connection_refused", "isn't running"),
                 ErrorKind::WouldBlock | ErrorKind::TimedOut => {
                     ("http_response_timeout", "didn't respond in time")
@@ -79,7 +80,7 @@ fn forward(request: &Request<'_>, mut client: &TcpStream, port: u16) -> io::Resu
                 _ => ("connection_terminated", "closed the connection early"),
             };
             let headers = format!("{PLAIN_TEXT}Proxy-Status: backlings; error={code}\r\n");
-            let text = format!("Your service {what}.\n");
+            let text = format!("Your service {problem}.\n");
             http::respond(client, "502 Bad Gateway", &headers, text.as_bytes())
         }
     }
@@ -91,23 +92,25 @@ fn call_service(request: &Request<'_>, port: u16) -> io::Result<(Vec<u8>, BufRea
     let mut service = TcpStream::connect_timeout(&address, http::TIMEOUT)?;
     http::set_timeouts(&service)?;
 
-    let line = format!("{} {} HTTP/1.1\r\n", request.method, request.target);
-    let head = forwarded_head(line, request.headers);
+    let request_line = format!("{} {} HTTP/1.1\r\n", request.method, request.target);
+    let request_head = forwarded_head(request_line, request.headers);
     // A service may reject a large body without reading it, and that response is still wanted.
     service
-        .write_all(&[&head[..], &request.body].concat())
+        .write_all(&[&request_head[..], &request.body].concat())
         .log_error("forwarding a request");
 
-    let mut service = BufReader::new(service);
-    let head = http::read_head(&mut service)?;
+    let mut reader = BufReader::new(service);
+    let response_head = http::read_head(&mut reader)?;
     let mut headers = [httparse::EMPTY_HEADER; MAX_HEADERS];
     let mut response = httparse::Response::new(&mut headers);
-    let (Ok(_), Some(code)) = (response.parse(&head), response.code) else {
+    if response.parse(&response_head).is_err() {
         return Err(ErrorKind::InvalidData.into());
-    };
+    }
+    let code = response.code.ok_or(ErrorKind::InvalidData)?;
+
     let reason = response.reason.unwrap_or_default();
-    let start = format!("HTTP/1.1 {code} {reason}\r\n{API_HEADERS}");
-    Ok((forwarded_head(start, response.headers), service))
+    let first_lines = format!("HTTP/1.1 {code} {reason}\r\n{API_HEADERS}");
+    Ok((forwarded_head(first_lines, response.headers), reader))
 }
 
 /// Appends `headers` to `start`, except for those that only apply to the connection they came from.

@@ -43,9 +43,10 @@ pub enum Practice {
 }
 
 impl Session {
+    /// Does what the agenda was loaded for, or says why there is nothing to start.
     pub(super) fn agenda_loaded(&mut self, agenda: Agenda, purpose: Purpose) -> Vec<Effect> {
         self.agenda = Some(agenda.clone());
-        let unavailable = match purpose {
+        let why_not = match purpose {
             Purpose::Greet | Purpose::Welcome => {
                 self.greet(&agenda, purpose);
                 return Vec::new();
@@ -75,7 +76,7 @@ impl Session {
                 None => "This course has no mock interviews.",
             },
         };
-        self.notice = Some(Notice::info(unavailable));
+        self.notice = Some(Notice::info(why_not));
         Vec::new()
     }
 
@@ -108,7 +109,7 @@ impl Session {
         matches!(passed, Some(Kind::Stub | Kind::Incident))
     }
 
-    /// Asks first if the work resets an exercise or starts a clock.
+    /// Starts a task from the agenda. Asks first if that resets an exercise or starts a clock.
     fn start(&mut self, work: Work) -> Vec<Effect> {
         match work {
             Work::Exercise { name, .. }

@@ -12,22 +12,30 @@ impl Session {
     /// Shows the hint about the compiler error, the dismissed hint or the next hint, in that order
     /// of preference.
     pub(super) fn next_hint(&mut self) -> Vec<Effect> {
-        let dismissed = std::mem::take(&mut self.current.hint_dismissed);
+        let was_dismissed = self.current.hint_dismissed;
+        self.current.hint_dismissed = false;
         let judged = self.current.verdict.as_ref();
         let seen = &self.current.hints;
 
-        let for_error = judged.and_then(|it| hint_for_error(&self.item().hints, &it.verdict));
-        if let Some(index) = for_error.filter(|index| dismissed || !seen.contains(index)) {
+        if let Some(judged) = judged
+            && let Some(index) = hint_for_error(&self.item().hints, &judged.verdict)
+            && (was_dismissed || !seen.contains(&index))
+        {
             return self.show_hint(index);
         }
-        if dismissed && self.latest_hint().is_some() {
+        if was_dismissed && self.latest_hint().is_some() {
+            // Clearing the flag has brought that hint back.
             return Vec::new();
         }
 
         let offered = self.offered_hints();
-        let finished = judged.map_or(&[][..], |judged| &judged.finished_hints);
-        if let Some(index) = next_hint(&offered, seen, finished) {
-            if Some(index) != next_hint(&offered, seen, &[]) {
+        let finished_hints: &[usize] = match judged {
+            Some(judged) => &judged.finished_hints,
+            None => &[],
+        };
+        if let Some(index) = next_hint(&offered, seen, finished_hints) {
+            let next_in_order = next_hint(&offered, seen, &[]);
+            if next_in_order != Some(index) {
                 self.notice = Some(Notice::info(
                     "Hints for the steps that you have finished come last.",
                 ));

@@ -10,10 +10,13 @@ use crate::keybindings;
 use crate::keybindings::{Action, Key};
 
 impl Session {
+    /// Routes a key to whatever is on top of the screen.
     pub(super) fn key(&mut self, key: Key) -> Vec<Effect> {
-        // These keys work on every screen.
-        match keybindings::action(key) {
-            Some(Action::Quit) if key != Key::Char('q') && key != Key::Char('Q') => {
+        let action = keybindings::action(key);
+
+        // These keys work on every screen. An overlay has its own use for q.
+        match action {
+            Some(Action::Quit) if !matches!(key, Key::Char('q' | 'Q')) => {
                 return vec![Effect::Quit(End::Quit)];
             }
             Some(action @ (Action::Suspend | Action::Redraw)) => return self.act(action),
@@ -23,12 +26,15 @@ impl Session {
             return effects;
         }
 
-        // The details include a notice that may have been cut off.
-        if keybindings::action(key) != Some(Action::Everything) || self.footer_notice().is_none() {
+        // A key dismisses the notice. But one in the footer may be cut off, so the details repeat it.
+        let keeps_notice = action == Some(Action::Everything) && self.footer_notice().is_some();
+        if !keeps_notice {
             self.notice = None;
         }
 
-        match self.overlay.take() {
+        // An overlay's handler puts it back if it stays open.
+        let overlay = self.overlay.take();
+        match overlay {
             Some(Overlay::List(list)) => self.list_key(list, key),
             Some(Overlay::Pager(pager)) => self.pager_key(pager, key),
             Some(Overlay::Confirm(question)) => self.answer(&question, key),
@@ -37,7 +43,7 @@ impl Session {
                 let (section, _) = &self.current.details.reading[0];
                 vec![Effect::LoadReading(section.clone())]
             }
-            None => match keybindings::action(key) {
+            None => match action {
                 Some(action) => self.act(action),
                 None => {
                     let name = keybindings::name(key);
@@ -96,42 +102,52 @@ impl Session {
         }
     }
 
+    /// Answers a question with a key. Any key other than y declines.
     fn answer(&mut self, question: &Question, key: Key) -> Vec<Effect> {
-        let yes = matches!(key, Key::Char('y' | 'Y'));
-        match (question, yes) {
-            (Question::Reset, _) => return self.answer_reset(key),
-            (Question::Review(review), true) => return vec![Effect::Review(review.name.clone())],
-            (Question::Mock(mock), true) => {
-                return vec![Effect::Practice(Practice::Mock(mock.clone()))];
+        let is_yes = matches!(key, Key::Char('y' | 'Y'));
+        match question {
+            Question::Reset => self.answer_reset(key),
+            Question::Leave if matches!(key, Key::Char('q' | 'Q')) => vec![Effect::Quit(End::Quit)],
+            _ if !is_yes => {
+                self.decline(question);
+                Vec::new()
             }
-            (Question::Mock(_), false) => {}
-            (Question::Undo { .. }, true) => return vec![Effect::Undo { is_confirmed: true }],
-            (Question::Leave, true) => return vec![Effect::Quit(End::InterviewOver)],
-            (Question::Leave, false) if matches!(key, Key::Char('q' | 'Q')) => {
-                return vec![Effect::Quit(End::Quit)];
-            }
-            (Question::UnlockHints, true) => return self.unlock_hints(),
-            (Question::ShowSolution, true) => return self.reveal_solution(),
-            (Question::Leave | Question::UnlockHints | Question::ShowSolution, false) => {}
-            (Question::Join, true) => return vec![self.join(true)],
-            (Question::CopyEdit(_), true) => return vec![Effect::CopyEdit(self.current.item)],
-            (Question::SkipAhead(stage), true) => return self.skip_ahead(stage),
-            (
-                Question::Undo { .. }
-                | Question::Join
-                | Question::SkipAhead(_)
-                | Question::CopyEdit(_),
-                false,
-            ) => {
-                self.notice = Some(Notice::info("Nothing was replaced."));
-            }
-            (Question::Review(..), false) => self.notice = Some(Notice::info("Review canceled.")),
+            Question::Review(review) => vec![Effect::Review(review.name.clone())],
+            Question::Mock(mock) => vec![Effect::Practice(Practice::Mock(mock.clone()))],
+            Question::Undo { .. } => vec![Effect::Undo { is_confirmed: true }],
+            Question::Leave => vec![Effect::Quit(End::InterviewOver)],
+            Question::UnlockHints => self.unlock_hints(),
+            Question::ShowSolution => self.reveal_solution(),
+            Question::Join => vec![Effect::Join {
+                item: self.current.item,
+                is_confirmed: true,
+            }],
+            Question::CopyEdit(_) => vec![Effect::CopyEdit(self.current.item)],
+            Question::SkipAhead(stage) => self.skip_ahead(stage),
         }
-        Vec::new()
     }
 
+    /// Confirms that nothing happened, if the learner's code was at stake.
+    fn decline(&mut self, question: &Question) {
+        let text = match question {
+            Question::Undo { .. }
+            | Question::Join
+            | Question::SkipAhead(_)
+            | Question::CopyEdit(_) => "Nothing was replaced.",
+            Question::Review(_) => "Review canceled.",
+            Question::Reset
+            | Question::Mock(_)
+            | Question::Leave
+            | Question::UnlockHints
+            | Question::ShowSolution => return,
+        };
+        self.notice = Some(Notice::info(text));
+    }
+
+    /// Carries out an action of the main screen.
     pub(super) fn act(&mut self, action: Action) -> Vec<Effect> {
-        if self.intercepts_in_interview(action) {
+        let was_intercepted = self.intercept_in_interview(action);
+        if was_intercepted {
             return Vec::new();
         }
         // The agenda covers whatever the action would show.
@@ -192,8 +208,11 @@ impl Session {
     /// Dismisses the previous exercise's pass screen if the action applies to the current exercise.
     /// A reset applies to the exercise on screen, so it returns to that one.
     fn dismiss_pass_for(&mut self, action: Action) -> Vec<Effect> {
-        let moved = self.passed.as_ref().is_some_and(|pass| pass.moved);
-        let about_current = matches!(
+        if !self.is_previous_pass_shown() {
+            return Vec::new();
+        }
+
+        let applies_to_current = matches!(
             action,
             Action::Hint
                 | Action::Chapter
@@ -204,9 +223,9 @@ impl Session {
                 | Action::Open
         ) || (action == Action::Inspect && self.has_statement());
 
-        if moved && about_current {
+        if applies_to_current {
             self.go_on()
-        } else if moved && action == Action::Reset {
+        } else if action == Action::Reset {
             self.go(self.shown_item())
         } else {
             Vec::new()
@@ -227,23 +246,24 @@ impl Session {
             return self.go_on();
         }
 
-        // An extra has no place in the order, so it leads back to where the learner left off.
+        // An exercise outside the roadmap has no successor, so go back to where the learner left off.
         let item = self.item();
-        let back = if self.is_extra(item) {
+        let resume_at = if self.is_extra(item) {
             self.pending_after(self.current.item)
         } else {
             None
         };
-        let next = back.unwrap_or(self.current.item + 1);
+        let next = resume_at.unwrap_or(self.current.item + 1);
 
         if next < self.items.len() {
-            let key = if back.is_some() { 'l' } else { 'p' };
-            let text = format!("{} stays pending. Press {key} to go back to it.", item.name);
-            let notice = if self.is_done(item) {
-                None
-            } else {
-                Some(Notice::info(text))
-            };
+            let mut notice = None;
+            if !self.is_done(item) {
+                let key = if resume_at.is_some() { 'l' } else { 'p' };
+                let text = format!("{} stays pending. Press {key} to go back to it.", item.name);
+                notice = Some(Notice::info(text));
+            }
+
+            // Moving clears the notice, so it is set afterward.
             let effects = self.go(next);
             self.notice = notice;
             return effects;
@@ -320,20 +340,28 @@ impl Session {
         }
         let verdict = &self.current.verdict.as_ref()?.verdict;
 
-        let errors = verdict
+        let error_location = verdict
             .diagnostics
             .iter()
             .filter(|diagnostic| diagnostic.level == Level::Error)
-            .filter_map(|error| error.location.as_ref());
-        let failures = verdict
-            .first_failure()
-            .into_iter()
-            .chain(&verdict.failures)
-            .filter(|failure| !failure.is_todo())
-            .filter_map(|failure| failure.location.as_ref())
-            .filter(|place| self.item().is_cause(place));
-        let part = self.file_of_part().map(|file| format!("{file}:1"));
+            .find_map(|error| error.location.clone());
+        if error_location.is_some() {
+            return error_location;
+        }
+        if let Some(file) = self.file_of_part() {
+            return Some(format!("{file}:1"));
+        }
 
-        errors.chain(&part).chain(failures).next().cloned()
+        // The failure that the screen shows first has priority.
+        let failures = verdict.first_failure().into_iter().chain(&verdict.failures);
+        for failure in failures {
+            if !failure.is_todo()
+                && let Some(location) = &failure.location
+                && self.item().is_cause(location)
+            {
+                return Some(location.clone());
+            }
+        }
+        None
     }
 }

@@ -114,7 +114,7 @@ impl Debrief {
 
 impl Session {
     /// Handles an event during an interview.
-    pub(super) fn take_in_interview(&mut self, mut event: Event) -> Vec<Effect> {
+    pub(super) fn dispatch_in_interview(&mut self, mut event: Event) -> Vec<Effect> {
         match &mut event {
             Event::Judged {
                 judged: Some(judged),
@@ -126,11 +126,11 @@ impl Session {
             Event::SavedProject { .. } => return Vec::new(),
             _ => {}
         }
-        self.take(event)
+        self.dispatch(event)
     }
 
     /// Rejects an action or asks first if an interview requires that, and returns whether it did.
-    pub(super) fn intercepts_in_interview(&mut self, action: Action) -> bool {
+    pub(super) fn intercept_in_interview(&mut self, action: Action) -> bool {
         let Some(interview) = &self.interview else {
             return false;
         };
@@ -143,14 +143,12 @@ impl Session {
             Action::Hint if are_hints_locked => {
                 self.overlay = Some(Overlay::Confirm(Question::UnlockHints))
             }
-            _ => {
-                if !self.is_disabled(action) {
-                    return false;
-                }
+            _ if self.is_disabled(action) => {
                 self.notice = Some(Notice::info(
                     "That isn't available during a mock interview. Press q to end the interview.",
                 ));
             }
+            _ => return false,
         }
         true
     }
@@ -209,12 +207,12 @@ impl Session {
             return Some(Effect::Quit(End::InterviewOver));
         }
 
-        let solved = interview
+        let newly_solved = interview
             .problems
             .iter()
             .zip(&self.items)
             .position(|(problem, item)| self.sequence.is_done(&item.name) && !problem.debriefed);
-        let Some(item) = solved else {
+        let Some(item) = newly_solved else {
             return is_over.then_some(Effect::Quit(End::InterviewOver));
         };
 

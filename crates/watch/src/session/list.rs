@@ -133,33 +133,22 @@ impl List {
         Picked::Nothing
     }
 
+    /// Handles a character that isn't part of a search.
     fn command(&mut self, character: char, items: &Searchable<'_>, page: usize) -> Picked {
-        let same = match character {
-            'k' => Key::Up,
-            'j' => Key::Down,
-            'g' => Key::Home,
-            'G' => Key::End,
-            ' ' => Key::PageDown,
-            '/' => {
-                self.typing = true;
-                return Picked::Nothing;
-            }
-            'd' => {
-                self.toggle(Show::Done, items);
-                return Picked::Nothing;
-            }
-            'p' => {
-                self.toggle(Show::Pending, items);
-                return Picked::Nothing;
-            }
-            's' => {
-                self.toggle(Show::Started, items);
-                return Picked::Nothing;
-            }
+        match character {
+            'k' => return self.key(Key::Up, items, page),
+            'j' => return self.key(Key::Down, items, page),
+            'g' => return self.key(Key::Home, items, page),
+            'G' => return self.key(Key::End, items, page),
+            ' ' => return self.key(Key::PageDown, items, page),
             'q' | 'l' => return Picked::Back,
-            _ => return Picked::Nothing,
-        };
-        self.key(same, items, page)
+            '/' => self.typing = true,
+            'd' => self.toggle(Show::Done, items),
+            'p' => self.toggle(Show::Pending, items),
+            's' => self.toggle(Show::Started, items),
+            _ => {}
+        }
+        Picked::Nothing
     }
 
     fn toggle(&mut self, show: Show, items: &Searchable<'_>) {
@@ -178,9 +167,9 @@ impl List {
         self.visible.get(self.selected).copied()
     }
 
-    /// Recomputes the visible items. Selects `kept` if it's still visible, and otherwise the next
-    /// item.
-    fn refresh(&mut self, items: &Searchable<'_>, kept: Option<usize>) {
+    /// Recomputes the visible items. Selects `selected_item` if it's still visible, and otherwise
+    /// the next item.
+    fn refresh(&mut self, items: &Searchable<'_>, selected_item: Option<usize>) {
         let words: Vec<String> = self
             .query
             .split_whitespace()
@@ -190,6 +179,7 @@ impl List {
 
         self.visible.clear();
         for (index, item) in listed.iter().chain(items.unlisted).enumerate() {
+            // An exercise outside the learner's list only appears in a search, or once it's started.
             let is_offered =
                 index < listed.len() || !words.is_empty() || items.started(item).is_some();
             let has_status = match self.show {
@@ -203,11 +193,16 @@ impl List {
             }
         }
 
-        let kept = kept.unwrap_or(0);
-        // Prefer the learner's own exercises to the rest of the course.
-        let own = self.visible.partition_point(|&index| index < listed.len());
-        let rows = if own > 0 { own } else { self.visible.len() };
-        let next = self.visible.partition_point(|&index| index < kept);
-        self.selected = next.min(rows.saturating_sub(1));
+        // Keep the selection among the learner's own exercises, which come first, if any are visible.
+        let listed_rows = self.visible.partition_point(|&index| index < listed.len());
+        let selectable_rows = if listed_rows > 0 {
+            listed_rows
+        } else {
+            self.visible.len()
+        };
+
+        let selected_item = selected_item.unwrap_or(0);
+        let row = self.visible.partition_point(|&index| index < selected_item);
+        self.selected = row.min(selectable_rows.saturating_sub(1));
     }
 }

@@ -253,8 +253,8 @@ impl Session {
     pub fn update(&mut self, event: Event, now: Duration) -> Vec<Effect> {
         self.now = now;
         let mut effects = match self.interview {
-            Some(_) => self.take_in_interview(event),
-            None => self.take(event),
+            Some(_) => self.dispatch_in_interview(event),
+            None => self.dispatch(event),
         };
         effects.extend(self.advance_interview());
         if self.notice.is_none() && self.overlay.is_none() && self.deferred_notice_fits() {
@@ -263,7 +263,8 @@ impl Session {
         effects
     }
 
-    fn take(&mut self, event: Event) -> Vec<Effect> {
+    /// Applies an event to the state, and returns the effects that it calls for.
+    fn dispatch(&mut self, event: Event) -> Vec<Effect> {
         match event {
             Event::Saved => {
                 self.summary = None;
@@ -343,7 +344,7 @@ impl Session {
     /// Moves on once the transcript is up to date, because no key will dismiss anything.
     fn printed(&mut self) -> Vec<Effect> {
         self.notice = self.deferred_notice.take();
-        if self.passed.as_ref().is_some_and(|pass| pass.moved) {
+        if self.is_previous_pass_shown() {
             return self.go_on();
         }
 
@@ -480,6 +481,11 @@ impl Session {
         self.items.iter().position(|item| item.name == name)
     }
 
+    /// Whether the pass screen is still open although the session has advanced to the next exercise.
+    pub(crate) fn is_previous_pass_shown(&self) -> bool {
+        self.passed.as_ref().is_some_and(|pass| pass.moved)
+    }
+
     fn open_pager(&mut self, source: Source, title: String) {
         let pager = Pager {
             source,
@@ -562,16 +568,17 @@ impl Session {
 
         match &self.current.verdict {
             Some(judged) => {
-                let room = Viewport {
+                let viewport = Viewport {
                     width: Some(width),
                     ..Viewport::UNBOUNDED
                 };
-                lines.extend(verdict::lines(&judged.verdict, room, &self.style));
+                lines.extend(verdict::lines(&judged.verdict, viewport, &self.style));
             }
             None => lines.push("No results yet.".into()),
         }
 
-        if self.passed.as_ref().is_some_and(|pass| !pass.moved) {
+        // The explanation of an earlier exercise doesn't belong with this one's verdict.
+        if !self.is_previous_pass_shown() {
             lines.extend(self.after_lines());
         }
         lines

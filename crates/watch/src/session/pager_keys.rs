@@ -33,8 +33,9 @@ impl Session {
 
     /// Returns what the pager can hand to the editor, if anything.
     pub(crate) fn document(&self, source: &Source) -> Option<Document> {
-        let current = &self.item().name;
-        let shown = &self.items[self.shown_item()].name;
+        let current_name = &self.item().name;
+        // On a pass screen, this may still be the previous exercise.
+        let shown_name = &self.items[self.shown_item()].name;
         let document = |name: String, text: &str| Document::Text {
             name,
             text: text.into(),
@@ -42,19 +43,19 @@ impl Session {
 
         Some(match source {
             Source::Chapter(text) => document(format!("{}.md", file_stem(text)), text),
-            Source::Statement(text) => document(format!("{current}-instructions.md"), text),
-            Source::Map(text) => document(format!("{current}-starting-code.md"), text),
+            Source::Statement(text) => document(format!("{current_name}-instructions.md"), text),
+            Source::Map(text) => document(format!("{current_name}-starting-code.md"), text),
             Source::After | Source::Everything => {
                 let text = &self.passed.as_ref()?.after.text;
                 if text.trim().is_empty() {
                     return None;
                 }
-                document(format!("{shown}-explanation.md"), text)
+                document(format!("{shown_name}-explanation.md"), text)
             }
-            Source::Answer(text) => document(format!("{shown}-answer.md"), text),
+            Source::Answer(text) => document(format!("{shown_name}-answer.md"), text),
             Source::Reference { notes, diff } => {
                 let text = format!("{}\n\n{diff}", notes.join("\n"));
-                document(format!("{shown}-solution.diff"), &text)
+                document(format!("{shown_name}-solution.diff"), &text)
             }
             Source::Solution(_) => Document::Solution(self.shown_item()),
             Source::Help | Source::RealCheck(_) | Source::Dashboard(..) => return None,

@@ -35,11 +35,10 @@ impl Pager {
 
     /// Returns the first match that begins on each line.
     pub fn matches(&self) -> Vec<Match> {
-        let query = self
-            .search
-            .as_ref()
-            .map_or("", |search| search.query.trim());
-        let query = query.to_ascii_lowercase();
+        let Some(search) = &self.search else {
+            return Vec::new();
+        };
+        let query = search.query.trim().to_ascii_lowercase();
         if query.is_empty() {
             return Vec::new();
         }
@@ -52,12 +51,17 @@ impl Pager {
         let mut matches = Vec::new();
         for (line, text) in lines.iter().enumerate() {
             let text = text.trim_end();
-            let next = lines.get(line + 1).map_or("", |it| it.trim_start());
-            if let Some(start) = format!("{text} {next}").find(&query)
+            let next_text = lines.get(line + 1).map_or("", |it| it.trim_start());
+
+            // A phrase may be wrapped onto the next line. Only its part on this line is marked.
+            if let Some(start) = format!("{text} {next_text}").find(&query)
                 && start < text.len()
             {
-                let bytes = start..text.len().min(start + query.len());
-                matches.push(Match { line, bytes });
+                let end = text.len().min(start + query.len());
+                matches.push(Match {
+                    line,
+                    bytes: start..end,
+                });
             }
         }
         matches
@@ -79,27 +83,26 @@ impl Pager {
             return false;
         };
 
-        match (key, search.is_typing) {
-            (Key::Escape, _) => self.search = None,
-            (Key::Enter, true) if search.query.is_empty() => self.search = None,
-            (Key::Enter, true) => search.is_typing = false,
-            (Key::Char(character), true) => {
+        let is_typing = search.is_typing;
+        match key {
+            Key::Escape => self.search = None,
+            Key::Enter if is_typing && search.query.is_empty() => self.search = None,
+            Key::Enter if is_typing => search.is_typing = false,
+            Key::Char(character) if is_typing => {
                 search.query.push(character);
                 self.select_first_match(page);
             }
-            (Key::Backspace, true) => {
+            Key::Backspace if is_typing => {
                 search.query.pop();
                 self.select_first_match(page);
             }
-            (Key::Char('n'), false) => self.select_match(page, |selected, _| selected + 1),
-            (Key::Char('N'), false) => {
-                self.select_match(page, |selected, total| selected + total - 1);
-            }
             // A stray key mustn't close the pager in the middle of a word.
-            (_, true) => {
+            _ if is_typing => {
                 self.scroll(key, page);
             }
-            (_, false) => return false,
+            Key::Char('n') => self.select_match(page, |selected, _| selected + 1),
+            Key::Char('N') => self.select_match(page, |selected, total| selected + total - 1),
+            _ => return false,
         }
         true
     }

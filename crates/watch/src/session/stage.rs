@@ -41,14 +41,10 @@ impl Session {
     pub(super) fn take_offered_code(&self) -> Effect {
         match &self.current.details.code_offers.patch {
             Some(offer) if offer.applies => Effect::ApplyPatch(self.current.item),
-            _ => self.join(false),
-        }
-    }
-
-    pub(super) fn join(&self, is_confirmed: bool) -> Effect {
-        Effect::Join {
-            item: self.current.item,
-            is_confirmed,
+            _ => Effect::Join {
+                item: self.current.item,
+                is_confirmed: false,
+            },
         }
     }
 

@@ -104,6 +104,8 @@ impl Session {
         }
     }
 
+    /// Handles the end of run `id`, which has no verdict if it was canceled. `on_disk` is the hash
+    /// of the files as they are now.
     pub(super) fn judged(
         &mut self,
         id: u64,
@@ -123,27 +125,34 @@ impl Session {
             self.current.has_new_save = true;
             return self.judge();
         }
-        if self.end_focus(&judged.verdict) {
+        let has_focus_ended = self.end_focus(&judged.verdict);
+        if has_focus_ended {
             return self.judge();
         }
 
-        if judged.verdict.filter.is_none() && judged.verdict.kind != VerdictKind::CompileFailed {
+        let ran_all_tests =
+            judged.verdict.filter.is_none() && judged.verdict.kind != VerdictKind::CompileFailed;
+        if ran_all_tests {
             self.current.failed_first = TestPlan::failed_first(&judged.verdict);
         }
-        if judged.verdict.passed() && self.passed.as_ref().is_some_and(|pass| pass.moved) {
+
+        // A second pass waits until the learner has dismissed the first one.
+        if judged.verdict.passed() && self.is_previous_pass_shown() {
             self.current.held = Some(judged);
             return Vec::new();
         }
         self.accept(judged)
     }
 
+    /// Shows a verdict for the current exercise, and has it recorded.
     fn accept(&mut self, judged: Arc<Judged>) -> Vec<Effect> {
-        let saved = std::mem::take(&mut self.current.has_new_save);
         let item = self.current.item;
+        let follows_save = self.current.has_new_save;
+        self.current.has_new_save = false;
         self.current.read_error = None;
 
         // The workspace decides whether the verdict counts, and says why if it doesn't.
-        let occasion = if saved {
+        let occasion = if follows_save {
             Occasion::Attempt
         } else {
             Occasion::Looking
@@ -153,38 +162,52 @@ impl Session {
         if self.item().stage().is_some_and(|stage| stage.is_bypassed) {
             self.current.verdict = Some(judged);
         } else if judged.verdict.passed() {
-            let is_new =
-                saved || !self.is_done(&self.items[item]) || self.current.details.in_review;
-            if is_new {
+            let is_new_pass =
+                follows_save || !self.is_done(&self.items[item]) || self.current.details.in_review;
+            if is_new_pass {
                 self.agenda = None;
                 self.credit_earlier_stages(item);
             }
             effects.extend(self.pass(item, judged));
-            if is_new {
+            if is_new_pass {
                 effects.extend(self.show_tip());
             }
         } else {
-            self.current.failed_saves += usize::from(saved);
-            self.pass_parts(&judged.verdict);
-            self.finished = false;
-            let is_error = judged.verdict.kind == VerdictKind::CompileFailed;
-            self.current.verdict = Some(judged);
-            // Hide the hint to make room for the compiler errors or the first failure.
-            self.current.hint_dismissed |= saved && (is_error || !self.hint_fits());
-            if saved {
-                effects.extend(self.show_tip());
-            }
+            effects.extend(self.show_failure(judged, follows_save));
         }
 
-        if saved {
+        if follows_save {
             effects.extend(self.reinspect(item));
         }
         self.refresh_pager();
         effects
     }
 
+    /// Shows a verdict that isn't a pass.
+    fn show_failure(&mut self, judged: Arc<Judged>, follows_save: bool) -> Vec<Effect> {
+        if follows_save {
+            self.current.failed_saves += 1;
+        }
+        self.pass_parts(&judged.verdict);
+        self.finished = false;
+
+        let is_compile_error = judged.verdict.kind == VerdictKind::CompileFailed;
+        self.current.verdict = Some(judged);
+        if !follows_save {
+            return Vec::new();
+        }
+
+        // Hide the hint to make room for the compiler errors or the first failure.
+        if is_compile_error || !self.hint_fits() {
+            self.current.hint_dismissed = true;
+        }
+        Vec::from_iter(self.show_tip())
+    }
+
+    /// Marks an item as done and opens its pass screen. A first pass may also advance to the next
+    /// exercise.
     fn pass(&mut self, item: usize, judged: Arc<Judged>) -> Vec<Effect> {
-        let first_time = self.sequence.done.insert(self.items[item].name.clone());
+        let is_first_pass = self.sequence.done.insert(self.items[item].name.clone());
         self.current.details.in_review = false;
         self.current.passed_part = None;
         if self.interview.is_some() {
@@ -193,40 +216,17 @@ impl Session {
             return Vec::new();
         }
 
-        let room = Viewport {
-            width: None,
-            height: Some(PASS_ROWS + verdict::note_table_rows(&judged.verdict)),
-            more: "",
-        };
-        let mut verdict = judged.verdict.clone();
-        let warnings = verdict
-            .diagnostics
-            .drain(..)
-            .map(|warning| warning.rendered)
-            .collect();
-        let lines = verdict::lines(&verdict, room, &self.style);
-
-        let next = self.pending_after(item);
-        let mut pass = Pass {
-            item,
-            lines,
-            after: Afterword::parse(&judged.after),
-            warnings,
-            advice: Vec::new(),
-            next,
-            moved: false,
-            is_milestone: !first_time || self.is_chapter_done(item),
-        };
-
+        let mut pass = self.pass_screen(item, &judged, is_first_pass);
         let mut effects = Vec::new();
-        match next {
+        match pass.next {
             // Recording the pass moves the learner's stored place. The screen only follows at once
             // after a first pass, because they may be experimenting with a completed exercise.
-            Some(next) if first_time && self.advance && self.items[next].opens_unasked() => {
+            Some(next) if is_first_pass && self.advance && self.items[next].opens_unasked() => {
                 effects.extend(self.go(next));
                 pass.moved = true;
             }
-            None if first_time => {
+            // That was the last pending exercise, so check that the others still pass.
+            None if is_first_pass => {
                 self.current.verdict = Some(Arc::clone(&judged));
                 effects.extend(self.check());
             }
@@ -239,27 +239,53 @@ impl Session {
         effects
     }
 
+    fn pass_screen(&self, item: usize, judged: &Judged, is_first_pass: bool) -> Pass {
+        let viewport = Viewport {
+            width: None,
+            height: Some(PASS_ROWS + verdict::note_table_rows(&judged.verdict)),
+            more: "",
+        };
+
+        // The warnings are only shown on request.
+        let mut verdict = judged.verdict.clone();
+        let warnings = std::mem::take(&mut verdict.diagnostics);
+
+        Pass {
+            item,
+            lines: verdict::lines(&verdict, viewport, &self.style),
+            after: Afterword::parse(&judged.after),
+            warnings: warnings
+                .into_iter()
+                .map(|warning| warning.rendered)
+                .collect(),
+            advice: Vec::new(),
+            next: self.pending_after(item),
+            moved: false,
+            is_milestone: !is_first_pass || self.is_chapter_done(item),
+        }
+    }
+
     /// Dismisses the pass screen. If the next exercise passed in the meantime, shows that pass.
     pub(super) fn go_on(&mut self) -> Vec<Effect> {
         let Some(pass) = self.passed.take() else {
             return Vec::new();
         };
-        if !pass.moved {
-            return match pass.next.or_else(|| self.pending_after(pass.item)) {
-                Some(next) => self.go(next),
-                None => {
-                    if !self.finished {
-                        self.passed = Some(pass);
-                    }
-                    Vec::new()
-                }
+        if pass.moved {
+            let Some(held_pass) = self.current.held.take() else {
+                return Vec::new();
             };
+            return self.accept(held_pass);
         }
 
-        match self.current.held.take() {
-            Some(judged) => self.accept(judged),
-            None => Vec::new(),
+        if let Some(next) = pass.next.or_else(|| self.pending_after(pass.item)) {
+            return self.go(next);
         }
+
+        // With nowhere to go, the screen stays open until the final check has passed.
+        if !self.finished {
+            self.passed = Some(pass);
+        }
+        Vec::new()
     }
 
     pub(super) fn advice(&mut self, item: usize, advice: Vec<String>) {
@@ -305,6 +331,8 @@ impl Session {
         }
     }
 
+    /// Handles the end of check `id`, which has no results if it was canceled. The exercises that
+    /// fail become pending again.
     pub(super) fn checked(
         &mut self,
         id: u64,
@@ -325,17 +353,18 @@ impl Session {
         }
         self.notice = Some(self.check_notice(results.len(), &failing, &unknown));
 
-        let next = self.sequence.next(Some(&self.item().name));
-        self.finished = unknown.is_empty() && next.is_none();
+        let next_step = self.sequence.next(Some(&self.item().name));
+        self.finished = unknown.is_empty() && next_step.is_none();
         if failing.is_empty() {
             return Vec::new();
         }
 
-        let next = next.and_then(|step| self.find(&step.exercise));
+        // An open pass screen has to lead to the exercises that are pending again.
+        let next_item = next_step.and_then(|step| self.find(&step.exercise));
         if let Some(pass) = &mut self.passed
             && !pass.moved
         {
-            pass.next = next;
+            pass.next = next_item;
         }
         vec![Effect::SetPending(failing)]
     }

@@ -65,6 +65,7 @@ pub(super) fn requested(session: &Session, agenda: &Agenda, rows: usize) -> Vec<
     lines
 }
 
+/// Lays out the agenda. Entries that aren't due only appear if the learner asked for it.
 fn panel(session: &Session, agenda: &Agenda) -> Layout {
     let is_requested = session.agenda_panel == AgendaPanel::Requested;
 
@@ -78,10 +79,11 @@ fn panel(session: &Session, agenda: &Agenda) -> Layout {
             continue;
         }
 
-        let priority = match (entry.is_due, entry.action) {
-            (true, _) | (false, Action::List) => Priority::High,
-            (false, Action::Join | Action::ResumeSchedule) => Priority::Medium,
-            (false, _) => Priority::Low,
+        let priority = match entry.action {
+            _ if entry.is_due => Priority::High,
+            Action::List => Priority::High,
+            Action::Join | Action::ResumeSchedule => Priority::Medium,
+            _ => Priority::Low,
         };
         let key = session.style.strong(Tone::Info, key_name(entry.action));
         layout.add(priority, vec![format!("  {key}  {text}")]);
@@ -190,6 +192,7 @@ fn plan_task(task: &NextTask, agenda: &Agenda) -> String {
     format!("{lead} {what} ({} min)", task.minutes)
 }
 
+/// Describes today's reviews or, without any, when the next one is due.
 pub(super) fn review(agenda: &Agenda) -> Option<String> {
     let Some(review) = agenda.review() else {
         if agenda.reviews_due > 0 {

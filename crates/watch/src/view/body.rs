@@ -97,26 +97,29 @@ fn bottom(session: &Session, rows: usize) -> Vec<String> {
         return clip(style.marked(Mark::Attention, &question, width), rows);
     }
 
-    let mut notice = Vec::new();
-    if let Some(shown) = &session.notice
+    let mut notice_lines = Vec::new();
+    if let Some(notice) = &session.notice
         && session.footer_notice().is_none()
     {
-        notice.push(String::new());
-        notice.extend(shown.lines(width, style));
+        notice_lines.push(String::new());
+        notice_lines.extend(notice.lines(width, style));
     }
 
-    // Allocate rows to the notice first, because the hint can be read in full elsewhere.
-    let room = rows.div_ceil(2).min(rows.saturating_sub(notice.len()));
+    // The hint gets at most half of the rows, and yields to the notice, because it can be read in
+    // full elsewhere.
+    let hint_rows = rows
+        .div_ceil(2)
+        .min(rows.saturating_sub(notice_lines.len()));
     let mut lines = Vec::new();
-    if room > 0
+    if hint_rows > 0
         && session.is_hint_shown()
-        && let Some(latest) = session.latest_hint()
+        && let Some(latest_hint) = session.latest_hint()
     {
         lines.push(String::new());
-        lines.extend(hint(session, latest, room));
+        lines.extend(hint(session, latest_hint, hint_rows));
     }
 
-    lines.extend(notice);
+    lines.extend(notice_lines);
     clip(lines, rows)
 }
 
@@ -194,9 +197,9 @@ fn not_started(session: &Session, rows: usize) -> Vec<String> {
     let style = &session.style;
     let width = session.size.width;
 
-    let mut parts = vec![style.marked(Mark::Current, &introduction(session), width)];
-    parts.extend(starting_code_offer(session).or_else(|| previous_stage_warning(session)));
-    parts.extend(patch_offer(session));
+    let mut paragraphs = vec![style.marked(Mark::Current, &introduction(session), width)];
+    paragraphs.extend(starting_code_offer(session).or_else(|| previous_stage_warning(session)));
+    paragraphs.extend(patch_offer(session));
 
     let remarks = [
         reading_remark(session),
@@ -205,18 +208,19 @@ fn not_started(session: &Session, rows: usize) -> Vec<String> {
         first_part_remark(session),
     ];
     for remark in remarks.into_iter().flatten() {
-        parts.push(style.marked(Mark::Bullet, &remark, width));
+        paragraphs.push(style.marked(Mark::Bullet, &remark, width));
     }
 
     // The status takes the place of a blank line, so that the statement doesn't move.
     let status = style.paint(Tone::Dim, status(session).unwrap_or_default());
     let status = text::fold_hanging(&status, width);
     // In a small panel, the last remarks give way to the status and the key for the statement.
-    while parts.len() > 2 && parts.concat().len() + status.len() >= rows {
-        parts.pop();
+    const MIN_PARAGRAPHS: usize = 2;
+    while paragraphs.len() > MIN_PARAGRAPHS && paragraphs.concat().len() + status.len() >= rows {
+        paragraphs.pop();
     }
 
-    let mut lines = parts.concat();
+    let mut lines = paragraphs.concat();
     lines.extend(status);
     lines.extend(statement(session, rows.saturating_sub(lines.len())));
     lines.truncate(rows);
@@ -374,6 +378,7 @@ fn new_incident(session: &Session, rows: usize) -> Vec<String> {
     lines
 }
 
+/// Renders the status of the run, followed by its first failure or else the latest verdict.
 fn verdict_body(session: &Session, rows: usize) -> Vec<String> {
     let style = &session.style;
     let width = session.size.width;
@@ -387,6 +392,7 @@ fn verdict_body(session: &Session, rows: usize) -> Vec<String> {
     }
 
     let mut lines = status_lines(session, rows);
+    // There is only a status while a run is in progress.
     let is_idle = lines.is_empty();
     if let Some(read_error) = &session.current.read_error {
         let read_error = sanitize::one_line(&invocation::message(read_error), &Style::plain());
@@ -406,17 +412,19 @@ fn verdict_body(session: &Session, rows: usize) -> Vec<String> {
     if let Some(failure) = early_failure(session) {
         lines.extend(verdict::failure(failure, width, height, style));
     } else if let Some(judged) = &session.current.verdict {
-        let room = Viewport {
+        let viewport = Viewport {
             width: Some(width),
             height: Some(height),
             more: "press a to see everything",
         };
         if is_idle {
-            lines.extend(verdict::lines(&judged.verdict, room, style));
+            lines.extend(verdict::lines(&judged.verdict, viewport, style));
         } else {
             // Dim the previous verdict so that it isn't mistaken for the result of this save.
-            let old = verdict::lines(&judged.verdict, room, &style.without_color());
-            lines.extend(old.into_iter().map(|line| style.paint(Tone::Dim, line)));
+            let stale_lines = verdict::lines(&judged.verdict, viewport, &style.without_color());
+            for line in stale_lines {
+                lines.push(style.paint(Tone::Dim, line));
+            }
         }
     }
     lines

@@ -79,6 +79,7 @@ impl<'a> Header<'a> {
         justify(&name, &right, self.session.size.width, style)
     }
 
+    /// Renders the course and the topic on the left, and the learner's position on the right.
     fn breadcrumb_line(&self) -> String {
         let session = self.session;
         let style = &session.style;
@@ -98,9 +99,10 @@ impl<'a> Header<'a> {
 
         let mut right = format!("{} {}", self.unit(), self.position());
         if let Some(schedule_status) = session.shown_schedule_status() {
-            let both = format!("{schedule_status} {dot} {right}");
-            if text::width(&breadcrumb) + text::width(&both) + 2 <= width {
-                right = both;
+            let with_schedule = format!("{schedule_status} {dot} {right}");
+            let fits = text::width(&breadcrumb) + "  ".len() + text::width(&with_schedule) <= width;
+            if fits {
+                right = with_schedule;
             }
         }
         justify(&breadcrumb, &style.paint(Tone::Dim, right), width, style)

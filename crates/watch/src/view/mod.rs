@@ -43,30 +43,34 @@ pub fn frame(session: &Session) -> Vec<String> {
     lines
 }
 
+/// Renders the header, the body and the footer, which together fill the screen.
 fn main_frame(session: &Session) -> Vec<String> {
     let height = session.size.height;
-    let (above, footer) = if let Some(notice) = session.footer_notice() {
-        let (above, below) = session.margins(height);
-        let spare = height.saturating_sub(above + session.failure_rows());
-        (above, notice_footer(session, notice, spare.max(below)))
+    let (header_rows, footer) = if let Some(notice) = session.footer_notice() {
+        // The notice may grow into any rows that the first failure doesn't need.
+        let (header_rows, footer_rows) = session.margins(height);
+        let spare_rows = height.saturating_sub(header_rows + session.failure_rows());
+        let notice_rows = spare_rows.max(footer_rows);
+        (header_rows, notice_footer(session, notice, notice_rows))
     } else {
-        let (above, below) = session.margins(body::wanted_rows(session));
-        (above, footer(session, below))
+        let (header_rows, footer_rows) = session.margins(body::wanted_rows(session));
+        (header_rows, footer(session, footer_rows))
     };
-    let rows = height - above - footer.len();
+    let body_rows = height - header_rows - footer.len();
 
     let footer_names_file = footer.len() > 1 && session.footer_notice().is_none();
     // A pass is about the previous exercise, whose name the header has to keep.
-    let names_file = !footer_names_file && session.passed.is_none();
+    let header_names_file = !footer_names_file && session.passed.is_none();
 
-    let mut lines = header::lines(session, above, names_file);
-    let mut body = body::lines(session, rows);
-    body.resize(rows, String::new());
+    let mut lines = header::lines(session, header_rows, header_names_file);
+    let mut body = body::lines(session, body_rows);
+    body.resize(body_rows, String::new());
     lines.extend(body);
     lines.extend(footer);
     lines
 }
 
+/// Renders the keys and, if there are enough rows, the progress bar and the file's path.
 fn footer(session: &Session, rows: usize) -> Vec<String> {
     let style = &session.style;
     let width = session.size.width;
@@ -85,11 +89,12 @@ fn footer(session: &Session, rows: usize) -> Vec<String> {
         0 => Vec::new(),
         1 => vec![keys],
         2 => {
-            let room = width.saturating_sub(text::width(&path) + 2);
-            let numbers = format!("{done}/{total} done");
-            let room = room.min(SHORT_BAR_WIDTH).max(text::width(&numbers));
-            let progress = bar::bar(done, total, room, style);
-            vec![file::link_before(session, &progress), keys]
+            // The bar shares its row with the path, and shrinks to just the numbers if it has to.
+            let beside_path = width.saturating_sub(text::width(&path) + 2);
+            let min_width = text::width(&format!("{done}/{total} done"));
+            let bar_width = beside_path.min(SHORT_BAR_WIDTH).max(min_width);
+            let short_bar = bar::bar(done, total, bar_width, style);
+            vec![file::link_before(session, &short_bar), keys]
         }
         _ => vec![
             rule(session),
@@ -120,6 +125,7 @@ fn notice_footer(session: &Session, notice: &Notice, rows: usize) -> Vec<String>
     lines
 }
 
+/// Renders the keys that answer an open question, or else the usual ones.
 fn key_line(session: &Session) -> String {
     let style = &session.style;
     let width = session.size.width;
@@ -129,21 +135,20 @@ fn key_line(session: &Session) -> String {
         return fit_keys(keys.collect(), width, style);
     }
 
-    let everyday = FOOTER
+    let usual_keys = FOOTER
         .into_iter()
         .filter(|(action, _)| !session.is_disabled(*action))
         .map(|(action, label)| (keybindings::key_name(action), label))
         .collect();
-    let everyday = fit_keys(everyday, width, style);
-
     // This key goes at the far end, where it can't move the others.
-    let extra = match extra_key(session) {
+    let extra_keys = match extra_key(session) {
         Some((action, label)) => vec![(keybindings::key_name(action), label)],
         None => Vec::new(),
     };
-    let extra = fit_keys(extra, width, style);
 
-    justify(&everyday, &extra, width, style)
+    let left = fit_keys(usual_keys, width, style);
+    let right = fit_keys(extra_keys, width, style);
+    justify(&left, &right, width, style)
 }
 
 /// Returns the action that only applies to what is on screen, with its label.
@@ -172,7 +177,7 @@ fn prompt_keys(session: &Session) -> Option<Vec<(&'static str, &'static str)>> {
         return None;
     };
 
-    let yes = match question {
+    let yes_label = match question {
         Question::Leave => {
             return Some(vec![
                 ("y", "end interview"),
@@ -196,7 +201,7 @@ fn prompt_keys(session: &Session) -> Option<Vec<(&'static str, &'static str)>> {
         Question::CopyEdit(_) => "copy",
         Question::Join | Question::SkipAhead(_) => "switch",
     };
-    Some(vec![("y", yes), ("any other key", "cancel")])
+    Some(vec![("y", yes_label), ("any other key", "cancel")])
 }
 
 #[cfg(test)]

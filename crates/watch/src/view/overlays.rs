@@ -26,7 +26,7 @@ pub(super) fn pager(session: &Session, pager: &Pager) -> Vec<String> {
         Some(status) => format!("{} ({status})", pager.title),
         None => pager.title.clone(),
     };
-    let title = justify(
+    let title_line = justify(
         &style.strong(Tone::Info, title),
         &style.paint(Tone::Dim, position),
         width,
@@ -47,7 +47,7 @@ pub(super) fn pager(session: &Session, pager: &Pager) -> Vec<String> {
         }
         None => fit_keys(pager_keys(session, pager), width, style),
     };
-    framed(session, title, lines, keys)
+    framed(session, title_line, lines, keys)
 }
 
 /// Returns the pager's keys. A narrow terminal leaves out the ones in the middle.
@@ -159,23 +159,28 @@ fn list_counts(session: &Session, list: &List) -> String {
     if list.show == Show::All && list.query.is_empty() {
         let completion = session.sequence.completion();
         let done = format!("{} of {} done", completion.done, completion.total);
-        return match session
-            .agenda
-            .as_ref()
-            .map_or(0, |agenda| agenda.unfinished.len())
-        {
+        return match started_count(session) {
             0 => done,
             started => format!("{done}, {started} started"),
         };
     }
 
-    let own = list
+    // The learner's own exercises come before the rest of the course.
+    let in_list = list
         .visible
         .partition_point(|&index| index < session.items.len());
-    match list.visible.len() - own {
-        0 => format!("{own} found"),
-        elsewhere => format!("{own} found, and {elsewhere} elsewhere in the course"),
+    match list.visible.len() - in_list {
+        0 => format!("{in_list} found"),
+        elsewhere => format!("{in_list} found, and {elsewhere} elsewhere in the course"),
     }
+}
+
+/// Returns the number of exercises that are started but unfinished.
+fn started_count(session: &Session) -> usize {
+    session
+        .agenda
+        .as_ref()
+        .map_or(0, |agenda| agenda.unfinished.len())
 }
 
 /// Renders the rows around the selection.
@@ -206,8 +211,9 @@ fn list_page(session: &Session, list: &List) -> Vec<String> {
             Row::Weeks(weeks) => {
                 style.strong(Tone::Strong, style.cut(&text::capitalized(weeks), width))
             }
-            Row::Exercise(row) => {
-                list_line(session, list.visible[row], row == list.selected, name_width)
+            Row::Exercise(position) => {
+                let is_selected = position == list.selected;
+                list_line(session, list.visible[position], is_selected, name_width)
             }
         });
     }
@@ -225,75 +231,78 @@ enum Row<'s> {
 /// Puts a heading above each week, and above what is outside the roadmap, except in search results.
 fn rows<'s>(session: &'s Session, list: &List) -> Vec<Row<'s>> {
     let mut rows = Vec::new();
-    let mut previous = "";
-    for (row, &index) in list.visible.iter().enumerate() {
+    let mut last_heading = "";
+    for (position, &index) in list.visible.iter().enumerate() {
         let item = session.listed(index);
-        let is_outside =
-            index >= session.items.len() || session.is_extra(item) && !previous.is_empty();
+        let is_unlisted = index >= session.items.len();
+        // An extra exercise only gets the heading if there is a week to set it apart from.
+        let is_extra_after_week = session.is_extra(item) && !last_heading.is_empty();
+        let is_outside = is_unlisted || is_extra_after_week;
         let heading = if is_outside {
             "Outside your roadmap"
         } else {
             &item.weeks
         };
 
-        if list.query.is_empty() && !heading.is_empty() && heading != previous {
+        let is_new_heading = !heading.is_empty() && heading != last_heading;
+        if is_new_heading && list.query.is_empty() {
             rows.push(Row::Weeks(heading));
-            previous = heading;
+            last_heading = heading;
         }
-        rows.push(Row::Exercise(row));
+        rows.push(Row::Exercise(position));
     }
     rows
 }
 
-fn list_line(session: &Session, index: usize, selected: bool, name_width: usize) -> String {
+/// Renders an exercise's row in the list.
+fn list_line(session: &Session, index: usize, is_selected: bool, name_width: usize) -> String {
     let style = &session.style;
     let width = session.size.width;
     let item = session.listed(index);
 
-    let (mark, word) = if session.is_done(item) {
+    let (mark, status) = if session.is_done(item) {
         (Mark::Passed, "done".into())
     } else if let Some(started) = session.searchable().started(item) {
         (Mark::Started, started.state())
     } else {
         (Mark::Pending, String::new())
     };
-    let cursor = if selected { ">" } else { " " };
-    let here = if index == session.current.item {
+    let cursor = if is_selected { ">" } else { " " };
+    let current_marker = if index == session.current.item {
         style.mark(Mark::Bullet)
     } else {
         " "
     };
     let name = text::pad(&style.cut(&item.name, name_width), name_width);
     let difficulty = item.difficulty.name();
-    let language = item
-        .other_language
-        .map_or_else(String::new, |language| format!("[{language}] "));
+    let language = match item.other_language {
+        Some(language) => format!("[{language}] "),
+        None => String::new(),
+    };
 
-    let has_started = session
-        .agenda
-        .as_ref()
-        .is_some_and(|agenda| !agenda.unfinished.is_empty());
-    let status_width = if has_started {
+    let status_width = if started_count(session) > 0 {
         "1/2 parts".len()
     } else {
         "done".len()
     };
     let facts = if width >= MIN_WIDTH_FOR_FACTS {
-        format!("{word:status_width$}  {difficulty:6}  ")
+        format!("{status:status_width$}  {difficulty:6}  ")
     } else if mark == Mark::Started {
-        format!("[{word}] ")
+        format!("[{status}] ")
     } else {
         String::new()
     };
 
     let mark = style.mark(mark);
     let title = &item.title;
-    let line = format!("{cursor}{here} {mark} {name}  {facts}{language}{title}");
+    let line = format!("{cursor}{current_marker} {mark} {name}  {facts}{language}{title}");
     let line = style.cut(&line, width);
-    match (selected, session.is_done(item)) {
-        (true, _) => style.paint(Tone::Selected, text::pad(&line, width)),
-        (false, true) => style.paint(Tone::Good, line),
-        (false, false) => line.into_owned(),
+    if is_selected {
+        style.paint(Tone::Selected, text::pad(&line, width))
+    } else if session.is_done(item) {
+        style.paint(Tone::Good, line)
+    } else {
+        line.into_owned()
     }
 }
 

@@ -5,30 +5,41 @@ use backlings_ui::{Mark, Tone, markdown};
 
 use crate::session::Session;
 
+/// Renders the pass of a part and the rules of the next one, if a part has just passed.
 pub(super) fn lines(session: &Session, rows: usize) -> Option<Vec<String>> {
     let style = &session.style;
     let width = session.size.width;
 
     let number = session.current.passed_part?;
     let parts = &session.current.details.parts;
-    let passed = parts.get(number - 1)?;
-    let next = parts.get(number)?;
+    // Parts are numbered from 1, so `number` is also the index of the next one.
+    let passed_part = parts.get(number - 1)?;
+    let next_part = parts.get(number)?;
     let rules = &session.current.details.rules[number];
 
     let headline = style.strong(Tone::Good, format!("Part {number} passed:"));
-    let mut lines = style.marked(Mark::Passed, &format!("{headline} {}", passed.title), width);
+    let mut lines = style.marked(
+        Mark::Passed,
+        &format!("{headline} {}", passed_part.title),
+        width,
+    );
     lines.push(String::new());
 
-    let next = format!("Next is part {} of {}: {next}", number + 1, parts.len());
-    lines.extend(style.marked(Mark::Current, &next, width));
-    let how = "Press Enter to see its tests, or keep editing.";
-    lines.extend(text::wrap(how, width, "  ", "  "));
+    let next_up = format!(
+        "Next is part {} of {}: {next_part}",
+        number + 1,
+        parts.len()
+    );
+    lines.extend(style.marked(Mark::Current, &next_up, width));
+    let instruction = "Press Enter to see its tests, or keep editing.";
+    lines.extend(text::wrap(instruction, width, "  ", "  "));
     lines.push(String::new());
 
     lines.extend(markdown::lines(rules, width, style));
     if lines.len() > rows && rows > 1 {
         let more = format!("{} press i to see the rest", style.mark(Mark::Cut));
-        lines.splice(rows - 1.., [style.paint(Tone::Dim, more)]);
+        lines.truncate(rows - 1);
+        lines.push(style.paint(Tone::Dim, more));
     }
     Some(lines)
 }

@@ -6,11 +6,17 @@ use backlings_ui::{Mark, Tone, markdown};
 use super::status::status;
 use crate::session::{Pass, Session};
 
-const THE_REST: &str = "the rest";
+/// How much of the explanation is on screen.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Fit {
+    Whole,
+    Beginning,
+    Nothing,
+}
 
-/// If there are too few rows, what comes next is kept, along with the first line of the verdict.
+/// Renders the pass screen. If there are too few rows, what comes next is kept, along with the first
+/// line of the verdict.
 pub(super) fn lines(session: &Session, pass: &Pass, rows: usize) -> Vec<String> {
-    let style = &session.style;
     let width = session.size.width;
 
     let mut lines: Vec<String> = pass
@@ -23,34 +29,44 @@ pub(super) fn lines(session: &Session, pass: &Pass, rows: usize) -> Vec<String> 
 
     // The explanation has a blank line on each side.
     let free_rows = rows.saturating_sub(lines.len() + 2 + next_up.len());
-    let room = |unread| free_rows.saturating_sub(offer_lines(session, pass, unread).len());
-
-    let mut explanation = markdown::lines(markdown::without_title(&pass.after.text), width, style);
-    let unread = if explanation.len() <= room(None) {
-        None
-    } else if room(Some(THE_REST)) == 0 {
-        Some("the explanation")
-    } else {
-        Some(THE_REST)
-    };
-    explanation.truncate(room(unread));
-    if unread.is_some()
-        && let Some(last) = explanation.last_mut()
-        && !last.is_empty()
-    {
-        *last += &format!(" {}", style.mark(Mark::Cut));
-    }
-
+    let (explanation, fit) = fit_explanation(session, pass, free_rows);
     if !explanation.is_empty() {
         lines.push(String::new());
         lines.extend(explanation);
     }
-    lines.extend(offer_lines(session, pass, unread));
+    lines.extend(offer_lines(session, pass, fit));
     lines.push(String::new());
 
-    lines.truncate(rows.saturating_sub(next_up.len()).max(1));
+    let rows_above_next = rows.saturating_sub(next_up.len()).max(1);
+    lines.truncate(rows_above_next);
     lines.extend(next_up);
     lines
+}
+
+/// Renders as much of the explanation as fits in `rows`, leaving room for the offers below it.
+fn fit_explanation(session: &Session, pass: &Pass, rows: usize) -> (Vec<String>, Fit) {
+    let style = &session.style;
+    let source = markdown::without_title(&pass.after.text);
+    let mut lines = markdown::lines(source, session.size.width, style);
+
+    // The offers mention what is left out, so their height depends on the fit.
+    let rows_above_offers = |fit| rows.saturating_sub(offer_lines(session, pass, fit).len());
+    if lines.len() <= rows_above_offers(Fit::Whole) {
+        return (lines, Fit::Whole);
+    }
+
+    let fit = if rows_above_offers(Fit::Beginning) > 0 {
+        Fit::Beginning
+    } else {
+        Fit::Nothing
+    };
+    lines.truncate(rows_above_offers(fit));
+    if let Some(last_line) = lines.last_mut()
+        && !last_line.is_empty()
+    {
+        *last_line += &format!(" {}", style.mark(Mark::Cut));
+    }
+    (lines, fit)
 }
 
 /// After a project's first stage, shows how to run the new server and connect to it.
@@ -72,8 +88,8 @@ fn server_commands(session: &Session, pass: &Pass) -> Vec<String> {
     commands.iter().flat_map(render).collect()
 }
 
-fn offer_lines(session: &Session, pass: &Pass, unread: Option<&str>) -> Vec<String> {
-    let offers = offers(pass, unread).join(" ");
+fn offer_lines(session: &Session, pass: &Pass, fit: Fit) -> Vec<String> {
+    let offers = offers(pass, fit).join(" ");
     text::wrap(&offers, session.size.width, "", "")
         .into_iter()
         .filter(|line| !line.is_empty())
@@ -81,16 +97,20 @@ fn offer_lines(session: &Session, pass: &Pass, unread: Option<&str>) -> Vec<Stri
         .collect()
 }
 
-/// Says what else there is to read. `unread` names the part of the explanation that doesn't fit.
-fn offers(pass: &Pass, unread: Option<&str>) -> Vec<String> {
+/// Says what else there is to read, and which keys show it.
+fn offers(pass: &Pass, fit: Fit) -> Vec<String> {
     let mut offers = Vec::new();
     // The question comes last, so the answer is only offered once the whole explanation is on screen.
-    if pass.after.answer.is_some() && unread.is_none() {
+    if pass.after.answer.is_some() && fit == Fit::Whole {
         offers.push("Press y for the answer.".into());
     }
 
     let mut details = Vec::new();
-    details.extend(unread.map(String::from));
+    match fit {
+        Fit::Whole => {}
+        Fit::Beginning => details.push("the rest".into()),
+        Fit::Nothing => details.push("the explanation".into()),
+    }
     if !pass.warnings.is_empty() {
         details.push(count(pass.warnings.len(), "warning"));
     }
@@ -113,9 +133,9 @@ fn next_up(session: &Session, pass: &Pass) -> Vec<String> {
     let style = &session.style;
     let width = session.size.width;
 
-    let what = match pass.next {
-        Some(next) => {
-            let next = &session.items[next];
+    let headline = match pass.next {
+        Some(index) => {
+            let next = &session.items[index];
             format!(
                 "Next: {} {} {}",
                 next.name,
@@ -126,9 +146,9 @@ fn next_up(session: &Session, pass: &Pass) -> Vec<String> {
         None => "All exercises are done.".into(),
     };
 
-    let mut lines = style.marked(Mark::Current, &what, width);
-    if let Some(how) = how_to_continue(session, pass) {
-        lines.extend(text::wrap(&how, width, "  ", "  "));
+    let mut lines = style.marked(Mark::Current, &headline, width);
+    if let Some(instruction) = how_to_continue(session, pass) {
+        lines.extend(text::wrap(&instruction, width, "  ", "  "));
     }
     lines
 }

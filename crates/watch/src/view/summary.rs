@@ -59,9 +59,10 @@ pub(super) fn transcript(session: &Session) -> Vec<String> {
     layout.fit(usize::MAX)
 }
 
+/// Lays out the greeting for a learner who returns after a break.
 fn where_you_stopped(session: &Session, agenda: &Agenda, days_away: usize, width: usize) -> Layout {
     let style = &session.style;
-    let cut = |line: String| vec![style.cut(&line, width).into_owned()];
+    let one_line = |line: String| vec![style.cut(&line, width).into_owned()];
 
     let mut layout = Layout::default();
     let welcome = style.paint(Tone::Strong, words::welcome_back(days_away));
@@ -74,43 +75,48 @@ fn where_you_stopped(session: &Session, agenda: &Agenda, days_away: usize, width
             "You stopped in week {number} of {}: {}",
             week.total, week.theme
         );
-        layout.add(Priority::High, cut(place));
+        layout.add(Priority::High, one_line(place));
     }
 
     let item = session.item();
-    let current = agenda.unfinished.iter().find(|it| it.name == item.name);
-    let name = match current {
+    let progress = agenda.unfinished.iter().find(|it| it.name == item.name);
+    let name = match progress {
         Some(started) => format!("{} ({})", item.name, started.state()),
         None => item.name.clone(),
     };
     let sign = style.sign(Mark::Current);
     layout.add(
         Priority::Required,
-        cut(format!("{sign} {name}: {}", item.title)),
+        one_line(format!("{sign} {name}: {}", item.title)),
     );
 
-    let others: Vec<String> = agenda
+    let other_unfinished: Vec<String> = agenda
         .unfinished
         .iter()
         .filter(|other| other.name != item.name)
         .map(words::unfinished)
         .collect();
-    if !others.is_empty() {
-        let lead = format!("{} Unfinished: ", style.sign(Mark::Started));
-        let names = list_within(&others, ", ", width.saturating_sub(text::width(&lead)));
-        layout.add(Priority::Medium, cut(lead + &names));
+    if !other_unfinished.is_empty() {
+        let prefix = format!("{} Unfinished: ", style.sign(Mark::Started));
+        let names = list_within(
+            &other_unfinished,
+            ", ",
+            width.saturating_sub(text::width(&prefix)),
+        );
+        layout.add(Priority::Medium, one_line(prefix + &names));
     }
     layout
 }
 
+/// Adds the keys that the welcome screen offers.
 fn add_keys(layout: &mut Layout, session: &Session, agenda: &Agenda) {
     let mut add = |priority, action, label: &str| {
         let key = session.style.strong(Tone::Info, key_name(action));
-        let lead = format!("  {}  ", text::pad(&key, "Enter".len()));
-        let indent = " ".repeat(text::width(&lead));
+        let prefix = format!("  {}  ", text::pad(&key, "Enter".len()));
+        let indent = " ".repeat(text::width(&prefix));
         layout.add(
             priority,
-            text::wrap(label, session.size.width, &lead, &indent),
+            text::wrap(label, session.size.width, &prefix, &indent),
         );
     };
 

@@ -24,7 +24,8 @@ pub(crate) struct Transcript {
 }
 
 impl Transcript {
-    /// Returns what is new. The session must be told once that has been printed.
+    /// Returns the lines about whatever has changed since the last call. The session must be told
+    /// once they have been printed.
     pub(crate) fn lines(&mut self, session: &Session) -> Vec<String> {
         if let Some(pass) = &session.passed
             && pass.moved
@@ -36,7 +37,8 @@ impl Transcript {
 
         let mut lines = super::summary::transcript(session);
         let item = session.item();
-        if update(&mut self.exercise, (item.name.clone(), item.path.clone())) {
+        let is_new_exercise = update(&mut self.exercise, (item.name.clone(), item.path.clone()));
+        if is_new_exercise {
             lines.extend(introduction(session));
         }
 
@@ -47,22 +49,23 @@ impl Transcript {
                 ..
             }
         );
-        if update(&mut self.is_building, is_building) && is_building {
+        if is_building && !self.is_building {
             lines.extend(super::status::status(session));
         }
+        self.is_building = is_building;
 
-        if update(&mut self.read_error, session.current.read_error.clone())
-            && let Some(error) = &self.read_error
-        {
+        let is_new_error = update(&mut self.read_error, session.current.read_error.clone());
+        if is_new_error && let Some(error) = &self.read_error {
             lines.extend(message(error));
         }
         lines.extend(self.new_result(session));
         lines.extend(self.new_rules(session));
         lines.extend(notice(session));
 
-        if update(&mut self.is_finished, session.finished) && session.finished {
+        if session.finished && !self.is_finished {
             lines.extend(prose(&session.farewell, session));
         }
+        self.is_finished = session.finished;
         lines
     }
 
@@ -136,18 +139,19 @@ fn introduction(session: &Session) -> Vec<String> {
         lines.extend(message(&note::render(&offer, Audience::CommandLine)));
     }
 
-    let more = if item.has_dashboard() {
+    let subcommand = if item.has_dashboard() {
         "inspect"
     } else {
         "show"
     };
     lines.push(format!("Edit {}", paths::shown(&item.path)));
     lines.extend(message(&format!(
-        "For help, run `backlings {more}`, `backlings read` or `backlings hint`."
+        "For help, run `backlings {subcommand}`, `backlings read` or `backlings hint`."
     )));
     lines
 }
 
+/// Renders a verdict and, after a pass, the command that moves on.
 fn result(session: &Session, judged: &Judged) -> Vec<String> {
     if session.is_not_started() {
         return message("Not started.");
@@ -163,7 +167,9 @@ fn result(session: &Session, judged: &Judged) -> Vec<String> {
     };
 
     let mut lines = verdict::lines(&verdict, viewport, &session.style);
-    if let Some(next) = session.passed.as_ref().and_then(|it| it.next) {
+    if let Some(pass) = &session.passed
+        && let Some(next) = pass.next
+    {
         let name = &session.items[next].name;
         lines.extend(message(&format!(
             "To move on, run `backlings watch --plain {name}`."

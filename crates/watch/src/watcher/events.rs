@@ -55,7 +55,7 @@ fn start(
     exercises: &Path,
     on_event: impl Fn(Touched) + Send + 'static,
 ) -> Result<(RecommendedWatcher, PathBuf), String> {
-    let failed =
+    let describe_failure =
         |error: notify::Error| format!("Can't watch for file changes ({})", reason(&error));
     // macOS reports canonical paths, regardless of the path being watched.
     let prefix = exercises
@@ -66,24 +66,26 @@ fn start(
         let Some(mut event) = event.log_error("receiving a file event") else {
             return;
         };
-        if let Some(kind) = classify(&event.kind) {
-            // Logging an event about the log would cause the next one.
-            event.paths.retain(|path| Some(path) != LOG_FILE.as_ref());
-            if !event.paths.is_empty() {
-                on_event(Touched {
-                    paths: event.paths,
-                    kind,
-                });
-            }
+        let Some(kind) = classify(&event.kind) else {
+            return;
+        };
+
+        // Logging an event about the log would cause the next one.
+        event.paths.retain(|path| Some(path) != LOG_FILE.as_ref());
+        if !event.paths.is_empty() {
+            on_event(Touched {
+                paths: event.paths,
+                kind,
+            });
         }
     };
 
     // A symlink to a high-level directory would cause that entire tree to be watched.
     let config = Config::default().with_follow_symlinks(false);
-    let mut watcher = RecommendedWatcher::new(handler, config).map_err(failed)?;
+    let mut watcher = RecommendedWatcher::new(handler, config).map_err(describe_failure)?;
     watcher
         .watch(&prefix, RecursiveMode::Recursive)
-        .map_err(failed)?;
+        .map_err(describe_failure)?;
     Ok((watcher, prefix))
 }
 

@@ -104,17 +104,19 @@ pub(super) struct FileWatcher {
     /// The directory in the project where a running service stores its data.
     data_dir: Option<PathBuf>,
     /// The previous exercise and its last known content hash.
-    left: Option<(usize, ContentHash)>,
+    previous: Option<(usize, ContentHash)>,
     stamps: Stamps,
     /// The stamps of the editable files in the current exercise's other versions.
     other_versions: Vec<(Language, Stamps)>,
     /// The sources from the last detected change, cached so that the next run doesn't reread them.
-    fresh: Option<Sources>,
+    unjudged_sources: Option<Sources>,
     method: WatchMethod,
     /// Identifies the `exercises` directory, so that the watcher can be restarted if it's replaced.
     dir: Option<Identity>,
-    due: Option<Instant>,
-    doubtful: Option<Instant>,
+    /// When to read the current exercise again.
+    check_at: Option<Instant>,
+    /// Since when one of its files has been empty or unreadable.
+    incomplete_since: Option<Instant>,
     awaiting_event_since: Option<Instant>,
     next_scan: Instant,
     /// When backlings itself last replaced the learner's files.
@@ -132,14 +134,14 @@ impl FileWatcher {
             known: Known::Nothing,
             project: None,
             data_dir: None,
-            left: None,
+            previous: None,
             stamps: Stamps::new(),
             other_versions: Vec::new(),
-            fresh: None,
+            unjudged_sources: None,
             method: WatchMethod::Polling,
             dir: None,
-            due: None,
-            doubtful: None,
+            check_at: None,
+            incomplete_since: None,
             awaiting_event_since: None,
             next_scan: Instant::now(),
             replaced_at: None,
@@ -159,23 +161,23 @@ impl FileWatcher {
     pub(super) fn follow_list(&mut self, exercise_list: Arc<ExerciseList>) {
         self.exercise_list = exercise_list;
         self.known = Known::Nothing;
-        self.left = None;
+        self.previous = None;
     }
 
     /// Makes `item` the current exercise.
     pub(super) fn watch(&mut self, item: usize, now: Instant) {
         if let Known::Hash(hash) = self.known {
-            self.left = Some((self.target, hash));
+            self.previous = Some((self.target, hash));
         }
 
         self.target = item;
         log::debug!("watching {}", self.exercise().name);
         self.other_versions = self.other_versions_now();
-        self.fresh = None;
+        self.unjudged_sources = None;
         self.known = Known::Nothing;
         self.project = None;
-        self.due = None;
-        self.doubtful = None;
+        self.check_at = None;
+        self.incomplete_since = None;
         self.awaiting_event_since = None;
         self.next_scan = now + self.interval();
     }
@@ -185,7 +187,7 @@ impl FileWatcher {
         if let WatchMethod::Events { projects, .. } = &mut self.method {
             projects.clear();
         }
-        self.fresh = None;
+        self.unjudged_sources = None;
         self.follow_projects();
     }
 
@@ -213,7 +215,7 @@ impl FileWatcher {
 
     /// Reads the current exercise for judging. This content won't be reported as a save afterward.
     pub(super) fn read(&mut self) -> Result<Sources, String> {
-        if let Some(sources) = self.fresh.take() {
+        if let Some(sources) = self.unjudged_sources.take() {
             return Ok(sources);
         }
         self.stamps = self.stamps_now();
@@ -233,7 +235,7 @@ impl FileWatcher {
 
     /// Returns when [`Self::scan`] should be called next.
     pub(super) fn next_scan(&self) -> Instant {
-        self.due
+        self.check_at
             .map_or(self.next_scan, |due| due.min(self.next_scan))
     }
 
@@ -270,7 +272,7 @@ impl FileWatcher {
             changes.extend(self.poll(why.into()));
         }
 
-        if self.due.is_some_and(|due| now >= due) {
+        if self.check_at.is_some_and(|due| now >= due) {
             changes.extend(self.check(now));
         }
         if now < self.next_scan {
@@ -288,7 +290,7 @@ impl FileWatcher {
     fn check_stamps(&mut self, now: Instant) -> Option<Change> {
         // The workspace's `.gitignore` isn't watched, so it can change a project without an event.
         let has_new_rules = self.follow_projects();
-        if self.due.is_some() || self.stamps_now() == self.stamps {
+        if self.check_at.is_some() || self.stamps_now() == self.stamps {
             return None;
         }
 
@@ -317,6 +319,7 @@ impl FileWatcher {
         ))]
     }
 
+    /// Handles a file system event, and returns the changes that it reveals.
     fn touched(&mut self, touched: &Touched, now: Instant) -> Vec<Change> {
         let WatchMethod::Events { prefix, .. } = &self.method else {
             log::debug!("ignored {touched:?}, because events aren't in use");
@@ -356,7 +359,8 @@ impl FileWatcher {
             if touched.kind == TouchKind::Written {
                 changes.extend(self.check(now));
             } else {
-                self.due = Some(now + SETTLE);
+                // The write may be incomplete, so read the file a little later.
+                self.check_at = Some(now + SETTLE);
             }
         }
         changes
@@ -377,7 +381,8 @@ impl FileWatcher {
         }
     }
 
-    /// `prefix` is the `exercises` directory, as events spell it.
+    /// Works out what an event means for the exercises. `prefix` is the `exercises` directory, as
+    /// events spell it.
     fn impact_on_exercises(
         &mut self,
         path: &Path,
@@ -385,30 +390,34 @@ impl FileWatcher {
         kind: TouchKind,
         now: Instant,
     ) -> Option<Impact> {
-        let inner = path.strip_prefix(prefix).ok()?;
-        let parts: Vec<_> = inner.iter().map(|part| part.to_string_lossy()).collect();
+        let relative_path = path.strip_prefix(prefix).ok()?;
+        let components: Vec<_> = relative_path
+            .iter()
+            .map(|part| part.to_string_lossy())
+            .collect();
 
-        let [topic, name, rest @ ..] = parts.as_slice() else {
-            return self.impact_of_ancestor(&parts);
+        let [topic, name, file @ ..] = components.as_slice() else {
+            return self.impact_of_ancestor(&components);
         };
-        if rest.is_empty() {
-            return self.impact_of_ancestor(&parts);
+        if file.is_empty() {
+            return self.impact_of_ancestor(&components);
         }
 
         let item = self.exercise_list.item_in(topic, name);
         if item == Some(self.target) {
-            if other_version_at(self.exercise(), rest).is_some() {
+            // Only a scan notices a save of the exercise's version in another language.
+            if other_version_at(self.exercise(), file).is_some() {
                 self.next_scan = now + GRACE;
             }
-            return Some(Impact::Current(self.change_to_tests(path, rest)));
+            return Some(Impact::Current(self.change_to_tests(path, file)));
         }
         if self.is_no_save(kind, path) {
             return None;
         }
 
         let change = match item {
-            Some(item) => self.save_of_listed(item, rest),
-            None => self.save_of_unlisted(topic, name, rest),
+            Some(item) => self.save_of_listed(item, file),
+            None => self.save_of_unlisted(topic, name, file),
         };
         change.map(Impact::Other)
     }
@@ -486,7 +495,7 @@ impl FileWatcher {
             return false;
         }
 
-        let known_hash = match &mut self.left {
+        let known_hash = match &mut self.previous {
             Some((left, hash)) if *left == item => hash,
             _ => return true,
         };
@@ -501,49 +510,53 @@ impl FileWatcher {
 
     /// Reads the current exercise and compares it with the last known content.
     fn check(&mut self, now: Instant) -> Option<Change> {
-        self.due = None;
+        self.check_at = None;
         if self.exercise().edits_project() {
             // Do this before reading, so that no write falls between the two.
             self.follow_projects();
         }
         self.stamps = self.stamps_now();
         let sources = Sources::read(&self.root, self.exercise());
-        self.fresh = None;
+        self.unjudged_sources = None;
 
-        let found = match &sources {
+        let content = match &sources {
             Ok(sources) => Known::Hash(sources.hash),
             Err(error) => Known::Unreadable(describe(error, &self.root)),
         };
-        if found == self.known {
+        if content == self.known {
             log::debug!("{} is unchanged", self.exercise().name);
-            self.doubtful = None;
+            self.incomplete_since = None;
             return None;
         }
 
         let may_be_incomplete = match &sources {
             Ok(sources) => {
-                if !self.confirm_edit(sources, now) {
+                let is_learners_edit = self.confirm_edit(sources, now);
+                if !is_learners_edit {
                     return None;
                 }
                 self.has_empty_file(sources)
             }
             Err(_) => true,
         };
-        if may_be_incomplete && self.wait_for_editor(now) {
-            return None;
+        if may_be_incomplete {
+            let is_postponed = self.wait_for_editor(now);
+            if is_postponed {
+                return None;
+            }
         }
-        self.doubtful = None;
+        self.incomplete_since = None;
 
         match sources {
             Ok(sources) => {
                 log::debug!("{} has changed", self.exercise().name);
                 self.remember(&sources);
-                self.fresh = Some(sources);
+                self.unjudged_sources = Some(sources);
                 Some(Change::Saved)
             }
             Err(error) => {
                 log::debug!("{} is unreadable: {error}", self.exercise().name);
-                self.known = found;
+                self.known = content;
                 Some(Change::Unreadable(describe(&error, &self.root)))
             }
         }
@@ -561,7 +574,7 @@ impl FileWatcher {
             }
             Cause::Undecided => {
                 log::debug!("postponed a change, because it may be the output of a run");
-                self.due = Some(now + POLL_INTERVAL);
+                self.check_at = Some(now + POLL_INTERVAL);
                 false
             }
         }
@@ -578,13 +591,13 @@ impl FileWatcher {
 
     /// Schedules another check for the end of the grace period. Returns `false` once that is over.
     fn wait_for_editor(&mut self, now: Instant) -> bool {
-        let deadline = *self.doubtful.get_or_insert(now) + GRACE;
+        let deadline = *self.incomplete_since.get_or_insert(now) + GRACE;
         if now >= deadline {
             return false;
         }
 
         log::debug!("postponed a change, because a file is empty or unreadable");
-        self.due = Some(deadline);
+        self.check_at = Some(deadline);
         true
     }
 
@@ -704,7 +717,7 @@ fn other_version_at(exercise: &Exercise, path: &[Cow<'_, str>]) -> Option<Langua
 
 /// Describes why the exercise can't be read and how to fix it.
 fn describe(error: &Unreadable, root: &Path) -> String {
-    let short = |path: &Path| {
+    let relative = |path: &Path| {
         path.strip_prefix(root)
             .unwrap_or(path)
             .display()
@@ -715,7 +728,7 @@ fn describe(error: &Unreadable, root: &Path) -> String {
             format!(
                 "{} is missing. Press x to restore the original. `backlings restore {exercise} --list` \
                  lists any code that you had.",
-                short(path)
+                relative(path)
             )
         }
         Unreadable::NotOpen { .. } => {
@@ -724,11 +737,11 @@ fn describe(error: &Unreadable, root: &Path) -> String {
         Unreadable::NotAFile { path, .. } => {
             format!(
                 "{} is not a file. Move it out of the way, then press x to restore the original.",
-                short(path)
+                relative(path)
             )
         }
         Unreadable::Io { path, source } if source.kind() == io::ErrorKind::PermissionDenied => {
-            format!("Can't read {}. Check its permissions.", short(path))
+            format!("Can't read {}. Check its permissions.", relative(path))
         }
         other => other.to_string(),
     }

@@ -54,23 +54,28 @@ impl ProjectDirs {
 
         let mut has_new_rules = false;
         for name in names {
-            let project = root.join(&name);
-            let Ok(listing) = list_project(&project) else {
+            let project_dir = root.join(&name);
+            let Ok(listing) = list_project(&project_dir) else {
                 continue;
             };
             // macOS reports canonical paths, regardless of the path being watched.
-            let Ok(canonical) = project.canonicalize() else {
+            let Ok(canonical) = project_dir.canonicalize() else {
                 continue;
             };
 
             for dir in &listing.dirs {
-                if let Ok(inner) = dir.strip_prefix(&project) {
-                    self.watch(&name, &canonical, inner);
+                if let Ok(relative_dir) = dir.strip_prefix(&project_dir) {
+                    self.watch(&name, &canonical, relative_dir);
                 }
             }
 
-            let known = self.listings.get(&name);
-            has_new_rules |= known.is_none_or(|known| known.rules != listing.rules);
+            let old_rules = self
+                .listings
+                .get(&name)
+                .map(|old_listing| &old_listing.rules);
+            if old_rules != Some(&listing.rules) {
+                has_new_rules = true;
+            }
             self.listings.insert(name, listing);
         }
         has_new_rules
@@ -108,22 +113,27 @@ impl ProjectDirs {
         }
 
         let (project, dir) = self.dirs.get(path.parent()?)?;
-        let name = dir.join(path.file_name()?);
-        let mut name = name.to_str()?.replace(std::path::MAIN_SEPARATOR, "/");
+        // Ignore rules match relative paths with forward slashes, and a directory's ends with one.
+        let relative_path = dir.join(path.file_name()?);
+        let mut name = relative_path
+            .to_str()?
+            .replace(std::path::MAIN_SEPARATOR, "/");
         if path.is_dir() && !path.is_symlink() {
             name.push('/');
         }
 
         let listing = self.listings.get(project)?;
-        // A link in the project may lead to an ignored file.
-        let is_target = |link: &String| {
-            listing
-                .root
-                .join(link)
-                .canonicalize()
-                .is_ok_and(|target| target == path)
-        };
-        let counts = !listing.leaves_out(&name) || listing.attributes.links.keys().any(is_target);
-        counts.then(|| project.clone())
+        if !listing.leaves_out(&name) {
+            return Some(project.clone());
+        }
+
+        // An ignored file still counts if a link in the project leads to it.
+        for link in listing.attributes.links.keys() {
+            let target = listing.root.join(link).canonicalize();
+            if target.is_ok_and(|target| target == path) {
+                return Some(project.clone());
+            }
+        }
+        None
     }
 }
