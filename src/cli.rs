@@ -176,8 +176,10 @@ pub fn main() -> ExitCode {
     bug_report::install_panic_hook();
 
     let matches = Cli::command().try_get_matches();
-    if let Some(error) = matches.as_ref().err().and_then(rustlings::explain) {
-        return commands::report(&error.into()).into();
+    if let Err(parse_error) = &matches
+        && let Some(explanation) = rustlings::explain(parse_error)
+    {
+        return commands::report(&explanation.into()).into();
     }
 
     // Laying out the help takes longer than parsing, so it waits until clap has something to print.

@@ -34,7 +34,7 @@ const START_HERE: &str =
 pub(super) fn grouped(command: clap::Command) -> clap::Command {
     let width = output::columns().map_or(MAX_WIDTH, |columns| columns.min(MAX_WIDTH));
     let names = GROUPS.iter().flat_map(|(_, names)| *names);
-    let column = names.map(|name| name.len()).max().unwrap_or(0);
+    let name_width = names.map(|name| name.len()).max().unwrap_or(0);
 
     let mut lines = text::wrap(&invocation::message(START_HERE), width, "", "");
     for (heading, names) in GROUPS {
@@ -42,7 +42,7 @@ pub(super) fn grouped(command: clap::Command) -> clap::Command {
         for name in names {
             let about = command.find_subcommand(name).and_then(|it| it.get_about());
             let about = about.map(ToString::to_string).unwrap_or_default();
-            let label = format!("  {name:column$}  ");
+            let label = format!("  {name:name_width$}  ");
             lines.extend(text::wrap(&about, width, &label, &" ".repeat(label.len())));
         }
     }

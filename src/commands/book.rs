@@ -39,7 +39,10 @@ pub(crate) fn run(global: &Global, options: &Options) -> anyhow::Result<()> {
 
     let site = match build(&course, &cache) {
         Ok(site) => site,
-        Err(error) => return fall_back(&course, &cache, error, destination.is_some()),
+        Err(error) => {
+            let is_export = destination.is_some();
+            return fall_back(&course, &cache, error, is_export);
+        }
     };
 
     if let Some(dir) = destination {
@@ -72,7 +75,7 @@ fn fall_back(
         return open_single_page(course, cache, &error.to_string(), remedy);
     }
 
-    // The only such error is a missing toolchain.
+    // The only environment error is a missing toolchain. Any other error is passed on.
     let EnvironmentError { what, help } = error.downcast()?;
     let reason = format!("mdBook has to be compiled, but {what}");
     if is_export {
@@ -115,6 +118,7 @@ fn build(course: &Course, cache: &Path) -> anyhow::Result<PathBuf> {
             }
             Step::Rendering => "building the book",
         };
+        // Without a terminal, print each new step once.
         if bar.is_hidden() && bar.message() != message {
             output::note(message);
         }

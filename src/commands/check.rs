@@ -56,6 +56,7 @@ pub(crate) fn run(global: &Global, options: &Options) -> anyhow::Result<Exit> {
         Format::Text => print(&selection, &results)?,
     }
 
+    // A check of everything is incomplete if some exercises couldn't be loaded.
     if filters.is_empty() && !context.course.broken_exercises().is_empty() {
         return Ok(Exit::Environment);
     }
@@ -72,12 +73,12 @@ fn judge(
     let format = options.format.format;
     let workers = options.jobs.map_or_else(cores, usize::from);
     let bar = progress_bar(exercises.len(), format);
-    let line = Mutex::new(StepLine::stderr().announcing_builds(format == Format::Text));
+    let status_line = Mutex::new(StepLine::stderr().announcing_builds(format == Format::Text));
 
-    let render = |it: &_| note::render(it, format.audience());
+    let render_note = |it: &_| note::render(it, format.audience());
     let on_step = |step| {
         if matches!(step, JudgeStep::Dependencies { .. }) {
-            lock(&line).announce(&step);
+            lock(&status_line).announce(&step);
         }
     };
     let on_done = |exercise: &Exercise| {
@@ -89,7 +90,7 @@ fn judge(
         exercises,
         options.force,
         workers,
-        &render,
+        &render_note,
         &on_step,
         &on_done,
     );

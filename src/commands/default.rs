@@ -78,7 +78,8 @@ pub(crate) fn in_workspace(
          questions to create one in ./{DEFAULT_WORKSPACE_DIR}. You can change your answers later."
     )))?;
 
-    if !init::create(global, course, &init::Options::default(), Then::Continue)? {
+    let continues = init::create(global, course, &init::Options::default(), Then::Continue)?;
+    if !continues {
         return Ok(Exit::Passed);
     }
     command()

@@ -36,14 +36,15 @@ pub(crate) fn run(global: &Global, format: Format) -> anyhow::Result<Exit> {
     })
 }
 
+/// Runs every check. It works without a workspace or a course, and reports on those too.
 fn findings(global: &Global, format: Format) -> Vec<Finding> {
     let cwd = std::env::current_dir().unwrap_or_default();
     let workspace = find_workspace(global, &cwd);
     let workspace = workspace.as_ref();
     let course = open::course(global).log_error("loading the course");
 
-    let opened = workspace.map(|_| open::context(global).map(|it| it.into_inner()));
-    let context = match &opened {
+    let open_result = workspace.map(|_| open::context(global).map(|it| it.into_inner()));
+    let context = match &open_result {
         Some(Ok(context)) => Some(context),
         _ => None,
     };
@@ -60,19 +61,20 @@ fn findings(global: &Global, format: Format) -> Vec<Finding> {
     }
 
     findings.push(doctor::course(global.track.as_deref()));
-    findings.push(doctor::workspace(opened));
+    findings.push(doctor::workspace(open_result));
     findings.extend(workspace.and_then(doctor::cache));
     findings
 }
 
 fn lines(findings: &[Finding]) -> Vec<String> {
     let style = Style::stdout();
+    // This lines up with the details, after the mark, the name and the state.
     let indent = " ".repeat(29);
     let mut lines = Vec::new();
     let mut to_fix = Vec::new();
 
     for finding in findings {
-        let (mark, word) = match finding.state {
+        let (mark, state) = match finding.state {
             State::Good => (Mark::Passed, "ok"),
             State::Optional if finding.needed_by.is_some() => (Mark::Attention, "needed"),
             State::Optional => (Mark::Pending, "optional"),
@@ -82,7 +84,7 @@ fn lines(findings: &[Finding]) -> Vec<String> {
             to_fix.push(finding.name);
         }
 
-        let label = format!("{} {:<16} {word:<9} ", style.sign(mark), finding.name);
+        let label = format!("{} {:<16} {state:<9} ", style.sign(mark), finding.name);
         match output::columns() {
             Some(width) => lines.extend(wrap(&finding.detail, width, &label, &indent)),
             None => lines.push(label + &finding.detail),

@@ -97,10 +97,11 @@ fn export_exercise(
 
     let judge = context.judge()?;
     if exercise.runner().uses_cargo() {
-        let is_locked = judge
-            .toolchain()
-            .is_ok_and(|tools| Project::lock(dir, tools));
-        if !is_locked {
+        let wrote_lock_file = match judge.toolchain() {
+            Ok(toolchain) => Project::lock(dir, toolchain),
+            Err(_) => false,
+        };
+        if !wrote_lock_file {
             output::note(
                 "cargo will finish writing Cargo.lock the first time you build the project",
             );

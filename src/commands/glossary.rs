@@ -37,24 +37,24 @@ pub(crate) fn run(global: &Global, word: &str, format: Format) -> anyhow::Result
     let terms = course.terms()?;
     let matches = course.search_terms(&terms, word);
     if matches.is_empty() && !word.is_empty() {
-        let known = terms.iter().map(|term| term.name.as_str());
+        let term_names = terms.iter().map(|term| term.name.as_str());
         // There are too many terms to list in an error message.
-        let help = names::suggestion(word, known);
+        let help = names::suggestion(word, term_names);
         let help = help.unwrap_or("run `backlings glossary` to list all terms".into());
         bail_usage!("unknown term \"{word}\"; {help}");
     }
 
-    let terms: Vec<TermJson<'_>> = matches
+    let entries: Vec<TermJson<'_>> = matches
         .into_iter()
         .map(|term| TermJson::new(&course, term))
         .collect();
     if format == Format::Json {
-        return output::json_field("terms", &terms);
+        return output::json_field("terms", &entries);
     }
 
     let style = Style::stdout();
     let mut lines = Vec::new();
-    for term in &terms {
+    for term in &entries {
         if !lines.is_empty() {
             lines.push(String::new());
         }
@@ -73,8 +73,8 @@ fn term_lines(term: &TermJson<'_>, style: &Style) -> Vec<String> {
     lines.extend(text::wrap(&term.text, output::page(), "  ", "  "));
 
     if let Some(chapter) = term.chapter {
-        let more = style.paint(Tone::Dim, "  chapter: ");
-        lines.push(format!("{more}`backlings read {chapter}`"));
+        let label = style.paint(Tone::Dim, "  chapter: ");
+        lines.push(format!("{label}`backlings read {chapter}`"));
     }
     if !term.exercises.is_empty() {
         lines.extend(text::wrap(

@@ -91,6 +91,7 @@ fn parse_due(text: &str) -> Result<Timestamp, &'static str> {
 }
 
 pub(crate) fn run(global: &Global, options: &Options) -> anyhow::Result<Exit> {
+    // Without a class, the command only merges the results of earlier runs.
     let Some(path) = &options.class else {
         let results = Results::merge(&options.merge)?;
         check_format(results.layout, options)?;
@@ -114,8 +115,12 @@ pub(crate) fn run(global: &Global, options: &Options) -> anyhow::Result<Exit> {
     check_format(Some(class.layout), options)?;
     let journal = grade(&course, &exercises, &finder, &supervisor, &class, options)?;
     let exit = publish(&Results::of_partition(&journal)?, options)?;
-    let incomplete = options.filters.filters.is_empty() && !course.broken_exercises().is_empty();
-    Ok(if incomplete { Exit::Environment } else { exit })
+
+    // Grades for the whole course are incomplete if some exercises couldn't be loaded.
+    if options.filters.filters.is_empty() && !course.broken_exercises().is_empty() {
+        return Ok(Exit::Environment);
+    }
+    Ok(exit)
 }
 
 /// Rejects a format that can't represent the class.
@@ -134,6 +139,7 @@ fn publish(results: &Results<'_>, options: &Options) -> anyhow::Result<Exit> {
     report::print(results, options.format, &options.assignment)
 }
 
+/// Selects the exercises to grade, and says which of the matching ones can't be graded.
 fn assigned<'a>(
     course: &'a Course,
     filters: &[String],
@@ -201,29 +207,36 @@ fn keep_language(
     let replaces_rust = |exercise: &Exercise| {
         exercise.language() == Language::Any && exercise.has_version(Language::Rust)
     };
-    let others: Vec<&Exercise> = exercises
-        .extract_if(.., |exercise| {
-            exercise.listed_language() != language && !replaces_rust(exercise)
-        })
+    let lacks_version =
+        |exercise: &Exercise| exercise.listed_language() != language && !replaces_rust(exercise);
+    let removed: Vec<&Exercise> = exercises
+        .extract_if(.., |exercise| lacks_version(exercise))
         .collect();
 
-    let mut rejected = others.iter().find(|other| filters.contains(&other.name));
-    if rejected.is_none() && exercises.is_empty() {
-        rejected = others.first();
+    for exercise in &removed {
+        if filters.contains(&exercise.name) {
+            return Err(no_version(exercise, language));
+        }
     }
-    if let Some(other) = rejected {
-        return Err(UsageError(format!(
-            "{} has no {language} version; grade it with `--language {}`",
-            other.name,
-            other.listed_language().name()
-        )));
+    if exercises.is_empty()
+        && let Some(exercise) = removed.first()
+    {
+        return Err(no_version(exercise, language));
     }
 
-    if !others.is_empty() {
-        let others = count(others.len(), "exercise");
-        output::note(format!("not graded: {others} without a {language} version"));
+    if !removed.is_empty() {
+        let number = count(removed.len(), "exercise");
+        output::note(format!("not graded: {number} without a {language} version"));
     }
     Ok(())
+}
+
+fn no_version(exercise: &Exercise, language: Language) -> UsageError {
+    UsageError(format!(
+        "{} has no {language} version; grade it with `--language {}`",
+        exercise.name,
+        exercise.listed_language().name()
+    ))
 }
 
 /// Removes the exercises of a kind that can't be graded, and says so. Fails if the filters ask for
@@ -339,15 +352,16 @@ fn grade(
 
     let bar = progress_bar(class.submissions.len(), Format::Text);
     bar.tick();
-    let judged = grader.grade(class, journal, &|name| {
+    let result = grader.grade(class, journal, &|name| {
         bar.set_message(name.to_string());
         bar.inc(1);
     });
     bar.finish_and_clear();
+    let answers_judged = result?;
 
     output::note(format!(
         "judged {} against the course \"{}\"; grades saved to {}",
-        count(judged?, "answer"),
+        count(answers_judged, "answer"),
         course.name(),
         path.display()
     ));

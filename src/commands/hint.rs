@@ -44,6 +44,7 @@ fn show_known_mistake(context: &Context, exercise: &Exercise, hint: &str) -> any
     output::lines(lines)
 }
 
+/// Prints the hints that the learner has already seen.
 fn show_again(context: &Context, exercise: &Exercise) -> anyhow::Result<()> {
     let seen = context.working_copy(exercise).seen_hints(&context.store);
     if !seen.is_empty() && !interview_help::allow(context, exercise, Help::Hint)? {
@@ -70,6 +71,8 @@ fn show_again(context: &Context, exercise: &Exercise) -> anyhow::Result<()> {
     output::lines(lines)
 }
 
+/// Reveals and prints the next hint. A hint about the current compiler error comes first, and is
+/// repeated for as long as the error remains.
 fn show_next(context: &mut Context, exercise: &Exercise) -> anyhow::Result<()> {
     if exercise.hints.is_empty() {
         return show_again(context, exercise);
@@ -80,13 +83,16 @@ fn show_next(context: &mut Context, exercise: &Exercise) -> anyhow::Result<()> {
 
     let offered = hints::offered(&exercise.hints, context.open_part(exercise));
     let mut seen = context.working_copy(exercise).seen_hints(&context.store);
-    let line = StepLine::stderr().announcing_builds(true);
-    let advice = context.hint_advice(exercise, &seen, &mut |step| line.show(&step))?;
-    drop(line);
+    let status_line = StepLine::stderr().announcing_builds(true);
+    let advice = context.hint_advice(exercise, &seen, &mut |step| status_line.show(&step))?;
+    drop(status_line);
 
-    let unseen_for_error = advice.for_error.filter(|index| !seen.contains(index));
-    let next = unseen_for_error.or_else(|| next_hint(&offered, &seen, &advice.finished));
-    let has_skipped = !advice.finished.is_empty() && next != next_hint(&offered, &seen, &[]);
+    let next = match advice.for_error {
+        Some(index) if !seen.contains(&index) => Some(index),
+        _ => next_hint(&offered, &seen, &advice.finished),
+    };
+    let next_in_order = next_hint(&offered, &seen, &[]);
+    let has_skipped = !advice.finished.is_empty() && next != next_in_order;
     if let Some(index) = next {
         let working_copy = context.workspace.working_copy(&context.course, exercise);
         working_copy.record_hint(index, &mut context.store)?;
@@ -97,16 +103,18 @@ fn show_next(context: &mut Context, exercise: &Exercise) -> anyhow::Result<()> {
     if let Some(index) = advice.for_error {
         lines = hint_lines(context, exercise, index, " (about your compiler error)");
     }
-    let latest = seen.iter().copied().rfind(|index| offered.contains(index));
-    let wants_latest = advice.for_error.is_none() || (next.is_some() && next != advice.for_error);
-    if wants_latest && let Some(index) = latest {
+
+    let revealed_another = next.is_some() && next != advice.for_error;
+    if (revealed_another || advice.for_error.is_none())
+        && let Some(&index) = seen.iter().rfind(|index| offered.contains(index))
+    {
         lines.extend(hint_lines(context, exercise, index, ""));
     }
 
-    let left = offered.iter().filter(|it| !seen.contains(it)).count();
+    let unseen_count = offered.iter().filter(|it| !seen.contains(it)).count();
     let is_for_part = offered.len() < exercise.hints.len();
-    lines.extend(footer(&remaining(left, is_for_part, has_skipped)));
-    if left == 0 {
+    lines.extend(footer(&remaining(unseen_count, is_for_part, has_skipped)));
+    if unseen_count == 0 {
         lines.extend(solution_offer(context, exercise));
     }
     output::lines(lines)

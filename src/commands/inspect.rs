@@ -74,8 +74,8 @@ pub struct Options {
 
 pub(crate) fn run(global: &Global, options: &Options) -> anyhow::Result<Exit> {
     let is_list = options.metrics || options.traces || options.scenarios || options.actions;
-    let has_page = !(is_list || options.logs || options.trace.is_some());
-    if options.format == ReportFormat::Html && !has_page {
+    let lacks_html = is_list || options.logs || options.trace.is_some();
+    if options.format == ReportFormat::Html && lacks_html {
         bail_usage!("`--format html` only works for the dashboard and `--query`");
     }
 
@@ -137,44 +137,42 @@ pub(crate) fn run(global: &Global, options: &Options) -> anyhow::Result<Exit> {
 fn incident<'a>(context: &'a Context, name: Option<&str>) -> anyhow::Result<&'a Exercise> {
     let course = &context.course;
     let exercise = context.exercise(name)?;
-    let last = match name {
-        Some(_) => None,
-        None => context
-            .workspace
-            .last_inspected(course)
-            .filter(|last| last.name != exercise.name),
-    };
+    let mut last_inspected = None;
+    if name.is_none()
+        && let Some(incident) = context.workspace.last_inspected(course)
+        && incident.name != exercise.name
+    {
+        last_inspected = Some(incident);
+    }
 
     if !course.can_inspect(exercise) {
-        let error = || {
-            wrong_kind(
-                course,
-                exercise,
-                ["an incident", "incidents"],
-                Exercise::is_incident,
-            )
-        };
-        return Ok(last.ok_or_else(error)?);
+        if let Some(incident) = last_inspected {
+            return Ok(incident);
+        }
+        let kind = ["an incident", "incidents"];
+        return Err(wrong_kind(course, exercise, kind, Exercise::is_incident).into());
     }
-    let Some(last) = last else {
+    let Some(last_incident) = last_inspected else {
         return Ok(exercise);
     };
 
+    // Both can be inspected. The last one wins unless the learner has evidently moved on.
     let is_in_an_exercise = context
         .workspace
         .exercise_containing(course, &context.cwd)
         .is_some();
-    if is_in_an_exercise || context.store.progress().is_done(&last.name) {
+    if is_in_an_exercise || context.store.progress().is_done(&last_incident.name) {
         return Ok(exercise);
     }
 
     output::note(format!(
         "this is {}, which you inspected last; `backlings inspect {}` switches",
-        last.name, exercise.name
+        last_incident.name, exercise.name
     ));
-    Ok(last)
+    Ok(last_incident)
 }
 
+/// Runs the workload behind a status line. The outer error means that it couldn't be started.
 fn collect(
     context: &Context,
     exercise: &Exercise,
@@ -258,19 +256,20 @@ struct Report<'a> {
 impl Report<'_> {
     fn lines(&self, options: &Options) -> anyhow::Result<Vec<String>> {
         let board = &self.evidence.dashboard;
-        let name = &self.arguments;
+        let arguments = &self.arguments;
         let width = self.width;
         let style = &self.style;
 
         if let Some(panel) = board.query_panel() {
             let lines = dashboard::query(board, panel, width, style);
             if panel.series.is_empty() {
-                return Ok(self.with_advice(lines, &metrics_advice(name)));
+                return Ok(self.with_advice(lines, &metrics_advice(arguments)));
             }
             return Ok(lines);
         }
         if options.metrics {
-            let advice = format!("To graph one, run `backlings inspect {name} --query 'PROMQL'`.");
+            let advice =
+                format!("To graph one, run `backlings inspect {arguments} --query 'PROMQL'`.");
             return Ok(self.with_advice(dashboard::metrics(board, width, style), &advice));
         }
         if let Some(trace) = &self.trace {

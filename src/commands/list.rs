@@ -18,9 +18,11 @@ pub(crate) fn run(
 ) -> anyhow::Result<()> {
     let context = open::context(global)?;
     context.course.require_intact(filters)?;
-    // Scripts get every exercise.
-    let is_bare = filters.is_empty() && !all && format == Format::Text && stdout().is_terminal();
-    if is_bare && let Some(lines) = list::by_week(&context) {
+
+    // A person who asks for nothing in particular gets an overview. Scripts get every exercise.
+    let is_for_person = format == Format::Text && stdout().is_terminal();
+    let wants_overview = is_for_person && filters.is_empty() && !all;
+    if wants_overview && let Some(lines) = list::by_week(&context) {
         return output::lines(lines);
     }
 

@@ -45,12 +45,15 @@ pub(crate) fn run(global: &Global, options: &Options) -> anyhow::Result<Exit> {
 
     let is_json = options.format.format == Format::Json;
     let is_interactive = prompt::possible() && !is_json && !options.apply;
-    if is_interactive && !take_test(&mut context, &subjects)? {
-        output::lines(paragraph(
-            "Your answers are saved. Run `backlings placement` to continue, or `backlings \
-             placement --apply` to skip what you have tested out of so far.",
-        ))?;
-        return Ok(Exit::Passed);
+    if is_interactive {
+        let is_finished = take_test(&mut context, &subjects)?;
+        if !is_finished {
+            output::lines(paragraph(
+                "Your answers are saved. Run `backlings placement` to continue, or `backlings \
+                 placement --apply` to skip what you have tested out of so far.",
+            ))?;
+            return Ok(Exit::Passed);
+        }
     }
 
     conclude(&mut context, &subjects, options, is_interactive)?;
@@ -73,22 +76,23 @@ fn conclude(
         output::lines(results(&scores))?;
     }
 
-    let offered: Vec<_> = scores
+    let offered_subjects: Vec<_> = scores
         .iter()
         .filter(|score| !score.suggested.is_empty())
         .collect();
-    let accepted = if is_interactive && !offered.is_empty() {
-        confirm(context, &offered)?
+    let accepted_subjects = if is_interactive && !offered_subjects.is_empty() {
+        confirm(context, &offered_subjects)?
     } else if options.apply {
-        offered
+        offered_subjects
     } else {
         Vec::new()
     };
-    let names: Vec<String> = accepted
+    let names_to_skip: Vec<String> = accepted_subjects
         .iter()
         .flat_map(|score| score.suggested.clone())
         .collect();
-    let skipped = context.set_skipped(&names, true)?;
+    let skip = true;
+    let skipped = context.set_skipped(&names_to_skip, skip)?;
 
     if is_json {
         return output::json(&serde_json::json!({ "subjects": scores, "skipped": skipped }));
@@ -97,11 +101,11 @@ fn conclude(
         return output::lines(paragraph(next_step(&scores, is_interactive)));
     }
 
-    let kept: Vec<String> = accepted
+    let kept_exercises: Vec<String> = accepted_subjects
         .iter()
         .flat_map(|score| score.kept.clone())
         .collect();
-    output::lines(kept_note(context, &kept))?;
+    output::lines(kept_note(context, &kept_exercises))?;
     output::lines(skip::confirmation(context, &skipped))
 }
 
@@ -129,8 +133,8 @@ fn take_test(context: &mut Context, subjects: &[Subject]) -> anyhow::Result<bool
     }
 
     for subject in subjects {
-        let next = answers(context.store.progress(), subject).len();
-        for question in &subject.questions[next..] {
+        let first_unanswered = answers(context.store.progress(), subject).len();
+        for question in &subject.questions[first_unanswered..] {
             answered += 1;
             let heading = format!("Question {answered} of {total}: {}", subject.title);
             output::lines([String::new(), style.strong(Tone::Strong, heading)])?;
@@ -161,30 +165,30 @@ fn introduction(questions_left: usize) -> Vec<String> {
 /// Asks a question and explains the answer. Returns whether the learner was right, or `None` if
 /// they quit.
 fn ask(question: &Question, style: &Style) -> anyhow::Result<Option<bool>> {
-    let page = output::page();
+    let width = output::page();
     let choices = question.choices();
 
     let mut lines = paragraph(&question.text);
-    let mut correct = 0;
+    let mut correct_number = 0;
     for (number, choice) in (1..).zip(&choices) {
-        lines.extend(text::wrap(choice, page, &format!("  {number}. "), "     "));
+        lines.extend(text::wrap(choice, width, &format!("  {number}. "), "     "));
         if *choice == question.answer {
-            correct = number;
+            correct_number = number;
         }
     }
     output::lines(lines)?;
 
-    let Some(is_correct) = read_reply(choices.len(), correct)? else {
+    let Some(is_correct) = read_reply(choices.len(), correct_number)? else {
         return Ok(None);
     };
 
     let sign = style.sign(Mark::passed_if(is_correct));
-    let first = if is_correct {
+    let prefix = if is_correct {
         format!("{sign} Correct. ")
     } else {
-        format!("{sign} The answer is {correct}. ")
+        format!("{sign} The answer is {correct_number}. ")
     };
-    output::lines(text::wrap(&question.explanation, page, &first, "  "))?;
+    output::lines(text::wrap(&question.explanation, width, &prefix, "  "))?;
     Ok(Some(is_correct))
 }
 
@@ -239,8 +243,8 @@ fn confirm<'s, 'c>(
     for (number, score) in (1..).zip(offered) {
         let title = Style::stdout().strong(Tone::Strong, score.title);
         let titles = skip::titles(context, &score.suggested);
-        let first = format!("{number:>2}. {title}: ");
-        output::lines(text::wrap(&titles, output::page(), &first, "    "))?;
+        let prefix = format!("{number:>2}. {title}: ");
+        output::lines(text::wrap(&titles, output::page(), &prefix, "    "))?;
     }
     output::lines([""])?;
 

@@ -71,16 +71,16 @@ pub(crate) fn run(global: &Global, options: &Options) -> anyhow::Result<()> {
 
     let guide = context.course.guide()?;
     let settings = options.settings();
-    let is_only_a_switch = options.language.is_given() && settings == Settings::default();
-    if guide.plan.is_none() && !is_only_a_switch {
+    let only_switches_language = options.language.is_given() && settings == Settings::default();
+    if guide.plan.is_none() && !only_switches_language {
         bail_usage!(
             "this course doesn't support interview plans; to schedule your roadmap, run \
                     `backlings roadmap --hours N`"
         );
     }
 
-    let mut changed = settings.apply(&guide, context.store.progress(), context.roadmap())?;
-    let has_plan = changed.is_some() || context.store.progress().interview_plan.is_some();
+    let mut new_plan = settings.apply(&guide, context.store.progress(), context.roadmap())?;
+    let has_plan = new_plan.is_some() || context.store.progress().interview_plan.is_some();
     if !has_plan && options.format == CalendarFormat::Ics {
         return no_plan(options.format);
     }
@@ -90,20 +90,27 @@ pub(crate) fn run(global: &Global, options: &Options) -> anyhow::Result<()> {
             return Ok(());
         };
         language::switch(context, choice, options.format)?;
-        let active = context.store.progress().active_interview_plan(today());
-        changed = changed.or_else(|| active.cloned());
+
+        // An active plan has to be rebuilt for the new language, even if its settings are the same.
+        if new_plan.is_none() {
+            new_plan = context
+                .store
+                .progress()
+                .active_interview_plan(today())
+                .cloned();
+        }
         if guide.plan.is_none() && options.format == CalendarFormat::Text {
             return Ok(());
         }
     }
 
-    match &changed {
+    match &new_plan {
         Some(plan) => context
             .workspace
             .rebuild_plan(&context.course, &mut context.store, plan)?,
         None => open::adapt_plan(context),
     }
-    print(context, &guide, options, changed.is_some())
+    print(context, &guide, options, new_plan.is_some())
 }
 
 fn print(

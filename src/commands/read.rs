@@ -150,18 +150,19 @@ fn named_exercise<'t>(context: &'t Context, word: &str) -> anyhow::Result<Option
 fn find<'t>(context: &'t Context, word: &str) -> anyhow::Result<(&'t Topic, &'t Section)> {
     let course = &context.course;
     let exercise = named_exercise(context, word)?;
-    let of_exercise = exercise.and_then(|exercise| {
-        let section = course.section_of(exercise)?;
-        Some((course.topic(exercise), section))
-    });
-
-    if let Some(found) = course
-        .section(word)
-        .or(of_exercise)
-        .or_else(|| course.explaining(word))
-        .or_else(|| course.section(&word.to_lowercase()))
+    if let Some(chapter) = course.section(word) {
+        return Ok(chapter);
+    }
+    if let Some(exercise) = exercise
+        && let Some(section) = course.section_of(exercise)
     {
-        return Ok(found);
+        return Ok((course.topic(exercise), section));
+    }
+    if let Some(chapter) = course.explaining(word) {
+        return Ok(chapter);
+    }
+    if let Some(chapter) = course.section(&word.to_lowercase()) {
+        return Ok(chapter);
     }
 
     if let Some(exercise) = exercise {
@@ -194,8 +195,8 @@ fn contents(context: &Context, topic: &Topic, format: ReportFormat) -> anyhow::R
             continue;
         }
 
-        let written = context.course.chapter(topic, section)?.is_some();
-        let length = if written {
+        let is_written = context.course.chapter(topic, section)?.is_some();
+        let length = if is_written {
             count(section.minutes as usize, "minute")
         } else {
             "not available yet".to_string()
@@ -211,6 +212,7 @@ fn contents(context: &Context, topic: &Topic, format: ReportFormat) -> anyhow::R
 
 /// Formats the list of a chapter's exercises.
 fn exercises(context: &Context, section: &Section, style: &Style) -> Vec<String> {
+    // A further exercise is listed with the core ones if the learner's roadmap requires it.
     let in_roadmap = extra_exercises(context);
     let (required, further): (Vec<_>, Vec<_>) = section
         .deeper

@@ -101,7 +101,8 @@ fn reset_several(
     if exercises.is_empty() {
         return output::lines(["Nothing to reset: you haven't started any of these exercises."]);
     }
-    if !is_confirmed && !confirm(context, &exercises)? {
+    let may_reset = is_confirmed || confirm(context, &exercises)?;
+    if !may_reset {
         return output::lines(["Nothing was reset."]);
     }
 
@@ -232,23 +233,24 @@ fn switch_language(
     language: &str,
 ) -> anyhow::Result<()> {
     let name = &exercise.name;
-    let known = exercise.languages();
-    if matches!(known[..], [Language::Rust | Language::Any]) {
+    let languages = exercise.languages();
+    let has_single_version = matches!(languages[..], [Language::Rust | Language::Any]);
+    if has_single_version {
         bail_usage!(
             "`--language` only applies to the stages of a project and to exercises that have \
              several versions, and {name} is neither"
         );
     }
 
-    let language = find_language(language, &known)?;
-    let version = match language {
+    let language = find_language(language, &languages)?;
+    let version_name = match language {
         Language::Any => format!("its {language} version"),
         _ => language.to_string(),
     };
     let message = if exercise.language() == language {
-        format!("{name} is already in {version}. To start over, run `backlings reset {name}`.")
+        format!("{name} is already in {version_name}. To start over, run `backlings reset {name}`.")
     } else {
-        let mut message = format!("Switched {name} to {version}.");
+        let mut message = format!("Switched {name} to {version_name}.");
         if context.is_started(exercise) {
             message += &format!(" Your {} code is kept.", exercise.language());
         }
@@ -256,10 +258,10 @@ fn switch_language(
         message
     };
 
-    let switched = context.installed_exercise(Some(name))?;
-    context.working_copy(switched).prefer_version()?;
-    open::ticket(context, switched)?;
-    let path = paths::shown(switched.edit_path());
+    let new_version = context.installed_exercise(Some(name))?;
+    context.working_copy(new_version).prefer_version()?;
+    open::ticket(context, new_version)?;
+    let path = paths::shown(new_version.edit_path());
     output::lines([message, format!("Open {path}")])
 }
 

@@ -50,19 +50,21 @@ pub(crate) fn run(global: &Global, options: &Options) -> anyhow::Result<()> {
     output::lines(lines)
 }
 
+/// Lists the snapshots of the learner's code, numbered for `--version`, and those of tests that they
+/// had edited.
 fn list(
     copy: WorkingCopy<'_>,
     name: &str,
     store: &backlings_progress::Store,
 ) -> anyhow::Result<()> {
-    let earlier = copy.earlier_code(store)?;
+    let earlier_code = copy.earlier_code(store)?;
     let edited_tests = copy.edited_test_snapshots(store)?;
-    if earlier.is_empty() && edited_tests.is_empty() {
+    if earlier_code.is_empty() && edited_tests.is_empty() {
         return output::lines([format!("No snapshot of {name} differs from your files.")]);
     }
 
     let mut rows = Vec::new();
-    for (code, number) in earlier.iter().zip(1..) {
+    for (code, number) in earlier_code.iter().zip(1..) {
         rows.push(Row {
             number: Some(number),
             description: copy.describe(code),
@@ -80,7 +82,7 @@ fn list(
     let width = rows.iter().map(|row| row.description.len()).max();
     output::lines(rows.iter().map(|row| row.render(width.unwrap_or(0))))?;
 
-    if !earlier.is_empty() && output::columns().is_some() {
+    if !earlier_code.is_empty() && output::columns().is_some() {
         output::lines([format!(
             "To see one first, run `backlings restore {name} --version N --diff`."
         )])?;

@@ -65,25 +65,25 @@ fn print_json(
     today: Date,
     quiz_cards_due: usize,
 ) -> anyhow::Result<()> {
-    let mut shown: Vec<&Due<'_>> = reviews.due.iter().collect();
+    let mut listed_reviews: Vec<&Due<'_>> = reviews.due.iter().collect();
     if all {
-        shown.extend(&reviews.upcoming);
+        listed_reviews.extend(&reviews.upcoming);
     }
 
     let suggested = reviews.suggested();
-    let exercises = shown.iter().map(|due| DueJson {
-        exercise: due.exercise,
-        due: due.at,
-        now: due.day <= today,
-        last_pass: due.last,
-        rating: due.rating.name(),
-        repetitions: due.repetitions,
-        minutes: due.minutes,
-        suggested: suggested.contains(due),
-        queued: due.is_queued,
+    let exercises = listed_reviews.iter().map(|review| DueJson {
+        exercise: review.exercise,
+        due: review.at,
+        now: review.day <= today,
+        last_pass: review.last,
+        rating: review.rating.name(),
+        repetitions: review.repetitions,
+        minutes: review.minutes,
+        suggested: suggested.contains(review),
+        queued: review.is_queued,
     });
     output::json(&ReviewsJson {
-        begun: reviews.begun.iter().map(|due| due.exercise).collect(),
+        begun: reviews.begun.iter().map(|review| review.exercise).collect(),
         exercises: exercises.collect(),
         quiz_cards_due,
     })

@@ -85,23 +85,25 @@ pub(crate) fn run(global: &Global, options: &Options) -> anyhow::Result<()> {
 
     let mut confirmation = None;
     if !options.show {
-        let mut choice = None;
+        let mut new_languages = None;
         if options.language.is_given() {
             let Some(languages) = options.language.ask(context)? else {
                 return Ok(());
             };
-            choice = Some(languages);
+            new_languages = Some(languages);
         }
-        validate(context, &name, options, choice.as_ref())?;
-        confirmation = apply(context, &name, options, choice)?;
+        validate(context, &name, options, new_languages.as_ref())?;
+        confirmation = apply(context, &name, options, new_languages)?;
     }
 
-    let all = options.all || output::columns().is_none();
+    let shows_all = options.all || output::columns().is_none();
     let roadmap = || RoadmapJson::new(context, &name);
     match options.format {
         CalendarFormat::Ics => output::text(&ics::calendar(context, &name)?)?,
         CalendarFormat::Json => output::json(&roadmap())?,
-        CalendarFormat::Text => output::lines(text::lines(context, &roadmap(), confirmation, all))?,
+        CalendarFormat::Text => {
+            output::lines(text::lines(context, &roadmap(), confirmation, shows_all))?
+        }
     }
     Ok(())
 }
@@ -116,11 +118,14 @@ fn apply(
     if let Some(choice) = choice {
         language::switch(context, choice, options.format)?;
     }
-    let warm_up = apply_rust(context, options)? || options.warm_up;
+    let accepted_warm_up = apply_rust(context, options)?;
+    let warm_up = accepted_warm_up || options.warm_up;
     apply_order(context, options, warm_up)?;
 
-    let is_new_list = options.language.is_given() || options.rust || options.no_rust;
-    if is_new_list || warm_up || options.no_warm_up {
+    // Both of these change which exercises an interview plan can draw on.
+    let changes_languages = options.language.is_given() || options.rust || options.no_rust;
+    let changes_warm_up = warm_up || options.no_warm_up;
+    if changes_languages || changes_warm_up {
         context
             .workspace
             .rebuild_active_plan(&context.course, &mut context.store)?;
@@ -140,7 +145,8 @@ fn validate(
     choice: Option<&Languages>,
 ) -> anyhow::Result<()> {
     let progress = context.store.progress();
-    if options.no_rust && choice.unwrap_or(&progress.languages).first().is_rust() {
+    let languages = choice.unwrap_or(&progress.languages);
+    if options.no_rust && languages.first().is_rust() {
         bail_usage!(
             "your exercises are in Rust; to switch, run `backlings roadmap --language python \
              --no-rust`"
@@ -228,20 +234,21 @@ fn apply_changes(
     name: &str,
     options: &Options,
 ) -> anyhow::Result<Option<String>> {
-    let switches = options.name.is_some() && name != context.store.progress().roadmap;
-    if !switches && !options.sets_schedule() && !options.no_plan {
+    let switches_roadmap = options.name.is_some() && name != context.store.progress().roadmap;
+    let changes_schedule = options.sets_schedule() || options.no_plan;
+    if !switches_roadmap && !changes_schedule {
         return Ok(None);
     }
 
     let Context { course, store, .. } = context;
     store.update(|progress| {
-        if switches {
+        if switches_roadmap {
             progress.set_roadmap(name);
             backlings_study::follow_sequence(course, progress);
         }
         options.reschedule(progress);
     })?;
-    if !switches {
+    if !switches_roadmap {
         return Ok(None);
     }
 

@@ -169,7 +169,8 @@ fn attempt(
         real = Some(check_real(context, exercise, check, &sources)?);
     }
 
-    // A practical problem's later parts stay hidden.
+    // Without its parts, the verdict shows the tests of all of them. A practical problem's later
+    // parts stay hidden.
     if format == Format::Text && options.all && !exercise.is_practical() {
         verdict.parts = backlings_course::Parts::default();
     }
@@ -268,6 +269,7 @@ fn judge(
     line.clear();
     let verdict = verdict.context("the run was canceled")?;
 
+    // If the exercise has tests but none of them ran, the filter is to blame.
     if let Some(filter) = &options.test
         && matches!(verdict.kind, VerdictKind::NoTests { .. })
         && !verdict.expected.is_empty()
@@ -341,7 +343,7 @@ fn print(
     options: &Options,
 ) -> anyhow::Result<()> {
     let verdict = &attempt.verdict;
-    let real = attempt.real.as_ref();
+    let real_report = attempt.real.as_ref();
     let style = Style::stdout();
     let viewport = if options.shows_everything() {
         Viewport::UNBOUNDED
@@ -362,14 +364,14 @@ fn print(
         viewport,
         &style,
     );
-    if let Some(real) = real {
+    if let Some(real_report) = real_report {
         lines.push(String::new());
         let width = output::columns();
-        lines.extend(real_report::lines(real, options.all, width, &style));
+        lines.extend(real_report::lines(real_report, options.all, width, &style));
     }
 
-    let passed = verdict.passed() && real.is_none_or(|real| real.outcome == Outcome::Passed);
-    if passed && attempt.recorded.is_stored {
+    let passed_real_check = real_report.is_none_or(|report| report.outcome == Outcome::Passed);
+    if verdict.passed() && passed_real_check && attempt.recorded.is_stored {
         lines.extend(backlings_report::verdict::after_pass(
             context, exercise, &style,
         ));

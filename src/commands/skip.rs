@@ -62,14 +62,17 @@ pub(crate) fn run(global: &Global, options: &Options) -> anyhow::Result<()> {
         });
     }
 
-    let lines = match (skip, changed.len()) {
-        (true, _) if options.what.is_empty() => {
-            [list(&context, &skipped), bypassed_note(&context)].concat()
-        }
-        (true, 0) => vec!["Nothing changed: those exercises are already done or skipped.".into()],
-        (false, 0) => vec!["Nothing changed: those exercises aren't skipped.".into()],
-        (true, _) => confirmation(&context, &changed),
-        (false, number) => vec![format!("No longer skipping {}.", count(number, "exercise"))],
+    let lines = if !skip {
+        vec![match changed.len() {
+            0 => "Nothing changed: those exercises aren't skipped.".into(),
+            number => format!("No longer skipping {}.", count(number, "exercise")),
+        }]
+    } else if options.what.is_empty() {
+        [list(&context, &skipped), bypassed_note(&context)].concat()
+    } else if changed.is_empty() {
+        vec!["Nothing changed: those exercises are already done or skipped.".into()]
+    } else {
+        confirmation(&context, &changed)
     };
     output::lines(lines)
 }
@@ -88,27 +91,27 @@ pub(super) fn confirmation(context: &Context, changed: &[String]) -> Vec<String>
     /// Longer lists are left to `backlings skip`.
     const MAX_NAMED: usize = 12;
     let style = Style::stdout();
-    let page = output::page();
+    let width = output::page();
 
-    let mut what = count(changed.len(), "exercise");
+    let mut amount = count(changed.len(), "exercise");
     let roadmap = backlings_study::roadmap_exercises(&context.course, context.store.progress());
     let in_roadmap = roadmap
         .iter()
         .filter(|it| changed.contains(&it.name))
         .count();
     if in_roadmap < changed.len() {
-        what += &format!(" ({in_roadmap} in your roadmap)");
+        amount += &format!(" ({in_roadmap} in your roadmap)");
     }
 
     let summary = match changed.len() {
-        ..=MAX_NAMED => format!("Skipped {what}: {}.", titles(context, changed)),
-        _ => format!("Skipped {what}. `backlings skip` lists them."),
+        ..=MAX_NAMED => format!("Skipped {amount}: {}.", titles(context, changed)),
+        _ => format!("Skipped {amount}. `backlings skip` lists them."),
     };
-    let mut lines = text::wrap(&summary, page, "", "  ");
+    let mut lines = text::wrap(&summary, width, "", "  ");
 
     let hint = "Skipping doesn't count as passing. Reverse it with `backlings undo`, or later with \
                 `backlings skip --undo WHAT`.";
-    let hint = text::wrap(hint, page, "", "");
+    let hint = text::wrap(hint, width, "", "");
     lines.extend(hint.iter().map(|line| style.paint(Tone::Dim, line)));
 
     if let Some(current) = context.current()
@@ -138,7 +141,7 @@ fn bypassed_note(context: &Context) -> Vec<String> {
 /// Lists the skipped exercises by section.
 fn list(context: &Context, skipped: &[String]) -> Vec<String> {
     let course = &context.course;
-    let page = output::page();
+    let width = output::page();
     if skipped.is_empty() {
         let message = "You haven't skipped anything. Name an exercise, a section or a topic to \
                        skip it, or run `backlings placement` for suggestions.";
@@ -147,21 +150,21 @@ fn list(context: &Context, skipped: &[String]) -> Vec<String> {
 
     let style = Style::stdout();
     let mut lines = Vec::new();
-    let mut previous = None;
+    let mut previous_id = None;
     for exercise in skipped.iter().filter_map(|name| course.exercise(name)) {
         let topic = course.topic(exercise);
         let (title, id) = match course.section_of(exercise) {
             Some(section) => (&section.title, &section.id),
             None => (&topic.title, &topic.id),
         };
-        if previous != Some(id) {
-            previous = Some(id);
-            let heading = text::wrap(&format!("{title} ({id})"), page, "", "");
+        if previous_id != Some(id) {
+            previous_id = Some(id);
+            let heading = text::wrap(&format!("{title} ({id})"), width, "", "");
             lines.extend(heading.iter().map(|line| style.strong(Tone::Strong, line)));
         }
 
         let row = format!("{} ({})", exercise.title, exercise.name);
-        lines.extend(text::wrap(&row, page, "  ", "    "));
+        lines.extend(text::wrap(&row, width, "  ", "    "));
     }
 
     lines.push(String::new());

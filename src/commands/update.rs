@@ -25,6 +25,7 @@ pub(crate) fn run(global: &Global, dry_run: bool, yes: bool) -> anyhow::Result<(
         let mut notes = Vec::new();
         let result = update(context, &plan, &mut notes);
         let notes = notes.iter().map(|note| escape_controls(note).into_owned());
+        // The notes say what was done before the failure.
         if let Err(error) = result {
             output::lines(notes)?;
             return Err(error);
@@ -42,7 +43,8 @@ pub(crate) fn run(global: &Global, dry_run: bool, yes: bool) -> anyhow::Result<(
     for script in &scripts {
         offer(&context.workspace, script, dry_run, yes)?;
     }
-    offer_new_versions(context, !dry_run && !yes)
+    let may_ask = !dry_run && !yes;
+    offer_new_versions(context, may_ask)
 }
 
 fn describe_changes(changes: &[Change], has_outdated_scripts: bool, dry_run: bool) -> Vec<String> {

@@ -111,13 +111,14 @@ pub(crate) fn interview(global: &Global, context: Context, mock: Mock) -> anyhow
 fn start(global: &Global, options: &Options, presentation: Presentation) -> anyhow::Result<Exit> {
     let mut context = open::context(global)?.into_inner();
     let word = options.exercise.as_deref();
-    let unsupported = match presentation {
+    let unsupported_reason = match presentation {
         Presentation::FullScreen => Terminal::unsupported_reason(),
         Presentation::Plain | Presentation::Once => None,
     };
 
     // The plan decides the current exercise, but a usage error must leave it as it is.
-    if unsupported.is_none() && word.is_none_or(|word| context.exercise(Some(word)).is_ok()) {
+    let is_unknown_name = word.is_some() && context.exercise(word).is_err();
+    if unsupported_reason.is_none() && !is_unknown_name {
         open::adapt_plan(&mut context);
     }
 
@@ -125,12 +126,12 @@ fn start(global: &Global, options: &Options, presentation: Presentation) -> anyh
     if let Some(exercise) = exercise {
         labs::require_server(exercise)?;
     }
-    if let Some(reason) = unsupported {
+    if let Some(reason) = unsupported_reason {
         bail_usage!("{reason}, so watch mode cannot start; {WITHOUT_TERMINAL}");
     }
 
     let (settings, ignored_settings) = context.workspace.settings();
-    let mut session = backlings_watch::Options {
+    let mut session_options = backlings_watch::Options {
         presentation,
         start: exercise.map(|exercise| exercise.name.clone()),
         is_named: word.is_some(),
@@ -140,16 +141,17 @@ fn start(global: &Global, options: &Options, presentation: Presentation) -> anyh
     };
 
     if let Some(mock) = context.mocks().live_coding() {
-        session.interview = Some(mock);
-        session.notice = Some("Resumed your mock interview. Press q to leave or end it.".into());
-        return run_session(global, context, session);
+        session_options.interview = Some(mock);
+        session_options.notice =
+            Some("Resumed your mock interview. Press q to leave or end it.".into());
+        return run_session(global, context, session_options);
     }
 
     let mut warnings = Vec::new();
     warnings.extend(end_expired_interview(&context));
     warnings.extend(ignored_settings.iter().map(ToString::to_string));
-    session.notice = opening_notice(&context, exercise, presentation, &warnings)?;
-    run_session(global, context, session)
+    session_options.notice = opening_notice(&context, exercise, presentation, &warnings)?;
+    run_session(global, context, session_options)
 }
 
 /// Returns the exercise that `word` names, or else the one in the working directory or the current one.

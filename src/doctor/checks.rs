@@ -32,20 +32,23 @@ pub(crate) fn tools(
     writes_rust: Option<bool>,
 ) -> Vec<Finding> {
     let prebuilt = course.and_then(prebuilt_tests);
-    let without_rust = if writes_rust.unwrap_or(prebuilt.is_none()) {
+    // If that isn't known, assume that Rust is needed unless prebuilt tests can replace it.
+    let needs_rust = writes_rust.unwrap_or(prebuilt.is_none());
+    let state_if_missing = if needs_rust {
         if_missing(Runner::Rust, course)
     } else {
         State::Optional
     };
 
-    let mut findings = vec![rust(cwd, without_rust, prebuilt.is_some())];
-    let uses_rust = findings[0].state != State::Optional;
+    let rust_finding = rust(cwd, state_if_missing, prebuilt.is_some());
+    let uses_rust = rust_finding.state != State::Optional;
+    let mut findings = vec![rust_finding];
     // On Windows, rustc locates Visual Studio's linker itself, so only the self-test can check it.
     if cfg!(unix) && uses_rust {
-        findings.push(linker(without_rust));
+        findings.push(linker(state_if_missing));
     }
     if let Some(course) = course {
-        findings.extend(self_test(cwd, workspace, course, without_rust));
+        findings.extend(self_test(cwd, workspace, course, state_if_missing));
         findings.extend(prebuilt.or_else(|| prebuilt_problem(cwd, course)));
     }
 
@@ -53,12 +56,13 @@ pub(crate) fn tools(
     findings.push(python(root, if_missing(Runner::Python, course)));
 
     for tool in &OPTIONAL_TOOLS {
+        // The other tools are only useful with Rust.
         if uses_rust || tool.name == "git" {
             findings.push(optional_tool(tool));
         }
     }
-    for (name, found) in real_tools::inventory() {
-        findings.push(Finding::of(name, State::Optional, found).used_for("`run --real`"));
+    for (name, lookup) in real_tools::inventory() {
+        findings.push(Finding::of(name, State::Optional, lookup).used_for("`run --real`"));
     }
     findings.extend(LAB_SERVERS.map(lab_server));
     if let Some(course) = course {

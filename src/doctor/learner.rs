@@ -89,14 +89,16 @@ fn projects(context: &Context) -> Vec<LearnerProject<'_>> {
         return Vec::new();
     }
 
-    let chosen = context.store.progress().languages.project();
+    let chosen_language = context.store.progress().languages.project();
     let mut projects = Vec::new();
     for project in context.course.projects() {
         let Some(&first_stage) = context.course.stages(&project.name).first() else {
             continue;
         };
-        let planned = chosen.filter(|language| project.languages.contains(language));
-        if let Some(language) = context.workspace.project_language(first_stage).or(planned) {
+        let planned_language =
+            chosen_language.filter(|language| project.languages.contains(language));
+        let existing_language = context.workspace.project_language(first_stage);
+        if let Some(language) = existing_language.or(planned_language) {
             projects.push(LearnerProject {
                 first_stage,
                 language,

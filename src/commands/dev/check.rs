@@ -98,29 +98,32 @@ pub(super) fn run(global: &Global, options: &Options) -> anyhow::Result<Exit> {
     let course = Course::from_dir_lenient(&dir)?;
 
     let terms = &options.filters.filters;
-    let whole = terms.is_empty();
+    let is_whole_course = terms.is_empty();
     let (selected, broken_exercises) = check::select(&course, terms)?;
-    let mut skipped = Vec::new();
+    let mut skipped_labs = Vec::new();
     if !options.records {
         labs::require_requested(&selected, terms)?;
-        skipped = SkippedLabs::among(&selected);
+        skipped_labs = SkippedLabs::among(&selected);
     }
 
     backlings_dev::scaffold::groups::make(&course, &dir)?;
     let mut judge = setup::judge(&dir)?;
-    if options.solutions || (options.sample.is_some() && !options.write) {
+    let is_read_only_sample = options.sample.is_some() && !options.write;
+    if options.solutions || is_read_only_sample {
         judge = judge.without_incremental();
     }
 
     let scope = options.scope(&dir);
-    let skips_parity = options.no_agree || options.records || options.solutions;
+    // Comparing the judge with `cargo test` is slow, so only a thorough check does it by default.
+    let is_thorough = is_whole_course || options.full;
+    let skips_comparison = options.no_agree || options.records || options.solutions;
     let check_options = check::Options {
         languages: check::languages(&course, terms),
         repeat: options.repeat,
         load: options.load,
         scope: scope.clone(),
         jobs: jobs(options.jobs),
-        agree: options.agree || ((whole || options.full) && !skips_parity),
+        agree: options.agree || (is_thorough && !skips_comparison),
         names: options.names || check::checks_shadowing_by_default(&course),
         write: options.write,
     };
@@ -132,15 +135,15 @@ pub(super) fn run(global: &Global, options: &Options) -> anyhow::Result<Exit> {
     };
 
     let format = options.format.format;
-    let report = with_progress(format, |on| {
-        checker.check(&selected, &broken_exercises, whole, on)
+    let report = with_progress(format, |on_progress| {
+        checker.check(&selected, &broken_exercises, is_whole_course, on_progress)
     })?;
     match format {
-        Format::Json => print_json(&report, &scope, &skipped)?,
+        Format::Json => print_json(&report, &scope, &skipped_labs)?,
         Format::Text => {
             let style = Style::stdout();
-            let mut lines = lines(&report, &scope, &skipped, &style);
-            lines.extend(skipped.iter().map(SkippedLabs::note));
+            let mut lines = lines(&report, &scope, &skipped_labs, &style);
+            lines.extend(skipped_labs.iter().map(SkippedLabs::note));
             let notes = notes(&report, &scope, options.verbose, &course);
             lines.extend(notes.iter().map(|note| style.paint(Tone::Dim, note)));
             output::lines(lines)?;
@@ -218,38 +221,37 @@ fn notes(report: &Report, scope: &Scope, verbose: bool, course: &Course) -> Vec<
         ));
     }
 
-    let slow = wrong_answers(report, |checked| &checked.near_limit);
-    if !slow.is_empty() {
+    let slow_answers = wrong_answers(report, |checked| &checked.near_limit);
+    if !slow_answers.is_empty() {
         notes.push(format!(
             "{} used more than half of the time limit and may time out on a slower machine. \
              Make the tests fail sooner, or raise `limits.seconds`.",
-            count(slow.len(), "wrong answer")
+            count(slow_answers.len(), "wrong answer")
         ));
-        notes.extend(slow);
+        notes.extend(slow_answers);
     }
 
-    let unseen = wrong_answers(report, |checked| &checked.unseen_hints);
-    if !unseen.is_empty() {
-        let more = if verbose {
+    let unseen_hints = wrong_answers(report, |checked| &checked.unseen_hints);
+    if !unseen_hints.is_empty() {
+        let how_to_list = if verbose {
             ""
         } else {
             "; use `--verbose` to list them"
         };
         notes.push(format!(
             "{} can never be shown because the stub or another wrong answer fails the same \
-             tests{more}.",
-            count(unseen.len(), "hint")
+             tests{how_to_list}.",
+            count(unseen_hints.len(), "hint")
         ));
         if verbose {
-            notes.extend(unseen);
+            notes.extend(unseen_hints);
         }
     }
 
-    if report.exercises.len() == course.exercises().len()
-        && let Some(last) = check::last_full_run(course.bundle())
-    {
+    let is_whole_course = report.exercises.len() == course.exercises().len();
+    if is_whole_course && let Some(last_run) = check::last_full_run(course.bundle()) {
         notes.push(format!(
-            "Last full run: {last} (`backlings dev check --full --write`)"
+            "Last full run: {last_run} (`backlings dev check --full --write`)"
         ));
     }
     notes
@@ -266,6 +268,7 @@ fn wrong_answers(report: &Report, select: fn(&Checked) -> &[String]) -> Vec<Stri
     lines
 }
 
+/// Renders the findings by exercise, followed by a summary.
 fn lines(report: &Report, scope: &Scope, skipped: &[SkippedLabs], style: &Style) -> Vec<String> {
     let mut lines = Vec::new();
     group(&mut lines, "course", &report.course, style);
@@ -279,20 +282,24 @@ fn lines(report: &Report, scope: &Scope, skipped: &[SkippedLabs], style: &Style)
         .iter()
         .filter(|checked| checked.judged > 0)
         .count();
-    let all = report.exercises.len();
+    let total = report.exercises.len();
     let (mark, result) = match findings {
         0 => (Mark::Passed, "no problems found".to_string()),
-        some => (Mark::Failed, count(some, "finding")),
+        number => (Mark::Failed, count(number, "finding")),
     };
-    let mut summary = format!("{} {}: {result}", style.sign(mark), count(all, "exercise"));
+    let mut summary = format!(
+        "{} {}: {result}",
+        style.sign(mark),
+        count(total, "exercise")
+    );
 
     // `--records` never judges anything, so these counts would be misleading.
     if *scope != Scope::Records {
-        let skipped: usize = skipped.iter().map(|labs| labs.exercises.len()).sum();
-        let unchanged = all - judged - skipped;
-        let counts = match skipped {
+        let skipped_count: usize = skipped.iter().map(|labs| labs.exercises.len()).sum();
+        let unchanged = total - judged - skipped_count;
+        let counts = match skipped_count {
             0 => format!(" ({judged} judged, {unchanged} unchanged)"),
-            _ => format!(" ({judged} judged, {unchanged} unchanged, {skipped} skipped)"),
+            _ => format!(" ({judged} judged, {unchanged} unchanged, {skipped_count} skipped)"),
         };
         summary.push_str(&style.paint(Tone::Dim, counts));
     }
@@ -300,6 +307,7 @@ fn lines(report: &Report, scope: &Scope, skipped: &[SkippedLabs], style: &Style)
     lines
 }
 
+/// Adds the findings about an exercise or the course, under its name.
 fn group(lines: &mut Vec<String>, name: &str, findings: &[Finding], style: &Style) {
     if findings.is_empty() {
         return;

@@ -55,12 +55,12 @@ pub(super) fn run(global: &Global, options: &Options) -> anyhow::Result<Exit> {
     };
 
     let format = options.format.format;
-    let judged = with_progress(format, |on| runner.run(&selected, on))?;
+    let reports = with_progress(format, |on_progress| runner.run(&selected, on_progress))?;
     match format {
-        Format::Json => print_json(&judged)?,
-        Format::Text => print(&judged)?,
+        Format::Json => print_json(&reports)?,
+        Format::Text => print(&reports)?,
     }
-    Ok(exit(&judged))
+    Ok(exit(&reports))
 }
 
 fn exit(judged: &[MutationReport]) -> Exit {
@@ -81,7 +81,7 @@ fn tally(judged: &[MutationReport]) -> (usize, usize) {
     (holes, viable)
 }
 
-fn print_json(judged: &[MutationReport]) -> anyhow::Result<()> {
+fn print_json(reports: &[MutationReport]) -> anyhow::Result<()> {
     #[derive(Serialize)]
     struct Json<'a> {
         holes: usize,
@@ -101,8 +101,8 @@ fn print_json(judged: &[MutationReport]) -> anyhow::Result<()> {
         error: Option<&'a str>,
     }
 
-    let (holes, viable) = tally(judged);
-    let exercises = judged
+    let (holes, viable) = tally(reports);
+    let exercises = reports
         .iter()
         .map(|report| {
             let score = report.score.as_ref().ok();

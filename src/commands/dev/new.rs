@@ -37,21 +37,21 @@ pub(super) fn run(global: &Global, options: &Options) -> anyhow::Result<Exit> {
     }
 
     let dir = course_dir(global)?;
-    let new = NewExercise {
+    let new_exercise = NewExercise {
         topic: options.topic.as_deref().unwrap_or_default(),
         name: options.name.as_deref().unwrap_or_default(),
         template: options.kind,
         after: options.after.as_deref(),
     };
-    let mut written = exercise::make(&dir, &new)?;
+    let mut written_files = exercise::make(&dir, &new_exercise)?;
     if options.kind == Template::Go {
-        written.extend(exercise::add_go_kit(&dir, &crate::official::bundle())?);
+        written_files.extend(exercise::add_go_kit(&dir, &crate::official::bundle())?);
     }
 
-    print(&written)?;
+    print(&written_files)?;
     output::lines([format!(
         "Run `backlings dev check {}` to see what is left to write.",
-        new.name
+        new_exercise.name
     )])?;
     Ok(Exit::Passed)
 }

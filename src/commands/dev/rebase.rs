@@ -36,14 +36,15 @@ pub(super) fn run(global: &Global, options: &Options) -> anyhow::Result<Exit> {
     }
 
     let from = options.from.as_deref();
-    let history = History::open(&dir, from)?.ok_or_else(|| {
-        UsageError(format!(
+    let Some(history) = History::open(&dir, from)? else {
+        let message = format!(
             "cannot find git revision \"{}\" in {}; rebasing needs a commit that contains the \
              earlier solutions",
             from.unwrap_or("HEAD"),
             dir.display()
-        ))
-    })?;
+        );
+        return Err(UsageError(message).into());
+    };
 
     let style = Style::stdout();
     let mut tally = Tally::default();

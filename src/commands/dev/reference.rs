@@ -33,11 +33,15 @@ pub(super) fn run(global: &Global, options: &Options) -> anyhow::Result<Exit> {
     let dir = course_dir(global)?;
     let course = Course::from_dir(&dir)?;
 
+    // The argument names a project, or one of its tickets or optional stages.
     let exercise = course.exercise(&options.project);
-    let ticket = exercise.filter(|it| it.is_ticket());
-    let optional = exercise.filter(|it| it.is_optional_stage());
-    let name = ticket.or(optional).and_then(|it| it.project());
-    let (project, _) = project::named(&course, name.unwrap_or(&options.project))?;
+    let ticket = exercise.filter(|exercise| exercise.is_ticket());
+    let optional_stage = exercise.filter(|exercise| exercise.is_optional_stage());
+    let project_name = match ticket.or(optional_stage) {
+        Some(exercise) => exercise.project().unwrap_or(&options.project),
+        None => &options.project,
+    };
+    let (project, _) = project::named(&course, project_name)?;
     let language = match &options.language {
         Some(name) => project::language(project, name)?,
         None => project.default_language(),
@@ -57,14 +61,16 @@ pub(super) fn run(global: &Global, options: &Options) -> anyhow::Result<Exit> {
 
     let reference = Reference {
         course: &course,
-        stages: stages_to_edit(&course, &project.name, optional),
+        stages: stages_to_edit(&course, &project.name, optional_stage),
         language,
     };
     let message = if options.write {
-        let stages = count(reference.write(&options.dir, &dir)?, "stage");
+        let stage_count = reference.write(&options.dir, &dir)?;
+        let stages = count(stage_count, "stage");
         format!("Wrote the starter and {stages}. Run `backlings dev check` to test them.")
     } else {
-        let stages = count(reference.check_out(&options.dir)?, "stage");
+        let stage_count = reference.check_out(&options.dir)?;
+        let stages = count(stage_count, "stage");
         format!(
             "Created {} with the starter and {stages}. Edit its commits, then run this command \
              again with `--write`.",

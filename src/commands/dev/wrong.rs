@@ -49,15 +49,8 @@ pub(super) fn run(global: &Global, options: &Options) -> anyhow::Result<Exit> {
     let dir = course_dir(global)?;
     // Tolerate broken exercises, because the author may still be working on others.
     let course = Course::from_dir_lenient(&dir)?;
-    let exercise = find_exercise(&course, &options.exercise)?;
-    let language = match options.language.as_deref().map(Language::from_name) {
-        Some(language) if language != exercise.listed_language() => language,
-        _ => exercise.language(),
-    };
-    let Some(exercise) = &exercise.in_language(language) else {
-        bail_usage!("{} has no {language} version", exercise.name);
-    };
-    let exercise = &with_cause(exercise, options.cause.as_deref())?;
+    let (version, language) = select_version(&course, options)?;
+    let exercise = &with_cause(&version, options.cause.as_deref())?;
     labs::require_server(exercise)?;
 
     let mut draft = Draft::new(&course, exercise, &options.name)?;
@@ -66,6 +59,8 @@ pub(super) fn run(global: &Global, options: &Options) -> anyhow::Result<Exit> {
         .join(exercise.version_key())
         .join(exercise.cause_name().unwrap_or_default())
         .join(&options.name);
+
+    // Without any files, the first run creates copies to edit, and the second one reads them.
     if !options.files.is_empty() {
         draft.load_files(&options.files)?;
     } else if let Some(paths) = draft.load_working_copies(&edit_dir)? {
@@ -90,6 +85,20 @@ pub(super) fn run(global: &Global, options: &Options) -> anyhow::Result<Exit> {
     let (lines, exit) = describe_result(checked, name, &draft.path(), options.write);
     output::lines(lines)?;
     Ok(exit)
+}
+
+/// Finds the exercise in the requested language, or else in its default one.
+fn select_version(course: &Course, options: &Options) -> anyhow::Result<(Exercise, Language)> {
+    let exercise = find_exercise(course, &options.exercise)?;
+    let language = match options.language.as_deref().map(Language::from_name) {
+        Some(language) if language != exercise.listed_language() => language,
+        _ => exercise.language(),
+    };
+
+    let Some(version) = exercise.in_language(language) else {
+        bail_usage!("{} has no {language} version", exercise.name);
+    };
+    Ok((version, language))
 }
 
 fn find_exercise<'c>(course: &'c Course, name: &str) -> anyhow::Result<&'c Exercise> {
@@ -142,8 +151,9 @@ fn check(
         options,
     };
 
-    with_progress(Format::Text, |on| {
-        checker.check(&[exercise], &[], false, on)
+    let is_whole_course = false;
+    with_progress(Format::Text, |on_progress| {
+        checker.check(&[exercise], &[], is_whole_course, on_progress)
     })
 }
 
@@ -181,10 +191,10 @@ fn describe_result(
     checked: &Checked,
     name: &str,
     path: &str,
-    written: bool,
+    is_recorded: bool,
 ) -> (Vec<String>, Exit) {
     let style = Style::stdout();
-    let found: Vec<String> = checked
+    let problems: Vec<String> = checked
         .findings
         .iter()
         .filter(|finding| finding.place == path || finding.rule == Rule::Environment)
@@ -192,34 +202,34 @@ fn describe_result(
         .collect();
     let mut lines = vec![format!(
         "{} {path}",
-        style.sign(Mark::passed_if(found.is_empty()))
+        style.sign(Mark::passed_if(problems.is_empty()))
     )];
-    if !found.is_empty() {
-        lines.extend(found);
+    if !problems.is_empty() {
+        lines.extend(problems);
         return (lines, Exit::NotPassed);
     }
 
-    if let Some(known) = &checked.expected_failures
-        && let Some(outcome) = known.wrong.get(name)
+    if let Some(expected_failures) = &checked.expected_failures
+        && let Some(outcome) = expected_failures.wrong.get(name)
     {
         lines.push(match outcome.verdict.as_str() {
             "tests_failed" => format!("  Fails {}:", count(outcome.tests.len(), "test")),
             verdict => format!("  Verdict \"{verdict}\":"),
         });
         lines.extend(outcome.tests.iter().map(|test| format!("    {test}")));
-        lines.push(match known.failing_like(name).as_slice() {
+        lines.push(match expected_failures.failing_like(name).as_slice() {
             [] => "  Nothing else fails the same tests, so a learner who makes this mistake will \
                 see its hint."
                 .into(),
-            same => format!(
+            lookalikes => format!(
                 "  The same tests fail for {}, so the hint won't be shown until a test tells \
                  them apart.",
-                same.join(", ")
+                lookalikes.join(", ")
             ),
         });
     }
 
-    if !written {
+    if !is_recorded {
         lines.push(format!(
             "Run `backlings dev check {} --write` to record the result.",
             checked.name

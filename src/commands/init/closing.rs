@@ -11,7 +11,8 @@ use backlings_workspace::{Context, Created};
 use super::options::Then;
 use crate::commands::shared::open::DEFAULT_WORKSPACE_DIR;
 
-/// Returns `false` if the learner wants to come back later.
+/// Describes the new workspace and what comes next. Returns `false` if the learner wants to come back
+/// later.
 pub(super) fn print(
     context: &Context,
     created: &Created,
@@ -24,9 +25,9 @@ pub(super) fn print(
     if created.git {
         contents += " and a Git repository";
     }
-    let shown = style.strong(Tone::Info, dir.display().to_string());
+    let dir_name = style.strong(Tone::Info, dir.display().to_string());
 
-    let mut paragraphs = vec![vec![format!("Created {shown} with {contents}.")]];
+    let mut paragraphs = vec![vec![format!("Created {dir_name} with {contents}.")]];
     if then == Then::Exit {
         let welcome = &context.course.messages().welcome;
         paragraphs.push(markdown::lines(welcome, output::page(), &style));
@@ -37,7 +38,8 @@ pub(super) fn print(
     paragraphs.extend(notes.iter().map(|note| output::paragraph(note)));
 
     let overview = overview(context)?;
-    let waits = then == Then::Watch && !overview.is_empty();
+    // Watch mode would cover the overview before the learner could read it.
+    let waits_for_key = then == Then::Watch && !overview.is_empty();
     paragraphs.extend(overview);
     paragraphs.retain(|paragraph| !paragraph.concat().is_empty());
 
@@ -47,11 +49,15 @@ pub(super) fn print(
         lines.push("To get started, run:".into());
         let commands = next_commands(dir).into_iter();
         lines.extend(commands.map(|command| format!("  {}", style.paint(Tone::Info, command))));
-    } else if waits {
+    } else if waits_for_key {
         lines.push("Press Enter to start, or Esc to come back later.".into());
     }
     output::lines(lines)?;
-    Ok(!waits || prompt::enter()?)
+
+    if waits_for_key {
+        return Ok(prompt::enter()?);
+    }
+    Ok(true)
 }
 
 /// Names the roadmaps that the learner isn't on, if there are any.

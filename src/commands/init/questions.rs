@@ -42,14 +42,15 @@ enum Answer {
 /// Asks for what the options leave open. With `--roadmap`, the defaults apply instead. Returns
 /// `None` if the learner cancels.
 pub(super) fn ask(course: &Course, options: &Options) -> anyhow::Result<Option<Choices>> {
-    let named = match &options.roadmap {
+    let named_roadmap = match &options.roadmap {
         Some(name) => Some(course.require_roadmap(name)?.name.as_str()),
         None => None,
     };
-    let may_ask = named.is_none() && prompt::possible();
+    let may_ask = named_roadmap.is_none() && prompt::possible();
 
     let mut languages = Languages::default();
-    if options.language.is_given() || (may_ask && course_languages(course).len() > 1) {
+    let asks_for_language = may_ask && course_languages(course).len() > 1;
+    if options.language.is_given() || asks_for_language {
         let Some(choice) = options.language.choice(course, None)? else {
             return Ok(None);
         };
@@ -62,7 +63,7 @@ pub(super) fn ask(course: &Course, options: &Options) -> anyhow::Result<Option<C
     let roadmap = if may_ask && course.roadmaps().len() > 1 {
         ask_roadmap(course, &languages)?
     } else {
-        Some(named.unwrap_or(FULL_ROADMAP))
+        Some(named_roadmap.unwrap_or(FULL_ROADMAP))
     };
     let Some(roadmap) = roadmap else {
         return Ok(None);
@@ -75,7 +76,11 @@ pub(super) fn ask(course: &Course, options: &Options) -> anyhow::Result<Option<C
     } else {
         Some(FirstStep::Roadmap)
     };
-    Ok(first.map(|first| Choices {
+    let Some(first) = first else {
+        return Ok(None);
+    };
+
+    Ok(Some(Choices {
         roadmap: roadmap.into(),
         languages,
         first,
@@ -158,11 +163,15 @@ fn ask_first_step(
         1 => Some(0),
         _ => prompt::pick("What comes first?", &rows)?,
     };
-    match picked.map(|index| answers.swap_remove(index)) {
-        Some(Answer::Step(step)) => Ok(Some(step)),
-        Some(Answer::Project) => ask_project(course, &projects),
-        Some(Answer::Interview) => ask_interview(course, roadmap),
-        None => Ok(None),
+    let Some(index) = picked else {
+        return Ok(None);
+    };
+
+    let answer = answers.swap_remove(index);
+    match answer {
+        Answer::Step(step) => Ok(Some(step)),
+        Answer::Project => ask_project(course, &projects),
+        Answer::Interview => ask_interview(course, roadmap),
     }
 }
 
@@ -217,9 +226,11 @@ fn ask_project(course: &Course, projects: &[&Project]) -> anyhow::Result<Option<
 
 /// Asks for the settings of an interview plan.
 fn ask_interview(course: &Course, roadmap: &str) -> anyhow::Result<Option<FirstStep>> {
-    let date = |text: &str| Settings::check_date(parse_date(text).map_err(UsageError)?);
-    let Some(until) = prompt::value("When is the interview?", Settings::suggested_date(), date)?
-    else {
+    let parse_interview_date =
+        |text: &str| Settings::check_date(parse_date(text).map_err(UsageError)?);
+    let default_date = Settings::suggested_date();
+    let until = prompt::value("When is the interview?", default_date, parse_interview_date)?;
+    let Some(until) = until else {
         return Ok(None);
     };
 

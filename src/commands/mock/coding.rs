@@ -32,6 +32,7 @@ pub(super) struct Options {
 }
 
 pub(super) fn run(global: &Global, context: Context, options: &Options) -> anyhow::Result<Exit> {
+    // This fails if the course has no problems in the learner's languages.
     about_problems(&context.course, &context.store.progress().languages).map_err(UsageError)?;
     ensure_none_running(&context)?;
 
@@ -50,24 +51,36 @@ pub(super) fn run(global: &Global, context: Context, options: &Options) -> anyho
     }
 
     let minutes = options.minutes.unwrap_or(DEFAULT_MINUTES);
-    let draw = |company: Option<&str>| draw(&context.course, progress, &activity, company, minutes);
-    let company = match options.company.as_deref().map(str::to_lowercase) {
-        Some(name) if name == NO_COMPANY => None,
-        Some(name) if COMPANIES.contains(&name.as_str()) => Some(name),
-        Some(name) => return Err(unknown("company", &name, COMPANIES).into()),
+    let draw_for =
+        |company: Option<&str>| draw(&context.course, progress, &activity, company, minutes);
+    let company = match &options.company {
+        Some(name) => parse_company(name)?,
         None => {
+            // The interview plan's company is the default, as long as the course has problems for it.
             let plan = progress.active_interview_plan(today());
-            let company = plan.and_then(|plan| plan.company.clone());
-            company.filter(|name| !draw(Some(name)).is_empty())
+            let planned_company = plan.and_then(|plan| plan.company.clone());
+            planned_company.filter(|name| !draw_for(Some(name)).is_empty())
         }
     };
 
     let company = company.as_deref();
-    let drawn: Vec<Exercise> = draw(company).into_iter().cloned().collect();
-    if drawn.is_empty() {
+    let problems: Vec<Exercise> = draw_for(company).into_iter().cloned().collect();
+    if problems.is_empty() {
         bail_usage!("the course has no matching interview problems that you haven't skipped");
     }
-    start(global, context, &drawn, minutes, company)
+    start(global, context, &problems, minutes, company)
+}
+
+/// Parses `--company`. Returns `None` if it asks for no company in particular.
+fn parse_company(name: &str) -> anyhow::Result<Option<String>> {
+    let name = name.to_lowercase();
+    if name == NO_COMPANY {
+        return Ok(None);
+    }
+    if !COMPANIES.contains(&name.as_str()) {
+        return Err(unknown("company", &name, COMPANIES).into());
+    }
+    Ok(Some(name))
 }
 
 fn start(

@@ -53,23 +53,25 @@ pub(crate) fn run(global: &Global, options: &Options) -> anyhow::Result<()> {
     }
 
     let mut deck = quiz::deck(flashcards, &log);
-    let due = quiz::due(&deck, today());
+    let due_cards = quiz::due(&deck, today());
     let progress = context.store.progress();
     let activity = context.activity()?;
-    let new = quiz::new_cards(&context.course, &deck, progress, &activity, topic.is_some());
-    let cards = quiz::session(&due, &new, options.count.map(usize::from));
+    let new_cards = quiz::new_cards(&context.course, &deck, progress, &activity, topic.is_some());
+    let cards = quiz::session(&due_cards, &new_cards, options.count.map(usize::from));
 
     if options.format.format == Format::Json {
         report::json(&deck, &cards)?;
     } else if cards.is_empty() || !prompt::possible() {
-        report::overview(&deck, new.len(), topic)?;
+        report::overview(&deck, new_cards.len(), topic)?;
     } else {
-        let rated = session::run(&context, &cards)?;
+        let rated_count = session::run(&context, &cards)?;
+
+        // The summary needs the schedules that the new ratings produced.
         let log = QuizLog::read(&context.workspace.state())?;
         for card in &mut deck {
             card.schedule = quiz::schedule(&card.content, &log);
         }
-        report::summary(&deck, rated, topic)?;
+        report::summary(&deck, rated_count, topic)?;
     }
     Ok(())
 }

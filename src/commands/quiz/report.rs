@@ -49,9 +49,13 @@ pub(super) fn json(deck: &[Card<'_>], session: &[&Card<'_>]) -> anyhow::Result<(
     })
 }
 
-/// Lists the cards that are due and says what to do next. `new` is the number of new cards that a
-/// session can draw from.
-pub(super) fn overview(deck: &[Card<'_>], new: usize, topic: Option<&Topic>) -> anyhow::Result<()> {
+/// Lists the cards that are due and says what to do next. `new_count` is the number of new cards
+/// that a session can draw from.
+pub(super) fn overview(
+    deck: &[Card<'_>],
+    new_count: usize,
+    topic: Option<&Topic>,
+) -> anyhow::Result<()> {
     let due = quiz::due(deck, today());
     let mut table = Table::new([
         ("due", Column::Left),
@@ -74,10 +78,10 @@ pub(super) fn overview(deck: &[Card<'_>], new: usize, topic: Option<&Topic>) -> 
     }
 
     let mut sentences = vec![due_status(deck)];
-    if new > 0 {
-        sentences.push(format!("{} available.", count(new, "new card")));
+    if new_count > 0 {
+        sentences.push(format!("{} available.", count(new_count, "new card")));
     }
-    if new > 0 || !due.is_empty() {
+    if new_count > 0 || !due.is_empty() {
         sentences.push(format!("Run `{}` in a terminal to start.", command(topic)));
     } else if let Some(card) = deck.iter().find(|card| card.schedule.is_none()) {
         sentences.push(format!(

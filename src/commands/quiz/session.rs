@@ -20,27 +20,28 @@ struct LastRating<'a> {
 /// Asks the cards until the learner quits, and returns the number that they rated.
 pub(super) fn run(context: &Context, cards: &[&Card<'_>]) -> anyhow::Result<usize> {
     let style = Style::stdout();
-    let new = cards.iter().filter(|card| card.schedule.is_none()).count();
+    let new_count = cards.iter().filter(|card| card.schedule.is_none()).count();
     output::lines(paragraph(&format!(
-        "{}: {} due, {new} new. Answer aloud or in your head, then compare with the model answer \
-         and rate yourself. Choose \"again\" if you didn't know the answer. Each rating \
+        "{}: {} due, {new_count} new. Answer aloud or in your head, then compare with the model \
+         answer and rate yourself. Choose \"again\" if you didn't know the answer. Each rating \
          is saved right away.",
         count(cards.len(), "card"),
-        cards.len() - new
+        cards.len() - new_count
     )))?;
 
-    let mut rated = 0;
-    let mut previous: Option<LastRating<'_>> = None;
+    let mut rated_count = 0;
+    let mut last_rating: Option<LastRating<'_>> = None;
     for (number, card) in (1..).zip(cards) {
         let mut log = QuizLog::read(&context.workspace.state())?;
         if quiz::schedule(&card.content, &log) != card.schedule {
-            let skipped = format!("Skipped card {number}, which you rated in another session.");
-            output::lines([String::new(), style.paint(Tone::Dim, skipped)])?;
+            let message = format!("Skipped card {number}, which you rated in another session.");
+            output::lines([String::new(), style.paint(Tone::Dim, message)])?;
             continue;
         }
 
         let question = question_lines(card, number, cards.len(), &style);
-        if !ask(&question, &mut log, &mut previous)? {
+        let wants_answer = ask(&question, &mut log, &mut last_rating)?;
+        if !wants_answer {
             break;
         }
         output::lines(model_answer(&card.content, &style))?;
@@ -54,14 +55,14 @@ pub(super) fn run(context: &Context, cards: &[&Card<'_>]) -> anyhow::Result<usiz
             rating,
         };
         log.record(&entry.card, rating, entry.at)?;
-        rated += 1;
-        previous = Some(LastRating {
+        rated_count += 1;
+        last_rating = Some(LastRating {
             card: &card.content,
             entry,
         });
         confirm_rating(&log, &card.content, rating)?;
     }
-    Ok(rated)
+    Ok(rated_count)
 }
 
 fn question_lines(card: &Card<'_>, number: usize, total: usize, style: &Style) -> Vec<String> {
@@ -94,20 +95,25 @@ fn ask(
     let request = format!("Press Enter to see the model answer ({keys}):");
 
     output::lines(question)?;
-    while let Some(wants_undo) = prompt::ask_until_valid(&request, |reply| Some(is_undo(reply)))? {
+    loop {
+        let reply = prompt::ask_until_valid(&request, |reply| Some(is_undo(reply)))?;
+        let Some(wants_undo) = reply else {
+            return Ok(false);
+        };
         if !wants_undo {
             return Ok(true);
         }
-        let Some(last) = previous else {
+
+        let Some(last_rating) = previous else {
             output::lines(["You haven't rated a card yet."])?;
             continue;
         };
-        if !rate_again(log, last.card, &mut last.entry)? {
+        let was_rated = rate_again(log, last_rating.card, &mut last_rating.entry)?;
+        if !was_rated {
             return Ok(false);
         }
         output::lines(question)?;
     }
-    Ok(false)
 }
 
 /// Asks for a rating to replace an earlier one. Returns `false` if the learner quits instead, which

@@ -34,6 +34,7 @@ pub(crate) fn run(global: &Global, options: &Options) -> anyhow::Result<()> {
     let exercise = context
         .exercise_to_open(options.exercise.as_deref(), "serve")?
         .clone();
+    // If the learner writes no server in a lab, run the one that its tests need.
     if let Some(server) = exercise.lab_server()
         && !context.course.is_server(&exercise)?
     {

@@ -45,6 +45,8 @@ pub(crate) fn screen_verdict(
     Ok(())
 }
 
+/// Returns whether to show help. If it `applies` to a problem of a running mock interview, this asks
+/// first and records that it was used.
 fn allow_for(
     context: &Context,
     help: Help,
@@ -66,7 +68,8 @@ fn allow_for(
 
     if prompt::possible() {
         output::lines(["A mock interview is in progress, and its result lists any help you use."])?;
-        if prompt::yes_or_no(&format!("Show the {} anyway?", help.name()))? != Some(true) {
+        let answer = prompt::yes_or_no(&format!("Show the {} anyway?", help.name()))?;
+        if answer != Some(true) {
             return Ok(false);
         }
     }

@@ -17,12 +17,12 @@ pub(crate) fn end(context: &Context, mock: &Mock) -> anyhow::Result<Vec<String>>
 
 fn summary(course: &Course, mock: &Mock) -> Vec<String> {
     let style = Style::stdout();
-    let took = mock.used().min(mock.limit()).as_secs().unsigned_abs();
+    let seconds_used = mock.used().min(mock.limit()).as_secs().unsigned_abs();
     let mut lines = vec![
         format!(
             "{} in {} of {}",
             outcome(course, mock),
-            took.div_ceil(60).max(1),
+            seconds_used.div_ceil(60).max(1),
             count(mock.minutes as usize, "minute")
         ),
         String::new(),
@@ -33,19 +33,22 @@ fn summary(course: &Course, mock: &Mock) -> Vec<String> {
     }
     lines.push(String::new());
 
-    if mock.problems.iter().any(|one| one.complexity.is_some()) {
+    if mock
+        .problems
+        .iter()
+        .any(|problem| problem.complexity.is_some())
+    {
         lines.extend(output::paragraph(complexity::DISCLAIMER));
         lines.push(String::new());
     }
 
-    lines.extend(output::paragraph(
-        if mock.problems.iter().any(Problem::is_unsolved) {
-            "Your work is saved. Finish a problem with `backlings watch NAME`. Until you do, \
-                 `backlings review` lists it."
-        } else {
-            "Compare your code with `backlings solution NAME`."
-        },
-    ));
+    let next_step = if mock.problems.iter().any(Problem::is_unsolved) {
+        "Your work is saved. Finish a problem with `backlings watch NAME`. Until you do, \
+         `backlings review` lists it."
+    } else {
+        "Compare your code with `backlings solution NAME`."
+    };
+    lines.extend(output::paragraph(next_step));
     lines
 }
 

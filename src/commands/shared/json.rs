@@ -197,7 +197,9 @@ impl VerdictJson {
 
     pub(crate) fn new(verdict: &Verdict, summary: String) -> Self {
         let mut messages = Vec::new();
-        if !verdict.passed() && verdict.failures.is_empty() && verdict.diagnostics.is_empty() {
+        // After a timeout or a crash, for example, only the summary says what went wrong.
+        let has_details = !verdict.failures.is_empty() || !verdict.diagnostics.is_empty();
+        if !verdict.passed() && !has_details {
             messages.push(summary);
         }
         if let VerdictKind::Environment { help, .. } = &verdict.kind

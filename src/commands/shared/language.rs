@@ -59,29 +59,29 @@ impl LanguageOptions {
         course: &Course,
         current: Option<Language>,
     ) -> anyhow::Result<Option<Languages>> {
-        let all = course_languages(course);
+        let available = course_languages(course);
         let mut accepted = match &self.language {
-            Some(names) => find_languages(names, &all)?,
-            None => match ask_language(course, all)? {
+            Some(names) => find_languages(names, &available)?,
+            None => match ask_language(course, available)? {
                 Some(language) => vec![language],
                 None => return Ok(None),
             },
         };
-        let project = accepted[0];
+        let project_language = accepted[0];
 
-        let second = match self.second_language(course, &accepted, current)? {
+        let second_language = match self.second_language(course, &accepted, current)? {
             SecondLanguage::Chosen(language) => Some(language),
             SecondLanguage::Declined => None,
             SecondLanguage::Canceled => return Ok(None),
         };
-        if second.is_some() {
+        if second_language.is_some() {
             // The second language is for the coding problems, so nothing may rank above it for those.
             accepted.retain(|it| !it.has_all_problems());
         }
 
-        accepted.extend(second);
+        accepted.extend(second_language);
         accepted.dedup();
-        Ok(Some(Languages::new(&accepted, project)))
+        Ok(Some(Languages::new(&accepted, project_language)))
     }
 
     /// Decides on the language for the exercises that don't exist in the `accepted` ones.
@@ -92,8 +92,9 @@ impl LanguageOptions {
         current: Option<Language>,
     ) -> anyhow::Result<SecondLanguage> {
         let first = accepted[0];
-        let mut others = problem_languages(course);
-        others.sort_by_key(|it| it.is_rust());
+        let mut candidates = problem_languages(course);
+        // Rust is offered last.
+        candidates.sort_by_key(|it| it.is_rust());
 
         if let Some(name) = &self.problem_language {
             if name.eq_ignore_ascii_case(NONE) {
@@ -102,14 +103,14 @@ impl LanguageOptions {
             if accepted.len() > 1 {
                 bail_usage!("`--language` already has a list, so leave out `--problem-language`");
             }
-            return Ok(SecondLanguage::Chosen(find_language(name, &others)?));
+            return Ok(SecondLanguage::Chosen(find_language(name, &candidates)?));
         }
 
+        let has_second = accepted.len() > 1;
         // A script that names only Go has always been given a second language.
-        let is_enough = accepted.len() > 1
-            || others.contains(&first)
-            || (prompt::possible() && has_problems(course, first));
-        if is_enough {
+        let first_is_enough =
+            candidates.contains(&first) || (prompt::possible() && has_problems(course, first));
+        if has_second || first_is_enough {
             return Ok(SecondLanguage::Declined);
         }
         if let Some(current) = current
@@ -117,15 +118,16 @@ impl LanguageOptions {
         {
             return Ok(SecondLanguage::Chosen(current));
         }
-        if let [only] = others[..] {
+        if let [only] = candidates[..] {
             return Ok(SecondLanguage::Chosen(only));
         }
 
-        let rows = second_languages(course, first, &others);
+        let rows = second_languages(course, first, &candidates);
         let Some(index) = pick("And for the other exercises?", &rows)? else {
             return Ok(SecondLanguage::Canceled);
         };
-        Ok(match others.get(index) {
+        // The row after the languages declines them.
+        Ok(match candidates.get(index) {
             Some(&language) => SecondLanguage::Chosen(language),
             None => SecondLanguage::Declined,
         })
@@ -144,16 +146,18 @@ pub(crate) fn switch(
     choice: Languages,
     format: CalendarFormat,
 ) -> anyhow::Result<()> {
-    let old = context.store.progress().languages.base();
-    let problems = about_problems(&context.course, &choice);
-    let mut sentences = vec![problems.unwrap_or_else(|advice| advice)];
-    if choice.base() != old {
+    let old_language = context.store.progress().languages.base();
+    // Either result is a sentence about the coding problems.
+    let (Ok(sentence) | Err(sentence)) = about_problems(&context.course, &choice);
+    let mut sentences = vec![sentence];
+    if choice.base() != old_language {
         sentences.push(format!(
-            "Your passes still count, and your {old} code is kept."
+            "Your passes still count, and your {old_language} code is kept."
         ));
     }
 
-    sentences.extend(context.choose_languages(choice)?);
+    let notes = context.choose_languages(choice)?;
+    sentences.extend(notes);
     if !prompt::possible() {
         backlings_workspace::install_former_versions(context)?;
     }

@@ -42,16 +42,28 @@ pub(crate) fn for_workspace(
         dir => PathBuf::from(dir),
     };
 
-    let Err(error) = Bundle::folder(&old_dir) else {
-        return open(Some(global.track.as_deref().unwrap_or(&old_dir)));
-    };
+    match Bundle::folder(&old_dir) {
+        Ok(_) => open(Some(global.track.as_deref().unwrap_or(&old_dir))),
+        Err(error) => open_moved(workspace, store, global, &old_dir, &error.to_string()),
+    }
+}
 
+/// Finds and loads a course that is no longer in `old_dir`, as `error` says, and saves its location.
+fn open_moved(
+    workspace: &Workspace,
+    store: &mut Store,
+    global: &Global,
+    old_dir: &Path,
+    error: &str,
+) -> anyhow::Result<Course> {
     log::info!("the course is no longer in {}", old_dir.display());
-    let found = global
-        .track
-        .clone()
-        .or_else(|| workspace.find_course(&old_dir));
-    let dir = found.or_else(|| prompt_location(&old_dir)).with_context(|| {
+    let new_dir = match &global.track {
+        Some(dir) => Some(dir.clone()),
+        None => workspace
+            .find_course(old_dir)
+            .or_else(|| prompt_location(old_dir)),
+    };
+    let dir = new_dir.with_context(|| {
         format!(
             "{error}. If the course has moved, run `backlings --track DIR list` once to save its \
              new location"

@@ -65,19 +65,15 @@ pub(crate) fn created(
     }))
 }
 
-/// Opens the given workspace.
+/// Opens the given workspace, repairs damaged state and migrates what earlier releases wrote.
 fn at(workspace: Workspace, global: &Global, cwd: PathBuf) -> anyhow::Result<Context> {
     let mut store = open_store(&workspace)?;
     let course = load_course::for_workspace(&workspace, &mut store, global)?;
 
-    workspace
-        .repair_state(&course, &store)
-        .iter()
-        .for_each(output::note);
-    workspace
-        .recover_projects(&course)
-        .iter()
-        .for_each(output::note);
+    let repair_notes = workspace.repair_state(&course, &store);
+    repair_notes.iter().for_each(output::note);
+    let recovery_notes = workspace.recover_projects(&course);
+    recovery_notes.iter().for_each(output::note);
 
     let mut context = Context {
         invocation: describe_invocation(&workspace, global),
@@ -89,7 +85,9 @@ fn at(workspace: Workspace, global: &Global, cwd: PathBuf) -> anyhow::Result<Con
 
     context.follow_renames();
     let mut errors = Vec::new();
-    errors.extend(context.open_in_languages().err());
+    if let Err(error) = context.open_in_languages() {
+        errors.push(error);
+    }
     errors.extend(migrate(&mut context));
     for error in &errors {
         output::note(output::describe_error(error));
@@ -123,12 +121,13 @@ fn describe_invocation(workspace: &Workspace, global: &Global) -> Invocation {
     let dir = current_dir().ok();
 
     let mut options = Vec::new();
-    if let Some(path) = &global.workspace
-        && !dir
+    if let Some(path) = &global.workspace {
+        let is_found_anyway = dir
             .as_ref()
-            .is_some_and(|dir| is_found_from(dir, workspace))
-    {
-        options.push(format!("-C {}", invocation::quoted(path)));
+            .is_some_and(|dir| is_found_from(dir, workspace));
+        if !is_found_anyway {
+            options.push(format!("-C {}", invocation::quoted(path)));
+        }
     }
     if let Some(path) = &global.track {
         options.push(format!("--track {}", invocation::quoted(path)));

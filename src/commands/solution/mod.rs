@@ -17,7 +17,8 @@ use super::shared::options::Global;
 use super::shared::{interview_help, open, project};
 
 pub(crate) fn run(global: &Global, options: &Options) -> anyhow::Result<()> {
-    let mut context = if options.diff || options.take {
+    let uses_learners_code = options.diff || options.take;
+    let mut context = if uses_learners_code {
         open::for_editing(global)?
     } else {
         open::context(global)?
@@ -27,11 +28,13 @@ pub(crate) fn run(global: &Global, options: &Options) -> anyhow::Result<()> {
     let language = check_options(&context, &exercise, has_passed, options)?;
 
     // An incident's solution depends on the cause that is drawn when it is installed.
-    if options.diff || options.take || exercise.is_incident() {
+    if uses_learners_code || exercise.is_incident() {
         context
             .workspace
             .install_version(&context.course, &exercise)?;
     }
+
+    // A pass doesn't unlock the solution of a review that has a different cause.
     let exercise = context.workspace.variant(&exercise)?;
     let is_done = has_passed && !has_new_cause(&exercise, context.store.progress());
     require_unlocked(&exercise, is_done || options.spoil)?;
@@ -85,6 +88,8 @@ fn print_answer(context: &Context, exercise: &Exercise) -> anyhow::Result<()> {
     Ok(())
 }
 
+/// Prints the solution or, with `--take`, puts it in the learner's project. Only a project has a
+/// `language`.
 fn print_or_take(
     context: &mut Context,
     exercise: &Exercise,
@@ -111,7 +116,8 @@ fn print_or_take(
         None => text(context, exercise, options.diff)?,
     };
     // A ticket's fix says little without the explanation of how to find it.
-    if (is_done || exercise.is_ticket()) && !options.diff {
+    let wants_explanation = is_done || exercise.is_ticket();
+    if wants_explanation && !options.diff {
         text.push('\n');
         text += &rendered(&afterword.with_answer_command(&exercise.name));
     }

@@ -1,6 +1,6 @@
 //! `backlings solution STAGE`: shows the reference's changes for a stage, or takes its code.
 
-use backlings_base::exit::bail_usage;
+use backlings_base::exit::{UsageError, bail_usage};
 use backlings_base::paths;
 use backlings_course::{Exercise, Language};
 use backlings_study::note::Audience;
@@ -17,45 +17,67 @@ pub(super) fn language(
     stage: &Exercise,
     options: &Options,
 ) -> anyhow::Result<Language> {
-    let course = &context.course;
     let fallback = context
         .project(stage)
         .reference_language(context.store.progress());
-    let wanted = match &options.language {
-        Some(name) => {
-            let project = project::required_for(course, stage, "--language")?;
-            project::language(project, name)?
-        }
-        None => context
-            .workspace
-            .project_language(stage)
-            .unwrap_or(fallback),
-    };
 
-    let is_named = options.language.is_some();
-    if !is_named && wanted == fallback {
+    if let Some(name) = &options.language {
+        let project = project::required_for(&context.course, stage, "--language")?;
+        let requested = project::language(project, name)?;
+        check_ticket_language(stage, requested, fallback, options)?;
+        if !context.course.has_reference(stage, requested) {
+            return Err(no_reference(stage, requested, fallback).into());
+        }
+        return Ok(requested);
+    }
+
+    let learners_language = context
+        .workspace
+        .project_language(stage)
+        .unwrap_or(fallback);
+    if learners_language == fallback {
         return Ok(fallback);
     }
 
-    let wanted_name = wanted.name();
-    let fallback_name = fallback.name();
-    if stage.is_ticket() && wanted != fallback && (options.take || options.diff) {
+    check_ticket_language(stage, learners_language, fallback, options)?;
+    if options.take && !may_switch_to(context, stage, fallback) {
+        return Err(no_reference(stage, learners_language, fallback).into());
+    }
+    output::note(format!(
+        "there is no {} reference for {}, so this is the {} one",
+        learners_language.name(),
+        stage.name,
+        fallback.name()
+    ));
+    Ok(fallback)
+}
+
+/// Rejects taking or comparing with a reference in another language than the ticket's.
+fn check_ticket_language(
+    stage: &Exercise,
+    language: Language,
+    ticket_language: Language,
+    options: &Options,
+) -> anyhow::Result<()> {
+    let uses_learners_code = options.take || options.diff;
+    if stage.is_ticket() && uses_learners_code && language != ticket_language {
         bail_usage!(
-            "{0} is in {fallback_name}; to switch, run `backlings reset {0} --language {wanted_name}`",
-            stage.name
+            "{0} is in {1}; to switch, run `backlings reset {0} --language {2}`",
+            stage.name,
+            ticket_language.name(),
+            language.name()
         );
     }
-    if is_named && course.has_reference(stage, wanted) {
-        return Ok(wanted);
-    }
+    Ok(())
+}
 
-    let missing = format!("there is no {wanted_name} reference for {}", stage.name);
-    if is_named || (options.take && !may_switch_to(context, stage, fallback)) {
-        let advice = format!("use `--language {fallback_name}` for the one in that language");
-        bail_usage!("{missing}; {advice}");
-    }
-    output::note(format!("{missing}, so this is the {fallback_name} one"));
-    Ok(fallback)
+fn no_reference(stage: &Exercise, language: Language, fallback: Language) -> UsageError {
+    UsageError(format!(
+        "there is no {} reference for {}; use `--language {}` for the one in that language",
+        language.name(),
+        stage.name,
+        fallback.name()
+    ))
 }
 
 /// Returns whether the learner writes `language`, and joins the project after `stage` with no work to lose.
@@ -98,13 +120,13 @@ pub(super) fn text(
         return Ok(diff::lines(&changes, &style).join("\n") + "\n");
     }
 
-    let yours = context.sources_without_opening(stage)?;
+    let learners_files = context.sources_without_opening(stage)?;
     let mut reference = context.course.reference_after(stage, language)?;
     reference.retain(|file| !file.name.ends_with(".lock"));
 
     let differences = reference
         .iter()
-        .map(|file| diff::with_solution(&yours, file, &style));
+        .map(|file| diff::with_solution(&learners_files, file, &style));
     Ok(differences.collect())
 }
 

@@ -64,25 +64,34 @@ pub(super) fn run(global: &Global, options: &Options) -> anyhow::Result<Exit> {
     Ok(Exit::passed_if(results.held))
 }
 
-fn measure(global: &Global, options: &Options, on: &mut dyn FnMut(&str)) -> anyhow::Result<Bench> {
+fn measure(
+    global: &Global,
+    options: &Options,
+    on_progress: &mut dyn FnMut(&str),
+) -> anyhow::Result<Bench> {
     // Benchmark the running executable, so the results describe this exact build.
     let program = std::env::current_exe()?;
 
     let mut rows = Vec::new();
     let mut sample = None;
     if let Some(name) = &options.project {
-        rows = measure_project(global, &program, name, options, on)?;
+        rows = measure_project(global, &program, name, options, on_progress)?;
     } else if let Some(plan) = options.sample.plan(options.quick) {
         let mut course = load_course::from_options(global)?;
         course.select_languages(|_| plan.language);
-        sample = Some(bench::sample::measure(&program, &course, &plan, on)?);
+        sample = Some(bench::sample::measure(
+            &program,
+            &course,
+            &plan,
+            on_progress,
+        )?);
     } else {
         let plan = if options.quick {
             Plan::QUICK
         } else {
             Plan::FULL
         };
-        rows = bench::run(&program, &plan, on)?;
+        rows = bench::run(&program, &plan, on_progress)?;
     }
 
     Ok(Bench {
@@ -100,7 +109,7 @@ fn measure_project(
     program: &Path,
     name: &str,
     options: &Options,
-    on: &mut dyn FnMut(&str),
+    on_progress: &mut dyn FnMut(&str),
 ) -> anyhow::Result<Vec<Row>> {
     use backlings_base::exit::bail_usage;
     use backlings_course::{Filter, Status};
@@ -116,9 +125,9 @@ fn measure_project(
 
     let runs = if options.quick { 1 } else { 3 };
     if options.parts {
-        return bench::parts::measure(program, &course, &stages, runs, on);
+        return bench::parts::measure(program, &course, &stages, runs, on_progress);
     }
-    bench::project::measure(program, &course, &stages, runs, on)
+    bench::project::measure(program, &course, &stages, runs, on_progress)
 }
 
 #[cfg(not(unix))]
@@ -175,17 +184,19 @@ fn print(results: &Bench) -> anyhow::Result<()> {
     lines.push(String::new());
 
     if results.debug_build {
-        let what = "This is a debug build, so the numbers are not representative. Use `cargo run \
+        let warning = "This is a debug build, so the numbers are not representative. Use `cargo run \
             --release -- dev bench`.";
-        lines.push(style.paint(Tone::Warn, what));
+        lines.push(style.paint(Tone::Warn, warning));
     }
-    if let Some(load) = results.load.filter(|load| *load > cores()) {
-        let what = format!(
+    if let Some(load) = results.load
+        && load > cores()
+    {
+        let warning = format!(
             "The machine is busy (load {load:.1} on {} cores), so times are inflated and ratios \
              and p95 values are noisy.",
             cores()
         );
-        lines.push(style.paint(Tone::Warn, what));
+        lines.push(style.paint(Tone::Warn, warning));
     }
     output::lines(lines)
 }

@@ -55,32 +55,34 @@ pub(super) fn lines(report: &SampleReport, style: &Style) -> Vec<String> {
 
 /// Lists the exercises from fastest to slowest.
 fn exercises(report: &SampleReport) -> Table {
-    let compared = |header| if report.other.is_some() { header } else { "" };
+    let if_compared = |header| if report.other.is_some() { header } else { "" };
     let mut table = Table::new([
         ("exercise (times in ms)", Column::Left),
         ("compiler", Column::Right),
         ("tests", Column::Right),
         ("total", Column::Right),
-        (compared("other"), Column::Right),
-        (compared("ratio"), Column::Right),
+        (if_compared("other"), Column::Right),
+        (if_compared("ratio"), Column::Right),
     ]);
 
     let mut exercises: Vec<_> = report.this.exercises.iter().enumerate().collect();
     exercises.sort_by(|(_, one), (_, two)| one.total_ms.total_cmp(&two.total_ms));
     for (index, times) in exercises {
-        let other = report
-            .other
-            .as_ref()
-            .map(|other| other.exercises[index].total_ms);
+        let mut other_total = String::new();
+        let mut ratio = String::new();
+        if let Some(other) = &report.other {
+            let other_ms = other.exercises[index].total_ms;
+            other_total = format!("{other_ms:.0}");
+            ratio = format!("{:.2}", times.total_ms / other_ms);
+        }
+
         table.row([
             times.name.clone(),
             format!("{:.0}", times.compile_ms),
             format!("{:.0}", times.tests_ms),
             format!("{:.0}", times.total_ms),
-            other.map_or_else(String::new, |other| format!("{other:.0}")),
-            other.map_or_else(String::new, |other| {
-                format!("{:.2}", times.total_ms / other)
-            }),
+            other_total,
+            ratio,
         ]);
     }
     table

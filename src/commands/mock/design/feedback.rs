@@ -52,10 +52,10 @@ pub(super) fn report_lines(report: &Report, reveal: bool) -> Vec<String> {
 /// Ends the interview, records the result and returns the feedback.
 pub(crate) fn end(context: &Context, mock: &Mock) -> anyhow::Result<Vec<String>> {
     let mock = context.mocks().end_design(mock)?;
-    let took = mock.used().as_secs();
+    let seconds = mock.used().as_secs();
     let mut lines = vec![format!(
         "You took {} (target: {}).",
-        text::hours(u64::try_from(took).unwrap_or(0)),
+        text::hours(u64::try_from(seconds).unwrap_or(0)),
         count(mock.minutes as usize, "minute")
     )];
 
@@ -65,12 +65,13 @@ pub(crate) fn end(context: &Context, mock: &Mock) -> anyhow::Result<Vec<String>>
     }
 
     let problem = DesignProblem::load(&context.course, mock.design_name())?;
-    let (report, blank) = context.mocks().design(&mock, &problem).finish()?;
-    if blank {
+    let (report, is_blank) = context.mocks().design(&mock, &problem).finish()?;
+    if is_blank {
         lines.push("You didn't write anything, so this doesn't count as an attempt.".into());
     } else if let Some(report) = &report {
         lines.push(String::new());
-        lines.extend(report_lines(report, true));
+        let reveal = true;
+        lines.extend(report_lines(report, reveal));
     }
 
     let Some(material) = &problem.material else {

@@ -94,13 +94,15 @@ pub(super) fn run(context: &Context, name: &str) -> anyhow::Result<Exit> {
         return Ok(Exit::Passed);
     }
 
-    if !run_steps(context, &mock, &problem)? {
+    let is_complete = run_steps(context, &mock, &problem)?;
+    if !is_complete {
         return Ok(Exit::Passed);
     }
     output::lines([""])?;
     output::lines(end(context, &mock)?)?;
 
     if problem.material.is_some() {
+        // The feedback ends by suggesting `backlings mock review`.
         output::lines(["Press Enter to do that now, or Esc to do it later."])?;
         if prompt::enter()? {
             return review(context, Some(name), None);
@@ -131,8 +133,11 @@ fn run_steps(context: &Context, mock: &Mock, problem: &DesignProblem) -> anyhow:
     for (index, step) in problem.steps.iter().enumerate() {
         interview.reveal_steps(index + 1)?;
         let instructions = step_lines(context, mock, problem, index);
-        let is_finished = show_step(&response, &instructions)?
-            && wait_with_timer(&context.workspace, mock, &mut stopwatch, step)?;
+        let mut is_finished = false;
+        let continues = show_step(&response, &instructions)?;
+        if continues {
+            is_finished = wait_with_timer(&context.workspace, mock, &mut stopwatch, step)?;
+        }
         if !is_finished {
             output::lines(paragraph(
                 "The interview is still in progress. Run `backlings mock ask` for the next step, \
@@ -178,21 +183,19 @@ fn response_lines(problem: &DesignProblem, step: &Step, report: Option<&Report>)
 /// wherever something would scroll off the screen. Returns `false` if the learner cancels.
 fn show_step(mut response: &[String], instructions: &[String]) -> anyhow::Result<bool> {
     // The prompt or the timer takes one row, and the cursor another.
-    let rows = usize::from(console::Term::stdout().size().0)
-        .saturating_sub(2)
-        .max(1);
+    let (terminal_rows, _) = console::Term::stdout().size();
+    let page_rows = usize::from(terminal_rows).saturating_sub(2).max(1);
+    let can_page = !backlings_ui::terminal::is_dumb();
 
-    while !backlings_ui::terminal::is_dumb()
-        && !response.is_empty()
-        && response.len() + instructions.len() > rows
-    {
-        // End the page at its last blank line.
-        let is_blank = |at: &usize| response.get(*at).is_none_or(String::is_empty);
-        let end = (1..=rows.min(response.len()))
-            .rfind(is_blank)
-            .unwrap_or(rows);
-        output::lines(&response[..end])?;
-        response = &response[end..];
+    while can_page && !response.is_empty() {
+        let fits_on_screen = response.len() + instructions.len() <= page_rows;
+        if fits_on_screen {
+            break;
+        }
+
+        let (page, later_pages) = response.split_at(page_length(response, page_rows));
+        output::lines(page)?;
+        response = later_pages;
 
         output::lines([Style::stdout().paint(Tone::Dim, "Press Enter to continue.")])?;
         if !prompt::enter()? {
@@ -202,6 +205,15 @@ fn show_step(mut response: &[String], instructions: &[String]) -> anyhow::Result
 
     output::lines(response.iter().chain(instructions))?;
     Ok(true)
+}
+
+/// Returns how many lines go on a page of `rows` rows. It ends before a blank line if it can.
+fn page_length(lines: &[String], rows: usize) -> usize {
+    if lines.len() <= rows {
+        return lines.len();
+    }
+    let last_blank_line = (1..=rows).rfind(|&index| lines[index].is_empty());
+    last_blank_line.unwrap_or(rows)
 }
 
 /// Shows what the interviewer says after the clarifying questions, and reveals the next step.
@@ -295,21 +307,21 @@ fn wait_with_timer(
 
     // A thread keeps the time until `stop` is dropped.
     let (stop, stopped) = mpsc::channel::<()>();
-    let done = thread::scope(|scope| {
+    let pressed_enter = thread::scope(|scope| {
         let bar = &bar;
         scope.spawn(move || {
-            let mut waiting = true;
-            while waiting {
+            let mut is_waiting = true;
+            while is_waiting {
                 bar.tick();
-                waiting = stopped.recv_timeout(TICK) == Err(RecvTimeoutError::Timeout);
+                is_waiting = stopped.recv_timeout(TICK) == Err(RecvTimeoutError::Timeout);
                 stopwatch.keep_time(&workspace.state_dir(), None, &mock.reloaded());
             }
         });
-        let done = prompt::enter();
+        let pressed_enter = prompt::enter();
         drop(stop);
-        done
+        pressed_enter
     });
 
     bar.finish_and_clear();
-    Ok(done?)
+    Ok(pressed_enter?)
 }

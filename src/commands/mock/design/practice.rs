@@ -16,9 +16,9 @@ pub(crate) fn practice(context: &Context, name: &str, spoil: bool) -> anyhow::Re
     };
 
     let sheet = PracticeSheet::new(&context.workspace, name);
-    let shown = context.workspace.display_path(&sheet.path);
+    let path = context.workspace.display_path(&sheet.path);
     if sheet.path.exists() {
-        return print_report(&shown, &sheet.check(material), spoil);
+        return print_report(&path, &sheet.check(material), spoil);
     }
 
     let command = format!("backlings mock practice {name}");
@@ -27,7 +27,7 @@ pub(crate) fn practice(context: &Context, name: &str, spoil: bool) -> anyhow::Re
         .blank_sheet(&problem.design.title, &command);
     sheet.create(&text)?;
 
-    output::lines([format!("Created {shown}")])?;
+    output::lines([format!("Created {path}")])?;
     output::lines(paragraph(&format!(
         "Its comments explain the syntax. Fill it in at your own pace, and run `{command}` to \
          check it. Add `--spoil` to see how the estimates are calculated. There is no clock, and \

@@ -165,10 +165,12 @@ fn ask(rubric: &Rubric, answers: &[Answer]) -> anyhow::Result<Option<Vec<usize>>
     ))?;
 
     let mut covered = Vec::new();
-    let mut numbers = 1..;
+    // The points are numbered across all levels.
+    let mut number = 0;
     for (title, points) in rubric.levels() {
         output::lines(heading(title))?;
-        for (point, number) in points.iter().zip(&mut numbers) {
+        for point in points {
+            number += 1;
             output::lines(point_lines(number, point))?;
             output::lines(quote_lines(answers, point))?;
             match prompt::yes_or_no("     Did you cover this?")? {
@@ -182,6 +184,7 @@ fn ask(rubric: &Rubric, answers: &[Answer]) -> anyhow::Result<Option<Vec<usize>>
     Ok(Some(covered))
 }
 
+/// Saves the learner's score for the `covered` points, and suggests the first ones that they missed.
 fn record(
     context: &Context,
     mock: &Mock,
