@@ -92,6 +92,7 @@ impl Canary {
         if workarounds.linker.is_some() {
             linkers.push(None);
         }
+        let first_candidates = linkers.len();
 
         let mut first_error = None;
         let mut tried = 0;
@@ -117,7 +118,7 @@ impl Canary {
 
             // Reading cargo's configuration is only necessary once the first candidates have
             // failed.
-            if tried == linkers.len() && linkers.len() <= 2 {
+            if tried == first_candidates {
                 let configured = configured_linkers(&self.toolchain, &self.dir);
                 linkers.extend(configured.into_iter().map(Some));
             }
