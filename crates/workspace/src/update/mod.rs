@@ -226,28 +226,26 @@ fn plan_exercises(workspace: &Workspace, course: &Course) -> anyhow::Result<Vec<
 /// Fails if a file can't be written. Earlier changes remain, and running the update again
 /// resumes it.
 pub fn update(context: &mut Context, plan: &Plan, notes: &mut Vec<String>) -> anyhow::Result<()> {
-    let workspace = &context.workspace;
-    let course = &context.course;
-    let store = &mut context.store;
-
     // `reset` has to return to the same language.
+    let starts = context.workspace.starts();
     for (name, files) in &plan.starters {
-        if let Some(stage) = course.exercise(name)
-            && !workspace.starts().has_begun(stage)
+        if let Some(stage) = context.course.exercise(name)
+            && !starts.has_begun(stage)
         {
-            workspace.starts().begin(stage, &files.clone().into())?;
+            starts.begin(stage, &files.clone().into())?;
         }
     }
 
     for changes in plan.changes.chunk_by(is_same_version) {
-        apply(workspace, course, changes, store, notes)?;
+        apply(context, changes, notes)?;
     }
-    for stage in plan
-        .starters
-        .iter()
-        .filter_map(|(name, _)| course.exercise(name))
-    {
-        assistants::configure_project(workspace, stage)?;
+
+    let workspace = &context.workspace;
+    let course = &context.course;
+    for (name, _) in &plan.starters {
+        if let Some(stage) = course.exercise(name) {
+            assistants::configure_project(workspace, stage)?;
+        }
     }
 
     for (path, text) in workspace.config_files() {
@@ -263,7 +261,7 @@ pub fn update(context: &mut Context, plan: &Plan, notes: &mut Vec<String>) -> an
     notes.extend(workspace.install_topic_readmes(course)?);
     notes.extend(workspace.install_shared_files(course)?);
     add_readme(workspace)?;
-    notes.extend(write_index(workspace, course, store)?);
+    notes.extend(write_index(workspace, course, &context.store)?);
     workspace.record_installed(course)
 }
 
@@ -405,52 +403,37 @@ fn retired(workspace: &Workspace, course: &Course) -> Vec<String> {
 
 /// Applies a rename, a retirement, or all changes to the files of one exercise or to the
 /// configuration files.
-fn apply(
-    workspace: &Workspace,
-    course: &Course,
-    changes: &[Change],
-    store: &mut Store,
-    notes: &mut Vec<String>,
-) -> anyhow::Result<()> {
-    match changes {
-        [Change::Rename { from, to }] => {
-            if let Some(exercise) = course.exercise(exercise_name(to)) {
-                notes.extend(workspace.rename(from, exercise, store)?);
-                let entry = Entry::event(Timestamp::now(), &exercise.name, Event::Update);
-                store.record(&entry)?;
-            }
+fn apply(context: &mut Context, changes: &[Change], notes: &mut Vec<String>) -> anyhow::Result<()> {
+    let workspace = &context.workspace;
+    let course = &context.course;
+    let store = &mut context.store;
+
+    if let [Change::Rename { from, to }] = changes {
+        if let Some(exercise) = course.exercise(exercise_name(to)) {
+            notes.extend(workspace.rename(from, exercise, store)?);
+            let entry = Entry::event(Timestamp::now(), &exercise.name, Event::Update);
+            store.record(&entry)?;
         }
-        [Change::Retire { dir }] => fs::remove_dir_all(workspace.base_dir(dir))?,
-        _ => write_files(workspace, course, changes, store, notes)?,
+    } else if let [Change::Retire { dir }] = changes {
+        fs::remove_dir_all(workspace.base_dir(dir))?;
+    } else if let Some(version) = changed_version(course, changes) {
+        // Merging the course's new wording into an inactive answer isn't a new edit.
+        let was_inactive = workspace.has_inactive_answer(course, &version);
+        update_exercise(workspace, &version, changes, store, notes)?;
+        workspace.mark_as_inactive(course, was_inactive.then_some(version))?;
+    } else {
+        for file in changes.iter().filter_map(|change| change.file("")) {
+            notes.extend(workspace.write_config_file(file)?);
+        }
     }
     Ok(())
 }
 
-fn write_files(
-    workspace: &Workspace,
-    course: &Course,
-    changes: &[Change],
-    store: &mut Store,
-    notes: &mut Vec<String>,
-) -> anyhow::Result<()> {
-    let target = changes.iter().find_map(Change::target);
-    let version = target.and_then(|target| {
-        course
-            .exercise(&target.exercise)?
-            .in_language(target.language)
-    });
-    let Some(exercise) = version else {
-        for file in changes.iter().filter_map(|change| change.file("")) {
-            notes.extend(workspace.write_config_file(file)?);
-        }
-        return Ok(());
-    };
-
-    // Merging the course's new wording into an inactive answer isn't a new edit.
-    let is_inactive = workspace.has_inactive_answer(course, &exercise);
-    update_exercise(workspace, &exercise, changes, store, notes)?;
-    workspace.mark_as_inactive(course, is_inactive.then_some(exercise))?;
-    Ok(())
+/// Returns the version whose files `changes` write, or `None` if they belong to no exercise.
+fn changed_version(course: &Course, changes: &[Change]) -> Option<Exercise> {
+    let target = changes.iter().find_map(Change::target)?;
+    let exercise = course.exercise(&target.exercise)?;
+    exercise.in_language(target.language)
 }
 
 fn update_exercise(
