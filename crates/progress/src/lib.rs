@@ -64,5 +64,6 @@ pub use storage::atomic_write::{replace, write_atomically};
 pub use storage::disk::{Disk, Item, Lock, RealDisk, Stat, sync_tree};
 pub use storage::git_merge::{is_marker as is_conflict_marker, toml_sides};
 pub use storage::lock::locks_work;
+pub use storage::paths::Paths as StatePaths;
 pub use storage::state_file::{StateData, StateDir, StateFile, dir_copy_notices};
 pub use store::{Code, Passed, SnapshotLog, Store, Undoable, WasReset};

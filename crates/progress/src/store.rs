@@ -26,7 +26,7 @@ use super::operation::Operation;
 use super::revisions::{Revision, RevisionsDir, Tested};
 use super::snapshots::{self, Snapshot, SnapshotContents};
 use super::state::Progress;
-use super::storage::browsing::{self, Opened};
+use super::storage::browsing::Opened;
 use super::storage::disk::{Disk, Lock, RealDisk};
 use super::storage::lock;
 use super::storage::paths::Paths;
@@ -388,7 +388,8 @@ impl Store {
         let dir = self.revisions_dir(folder)?;
 
         let _lock = self.lock()?;
-        browsing::create_local_dir(&*self.disk, &self.paths)
+        self.paths
+            .create_local_dir(&*self.disk)
             .and_then(|()| dir.add(tested, contents))
             .map_err(StateError::io("write", &dir.0))
     }

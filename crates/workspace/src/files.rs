@@ -142,7 +142,7 @@ impl Workspace {
     /// Returns a one-time warning if the file system doesn't support locks.
     pub(super) fn filesystem_warning(&self) -> Option<String> {
         let marker = self.state().join("cache").join("told-of-locks");
-        if marker.exists() || locks_work(&self.state().join("lock")) {
+        if marker.exists() || locks_work(&self.state_paths().lock) {
             return None;
         }
         write(&marker, b"").ok()?;

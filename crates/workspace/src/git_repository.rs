@@ -7,8 +7,9 @@ use anyhow::Context as _;
 use backlings_base::fs_util::save;
 use backlings_base::logging::LogError;
 use backlings_base::supervise::{self, git};
+use backlings_progress::RealDisk;
 
-use super::{STATE, Workspace, resolved};
+use super::{Workspace, resolved};
 
 const FIRST_COMMIT_MESSAGE: &str = "Add the backlings workspace";
 
@@ -54,15 +55,17 @@ impl Workspace {
 
     /// Records that the learner has decided about a repository, so that none is offered again.
     pub fn record_repository_choice(&self) -> anyhow::Result<()> {
-        let file = self.repository_choice_file();
-
         // The choice only applies to this copy of the workspace.
-        save(&file.with_file_name(".gitignore"), "*\n")?;
-        save(&file, "")
+        let paths = self.state_paths();
+        paths
+            .create_local_dir(&RealDisk)
+            .with_context(|| format!("cannot write {}", paths.local.display()))?;
+
+        save(&self.repository_choice_file(), "")
     }
 
     fn repository_choice_file(&self) -> PathBuf {
-        self.state().join("local").join("no-git-offer")
+        self.state_paths().local.join("no-git-offer")
     }
 
     /// Runs `git init`.
@@ -132,7 +135,7 @@ impl Workspace {
         };
 
         // Checking one file first saves listing thousands in a workspace that is tracked.
-        let progress = format!("{STATE}/progress.toml");
+        let progress = self.relative_path(&self.state_paths().progress);
         if query(&["check-ignore", "--quiet", &progress]).is_none() {
             return false;
         }

@@ -119,6 +119,7 @@ use std::path::{Path, PathBuf};
 
 use backlings_base::paths;
 use backlings_course::{Course, Exercise};
+use backlings_progress::StatePaths;
 
 /// The name of the state directory, where backlings stores its own files in a workspace.
 pub const STATE: &str = ".backlings";
@@ -153,6 +154,11 @@ impl Workspace {
     /// Returns the path of the state directory.
     pub fn state(&self) -> PathBuf {
         self.root.join(STATE)
+    }
+
+    /// Returns the paths of the progress store's files.
+    fn state_paths(&self) -> StatePaths {
+        StatePaths::of(&self.state())
     }
 
     /// Formats an absolute path for a message (see [`paths::shown`]).

@@ -52,7 +52,8 @@ impl Presence {
 
     /// Returns the files that hold the progress.
     pub fn progress_files(&self) -> [PathBuf; 2] {
-        ["progress.toml", "history.jsonl"].map(|name| self.workspace.state().join(name))
+        let paths = self.workspace.state_paths();
+        [paths.progress, paths.history]
     }
 
     /// Returns whether the workspace has ever been found to be gone.

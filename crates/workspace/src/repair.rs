@@ -2,7 +2,7 @@
 
 use backlings_base::logging::LogError;
 use backlings_course::Course;
-use backlings_progress::{Notice, QuizLog, StateDir, Store, dir_copy_notices};
+use backlings_progress::{Notice, QuizLog, StateDir, StatePaths, Store, dir_copy_notices};
 
 use super::Workspace;
 
@@ -22,7 +22,7 @@ impl Workspace {
         for dir in [self.state(), mocks.dir(), self.state().join("attempts")] {
             notices.extend(dir_copy_notices(&dir, |copy| {
                 // A similar name alone doesn't make a directory a copy of the whole state.
-                dir == self.state() && !copy.join("progress.toml").exists()
+                dir == self.state() && !StatePaths::of(copy).progress.exists()
             }));
         }
 

@@ -1,8 +1,6 @@
 //! Keeps what merely looking at the course changes, such as the current exercise, out of the files
 //! that Git tracks. It moves into the history along with the learner's next real change.
 
-use std::io;
-
 use backlings_base::logging::LogError;
 use jiff::Timestamp;
 use serde::{Deserialize, Serialize};
@@ -62,22 +60,9 @@ impl Browsing {
     /// Writes the file. The caller must hold the lock.
     pub(crate) fn save(&self, disk: &dyn Disk, paths: &Paths) -> Result<(), StateError> {
         let save = || {
-            create_local_dir(disk, paths)?;
+            paths.create_local_dir(disk)?;
             atomic_write::replace_without_sync(disk, &paths.browsing, &serde_json::to_vec(self)?)
         };
         save().map_err(StateError::io("write", &paths.browsing))
     }
-}
-
-/// Creates the directory for the state that stays on this computer.
-pub(crate) fn create_local_dir(disk: &dyn Disk, paths: &Paths) -> io::Result<()> {
-    let ignore = paths.local.join(".gitignore");
-    if atomic_write::find(disk, &ignore)?.is_some() {
-        return Ok(());
-    }
-
-    if !atomic_write::is_dir(disk, &paths.local) {
-        disk.create_dir(&paths.local)?;
-    }
-    atomic_write::replace_without_sync(disk, &ignore, b"*\n")
 }

@@ -1,7 +1,12 @@
 //! The paths of the files in the state directory.
 
+use std::io;
 use std::path::{Path, PathBuf};
 
+use super::atomic_write;
+use super::disk::Disk;
+
+/// The paths in one state directory.
 #[derive(Clone, Debug)]
 pub struct Paths {
     pub dir: PathBuf,
@@ -26,5 +31,18 @@ impl Paths {
             browsing: local.join("browsing.json"),
             local,
         }
+    }
+
+    /// Creates the directory for the state that stays on this computer, and has Git ignore it.
+    pub fn create_local_dir(&self, disk: &dyn Disk) -> io::Result<()> {
+        let ignore = self.local.join(".gitignore");
+        if atomic_write::find(disk, &ignore)?.is_some() {
+            return Ok(());
+        }
+
+        if !atomic_write::is_dir(disk, &self.local) {
+            disk.create_dir(&self.local)?;
+        }
+        atomic_write::replace_without_sync(disk, &ignore, b"*\n")
     }
 }
