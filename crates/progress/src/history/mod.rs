@@ -236,6 +236,15 @@ impl<'a> Entry<'a> {
         let again = self.is(Event::Restore) && !self.passed_at.is_empty();
         self.passed() || self.is(Event::Reopen) || self.is(Event::Review) || again
     }
+
+    /// Returns whether applying the entry can change the progress at all. A failed attempt can't,
+    /// unless it counts passed parts.
+    pub(super) fn may_change_progress(&self) -> bool {
+        self.affects_progress()
+            || self.is(Event::Hint)
+            || self.is(Event::Reset)
+            || self.parts.is_some()
+    }
 }
 
 /// A line as it is read from the file.
@@ -266,13 +275,7 @@ impl Line<'_> {
 
     /// Gives a line of an earlier release an ID, if it may change the progress.
     fn implied_details(&self) -> Option<Details> {
-        let entry = &self.entry;
-        let may_change_progress = entry.affects_progress()
-            || entry.is(Event::Hint)
-            || entry.is(Event::Reset)
-            || entry.parts.is_some();
-
-        may_change_progress.then(|| Details {
+        self.entry.may_change_progress().then(|| Details {
             id: id_of(self.text.as_bytes()),
             ..Details::default()
         })

@@ -58,26 +58,37 @@ impl Transaction {
     /// Adds a record, and applies it to the progress.
     pub(super) fn log(&mut self, record: impl Into<Record>) {
         let mut record: Record = record.into();
-        let before = self.progress.clone();
-        self.progress.apply(&record);
+        record.details.after = Some(self.head.clone());
+        record.details.operation.clone_from(&self.operation);
 
-        let details = &mut record.details;
-        details.after = Some(self.head.clone());
-        if self.operation.is_some() {
-            details.operation.clone_from(&self.operation);
-            details.changes = diff(&before, &self.progress);
-        } else {
-            // Only `undo` needs the old values, and that of an interview plan is large.
-            for change in &mut details.changes {
-                change.from = Value::Null;
-            }
-        }
-
-        if self.progress != before || details.is_needed_later() {
+        let has_changed_progress = self.apply(&mut record);
+        if has_changed_progress || record.details.is_needed_later() {
             record.assign_id();
             self.head.clone_from(&record.details.id);
         }
         self.records.push(record);
+    }
+
+    /// Applies a record, and leaves it with the changes that the history should store. Returns whether
+    /// the progress has changed.
+    fn apply(&mut self, record: &mut Record) -> bool {
+        // Most records are failed attempts, which aren't worth a copy of the progress.
+        if !record.entry.may_change_progress() && record.details.changes.is_empty() {
+            return false;
+        }
+
+        let before = self.progress.clone();
+        self.progress.apply(record);
+
+        if self.operation.is_some() {
+            record.details.changes = diff(&before, &self.progress);
+        } else {
+            // Only `undo` needs the old values, and that of an interview plan is large.
+            for change in &mut record.details.changes {
+                change.from = Value::Null;
+            }
+        }
+        self.progress != before
     }
 
     /// Logs whatever `change` does to the progress.
