@@ -17,7 +17,8 @@ use jiff::{SignedDuration, Timestamp, ToSpan};
 use serde::{Deserialize, Serialize};
 
 use super::change::Key;
-use super::history::{self, Entry, Event, Line, Names};
+use super::history::{self, Entry, Event, Line};
+use super::state::Names;
 use super::storage::atomic_write::{self, log_unless_missing, replace_without_sync};
 use super::storage::disk::{Disk, RealDisk};
 

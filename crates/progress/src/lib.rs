@@ -49,7 +49,7 @@ mod tests;
 
 pub use activity::{Activity, Round};
 pub use error::{Notice, StateError};
-pub use history::{Entry, Event, Names};
+pub use history::{Entry, Event};
 pub use interview_plan::{Adjustment, InterviewPlan, Task, TaskKind};
 pub use languages::Languages;
 pub use operation::{Operation, OperationKind};
@@ -59,7 +59,7 @@ pub use revisions::{Revision, Tested};
 pub use saved_code::Results;
 pub use snapshots::{Snapshot, SnapshotContents};
 pub use spaced_repetition::{Due, due};
-pub use state::{FirstProject, KeptPlaces, Plan, Progress};
+pub use state::{FirstProject, KeptPlaces, Names, Plan, Progress};
 pub use storage::atomic_write::{replace, write_atomically};
 pub use storage::disk::{Disk, Item, Lock, RealDisk, Stat, sync_tree};
 pub use storage::git_merge::{is_marker as is_conflict_marker, toml_sides};

@@ -5,8 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use serde::{Deserialize, Serialize};
 
 use crate::done::Done;
-use crate::history::Names;
-use crate::state::Progress;
+use crate::state::{Names, Progress};
 
 #[derive(Clone, Debug, Serialize, Deserialize)]
 pub(crate) struct SavedCode {

@@ -8,10 +8,11 @@ use jiff::civil::Date;
 use serde::{Deserialize, Serialize, Serializer};
 
 use super::done::Done;
-use super::history::record::Record;
-use super::history::{Entry, Event};
 use super::interview_plan::InterviewPlan;
 use super::languages::Languages;
+
+/// Maps former exercise names to current ones.
+pub type Names = BTreeMap<String, String>;
 
 /// The learner's results and settings. Unknown keys and exercise names are preserved.
 #[derive(Clone, Debug, Default, PartialEq, Serialize)]
@@ -141,34 +142,6 @@ impl Plan {
 }
 
 impl Progress {
-    /// Applies a record of the history, whether it is new or replayed.
-    pub(super) fn apply(&mut self, record: &Record) {
-        let entry = &record.entry;
-        let name: &str = &entry.exercise;
-
-        self.follow_parts(entry);
-        if let Some(done) = entry.pass() {
-            self.pass(name, done.at, &done.hash);
-        } else if let Some(done) = entry.restored_pass() {
-            self.restore_pass(name, done);
-        } else if entry.is(Event::Reopen) {
-            self.reopen(name);
-        } else if entry.is(Event::Review) {
-            if let Some(at) = entry.time()
-                && self.is_done(name)
-            {
-                self.begin_review(name, at);
-            }
-        } else if entry.is(Event::Hint)
-            && let Some(shown) = entry.shown
-            && shown > self.hints_shown(name)
-        {
-            self.hints.insert(name.to_string(), shown);
-        }
-
-        self.set_all(&record.details.changes);
-    }
-
     /// Returns whether an exercise is done.
     pub fn is_done(&self, name: &str) -> bool {
         self.done.contains_key(name)
@@ -218,18 +191,9 @@ impl Progress {
         self.parts.get(name).copied().unwrap_or(0)
     }
 
-    fn pass_parts(&mut self, name: &str, passed: usize) {
+    pub(super) fn pass_parts(&mut self, name: &str, passed: usize) {
         if passed > self.parts_passed(name) {
             self.parts.insert(name.to_string(), passed);
-        }
-    }
-
-    /// Applies a history entry to the passed parts.
-    pub(super) fn follow_parts(&mut self, entry: &Entry<'_>) {
-        if entry.affects_progress() || entry.is(Event::Reset) {
-            self.parts.remove(&*entry.exercise);
-        } else if let Some(passed) = entry.parts {
-            self.pass_parts(&entry.exercise, passed);
         }
     }
 
@@ -250,7 +214,7 @@ impl Progress {
     }
 
     /// Restores the pass that an exercise had before it was reset.
-    fn restore_pass(&mut self, name: &str, done: Done) {
+    pub(super) fn restore_pass(&mut self, name: &str, done: Done) {
         self.review.remove(name);
         self.done.entry(name.to_string()).or_insert(done);
     }

@@ -1,11 +1,12 @@
 //! `history.jsonl`, an append-only log with one JSON object per line. It has every verdict and every
 //! change to the progress.
 
+mod apply;
 pub(crate) mod graph;
 pub(crate) mod record;
 
 use std::borrow::Cow;
-use std::collections::{BTreeMap, HashSet};
+use std::collections::HashSet;
 use std::hash::{BuildHasher, RandomState};
 use std::io::{self, BufRead, BufReader, Read};
 use std::path::Path;
@@ -17,6 +18,7 @@ use serde::{Deserialize, Serialize};
 
 use super::done::Done;
 use super::id::id_of;
+use super::state::Names;
 use super::storage::disk::Disk;
 use super::storage::{atomic_write, git_merge};
 use record::{Details, Record};
@@ -27,9 +29,6 @@ const MAX_LINE_BYTES: usize = 2 * 1024 * 1024;
 
 /// The number of bytes that [`tail`] returns.
 const TAIL_BYTES: u64 = 120;
-
-/// Maps former exercise names to current ones.
-pub type Names = BTreeMap<String, String>;
 
 /// A history event other than a verdict.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

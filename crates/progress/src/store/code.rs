@@ -10,11 +10,11 @@ use jiff::Timestamp;
 use super::transaction::Transaction;
 use super::{Passed, Store};
 use crate::error::{Notice, StateError};
+use crate::history::Entry;
 use crate::history::record::{Details, Record};
-use crate::history::{Entry, Names};
 use crate::saved_code::{Results, SavedCode};
 use crate::snapshots::{self, Snapshot, SnapshotContents};
-use crate::state::Progress;
+use crate::state::{Names, Progress};
 
 /// The learner's code for an exercise or a project.
 pub struct Code<'a> {

@@ -6,8 +6,8 @@ use super::Store;
 use crate::done::Done;
 use crate::error::StateError;
 use crate::history::record::Record;
-use crate::history::{Entry, Event, Names};
-use crate::state::Progress;
+use crate::history::{Entry, Event};
+use crate::state::{Names, Progress};
 
 impl Store {
     /// Logs that an unfinished snapshot was restored, with the parts that had passed when its files

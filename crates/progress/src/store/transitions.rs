@@ -5,7 +5,8 @@ use jiff::Timestamp;
 use super::Store;
 use crate::done::Done;
 use crate::error::StateError;
-use crate::history::{Entry, Event, Names};
+use crate::history::{Entry, Event};
+use crate::state::Names;
 
 /// An exercise whose code was reset.
 pub struct WasReset {

@@ -12,10 +12,10 @@ use super::transaction::Transaction;
 use crate::change::{Change, Key, diff, json};
 use crate::error::StateError;
 use crate::history::record::{Details, Record};
-use crate::history::{Entry, Event, Names};
+use crate::history::{Entry, Event};
 use crate::merge::Side;
 use crate::operation::Operation;
-use crate::state::Progress;
+use crate::state::{Names, Progress};
 
 /// An operation that hasn't been undone.
 #[derive(Clone, Debug)]

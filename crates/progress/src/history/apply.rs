@@ -1,0 +1,44 @@
+//! What each record of the history does to the progress.
+
+use super::record::Record;
+use super::{Entry, Event};
+use crate::state::Progress;
+
+impl Progress {
+    /// Applies a record of the history, whether it is new or replayed.
+    pub(crate) fn apply(&mut self, record: &Record) {
+        let entry = &record.entry;
+        let name: &str = &entry.exercise;
+
+        self.follow_parts(entry);
+        if let Some(done) = entry.pass() {
+            self.pass(name, done.at, &done.hash);
+        } else if let Some(done) = entry.restored_pass() {
+            self.restore_pass(name, done);
+        } else if entry.is(Event::Reopen) {
+            self.reopen(name);
+        } else if entry.is(Event::Review) {
+            if let Some(at) = entry.time()
+                && self.is_done(name)
+            {
+                self.begin_review(name, at);
+            }
+        } else if entry.is(Event::Hint)
+            && let Some(hints_shown) = entry.shown
+            && hints_shown > self.hints_shown(name)
+        {
+            self.hints.insert(name.to_string(), hints_shown);
+        }
+
+        self.set_all(&record.details.changes);
+    }
+
+    /// Applies a history entry to the passed parts.
+    pub(crate) fn follow_parts(&mut self, entry: &Entry<'_>) {
+        if entry.affects_progress() || entry.is(Event::Reset) {
+            self.parts.remove(&*entry.exercise);
+        } else if let Some(passed) = entry.parts {
+            self.pass_parts(&entry.exercise, passed);
+        }
+    }
+}
