@@ -18,6 +18,8 @@ mod error;
 mod evidence;
 mod export;
 mod files;
+#[cfg(test)]
+mod fixture;
 mod formatting;
 mod generated;
 mod git_repository;

@@ -164,3 +164,36 @@ fn from_former_roadmaps(context: &mut Context) -> anyhow::Result<()> {
     was_saved(saved)?;
     Ok(())
 }
+
+#[cfg(test)]
+mod tests {
+    use std::time::Duration;
+
+    use super::*;
+    use crate::fixture;
+
+    #[test]
+    fn a_failed_migration_is_reported_and_tried_again() {
+        let (_dir, mut context) = fixture::context();
+        let history = context.workspace.state_paths().history;
+        context.store.set_lock_timeout(Duration::ZERO);
+
+        let lock = context.workspace.state_dir().lock().unwrap();
+        let errors = migrate(&mut context);
+        assert_eq!(errors.len(), 1, "{errors:?}");
+        let note = format!("{:#}", errors[0]);
+        assert!(note.contains("could not be migrated"), "{note}");
+        assert!(note.contains("locked"), "{note}");
+        assert!(!history.exists());
+
+        drop(lock);
+        assert!(migrate(&mut context).is_empty());
+        assert!(history.exists());
+    }
+
+    #[test]
+    fn a_read_only_workspace_skips_a_migration_without_an_error() {
+        let error = io::Error::from(io::ErrorKind::ReadOnlyFilesystem);
+        assert!(!was_saved::<(), _>(Err(error)).unwrap());
+    }
+}
