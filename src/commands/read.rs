@@ -52,9 +52,10 @@ pub(crate) fn run(global: &Global, options: &Options) -> anyhow::Result<()> {
 
     let lines = chapter_lines(context, &word, topic, section)?;
     let id = section.id.clone();
-    context
+    let failure = context
         .workspace
         .record_reading(&context.course, &mut context.store, &id);
+    failure.iter().for_each(output::note);
     page(&lines)
 }
 

@@ -8,6 +8,7 @@ use backlings_ui::note;
 use backlings_workspace::{neutral_problem, revealed_parts};
 
 use super::effects::EffectRunner;
+use super::message::Message;
 use super::mode::Mode;
 use super::session::{Chapter, Details, Event, Notice, Source};
 
@@ -23,7 +24,10 @@ impl EffectRunner {
         let (topic, section) = course.section(id)?;
         let exercise = item.map(|item| self.exercise_list.exercise(item));
         let language = reading::language(course, self.store.progress(), section, exercise);
-        self.workspace.record_reading(course, &mut self.store, id);
+        if let Some(failure) = self.workspace.record_reading(course, &mut self.store, id) {
+            let event = Event::DeferredNotice(Notice::warn(failure));
+            let _ = self.tx.send(Message::Event(event));
+        }
         let chapter = self
             .workspace
             .chapter(course, self.progress(), (topic, section), language);

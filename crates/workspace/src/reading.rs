@@ -1,6 +1,5 @@
 //! Reads chapters, problem statements and explanations in the learner's language.
 
-use backlings_base::logging::LogError;
 use backlings_course::language_tabs::in_language;
 use backlings_course::{Course, CourseError, Language, Section, Topic, questions};
 use backlings_progress::{Progress, Store};
@@ -50,17 +49,22 @@ impl Workspace {
     }
 
     /// Records that the learner has opened a chapter, if their roadmap or their plan asks them to,
-    /// or if it has questions for the quiz.
-    pub fn record_reading(&self, course: &Course, store: &mut Store, section: &str) {
+    /// or if it has questions for the quiz. Returns a note if that fails, because reading must
+    /// work anyway.
+    pub fn record_reading(
+        &self,
+        course: &Course,
+        store: &mut Store,
+        section: &str,
+    ) -> Option<String> {
         let is_new = reading::is_unread(course, store.progress(), section)
             || (!store.progress().read.contains(section) && has_review_questions(course, section));
         let plan = store.progress().active_interview_plan(today());
         let is_in_plan = plan.is_some_and(|plan| !plan.read.contains(section));
         if !is_new && !is_in_plan {
-            return;
+            return None;
         }
 
-        // Reading must work even if the progress can't be written. Other operations report that.
         let recorded = store.browse(|progress| {
             if is_new {
                 progress.read.insert(section.into());
@@ -69,7 +73,8 @@ impl Workspace {
                 plan.read.insert(section.into());
             }
         });
-        recorded.log_error("recording that a chapter was read");
+        let error = recorded.err()?;
+        Some(format!("this chapter could not be marked as read: {error}"))
     }
 }
 
@@ -77,4 +82,37 @@ fn has_review_questions(course: &Course, section: &str) -> bool {
     let section = course.section(section);
     let chapter = section.and_then(|(topic, section)| course.chapter(topic, section).ok()?);
     chapter.is_some_and(|it| !questions::under(questions::REVIEW, &it).is_empty())
+}
+
+#[cfg(test)]
+mod tests {
+    use std::fs;
+
+    use backlings_course::Level;
+    use backlings_progress::InterviewPlan;
+
+    use super::*;
+    use crate::fixture;
+
+    #[test]
+    fn a_reading_that_cannot_be_recorded_has_a_note() {
+        let (_dir, mut context) = fixture::context();
+        let workspace = &context.workspace;
+        let course = &context.course;
+        let store = &mut context.store;
+        let plan = InterviewPlan::new(today(), today().tomorrow().unwrap(), 5, Level::Mid);
+        store
+            .update(|progress| progress.interview_plan = Some(plan))
+            .unwrap();
+
+        let obstacle = workspace.state_paths().local;
+        fs::write(&obstacle, "").unwrap();
+        let note = workspace.record_reading(course, store, "basics").unwrap();
+        assert!(note.contains("could not be marked as read"), "{note}");
+
+        fs::remove_file(&obstacle).unwrap();
+        assert_eq!(workspace.record_reading(course, store, "basics"), None);
+        let plan = store.progress().interview_plan.as_ref().unwrap();
+        assert!(plan.read.contains("basics"));
+    }
 }

@@ -3,7 +3,6 @@
 use std::fs;
 use std::path::{Path, PathBuf};
 
-use backlings_base::logging::LogError;
 use backlings_course::Scope;
 use backlings_progress::{StateError, Store, write_atomically};
 use backlings_study::interview::design::DesignProblem;
@@ -89,7 +88,7 @@ impl DesignInterview<'_> {
         let problem = self.problem;
         self.reveal_steps(problem.steps.len())?;
 
-        let report = self.check_whole_sheet();
+        let mut report = self.check_whole_sheet();
         let blank = self.is_blank();
         self.mocks.update_attempt(self.mock, |attempt| {
             attempt.blank = blank;
@@ -100,7 +99,11 @@ impl DesignInterview<'_> {
         if let Some(material) = &problem.material {
             self.add_file(MODEL_ANSWER, &model_answer(material))?;
             let sheet = self.dir.join(SHEET);
-            record_sheet(self.mocks.workspace, &problem.design.name, material, &sheet);
+            let failure =
+                record_sheet(self.mocks.workspace, &problem.design.name, material, &sheet);
+            if let Some(report) = &mut report {
+                report.notes.extend(failure);
+            }
         }
         Ok((report, blank))
     }
@@ -177,8 +180,11 @@ impl<'a> PracticeSheet<'a> {
 
     /// Checks the sheet, and records that for the interview plan.
     pub fn check(&self, material: &Material) -> Report {
-        record_sheet(self.workspace, self.design, material, &self.path);
-        check_file(self.workspace, &self.path, material, Scope::All)
+        let failure = record_sheet(self.workspace, self.design, material, &self.path);
+
+        let mut report = check_file(self.workspace, &self.path, material, Scope::All);
+        report.notes.extend(failure);
+        report
     }
 }
 
@@ -193,13 +199,19 @@ fn check_file(workspace: &Workspace, path: &Path, material: &Material, scope: Sc
     }
 }
 
-/// Records for the interview plan that a problem's sheet was checked, unless it is blank.
-fn record_sheet(workspace: &Workspace, name: &str, material: &Material, path: &Path) {
-    if !read_answer_file(path).is_ok_and(|text| !material.workload.is_blank(&text)) {
-        return;
+/// Records for the interview plan that a problem's sheet was checked, unless it is blank. Returns a note
+/// if the progress can't be written, because the check must work anyway.
+fn record_sheet(
+    workspace: &Workspace,
+    name: &str,
+    material: &Material,
+    path: &Path,
+) -> Option<String> {
+    let text = read_answer_file(path).ok()?;
+    if material.workload.is_blank(&text) {
+        return None;
     }
 
-    // The check must work even if the progress can't be written.
     let recorded = Store::open(&workspace.state()).and_then(|(mut store, _)| {
         store.update(|progress| {
             progress
@@ -208,5 +220,35 @@ fn record_sheet(workspace: &Workspace, name: &str, material: &Material, path: &P
                 .or_insert_with(backlings_study::today);
         })
     });
-    recorded.log_error("recording the capacity sheet");
+    let error = recorded.err()?;
+    Some(format!(
+        "this check could not be recorded in your progress: {error}"
+    ))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::fixture;
+
+    const MATERIAL: &str = "rubric = { mid = [], senior = [] }\n\
+        workload = { availability = 0.99, machines = 1, flow = [] }";
+
+    #[test]
+    fn a_check_that_cannot_be_recorded_has_a_note() {
+        let (_dir, context) = fixture::context();
+        let material: Material = toml::from_str(MATERIAL).unwrap();
+        let sheet = PracticeSheet::new(&context.workspace, "chat");
+        sheet.create("an answer\n").unwrap();
+        let has_note = |report: Report| {
+            let mut notes = report.notes.iter();
+            notes.any(|note| note.contains("could not be recorded"))
+        };
+
+        assert!(!has_note(sheet.check(&material)));
+
+        let progress = context.workspace.state_paths().progress;
+        fs::write(progress, "format_version = 99\n").unwrap();
+        assert!(has_note(sheet.check(&material)));
+    }
 }
