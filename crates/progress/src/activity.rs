@@ -143,36 +143,38 @@ impl Activity {
         }
     }
 
+    /// Adds an entry to the statistics of its exercise and its day.
     fn apply(&mut self, entry: &Entry<'_>, zone: &TimeZone) {
         let Some(at) = entry.time() else { return };
-        let day = zone.to_datetime(at).date();
-        let gap = self
-            .last
-            .map_or(SignedDuration::ZERO, |last| at.duration_since(last));
+        let seconds = self.working_seconds_until(at);
         self.last = Some(at);
 
         let name = entry.exercise.to_string();
         let effort = self.exercises.entry(name).or_default();
-        let passed = effort.apply(entry, at, self.last_milestone);
-        let judged = entry.event.is_empty();
-        if passed || !judged {
+        let completes_round = effort.apply(entry, at, self.last_milestone);
+        effort.seconds += seconds;
+
+        let is_verdict = entry.event.is_empty();
+        if completes_round || !is_verdict {
             self.last_milestone = Some(at);
         }
 
-        // If the clock was set back, count the gap as zero.
-        let seconds = if gap > PAUSE {
-            0
-        } else {
-            u64::try_from(gap.as_secs()).unwrap_or(0)
-        };
-        effort.seconds += seconds;
-
-        if judged || seconds > 0 {
-            let day = self.days.entry(day).or_default();
+        if is_verdict || seconds > 0 {
+            let day = self.days.entry(zone.to_datetime(at).date()).or_default();
             day.seconds += seconds;
-            day.judged += u32::from(judged);
-            day.passed += u32::from(passed);
+            day.judged += u32::from(is_verdict);
+            day.passed += u32::from(completes_round);
         }
+    }
+
+    /// Returns the time since the latest event, or 0 if that was a break or the clock was set back.
+    fn working_seconds_until(&self, at: Timestamp) -> u64 {
+        let Some(last) = self.last else { return 0 };
+        let gap = at.duration_since(last);
+        if gap > PAUSE {
+            return 0;
+        }
+        u64::try_from(gap.as_secs()).unwrap_or(0)
     }
 }
 
@@ -189,13 +191,17 @@ impl Effort {
 
     /// Applies a history entry and returns whether it completed a round.
     fn apply(&mut self, entry: &Entry<'_>, at: Timestamp, milestone: Option<Timestamp>) -> bool {
+        let is_verdict = entry.event.is_empty();
+        let restores_own_code = entry.is(Event::Restore) && self.attempts > 0;
         if entry.is(Event::Reset) {
             self.has_own_code = false;
-        } else if entry.event.is_empty() || entry.is(Event::Restore) && self.attempts > 0 {
+        } else if is_verdict || restores_own_code {
             self.has_own_code = true;
         }
 
-        if entry.is(Event::Review) || entry.is(Event::Reset) || entry.is(Event::Reopen) {
+        let starts_round =
+            entry.is(Event::Review) || entry.is(Event::Reset) || entry.is(Event::Reopen);
+        if starts_round {
             self.open.get_or_insert_default();
             return false;
         }
@@ -205,29 +211,45 @@ impl Effort {
             return false;
         }
 
+        // Any event starts the first round.
         if self.rounds.is_empty() {
             self.open.get_or_insert_default();
         }
-
-        if entry.is(Event::Hint) {
-            let shown = entry.shown.unwrap_or(0);
-            if let Some(round) = &mut self.open {
-                round.hints += shown.saturating_sub(self.unlocked);
-            }
-            self.unlocked = self.unlocked.max(shown);
-            self.hints = self.hints.max(shown);
+        if is_verdict {
+            return self.count_attempt(entry, at, milestone);
         }
 
+        self.count_help(entry);
+        false
+    }
+
+    /// Counts the hints or the solution that an entry reveals.
+    fn count_help(&mut self, entry: &Entry<'_>) {
+        if entry.is(Event::Hint) {
+            let hints_shown = entry.shown.unwrap_or(0);
+            if let Some(round) = &mut self.open {
+                round.hints += hints_shown.saturating_sub(self.unlocked);
+            }
+            self.unlocked = self.unlocked.max(hints_shown);
+            self.hints = self.hints.max(hints_shown);
+        }
+
+        let reveals_solution = entry.is(Event::Solution) || entry.is(Event::Take);
+        if reveals_solution && let Some(round) = &mut self.open {
+            round.solution = true;
+        }
+    }
+
+    /// Counts a verdict toward the round in progress, and returns whether it completed that round.
+    fn count_attempt(
+        &mut self,
+        entry: &Entry<'_>,
+        at: Timestamp,
+        milestone: Option<Timestamp>,
+    ) -> bool {
         let Some(round) = &mut self.open else {
             return false;
         };
-        if entry.is(Event::Solution) || entry.is(Event::Take) {
-            round.solution = true;
-        }
-
-        if !entry.event.is_empty() {
-            return false;
-        }
 
         if round.attempts == 0 {
             round.began = milestone;
@@ -289,7 +311,7 @@ pub(super) fn read(
     zone: &TimeZone,
     names: &Names,
 ) -> io::Result<Activity> {
-    let len = history::length(disk, path)?;
+    let history_bytes = history::length(disk, path)?;
     let zone_name = zone_key(zone);
 
     let cached = match Cache::load(&cache_dir.join(CACHE_FILE)) {
@@ -297,15 +319,18 @@ pub(super) fn read(
         Some(cache) if cache.version != VERSION => Err("its format has changed"),
         Some(cache) if cache.zone != zone_name => Err("the time zone has changed"),
         Some(cache) if cache.names != *names => Err("exercises were renamed"),
-        Some(cache) if cache.bytes > len => Err("the history has become shorter"),
+        Some(cache) if cache.bytes > history_bytes => Err("the history has become shorter"),
         Some(cache) => match tail(disk, path, cache.bytes) {
             Ok(tail) if tail == cache.tail => Ok(cache),
             _ => Err("the history was replaced"),
         },
     };
-    let (from, mut activity) = match cached {
+    let (cached_bytes, mut activity) = match cached {
         Ok(cache) => {
-            log::debug!("activity cache hit for {} of {len} bytes", cache.bytes);
+            log::debug!(
+                "activity cache hit for {} of {history_bytes} bytes",
+                cache.bytes
+            );
             (cache.bytes, cache.activity)
         }
         Err(reason) => {
@@ -313,11 +338,11 @@ pub(super) fn read(
             (0, Activity::default())
         }
     };
-    if from == len {
+    if cached_bytes == history_bytes {
         return Ok(activity);
     }
 
-    history::read_from(disk, path, from, |line| {
+    history::read_from(disk, path, cached_bytes, |line| {
         if line.entry.exercise.is_empty() {
             activity.follow_hints(line);
         } else {
@@ -325,7 +350,7 @@ pub(super) fn read(
         }
     })?;
 
-    let Ok(tail) = tail(disk, path, len) else {
+    let Ok(tail) = tail(disk, path, history_bytes) else {
         // The last line is torn or still being written, so there is no safe offset to resume from.
         log::debug!("not caching the activity: the history's last line is incomplete");
         return Ok(activity);
@@ -334,7 +359,7 @@ pub(super) fn read(
         version: VERSION,
         zone: zone_name,
         names: names.clone(),
-        bytes: len,
+        bytes: history_bytes,
         tail,
         activity,
     };

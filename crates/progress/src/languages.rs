@@ -83,11 +83,15 @@ impl Languages {
     /// Returns the learner's version of an exercise, or `None` if they accept none. Everyone gets a
     /// custom course's exercise that exists only in Python.
     pub fn version_of(&self, exercise: &Exercise) -> Option<Language> {
-        let own = self
-            .switched(&exercise.name)
-            .filter(|it| exercise.has_version(*it));
-        own.or_else(|| self.pick_version(exercise, self.accepted()))
-            .or_else(|| (exercise.languages() == [Language::Python]).then_some(Language::Python))
+        if let Some(language) = self.switched(&exercise.name)
+            && exercise.has_version(language)
+        {
+            return Some(language);
+        }
+        if let Some(language) = self.pick_version(exercise, self.accepted()) {
+            return Some(language);
+        }
+        (exercise.languages() == [Language::Python]).then_some(Language::Python)
     }
 
     /// Like [`Exercise::pick_version`], but passes over a version that is [held back](Self::holds_back).
@@ -174,9 +178,9 @@ impl Languages {
     /// Merges in a later copy, which wins if both have a value.
     pub(super) fn merge(&mut self, mut later: Self) {
         if !later.order.is_empty() {
-            // A question that the later copy leaves open may have been answered in this one.
-            let is_answered = !self.order.is_empty() && self.implied.is_none();
-            if is_answered && let Some(language) = later.implied {
+            // In this copy, the learner may already have added or removed the implied language.
+            let has_decided = !self.order.is_empty() && self.implied.is_none();
+            if has_decided && let Some(language) = later.implied {
                 if self.accepts(language) {
                     later.add(language);
                 } else {
@@ -185,8 +189,12 @@ impl Languages {
             }
 
             self.held_back = match (self.held_back, later.held_back) {
-                (Some(own), Some(other)) => Some(max_by_key(own, other, |it| it.since_revision)),
-                (_, other) => other.filter(|it| !self.accepts(it.language)),
+                (Some(ours), Some(theirs)) => {
+                    Some(max_by_key(ours, theirs, |it| it.since_revision))
+                }
+                // This copy has the language with nothing held back, so the offer was accepted.
+                (None, Some(theirs)) if self.accepts(theirs.language) => None,
+                (_, theirs) => theirs,
             };
             self.order = later.order;
             self.implied = later.implied;

@@ -16,29 +16,30 @@ pub(crate) enum Side {
 }
 
 /// Applies what `theirs` has changed since `base` to `ours`. If both have made a different choice,
-/// `later` is called with our value and their change, and says which one counts.
+/// `later_side` is called with our value and their change, and says which one counts.
 pub(crate) fn three_way(
     base: &Progress,
     ours: &Progress,
     theirs: &Progress,
-    later: impl Fn(&Value, &Change) -> Side,
+    later_side: impl Fn(&Value, &Change) -> Side,
 ) -> Progress {
     let mut merged = ours.clone();
     for change in diff(base, theirs) {
-        let own = merged.get(change.key, &change.name);
-        if own == change.from {
+        let our_value = merged.get(change.key, &change.name);
+        if our_value == change.from {
             merged.set(change.key, &change.name, &change.to);
-        } else if own != change.to {
-            merged.resolve(&change, later(&own, &change));
+        } else if our_value != change.to {
+            merged.resolve(&change, later_side(&our_value, &change));
         }
     }
 
     merged.drop_reviews_without_a_pass();
     if !merged.has_work_at(merged.current.as_deref()) {
         // One side may have passed the exercise that the other side had reached.
-        let mut places = [&ours.current, &theirs.current].into_iter();
-        if let Some(place) = places.find(|place| merged.has_work_at(place.as_deref())) {
-            merged.current.clone_from(place);
+        if merged.has_work_at(ours.current.as_deref()) {
+            merged.current.clone_from(&ours.current);
+        } else if merged.has_work_at(theirs.current.as_deref()) {
+            merged.current.clone_from(&theirs.current);
         }
     }
     merged
@@ -48,8 +49,8 @@ impl Progress {
     /// Merges in a value that conflicts with ours. Nothing is removed, the further result wins, and
     /// of two choices, the `later` one does.
     pub(crate) fn resolve(&mut self, theirs: &Change, later: Side) {
-        let own = self.get(theirs.key, &theirs.name);
-        let value = resolved(theirs.key, own, theirs.to.clone(), later);
+        let our_value = self.get(theirs.key, &theirs.name);
+        let value = resolved(theirs.key, our_value, theirs.to.clone(), later);
         self.set(theirs.key, &theirs.name, &value);
     }
 
@@ -68,7 +69,8 @@ impl Progress {
     }
 }
 
-fn resolved(key: Key, ours: Value, theirs: Value, later: Side) -> Value {
+/// Returns the value that wins a conflict over `key`. `later_side` says which one is more recent.
+fn resolved(key: Key, ours: Value, theirs: Value, later_side: Side) -> Value {
     if theirs.is_null() {
         return ours;
     }
@@ -76,7 +78,7 @@ fn resolved(key: Key, ours: Value, theirs: Value, later: Side) -> Value {
         return theirs;
     }
 
-    let [earlier, later] = match later {
+    let [earlier, later] = match later_side {
         Side::Ours => [theirs, ours],
         Side::Theirs => [ours, theirs],
     };

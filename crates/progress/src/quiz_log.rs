@@ -84,16 +84,21 @@ impl QuizLog {
             }
         }
 
-        if git_merge::has_markers(&text)
-            && let Some(_lock) = StateDir(dir.into())
-                .lock()
-                .log_error("locking the quiz log")
-        {
-            // The markers are harmless to us, so a read-only workspace can keep them.
-            merge_logs::remove_markers(&RealDisk, &log.path())
-                .log_error("removing the quiz log's conflict markers");
+        if git_merge::has_markers(&text) {
+            log.remove_markers();
         }
         Ok(log)
+    }
+
+    /// Git's conflict markers are harmless to us, so a read-only workspace can keep them.
+    fn remove_markers(&self) {
+        let lock = StateDir(self.dir.clone()).lock();
+        let Some(_lock) = lock.log_error("locking the quiz log") else {
+            return;
+        };
+
+        merge_logs::remove_markers(&RealDisk, &self.path())
+            .log_error("removing the quiz log's conflict markers");
     }
 
     /// Merges the log's conflict copies, and returns a notice for each one.

@@ -82,32 +82,33 @@ impl RevisionsDir {
     /// Adds a revision, and removes those that are no longer needed. The caller must hold the lock.
     pub(crate) fn add(&self, tested: &Tested, contents: &SnapshotContents<'_>) -> io::Result<()> {
         let mut index = self.index();
-        let previous = index.first();
-        let is_repeat =
-            |it: &Indexed| it.tested.hash == tested.hash && it.tested.exercise == tested.exercise;
-        if previous.is_some_and(is_repeat) {
+        if let Some(newest) = index.first()
+            && newest.tested.hash == tested.hash
+            && newest.tested.exercise == tested.exercise
+        {
             return Ok(());
         }
 
-        let previous = previous.map(|it| it.number);
-        let number = previous.map_or(1, |number| number.saturating_add(1));
-        let added_bytes = self.write(number, previous, tested, contents)?;
-        index.insert(
-            0,
-            Indexed {
-                number,
-                added_bytes,
-                tested: tested.clone(),
-            },
-        );
+        let previous_number = index.first().map(|newest| newest.number);
+        let number = previous_number.unwrap_or(0).saturating_add(1);
+        let added_bytes = self.write(number, previous_number, tested, contents)?;
+        let revision = Indexed {
+            number,
+            added_bytes,
+            tested: tested.clone(),
+        };
+        index.insert(0, revision);
 
-        let kept = to_keep(&index);
-        index.retain(|it| kept.contains(&it.number));
+        let numbers_to_keep = to_keep(&index);
+        index.retain(|it| numbers_to_keep.contains(&it.number));
         replace_without_sync(&RealDisk, &self.0.join(INDEX), &serde_json::to_vec(&index)?)?;
+        self.remove_all_except(&numbers_to_keep)
+    }
 
-        let kept_dirs: Vec<_> = kept.iter().map(|number| self.path_of(*number)).collect();
+    fn remove_all_except(&self, numbers: &BTreeSet<u64>) -> io::Result<()> {
+        let dirs_to_keep: Vec<_> = numbers.iter().map(|number| self.path_of(*number)).collect();
         for dir in entries(&self.0) {
-            if dir.is_dir() && !kept_dirs.contains(&dir) {
+            if dir.is_dir() && !dirs_to_keep.contains(&dir) {
                 fs::remove_dir_all(dir)?;
             }
         }
@@ -133,8 +134,11 @@ impl RevisionsDir {
             let path = dir.join(name);
             create_parent(&path)?;
 
-            let earlier = previous.map(|number| self.path_of(number).join(name));
-            if !earlier.is_some_and(|earlier| link_if_equal(&earlier, &path, bytes)) {
+            let is_linked = match previous {
+                Some(previous) => link_if_equal(&self.path_of(previous).join(name), &path, bytes),
+                None => false,
+            };
+            if !is_linked {
                 fs::write(&path, bytes)?;
                 added_bytes += bytes.len() as u64;
             }
@@ -171,26 +175,30 @@ fn link_if_equal(earlier: &Path, path: &Path, bytes: &[u8]) -> bool {
 fn to_keep(index: &[Indexed]) -> BTreeSet<u64> {
     let minute = |revision: &Indexed| revision.tested.at.as_second().div_euclid(60);
 
-    let mut kept = BTreeSet::new();
+    let mut numbers = BTreeSet::new();
     let mut last_minute = None;
-    let mut bytes: u64 = 0;
+    let mut total_bytes: u64 = 0;
     for revision in index {
-        if kept.len() == RECENT + MINUTES || bytes > MAX_BYTES {
+        if numbers.len() == RECENT + MINUTES || total_bytes > MAX_BYTES {
             break;
         }
-        if kept.len() < RECENT || last_minute != Some(minute(revision)) {
-            kept.insert(revision.number);
+
+        let is_recent = numbers.len() < RECENT;
+        let is_last_of_its_minute = last_minute != Some(minute(revision));
+        if is_recent || is_last_of_its_minute {
+            numbers.insert(revision.number);
             last_minute = Some(minute(revision));
-            bytes = bytes.saturating_add(revision.added_bytes);
+            total_bytes = total_bytes.saturating_add(revision.added_bytes);
         }
     }
 
-    // The stages of a project share one directory, and their numbers of tests aren't comparable.
+    // Also keep the newest exercise's best revision. The stages of a project share one directory, and
+    // their numbers of tests aren't comparable.
     let exercise = index.first().map(|newest| &newest.tested.exercise);
     let comparable = index
         .iter()
         .filter(|it| Some(&it.tested.exercise) == exercise);
     let best = comparable.max_by_key(|it| (it.tested.passed_tests, it.number));
-    kept.extend(best.map(|it| it.number));
-    kept
+    numbers.extend(best.map(|it| it.number));
+    numbers
 }

@@ -145,9 +145,8 @@ pub(super) fn save(
 
     // Sync from the innermost directory outward. Do so even for existing directories, because a
     // crashed writer may have created them without syncing.
-    for folder in dirs.iter().rev() {
-        disk.sync_dir(folder)
-            .map_err(StateError::io("write", folder))?;
+    for dir in dirs.iter().rev() {
+        disk.sync_dir(dir).map_err(StateError::io("write", dir))?;
     }
     Ok(path)
 }
@@ -247,7 +246,7 @@ fn has_contents(disk: &dyn Disk, snapshot: &Path, contents: &SnapshotContents<'_
 /// snapshot is never visible.
 fn write(disk: &dyn Disk, path: &Path, files: &Files<'_>, meta: &Meta) -> io::Result<()> {
     let staging = path.with_file_name(format!("{STAGING}{}", std::process::id()));
-    fill(disk, &staging, files, meta)
+    write_staging(disk, &staging, files, meta)
         .and_then(|()| disk.rename(&staging, path))
         .inspect_err(|_| discard_staging(disk, &staging))
 }
@@ -256,20 +255,26 @@ fn discard_staging(disk: &dyn Disk, staging: &Path) {
     atomic_write::log_unless_missing(remove_tree(disk, staging), "removing", staging);
 }
 
-fn fill(disk: &dyn Disk, staging: &Path, files: &Files<'_>, meta: &Meta) -> io::Result<()> {
+/// Creates the directory `staging` with the files and their metadata, and syncs all of it.
+fn write_staging(
+    disk: &dyn Disk,
+    staging: &Path,
+    files: &Files<'_>,
+    meta: &Meta,
+) -> io::Result<()> {
     disk.create_dir(staging)?;
-    let mut folders = vec![staging.to_path_buf()];
-    let text = toml::to_string(meta).map_err(io::Error::other)?;
+    let mut created_dirs = vec![staging.to_path_buf()];
+    let meta_text = toml::to_string(meta).map_err(io::Error::other)?;
 
     let files = files.iter().map(|(path, bytes)| (path.as_str(), *bytes));
-    for (name, bytes) in files.chain([(META, text.as_bytes())]) {
+    for (name, bytes) in files.chain([(META, meta_text.as_bytes())]) {
         let path = staging.join(name);
         // Create the missing parent directories below `staging`, outermost first.
         for (end, _) in name.match_indices('/') {
-            let folder = staging.join(&name[..end]);
-            if !folders.contains(&folder) {
-                disk.create_dir(&folder)?;
-                folders.push(folder);
+            let dir = staging.join(&name[..end]);
+            if !created_dirs.contains(&dir) {
+                disk.create_dir(&dir)?;
+                created_dirs.push(dir);
             }
         }
 
@@ -285,7 +290,7 @@ fn fill(disk: &dyn Disk, staging: &Path, files: &Files<'_>, meta: &Meta) -> io::
     for (name, mode) in &meta.dirs {
         disk.set_mode(&staging.join(name), mode | 0o700);
     }
-    folders.iter().try_for_each(|folder| disk.sync_dir(folder))
+    created_dirs.iter().try_for_each(|dir| disk.sync_dir(dir))
 }
 
 /// Creates and returns each directory from the state directory down to the exercise's snapshot
@@ -367,22 +372,22 @@ impl Name {
 
     fn after(newest: Option<Self>, at: Timestamp) -> Self {
         let milliseconds = at.subsec_millisecond().unsigned_abs();
-        let own = Self {
+        let name = Self {
             second: atomic_write::file_time(at),
             number: 1 + milliseconds,
         };
-        let Some(newest) = newest.filter(|newest| *newest >= own) else {
-            return own;
+        let Some(newest) = newest.filter(|newest| *newest >= name) else {
+            return name;
         };
 
-        let number = newest.number + own.number;
+        let number = newest.number + name.number;
         if number <= Self::MAX_NUMBER {
             return Self { number, ..newest };
         }
         let next_second = newest.time().saturating_add(SignedDuration::from_secs(1));
         Self {
             second: atomic_write::file_time(next_second.unwrap_or(at)),
-            ..own
+            ..name
         }
     }
 

@@ -71,6 +71,7 @@ pub fn due<'a>(
     due
 }
 
+/// Schedules an exercise's next review, unless it has never passed.
 fn next_review<'a>(
     name: &'a str,
     effort: &Effort,
@@ -102,24 +103,28 @@ pub(super) fn next_due(
     zone: &TimeZone,
     now: Timestamp,
 ) -> Option<civil::DateTime> {
+    if ratings.is_empty() {
+        return None;
+    }
+
     let times: Vec<Timestamp> = ratings.iter().map(|(at, _)| *at).collect();
     let trusted = trusted_times(&times, now);
-    let Some(&first) = trusted.iter().flatten().next() else {
+    let Some(&first_trusted_time) = trusted.iter().flatten().next() else {
         // There is no telling how long ago the ratings were given.
-        return ratings.first().map(|_| zone.to_datetime(now));
+        return Some(zone.to_datetime(now));
     };
 
-    let mut last = first;
+    let mut last_time = zone.to_datetime(first_trusted_time);
     let mut memory = None;
-    let mut interval = 0;
-    for (&(_, rating), at) in ratings.iter().zip(trusted) {
-        let before = zone.to_datetime(last).date();
+    let mut interval_days = 0;
+    for (&(_, rating), trusted_time) in ratings.iter().zip(trusted) {
         // A rating with a wrong time counts as given together with the one before it.
-        last = at.unwrap_or(last);
-        let days = (zone.to_datetime(last).date() - before).get_days();
-        interval = Memory::review(&mut memory, days.into(), rating);
+        let time = trusted_time.map_or(last_time, |at| zone.to_datetime(at));
+        let elapsed_days = (time.date() - last_time.date()).get_days();
+        interval_days = Memory::review(&mut memory, elapsed_days.into(), rating);
+        last_time = time;
     }
-    Some(zone.to_datetime(last).saturating_add(interval.days()))
+    Some(last_time.saturating_add(interval_days.days()))
 }
 
 /// Replaces the times that a wrong clock produced with `None`. What remains is the longest

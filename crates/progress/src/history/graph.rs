@@ -45,21 +45,26 @@ impl Graph {
 
     /// Adds the records in their order, except that each waits for its parents.
     fn add_all(&mut self, records: Vec<Record>) {
-        let known: HashSet<String> = records.iter().map(|it| it.details.id.clone()).collect();
-        let mut waiting: HashMap<String, Vec<Record>> = HashMap::new();
+        let all_ids: HashSet<String> = records.iter().map(|it| it.details.id.clone()).collect();
+        let mut waiting_by_parent: HashMap<String, Vec<Record>> = HashMap::new();
 
         for record in records {
-            let mut ready = vec![record];
-            while let Some(record) = ready.pop() {
+            let mut stack = vec![record];
+            while let Some(record) = stack.pop() {
                 let details = &record.details;
+                // A parent whose line was lost would never arrive, so it isn't waited for.
+                let is_pending =
+                    |id: &&String| all_ids.contains(*id) && !self.positions.contains_key(*id);
                 let mut parents = details.after.iter().chain(&details.merges);
-                let missing =
-                    parents.find(|id| known.contains(*id) && !self.positions.contains_key(*id));
 
-                if let Some(parent) = missing {
-                    waiting.entry(parent.clone()).or_default().push(record);
+                if let Some(parent) = parents.find(is_pending) {
+                    waiting_by_parent
+                        .entry(parent.clone())
+                        .or_default()
+                        .push(record);
                 } else if !self.positions.contains_key(&details.id) {
-                    ready.extend(waiting.remove(&details.id).unwrap_or_default());
+                    let children = waiting_by_parent.remove(&details.id).unwrap_or_default();
+                    stack.extend(children);
                     self.add(record);
                 }
             }
@@ -184,7 +189,7 @@ impl Graph {
     }
 
     /// Decides between two choices, such as two roadmaps. This is all that a wrong clock can affect.
-    fn later_choice(&self, own: &Value, theirs: &Change) -> Side {
+    fn later_choice(&self, ours: &Value, theirs: &Change) -> Side {
         let chosen_at = |value: &Value| -> Option<Timestamp> {
             self.records()
                 .filter(|record| !record.is_catch_up())
@@ -193,7 +198,7 @@ impl Graph {
                 .max()
         };
 
-        if chosen_at(&theirs.to) > chosen_at(own) {
+        if chosen_at(&theirs.to) > chosen_at(ours) {
             Side::Theirs
         } else {
             Side::Ours

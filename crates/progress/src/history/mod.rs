@@ -232,8 +232,8 @@ impl<'a> Entry<'a> {
 
     /// Returns whether the entry changes which exercises are done.
     pub(super) fn affects_progress(&self) -> bool {
-        let again = self.is(Event::Restore) && !self.passed_at.is_empty();
-        self.passed() || self.is(Event::Reopen) || self.is(Event::Review) || again
+        let restores_pass = self.is(Event::Restore) && !self.passed_at.is_empty();
+        self.passed() || self.is(Event::Reopen) || self.is(Event::Review) || restores_pass
     }
 
     /// Returns whether applying the entry can change the progress at all. A failed attempt can't,
@@ -347,28 +347,37 @@ fn ends_line(disk: &dyn Disk, path: &Path, at: u64) -> io::Result<bool> {
     Ok(byte == *b"\n")
 }
 
+/// Calls `each` for every valid line, and counts the others.
 fn read(source: impl Read, mut each: impl FnMut(&Line<'_>)) -> io::Result<Unreadable> {
     let mut source = BufReader::with_capacity(64 * 1024, source);
     let mut bytes = Vec::new();
     let mut unreadable = Unreadable::default();
     // Git repeats lines if two computers have each merged the other's work.
-    let mut seen = HashSet::new();
+    let mut seen_hashes = HashSet::new();
     let hasher = RandomState::new();
 
     loop {
         bytes.clear();
-        let limited = &mut source.by_ref().take(MAX_LINE_BYTES as u64);
-        if limited.read_until(b'\n', &mut bytes)? == 0 {
+        let mut capped_source = source.by_ref().take(MAX_LINE_BYTES as u64);
+        let length = capped_source.read_until(b'\n', &mut bytes)?;
+        if length == 0 {
             return Ok(unreadable);
         }
-        if bytes.len() == MAX_LINE_BYTES && !bytes.ends_with(b"\n") {
+
+        let is_too_long = length == MAX_LINE_BYTES && !bytes.ends_with(b"\n");
+        if is_too_long {
             source.skip_until(b'\n')?;
             unreadable.malformed += 1;
             continue;
         }
 
         match parse(&bytes) {
-            Some(line) if line.has_details && !seen.insert(hasher.hash_one(line.text)) => {}
+            Some(line) if line.has_details => {
+                let is_first_copy = seen_hashes.insert(hasher.hash_one(line.text));
+                if is_first_copy {
+                    each(&line);
+                }
+            }
             Some(line) => each(&line),
             None if bytes.trim_ascii().is_empty() => {}
             None if git_merge::is_marker(&bytes) => unreadable.markers += 1,
