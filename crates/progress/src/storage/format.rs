@@ -149,6 +149,7 @@ pub fn parse(bytes: &[u8]) -> Parsed {
     let text = String::from_utf8_lossy(bytes);
     let text = text.strip_prefix('\u{feff}').unwrap_or(&text);
     let (table, errors) = DeTable::parse_recoverable(text);
+
     let mut parser = Parser::default();
     if std::str::from_utf8(bytes).is_err() {
         parser.report("it is not valid UTF-8");
@@ -159,14 +160,19 @@ pub fn parse(bytes: &[u8]) -> Parsed {
         parser.report("it is truncated");
     }
     if let Some(error) = errors.first() {
-        let at = error.span().map_or(0, |span| span.start);
-        let before = text.as_bytes().get(..at).unwrap_or_default();
-        let line = before.iter().filter(|byte| **byte == b'\n').count() + 1;
+        let line = line_number(text, error.span().map_or(0, |span| span.start));
         parser.report(&format!("line {line}: {}", error.message().trim()));
     }
-    let valid_syntax = errors.is_empty();
-    parser.document(table.into_inner());
-    parser.finish(valid_syntax, history_checksum(text))
+
+    let has_valid_syntax = errors.is_empty();
+    parser.parse_document(table.into_inner());
+    parser.finish(has_valid_syntax, history_checksum(text))
+}
+
+/// Returns the number of the line that contains the byte at `offset`, starting at 1.
+fn line_number(text: &str, offset: usize) -> usize {
+    let before = text.as_bytes().get(..offset).unwrap_or_default();
+    before.iter().filter(|byte| **byte == b'\n').count() + 1
 }
 
 #[derive(Default)]
@@ -185,53 +191,59 @@ impl Parser {
         self.problem.get_or_insert_with(|| what.to_string());
     }
 
-    fn document(&mut self, table: DeTable<'_>) {
+    /// Reads the top-level keys into the progress. Unknown keys are preserved.
+    fn parse_document(&mut self, table: DeTable<'_>) {
         for (key, value) in table {
             let key = key.into_inner();
             match key.as_ref() {
-                "format_version" => self.version = self.get(&key, value),
-                "track" => self.progress.course = self.get(&key, value),
-                "roadmap" => self.progress.roadmap = self.get(&key, value),
-                "roadmap_revision" => self.progress.roadmap_revision = self.get(&key, value),
-                "kept_places" => self.progress.kept_places = self.get(&key, value),
-                "current" => self.progress.current = self.get(&key, value),
-                "history_bytes" => self.history_bytes = self.get(&key, value),
-                "history_head" => self.history_head = self.get(&key, value),
-                "parts_history_bytes" => self.parts_history_bytes = self.get(&key, value),
-                "parts" => self.progress.parts = self.get(&key, value),
-                "plan" => self.progress.plan = self.get(&key, value),
-                "interview_plan" => self.progress.interview_plan = self.get(&key, value),
-                "warm_up" => self.progress.warm_up = self.get(&key, value),
+                "format_version" => self.version = self.parse_value(&key, value),
+                "track" => self.progress.course = self.parse_value(&key, value),
+                "roadmap" => self.progress.roadmap = self.parse_value(&key, value),
+                "roadmap_revision" => {
+                    self.progress.roadmap_revision = self.parse_value(&key, value)
+                }
+                "kept_places" => self.progress.kept_places = self.parse_value(&key, value),
+                "current" => self.progress.current = self.parse_value(&key, value),
+                "history_bytes" => self.history_bytes = self.parse_value(&key, value),
+                "history_head" => self.history_head = self.parse_value(&key, value),
+                "parts_history_bytes" => self.parts_history_bytes = self.parse_value(&key, value),
+                "parts" => self.progress.parts = self.parse_value(&key, value),
+                "plan" => self.progress.plan = self.parse_value(&key, value),
+                "interview_plan" => self.progress.interview_plan = self.parse_value(&key, value),
+                "warm_up" => self.progress.warm_up = self.parse_value(&key, value),
                 // Releases up to 0.11 only know this key, so it takes precedence over the next.
                 "project_first" => {
-                    if self.get(&key, value) {
+                    let is_main_first: bool = self.parse_value(&key, value);
+                    if is_main_first {
                         self.progress.first_project = Some(FirstProject::Main);
                     }
                 }
                 "other_project_first" => {
-                    let named = self.get::<Option<_>>(&key, value).map(FirstProject::Named);
-                    self.progress.first_project = self.progress.first_project.take().or(named);
+                    let name: Option<String> = self.parse_value(&key, value);
+                    if self.progress.first_project.is_none() {
+                        self.progress.first_project = name.map(FirstProject::Named);
+                    }
                 }
-                "skipped" => self.progress.skipped = self.get(&key, value),
-                "bypassed" => self.progress.bypassed = self.get(&key, value),
-                "read" => self.progress.read = self.get(&key, value),
-                "placement" => self.progress.placement = self.get(&key, value),
-                "languages" => self.progress.languages = self.get(&key, value),
-                "capacity_sheets" => self.progress.capacity_sheets = self.get(&key, value),
-                "queued_reviews" => self.progress.queued_reviews = self.get(&key, value),
-                "done" => self.each(&key, value, Self::done),
-                "review" => self.each(&key, value, |parser, name, value| {
-                    if let Some(since) = parser.time(value) {
+                "skipped" => self.progress.skipped = self.parse_value(&key, value),
+                "bypassed" => self.progress.bypassed = self.parse_value(&key, value),
+                "read" => self.progress.read = self.parse_value(&key, value),
+                "placement" => self.progress.placement = self.parse_value(&key, value),
+                "languages" => self.progress.languages = self.parse_value(&key, value),
+                "capacity_sheets" => self.progress.capacity_sheets = self.parse_value(&key, value),
+                "queued_reviews" => self.progress.queued_reviews = self.parse_value(&key, value),
+                "done" => self.for_each_entry(&key, value, Self::parse_pass),
+                "review" => self.for_each_entry(&key, value, |parser, name, value| {
+                    if let Some(since) = parser.parse_time(value) {
                         parser.progress.review.insert(name, since);
                     }
                 }),
-                "hints" => self.each(&key, value, |parser, name, value| {
-                    if let Some(shown) = parser.get(&name, value) {
+                "hints" => self.for_each_entry(&key, value, |parser, name, value| {
+                    if let Some(shown) = parser.parse_value(&name, value) {
                         parser.progress.hints.insert(name, shown);
                     }
                 }),
                 _ => {
-                    if let Some(value) = self.get(&key, value) {
+                    if let Some(value) = self.parse_value(&key, value) {
                         self.progress.other.insert(key.into_owned(), value);
                     }
                 }
@@ -239,15 +251,16 @@ impl Parser {
         }
     }
 
-    fn done(&mut self, name: String, value: Spanned<DeValue<'_>>) {
+    /// Reads the pass of the exercise `name`. An incomplete one is reported and left out.
+    fn parse_pass(&mut self, name: String, value: Spanned<DeValue<'_>>) {
         let mut done = Done::default();
         let mut at = None;
         let mut hash = None;
-        self.each(&name, value, |parser, key, value| match key.as_str() {
-            "at" => at = parser.time(value),
-            "hash" => hash = parser.get(&key, value),
+        self.for_each_entry(&name, value, |parser, key, value| match key.as_str() {
+            "at" => at = parser.parse_time(value),
+            "hash" => hash = parser.parse_value(&key, value),
             _ => {
-                if let Some(value) = parser.get(&key, value) {
+                if let Some(value) = parser.parse_value(&key, value) {
                     done.other.insert(key, value);
                 }
             }
@@ -262,7 +275,7 @@ impl Parser {
         }
     }
 
-    fn each<'i>(
+    fn for_each_entry<'i>(
         &mut self,
         name: &str,
         value: Spanned<DeValue<'i>>,
@@ -277,7 +290,7 @@ impl Parser {
     }
 
     /// Parses a timestamp from a string or a native TOML datetime.
-    fn time(&mut self, value: Spanned<DeValue<'_>>) -> Option<jiff::Timestamp> {
+    fn parse_time(&mut self, value: Spanned<DeValue<'_>>) -> Option<jiff::Timestamp> {
         let time = match value.as_ref() {
             DeValue::String(text) => text.parse().ok(),
             DeValue::Datetime(time) => time.to_string().parse().ok(),
@@ -290,7 +303,11 @@ impl Parser {
     }
 
     /// Reports an invalid value, and returns the default instead.
-    fn get<T: DeserializeOwned + Default>(&mut self, key: &str, value: Spanned<DeValue<'_>>) -> T {
+    fn parse_value<T: DeserializeOwned + Default>(
+        &mut self,
+        key: &str,
+        value: Spanned<DeValue<'_>>,
+    ) -> T {
         let read = T::deserialize(ValueDeserializer::from(value));
         if let Err(error) = &read {
             self.report(&format!("`{key}`: {}", error.message()));
@@ -298,7 +315,8 @@ impl Parser {
         read.unwrap_or_default()
     }
 
-    fn finish(mut self, valid_syntax: bool, history_checksum: Option<String>) -> Parsed {
+    /// Classifies the file by its format version and the problem that was reported, if any.
+    fn finish(mut self, has_valid_syntax: bool, history_checksum: Option<String>) -> Parsed {
         match self.version {
             Some(version) if version > VERSION => return Parsed::Newer(version, self.progress),
             Some(VERSION) => {}
@@ -318,17 +336,17 @@ impl Parser {
 
         let progress = &mut stored.progress;
         // Discard keys and names that may be artifacts of the corruption.
-        if !valid_syntax {
+        if !has_valid_syntax {
             progress.other.clear();
         }
-        let mangled = |text: &str| text.contains('\u{fffd}');
+        let is_mangled = |text: &str| text.contains(char::REPLACEMENT_CHARACTER);
         progress
             .done
-            .retain(|name, done| !mangled(name) && !mangled(&done.hash));
-        progress.hints.retain(|name, _| !mangled(name));
-        progress.parts.retain(|name, _| !mangled(name));
-        progress.review.retain(|name, _| !mangled(name));
-        progress.skipped.retain(|name| !mangled(name));
+            .retain(|name, done| !is_mangled(name) && !is_mangled(&done.hash));
+        progress.hints.retain(|name, _| !is_mangled(name));
+        progress.parts.retain(|name, _| !is_mangled(name));
+        progress.review.retain(|name, _| !is_mangled(name));
+        progress.skipped.retain(|name| !is_mangled(name));
         Parsed::Damaged(problem, stored)
     }
 }

@@ -62,34 +62,30 @@ struct Table<'a> {
 /// Groups the lines by table and key. backlings writes every value on one line.
 fn tables<'a>(lines: &[&'a str], home: Home) -> Vec<Table<'a>> {
     let mut tables = vec![Table::default()];
-    let mut positions = HashMap::from([("", 0)]);
-    let mut open = 0;
+    let mut index_by_header = HashMap::from([("", 0)]);
+    let mut current_index = 0;
 
     for &line in lines {
         if line.starts_with('[') {
             // Each `[[header]]` adds an element to an array, so it never continues an earlier table.
-            let earlier = if line.starts_with("[[") {
-                None
-            } else {
-                positions.get(line)
-            };
-            open = earlier.copied().unwrap_or(tables.len());
-            if open == tables.len() {
-                positions.insert(line, open);
+            let continues_table = index_by_header.contains_key(line) && !line.starts_with("[[");
+            if !continues_table {
+                index_by_header.insert(line, tables.len());
                 tables.push(Table {
                     header: line,
                     keys: Vec::new(),
                 });
             }
+            current_index = index_by_header[line];
             continue;
         }
 
         let key = line.split_once(" = ").map_or(line, |(key, _)| key);
-        let table = home(key).and_then(|header| positions.get(header));
-        let keys = &mut tables[*table.unwrap_or(&open)].keys;
-        match keys.iter_mut().find(|(known, _)| *known == key) {
+        let home_index = home(key).and_then(|header| index_by_header.get(header).copied());
+        let table = &mut tables[home_index.unwrap_or(current_index)];
+        match table.keys.iter_mut().find(|(name, _)| *name == key) {
             Some((_, values)) => values.push(line),
-            None => keys.push((key, vec![line])),
+            None => table.keys.push((key, vec![line])),
         }
     }
     tables

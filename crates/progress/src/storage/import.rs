@@ -63,10 +63,12 @@ impl Import {
         };
 
         // A pass's lines may have ended up under another exercise's header, but its time identifies it.
-        let known = graph.pass_times();
+        let logged_pass_times = graph.pass_times();
         let mut versions: Vec<Progress> = sides.iter().map(|side| side.progress.clone()).collect();
         for version in &mut versions {
-            version.done.retain(|_, pass| !known.contains(&pass.at));
+            version
+                .done
+                .retain(|_, pass| !logged_pass_times.contains(&pass.at));
         }
 
         Self {

@@ -33,45 +33,59 @@ struct Keys {
     exercises: BTreeMap<String, Language>,
 }
 
+impl Keys {
+    /// Returns `order`, or derives it from the keys of a release up to 0.12.
+    fn current_order(&self) -> Vec<Language> {
+        let has_former_keys = self.problems.is_some() || self.project.is_some();
+        if !self.order.is_empty() || !has_former_keys {
+            return self.order.clone();
+        }
+
+        // Those releases had exercises in Rust and Python, so a learner who chose one of them only for
+        // the projects has declined it for the exercises.
+        let mut order = Vec::new();
+        if let Some(language) = self.project
+            && !matches!(language, Rust | Python)
+        {
+            order.push(language);
+        }
+        order.push(self.problems.unwrap_or_default());
+        order.dedup();
+
+        log::debug!("converted the language keys of release 0.12 or earlier to {order:?}");
+        order
+    }
+}
+
 impl<'de> Deserialize<'de> for Languages {
     fn deserialize<D: Deserializer<'de>>(deserializer: D) -> Result<Self, D::Error> {
         let keys = Keys::deserialize(deserializer)?;
 
-        let mut order = keys.order;
-        if order.is_empty() && keys.problems.or(keys.project).is_some() {
-            // Those releases had exercises in Rust and Python, so a learner who chose one of them
-            // only for the projects has declined it for the exercises.
-            order.extend(
-                keys.project
-                    .filter(|language| !matches!(language, Rust | Python)),
-            );
-            order.push(keys.problems.unwrap_or_default());
-            order.dedup();
-            log::debug!("converted the language keys of release 0.12 or earlier to {order:?}");
-        }
+        let mut languages = Self {
+            order: keys.current_order(),
+            project: keys.project,
+            ..Self::default()
+        };
 
-        let mut held_back = None;
-        if order.contains(&Go) && !keys.go_problems {
+        if languages.order.contains(&Go) && !keys.go_problems {
             let since_revision = if keys.go_exercises { GO_PROBLEMS } else { 0 };
             log::debug!("holding back the Go exercises since roadmap revision {since_revision}");
-            held_back = Some(HeldBack {
+            languages.held_back = Some(HeldBack {
                 language: Go,
                 since_revision,
             });
         }
 
-        let mut languages = Self {
-            held_back,
-            implied: None,
-            order,
-            project: keys.project,
-            exercises: keys.exercises,
-        };
-
-        if keys.rust_exercises != Some(false) && !languages.accepts(Rust) {
+        let has_declined_rust = keys.rust_exercises == Some(false);
+        if !has_declined_rust && !languages.accepts(Rust) {
             languages.add(Rust);
-            languages.implied = keys.rust_exercises.is_none().then_some(Rust);
+            // Releases up to 0.11 included Rust without asking.
+            if keys.rust_exercises.is_none() {
+                languages.implied = Some(Rust);
+            }
         }
+
+        languages.exercises = keys.exercises;
         Ok(languages)
     }
 }

@@ -1,6 +1,6 @@
 //! Merges two versions of an append-only JSON Lines log.
 
-use std::collections::HashSet;
+use std::collections::{HashSet, VecDeque};
 use std::io;
 use std::path::Path;
 
@@ -28,33 +28,37 @@ pub fn merge(disk: &dyn Disk, log: &Path, copy: &Path) -> Result<(), StateError>
     let ours = read(disk, log)?;
     let theirs = read(disk, copy)?;
 
-    let mut known: HashSet<&[u8]> = lines(&ours).collect();
-    let mut new = lines(&theirs)
-        .filter(|line| known.insert(line))
-        .filter_map(|line| Some((time(line)?, line)))
-        .peekable();
-    if new.peek().is_none() {
+    let mut seen_lines: HashSet<&[u8]> = lines(&ours).collect();
+    let mut new_entries = VecDeque::new();
+    for line in lines(&theirs) {
+        let is_new = seen_lines.insert(line);
+        if is_new && let Some(at) = time(line) {
+            new_entries.push_back((at, line));
+        }
+    }
+    if new_entries.is_empty() {
         return Ok(());
     }
 
     // The new entries were written after everything that the two logs share, whatever their times.
-    let shared = lines(&ours)
+    let mut merged: Vec<&[u8]> = lines(&ours)
         .zip(lines(&theirs))
-        .take_while(|(one, other)| one == other)
-        .count();
+        .take_while(|(our_line, their_line)| our_line == their_line)
+        .map(|(line, _)| line)
+        .collect();
+    let common_prefix_length = merged.len();
 
-    let mut merged = Vec::new();
-    for (index, line) in lines(&ours).enumerate() {
-        if index >= shared
-            && let Some(at) = time(line)
+    for our_line in lines(&ours).skip(common_prefix_length) {
+        let our_time = time(our_line);
+        while let Some(&(their_time, their_line)) = new_entries.front()
+            && our_time.is_some_and(|our_time| their_time < our_time)
         {
-            while let Some((_, earlier)) = new.next_if(|(other, _)| *other < at) {
-                merged.push(earlier);
-            }
+            merged.push(their_line);
+            new_entries.pop_front();
         }
-        merged.push(line);
+        merged.push(our_line);
     }
-    merged.extend(new.map(|(_, line)| line));
+    merged.extend(new_entries.iter().map(|&(_, line)| line));
 
     write(disk, log, &merged)
 }

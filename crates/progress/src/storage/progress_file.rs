@@ -85,14 +85,14 @@ impl ProgressFile {
         }
     }
 
+    /// Parses both sides of a file that Git has merged. Returns `None` if either is incomplete.
     fn parse_merged(text: &str) -> Option<Self> {
-        let sides = git_merge::sides(text, format::home_of);
-        if !sides.iter().all(|side| format::is_complete(side)) {
+        let texts = git_merge::sides(text, format::home_of);
+        if !texts.iter().all(|side| format::is_complete(side)) {
             return None;
         }
 
-        let [ours, theirs] = sides.map(|side| format::parse(side.as_bytes()));
-        let sides = match [ours, theirs] {
+        let sides = match texts.map(|side| format::parse(side.as_bytes())) {
             [Parsed::Newer(version, progress), _] | [_, Parsed::Newer(version, progress)] => {
                 return Some(Self::Newer { version, progress });
             }

@@ -50,6 +50,17 @@ pub(crate) struct Replay {
     pub(crate) history_has_markers: bool,
 }
 
+impl Replay {
+    fn of(graph: &Graph) -> Self {
+        Self {
+            from_history: graph.records().next().is_some(),
+            from_backup: false,
+            has_every_change: graph.records().any(|it| it.details.after.is_some()),
+            history_has_markers: graph.unreadable.markers > 0,
+        }
+    }
+}
+
 /// File metadata for detecting writes by other processes.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub(crate) struct Stamp {
@@ -85,8 +96,10 @@ pub(crate) fn load(disk: &dyn Disk, paths: &Paths) -> Result<Loaded, StateError>
         loaded.file.condition()
     );
 
-    let unreadable = |error| StateError::io("read", &paths.history)(error);
-    if !loaded.continue_file(disk, paths).map_err(unreadable)? {
+    let is_loaded = loaded
+        .continue_file(disk, paths)
+        .map_err(StateError::io("read", &paths.history))?;
+    if !is_loaded {
         loaded.replay_history(disk, paths)?;
     }
 
@@ -141,14 +154,16 @@ impl Loaded {
         let mut head = head.clone();
         let mut progress = stored.progress.clone();
         let mut is_linear = true;
-        let unreadable = history::read_from(disk, &paths.history, stored.history_bytes, |line| {
-            if let Some(record) = line.record() {
-                is_linear &= record.details.after.as_ref().is_none_or(|id| *id == head);
-                progress.apply(&record);
-                head = record.details.id;
-            }
-        })?;
-        if !is_linear || unreadable.markers > 0 {
+        let skipped_lines =
+            history::read_from(disk, &paths.history, stored.history_bytes, |line| {
+                if let Some(record) = line.record() {
+                    let builds_on_head = record.details.after.as_ref().is_none_or(|id| *id == head);
+                    is_linear &= builds_on_head;
+                    progress.apply(&record);
+                    head = record.details.id;
+                }
+            })?;
+        if !is_linear || skipped_lines.markers > 0 {
             log::debug!("the history has another branch or conflict markers");
             return Ok(false);
         }
@@ -157,15 +172,11 @@ impl Loaded {
         Ok(true)
     }
 
+    /// Rebuilds the progress from the whole history, and adds what only the progress file has.
     fn replay_history(&mut self, disk: &dyn Disk, paths: &Paths) -> Result<(), StateError> {
-        let unreadable = |error| StateError::io("read", &paths.history)(error);
-        let graph = Graph::read(disk, &paths.history).map_err(unreadable)?;
-        let mut replay = Replay {
-            from_history: graph.records().next().is_some(),
-            from_backup: false,
-            has_every_change: graph.records().any(|it| it.details.after.is_some()),
-            history_has_markers: graph.unreadable.markers > 0,
-        };
+        let graph =
+            Graph::read(disk, &paths.history).map_err(StateError::io("read", &paths.history))?;
+        let mut replay = Replay::of(&graph);
 
         let import = match &self.file {
             ProgressFile::Absent | ProgressFile::Damaged { .. } => {
@@ -173,22 +184,23 @@ impl Loaded {
             }
             file => file.import(&graph),
         };
-        let upgraded = match &self.file {
-            ProgressFile::Good { stored, .. } if !replay.has_every_change => {
-                upgrade(disk, paths, stored, self.seen).map_err(unreadable)?
-            }
-            _ => None,
-        };
-        self.progress = upgraded.unwrap_or_else(|| {
-            let mut progress = graph.progress();
-            import.apply(&mut progress, &graph, Side::Theirs);
-            progress
-        });
 
-        self.heads = graph.heads();
-        let first_head = self.heads.first().map_or("", String::as_str);
-        self.recorded = graph.progress_at(first_head).unwrap_or_default();
-        self.unrecorded = diff(&self.recorded, &self.progress);
+        // Releases up to 0.14 didn't log every change, so their file counts for more than their history.
+        let mut upgraded_progress = None;
+        if !replay.has_every_change
+            && let ProgressFile::Good { stored, .. } = &self.file
+        {
+            upgraded_progress = upgrade(disk, paths, stored, self.seen)
+                .map_err(StateError::io("read", &paths.history))?;
+        }
+        if let Some(progress) = upgraded_progress {
+            self.progress = progress;
+        } else {
+            self.progress = graph.progress();
+            import.apply(&mut self.progress, &graph, Side::Theirs);
+        }
+
+        self.compare_with_first_branch(&graph);
         self.recorded.other = import.unknown_keys();
         self.progress.other = import.unknown_keys();
 
@@ -200,6 +212,14 @@ impl Loaded {
         );
         self.replay = Some(replay);
         Ok(())
+    }
+
+    /// Works out what the history's first branch lacks of the progress, for the next write to record.
+    fn compare_with_first_branch(&mut self, graph: &Graph) {
+        self.heads = graph.heads();
+        let first_head = self.heads.first().map_or("", String::as_str);
+        self.recorded = graph.progress_at(first_head).unwrap_or_default();
+        self.unrecorded = diff(&self.recorded, &self.progress);
     }
 
     /// Prepares to import what is left of the progress file and its backup.
@@ -218,8 +238,8 @@ impl Loaded {
             .progress()
             .is_some_and(|it| *it != Progress::default());
 
-        let versions = [self.file.progress(), backup.progress()];
-        let import = Import::salvaged(versions.into_iter().flatten().cloned().collect());
+        let salvage = [self.file.progress(), backup.progress()];
+        let import = Import::salvaged(salvage.into_iter().flatten().cloned().collect());
         if matches!(backup, ProgressFile::Newer { .. }) {
             // The same release must have written the progress file.
             self.file = backup;
@@ -288,7 +308,9 @@ fn upgrade(
     if stored.history_head.is_some() || offset > seen.history_bytes() {
         return Ok(None);
     }
-    if offset > 0 && !history::tail(disk, &paths.history, offset)?.ends_with(b"\n") {
+    let is_at_line_start =
+        offset == 0 || history::tail(disk, &paths.history, offset)?.ends_with(b"\n");
+    if !is_at_line_start {
         return Ok(None);
     }
 
