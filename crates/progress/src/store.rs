@@ -49,7 +49,7 @@ pub struct Store {
     /// The operation that new records belong to.
     operation: Option<Operation>,
     /// Whether earlier writes have been synced and leftover temporary files removed.
-    settled: bool,
+    is_synced: bool,
     lock_timeout: Duration,
     notices: Vec<Notice>,
 }
@@ -91,7 +91,7 @@ impl Store {
             disk,
             paths,
             operation: None,
-            settled: false,
+            is_synced: false,
             lock_timeout: lock::DEFAULT_TIMEOUT,
             notices: Vec::new(),
         };

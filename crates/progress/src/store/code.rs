@@ -119,9 +119,10 @@ impl Store {
     ) -> Result<Option<StateError>, StateError> {
         let at = entry.time().unwrap_or_else(Timestamp::now);
 
+        // The transaction below takes the lock itself.
         let lock = self.lock()?;
         let disk = &*self.disk;
-        let saved = snapshots::save(
+        let snapshot_result = snapshots::save(
             disk,
             &self.paths.dir,
             code.folder,
@@ -130,16 +131,19 @@ impl Store {
             at,
             &entry.hash,
         );
-        let name = saved.as_ref().ok().map(|path| self.snapshot_name(path));
+        let snapshot_name = snapshot_result
+            .as_ref()
+            .ok()
+            .map(|path| self.snapshot_name(path));
         drop(lock);
 
         self.transact(|transaction, _| {
             transaction.log(entry);
-            if let Some(name) = name {
-                log_snapshot(transaction, name, code, entry.parts);
+            if let Some(snapshot_name) = snapshot_name {
+                log_snapshot(transaction, snapshot_name, code, entry.parts);
             }
             transaction.change(change);
-            Ok(saved.err())
+            Ok(snapshot_result.err())
         })
     }
 
@@ -181,23 +185,21 @@ impl Store {
 
         let mut log = SnapshotLog::default();
         for record in graph.records() {
-            let Some(saved) = &record.details.snapshot else {
+            let Some(saved_code) = &record.details.snapshot else {
                 continue;
             };
-            let Some(path) = self
-                .snapshot_path(&saved.path)
-                .log_error("locating a snapshot")
-            else {
+            let path = self.snapshot_path(&saved_code.path);
+            let Some(path) = path.log_error("locating a snapshot") else {
                 continue;
             };
 
-            if let Some(number) = saved.passed_part {
+            if let Some(number) = saved_code.passed_part {
                 log.passed_parts.push((path.clone(), number));
             }
             log.results
                 .entry(path)
                 .or_default()
-                .extend(&saved.results, names);
+                .extend(&saved_code.results, names);
         }
         Ok(log)
     }

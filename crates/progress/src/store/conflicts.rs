@@ -45,21 +45,21 @@ impl Store {
         let disk = &*self.disk;
         let history = self.paths.history.clone();
         let progress = self.paths.progress.clone();
-        let histories = conflict_copies::of_file(disk, &history);
-        let mut files = conflict_copies::of_file(disk, &progress);
+        let history_copies = conflict_copies::of_file(disk, &history);
+        let mut progress_copies = conflict_copies::of_file(disk, &progress);
 
         // Releases up to 0.14 take a file that Git has merged for a corrupted one, and lose its choices.
-        let mut rejected = conflict_copies::moved_aside(disk, &progress);
-        rejected.retain(|path| {
+        let mut rejected_files = conflict_copies::moved_aside(disk, &progress);
+        rejected_files.retain(|path| {
             matches!(
                 ProgressFile::read(disk, path),
                 Ok(ProgressFile::Merged { .. })
             )
         });
-        files.extend(rejected);
+        progress_copies.extend(rejected_files);
 
         // The history goes first, because it shows what is news in a copy of the progress.
-        for (original, copies) in [(history, histories), (progress, files)] {
+        for (original, copies) in [(history, history_copies), (progress, progress_copies)] {
             for copy in copies {
                 if let Err(error) = self.merge_copy(&original, &copy) {
                     let notice = conflict_copies::not_merged(&copy, &error);
@@ -69,11 +69,12 @@ impl Store {
         }
     }
 
-    /// The copy is renamed last, so the next start repeats a merge that was interrupted.
+    /// Merges a conflict copy into `original`, and adds a notice. The copy is renamed last, so the next
+    /// start repeats a merge that was interrupted.
     fn merge_copy(&mut self, original: &Path, copy: &Path) -> Result<(), StateError> {
         let _lock = self.lock()?;
-        let found = atomic_write::find(&*self.disk, copy).map_err(StateError::io("read", copy))?;
-        if found.is_none() {
+        let stat = atomic_write::find(&*self.disk, copy).map_err(StateError::io("read", copy))?;
+        if stat.is_none() {
             // Another process has merged it.
             return Ok(());
         }

@@ -40,7 +40,7 @@ impl Store {
         names: &Names,
     ) -> Result<Option<Done>, StateError> {
         let mut replayed = Progress::default();
-        let mut found = None;
+        let mut pass = None;
 
         self.history(|entry| {
             let entry = entry.with_current_name(names);
@@ -48,22 +48,19 @@ impl Store {
                 return;
             }
 
-            let matches = hashes.iter().any(|hash| *hash == entry.hash);
-            let mut check = |replayed: &Progress| {
-                if matches && !replayed.in_review(exercise) {
-                    found = replayed.done.get(exercise).cloned().or(found.take());
-                }
-            };
-
-            // These events carry the hash of the files that they replaced.
-            if entry.is(Event::Reset) || entry.is(Event::Review) || entry.is(Event::Update) {
-                check(&replayed);
+            // These events carry the hash of the files that they replaced, so the earlier pass counts.
+            let replaces_files =
+                entry.is(Event::Reset) || entry.is(Event::Review) || entry.is(Event::Update);
+            let has_same_files = hashes.iter().any(|hash| *hash == entry.hash);
+            if has_same_files && replaces_files && !replayed.awaits_pass(exercise) {
+                pass = replayed.done.get(exercise).cloned();
             }
+
             replayed.apply(&Record::from(&entry));
-            if entry.passed() {
-                check(&replayed);
+            if has_same_files && entry.passed() && !replayed.awaits_pass(exercise) {
+                pass = replayed.done.get(exercise).cloned();
             }
         })?;
-        Ok(found)
+        Ok(pass)
     }
 }

@@ -23,16 +23,15 @@ pub(super) struct Transaction {
 impl Transaction {
     /// Begins with whatever was loaded that the history doesn't have yet.
     pub(super) fn begin(loaded: &Loaded, operation: Option<Operation>) -> Self {
-        let mut heads = loaded.heads.iter().cloned();
         let mut transaction = Self {
             progress: loaded.recorded.clone(),
-            head: heads.next().unwrap_or_default(),
+            head: loaded.heads.first().cloned().unwrap_or_default(),
             records: Vec::new(),
             inherited: 0,
             operation: None,
         };
 
-        let other_heads: Vec<String> = heads.collect();
+        let other_heads: Vec<String> = loaded.heads.iter().skip(1).cloned().collect();
         if !other_heads.is_empty() || !loaded.unrecorded.is_empty() {
             transaction.log(Record::catch_up(other_heads, loaded.unrecorded.clone()));
         }
@@ -41,6 +40,7 @@ impl Transaction {
             transaction.log(&Entry::event(opened.at, &opened.exercise, Event::Open));
         }
 
+        // The records so far aren't steps of the operation, so `undo` leaves them alone.
         transaction.inherited = transaction.records.len();
         transaction.operation = operation;
         transaction

@@ -104,15 +104,17 @@ impl Store {
         hashes: &[String],
         names: &Names,
     ) -> Result<Option<Done>, StateError> {
-        let mut found = None;
+        let mut first_pass = None;
         self.history(|entry| {
-            if entry.passed()
-                && hashes.iter().any(|hash| *hash == entry.hash)
-                && entry.with_current_name(names).exercise == exercise
-            {
-                found = found.take().or_else(|| entry.pass());
+            if first_pass.is_some() || !entry.passed() {
+                return;
+            }
+
+            let has_same_code = hashes.iter().any(|hash| *hash == entry.hash);
+            if has_same_code && entry.with_current_name(names).exercise == exercise {
+                first_pass = entry.pass();
             }
         })?;
-        Ok(found)
+        Ok(first_pass)
     }
 }

@@ -84,27 +84,34 @@ impl Store {
     /// Fails if the history is unreadable.
     pub fn last_operation(&self, names: &Names) -> Result<Option<Undoable>, StateError> {
         let graph = self.graph()?;
-        let undone: HashSet<&str> = graph.records().map(|it| &*it.details.undoes).collect();
-        let is_open = |record: &Record| {
+        let undone_ids: HashSet<&str> = graph.records().map(|it| &*it.details.undoes).collect();
+        let can_be_undone = |record: &Record| {
             let operation = record.details.operation.as_ref();
-            operation.is_some_and(|operation| !undone.contains(&*operation.id))
+            operation.is_some_and(|operation| !undone_ids.contains(&*operation.id))
         };
 
         // Only the clocks can order the operations of two computers.
-        let candidates = graph.latest(is_open).into_iter();
-        let Some(last) = candidates.max_by_key(|record| record.entry.time()) else {
+        let candidates = graph.latest(can_be_undone).into_iter();
+        let Some(last_record) = candidates.max_by_key(|record| record.entry.time()) else {
+            return Ok(None);
+        };
+        let Some(operation) = &last_record.details.operation else {
             return Ok(None);
         };
 
         let steps: Vec<&Record> = graph
             .records()
-            .filter(|record| record.details.operation == last.details.operation)
+            .filter(|record| record.details.operation.as_ref() == Some(operation))
             .collect();
-        let replaced = steps.iter().map(|step| step.details.replaces.clone());
-        Ok(last.details.operation.clone().map(|operation| Undoable {
-            operation,
+        let replaced = steps
+            .iter()
+            .map(|step| step.details.replaces.clone())
+            .filter(|code| !code.is_null())
+            .collect();
+        Ok(Some(Undoable {
+            operation: operation.clone(),
             changes: net_changes(&steps, names),
-            replaced: replaced.filter(|code| !code.is_null()).collect(),
+            replaced,
         }))
     }
 
@@ -167,22 +174,22 @@ fn with_current_names(mut change: Change, names: &Names) -> Change {
 /// Returns the progress without `changes`. What the learner has achieved or chosen since then stays.
 fn reverted(progress: &Progress, changes: &[Change]) -> Progress {
     let mut reverted = progress.clone();
-    let mut former_place = None;
+    let mut former_exercise = None;
 
     for change in changes {
-        let back = change.clone().reversed();
-        if progress.get(back.key, &back.name) == back.from {
-            reverted.set(back.key, &back.name, &back.to);
-        } else if back.key.is_result() {
-            reverted.resolve(&back, Side::Ours);
-        } else if back.key == Key::Current {
-            former_place = back.to.as_str().map(String::from);
+        let inverse = change.clone().reversed();
+        if progress.get(inverse.key, &inverse.name) == inverse.from {
+            reverted.set(inverse.key, &inverse.name, &inverse.to);
+        } else if inverse.key.is_result() {
+            reverted.resolve(&inverse, Side::Ours);
+        } else if inverse.key == Key::Current {
+            former_exercise = inverse.to.as_str().map(String::from);
         }
     }
 
     reverted.drop_reviews_without_a_pass();
-    if reverted.has_work_at(former_place.as_deref()) {
-        reverted.current = former_place;
+    if reverted.has_work_at(former_exercise.as_deref()) {
+        reverted.current = former_exercise;
     }
     reverted
 }

@@ -59,15 +59,15 @@ impl Store {
         }
 
         let lock = lock::acquire(disk, &self.paths.lock, self.lock_timeout)?;
-        if !self.settled {
-            self.settle()?;
+        if !self.is_synced {
+            self.sync_earlier_writes()?;
         }
         Ok(lock)
     }
 
     /// Finishes the work of a writer that crashed before its final sync, which may have left changes
     /// that are visible but not durable.
-    fn settle(&mut self) -> Result<(), StateError> {
+    fn sync_earlier_writes(&mut self) -> Result<(), StateError> {
         let disk = &*self.disk;
         let dir = &self.paths.dir;
         let history = &self.paths.history;
@@ -82,7 +82,7 @@ impl Store {
         // We hold the lock, so any temporary files must be abandoned.
         atomic_write::remove_leftovers(disk, dir, Duration::ZERO);
 
-        self.settled = true;
+        self.is_synced = true;
         Ok(())
     }
 
@@ -107,6 +107,8 @@ impl Store {
         }
     }
 
+    /// Appends the transaction to the history, rewrites the progress file if it is outdated, and then
+    /// updates the state in memory. The caller must hold the lock.
     fn commit(&mut self, loaded: Loaded, transaction: Transaction) -> Result<(), StateError> {
         let history_bytes = self.append(&loaded, &transaction)?;
         let rewrites_file = needs_rewrite(&loaded, &transaction, history_bytes);
@@ -117,7 +119,7 @@ impl Store {
 
         // A failed attempt isn't worth waiting for the disk.
         if history_bytes > 0 && (rewrites_file || has_changes) {
-            self.settled = false;
+            self.is_synced = false;
             let history = &self.paths.history;
             self.disk
                 .sync(history)
@@ -129,7 +131,7 @@ impl Store {
         } else {
             loaded.file
         };
-        self.settled = true;
+        self.is_synced = true;
 
         if loaded.seen.browsing.is_some() {
             // If the file stays, its changes no longer apply, because their old values are gone.
@@ -140,10 +142,10 @@ impl Store {
         }
 
         // Without the new metadata, the next call reads the files again.
-        let seen = Stamp::read(&*self.disk, &self.paths)
+        let stamp = Stamp::read(&*self.disk, &self.paths)
             .log_error("reading the progress files' metadata")
             .unwrap_or_default();
-        self.loaded = Loaded::new(file, seen);
+        self.loaded = Loaded::new(file, stamp);
         self.loaded
             .set_recorded(transaction.head, transaction.progress);
         Ok(())
@@ -157,18 +159,18 @@ impl Store {
 
         let path = &self.paths.history;
         if atomic_write::is_dir(&*self.disk, path) {
-            let aside = atomic_write::move_aside(&*self.disk, path)
+            let new_path = atomic_write::move_aside(&*self.disk, path)
                 .map_err(StateError::io("rename", path))?;
             let text = format!(
                 "{} was a directory; renamed to {}",
                 path.display(),
-                aside.display()
+                new_path.display()
             );
             self.notices.push(Notice(text));
         }
 
         // A write that fails may still have added whole records.
-        self.settled = false;
+        self.is_synced = false;
         history::append(&*self.disk, path, &transaction.records)
             .map_err(StateError::io("write", path))
     }
@@ -210,20 +212,20 @@ impl Store {
         Ok(ProgressFile::Good { bytes, stored })
     }
 
-    /// Preserves the progress file before it is replaced by `new`: a valid file becomes the backup, and
-    /// a corrupted one is renamed. Returns a notice for the user, if there is one.
-    fn back_up(&self, loaded: &Loaded, new: &[u8]) -> Result<Option<String>, StateError> {
+    /// Preserves the progress file before it is replaced: a valid file becomes the backup, and a
+    /// corrupted one is renamed. Returns a notice for the user, if there is one.
+    fn back_up(&self, loaded: &Loaded, new_bytes: &[u8]) -> Result<Option<String>, StateError> {
         let disk = &*self.disk;
         let paths = &self.paths;
 
-        let backup = match &loaded.file {
+        let backup_bytes = match &loaded.file {
             ProgressFile::Good { bytes, .. } => bytes,
             // Git may have merged the old backup too.
-            ProgressFile::Merged { .. } => new,
+            ProgressFile::Merged { .. } => new_bytes,
             ProgressFile::Damaged { .. } => {
-                let aside = atomic_write::move_aside(disk, &paths.progress)
+                let new_path = atomic_write::move_aside(disk, &paths.progress)
                     .map_err(StateError::io("rename", &paths.progress))?;
-                return Ok(Some(loaded.recovery_message(paths, Some(&aside))));
+                return Ok(Some(loaded.recovery_message(paths, Some(&new_path))));
             }
             ProgressFile::Absent if loaded.is_broken() => {
                 return Ok(Some(loaded.recovery_message(paths, None)));
@@ -237,7 +239,7 @@ impl Store {
         }
         // The backup is only a safety net, so a failure here shouldn't stop the new progress from
         // being saved.
-        let failure = atomic_write::replace_without_sync(disk, &paths.backup, backup).err();
+        let failure = atomic_write::replace_without_sync(disk, &paths.backup, backup_bytes).err();
         Ok(failure.map(|error| format!("cannot write {}: {error}", paths.backup.display())))
     }
 }
