@@ -28,30 +28,36 @@ impl Dependencies {
         table.retain(|name, dependency| dependency.get("path").is_none() || mentions(code, name));
 
         let group_dir = format!("kit/groups/{}", course.group(exercise).name);
-        let mut pending = Vec::new();
+        let mut crate_dirs = Vec::new();
         for (_, dependency) in &mut table {
             if let Some(toml::Value::String(path)) = dependency.get_mut("path") {
                 *path = Bundle::join(&group_dir, path);
-                pending.push(path.clone());
+                crate_dirs.push(path.clone());
             }
         }
 
-        let mut crate_dirs = BTreeSet::new();
-        while let Some(dir) = pending.pop() {
-            if crate_dirs.insert(dir.clone()) {
-                pending.extend(path_dependencies(course, &dir)?);
-            }
-        }
-
-        let bundle = course.bundle();
-        let mut names = BTreeSet::new();
-        for dir in &crate_dirs {
-            names.extend(bundle.list(dir)?);
-        }
-        let kit = names.iter().map(|name| bundle.file_at(name));
-        let kit = kit.collect::<Result<_, _>>()?;
+        let kit = kit_files(course, crate_dirs)?;
         Ok(Self { table, kit })
     }
+}
+
+/// Returns the files of the crates in `pending_dirs`, and of all crates that they depend on by path.
+fn kit_files(course: &Course, mut pending_dirs: Vec<String>) -> anyhow::Result<Vec<File>> {
+    let mut crate_dirs = BTreeSet::new();
+    while let Some(dir) = pending_dirs.pop() {
+        if !crate_dirs.contains(&dir) {
+            pending_dirs.extend(path_dependencies(course, &dir)?);
+            crate_dirs.insert(dir);
+        }
+    }
+
+    let bundle = course.bundle();
+    let mut names = BTreeSet::new();
+    for dir in &crate_dirs {
+        names.extend(bundle.list(dir)?);
+    }
+    let files = names.iter().map(|name| bundle.file_at(name));
+    Ok(files.collect::<Result<_, _>>()?)
 }
 
 /// Returns whether a Rust file contains the crate's name as a whole word.

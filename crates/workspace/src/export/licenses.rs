@@ -10,13 +10,13 @@ const OURS: [&str; 2] = ["LICENSE-APACHE", "LICENSE-MIT"];
 /// Returns the license files for a project that contains the files `kit`. A third-party course has
 /// its own license, so ours only covers the kit crates that it copied from the official course.
 pub(super) fn of(course: &Course, official: &Bundle, kit: &[File]) -> anyhow::Result<Vec<File>> {
-    let ours = |dir: &str| -> anyhow::Result<Vec<File>> {
+    let our_licenses_in = |dir: &str| -> anyhow::Result<Vec<File>> {
         let license = |name| Ok(File::new(format!("{dir}{name}"), official.read(name)?));
         OURS.into_iter().map(license).collect()
     };
 
     let Some(dir) = course.bundle().dir() else {
-        return ours("");
+        return our_licenses_in("");
     };
 
     let mut files = Vec::new();
@@ -29,7 +29,7 @@ pub(super) fn of(course: &Course, official: &Bundle, kit: &[File]) -> anyhow::Re
     files.sort_by(|one, two| one.name.cmp(&two.name));
 
     if kit.iter().any(|file| official.contains(&file.name)) {
-        files.extend(ours("kit/")?);
+        files.extend(our_licenses_in("kit/")?);
     }
     Ok(files)
 }

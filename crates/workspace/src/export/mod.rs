@@ -48,6 +48,7 @@ impl Project {
         let (usage, kit) = match exercise.runner() {
             Runner::Rust => return Self::for_cargo(course, official, exercise, code, sources),
             Runner::Python => {
+                // The licenses only depend on the names of the kit's files.
                 let helpers = exercise
                     .given
                     .iter()
@@ -95,6 +96,8 @@ impl Project {
         }
         files.extend(licenses);
         files.extend(dependencies.kit);
+
+        // cargo runs the tests in the project's root, so that needs a copy of the data files.
         let data = code
             .iter()
             .filter(|file| exercise.data.contains(&file.name));
@@ -189,12 +192,12 @@ pub fn check_export_dir(workspace: &Workspace, dir: &Path) -> anyhow::Result<()>
         bail_usage!("{name} is not empty; choose a new or empty directory");
     }
 
-    let existing = super::nearest_existing(dir);
-    let contains = |managed: PathBuf| match (&existing, managed.canonicalize()) {
-        (Some(existing), Ok(managed)) => existing.starts_with(managed),
+    let nearest_dir = super::nearest_existing(dir);
+    let is_inside = |managed_dir: PathBuf| match (&nearest_dir, managed_dir.canonicalize()) {
+        (Some(nearest_dir), Ok(managed_dir)) => nearest_dir.starts_with(managed_dir),
         _ => false,
     };
-    if contains(workspace.root.join("exercises")) || contains(workspace.state()) {
+    if is_inside(workspace.root.join("exercises")) || is_inside(workspace.state()) {
         bail_usage!(
             "{name} is inside a directory that backlings manages; choose one outside `exercises` \
              and `.backlings`"

@@ -36,11 +36,8 @@ pub(super) fn project(
     let name = &exercise.name;
     let title = escape_markdown(&exercise.title);
     let main = exercise.main_file();
-    let provided = exercise
-        .given
-        .iter()
-        .cloned()
-        .chain([exercise.tests_file()]);
+    let mut provided_files = exercise.given.clone();
+    provided_files.push(exercise.tests_file());
     let readme = format!(
         "# {title}\n\nThis is my solution to the `{name}` exercise from the {} course.\n\
          The requirements are at the top of [`{main}`]({main}).\n\
@@ -48,20 +45,20 @@ pub(super) fn project(
          ## Usage\n\nYou need {} or newer. To run the tests:\n\n\
          ```sh\n{}\n```\n{}",
         escape_markdown(course.name()),
-        Vec::from_iter(provided).join("` and `"),
+        provided_files.join("` and `"),
         usage.needs,
         usage.command,
         license_section(course, &licenses),
     );
 
-    let own = [("README.md", readme), (".gitignore", usage.ignored.into())];
-    let own = own.map(|(name, text)| File::new(name, text));
+    let mut generated_files = vec![
+        File::new("README.md", readme),
+        File::new(".gitignore", usage.ignored),
+    ];
     // The learner may have added a README of their own.
-    let own = own
-        .into_iter()
-        .filter(|file| code.iter().all(|it| it.name != file.name));
+    generated_files.retain(|file| code.iter().all(|it| it.name != file.name));
     Project {
-        files: [own.collect(), licenses, code].concat(),
+        files: [generated_files, licenses, code].concat(),
         is_server: false,
     }
 }

@@ -32,21 +32,19 @@ pub(super) fn create(
         commits: Vec::new(),
     };
 
-    let mut last = None;
+    let mut last_tree = None;
     for revision in &timeline.revisions {
-        let tree = last.insert(branch.add(&revision.tree)?);
-        branch.commit(tree, &message(revision), revision.at)?;
+        let tree = branch.write_tree(&revision.tree)?;
+        branch.commit(&tree, &message(revision), revision.at)?;
+        last_tree = Some(tree);
     }
 
-    let tree = branch.add(current)?;
-    if last.as_ref() != Some(&tree) {
-        branch.commit(&tree, &final_message(timeline), Timestamp::now())?;
+    let current_tree = branch.write_tree(current)?;
+    if last_tree.as_ref() != Some(&current_tree) {
+        branch.commit(&current_tree, &final_message(timeline), Timestamp::now())?;
     }
-    output(
-        export
-            .command(&["update-ref", "HEAD"])
-            .args(branch.commits.last()),
-    )?;
+    let mut update_head = export.command(&["update-ref", "HEAD"]);
+    output(update_head.args(branch.commits.last()))?;
 
     let Identity { name, email } = branch.author;
     let commits = count(branch.commits.len(), "commit");
@@ -54,9 +52,9 @@ pub(super) fn create(
         "It is a Git repository with {commits} by {name} <{email}>."
     )];
     if !timeline.lost.is_empty() {
-        let lost = first_few(&timeline.lost);
+        let lost_stages = first_few(&timeline.lost);
         notes.push(format!(
-            "No commit, because the stage's code is no longer saved: {lost}"
+            "No commit, because the stage's code is no longer saved: {lost_stages}"
         ));
     }
     Ok(notes)
@@ -147,7 +145,7 @@ impl Branch<'_> {
     /// Replaces the index with `files`, and returns the ID of the tree. `git add` also applies the
     /// revision's own `.gitignore` and the learner's global one, which may be all that keeps a secret
     /// out of the commit.
-    fn add(&self, files: &ProjectTree) -> anyhow::Result<String> {
+    fn write_tree(&self, files: &ProjectTree) -> anyhow::Result<String> {
         let dir = tempfile::tempdir().and_then(|dir| files.write(dir.path()).map(|()| dir));
         let dir = dir.context("cannot write to the temporary directory; check the free space")?;
         self.git.run(&["read-tree", "--empty"])?;

@@ -65,6 +65,8 @@ impl Context {
     }
 }
 
+/// Creates the repository in `dir`, from the project's own one or else from the timeline. Returns
+/// sentences about the result.
 fn write_history(
     archive: &Archive<'_>,
     mut timeline: Timeline<'_>,
@@ -100,8 +102,8 @@ fn hidden_from_git(export: Git<'_>) -> anyhow::Result<Option<String>> {
         "--ignored",
         "--exclude-standard",
     ];
-    let listed = export.run(&args)?;
-    let mut names: Vec<String> = listed.split_terminator('\0').map(String::from).collect();
+    let listing = export.run(&args)?;
+    let mut names: Vec<String> = listing.split_terminator('\0').map(String::from).collect();
     if names.is_empty() {
         return Ok(None);
     }
@@ -117,15 +119,16 @@ fn hidden_from_git(export: Git<'_>) -> anyhow::Result<Option<String>> {
 
 /// Returns sentences about what the copy in `dir` lacks.
 fn omissions(listing: ProjectListing, dir: &Path) -> io::Result<Vec<String>> {
-    let copy = dir.canonicalize()?;
-    let is_inside = |name: &str| {
-        copy.join(name)
+    let export_root = dir.canonicalize()?;
+    let is_in_export = |name: &str| {
+        export_root
+            .join(name)
             .canonicalize()
-            .is_ok_and(|it| it.starts_with(&copy))
+            .is_ok_and(|it| it.starts_with(&export_root))
     };
 
     let links = listing.attributes.links.into_keys().collect();
-    let lacking = [
+    let names_by_reason = [
         ("Left out because of .gitignore", listing.ignored),
         ("Left out because of their size", listing.too_large),
         (
@@ -140,8 +143,8 @@ fn omissions(listing: ProjectListing, dir: &Path) -> io::Result<Vec<String>> {
     ];
 
     let mut notes = Vec::new();
-    for (reason, mut names) in lacking {
-        names.retain(|name| !is_inside(name));
+    for (reason, mut names) in names_by_reason {
+        names.retain(|name| !is_in_export(name));
         names.sort();
         if !names.is_empty() {
             notes.push(format!("{reason}: {}", first_few(&names)));

@@ -10,6 +10,9 @@ use super::git::{Git, output};
 /// The branch that the copy of a detached `HEAD` gets, because only a branch can be pushed.
 const DETACHED: &str = "refs/heads/backlings-export";
 
+/// This keeps a command line within the limits of every system.
+const FILES_PER_COMMAND: usize = 100;
+
 /// Returns whether the project has commits in a repository that isn't also the workspace's.
 pub(super) fn exists(project: Git<'_>, workspace: Git<'_>) -> anyhow::Result<bool> {
     Ok(project.has_commits()? && project.common_dir() != workspace.common_dir())
@@ -24,18 +27,16 @@ pub(super) fn copy(
 ) -> anyhow::Result<Vec<String>> {
     fetch_into(export, Git(&listing.root))?;
 
-    let tracked = export.run(&["ls-files", "-z"])?;
-    let (for_editor, tracked): (Vec<&str>, Vec<&str>) = tracked
+    let index = export.run(&["ls-files", "-z"])?;
+    let (editor_names, mut missing_names): (Vec<&str>, Vec<&str>) = index
         .split_terminator('\0')
         .partition(|name| editor_files::contains(&listing.root, name));
 
     // A committed file that is ignored or too large for an export would look deleted.
-    let exported: HashSet<&str> = current.names().map(String::as_str).collect();
-    let left_out: Vec<&str> = tracked
-        .into_iter()
-        .filter(|name| !exported.contains(name) && listing.root.join(name).is_file())
-        .collect();
-    for names in left_out.chunks(100) {
+    let exported_names: HashSet<&str> = current.names().map(String::as_str).collect();
+    missing_names
+        .retain(|name| !exported_names.contains(name) && listing.root.join(name).is_file());
+    for names in missing_names.chunks(FILES_PER_COMMAND) {
         let mut checkout = export.command(&["checkout-index", "--force", "--"]);
         output(checkout.args(names))?;
     }
@@ -45,21 +46,21 @@ pub(super) fn copy(
          check `git status` there."
             .to_string(),
     ];
-    if !for_editor.is_empty() {
+    if !editor_names.is_empty() {
         notes.push(format!(
             "The course's editor files were left out, so commit their deletion before you \
              publish: {}",
-            for_editor.join(", ")
+            editor_names.join(", ")
         ));
     }
 
-    let mut ignored = committed_files(export)?;
-    ignored.retain(|name| listing.rules.ignores(name));
-    if !ignored.is_empty() {
+    let mut ignored_names = committed_files(export)?;
+    ignored_names.retain(|name| listing.rules.ignores(name));
+    if !ignored_names.is_empty() {
         notes.push(format!(
             "Your commits contain files that are now ignored, so check them for secrets before you \
              publish: {}",
-            first_few(&ignored)
+            first_few(&ignored_names)
         ));
     }
     Ok(notes)

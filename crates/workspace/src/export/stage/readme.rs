@@ -30,19 +30,19 @@ pub(super) fn replace(
     tree: &mut ProjectTree,
 ) -> Result<bool, CourseError> {
     let course = &archive.context.course;
-    let first = archive.stages[0];
-    let template = course.export_file(first, README_TEMPLATE)?;
+    let first_stage = archive.stages[0];
+    let template = course.export_file(first_stage, README_TEMPLATE)?;
     let (Some(template), Ok(config)) = (template, ProjectConfig::among(&tree.files)) else {
         return Ok(false);
     };
 
-    let has_own = match tree.contents(README) {
+    let has_own_readme = match tree.contents(README) {
         Some(contents) => !archive.provided.has_readme(contents),
         None => tree
             .names()
             .any(|name| name.to_lowercase().starts_with("readme")),
     };
-    if has_own || archive.listing.leaves_out(README) {
+    if has_own_readme || archive.listing.leaves_out(README) {
         return Ok(false);
     }
 
@@ -58,7 +58,7 @@ pub(super) fn replace(
         |name| facts.value(name),
     );
     let text = rendered.map_err(|error| {
-        let path = course.export_path(first, README_TEMPLATE);
+        let path = course.export_path(first_stage, README_TEMPLATE);
         course.bundle().wrong(&path, error.to_string())
     })?;
 
@@ -156,15 +156,15 @@ fn depends_on(tree: &ProjectTree, package: &str) -> bool {
     ];
 
     let mut manifests = tree.files.iter().filter(|File { name, .. }| {
-        MANIFESTS.iter().any(|it| name.ends_with(it))
-            || name.contains("requirements") && name.ends_with(".txt")
+        let is_requirements_file = name.contains("requirements") && name.ends_with(".txt");
+        is_requirements_file || MANIFESTS.iter().any(|it| name.ends_with(it))
     });
-    let names_it = |line: &str| {
+    let names_package = |line: &str| {
         let code = line.split('#').next().unwrap_or_default();
         let mut words = code.split(|it: char| !it.is_alphanumeric() && !"-_".contains(it));
         !line.ends_with("// indirect") && words.any(|word| word.eq_ignore_ascii_case(package))
     };
-    manifests.any(|it| decode(&it.bytes).lines().any(names_it))
+    manifests.any(|it| decode(&it.bytes).lines().any(names_package))
 }
 
 /// Quotes an argument for a POSIX shell.

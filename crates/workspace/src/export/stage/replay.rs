@@ -79,49 +79,56 @@ pub(super) struct Replay<'a> {
     pub(super) now: Scope,
 }
 
+/// Follows the changes in order, and tracks what the project's code consists of after each.
 pub(super) fn replay<'a>(stages: &[&Exercise], changes: &'a [Change]) -> Replay<'a> {
     let mut passes = BTreeMap::new();
     let mut now = Scope::default();
     // The code that `restore` would bring back.
-    let mut replaced = None;
-    let mut started_over = None;
+    let mut previous_scope = None;
+    let mut reset_stage = None;
 
     for change in changes {
         let stage = change.stage;
         match change.kind {
             Kind::Passed => {
                 now.reached = now.reached.max(Some(stage));
-                replaced = None;
+                previous_scope = None;
 
-                let is_redone = started_over.take_if(|it| *it == stage).is_some()
-                    && passes.keys().all(|other| *other <= stage);
+                let was_reset = reset_stage == Some(stage);
+                if was_reset {
+                    reset_stage = None;
+                }
+
+                let has_later_pass = passes.keys().any(|passed_stage| *passed_stage > stage);
+                let is_redone = was_reset && !has_later_pass;
                 if is_redone || !passes.contains_key(&stage) {
                     passes.insert(stage, (change, now.clone()));
                 }
             }
             Kind::Taken => {
-                replaced = Some(now);
+                previous_scope = Some(now);
                 now = Scope::of_reference(stages, stage);
             }
             Kind::Added => {
-                replaced = Some(now.clone());
+                previous_scope = Some(now.clone());
                 now.taken.insert(stage);
             }
             Kind::Reset => {
-                replaced = Some(now.clone());
-                started_over = Some(stage);
+                previous_scope = Some(now.clone());
+                reset_stage = Some(stage);
 
                 if stages[stage].is_side_stage() {
                     now.taken.remove(&stage);
                 } else {
-                    let known = passes.range(..stage).next_back().map(|(it, _)| *it);
-                    now.reached = now.reached.max(known).min(stage.checked_sub(1));
-                    now.taken.retain(|other| *other < stage);
+                    // The code is back at the start of this stage, so it ends before it.
+                    let last_pass_before = passes.range(..stage).next_back().map(|(it, _)| *it);
+                    now.reached = now.reached.max(last_pass_before).min(stage.checked_sub(1));
+                    now.taken.retain(|taken_stage| *taken_stage < stage);
                 }
             }
             Kind::Restored => {
-                if let Some(replaced) = &mut replaced {
-                    std::mem::swap(replaced, &mut now);
+                if let Some(previous_scope) = &mut previous_scope {
+                    std::mem::swap(previous_scope, &mut now);
                 }
             }
             Kind::Credited | Kind::Shown => {}

@@ -18,42 +18,60 @@ pub(super) fn render(
     holds: impl Fn(&str) -> Option<bool>,
     value: impl Fn(&str) -> Option<String>,
 ) -> Result<String, TemplateError> {
-    let unknown = |name: &str| TemplateError::Unknown(name.into());
     let mut output = String::new();
-    let mut blocks = Vec::new();
+    // Whether the conditions hold for each block that encloses the current line.
+    let mut open_blocks = Vec::new();
 
     for line in template.lines() {
-        let conditional = line
-            .strip_suffix("-->")
-            .and_then(|it| it.rsplit_once("<!-- if "));
-        let (mut text, conditions) = conditional.unwrap_or((line, ""));
-
-        let mut is_kept = true;
-        for condition in conditions.split_whitespace() {
-            let name = condition.trim_start_matches('!');
-            let is_negated = name != condition;
-            is_kept &= holds(name).ok_or_else(|| unknown(name))? != is_negated;
-        }
+        let conditional = split_conditional(line);
+        let (text, conditions) = conditional.unwrap_or((line, ""));
+        let is_kept = all_hold(conditions, &holds)?;
 
         if line == "<!-- end -->" {
-            blocks.pop().ok_or(TemplateError::Unbalanced)?;
+            open_blocks.pop().ok_or(TemplateError::Unbalanced)?;
         } else if conditional.is_some() && text.is_empty() {
-            blocks.push(is_kept);
-        } else if is_kept && !blocks.contains(&false) {
-            while let Some((before, rest)) = text.split_once("{{")
-                && let Some((name, after)) = rest.split_once("}}")
-            {
-                output += before;
-                output += &value(name).ok_or_else(|| unknown(name))?;
-                text = after;
-            }
-            output += text.trim_end();
+            open_blocks.push(is_kept);
+        } else if is_kept && !open_blocks.contains(&false) {
+            output += &substitute(text, &value)?;
             output.push('\n');
         }
     }
 
-    if !blocks.is_empty() {
+    if !open_blocks.is_empty() {
         return Err(TemplateError::Unbalanced);
     }
     Ok(output)
+}
+
+/// Splits a line that ends with `<!-- if ... -->` into its text and its conditions.
+fn split_conditional(line: &str) -> Option<(&str, &str)> {
+    line.strip_suffix("-->")?.rsplit_once("<!-- if ")
+}
+
+/// Evaluates every condition, so that an unknown one is always reported.
+fn all_hold(conditions: &str, holds: impl Fn(&str) -> Option<bool>) -> Result<bool, TemplateError> {
+    let mut result = true;
+    for condition in conditions.split_whitespace() {
+        let name = condition.trim_start_matches('!');
+        let is_negated = name != condition;
+        let is_true = holds(name).ok_or_else(|| TemplateError::Unknown(name.into()))?;
+        result &= is_true != is_negated;
+    }
+    Ok(result)
+}
+
+/// Replaces each `{{NAME}}` in a line with its value, and trims the end of the line.
+fn substitute(
+    mut text: &str,
+    value: impl Fn(&str) -> Option<String>,
+) -> Result<String, TemplateError> {
+    let mut line = String::new();
+    while let Some((before, placeholder)) = text.split_once("{{")
+        && let Some((name, after)) = placeholder.split_once("}}")
+    {
+        line += before;
+        line += &value(name).ok_or_else(|| TemplateError::Unknown(name.into()))?;
+        text = after;
+    }
+    Ok(line + text.trim_end())
 }

@@ -49,13 +49,17 @@ pub(super) struct Archive<'c> {
 }
 
 impl<'c> Archive<'c> {
+    /// Collects a revision for each stage that has passed, and for each reference that the learner
+    /// continued from.
     pub(super) fn timeline(&self) -> Result<Timeline<'c>, StateError> {
         let mut changes = self.changes()?;
-        let takeovers: Vec<Revision<'c>> = (0..self.stages.len())
-            .filter_map(|index| self.takeover(index, &mut changes))
-            .collect();
+        let mut takeovers = Vec::new();
+        for index in 0..self.stages.len() {
+            takeovers.extend(self.takeover(index, &mut changes));
+        }
+
         let replay = replay(self.stages, &changes);
-        let current = code_hash(&self.current.files);
+        let current_hash = code_hash(&self.current.files);
 
         let mut now = replay.now;
         let mut revisions = Vec::new();
@@ -67,8 +71,7 @@ impl<'c> Archive<'c> {
                 continue;
             }
 
-            let next_start = || self.start_of(self.context.course.next_stage(stage)?);
-            let Some(tree) = self.snapshot(stage, &pass.hash).or_else(next_start) else {
+            let Some(tree) = self.code_that_passed(stage, &pass.hash) else {
                 lost.push(stage.name.clone());
                 continue;
             };
@@ -78,7 +81,7 @@ impl<'c> Archive<'c> {
                 scope.taken.insert(index);
             }
             // The history doesn't say which snapshot was restored, or what Git checked out.
-            if hash == current && scope.reached >= now.reached {
+            if hash == current_hash && scope.reached >= now.reached {
                 now = scope.clone();
             }
             passed_hashes.push((&stage.name, hash));
@@ -97,11 +100,14 @@ impl<'c> Archive<'c> {
             });
         }
 
-        // A takeover is left out if the learner went back to an earlier stage, or if it has passed.
-        revisions.extend(takeovers.into_iter().filter(|takeover| {
-            takeover.scope.reached <= now.reached
-                && !passed_hashes.contains(&(&takeover.stage.name, code_hash(&takeover.tree.files)))
-        }));
+        for takeover in takeovers {
+            let hash = code_hash(&takeover.tree.files);
+            let has_passed = passed_hashes.contains(&(&takeover.stage.name, hash));
+            let has_gone_back = now.reached < takeover.scope.reached;
+            if !has_passed && !has_gone_back {
+                revisions.push(takeover);
+            }
+        }
 
         revisions.sort_by_key(|revision| revision.at);
         Ok(Timeline {
@@ -115,7 +121,7 @@ impl<'c> Archive<'c> {
     fn changes(&self) -> Result<Vec<Change>, StateError> {
         let store = &self.context.store;
         let names = current_names(&self.context.course);
-        let change = |stage, at, kind, hash: &str| Change {
+        let new_change = |stage, at, kind, hash: &str| Change {
             stage,
             at,
             kind,
@@ -124,12 +130,10 @@ impl<'c> Archive<'c> {
 
         let mut changes = Vec::new();
         store.history(|entry| {
-            let name = names
-                .get(&*entry.exercise)
-                .map_or(&*entry.exercise, String::as_str);
-            let stage = self.stages.iter().position(|it| it.name == name);
-            if let (Some(stage), Some(at), Some(kind)) = (stage, entry.time(), Kind::of(entry)) {
-                changes.push(change(stage, at, kind, &entry.hash));
+            let entry = entry.with_current_name(&names);
+            let stage = self.stages.iter().position(|it| it.name == entry.exercise);
+            if let (Some(stage), Some(at), Some(kind)) = (stage, entry.time(), Kind::of(&entry)) {
+                changes.push(new_change(stage, at, kind, &entry.hash));
             }
         })?;
         // Restoring a project logs an entry for each of its stages, but replaces the code only once.
@@ -147,7 +151,10 @@ impl<'c> Archive<'c> {
             });
             if !is_logged {
                 let position = changes.partition_point(|it| it.at <= done.at);
-                changes.insert(position, change(stage, done.at, Kind::Passed, &done.hash));
+                changes.insert(
+                    position,
+                    new_change(stage, done.at, Kind::Passed, &done.hash),
+                );
             }
         }
         Ok(changes)
@@ -160,8 +167,9 @@ impl<'c> Archive<'c> {
         places.find_map(|next| self.takeover_in(index, next, changes))
     }
 
-    /// Looks for that reference in the start of `next`, or else in the current code. If it got there
-    /// through `reset --language` or in an earlier release, that entry of `changes` becomes a take.
+    /// Looks for the reference of the stage at `index` in the start of `next`, or else in the current code.
+    /// If it got there through `reset --language` or in an earlier release, the history has no take,
+    /// so the responsible entry of `changes` becomes one.
     fn takeover_in(
         &self,
         index: usize,
@@ -175,20 +183,18 @@ impl<'c> Archive<'c> {
         };
 
         let hash = code_hash(&tree.files);
-        let take = changes
+        let logged_take = changes
             .iter()
             .rposition(|change| change.kind == Kind::Taken && change.hash == hash);
-        let position = match take {
+        let position = match logged_take {
             Some(position) => position,
-            None => {
+            None if self.provided.has_code(&hash) => {
                 let position = self.implied_take(index, next?, changes)?;
-                if !self.provided.has_code(&hash) {
-                    return None;
-                }
                 changes[position].stage = index;
                 changes[position].kind = Kind::Taken;
                 position
             }
+            None => return None,
         };
         if changes[position].stage != index {
             return None;
@@ -211,6 +217,12 @@ impl<'c> Archive<'c> {
             Kind::Reset => next.name == self.stages[change.stage].name,
             _ => false,
         })
+    }
+
+    /// Returns the snapshot of a pass, or else the start of the next stage.
+    fn code_that_passed(&self, stage: &Exercise, hash: &str) -> Option<ProjectTree> {
+        self.snapshot(stage, hash)
+            .or_else(|| self.start_of(self.context.course.next_stage(stage)?))
     }
 
     /// Returns the snapshot of a pass, unless it is missing or damaged.
