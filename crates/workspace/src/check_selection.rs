@@ -26,16 +26,16 @@ impl Context {
     ) -> anyhow::Result<CheckSelection> {
         let progress = self.store.progress();
 
-        let absent = labs::remove_unless_requested(&mut selected, filters, |exercise| {
+        let other_languages = labs::remove_unless_requested(&mut selected, filters, |exercise| {
             self.workspace.is_left_out(exercise) || is_for_other_learners(progress, exercise)
         });
-        if !absent.is_empty() {
-            let absent = count(absent.len(), "exercise");
-            on_note(format!("not checked: {absent} outside your languages"));
+        if !other_languages.is_empty() {
+            let exercises = count(other_languages.len(), "exercise");
+            on_note(format!("not checked: {exercises} outside your languages"));
         }
 
         // A project is built only on request, because that can take minutes and need the network.
-        let mut stages =
+        let mut skipped_stages =
             labs::remove_unless_requested(&mut selected, filters, Exercise::edits_project);
         labs::remove_unless_requested(&mut selected, filters, |exercise| {
             why_optional(progress, exercise) == Some(Optional::ExtraStage)
@@ -45,20 +45,20 @@ impl Context {
         let closed_tickets = labs::remove_unless_requested(&mut selected, filters, |exercise| {
             self.ticket(exercise).is_some_and(|it| !it.is_open())
         });
-        stages.extend(closed_tickets);
+        skipped_stages.extend(closed_tickets);
 
         let mut skipped_labs = SkippedLabs::remove(&mut selected, filters);
         let versions: Vec<Exercise> = selected
             .into_iter()
             .map(|exercise| self.working_copy(exercise).version_to_recheck(progress))
             .collect();
-        let mut runnable: Vec<&Exercise> = versions.iter().collect();
-        skipped_labs.extend(self.skip_other_toolchains(&mut runnable, filters)?);
+        let mut runnable_versions: Vec<&Exercise> = versions.iter().collect();
+        skipped_labs.extend(self.skip_other_toolchains(&mut runnable_versions, filters)?);
 
         Ok(CheckSelection {
-            exercises: runnable.into_iter().cloned().collect(),
+            exercises: runnable_versions.into_iter().cloned().collect(),
             skipped_labs,
-            skipped_stages: stages.into_iter().cloned().collect(),
+            skipped_stages: skipped_stages.into_iter().cloned().collect(),
         })
     }
 }

@@ -112,7 +112,8 @@ impl WorkingCopy<'_> {
         };
 
         workspace.install_version(course, &version)?;
-        let own = workspace.edited_files(&version, &workspace.course_files(course, &version)?);
-        Ok(workspace.write_exercise_files(&version, &files, &own, "copy", store)?)
+        let edited_files =
+            workspace.edited_files(&version, &workspace.course_files(course, &version)?);
+        Ok(workspace.write_exercise_files(&version, &files, &edited_files, "copy", store)?)
     }
 }

@@ -93,7 +93,7 @@ impl<'a> CargoPackages<'a> {
     /// that aren't on this machine. Returns notes about the files that were saved.
     pub(super) fn write_packages(&self) -> anyhow::Result<Vec<String>> {
         let workspace = self.workspace;
-        let (online, offline): (Vec<_>, Vec<_>) = self
+        let (registry_packages, offline_packages): (Vec<_>, Vec<_>) = self
             .packages()
             .into_iter()
             .partition(|package| package.needs_registry);
@@ -107,7 +107,7 @@ impl<'a> CargoPackages<'a> {
         self.write_launcher()?;
 
         let mut notes = Vec::new();
-        for package in &offline {
+        for package in &offline_packages {
             if package.name == LOCAL {
                 notes = self.write_local_package(package)?;
             } else {
@@ -115,18 +115,18 @@ impl<'a> CargoPackages<'a> {
             }
         }
 
-        let mut ignored = match workspace.layout() {
+        let mut gitignore = match workspace.layout() {
             Layout::Full => TRACK_KIT.to_string(),
             Layout::Minimal(_) => String::new(),
         };
-        if !online.is_empty() {
-            self.write_registry_workspace(&online)?;
-            self.write_forwarding_tests(&online)?;
-            for package in &online {
-                let _ = writeln!(ignored, "/{PACKAGES}/{}", package.name);
+        if !registry_packages.is_empty() {
+            self.write_registry_workspace(&registry_packages)?;
+            self.write_forwarding_tests(&registry_packages)?;
+            for package in &registry_packages {
+                let _ = writeln!(gitignore, "/{PACKAGES}/{}", package.name);
             }
         }
-        write(&self.state_gitignore(), ignored.as_bytes())?;
+        write(&self.state_gitignore(), gitignore.as_bytes())?;
         Ok(notes)
     }
 
@@ -142,6 +142,8 @@ impl<'a> CargoPackages<'a> {
         self.workspace.state().join(".gitignore")
     }
 
+    /// Writes `exercises/Cargo.toml`, and adds it to the cargo workspace. Returns notes about the files
+    /// that were saved.
     fn write_local_package(&self, package: &Package<'_>) -> anyhow::Result<Vec<String>> {
         let workspace = self.workspace;
         let mut manifest = package.manifest(self.course, ".", "../.backlings/kit")?;
@@ -155,12 +157,14 @@ impl<'a> CargoPackages<'a> {
         let path = local_manifest(workspace);
         let mut notes = Vec::new();
         // Earlier releases had no manifest here, so one that we didn't generate is the learner's.
-        let current = Contents::of(&path).text();
-        if current.is_some_and(|text| !text.contains(GENERATED))
-            && move_to(&path, &path.with_extension("toml.orig"))?
-        {
-            let manifest = paths::shown(LOCAL_MANIFEST);
-            notes.push(format!("Your {manifest} was renamed to {manifest}.orig"));
+        let current_text = Contents::of(&path).text();
+        let is_learners = current_text.is_some_and(|text| !text.contains(GENERATED));
+        if is_learners {
+            let was_renamed = move_to(&path, &path.with_extension("toml.orig"))?;
+            if was_renamed {
+                let name = paths::shown(LOCAL_MANIFEST);
+                notes.push(format!("Your {name} was renamed to {name}.orig"));
+            }
         }
 
         notes.extend(write_manifest(workspace, &path, manifest)?);
@@ -212,8 +216,8 @@ impl<'a> CargoPackages<'a> {
         let dir = self.forwarding_dir();
         // A file watcher can miss a file in a newly created directory, so create the record's
         // directory up front.
-        let ignored = self.joined_record().with_file_name(".gitignore");
-        write(&ignored, b"/Cargo.toml\n")?;
+        let gitignore = self.joined_record().with_file_name(".gitignore");
+        write(&gitignore, b"/Cargo.toml\n")?;
 
         let mut manifest = header(REGISTRY_WORKSPACE);
         for package in packages {
@@ -248,37 +252,35 @@ impl<'a> CargoPackages<'a> {
         }
 
         let in_group = |exercise: &Exercise| course.group(exercise).name == group.name;
-        let member = course
-            .exercises()
-            .iter()
-            .find(|exercise| in_group(exercise));
-        if !member.is_some_and(|exercise| needs_registry(course, exercise)) {
+        let first_member = course.exercises().iter().find(|it| in_group(it));
+        let uses_registry = first_member.is_some_and(|it| needs_registry(course, it));
+        if !uses_registry {
             return Ok(notes);
         }
 
-        let mut joining = self.packages();
-        joining.retain(|package| {
+        let mut new_packages = self.packages();
+        new_packages.retain(|package| {
             package.needs_registry && in_group(package.exercises[0]) && !self.has_joined(package)
         });
-        if joining.is_empty() {
+        if new_packages.is_empty() {
             return Ok(notes);
         }
 
         // cargo prunes unused entries from a lock file, so each new group needs the complete file
         // again.
-        let lock = [File::new("Cargo.lock", course.bundle().read(GROUPS_LOCK)?)];
+        let lock_files = [File::new("Cargo.lock", course.bundle().read(GROUPS_LOCK)?)];
         let is_untouched = |_: &str, current: &Contents| {
             current
                 .bytes()
-                .is_some_and(|bytes| lock_file::is_subset(bytes, &lock[0].bytes))
+                .is_some_and(|bytes| lock_file::is_subset(bytes, &lock_files[0].bytes))
         };
         log::info!(
             "adding the dependency group {} to the cargo workspace",
             group.name
         );
 
-        notes.extend(workspace.write_from_root(&lock, "dependencies", &is_untouched)?);
-        self.write_joined(&joining)?;
+        notes.extend(workspace.write_from_root(&lock_files, "dependencies", &is_untouched)?);
+        self.write_joined(&new_packages)?;
         Ok(notes)
     }
 

@@ -18,7 +18,10 @@ pub struct Package<'t> {
 }
 
 /// Returns the packages of the installed versions, starting with [`LOCAL`].
-pub fn packages(course: &Course, is_installed: impl Fn(&Exercise) -> bool) -> Vec<Package<'_>> {
+pub fn packages<'c>(
+    course: &'c Course,
+    is_installed: impl Fn(&Exercise) -> bool,
+) -> Vec<Package<'c>> {
     let mut by_name: BTreeMap<_, Vec<_>> = BTreeMap::new();
 
     let versions = course.exercises().iter().flat_map(Exercise::versions);
@@ -27,17 +30,20 @@ pub fn packages(course: &Course, is_installed: impl Fn(&Exercise) -> bool) -> Ve
         by_name.entry(name).or_default().push(exercise);
     }
 
-    let local = (LOCAL.to_string(), by_name.remove(LOCAL).unwrap_or_default());
-    std::iter::once(local)
-        .chain(by_name)
-        .map(|(name, exercises)| Package {
-            name,
-            needs_registry: exercises
-                .first()
-                .is_some_and(|first| needs_registry(course, first)),
-            exercises,
-        })
-        .collect()
+    let new_package = |name, exercises: Vec<&'c Exercise>| Package {
+        name,
+        needs_registry: exercises
+            .first()
+            .is_some_and(|first| needs_registry(course, first)),
+        exercises,
+    };
+
+    let local_exercises = by_name.remove(LOCAL).unwrap_or_default();
+    let mut packages = vec![new_package(LOCAL.to_string(), local_exercises)];
+    for (name, exercises) in by_name {
+        packages.push(new_package(name, exercises));
+    }
+    packages
 }
 
 /// Returns the name of an exercise's package, without the `exercises-` prefix. An exercise with
@@ -96,7 +102,10 @@ impl Package<'_> {
             let name = &exercise.name;
             let _ = write!(text, "[[test]]\nname = \"{name}\"\npath = {path}\n\n");
         }
-        text.extend(self.exercises.first().map(|first| features_of(first)));
+        // An exercise with features has a package to itself.
+        if let Some(exercise) = self.exercises.first() {
+            text += &features_of(exercise);
+        }
 
         text.push_str("[lints.rust]\n");
         for lint in course.allowed_lints() {

@@ -49,28 +49,31 @@ impl Members {
     /// in cargo, `exclude` entries are path prefixes rather than globs, and they don't override
     /// members that are listed literally.
     fn matching(&self, root: &Path, dir: &Path) -> Option<&String> {
-        let named = |paths: &[String]| {
+        let lists_dir = |paths: &[String]| {
             let mut paths = paths.iter().map(|path| lexical(&root.join(path)));
             paths.any(|path| dir.starts_with(path))
         };
-        if named(&self.exclude) && !named(&self.members) {
+        if lists_dir(&self.exclude) && !lists_dir(&self.members) {
             return None;
         }
 
-        let mut ours = vec![dir.to_path_buf()];
-        ours.extend([STATE, ".vscode", "exercises", "solutions"].map(|part| dir.join(part)));
-        let root = PathBuf::from(Pattern::escape(&root.to_string_lossy()));
+        let mut created_dirs = vec![dir.to_path_buf()];
+        created_dirs
+            .extend([STATE, ".vscode", "exercises", "solutions"].map(|part| dir.join(part)));
+        let escaped_root = PathBuf::from(Pattern::escape(&root.to_string_lossy()));
         let options = MatchOptions {
             require_literal_separator: true,
             ..MatchOptions::new()
         };
 
         self.members.iter().find(|member| {
-            let pattern = lexical(&root.join(member));
-            Pattern::new(&pattern.to_string_lossy()).is_ok_and(|pattern| {
-                ours.iter()
-                    .any(|path| pattern.matches_path_with(path, options))
-            })
+            let glob = lexical(&escaped_root.join(member));
+            let Ok(pattern) = Pattern::new(&glob.to_string_lossy()) else {
+                return false;
+            };
+            created_dirs
+                .iter()
+                .any(|path| pattern.matches_path_with(path, options))
         })
     }
 }

@@ -56,23 +56,24 @@ pub(super) fn suggest_debug_handler(files: &[File]) -> Advice {
 /// Returns the code before and after `fn NAME(`, unless `path` could mean several functions.
 fn definition<'a>(path: &str, files: &'a [File]) -> Option<(&'a str, &'a str)> {
     let (module, name) = path.rsplit_once("::").unwrap_or(("main", path));
-    let start = format!("fn {name}(");
+    let signature = format!("fn {name}(");
 
-    let mut found = Vec::new();
+    let mut definitions = Vec::new();
     for file in files.iter().filter(|file| file.name.starts_with("src/")) {
         let code = str::from_utf8(&file.bytes).unwrap_or_default();
-        for (index, _) in code.match_indices(&start) {
-            found.push((&file.name, &code[..index], &code[index + start.len()..]));
+        for (index, _) in code.match_indices(&signature) {
+            definitions.push((&file.name, &code[..index], &code[index + signature.len()..]));
         }
     }
 
-    if found.len() > 1 {
-        let stem = format!("src/{}", module.replace("::", "/"));
-        let names = [format!("{stem}.rs"), format!("{stem}/mod.rs")];
-        found.retain(|(file, ..)| names.contains(file));
+    // Several functions have this name, so only the one in its module counts.
+    if definitions.len() > 1 {
+        let module_path = format!("src/{}", module.replace("::", "/"));
+        let module_files = [format!("{module_path}.rs"), format!("{module_path}/mod.rs")];
+        definitions.retain(|(file, ..)| module_files.contains(file));
     }
 
-    match found[..] {
+    match definitions[..] {
         [(_, before, after)] => Some((before, after)),
         _ => None,
     }

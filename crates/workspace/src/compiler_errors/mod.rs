@@ -31,13 +31,13 @@ fn best_hint(hints: &[Hint], error: &Diagnostic) -> Option<usize> {
     let mut candidates = Vec::new();
     for (index, hint) in hints.iter().enumerate() {
         let quotations = hint.text.split('"').skip(1).step_by(2);
-        let matches = quotations
+        let quoted_count = quotations
             .filter(|quotation| rule::mentions(&error.rendered, quotation))
             .count();
 
-        let is_about_another = is_broad && hint.text.contains('"') && matches == 0;
-        if hint.text.contains(&code) && !is_about_another {
-            candidates.push((Reverse(matches), index));
+        let is_about_another_cause = is_broad && hint.text.contains('"') && quoted_count == 0;
+        if hint.text.contains(&code) && !is_about_another_cause {
+            candidates.push((Reverse(quoted_count), index));
         }
     }
     candidates.into_iter().min().map(|(_, index)| index)
@@ -60,13 +60,17 @@ pub(super) fn compiler_error_note(
     if exercise.edits_project() {
         advice = service_advice(error, sources, verdict);
     }
-    let advice = advice.or_else(|| rule::find(language::RULES, error));
+    if advice.is_none() {
+        advice = rule::find(language::RULES, error);
+    }
 
-    let chapter = advice.as_ref().and_then(|it| course.section(it.chapter?));
-    let help = if best_hint(&exercise.hints, error).is_some() {
-        let exercise = exercise.name.clone();
-        Some(ErrorHelp::Hint { exercise })
-    } else if let Some((_, section)) = chapter {
+    let advised_chapter = advice.as_ref().and_then(|it| course.section(it.chapter?));
+    let has_hint = best_hint(&exercise.hints, error).is_some();
+    let help = if has_hint {
+        Some(ErrorHelp::Hint {
+            exercise: exercise.name.clone(),
+        })
+    } else if let Some((_, section)) = advised_chapter {
         Some(ErrorHelp::Lesson {
             chapter: Some(section.id.clone()),
             exercise: None,
@@ -85,23 +89,26 @@ pub(super) fn compiler_error_note(
     })
 }
 
+/// Returns advice for an error in a project. A rejected handler always gets some.
 fn service_advice(error: &Diagnostic, sources: &Sources, verdict: &Verdict) -> Option<Advice> {
     let Some(path) = handler::rejected(error) else {
         return rule::find(service::RULES, error);
     };
 
-    // A later error often names the cause, especially one that comes from `debug_handler`.
-    let explain = |later: &Diagnostic| {
-        let mut advice = rule::find(service::RULES, later)?;
-        let location = later.location.as_ref()?;
-        advice.text = format!("Fix the error at {location} first. {}", advice.text);
-        Some(advice)
-    };
+    if let Some(advice) = handler::check_signature(&path, &sources.files) {
+        return Some(advice);
+    }
 
-    let mut others = errors(verdict).filter(|it| handler::rejected(it).is_none());
-    handler::check_signature(&path, &sources.files)
-        .or_else(|| others.find_map(explain))
-        .or_else(|| Some(handler::suggest_debug_handler(&sources.files)))
+    // A later error often names the cause, especially one that comes from `debug_handler`.
+    for later_error in errors(verdict).filter(|it| handler::rejected(it).is_none()) {
+        if let Some(mut advice) = rule::find(service::RULES, later_error)
+            && let Some(location) = &later_error.location
+        {
+            advice.text = format!("Fix the error at {location} first. {}", advice.text);
+            return Some(advice);
+        }
+    }
+    Some(handler::suggest_debug_handler(&sources.files))
 }
 
 /// Points to the exercise that teaches an error, and to its chapter. If that exercise has hints

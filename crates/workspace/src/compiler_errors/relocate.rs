@@ -56,47 +56,54 @@ struct Line<'a> {
 }
 
 impl<'a> Files<'a> {
+    /// Points an error to the learner's line that causes it, unless it is there already.
     fn relocate(&self, error: &mut Diagnostic) {
         let Some(location) = error.location.clone() else {
             return;
         };
         let text = console::strip_ansi_codes(&error.rendered).into_owned();
-        let reported_own = first_mention(&location, self.own);
-        let provided =
-            first_mention(&location, self.original).or_else(|| first_mention(&text, self.original));
+        let reported_own_line = first_mention(&location, self.own);
+        let mentioned_own_line = first_mention(&text, self.own);
 
         // Go reports a name that is declared twice in whichever file comes later in the alphabet.
         if let Some(name) = redeclared_name(&text)
-            && let Some(own) = reported_own.or_else(|| first_mention(&text, self.own))
-            && let Some(provided) = self.provided_mention(&text)
+            && let Some(own_line) = reported_own_line.or(mentioned_own_line)
+            && let Some(provided_file) = self.provided_mention(&text)
         {
             let title = text.lines().next().unwrap_or_default();
             let advice = format!(
                 "{} already declares `{name}`. Delete your declaration, or rename it if it is something else.",
-                provided.name
+                provided_file.name
             );
-            error.rendered = format!("{title}\n{}\n    {advice}", self.show(own));
-            error.location = Some(self.path(own));
+            error.rendered = format!("{title}\n{}\n    {advice}", self.show(own_line));
+            error.location = Some(self.path(own_line));
             return;
         }
-        if reported_own.is_some() {
+        if reported_own_line.is_some() {
             return;
         }
 
-        let cause =
-            first_mention(&text, self.own).or_else(|| self.changed_declaration(&text, provided));
-        if let Some(own) = cause {
-            let (title, details) = error
-                .rendered
-                .split_once('\n')
-                .unwrap_or((&error.rendered, ""));
-            let details = details.replace(
-                &format!("  at {location}"),
-                &format!("  used at {location}"),
-            );
-            error.rendered = format!("{title}\n{}\n{details}", self.show(own));
-            error.location = Some(self.path(own));
+        let provided_line =
+            first_mention(&location, self.original).or_else(|| first_mention(&text, self.original));
+        let cause = mentioned_own_line.or_else(|| self.changed_declaration(&text, provided_line));
+        if let Some(own_line) = cause {
+            self.point_to(own_line, &location, error);
         }
+    }
+
+    /// Moves an error to `line`. Its `old_location` stays in the text as the place of use.
+    fn point_to(&self, line: Line<'_>, old_location: &str, error: &mut Diagnostic) {
+        let (title, details) = error
+            .rendered
+            .split_once('\n')
+            .unwrap_or((&error.rendered, ""));
+        let details = details.replace(
+            &format!("  at {old_location}"),
+            &format!("  used at {old_location}"),
+        );
+
+        error.rendered = format!("{title}\n{}\n{details}", self.show(line));
+        error.location = Some(self.path(line));
     }
 
     /// Returns a file that `text` mentions and that isn't the learner's.
@@ -109,29 +116,32 @@ impl<'a> Files<'a> {
     /// Finds a declaration that differs from the stub's, and that the error or the code before it
     /// uses. The provided files compile with the stub, so only such a declaration can be at fault.
     fn changed_declaration(&self, error: &str, reported: Option<Line<'_>>) -> Option<Line<'a>> {
-        let changed: Vec<_> = self
+        let changed_declarations: Vec<_> = self
             .own
             .iter()
             .flat_map(|file| self.changes_in(file))
             .collect();
 
         let code = reported.map(|line| line.file.text()).unwrap_or_default();
-        let up_to_error: Vec<&str> = code
-            .lines()
-            .take(reported.map_or(0, |line| line.number))
-            .collect();
-        let mut nearest_first = up_to_error.into_iter().rev().take(CONTEXT_LINES);
+        let reported_number = reported.map_or(0, |line| line.number);
+        let lines_up_to_error: Vec<&str> = code.lines().take(reported_number).collect();
 
         // The reported line is the best evidence, then the error, and then the lines above.
-        let mut texts = Vec::new();
-        texts.extend(nearest_first.next());
-        texts.push(error);
-        texts.extend(nearest_first);
+        let mut evidence = vec![error];
+        if let Some((reported_line, lines_above)) = lines_up_to_error.split_last() {
+            evidence.insert(0, reported_line);
+            evidence.extend(lines_above.iter().rev().take(CONTEXT_LINES - 1));
+        }
 
-        let (_, line) = texts
-            .into_iter()
-            .find_map(|text| changed.iter().find(|(name, _)| has_word(text, name)))?;
-        Some(*line)
+        for text in evidence {
+            let used_declaration = changed_declarations
+                .iter()
+                .find(|(name, _)| has_word(text, name));
+            if let Some((_, line)) = used_declaration {
+                return Some(*line);
+            }
+        }
+        None
     }
 
     /// Returns the name and the line of each of the stub's declarations that `file` has changed.
@@ -215,12 +225,11 @@ struct Declaration {
 
 /// Finds the declarations that start a line of Rust or Go.
 fn declarations(file: &File) -> Vec<Declaration> {
-    const MAX_SIGNATURE_LINES: usize = 20;
     let is_go = file.name.ends_with(".go");
     let text = file.text();
     let lines = Vec::from_iter(text.lines());
 
-    let mut found = Vec::new();
+    let mut declarations = Vec::new();
     for (index, line) in lines.iter().enumerate() {
         let name = if is_go {
             go_name(line)
@@ -231,21 +240,27 @@ fn declarations(file: &File) -> Vec<Declaration> {
             continue;
         };
 
-        let signature = lines[index..]
-            .iter()
-            .take(MAX_SIGNATURE_LINES)
-            .take_while(|line| !line.trim().is_empty())
-            .flat_map(|line| line.chars())
-            .take_while(|character| !"{;".contains(*character))
-            .filter(|character| !character.is_whitespace() && *character != ',')
-            .collect();
-        found.push(Declaration {
+        declarations.push(Declaration {
             name: name.into(),
             line: index + 1,
-            signature,
+            signature: signature(&lines[index..]),
         });
     }
-    found
+    declarations
+}
+
+/// Returns the [signature](Declaration::signature) of the declaration that `lines` start with.
+fn signature(lines: &[&str]) -> String {
+    const MAX_SIGNATURE_LINES: usize = 20;
+
+    lines
+        .iter()
+        .take(MAX_SIGNATURE_LINES)
+        .take_while(|line| !line.trim().is_empty())
+        .flat_map(|line| line.chars())
+        .take_while(|character| !"{;".contains(*character))
+        .filter(|character| !character.is_whitespace() && *character != ',')
+        .collect()
 }
 
 fn rust_name(line: &str) -> Option<&str> {

@@ -26,10 +26,10 @@ fn is_among(token: Option<&Token>, words: &str) -> bool {
 
 /// Ignores the choice of quotes, the indentation of a docstring, and where a string is split.
 fn with_plain_strings(code: &[Token]) -> Vec<Token> {
-    let mut plain = Vec::new();
+    let mut tokens = Vec::new();
     for token in code {
         let Quoted(_, contents) = token else {
-            plain.push(token.clone());
+            tokens.push(token.clone());
             continue;
         };
 
@@ -39,20 +39,23 @@ fn with_plain_strings(code: &[Token]) -> Vec<Token> {
             contents = contents.split_whitespace().collect::<Vec<_>>().join(" ");
         }
 
-        let is_f_string = plain.pop_if(|last| is_among(Some(last), "f")).is_some();
+        // Every string is normalized to the contents that it would have as an f-string.
+        let is_f_string = is_among(tokens.last(), "f");
         if is_f_string {
+            tokens.pop();
             // A replacement field uses whichever quotes the f-string doesn't.
             contents = contents.replace('\'', "\"");
         } else {
             contents = contents.replace('{', "{{").replace('}', "}}");
         }
 
-        match plain.last_mut() {
-            Some(Quoted(_, start)) => *start += &contents,
-            _ => plain.push(Quoted("\"", contents)),
+        // Python concatenates adjacent strings.
+        match tokens.last_mut() {
+            Some(Quoted(_, previous_string)) => *previous_string += &contents,
+            _ => tokens.push(Quoted("\"", contents)),
         }
     }
-    plain
+    tokens
 }
 
 /// A matching pair of brackets in a line of code.
@@ -91,14 +94,14 @@ impl Brackets {
 }
 
 fn matching_brackets(code: &[Token]) -> Vec<Brackets> {
-    let mut closed = Vec::new();
-    let mut unclosed: Vec<Brackets> = Vec::new();
+    let mut pairs = Vec::new();
+    let mut stack: Vec<Brackets> = Vec::new();
 
     for (index, token) in code.iter().enumerate() {
         match token {
             Symbol('(' | '[' | '{') => {
-                let is_nested = !unclosed.is_empty();
-                unclosed.push(Brackets {
+                let is_nested = !stack.is_empty();
+                stack.push(Brackets {
                     open: index,
                     close: index,
                     commas: 0,
@@ -106,20 +109,20 @@ fn matching_brackets(code: &[Token]) -> Vec<Brackets> {
                 });
             }
             Symbol(',') => {
-                if let Some(innermost) = unclosed.last_mut() {
+                if let Some(innermost) = stack.last_mut() {
                     innermost.commas += 1;
                 }
             }
             Symbol(')' | ']' | '}') => {
-                if let Some(mut innermost) = unclosed.pop() {
+                if let Some(mut innermost) = stack.pop() {
                     innermost.close = index;
-                    closed.push(innermost);
+                    pairs.push(innermost);
                 }
             }
             _ => {}
         }
     }
-    closed
+    pairs
 }
 
 /// Removes trailing commas, and the parentheses around a whole expression.

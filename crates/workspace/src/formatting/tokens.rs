@@ -31,33 +31,41 @@ const QUOTES: [&str; 5] = ["\"\"\"", "'''", "\"", "'", "`"];
 const BLANKS: [char; 2] = [' ', '\t'];
 
 pub(super) fn tokenize(text: &str, syntax: Syntax) -> Vec<Token> {
+    // This gives the first line an `Indent` token too.
     let text = format!("\n{text}");
     let mut tokens = Vec::new();
-    let mut rest = text.as_str();
+    let mut remaining = text.as_str();
 
-    while let Some(first) = rest.chars().next() {
-        let (token, after) = if let Some(line) = rest.strip_prefix('\n') {
-            let after = line.trim_start_matches(BLANKS);
-            (Token::Indent(line.len() - after.len()), after)
-        } else if let Some(line) = rest.strip_prefix(syntax.comment) {
-            let (comment, after) = line.split_at(line.find('\n').unwrap_or(line.len()));
-            (Token::Comment(comment.trim().into()), after)
-        } else if let Some(quote) = QUOTES.into_iter().find(|it| rest.starts_with(it))
-            && let Some((contents, after)) = split_at_quote(&rest[quote.len()..], quote)
-        {
-            (Token::Quoted(quote, contents.into()), after)
-        } else if (syntax.is_word)(first) {
-            let end = rest.find(|it| !(syntax.is_word)(it));
-            let (word, after) = rest.split_at(end.unwrap_or(rest.len()));
-            (Token::Word(word.into()), after)
-        } else {
-            (Token::Symbol(first), &rest[first.len_utf8()..])
-        };
-
+    while let Some((token, after)) = next_token(remaining, syntax) {
         tokens.push(token);
-        rest = after.trim_start_matches(BLANKS);
+        remaining = after.trim_start_matches(BLANKS);
     }
     tokens
+}
+
+/// Returns the token that `text` starts with, and the text after it.
+fn next_token(text: &str, syntax: Syntax) -> Option<(Token, &str)> {
+    let first = text.chars().next()?;
+
+    if let Some(line) = text.strip_prefix('\n') {
+        let after = line.trim_start_matches(BLANKS);
+        return Some((Token::Indent(line.len() - after.len()), after));
+    }
+    if let Some(line) = text.strip_prefix(syntax.comment) {
+        let (comment, after) = line.split_at(line.find('\n').unwrap_or(line.len()));
+        return Some((Token::Comment(comment.trim().into()), after));
+    }
+    if let Some(quote) = QUOTES.into_iter().find(|it| text.starts_with(it))
+        && let Some((contents, after)) = split_at_quote(&text[quote.len()..], quote)
+    {
+        return Some((Token::Quoted(quote, contents.into()), after));
+    }
+    if (syntax.is_word)(first) {
+        let end = text.find(|it| !(syntax.is_word)(it));
+        let (word, after) = text.split_at(end.unwrap_or(text.len()));
+        return Some((Token::Word(word.into()), after));
+    }
+    Some((Token::Symbol(first), &text[first.len_utf8()..]))
 }
 
 /// Splits `text` around the first `quote` that isn't escaped.
@@ -98,19 +106,22 @@ pub(super) struct Line {
 pub(super) fn logical_lines(tokens: Vec<Token>) -> Vec<Line> {
     let mut lines = Vec::new();
     let mut line = Line::default();
-    let mut open = 0_usize;
+    let mut bracket_depth = 0_usize;
 
     for token in tokens {
         match token {
-            Token::Symbol('(' | '[' | '{') => open += 1,
-            Token::Symbol(')' | ']' | '}') => open = open.saturating_sub(1),
+            Token::Symbol('(' | '[' | '{') => bracket_depth += 1,
+            Token::Symbol(')' | ']' | '}') => bracket_depth = bracket_depth.saturating_sub(1),
             _ => {}
         }
 
         match token {
-            Token::Indent(indent) if open == 0 => {
-                lines.push(std::mem::take(&mut line));
-                line.indent = indent;
+            Token::Indent(indent) if bracket_depth == 0 => {
+                lines.push(line);
+                line = Line {
+                    indent,
+                    ..Line::default()
+                };
             }
             Token::Indent(_) => {}
             Token::Comment(comment) => line.comments.push(comment),

@@ -12,38 +12,55 @@ const SYNTAX: Syntax = Syntax {
 
 pub(super) fn normalize(text: &str) -> Vec<Line> {
     let mut lines = logical_lines(tokenize(text, SYNTAX));
+    remove_document_marker(&mut lines);
+    let mut lines = join_wrapped_values(lines);
+
+    for line in &mut lines {
+        // A list belongs to the key above it even if it isn't indented.
+        if line.code.first() == Some(&Word("-".into())) {
+            line.indent += 1;
+        }
+        drop_trailing_commas(&mut line.code);
+        prefer_double_quotes(line);
+    }
+
+    normalize_indents(&mut lines);
+    lines
+}
+
+/// Removes the optional `---` before the first document.
+fn remove_document_marker(lines: &mut Vec<Line>) {
     if let Some(first) = lines.iter().position(|line| !line.code.is_empty())
         && lines[first].code == [Word("---".into())]
         && lines[first].comments.is_empty()
     {
         lines.remove(first);
     }
+}
 
-    // A long value in brackets or quotes moves to the line below its key.
-    lines.dedup_by(|value, key| {
-        let has_moved = value.indent > key.indent
-            && matches!(value.code[..], [Symbol('[' | '{'), ..] | [Quoted(..)]);
-        if has_moved {
-            key.code.append(&mut value.code);
-            key.comments.append(&mut value.comments);
-        }
-        has_moved
-    });
-
-    for line in &mut lines {
-        // A list belongs to the key above it even if it isn't indented.
-        line.indent += usize::from(line.code.first() == Some(&Word("-".into())));
-        drop_trailing_commas(&mut line.code);
-        for token in &mut line.code {
-            // The quotes matter to an escape sequence, and to a variable in a shell command.
-            if let Quoted(quote @ "'", contents) = token
-                && !contents.contains(['\\', '$'])
-            {
-                *quote = "\"";
+/// A formatter moves a long value in brackets or quotes to the line below its key. This moves it back.
+fn join_wrapped_values(lines: Vec<Line>) -> Vec<Line> {
+    let mut joined_lines: Vec<Line> = Vec::new();
+    for line in lines {
+        let is_value = matches!(line.code[..], [Symbol('[' | '{'), ..] | [Quoted(..)]);
+        match joined_lines.last_mut() {
+            Some(key) if is_value && line.indent > key.indent => {
+                key.code.extend(line.code);
+                key.comments.extend(line.comments);
             }
+            _ => joined_lines.push(line),
         }
     }
+    joined_lines
+}
 
-    normalize_indents(&mut lines);
-    lines
+fn prefer_double_quotes(line: &mut Line) {
+    for token in &mut line.code {
+        // The quotes matter to an escape sequence, and to a variable in a shell command.
+        if let Quoted(quote @ "'", contents) = token
+            && !contents.contains(['\\', '$'])
+        {
+            *quote = "\"";
+        }
+    }
 }
