@@ -20,10 +20,11 @@ impl Workspace {
         let plan = progress.active_interview_plan(today);
 
         // `backlings quiz` reports an unreadable log or guide. Reviews work without either.
-        let log = QuizLog::read(&self.state()).log_error("reading the quiz log");
-        let cards_due = log.and_then(|log| {
-            quiz::due_count(course, &log, today).log_error("counting the due cards")
-        });
+        let mut cards_due = 0;
+        if let Some(log) = QuizLog::read(&self.state()).log_error("reading the quiz log") {
+            let due_count = quiz::due_count(course, &log, today);
+            cards_due = due_count.log_error("counting the due cards").unwrap_or(0);
+        }
 
         let activity = &activity(course, store)?;
         let minutes_in = |hours| LearnerSpeed::of(course, activity).minutes_in(hours);
@@ -34,7 +35,7 @@ impl Workspace {
             activity,
             schedule: Schedule::of(course, progress, minutes_in),
             plan: plan.map(|plan| self.plan_status(course, progress, plan)),
-            cards_due: cards_due.unwrap_or(0),
+            cards_due,
             today,
         };
         Ok(sources.agenda())

@@ -29,7 +29,7 @@ impl Context {
     /// Migrates progress recorded under an exercise's former name to its current name.
     pub fn follow_renames(&mut self) {
         let progress = self.store.progress();
-        let is_known = |name: &String| {
+        let has_progress = |name: &String| {
             progress.current.as_ref() == Some(name)
                 || progress.is_done(name)
                 || progress.is_skipped(name)
@@ -39,10 +39,10 @@ impl Context {
         };
 
         let mut renames = current_names(&self.course);
-        renames.retain(|former, _| is_known(former));
+        renames.retain(|former, _| has_progress(former));
         if !renames.is_empty() {
             log::info!("migrating the progress of renamed exercises: {renames:?}");
-            // In a read-only workspace, the progress simply stays under the old name.
+            // If this fails, the progress stays under the old name, and the next command tries again.
             self.store
                 .rename(&renames)
                 .log_error("renaming exercises in the progress");
@@ -138,9 +138,9 @@ impl Context {
             return Ok(Vec::new());
         }
 
-        let progress = self.store.progress();
-        let changing =
-            backlings_study::set_skipped(&self.course, &mut progress.clone(), names, skip);
+        // The operation names the exercises that will change, so this finds them on a copy first.
+        let mut preview = self.store.progress().clone();
+        let affected_names = backlings_study::set_skipped(&self.course, &mut preview, names, skip);
         let kind = if skip {
             OperationKind::Skip
         } else {
@@ -149,16 +149,15 @@ impl Context {
 
         let workspace = &self.workspace;
         let course = &self.course;
-        self.store
-            .in_operation(Operation::new(kind, &changing), |store| {
-                let changed = store.update(|progress| {
-                    backlings_study::set_skipped(course, progress, names, skip)
-                })?;
-                if !changed.is_empty() {
-                    workspace.rebuild_active_plan(course, store)?;
-                }
-                Ok(changed)
-            })
+        let operation = Operation::new(kind, &affected_names);
+        self.store.in_operation(operation, |store| {
+            let changed_names = store
+                .update(|progress| backlings_study::set_skipped(course, progress, names, skip))?;
+            if !changed_names.is_empty() {
+                workspace.rebuild_active_plan(course, store)?;
+            }
+            Ok(changed_names)
+        })
     }
 
     /// Makes `roadmap=`, `week=` and `status=started` select what they mean for this learner.

@@ -46,23 +46,23 @@ impl WorkingCopy<'_> {
     pub fn earlier_code(&self, store: &Store) -> Result<Vec<EarlierCode>, StateError> {
         let log = store.snapshot_log(&current_names(self.course))?;
 
-        let mut all = Vec::new();
+        let mut candidates = Vec::new();
         for snapshot in self.restorable_snapshots(store)? {
             let results = log.results(&snapshot).cloned();
             let origin = results.map_or(Origin::EarlierRelease, Origin::Saved);
-            all.push(EarlierCode { snapshot, origin });
+            candidates.push(EarlierCode { snapshot, origin });
         }
 
-        let differs = self.comparison(store);
+        let differs = self.differs_from_current(store);
         for revision in self.revisions(store)? {
             if differs(&revision.snapshot) {
-                all.push(EarlierCode {
+                candidates.push(EarlierCode {
                     snapshot: revision.snapshot,
                     origin: Origin::Tested(revision.tested),
                 });
             }
         }
-        Ok(all)
+        Ok(candidates)
     }
 
     /// Returns the snapshots that differ from the current files or bring back a ticket's repository,
@@ -71,7 +71,7 @@ impl WorkingCopy<'_> {
     /// # Errors
     /// Fails if the snapshots are unreadable.
     pub fn restorable_snapshots(&self, store: &Store) -> Result<Vec<Snapshot>, StateError> {
-        let differs = self.comparison(store);
+        let differs = self.differs_from_current(store);
         let ticket = self.workspace.ticket(self.course, self.exercise);
         let has_repository =
             |it: &Snapshot| ticket.iter().any(|ticket| ticket.was_kept_with(&it.path));
@@ -83,7 +83,7 @@ impl WorkingCopy<'_> {
     }
 
     /// Returns a function that says whether restoring a snapshot would change any file.
-    fn comparison<'s>(&'s self, store: &'s Store) -> impl Fn(&Snapshot) -> bool + 's {
+    fn differs_from_current<'s>(&'s self, store: &'s Store) -> impl Fn(&Snapshot) -> bool + 's {
         let dir = self.code_location();
         // A project's snapshot is restored as a whole, so an additional file is a difference too.
         let project = self.exercise.edits_project().then(|| Current::read(&dir));
@@ -136,8 +136,8 @@ impl WorkingCopy<'_> {
         store: &Store,
     ) -> anyhow::Result<EarlierCode> {
         let name = &self.exercise.name;
-        let all = self.earlier_code(store)?;
-        let Some(first) = all.first() else {
+        let candidates = self.earlier_code(store)?;
+        let Some(first) = candidates.first() else {
             bail_usage!(
                 "nothing to restore for {name}: there is no snapshot that differs from your current \
                  files"
@@ -151,13 +151,13 @@ impl WorkingCopy<'_> {
         }
 
         let index = number.unwrap_or(1).saturating_sub(1) as usize;
-        let Some(found) = all.get(index) else {
+        let Some(code) = candidates.get(index) else {
             bail_usage!(
                 "no such snapshot ({name} has {}): list them with `backlings restore {name} --list`",
-                all.len()
+                candidates.len()
             );
         };
-        Ok(found.clone())
+        Ok(code.clone())
     }
 
     /// Says what earlier code was, such as "part 2 passed" or "7 of 9 tests".
@@ -175,16 +175,18 @@ impl WorkingCopy<'_> {
                     format!("{outcome} in {}", tested.exercise)
                 }
             }
-            Origin::Saved(results) if !why.ends_with("passed") => match self.furthest(results) {
-                Some(result) => format!("{why} ({result})"),
-                None => why.clone(),
-            },
+            Origin::Saved(results) if !why.ends_with("passed") => {
+                match self.describe_results(results) {
+                    Some(result) => format!("{why} ({result})"),
+                    None => why.clone(),
+                }
+            }
             Origin::Saved(_) | Origin::EarlierRelease => why.clone(),
         }
     }
 
     /// Says how far code with these results had got.
-    fn furthest(&self, results: &Results) -> Option<String> {
+    fn describe_results(&self, results: &Results) -> Option<String> {
         let parts = results.parts.get(&self.exercise.name);
         let parts = parts.map(|number| format!("part {number} passed"));
 

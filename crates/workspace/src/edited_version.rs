@@ -80,12 +80,16 @@ impl WorkingCopy<'_> {
             });
         }
 
-        let ignored = other_versions(judged).find(|other| {
-            workspace.has_new_edit(course, other)
-                || (workspace.is_started(course, other)
-                    && workspace.may_be_replaced(course, judged, progress))
-        });
-        Some(ignored_version_note(judged, &ignored?))
+        let seems_intended = |version: &Exercise| {
+            if workspace.has_new_edit(course, version) {
+                return true;
+            }
+            // An older answer only matters while the judged version is untouched.
+            workspace.is_started(course, version)
+                && workspace.may_be_replaced(course, judged, progress)
+        };
+        let ignored_version = other_versions(judged).find(seems_intended)?;
+        Some(ignored_version_note(judged, &ignored_version))
     }
 
     /// Returns the version to recheck. That is the one to judge, unless the learner switched the
@@ -210,12 +214,14 @@ impl Context {
             let snapshots = self.working_copy(version).restorable_snapshots(&self.store);
             snapshots.is_ok_and(|all| !all.is_empty())
         };
-        let own = self.working_version(exercise);
-        if has_snapshots(&own) || self.workspace.is_started(&self.course, &own) {
-            return own;
+        let working_version = self.working_version(exercise);
+        if has_snapshots(&working_version)
+            || self.workspace.is_started(&self.course, &working_version)
+        {
+            return working_version;
         }
-        let other = other_versions(&own).find(has_snapshots);
-        other.unwrap_or(own)
+        let other_version = other_versions(&working_version).find(has_snapshots);
+        other_version.unwrap_or(working_version)
     }
 
     /// Selects an exercise's [working version](Self::working_version) without saving that choice.

@@ -25,8 +25,8 @@ impl Workspace {
         evidence: &Evidence,
         page: &str,
     ) -> anyhow::Result<(String, Vec<String>)> {
-        let relative = evidence_dir(exercise);
-        let dir = self.root.join(&relative);
+        let relative_dir = evidence_dir(exercise);
+        let dir = self.root.join(&relative_dir);
         fs_util::create_dir_all(&dir).with_context(|| {
             format!(
                 "cannot create {} (check the permissions, and that no file has that name)",
@@ -35,16 +35,20 @@ impl Workspace {
         })?;
 
         // The directory ignores itself, because the learner may have edited the root's .gitignore.
-        let own = [(".gitignore", b"*\n".as_slice()), (PAGE, page.as_bytes())];
-        let files = own.into_iter().chain(evidence.files());
-        let files = files.map(|(name, bytes)| File::new(format!("{relative}/{name}"), bytes));
-        let notes = self.write_generated(&files.collect::<Vec<_>>(), "inspect")?;
+        let mut contents = vec![(".gitignore", b"*\n".as_slice()), (PAGE, page.as_bytes())];
+        contents.extend(evidence.files());
+        let files: Vec<File> = contents
+            .into_iter()
+            .map(|(name, bytes)| File::new(format!("{relative_dir}/{name}"), bytes))
+            .collect();
+        let notes = self.write_generated(&files, "inspect")?;
 
         // `last_inspected` relies on the page's modification time, even if the page is unchanged.
-        let page = fs::File::options().write(true).open(dir.join(PAGE));
-        page.and_then(|page| page.set_modified(SystemTime::now()))
+        let page_file = fs::File::options().write(true).open(dir.join(PAGE));
+        page_file
+            .and_then(|file| file.set_modified(SystemTime::now()))
             .log_error("updating the evidence's modification time");
-        Ok((relative, notes))
+        Ok((relative_dir, notes))
     }
 
     /// Returns the incident whose evidence was saved most recently.

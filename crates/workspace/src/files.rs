@@ -12,6 +12,7 @@ use backlings_course::{Exercise, File};
 use backlings_judge::{Sources, added_files, all_files};
 use backlings_progress::{StateError, Store, locks_work};
 
+use super::contents::Contents;
 use super::formatting::is_equivalent;
 use super::overwrite::{EDITED_TESTS, Overwrite, Saved};
 use super::{STATE, Workspace};
@@ -119,22 +120,27 @@ impl Workspace {
         why: &str,
         store: &mut Store,
     ) -> Result<Saved, StateError> {
+        // Tests and provided files aren't an answer, and their snapshots always keep their reason.
+        let is_answer = why != EDITED_TESTS;
+        let is_reformatted = |file: &File| {
+            is_answer && self.matches_base(exercise, base_name(&file.name), &file.bytes)
+        };
+        let is_untouched = |name: &str, current: &Contents| {
+            let name = base_name(name);
+            let equals = |original: Option<Vec<u8>>| original.is_some_and(|it| current.is(&it));
+            equals(self.base_copy(exercise, name)) || equals(self.neutral_base_copy(exercise, name))
+        };
+
         let change = Overwrite {
             dir: &exercise.dir(),
-            answer_to: (why != EDITED_TESTS).then_some(exercise),
+            answer_to: is_answer.then_some(exercise),
             folder: &exercise.snapshot_dir(),
             why,
-            is_reformatted: &|it| {
-                why != EDITED_TESTS && self.matches_base(exercise, base_name(&it.name), &it.bytes)
-            },
             write,
             delete,
             also_save,
-            is_untouched: &|name, current| {
-                let name = base_name(name);
-                let is = |original: Option<Vec<u8>>| original.is_some_and(|it| current.is(&it));
-                is(self.base_copy(exercise, name)) || is(self.neutral_base_copy(exercise, name))
-            },
+            is_untouched: &is_untouched,
+            is_reformatted: &is_reformatted,
         };
         self.overwrite(&change, store)
     }

@@ -25,8 +25,8 @@ impl Workspace {
     pub(crate) fn add_git_rules(&self) -> anyhow::Result<()> {
         // The attributes come last, because their base copy shows that both have been added.
         let files = [(".gitignore", IGNORED), (".gitattributes", ATTRIBUTES)];
-        let known = Contents::of(&self.base_dir(".gitattributes")).text();
-        if known.is_some_and(|text| text.contains("merge=union")) {
+        let base_attributes = Contents::of(&self.base_dir(".gitattributes")).text();
+        if base_attributes.is_some_and(|text| text.contains("merge=union")) {
             return Ok(());
         }
 

@@ -57,18 +57,18 @@ fn ids(version: &Exercise) -> Range<usize> {
 /// Returns the IDs of the first `count` hints that were shown, in any of the exercise's versions.
 fn first_shown(order: &HintOrder, exercise: &Exercise, count: u32) -> Vec<usize> {
     let mut names = iter::once(&exercise.name).chain(&exercise.aliases);
-    let listed = names.find_map(|name| order.0.get(name));
-    let mut all: Vec<usize> = exercise.separate_versions().flat_map(ids).collect();
-    all.sort_unstable();
+    let listed_ids = names.find_map(|name| order.0.get(name));
+    let mut all_ids: Vec<usize> = exercise.separate_versions().flat_map(ids).collect();
+    all_ids.sort_unstable();
 
-    let mut seen = Vec::new();
-    for id in listed.into_iter().flatten().chain(&all) {
-        if all.contains(id) && !seen.contains(id) {
-            seen.push(*id);
+    let mut seen_ids = Vec::new();
+    for id in listed_ids.into_iter().flatten().chain(&all_ids) {
+        if all_ids.contains(id) && !seen_ids.contains(id) {
+            seen_ids.push(*id);
         }
     }
-    seen.truncate(count as usize);
-    seen
+    seen_ids.truncate(count as usize);
+    seen_ids
 }
 
 /// Returns the first `offered` hint that isn't in `seen`. Hints in `skip` come after all others.
@@ -90,11 +90,8 @@ pub fn finished_hints(
         // Its steps are its parts, and the stub only has the first one.
         let mut finished = Vec::new();
         for (index, steps) in exercise.hint_steps.iter().enumerate() {
-            if steps
-                .iter()
-                .max()
-                .is_some_and(|last| (*last as usize) < part)
-            {
+            let last_step = steps.iter().max();
+            if last_step.is_some_and(|step| (*step as usize) < part) {
                 finished.push(index);
             }
         }
@@ -149,21 +146,23 @@ impl WorkingCopy<'_> {
         let id = ids(exercise).start + index;
 
         // The order is written first. An ID that is listed but not counted is ignored.
-        let shown = store.show_hint_if(&exercise.name, Timestamp::now(), |lock, count| {
+        let result = store.show_hint_if(&exercise.name, Timestamp::now(), |lock, count| {
             let mut order = file.read()?.unwrap_or_default();
-            let mut seen = first_shown(&order, exercise, count);
-            if seen.contains(&id) {
+            let mut seen_ids = first_shown(&order, exercise, count);
+            if seen_ids.contains(&id) {
                 return Ok(false);
             }
 
-            seen.push(id);
-            if seen != first_shown(&order, exercise, count.saturating_add(1)) {
-                order.0.insert(exercise.name.clone(), seen);
+            seen_ids.push(id);
+            // The file is only needed if the new count alone would imply other hints.
+            let implied_ids = first_shown(&order, exercise, count.saturating_add(1));
+            if seen_ids != implied_ids {
+                order.0.insert(exercise.name.clone(), seen_ids);
                 file.write(lock, &order)?;
             }
             Ok(true)
         });
-        shown.map(drop)
+        result.map(drop)
     }
 }
 
@@ -195,14 +194,15 @@ impl Context {
             return Ok(HintAdvice::default());
         };
 
-        let finished = implemented_hints(course, exercise, &sources);
-        let offered = hints::offered(&exercise.hints, self.open_part(exercise));
-        let may_skip = exercise.is_practical()
-            || next_hint(&offered, seen, &finished) != next_hint(&offered, seen, &[]);
-        let may_match =
+        let skippable_hints = implemented_hints(course, exercise, &sources);
+        let offered_hints = hints::offered(&exercise.hints, self.open_part(exercise));
+        let may_skip_a_hint = exercise.is_practical()
+            || next_hint(&offered_hints, seen, &skippable_hints)
+                != next_hint(&offered_hints, seen, &[]);
+        let may_match_an_error =
             exercise.has_hints_for_errors() && !self.working_copy(exercise).is_untouched(&sources);
 
-        if !may_skip && !may_match {
+        if !may_skip_a_hint && !may_match_an_error {
             return Ok(HintAdvice::default());
         }
 

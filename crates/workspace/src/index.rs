@@ -6,11 +6,11 @@ use std::fs;
 
 use backlings_base::fs_util::{entries, save, write};
 use backlings_base::text::{count, escape_markdown, minutes};
-use backlings_course::{Course, File};
+use backlings_course::{Course, Exercise, File};
 use backlings_progress::{Progress, Store, is_conflict_marker};
-use backlings_study::Completion;
 use backlings_study::outline::{Content, Entry, State, Unit, outline};
 use backlings_study::unfinished::{Unfinished, unfinished};
+use backlings_study::{Completion, Step};
 
 use super::contents::Contents;
 use super::{Workspace, activity};
@@ -94,35 +94,16 @@ fn started_item(course: &Course, unfinished: &Unfinished) -> Option<String> {
     Some(text + "\n")
 }
 
+/// Renders one entry of the roadmap as an item of a task list.
 fn list_item(entry: &Entry<'_>, unfinished: &[Unfinished]) -> String {
-    let what = match &entry.content {
+    let description = match &entry.content {
         Content::Chapter(chapter) => format!(
             "Read: {} (`backlings read {}`)",
             escape_markdown(&chapter.title),
             chapter.id
         ),
         Content::Step(exercise, step) => {
-            // A part may be named after its file.
-            let path = match &step.part {
-                Some(part) if exercise.files.contains(&part.title) => {
-                    format!("{}/{}", exercise.dir(), part.title)
-                }
-                _ => exercise.main_path(),
-            };
-
-            let mut text = format!("{} (`{}`)", link(&exercise.title, &path), exercise.name);
-            if exercise.is_stage() {
-                let dir = exercise.code_dir();
-                let _ = write!(text, " in {}", link(&dir, &dir));
-            }
-            if let Some(part) = &step.part {
-                let _ = write!(
-                    text,
-                    ", part {}: {}",
-                    part.number,
-                    escape_markdown(&part.title)
-                );
-            }
+            let mut text = describe_step(exercise, step);
 
             let number = step.part.as_ref().map(|part| part.number);
             let is_next_step = |started: &Unfinished| {
@@ -137,10 +118,32 @@ fn list_item(entry: &Entry<'_>, unfinished: &[Unfinished]) -> String {
     };
 
     match entry.state {
-        State::Pending => format!("- [ ] {what}, {} min\n", entry.minutes),
-        State::Done => format!("- [x] {what}, {} min\n", entry.minutes),
-        State::Skipped => format!("- [ ] {what}, skipped\n"),
+        State::Pending => format!("- [ ] {description}, {} min\n", entry.minutes),
+        State::Done => format!("- [x] {description}, {} min\n", entry.minutes),
+        State::Skipped => format!("- [ ] {description}, skipped\n"),
     }
+}
+
+/// Names an exercise and its part, with a link to the file to edit.
+fn describe_step(exercise: &Exercise, step: &Step) -> String {
+    // A part may be named after its file.
+    let path = match &step.part {
+        Some(part) if exercise.files.contains(&part.title) => {
+            format!("{}/{}", exercise.dir(), part.title)
+        }
+        _ => exercise.main_path(),
+    };
+
+    let mut text = format!("{} (`{}`)", link(&exercise.title, &path), exercise.name);
+    if exercise.is_stage() {
+        let dir = exercise.code_dir();
+        let _ = write!(text, " in {}", link(&dir, &dir));
+    }
+    if let Some(part) = &step.part {
+        let title = escape_markdown(&part.title);
+        let _ = write!(text, ", part {}: {title}", part.number);
+    }
+    text
 }
 
 fn link(text: &str, path: &str) -> String {
@@ -170,8 +173,8 @@ pub fn refresh_index(
     course: &Course,
     store: &Store,
 ) -> anyhow::Result<Vec<String>> {
-    let known = fs::read_to_string(workspace.state().join(VERSION_FILE));
-    if known.is_ok_and(|version| version == store.version()) {
+    let written_version = fs::read_to_string(workspace.state().join(VERSION_FILE));
+    if written_version.is_ok_and(|version| version == store.version()) {
         log::debug!("{INDEX} is up to date");
         return Ok(Vec::new());
     }
@@ -202,10 +205,9 @@ pub fn write_index(
 
         let text = index(course, progress, &unfinished);
         let is_untouched = |name: &str, current: &Contents| {
+            let current_text = current.text();
             workspace.is_as_generated(name, current)
-                || current
-                    .text()
-                    .is_some_and(|it| has_only_lines_like(&it, &text))
+                || current_text.is_some_and(|it| has_only_lines_like(&it, &text))
         };
         notes = workspace.write_generated_over(
             &[File::new(INDEX, &*text)],
@@ -229,7 +231,7 @@ fn has_only_lines_like(index: &str, new: &str) -> bool {
             .unwrap_or(&line);
         line.replace(|it: char| it.is_ascii_digit() || it == ',' || it == ' ', "")
     };
-    let known: HashSet<String> = new.lines().map(without_progress).collect();
+    let new_lines: HashSet<String> = new.lines().map(without_progress).collect();
 
     let is_summary = |line: &str| line.contains(" done, ") && line.ends_with(" in all.");
     index.lines().all(|line| {
@@ -237,6 +239,6 @@ fn has_only_lines_like(index: &str, new: &str) -> bool {
             || is_summary(line)
             || line == UNFINISHED
             || line.starts_with(STARTED_ITEM)
-            || known.contains(&without_progress(line))
+            || new_lines.contains(&without_progress(line))
     })
 }

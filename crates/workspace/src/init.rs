@@ -60,33 +60,33 @@ impl Workspace {
     /// directory is a usage error.
     pub fn check_new(dir: &Path) -> anyhow::Result<PathBuf> {
         let dir = std::path::absolute(dir).unwrap_or_else(|_| dir.into());
-        let shown = dir.display();
+        let name = dir.display();
         if dir.to_str().is_none() {
             bail_usage!(
-                "the path {shown} is not valid UTF-8, which cargo requires: choose another directory"
+                "the path {name} is not valid UTF-8, which cargo requires: choose another directory"
             );
         }
         if Self::is_at(&dir) {
-            bail_usage!("{shown} is already a workspace: open it with `backlings -C {shown}`");
+            bail_usage!("{name} is already a workspace: open it with `backlings -C {name}`");
         }
 
-        let real = resolved(&dir).next().unwrap_or_else(|| dir.clone());
-        if let Some(outer) = Self::find(&real) {
+        let real_dir = resolved(&dir).next().unwrap_or_else(|| dir.clone());
+        if let Some(outer) = Self::find(&real_dir) {
             let outer = outer.root.display();
-            bail_usage!("{shown} is inside the workspace {outer}: choose a directory outside it");
+            bail_usage!("{name} is inside the workspace {outer}: choose a directory outside it");
         }
 
-        parent_workspace::check(&real)?;
+        parent_workspace::check(&real_dir)?;
         match super::is_new_or_empty(&dir) {
             Ok(true) => Ok(dir),
             Ok(false) => bail_usage!(
-                "{shown} is not empty: choose another directory, or move its contents elsewhere"
+                "{name} is not empty: choose another directory, or move its contents elsewhere"
             ),
             Err(_) if dir.is_dir() => anyhow::bail!(
-                "cannot create the workspace in {shown}: the directory is not readable; check its \
+                "cannot create the workspace in {name}: the directory is not readable; check its \
                  permissions"
             ),
-            Err(_) => bail_usage!("{shown} is not a directory: choose another name"),
+            Err(_) => bail_usage!("{name} is not a directory: choose another name"),
         }
     }
 
@@ -134,6 +134,7 @@ fn clean_up(dir: &Path) {
     }
 }
 
+/// Writes all files of a new workspace.
 fn populate(dir: &Path, course: &Course, options: &InitOptions) -> Result<Created, anyhow::Error> {
     let workspace = Workspace::at(dir);
     let languages = &options.languages;
@@ -155,6 +156,7 @@ fn populate(dir: &Path, course: &Course, options: &InitOptions) -> Result<Create
     install_configuration(&workspace, course)?;
     add_readme(&workspace)?;
     workspace.install_shared_files(course)?;
+    // An empty record shows that the workspace needs no migration from 0.12.
     workspace.mark_as_inactive(course, [])?;
     workspace.record_installed(course)?;
 
@@ -165,18 +167,18 @@ fn populate(dir: &Path, course: &Course, options: &InitOptions) -> Result<Create
     if !options.git {
         workspace.record_repository_choice()?;
     }
-    // The workspace works without Git.
-    let git = options.git
-        && workspace.needs_repository()
-        && workspace
-            .create_repository()
-            .log_error("creating the Git repository")
-            .is_some();
+    let mut has_new_repository = false;
+    if options.git && workspace.needs_repository() {
+        // The workspace works without Git.
+        let result = workspace.create_repository();
+        has_new_repository = result.log_error("creating the Git repository").is_some();
+    }
 
+    let exercise_count = versions.chunk_by(|a, b| a.name == b.name).count();
     Ok(Created {
-        exercises: versions.chunk_by(|a, b| a.name == b.name).count(),
+        exercises: exercise_count,
         workspace,
-        git,
+        git: has_new_repository,
     })
 }
 

@@ -60,7 +60,7 @@ impl Context {
         let missing = self.workspace.missing_versions(&self.course);
         if !missing.is_empty() {
             let others = missing.iter().flat_map(|it| it.separate_versions().skip(1));
-            self.keep(self.started(others))?;
+            self.keep_versions(self.started_versions(others))?;
         }
         Ok(())
     }
@@ -72,11 +72,14 @@ impl Context {
         let replaced = self.course.exercises().iter().filter(|it| {
             languages.accepts(it.language()) && languages.version_of(it) != Some(it.language())
         });
-        self.keep(self.started(replaced))
+        self.keep_versions(self.started_versions(replaced))
     }
 
     /// Returns the versions that the learner has edited, unless they chose one for that exercise.
-    fn started<'c>(&self, versions: impl Iterator<Item = &'c Exercise>) -> Vec<(String, Language)> {
+    fn started_versions<'c>(
+        &self,
+        versions: impl Iterator<Item = &'c Exercise>,
+    ) -> Vec<(String, Language)> {
         let languages = &self.store.progress().languages;
         versions
             .filter(|it| languages.switched(&it.name).is_none())
@@ -87,7 +90,7 @@ impl Context {
     }
 
     /// Keeps some exercises in these versions, and then selects and installs the learner's versions.
-    fn keep(&mut self, mut versions: Vec<(String, Language)>) -> anyhow::Result<()> {
+    fn keep_versions(&mut self, mut versions: Vec<(String, Language)>) -> anyhow::Result<()> {
         // If an exercise appears twice, the language that the learner prefers has to come last.
         let accepted = self.store.progress().languages.accepted();
         versions.sort_by_key(|(_, language)| accepted.iter().rev().position(|it| it == language));
@@ -99,23 +102,23 @@ impl Context {
             })?;
         }
 
-        let before = Vec::from_iter(self.course.exercises().iter().map(Exercise::language));
+        let former_languages =
+            Vec::from_iter(self.course.exercises().iter().map(Exercise::language));
         self.select_languages();
         self.install_versions()?;
 
         // A minimal workspace has no directory for an exercise that had no version for the learner.
         let course = &self.course;
         let languages = &self.store.progress().languages;
-        let mut gained = Vec::new();
-        for (exercise, former_language) in course.exercises().iter().zip(before) {
-            if exercise.language() != former_language
-                && languages.accepts(exercise.language())
-                && self.workspace.can_install(course, exercise)
-            {
-                gained.push(exercise);
+        let mut new_versions = Vec::new();
+        for (exercise, former_language) in course.exercises().iter().zip(former_languages) {
+            let has_new_version =
+                exercise.language() != former_language && languages.accepts(exercise.language());
+            if has_new_version && self.workspace.can_install(course, exercise) {
+                new_versions.push(exercise);
             }
         }
-        self.workspace.install(course, &gained)
+        self.workspace.install(course, &new_versions)
     }
 
     fn select_languages(&mut self) {
@@ -148,38 +151,42 @@ impl Context {
     pub fn choose_languages(&mut self, mut choice: Languages) -> anyhow::Result<Vec<String>> {
         self.require_no_coding_mock()?;
         let before = self.store.progress().languages.clone();
-        let old = before.base();
-        let new = choice.base();
-
-        // A list that has coding problems keeps the design exercises that the learner began.
-        for &language in before.accepted() {
-            if !language.has_design_exercises() || !new.has_all_problems() {
-                continue;
-            }
-
-            let mut longer = choice.clone();
-            longer.add(language);
-            if longer != choice && self.has_work_in(language, &longer) {
-                choice = longer;
-            }
+        let new_base = choice.base();
+        if new_base.has_all_problems() {
+            self.add_started_design_languages(&mut choice, before.accepted());
         }
 
         self.store.update(|it| it.languages.choose(choice))?;
-        if new != old {
+        if new_base != before.base() {
             // Even the problems that have been started move to the new language.
             self.select_languages();
         }
 
-        self.follow_list(before.accepted())?;
+        self.follow_language_list(before.accepted())?;
         self.switch_starters()?;
         Ok(self.describe_starters())
+    }
+
+    /// Adds to `choice` each of the `former_languages` in which the learner has begun design exercises.
+    fn add_started_design_languages(&self, choice: &mut Languages, former_languages: &[Language]) {
+        for &language in former_languages {
+            if !language.has_design_exercises() {
+                continue;
+            }
+
+            let mut extended_choice = choice.clone();
+            extended_choice.add(language);
+            if extended_choice != *choice && self.has_work_in(language, &extended_choice) {
+                *choice = extended_choice;
+            }
+        }
     }
 
     /// Appends a language to the learner's list.
     pub fn add_language(&mut self, language: Language) -> anyhow::Result<()> {
         let before = self.store.progress().languages.accepted().to_vec();
         self.store.update(|it| it.languages.add(language))?;
-        self.follow_list(&before)
+        self.follow_language_list(&before)
     }
 
     /// Removes a language from the learner's list, unless it is their first.
@@ -189,11 +196,11 @@ impl Context {
             self.require_no_coding_mock()?;
         }
         self.store.update(|it| it.languages.remove(language))?;
-        self.follow_list(before.accepted())
+        self.follow_language_list(before.accepted())
     }
 
     /// Adapts the current exercise and the files to a list of languages that has replaced `before`.
-    fn follow_list(&mut self, before: &[Language]) -> anyhow::Result<()> {
+    fn follow_language_list(&mut self, before: &[Language]) -> anyhow::Result<()> {
         self.store.update(|progress| {
             if before.iter().any(|it| !progress.languages.accepts(*it)) {
                 backlings_study::follow_languages(&self.course, progress);
@@ -225,35 +232,40 @@ impl Context {
 
     /// Says which projects are in the learner's language.
     pub fn describe_starters(&self) -> Vec<String> {
-        let Some(project) = self.store.progress().languages.project() else {
+        let Some(language) = self.store.progress().languages.project() else {
             return Vec::new();
         };
 
-        let mut switched = Vec::new();
+        let mut switched_dirs = Vec::new();
         let mut notes = Vec::new();
-        for first in first_stages(&self.course) {
-            if !self.course.project_languages(first).contains(&project) {
+        for first_stage in first_stages(&self.course) {
+            if !self
+                .course
+                .project_languages(first_stage)
+                .contains(&language)
+            {
                 continue;
             }
-            if self.workspace.project_language(first) == Some(project) {
-                switched.push(paths::shown(first.code_dir()));
+            if self.workspace.project_language(first_stage) == Some(language) {
+                switched_dirs.push(paths::shown(first_stage.code_dir()));
             } else {
                 notes.push(format!(
                     "The project in {} has your changes, so it was left as it is. To start it \
                      over, run `backlings reset {} --language {}`.",
-                    paths::shown(first.code_dir()),
-                    first.name,
-                    project.name()
+                    paths::shown(first_stage.code_dir()),
+                    first_stage.name,
+                    language.name()
                 ));
             }
         }
 
-        notes.extend(match &switched[..] {
-            [] => None,
-            [dir] => Some(format!("The project in {dir} is in {project}.")),
-            _ if notes.is_empty() => Some(format!("The projects are in {project}.")),
-            _ => Some(format!("The other projects are in {project}.")),
-        });
+        let has_exceptions = !notes.is_empty();
+        match &switched_dirs[..] {
+            [] => {}
+            [dir] => notes.push(format!("The project in {dir} is in {language}.")),
+            _ if has_exceptions => notes.push(format!("The other projects are in {language}.")),
+            _ => notes.push(format!("The projects are in {language}.")),
+        }
         notes
     }
 

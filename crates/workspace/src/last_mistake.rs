@@ -36,11 +36,13 @@ impl WorkingCopy<'_> {
         let exercise = self.exercise;
 
         let mut cache = load_mistakes_for(workspace, exercise);
-        let known = cache
-            .get_mut(&exercise.name)
-            .filter(|known| !known.hint_shown)?;
+        let mistake = cache.get_mut(&exercise.name)?;
+        if mistake.hint_shown {
+            return None;
+        }
+
         let sources = Sources::read(&workspace.root, exercise).ok()?;
-        if !hashes(exercise, &sources).contains(&known.hash) {
+        if !hashes(exercise, &sources).contains(&mistake.hash) {
             log::debug!(
                 "ignoring the cached mistake in {}: the files have changed",
                 exercise.name
@@ -49,14 +51,16 @@ impl WorkingCopy<'_> {
         }
 
         let variant = exercise.variant_in(&sources.files)?;
-        let answer = self.course.wrong_answer(&variant, &known.name).ok()?.ok()?;
+        let Ok(Ok(answer)) = self.course.wrong_answer(&variant, &mistake.name) else {
+            return None;
+        };
         log::debug!(
             "using the cached mistake {} in {}",
-            known.name,
+            mistake.name,
             exercise.name
         );
         if mark_shown {
-            known.hint_shown = true;
+            mistake.hint_shown = true;
             write_cache(&mistakes_path(workspace), &cache);
         }
 

@@ -36,8 +36,9 @@ impl WorkingCopy<'_> {
         let exercise = self.exercise;
 
         if let Some(rules) = broken_rules(course, exercise, &failure.test) {
-            let details = failure.details.trim_end().lines().chain([rules.as_str()]);
-            failure.details = Vec::from_iter(details).join("\n");
+            let mut lines: Vec<&str> = failure.details.trim_end().lines().collect();
+            lines.push(&rules);
+            failure.details = lines.join("\n");
         }
 
         let Some(location) = &failure.location else {
@@ -45,13 +46,16 @@ impl WorkingCopy<'_> {
         };
 
         let dir = exercise.code_dir();
-        let mut own = sources.files.iter().map(|it| format!("{dir}/{}:", it.name));
-        if own.any(|path| location.starts_with(&path)) {
+        let is_in_learners_code = sources
+            .files
+            .iter()
+            .any(|file| location.starts_with(&format!("{dir}/{}:", file.name)));
+        if is_in_learners_code {
             return;
         }
 
-        let input = failure.context();
-        if let Some(function) = input.and_then(|it| called_function(course, exercise, sources, it))
+        if let Some(input) = failure.context()
+            && let Some(function) = called_function(course, exercise, sources, input)
         {
             failure.location = Some(function);
         } else if let Some(script) = failed_script(exercise, sources, failure) {
@@ -88,22 +92,24 @@ fn failed_script(exercise: &Exercise, sources: &Sources, failure: &Failure) -> O
         .filter(|word| word.ends_with(".sh"))
         .find_map(|name| sources.files.iter().find(|file| file.name == name))?;
     let text = script.text();
+    let line_count = text.lines().count();
 
-    let prefix = format!("{}: line ", script.name);
-    let reported = [&failure.message, &failure.output]
-        .iter()
-        .find_map(|output| {
-            let (_, rest) = output.split_once(&prefix)?;
-            let (number, _) = rest.split_once(':')?;
-            let line: usize = number.parse().ok()?;
-            // bash reports an unexpected end of file after the last line.
-            Some(line.min(text.lines().count()))
-        });
-
+    let reported_line = bash_error_line(&failure.message, &script.name)
+        .or_else(|| bash_error_line(&failure.output, &script.name));
     let is_command = |line: &str| line.trim_start().starts_with(|it| it != '#');
-    let line = reported.or_else(|| find_line(&text, is_command));
-    let line = line.unwrap_or_else(|| text.lines().count().max(1));
+    let line = match reported_line {
+        // bash reports an unexpected end of file after the last line.
+        Some(line) => line.min(line_count),
+        None => find_line(&text, is_command).unwrap_or(line_count.max(1)),
+    };
     Some(format!("{}/{}:{line}", exercise.dir(), script.name))
+}
+
+/// Returns the number in the first `SCRIPT: line NUMBER:` of some output.
+fn bash_error_line(output: &str, script: &str) -> Option<usize> {
+    let (_, after_prefix) = output.split_once(&format!("{script}: line "))?;
+    let (number, _) = after_prefix.split_once(':')?;
+    number.parse().ok()
 }
 
 /// Refers to the rules that a test checks. A regression test is named `STAGE::TEST`.
@@ -145,16 +151,17 @@ fn called_function(
     let answer = sources.files.iter().find(|it| it.name == name)?;
     let stub = course.bundle().text(&path).ok()?;
 
-    let mut functions: Vec<&str> = steps::in_file(exercise, name, &stub)
-        .iter()
-        .filter_map(|step| {
-            stub.lines()
-                .take(step.line)
-                .filter_map(defined_function)
-                .last()
-        })
-        .filter(|function| !["new", "New", "__init__"].contains(function))
-        .collect();
+    let mut functions = Vec::new();
+    for step in steps::in_file(exercise, name, &stub) {
+        let enclosing_function = stub
+            .lines()
+            .take(step.line)
+            .filter_map(defined_function)
+            .last();
+        functions.extend(enclosing_function);
+    }
+    // A constructor doesn't produce the result that a test checks.
+    functions.retain(|function| !["new", "New", "__init__"].contains(function));
     functions.dedup();
 
     let function = match functions[..] {

@@ -78,13 +78,13 @@ fn from_0_11(context: &mut Context) -> anyhow::Result<()> {
         return Ok(());
     };
 
-    let is_wanted = progress.warm_up || context.has_work_in(language, &progress.languages);
+    let keeps_language = progress.warm_up || context.has_work_in(language, &progress.languages);
     log::info!(
-        "migration from 0.11: keeping {}: {is_wanted}",
+        "migration from 0.11: keeping {}: {keeps_language}",
         language.name()
     );
-    let saved = context.store.update(|progress| {
-        if is_wanted {
+    let result = context.store.update(|progress| {
+        if keeps_language {
             progress.languages.add(language);
         } else {
             progress.languages.remove(language);
@@ -92,7 +92,7 @@ fn from_0_11(context: &mut Context) -> anyhow::Result<()> {
         backlings_study::follow_languages(&context.course, progress);
     });
 
-    if was_saved(saved)? {
+    if was_saved(result)? {
         context.follow_languages()?;
         context
             .workspace
@@ -120,7 +120,7 @@ fn from_0_12(context: &mut Context) -> anyhow::Result<()> {
 pub fn install_former_versions(context: &Context) -> anyhow::Result<()> {
     let course = &context.course;
     let workspace = &context.workspace;
-    let accepted = context.store.progress().languages.accepted();
+    let accepted_languages = context.store.progress().languages.accepted();
 
     let mut versions = Vec::new();
     for exercise in course.exercises() {
@@ -128,11 +128,11 @@ pub fn install_former_versions(context: &Context) -> anyhow::Result<()> {
             continue;
         }
 
-        let former = accepted
+        let former_version = accepted_languages
             .iter()
             .filter_map(|language| exercise.in_language(*language))
             .find(|version| version.since_revision == 0);
-        versions.extend(former);
+        versions.extend(former_version);
     }
 
     log::debug!(
@@ -145,23 +145,23 @@ pub fn install_former_versions(context: &Context) -> anyhow::Result<()> {
 /// Keeps the learner's place after any release of the course that rearranges its roadmaps.
 fn from_former_roadmaps(context: &mut Context) -> anyhow::Result<()> {
     let course = &context.course;
-    let former = course.former_roadmaps()?;
+    let former_roadmaps = course.former_roadmaps()?;
     let revision = context.store.progress().roadmap_revision.unwrap_or(0);
-    if revision >= former.revision {
+    if revision >= former_roadmaps.revision {
         return Ok(());
     }
 
     log::info!(
         "migration of the roadmap from revision {revision} to {}",
-        former.revision
+        former_roadmaps.revision
     );
     let root = context.workspace.root();
     let was_installed = |exercise: &Exercise| root.join(exercise.shared_dir()).is_dir();
-    let saved = context
-        .store
-        .update(|progress| roadmap_migration::migrate(course, progress, &former, was_installed));
+    let result = context.store.update(|progress| {
+        roadmap_migration::migrate(course, progress, &former_roadmaps, was_installed)
+    });
 
-    was_saved(saved)?;
+    was_saved(result)?;
     Ok(())
 }
 

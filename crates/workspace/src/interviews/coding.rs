@@ -44,7 +44,7 @@ impl Mocks<'_> {
     ) -> anyhow::Result<Option<PathBuf>> {
         let copy = self.workspace.working_copy(self.course, exercise);
         let progress = store.progress();
-        let reset = if !progress.awaits_pass(&exercise.name) {
+        let saved_by_reset = if !progress.awaits_pass(&exercise.name) {
             copy.begin_review(store)?
         } else if activity.exercises.contains_key(&exercise.name) {
             copy.start_again(store)?
@@ -53,14 +53,15 @@ impl Mocks<'_> {
         };
 
         let workspace = self.workspace;
-        let replaced = self.write_neutral_stub(exercise, store)?;
-        for saved in [&reset, &replaced] {
+        let saved_by_stub = self.write_neutral_stub(exercise, store)?;
+        for saved in [&saved_by_reset, &saved_by_stub] {
             saved.moved_notes(workspace).into_iter().for_each(note);
         }
 
         let root = workspace.root();
         let relative = |path: PathBuf| path.strip_prefix(root).unwrap_or(&path).to_path_buf();
-        Ok(reset.path.or(replaced.path).map(relative))
+        let snapshot = saved_by_reset.path.or(saved_by_stub.path);
+        Ok(snapshot.map(relative))
     }
 
     /// Ends the interview, unless it has already ended. Only problems solved before the deadline

@@ -7,7 +7,6 @@ mod design;
 mod repair;
 mod stubs;
 
-use std::collections::HashSet;
 use std::io;
 use std::path::{Path, PathBuf};
 
@@ -110,14 +109,18 @@ impl Mocks<'_> {
     pub fn failed_problems(&self, progress: &Progress) -> Vec<String> {
         let mut mocks = self.all().unwrap_or_default();
         mocks.retain(|mock| mock.kind == MockKind::Coding && mock.ended.is_some());
-        let problems = mocks.into_iter().flat_map(|mock| mock.problems);
-        let mut seen = HashSet::new();
-        problems
-            .filter(|problem| problem.passed.is_none())
-            .map(|problem| problem.name)
-            .filter(|name| !progress.is_done(name) && !progress.is_skipped(name))
-            .filter(|name| self.course.exercise(name).is_some() && seen.insert(name.clone()))
-            .collect()
+
+        let mut names = Vec::new();
+        for problem in mocks.into_iter().flat_map(|mock| mock.problems) {
+            let name = problem.name;
+            let is_pending = !progress.is_done(&name)
+                && !progress.is_skipped(&name)
+                && self.course.exercise(&name).is_some();
+            if problem.passed.is_none() && is_pending && !names.contains(&name) {
+                names.push(name);
+            }
+        }
+        names
     }
 
     /// Reads an interview again to pick up changes from other processes. Returns a copy of `mock`
@@ -177,13 +180,14 @@ impl Mocks<'_> {
         let lock = self.workspace.state_dir().lock()?;
         let dir = self.dir();
 
-        let earlier = std::fs::create_dir_all(&dir).and_then(|()| self.records());
-        let earlier = earlier.map_err(|error| answers::cannot_create(&dir, &error))?;
-        if earlier.iter().any(|other| other.ended.is_none()) {
+        let cannot_create = |error| answers::cannot_create(&dir, &error);
+        std::fs::create_dir_all(&dir).map_err(cannot_create)?;
+        let earlier_mocks = self.records().map_err(cannot_create)?;
+        if earlier_mocks.iter().any(|it| it.ended.is_none()) {
             bail!("another mock interview was just started; run `backlings mock end` to end it");
         }
 
-        mock.start_timer(store, earlier.last())?;
+        mock.start_timer(store, earlier_mocks.last())?;
         mock.path = unused_record_path(&dir, &mock.file_stem());
 
         // The record goes last, so that a crash can't leave an interview without its details.

@@ -23,26 +23,28 @@ impl Mocks<'_> {
         let copy = self.workspace.working_copy(self.course, exercise);
         copy.prefer_version()?;
 
-        let mut files = copy.starting_files()?.files;
+        let originals = copy.starting_files()?.files;
         let sources = Sources::read(self.workspace.root(), exercise);
-        let edited = if sources.is_ok_and(|sources| copy.is_untouched(&sources)) {
+        let edited_files = if sources.is_ok_and(|sources| copy.is_untouched(&sources)) {
             Vec::new()
         } else {
-            self.workspace.edited_files(exercise, &files)
+            self.workspace.edited_files(exercise, &originals)
         };
 
-        let tests = files.iter().find(|file| file.name == TESTS).cloned();
-        let tests = tests.map(|file| file.bytes).unwrap_or_default();
-        let originals = files.clone();
+        let tests_file = originals.iter().find(|file| file.name == TESTS);
+        let tests = tests_file
+            .map(|file| file.bytes.as_slice())
+            .unwrap_or_default();
+        let mut files = originals.clone();
         for file in &mut files {
-            if let Some(neutral) = neutral(exercise, &file.name, &file.bytes, &tests) {
+            if let Some(neutral) = neutral(exercise, &file.name, &file.bytes, tests) {
                 file.bytes = neutral;
             }
         }
 
-        let saved = self
-            .workspace
-            .write_exercise_files(exercise, &files, &edited, "reset", store)?;
+        let saved =
+            self.workspace
+                .write_exercise_files(exercise, &files, &edited_files, "reset", store)?;
         for file in &originals {
             self.workspace.save_base_copy(exercise, file)?;
         }
