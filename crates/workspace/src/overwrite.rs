@@ -143,10 +143,11 @@ impl Workspace {
         store: &mut Store,
     ) -> Result<Saved, StateError> {
         let dir = self.root.join(change.dir);
-        let steps = steps(&dir, change);
-        let former = change
+        let steps = plan_steps(&dir, change);
+        // This has to be read before any file is moved away.
+        let former_files = change
             .answer_to
-            .map(|it| self.former_files(it, &dir, &steps));
+            .map(|exercise| self.former_files(exercise, &dir, &steps));
 
         let mut saved = save_snapshot(&dir, change, &steps, store)?;
         for name in &steps.move_away {
@@ -162,10 +163,10 @@ impl Workspace {
         }
 
         if let Some(exercise) = change.answer_to
-            && let Some(former) = former
+            && let Some(former_files) = former_files
             && !steps.write.is_empty()
         {
-            log_replaced(exercise, former, &dir, change.write, &saved, store)?;
+            log_replaced(exercise, former_files, &dir, change.write, &saved, store)?;
         }
 
         for name in change.delete {
@@ -215,6 +216,7 @@ impl Workspace {
     }
 }
 
+/// Saves the files that are to be copied in a snapshot, if there are any.
 fn save_snapshot(
     dir: &Path,
     change: &Overwrite<'_>,
@@ -229,8 +231,12 @@ fn save_snapshot(
     }
 
     let mut files = change.also_save.iter().chain(&steps.copy);
-    let has_work = !steps.move_away.is_empty() || !files.all(change.is_reformatted);
-    let why = if has_work { change.why } else { FORMATTING };
+    let is_only_formatting = steps.move_away.is_empty() && files.all(change.is_reformatted);
+    let why = if is_only_formatting {
+        FORMATTING
+    } else {
+        change.why
+    };
 
     let path = match change.answer_to {
         Some(exercise) => {
@@ -274,27 +280,30 @@ fn log_replaced(
     store.log_replaced(&Replaced::Files(replaced))
 }
 
-fn steps<'a>(dir: &Path, change: &Overwrite<'a>) -> Steps<'a> {
+/// Compares the change with the files in `dir`, and decides how to save each one that it would lose.
+fn plan_steps<'a>(dir: &Path, change: &Overwrite<'a>) -> Steps<'a> {
     let writes = change.write.iter().map(|file| (&file.name, Some(file)));
     let deletions = change.delete.iter().map(|name| (name, None));
     let mut steps = Steps::default();
-    let mut room = MAX_COPIED_BYTES;
+    let mut remaining_bytes = MAX_COPIED_BYTES;
 
-    for (name, new) in writes.chain(deletions) {
+    for (name, new_file) in writes.chain(deletions) {
         let current = Contents::of(&dir.join(name));
-        if new.is_some_and(|new| current.is(&new.bytes)) {
-            continue;
+        if let Some(file) = new_file {
+            if current.is(&file.bytes) {
+                continue;
+            }
+            steps.write.push(file);
         }
-        steps.write.extend(new);
 
         if matches!(current, Contents::Missing) || (change.is_untouched)(name, &current) {
             continue;
         }
         if let Contents::Bytes(bytes) = current
-            && bytes.len() as u64 <= room
+            && bytes.len() as u64 <= remaining_bytes
             && !Snapshot::reserves(name)
         {
-            room -= bytes.len() as u64;
+            remaining_bytes -= bytes.len() as u64;
             let name = name.clone();
             steps.copy.push(File { name, bytes });
         } else {

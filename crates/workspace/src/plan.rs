@@ -118,7 +118,7 @@ impl Workspace {
 /// Summarizes an interview, if it has ended.
 fn finished_mock(mock: &Mock, zone: &TimeZone) -> Option<FinishedMock> {
     let ended = mock.ended?;
-    let mut finished = FinishedMock {
+    let mut summary = FinishedMock {
         date: zone.to_datetime(ended).date(),
         ended,
         attempted: mock.problems.iter().any(was_attempted),
@@ -129,19 +129,22 @@ fn finished_mock(mock: &Mock, zone: &TimeZone) -> Option<FinishedMock> {
     let is_solved = match mock.kind {
         MockKind::Coding => {
             let failed = mock.problems.iter().filter(|problem| was_failed(problem));
-            finished.failed = failed.map(|problem| problem.name.clone()).collect();
+            summary.failed = failed.map(|problem| problem.name.clone()).collect();
             !mock.problems.iter().any(Problem::is_unsolved)
         }
         MockKind::Design => {
             let attempt = mock.attempt();
-            finished.attempted = !attempt.blank;
-            finished.design = Some(mock.problems.first()?.name.clone());
+            summary.attempted = !attempt.blank;
+            summary.design = Some(mock.problems.first()?.name.clone());
             attempt.capacity_problems == Some(0)
         }
     };
 
-    finished.attempted &= is_solved || mock.used() >= SERIOUS_ATTEMPT;
-    Some(finished)
+    let was_abandoned = !is_solved && mock.used() < SERIOUS_ATTEMPT;
+    if was_abandoned {
+        summary.attempted = false;
+    }
+    Some(summary)
 }
 
 /// Stores a plan, and goes to its next exercise unless the learner is working on another of them.

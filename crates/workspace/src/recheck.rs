@@ -11,8 +11,8 @@ use backlings_study::note::Note;
 use super::{Context, Occasion};
 
 impl Context {
-    /// Removes the exercises whose toolchain isn't installed, unless the filters ask for them or it
-    /// is that of the base language, and the learner has none for a language that they prefer.
+    /// Removes the exercises whose toolchain isn't installed, unless the filters ask for them. Those in
+    /// the base language stay, unless the learner prefers another language and has its toolchain.
     pub fn skip_other_toolchains(
         &self,
         selected: &mut Vec<&Exercise>,
@@ -20,29 +20,32 @@ impl Context {
     ) -> anyhow::Result<Vec<SkippedLabs>> {
         let judge = self.judge()?;
         let languages = &self.store.progress().languages;
-        let first = languages.first();
+        let preferred = languages.first();
         let base = languages.base();
 
-        let runs_first =
-            |runner: &Runner| runner.language() == first && judge.compiler(*runner).is_ok();
-        let is_base_required = first == base || !Runner::ALL.iter().any(runs_first);
+        let can_run_preferred = || {
+            Runner::ALL
+                .iter()
+                .any(|runner| runner.language() == preferred && judge.compiler(*runner).is_ok())
+        };
+        let is_base_required = preferred == base || !can_run_preferred();
 
-        let mut missing: BTreeSet<Runner> = selected.iter().map(|it| it.runner()).collect();
-        missing.retain(|runner| {
+        let mut missing_runners: BTreeSet<Runner> = selected.iter().map(|it| it.runner()).collect();
+        missing_runners.retain(|runner| {
             let is_required = is_base_required && runner.language() == base;
             !is_required && judge.compiler(*runner).is_err()
         });
 
-        let reason = |exercise: &Exercise| {
-            if !missing.contains(&exercise.runner()) {
+        let reason_to_skip = |exercise: &Exercise| {
+            if !missing_runners.contains(&exercise.runner()) {
                 return None;
             }
             judge.compiler_for(&self.course, exercise).err()
         };
-        Ok(SkippedLabs::remove_for(selected, filters, reason))
+        Ok(SkippedLabs::remove_for(selected, filters, reason_to_skip))
     }
 
-    /// Skips the exercises that haven't changed since they passed, unless `force` is set. Calls `on`
+    /// Skips the exercises that haven't changed since they passed, unless `force` is set. Calls `on_done`
     /// after each exercise, and `render` to add a note to its verdict.
     pub fn recheck(
         &mut self,
@@ -51,7 +54,7 @@ impl Context {
         workers: usize,
         render: &dyn Fn(&Note) -> String,
         on_step: &(dyn Fn(JudgeStep) + Sync),
-        on: &dyn Fn(&Exercise),
+        on_done: &dyn Fn(&Exercise),
     ) -> anyhow::Result<Vec<Rechecked>> {
         let judge = self.judge()?;
         for exercise in selected {
@@ -62,7 +65,8 @@ impl Context {
         }
 
         let mut pass_cache = PassCache::open(&self.workspace.state());
-        let known = PassCache::open(&self.workspace.state());
+        // The workers read their own copy, because `pass_cache` changes while they run.
+        let earlier_passes = PassCache::open(&self.workspace.state());
         let mut notes: Vec<Vec<String>> = selected
             .iter()
             .map(|exercise| self.prepare_recheck(exercise, render))
@@ -75,7 +79,7 @@ impl Context {
         let root = workspace.root();
         let progress = &store.progress().clone();
         let fingerprints = &Fingerprints::new(course);
-        let work = |_, exercise: &Exercise| {
+        let judge_one = |_, exercise: &Exercise| {
             // Only a new verdict can be recorded.
             let may_skip = !force && !progress.awaits_pass(&exercise.name);
             backlings_judge::recheck(
@@ -83,7 +87,7 @@ impl Context {
                 root,
                 exercise,
                 fingerprints,
-                may_skip.then_some(&known),
+                may_skip.then_some(&earlier_passes),
                 &Cancel::new(),
                 &mut |step| on_step(step),
             )
@@ -91,13 +95,13 @@ impl Context {
         };
 
         // Record each result as it arrives, so that an interrupted check keeps its progress.
-        run_parallel(selected, workers, &work, &mut |index, mut checked| {
+        run_parallel(selected, workers, &judge_one, &mut |index, mut outcome| {
             let exercise = &selected[index];
             if let Rechecked::Judged {
                 verdict,
                 sources,
                 key,
-            } = &mut checked
+            } = &mut outcome
             {
                 verdict.notes.append(&mut notes[index]);
                 let recorded = workspace.working_copy(course, exercise).record(
@@ -113,15 +117,15 @@ impl Context {
                 }
             }
 
-            if let Rechecked::Unreadable(error) = checked {
-                checked = Rechecked::Unreadable(workspace.explain_missing(exercise, error));
+            if let Rechecked::Unreadable(error) = outcome {
+                outcome = Rechecked::Unreadable(workspace.explain_missing(exercise, error));
             }
-            if matches!(checked, Rechecked::Judged { .. }) {
+            if matches!(outcome, Rechecked::Judged { .. }) {
                 disk_use::evict_old_builds(&judge, &Cancel::new());
             }
 
-            on(exercise);
-            results[index] = Some(checked);
+            on_done(exercise);
+            results[index] = Some(outcome);
         });
 
         pass_cache.save();

@@ -116,10 +116,11 @@ impl WorkingCopy<'_> {
         sources: &Sources,
         store: &mut Store,
     ) -> Result<Option<String>, StateError> {
-        let project = self.project().map(|it| (it, it.tested_tree(sources)));
+        let project = self.project();
+        let project_tree = project.map(|it| it.tested_tree(sources));
         let entries = snapshot_entries(&sources.files);
-        let contents = match &project {
-            Some((_, tree)) => snapshot::contents(tree),
+        let contents = match &project_tree {
+            Some(tree) => snapshot::contents(tree),
             None => SnapshotContents::of(&entries),
         };
         let code = Code {
@@ -129,15 +130,20 @@ impl WorkingCopy<'_> {
         };
 
         if !verdict.passed() {
-            return self.fail(verdict, &code, store);
+            return self.record_failure(verdict, &code, store);
         }
-        if let Some((project, tree)) = &project {
+        if let Some(project) = project
+            && let Some(tree) = &project_tree
+        {
             project.begin_following_stages(tree, store)?;
         }
-        self.pass(verdict, sources, &code, store).map(|()| None)
+        self.record_pass(verdict, sources, &code, store)?;
+        Ok(None)
     }
 
-    fn fail(
+    /// Records a failed attempt, and keeps its code as a recent revision. Returns a warning if the code
+    /// couldn't be kept.
+    fn record_failure(
         &self,
         verdict: &Verdict,
         code: &Code<'_>,
@@ -214,7 +220,8 @@ impl WorkingCopy<'_> {
             .unwrap_or_default()
     }
 
-    fn pass(
+    /// Records a pass, credits the earlier stages that it proves, and advances to the next exercise.
+    fn record_pass(
         &self,
         verdict: &Verdict,
         sources: &Sources,
@@ -225,29 +232,29 @@ impl WorkingCopy<'_> {
         let exercise = self.exercise;
 
         let mut hash = verdict.hash.to_string();
-        let mut finished = vec![&exercise.name];
-        for earlier in credited_stages(course, store.progress(), exercise) {
-            if !store.progress().is_done(&earlier.name) {
-                store.credit(&earlier.name, &hash, Timestamp::now())?;
-                finished.push(&earlier.name);
+        let mut passed_names = vec![&exercise.name];
+        for earlier_stage in credited_stages(course, store.progress(), exercise) {
+            if !store.progress().is_done(&earlier_stage.name) {
+                store.credit(&earlier_stage.name, &hash, Timestamp::now())?;
+                passed_names.push(&earlier_stage.name);
             }
         }
 
-        let known = hashes(exercise, sources);
+        let code_hashes = hashes(exercise, sources);
         // The learner may have undone a reset in the editor, so restore the earlier pass.
         if !store.progress().is_done(&exercise.name)
-            && let Ok(done @ Some(_)) =
-                store.earlier_pass(&exercise.name, &known, &current_names(course))
+            && let Ok(Some(done)) =
+                store.earlier_pass(&exercise.name, &code_hashes, &current_names(course))
         {
             // If this fails, the pass is simply recorded with the current time.
             store
-                .restore(&exercise.name, done.as_ref(), Timestamp::now())
+                .restore(&exercise.name, Some(&done), Timestamp::now())
                 .log_error("restoring the earlier pass");
         }
 
         // Reuse the recorded hash if these files already passed under a former exercise name.
         if let Some(done) = store.progress().done.get(&exercise.name)
-            && known.contains(&done.hash)
+            && code_hashes.contains(&done.hash)
         {
             hash.clone_from(&done.hash);
         }
@@ -261,8 +268,9 @@ impl WorkingCopy<'_> {
             run: verdict.run,
         };
         store.pass_code(&passed, code, |progress| {
+            // A learner who is at another exercise stays there.
             let current = progress.current.as_ref();
-            if current.is_none_or(|it| finished.contains(&it)) {
+            if current.is_none_or(|it| passed_names.contains(&it)) {
                 backlings_study::advance_sequence(course, progress, &exercise.name);
             }
         })

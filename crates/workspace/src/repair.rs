@@ -1,5 +1,7 @@
 //! Checks the state files that the progress store doesn't manage.
 
+use std::path::Path;
+
 use backlings_base::logging::LogError;
 use backlings_course::Course;
 use backlings_progress::{Notice, QuizLog, StateDir, StatePaths, Store, dir_copy_notices};
@@ -19,11 +21,11 @@ impl Workspace {
         notices.extend(self.inactive_answers_file().repair(&state));
         notices.extend(mocks.repair(&state));
 
-        for dir in [self.state(), mocks.dir(), self.state().join("attempts")] {
-            notices.extend(dir_copy_notices(&dir, |copy| {
-                // A similar name alone doesn't make a directory a copy of the whole state.
-                dir == self.state() && !StatePaths::of(copy).progress.exists()
-            }));
+        // A similar name alone doesn't make a directory a copy of the whole state.
+        let lacks_progress = |dir: &Path| !StatePaths::of(dir).progress.exists();
+        notices.extend(dir_copy_notices(&self.state(), lacks_progress));
+        for dir in [mocks.dir(), self.state().join("attempts")] {
+            notices.extend(dir_copy_notices(&dir, |_| false));
         }
 
         if store.has_unrecorded_merge() {

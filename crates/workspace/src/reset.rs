@@ -86,6 +86,7 @@ impl WorkingCopy<'_> {
         }
     }
 
+    /// Replaces a project with the code that its stage began from. A ticket also gets a new repository.
     fn restore_project_start(
         &self,
         project: ProjectCode<'_>,
@@ -94,15 +95,18 @@ impl WorkingCopy<'_> {
     ) -> Result<Saved, ResetError> {
         let ticket = self.workspace.ticket(self.course, self.exercise);
         let starts = project.abandoned_starts(store.progress());
-        let start = Replacement {
-            joins_at: project.join_after_reset(store.progress()),
-            always_save: ticket
-                .as_ref()
-                .is_some_and(TicketRepository::has_work_in_git),
-            ..Replacement::new(project.start_to_restore(store)?, starts, why)
+        let joins_at = project.join_after_reset(store.progress());
+        let has_work_in_git = ticket
+            .as_ref()
+            .is_some_and(TicketRepository::has_work_in_git);
+        let code = project.start_to_restore(store)?;
+        let replacement = Replacement {
+            joins_at,
+            always_save: has_work_in_git,
+            ..Replacement::new(code, starts, why)
         };
 
-        let mut saved = project.replace(start, store)?;
+        let mut saved = project.replace(replacement, store)?;
         if let Some(ticket) = ticket {
             ticket
                 .reset(&mut saved, store)
@@ -152,7 +156,7 @@ impl WorkingCopy<'_> {
     /// It is a usage error if there is no such code. See also [`Self::reset`].
     pub fn reset_part(&self, store: &mut Store) -> anyhow::Result<Saved> {
         let name = &self.exercise.name;
-        let passed = store.progress().parts_passed(name);
+        let passed_parts = store.progress().parts_passed(name);
 
         if self.exercise.parts.is_empty() {
             bail_usage!("{name} has no parts; to start it over, run `backlings reset {name}`");
@@ -164,12 +168,12 @@ impl WorkingCopy<'_> {
             );
         }
 
-        if passed == 0 {
+        if passed_parts == 0 {
             return Ok(self.reset(store)?);
         }
         let Some(start) = self.part_start(store)? else {
             bail_usage!(
-                "there is no snapshot of the code that passed part {passed} of {name}, because it \
+                "there is no snapshot of the code that passed part {passed_parts} of {name}, because it \
                  passed in another language or with an earlier release; run `backlings restore {name} \
                  --list` to see what there is, or `backlings reset {name}` to start over"
             );
@@ -234,10 +238,10 @@ impl Context {
 
         // Resetting a stage also undoes the later ones, so their own starting code doesn't apply.
         let is_selected = |stage: &&Exercise| exercises.iter().any(|it| it.name == stage.name);
-        let (later_stages, others): (Vec<_>, Vec<_>) = exercises
+        let (later_stages, to_reset): (Vec<_>, Vec<_>) = exercises
             .iter()
             .partition(|it| course.earlier_stages(it).iter().any(is_selected));
-        let later_stages: Vec<WasReset> = later_stages
+        let mut resets: Vec<WasReset> = later_stages
             .iter()
             .map(|stage| workspace.working_copy(course, stage).as_reset())
             .collect();
@@ -247,20 +251,19 @@ impl Context {
         let code = self.store.in_operation(operation, |store| {
             // Every snapshot is saved before any pass is removed, so it has the passes of all stages.
             let mut code = Vec::new();
-            let mut were_reset = later_stages;
-            for exercise in others {
+            for exercise in to_reset {
                 let exercise = workspace
                     .working_copy(course, exercise)
                     .version_to_judge(&before);
                 workspace.install_version(course, &exercise)?;
 
                 let copy = workspace.working_copy(course, &exercise);
-                were_reset.push(copy.as_reset());
+                resets.push(copy.as_reset());
                 let saved = copy.reset_files("reset", store)?;
                 code.push(ResetCode { exercise, saved });
             }
 
-            store.reset(&were_reset, Timestamp::now())?;
+            store.reset(&resets, Timestamp::now())?;
             anyhow::Ok(code)
         })?;
 

@@ -102,6 +102,8 @@ impl WorkingCopy<'_> {
         Ok(saved)
     }
 
+    /// Replaces the code with a snapshot. For a project, `joins_at` is the stage at which the learner's own
+    /// work begins in that code.
     fn restore_files(
         &self,
         snapshot: &Snapshot,
@@ -110,31 +112,35 @@ impl WorkingCopy<'_> {
     ) -> Result<Saved, ResetError> {
         let Some(project) = self.project() else {
             let files = self.load_snapshot(snapshot, store)?;
-            let edited = self
+            let edited_files = self
                 .workspace
                 .edited_files(self.exercise, &self.base_files());
             return Ok(self.workspace.write_exercise_files(
                 self.exercise,
                 &files,
-                &edited,
+                &edited_files,
                 "restore",
                 store,
             )?);
         };
 
+        // A ticket's repository only comes back if it was replaced along with this snapshot.
         let ticket = self.workspace.ticket(self.course, self.exercise);
         let ticket = ticket.filter(|it| it.was_kept_with(&snapshot.path));
+
         let code = load_project(snapshot, store)?;
-        let new = Replacement {
+        let has_work_in_git = ticket
+            .as_ref()
+            .is_some_and(TicketRepository::has_work_in_git);
+        let starts = project.starts_as_of(snapshot.at)?;
+        let replacement = Replacement {
             joins_at,
             notes: Notes::Replace,
-            always_save: ticket
-                .as_ref()
-                .is_some_and(TicketRepository::has_work_in_git),
-            ..Replacement::new(code, project.starts_as_of(snapshot.at)?, "restore")
+            always_save: has_work_in_git,
+            ..Replacement::new(code, starts, "restore")
         };
 
-        let mut saved = project.replace(new, store)?;
+        let mut saved = project.replace(replacement, store)?;
         if let Some(ticket) = ticket {
             ticket
                 .restore(&snapshot.path, &mut saved, store)

@@ -12,16 +12,16 @@ impl Context {
         let course = &self.course;
         course.require_intact(words)?;
 
-        let mut expanded = Vec::new();
+        let mut expanded_words = Vec::new();
         for word in words {
             let names = self.expand_skip_argument(word);
             if names.is_empty() {
                 bail_usage!("\"{word}\" has no exercises to skip");
             }
-            expanded.extend(names);
+            expanded_words.extend(names);
         }
 
-        let filter = Filter::by_whole_names(&expanded, course)?;
+        let filter = Filter::by_whole_names(&expanded_words, course)?;
         let filter = self.own_filter(filter)?;
         // Someone who skips Rust means the exercises in which they would write it.
         let is_about_rust = skip && filter.asks_for_rust();

@@ -56,27 +56,27 @@ impl WorkingCopy<'_> {
 
     /// Returns the solution's files that are in the workspace just as backlings wrote them.
     fn unedited_solution_files(&self) -> Vec<File> {
-        let references = if self.exercise.edits_project() {
+        let reference_languages = if self.exercise.edits_project() {
             let languages = self.course.project_languages(self.exercise);
             languages.iter().copied().map(Some).collect()
         } else {
             vec![None]
         };
         // A project's reference may end before this stage in some languages.
-        let originals = references
+        let originals = reference_languages
             .into_iter()
             .flat_map(|language| self.solution_files(language).unwrap_or_default());
 
-        let mut unedited = Vec::new();
+        let mut files = Vec::new();
         for File { name, bytes } in originals {
             let current = Contents::of(&self.workspace.root().join(&name));
-            if let Some(found) = current.bytes()
-                && (found == bytes || self.workspace.is_as_generated(&name, &current))
+            if let Some(current_bytes) = current.bytes()
+                && (current_bytes == bytes || self.workspace.is_as_generated(&name, &current))
             {
-                unedited.push(File::new(name, found));
+                files.push(File::new(name, current_bytes));
             }
         }
-        unedited
+        files
     }
 }
 

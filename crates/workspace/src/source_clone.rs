@@ -86,11 +86,14 @@ impl SourceClone {
                 log::info!("ignoring the edit to {path} in the clone");
                 let committed = git::query(&clone.dir, &["show", &format!("HEAD:{path}")]).ok();
                 let original = committed.or_else(|| workspace.base_copy(version, name));
-                originals.extend(original.map(|bytes| (path, bytes)));
+                if let Some(bytes) = original {
+                    originals.insert(path, bytes);
+                }
             }
         }
 
-        if originals.is_empty() && clone.changes.is_none_or(|it| it.is_empty()) {
+        let has_uncommitted_changes = clone.changes.is_some_and(|paths| !paths.is_empty());
+        if originals.is_empty() && !has_uncommitted_changes {
             return Ok(course);
         }
 

@@ -73,13 +73,15 @@ fn started_versions(workspace: &Workspace, course: &Course, progress: &Progress)
         }
     }
 
-    versions.retain(|version| match workspace.ticket(course, version) {
-        Some(ticket) => ticket.has_work(),
-        // A passed exercise whose file was deleted gets its stub back too.
-        None => {
-            workspace.is_started(course, version)
-                || (progress.is_done(&version.name) && workspace.current_hash(version).is_empty())
+    versions.retain(|version| {
+        if let Some(ticket) = workspace.ticket(course, version) {
+            return ticket.has_work();
         }
+
+        // A passed exercise whose file was deleted gets its stub back too.
+        let is_missing_a_file = || workspace.current_hash(version).is_empty();
+        workspace.is_started(course, version)
+            || (progress.is_done(&version.name) && is_missing_a_file())
     });
     versions.retain(|version| !workspace.is_left_out(version));
     versions

@@ -116,15 +116,15 @@ impl<'a> ProjectCode<'a> {
         }
 
         let stages = self.course.all_stages(project);
-        let mut stage = stages[0];
+        let mut last_join = stages[0];
         store.history(|entry| {
-            if entry.is_join() && entry.time() <= Some(time) {
-                stage = stages
-                    .iter()
-                    .find(|it| it.name == entry.exercise)
-                    .unwrap_or(&stage);
+            if entry.is_join()
+                && entry.time() <= Some(time)
+                && let Some(stage) = stages.iter().find(|it| it.name == entry.exercise)
+            {
+                last_join = stage;
             }
         })?;
-        Ok(Some(stage))
+        Ok(Some(last_join))
     }
 }

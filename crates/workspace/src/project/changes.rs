@@ -47,41 +47,45 @@ impl Current {
             .is_ok_and(|it| it.names().next().is_none())
     }
 
+    /// Works out what to write and delete so that the project has the `new` code. Fails if that would
+    /// lose something that a snapshot can't hold.
     pub(super) fn changes(&self, mut new: ProjectTree) -> Result<Changes, ReplaceError> {
         let root = &self.listing.root;
 
-        let ignored: BTreeSet<String> = new
+        // The learner's ignored files are never replaced.
+        let ignored_names: BTreeSet<String> = new
             .names()
-            .filter(|name| self.has_ignored(name))
+            .filter(|name| self.is_existing_ignored_file(name))
             .cloned()
             .collect();
-        let kept = ignored
+        let kept = ignored_names
             .iter()
             .filter(|name| Contents::of(&root.join(name)).bytes() != new.contents(name))
             .cloned()
             .collect();
-        new.retain(|name| !ignored.contains(name));
+        new.retain(|name| !ignored_names.contains(name));
         let new = keep_ignored(&self.listing, new);
 
         let mut write = new.clone();
-        write.retain(|name| !self.has_same(&new, name));
+        write.retain(|name| !self.is_unchanged_in(&new, name));
         if let Some(name) = write.names().find_map(|name| self.obstacle(name)) {
             return Err(ReplaceError::InTheWay(root.join(name)));
         }
 
         for file in &write.files {
-            if let Some(mode) = self.tree.attributes.modes.get(&file.name) {
-                let mode = new.mode_of(file, *mode);
+            if let Some(old_mode) = self.tree.attributes.modes.get(&file.name) {
+                let mode = new.mode_of(file, *old_mode);
                 write.attributes.modes.insert(file.name.clone(), mode);
             }
         }
+        // A directory isn't created where it would replace a file that isn't saved.
         write.attributes.dirs.retain(|name, _| {
             self.first_non_dir(name)
-                .is_none_or(|found| self.is_saved(found))
+                .is_none_or(|file| self.is_saved(file))
         });
 
-        let names: HashSet<&String> = new.names().collect();
-        let delete = self.tree.names().filter(|name| !names.contains(name));
+        let new_names: HashSet<&String> = new.names().collect();
+        let delete = self.tree.names().filter(|name| !new_names.contains(name));
         Ok(Changes {
             write,
             delete: delete.cloned().collect(),
@@ -89,7 +93,7 @@ impl Current {
         })
     }
 
-    fn has_same(&self, new: &ProjectTree, name: &str) -> bool {
+    fn is_unchanged_in(&self, new: &ProjectTree, name: &str) -> bool {
         let old_attributes = &self.tree.attributes;
         let old_mode = old_attributes.modes.get(name);
         let new_mode = new.attributes.modes.get(name);
@@ -99,7 +103,7 @@ impl Current {
             && old_mode.zip(new_mode).is_none_or(|(old, new)| old == new)
     }
 
-    fn has_ignored(&self, name: &str) -> bool {
+    fn is_existing_ignored_file(&self, name: &str) -> bool {
         !self.tree.attributes.modes.contains_key(name)
             && self.first_non_dir(name) == Some(name)
             && self.listing.leaves_out(name)

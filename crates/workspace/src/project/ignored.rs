@@ -27,36 +27,41 @@ pub(super) fn keep_ignored(current: &ProjectListing, mut new: ProjectTree) -> Pr
 /// Returns the lines to append to each directory's `.gitignore`.
 fn missing_rules(current: &ProjectListing, new: &ProjectTree) -> BTreeMap<String, String> {
     let mut rules = rules_after(current, new);
-    let code: Vec<&String> = new.names().filter(|name| !rules.ignores(name)).collect();
+    let code_names: Vec<&String> = new.names().filter(|name| !rules.ignores(name)).collect();
 
-    let mut missing: BTreeMap<String, String> = BTreeMap::new();
-    let mut paths = BTreeSet::from_iter(current.ignored.iter().cloned());
-    while let Some(path) = paths.pop_first() {
+    let mut lines_by_dir: BTreeMap<String, String> = BTreeMap::new();
+    let mut pending_paths = BTreeSet::from_iter(current.ignored.iter().cloned());
+    while let Some(path) = pending_paths.pop_first() {
         if rules.ignores(&path) {
             continue;
         }
 
-        if path.ends_with('/') && code.iter().any(|name| name.starts_with(&path)) {
+        if path.ends_with('/') && code_names.iter().any(|name| name.starts_with(&path)) {
             // The new code uses this directory too, so only what it has now stays ignored.
-            paths.extend(children(current, &path));
+            pending_paths.extend(children(current, &path));
             continue;
         }
 
-        // The innermost file takes precedence.
+        // The line goes into the innermost `.gitignore`, because that takes precedence.
         let has_rules = |dir: &&str| new.contents(&format!("{dir}{GITIGNORE}")).is_some();
         let dir = parents(&path).rfind(has_rules).unwrap_or_default();
-        let spares_the_code = |line: &String| {
-            let mut alone = Rules::default();
-            alone.add(dir, line.as_bytes());
-            !code.iter().any(|name| alone.ignores(name))
+        let line = match current.rules.line_for(&path, dir) {
+            Some(original_line) if !ignores_any(&original_line, dir, &code_names) => original_line,
+            _ => exact_line(&path[dir.len()..]),
         };
-        let original = current.rules.line_for(&path, dir).filter(spares_the_code);
-        let line = original.unwrap_or_else(|| exact_line(&path[dir.len()..])) + "\n";
+        let line = line + "\n";
 
         rules.add(dir, line.as_bytes());
-        missing.entry(dir.into()).or_default().push_str(&line);
+        lines_by_dir.entry(dir.into()).or_default().push_str(&line);
     }
-    missing
+    lines_by_dir
+}
+
+/// Returns whether a `line` in the `.gitignore` of `dir` would ignore any of these files.
+fn ignores_any(line: &str, dir: &str, names: &[&String]) -> bool {
+    let mut rules = Rules::default();
+    rules.add(dir, line.as_bytes());
+    names.iter().any(|name| rules.ignores(name))
 }
 
 /// Lists a directory of the project. Like `dir`, the paths of directories end with a slash.
@@ -85,10 +90,10 @@ fn rules_after(current: &ProjectListing, new: &ProjectTree) -> Rules {
             continue;
         };
 
-        let target = new.attributes.links.get(name);
-        let linked =
-            target.and_then(|target| std::fs::read(current.root.join(dir).join(target)).ok());
-        let contents = new.contents(name).or(linked.as_deref());
+        let link_target = new.attributes.links.get(name);
+        let linked_contents =
+            link_target.and_then(|target| std::fs::read(current.root.join(dir).join(target)).ok());
+        let contents = new.contents(name).or(linked_contents.as_deref());
         rules.add(dir, contents.unwrap_or_default());
     }
     rules

@@ -18,25 +18,23 @@ impl ProjectCode<'_> {
             return Language::default();
         };
 
-        let own = self
-            .workspace
-            .project_language(self.stage)
-            .filter(|language| project.languages.contains(language));
-        let mut others = project.languages.clone();
-        // Someone who has declined Rust may not have its toolchain.
-        others.sort_by_key(|it| it.is_rust());
+        let first_choice = match self.workspace.project_language(self.stage) {
+            Some(language) if project.languages.contains(&language) => language,
+            _ => project.default_language(),
+        };
+        let mut fallbacks = project.languages.clone();
+        // Someone who has declined Rust may not have its toolchain, so Rust comes last.
+        fallbacks.sort_by_key(|it| it.is_rust());
 
-        let mut candidates = vec![own.unwrap_or_else(|| project.default_language())];
-        candidates.extend(progress.languages.accepted());
-        candidates.extend(others);
-
-        candidates
-            .into_iter()
-            .find(|language| {
-                project.languages.contains(language)
-                    && self.course.has_reference(self.stage, *language)
-            })
-            .unwrap_or_else(|| project.default_language())
+        let candidates = [&[first_choice], progress.languages.accepted(), &fallbacks].concat();
+        for language in candidates {
+            if project.languages.contains(&language)
+                && self.course.has_reference(self.stage, language)
+            {
+                return language;
+            }
+        }
+        project.default_language()
     }
 
     /// Returns the command that continues from a stage's reference, unless that is only in
@@ -67,34 +65,33 @@ impl ProjectCode<'_> {
         let stage = self.stage;
 
         let previous = course.previous_stage(stage)?;
-        let later = super::side_stage::later_stages(course, stage);
-        let has_joined_later =
-            stage.is_side_stage() && later.iter().any(|it| workspace.starts().has_begun(it));
-        if progress.is_done(&previous.name)
-            || workspace.starts().has_begun(stage)
-            || has_joined_later
-            || progress.is_bypassed(&stage.name)
-        {
+        if self.has_code_of(previous, progress) {
             return None;
         }
 
         let language = workspace
             .project(course, previous)
             .reference_language(progress);
-        let is_expected = Sequence::of_roadmap(course, progress).is_postponed(&stage.name);
-        if is_expected && course.map_path(stage, language).is_none() {
+        let is_expected_to_write_it =
+            Sequence::of_roadmap(course, progress).is_postponed(&stage.name);
+        if is_expected_to_write_it && course.map_path(stage, language).is_none() {
             return None;
         }
 
-        let earlier = course.earlier_stages(stage);
-        let replaces_work = !workspace.project(course, earlier[0]).has_only_starter();
+        let earlier_stages = course.earlier_stages(stage);
+        let replaces_work = !workspace
+            .project(course, earlier_stages[0])
+            .has_only_starter();
         let reason = if replaces_work {
             JoinReason::NotPassed {
                 previous: previous.name.clone(),
-                catch_up: catch_up(&earlier, self.stage_to_resume(&earlier, progress)?),
+                catch_up: catch_up(
+                    &earlier_stages,
+                    self.stage_to_resume(&earlier_stages, progress)?,
+                ),
             }
         } else {
-            self.reason_to_replace_starter(&earlier, language)?
+            self.reason_to_replace_starter(&earlier_stages, language)?
         };
 
         Some(StartingCode {
@@ -103,6 +100,20 @@ impl ProjectCode<'_> {
             replaces_work,
             reason,
         })
+    }
+
+    /// Returns whether the learner has passed the `previous` stage, or gotten past it in another way.
+    fn has_code_of(&self, previous: &Exercise, progress: &Progress) -> bool {
+        let stage = self.stage;
+        let starts = self.workspace.starts();
+        let later_stages = super::side_stage::later_stages(self.course, stage);
+        let has_joined_later =
+            stage.is_side_stage() && later_stages.iter().any(|it| starts.has_begun(it));
+
+        progress.is_done(&previous.name)
+            || starts.has_begun(stage)
+            || has_joined_later
+            || progress.is_bypassed(&stage.name)
     }
 
     /// Returns the index of the latest pending stage that has begun, or else of the first pending one.

@@ -40,12 +40,12 @@ impl Journal {
         // Find a read-only directory now, while giving up is still possible.
         check_writable(project, changes)?;
 
-        let wanted_dirs = &changes.write.attributes.dirs;
+        let new_dirs = &changes.write.attributes.dirs;
         let prune = changes
             .delete
             .iter()
             .flat_map(|name| parents(name))
-            .filter(|dir| !wanted_dirs.contains_key(dir.trim_end_matches('/')))
+            .filter(|dir| !new_dirs.contains_key(dir.trim_end_matches('/')))
             .map(PathBuf::from)
             .collect();
 
@@ -86,13 +86,16 @@ impl Journal {
     pub(super) fn apply(&self, project: &Path) -> io::Result<Vec<PathBuf>> {
         let staging = project.join(PROJECT_STAGING);
         for (index, name) in self.delete.iter().enumerate() {
-            // This also records the step, because a new file's name may differ only in case.
-            let deleted = staging.join("deleted").join(index.to_string());
-            if let Some(dir) = name.parent().filter(|dir| is_plain_dir(project, dir))
-                && deleted.symlink_metadata().is_err()
-                && self.is_unedited(project, name)
-            {
-                fs::rename(project.join(name), deleted)?;
+            let Some(dir) = name.parent().filter(|dir| is_plain_dir(project, dir)) else {
+                continue;
+            };
+
+            // Moving the file here also records the step, because a new file's name may differ only
+            // in case.
+            let trash_path = staging.join("deleted").join(index.to_string());
+            let is_already_deleted = trash_path.symlink_metadata().is_ok();
+            if !is_already_deleted && self.is_unedited(project, name) {
+                fs::rename(project.join(name), trash_path)?;
                 RealDisk.sync_dir(&project.join(dir))?;
             }
         }
@@ -126,24 +129,24 @@ impl Journal {
 
     /// Moves what is staged for `dir` into place. A rename replaces a link instead of following it.
     fn install(&self, project: &Path, dir: &Path, renamed: &mut Vec<PathBuf>) -> io::Result<()> {
-        let staged = project.join(PROJECT_STAGING).join("new").join(dir);
-        for item in RealDisk.list(&staged)? {
+        let staged_dir = project.join(PROJECT_STAGING).join("new").join(dir);
+        for item in RealDisk.list(&staged_dir)? {
             let name = dir.join(&item.name);
             let path = project.join(&name);
-            let is_free = match path.symlink_metadata() {
-                Ok(found) if found.is_dir() && item.folder => {
+            let may_overwrite = match path.symlink_metadata() {
+                Ok(metadata) if metadata.is_dir() && item.folder => {
                     self.install(project, &name, renamed)?;
                     continue;
                 }
-                Ok(found) if found.is_dir() => remove_if_no_files(&path)?,
+                Ok(metadata) if metadata.is_dir() => remove_if_no_files(&path)?,
                 Ok(_) => self.is_unedited(project, &name),
                 Err(_) => true,
             };
 
-            if !is_free {
-                renamed.push(set_aside(&path)?);
+            if !may_overwrite {
+                renamed.push(rename_to_orig(&path)?);
             }
-            fs::rename(staged.join(&item.name), path)?;
+            fs::rename(staged_dir.join(&item.name), path)?;
         }
         RealDisk.sync_dir(&project.join(dir))
     }
@@ -206,7 +209,7 @@ fn remove_if_no_files(dir: &Path) -> io::Result<bool> {
 }
 
 /// Renames a file to an unused name that ends with `.orig`.
-fn set_aside(path: &Path) -> io::Result<PathBuf> {
+fn rename_to_orig(path: &Path) -> io::Result<PathBuf> {
     let mut aside = path.to_path_buf();
     while aside.symlink_metadata().is_ok() {
         aside.as_mut_os_string().push(".orig");

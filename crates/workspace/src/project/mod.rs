@@ -100,14 +100,15 @@ impl ProjectCode<'_> {
         }
 
         let files = project_files(self.workspace, exercise).unwrap_or_default();
-        let find = |stem: &str| {
+        let file_with_stem = |stem: &str| {
             files
                 .iter()
                 .find(|it| Path::new(&it.name).file_stem() == Some(stem.as_ref()))
         };
 
-        // Raft's `main` is complete, and Flask has none.
-        match ["node", "main", "app"].into_iter().find_map(find) {
+        // `node` comes first, because the Raft project's `main` needs no edits. A Flask project
+        // only has `app`.
+        match ["node", "main", "app"].into_iter().find_map(file_with_stem) {
             Some(main) => format!("{}/{}", exercise.code_dir(), main.name),
             None => exercise.main_path(),
         }
@@ -132,6 +133,7 @@ impl ProjectCode<'_> {
         }
         let code = ProjectTree::from(files);
 
+        // A side stage's reference is also the start of the stages that branch off at the same point.
         let numbered_stage = if stage.is_side_stage() {
             course.previous_stage(stage).unwrap_or(stage)
         } else {
@@ -145,14 +147,14 @@ impl ProjectCode<'_> {
         }
 
         let hash = provenance::code_hash(&code.files);
-        let mut new = Replacement::new(code, starts, "reference");
+        let mut replacement = Replacement::new(code, starts, "reference");
         if self.undoes_bypass(store.progress()) {
-            new.joins_at = Some(stage);
+            replacement.joins_at = Some(stage);
         }
 
         let operation = Operation::new(OperationKind::Take, &[&stage.name]);
         store.in_operation(operation, |store| {
-            let saved = self.replace(new, store)?;
+            let saved = self.replace(replacement, store)?;
             provenance::record_take(stage, Some(hash), store)?;
             Ok(saved)
         })
@@ -313,15 +315,12 @@ impl ProjectCode<'_> {
                 && ![GITIGNORE, ".vscode/settings.json"].contains(&name)
         };
         let is_unedited = |File { name, bytes }: &File| match original.contents(name) {
-            Some(original) => is_equivalent(name, original, bytes),
+            Some(original_bytes) => is_equivalent(name, original_bytes, bytes),
             None => original.attributes.links.contains_key(name),
         };
 
-        if !files
-            .iter()
-            .filter(|file| is_code(&file.name))
-            .all(is_unedited)
-        {
+        let mut code_files = files.iter().filter(|file| is_code(&file.name));
+        if !code_files.all(is_unedited) {
             return false;
         }
 
@@ -329,12 +328,11 @@ impl ProjectCode<'_> {
         let Ok(project) = list_project(&self.workspace.project_dir(self.stage)) else {
             return false;
         };
-        original
-            .files
-            .iter()
-            .map(|file| &file.name)
-            .filter(|name| is_code(name) && files.iter().all(|file| file.name != **name))
-            .all(|name| project.leaves_out(name))
+        let is_missing = |name: &str| files.iter().all(|file| file.name != name);
+        let has_deletion = original.files.iter().any(|File { name, .. }| {
+            is_code(name) && is_missing(name) && !project.leaves_out(name)
+        });
+        !has_deletion
     }
 
     /// Adds the project's current modes and links to the files that were tested.

@@ -6,7 +6,7 @@ use std::path::{Path, PathBuf};
 use backlings_base::paths;
 use backlings_course::{Course, Exercise, Language};
 use backlings_judge::{PROJECT_JOURNAL, PROJECT_STAGING, ProjectTree};
-use backlings_progress::{Code, Lock, Results, Store, write_atomically};
+use backlings_progress::{Code, Lock, Results, StateError, Store, write_atomically};
 
 use super::changes::{Changes, Current};
 use super::journal::Journal;
@@ -66,55 +66,40 @@ impl ProjectCode<'_> {
             let remarks = ticket.open().map_err(ResetError::Ticket)?;
             saved.remarks.extend(remarks);
         }
+        // An earlier replacement may have been interrupted.
         let remarks = self.finish_replacement(&workspace.state_dir().lock()?)?;
         saved.remarks.extend(remarks);
 
         let current = Current::read(&dir)?;
         let code = new.notes.carry_over(course, stage, &current.tree, new.code);
-        let result = code_hash(&code.files);
+        let new_hash = code_hash(&code.files);
         let changes = current.changes(code)?;
 
         let has_changes = changes.names().next().is_some();
-        let copy = self.working_copy();
-        let stages = copy.answered();
         let provided = provided_code(course, stage, &current.tree);
-        if new.always_save || (has_changes && provided.is_none()) {
-            let code = Code {
-                folder: &copy.code_folder(),
-                contents: &snapshot::contents(&current.tree),
-                exercises: &stages,
-            };
-            saved.path = Some(store.save_code(&code, new.why)?);
+        let would_lose_work = has_changes && provided.is_none();
+        let mut former_code = FormerCode::Unchanged;
+        if new.always_save || would_lose_work {
+            let path = self.save_snapshot(&current.tree, new.why, store)?;
+            former_code = FormerCode::Snapshot(store.snapshot_name(&path));
+            saved.path = Some(path);
+        } else if has_changes && let Some(provided) = provided {
+            former_code = provided;
         }
-
-        let former = match (&saved.path, provided) {
-            (Some(path), _) => FormerCode::Snapshot(store.snapshot_name(path)),
-            (None, Some(provided)) if has_changes => provided,
-            (None, _) => FormerCode::Unchanged,
-        };
 
         // This is later than the snapshot, so restoring that brings back these starts too.
         let archive = archive_name();
-        let starts = new
-            .starts
-            .iter()
-            .map(|(stage, _)| (stage.name.clone(), workspace.starts().has_begun(stage)));
-        store.log_replaced(&Replaced::Project(ReplacedProject {
-            version: Version::of(stage),
-            code: former,
-            starts: starts.collect(),
-            archive,
-            bypassed: Results::of(store.progress(), &stages).bypassed,
-            result,
-        }))?;
+        self.log_replaced(former_code, new_hash, &new.starts, archive, store)?;
 
         let lock = workspace.state_dir().lock()?;
         // Another process may have been interrupted while we didn't hold the lock.
         saved.remarks.extend(self.finish_replacement(&lock)?);
-        let committed = self.commit(&current.tree, &changes, &new.starts, new.joins_at, archive);
-        let finished = self.finish_replacement(&lock);
-        committed?;
-        saved.remarks.extend(finished?);
+        // Even after a failed commit, the staged files have to be cleaned up.
+        let commit_result =
+            self.commit(&current.tree, &changes, &new.starts, new.joins_at, archive);
+        let finish_result = self.finish_replacement(&lock);
+        commit_result?;
+        saved.remarks.extend(finish_result?);
         saved.remarks.extend(kept_note(&changes.kept));
         drop(lock);
 
@@ -122,6 +107,48 @@ impl ProjectCode<'_> {
         Ok(saved)
     }
 
+    /// Saves the whole project with the results of its stages, and returns the snapshot's directory.
+    fn save_snapshot(
+        &self,
+        tree: &ProjectTree,
+        why: &str,
+        store: &mut Store,
+    ) -> Result<PathBuf, StateError> {
+        let copy = self.working_copy();
+        let code = Code {
+            folder: &copy.code_folder(),
+            contents: &snapshot::contents(tree),
+            exercises: &copy.answered(),
+        };
+        store.save_code(&code, why)
+    }
+
+    /// Logs what `undo` needs in order to put back the code and the starts that are about to change.
+    fn log_replaced(
+        &self,
+        former_code: FormerCode,
+        new_hash: String,
+        new_starts: &Starts<'_>,
+        archive: i64,
+        store: &mut Store,
+    ) -> Result<(), StateError> {
+        let starts_dir = self.workspace.starts();
+        let had_begun = new_starts
+            .iter()
+            .map(|(stage, _)| (stage.name.clone(), starts_dir.has_begun(stage)));
+        let results = Results::of(store.progress(), &self.working_copy().answered());
+
+        store.log_replaced(&Replaced::Project(ReplacedProject {
+            version: Version::of(self.stage),
+            code: former_code,
+            starts: had_begun.collect(),
+            archive,
+            bypassed: results.bypassed,
+            result: new_hash,
+        }))
+    }
+
+    /// Finishes or discards an interrupted replacement, and returns notes for the learner.
     fn recover(&self) -> Result<Vec<String>, ResetError> {
         let stage = self.stage;
         let lock = self.workspace.state_dir().lock()?;

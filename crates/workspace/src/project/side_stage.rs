@@ -23,19 +23,22 @@ impl<'a> ProjectCode<'a> {
         store: &mut Store,
     ) -> Result<Option<Saved>, ResetError> {
         let stage = self.stage;
-        let mut own = ProjectTree::read(&self.workspace.project_dir(stage))?;
-        if !has_work(self.course, stage, &own) {
+        let mut project = ProjectTree::read(&self.workspace.project_dir(stage))?;
+        if !has_work(self.course, stage, &project) {
             return Ok(None);
         }
 
-        let added = self.course.added_files(stage, language)?;
-        own.retain(|name| added.iter().all(|file| file.name != name));
-        let code = ProjectTree::new([own.files, added].concat(), own.attributes);
-        let new = Replacement::new(code, Vec::new(), "reference");
+        let reference_files = self.course.added_files(stage, language)?;
+        project.retain(|name| reference_files.iter().all(|file| file.name != name));
+        let code = ProjectTree::new(
+            [project.files, reference_files].concat(),
+            project.attributes,
+        );
+        let replacement = Replacement::new(code, Vec::new(), "reference");
 
         let operation = Operation::new(OperationKind::Take, &[&stage.name]);
         store.in_operation(operation, |store| {
-            let saved = self.replace(new, store)?;
+            let saved = self.replace(replacement, store)?;
             record_take(stage, None, store)?;
             Ok(Some(saved))
         })

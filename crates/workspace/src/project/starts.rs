@@ -98,20 +98,21 @@ impl StartsDir {
     /// Puts the prepared starts in place. This can be repeated after a crash.
     pub(super) fn install_prepared(&self, stage: &Exercise, archive: i64) -> io::Result<()> {
         let starts = &self.path;
-        for new in entries(&self.prepared_dir(stage)) {
-            let name = new.file_name().unwrap_or_default();
-            let dir = starts.join(name);
-            let old = starts.join(REPLACED).join(name).join(archive.to_string());
+        for prepared_start in entries(&self.prepared_dir(stage)) {
+            let name = prepared_start.file_name().unwrap_or_default();
+            let start_dir = starts.join(name);
+            let archive_dir = starts.join(REPLACED).join(name).join(archive.to_string());
 
-            create_parent(&old)?;
-            if dir.exists() {
-                fs::rename(&dir, old)?;
-            } else if !old.exists() {
-                fs::create_dir(old)?;
+            create_parent(&archive_dir)?;
+            if start_dir.exists() {
+                fs::rename(&start_dir, archive_dir)?;
+            } else if !archive_dir.exists() {
+                // An empty archive means that the stage hadn't begun.
+                fs::create_dir(archive_dir)?;
             }
 
-            if !entries(&new).is_empty() {
-                fs::rename(&new, dir)?;
+            if !entries(&prepared_start).is_empty() {
+                fs::rename(&prepared_start, start_dir)?;
             }
             RealDisk.sync_dir(starts)?;
         }

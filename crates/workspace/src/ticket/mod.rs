@@ -86,14 +86,17 @@ impl TicketRepository<'_> {
         let dir = paths::shown(self.ticket.code_dir());
         log::info!("opening the ticket {name} in {dir}");
         let _lock = self.workspace.state_dir().lock()?;
-        let aside = self.switch();
-        let aside = aside.with_context(|| format!("cannot open the ticket {name} in {dir}"))?;
+        let previous_dir = self
+            .switch()
+            .with_context(|| format!("cannot open the ticket {name} in {dir}"))?;
 
         let mut note = format!("Opened {name} in {dir}.");
-        if let Some(aside) = aside.filter(|aside| aside.exists()) {
-            let aside = self.workspace.display_path(&aside);
+        if let Some(previous_dir) = previous_dir
+            && previous_dir.exists()
+        {
+            let path = self.workspace.display_path(&previous_dir);
             note +=
-                &format!(" The previous ticket's work is kept in {aside} until you open it again.");
+                &format!(" The previous ticket's work is kept in {path} until you open it again.");
         }
         Ok(Some(note))
     }
@@ -162,41 +165,38 @@ impl TicketRepository<'_> {
         self.replace(&self.kept_path(Some(snapshot)), saved, store)
     }
 
-    /// Moves the repository at `new` into place, and keeps the one that was there.
+    /// Moves the repository at `new_repository` into place, and keeps the one that was there.
     pub(crate) fn replace(
         &self,
-        new: &Path,
+        new_repository: &Path,
         saved: &mut Saved,
         store: &mut Store,
     ) -> anyhow::Result<()> {
-        let current = self.dirs.working.join(".git");
-        let failed = || {
+        let git_dir = self.dirs.working.join(".git");
+        let describe_failure = || {
             format!(
                 "cannot replace {}; check its permissions",
-                current.display()
+                git_dir.display()
             )
         };
 
-        if current.exists() {
-            let kept = switch::unused_path(self.kept_path(saved.path.as_deref()));
+        if git_dir.exists() {
+            let backup = switch::unused_path(self.kept_path(saved.path.as_deref()));
+            let backup_name = backup.file_name().unwrap_or_default().to_string_lossy();
             store.log_replaced(&Replaced::Repository {
                 version: Version::of(self.ticket),
-                kept_as: kept
-                    .file_name()
-                    .unwrap_or_default()
-                    .to_string_lossy()
-                    .into(),
+                kept_as: backup_name.into(),
             })?;
 
-            create_parent(&kept)
-                .and_then(|()| fs::rename(&current, &kept))
-                .with_context(failed)?;
-            let kept = self.workspace.display_path(&kept);
+            create_parent(&backup)
+                .and_then(|()| fs::rename(&git_dir, &backup))
+                .with_context(describe_failure)?;
+            let path = self.workspace.display_path(&backup);
             saved
                 .remarks
-                .push(format!("The previous Git repository was moved to {kept}"));
+                .push(format!("The previous Git repository was moved to {path}"));
         }
-        fs::rename(new, &current).with_context(failed)
+        fs::rename(new_repository, &git_dir).with_context(describe_failure)
     }
 
     /// Returns the place for a replaced repository, which is named after the snapshot of its files.

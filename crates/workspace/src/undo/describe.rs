@@ -45,16 +45,15 @@ impl Undone {
         lines.extend(self.results.describe());
 
         for code in &self.code {
-            // After a bulk reset, most of the replaced code is just the starting code.
-            if let Some(path) = &code.saved.path
-                && (code.was_edited || self.code.len() == 1)
-            {
-                let what = if code.was_edited {
-                    format!("Your later edits to {} were", code_name(&code.exercise))
-                } else {
-                    "The replaced code was".into()
-                };
-                lines.push(format!("{what} saved in {}", workspace.display_path(path)));
+            if let Some(snapshot) = &code.saved.path {
+                let path = workspace.display_path(snapshot);
+                if code.was_edited {
+                    let name = code_name(&code.exercise);
+                    lines.push(format!("Your later edits to {name} were saved in {path}"));
+                } else if self.code.len() == 1 {
+                    // After a bulk reset, the replaced code is just the starting code.
+                    lines.push(format!("The replaced code was saved in {path}"));
+                }
             }
             lines.extend(code.saved.moved_notes(workspace));
         }

@@ -18,6 +18,7 @@ impl WorkingCopy<'_> {
         files_hash(&dir, replaced.files.keys(), &[]) != replaced.result
     }
 
+    /// Reverts each file that a step replaced, after saving the learner's later edits.
     pub(super) fn put_back_files(
         &self,
         replaced: &ReplacedFiles,
@@ -32,9 +33,9 @@ impl WorkingCopy<'_> {
             None => Vec::new(),
         };
 
-        let mut write = Vec::new();
-        let mut delete = Vec::new();
-        let mut move_back = Vec::new();
+        let mut to_write = Vec::new();
+        let mut to_delete = Vec::new();
+        let mut to_move_back = Vec::new();
         for (name, former) in &replaced.files {
             ensure!(
                 is_plain_path(name),
@@ -43,34 +44,45 @@ impl WorkingCopy<'_> {
             );
             let name = current_file_name(exercise, name);
 
-            let bytes = match former {
-                FormerFile::Present => match saved_files.iter().find(|it| it.name == name) {
-                    Some(file) => Some(file.bytes.clone()),
-                    None => workspace.base_copy(exercise, &name),
-                },
-                FormerFile::NeutralStub => workspace.neutral_base_copy(exercise, &name),
+            match former {
+                FormerFile::Present => {
+                    if let Some(file) = saved_files.iter().find(|it| it.name == name) {
+                        to_write.push(file.clone());
+                    } else if let Some(bytes) = workspace.base_copy(exercise, &name) {
+                        to_write.push(File::new(name, bytes));
+                    }
+                }
+                FormerFile::NeutralStub => {
+                    if let Some(bytes) = workspace.neutral_base_copy(exercise, &name) {
+                        to_write.push(File::new(name, bytes));
+                    }
+                }
                 FormerFile::Missing => {
-                    if !is_note(&name) || exercise.files.contains(&name) {
-                        delete.push(name);
+                    let is_learners_note = is_note(&name) && !exercise.files.contains(&name);
+                    if !is_learners_note {
+                        to_delete.push(name);
                     }
-                    continue;
                 }
-                FormerFile::Moved(moved) => {
-                    let moved = store.snapshot_path(moved)?;
-                    if moved.symlink_metadata().is_ok() {
-                        move_back.push((moved, workspace.dir(exercise).join(&name)));
-                        delete.push(name);
+                FormerFile::Moved(saved_name) => {
+                    let saved_path = store.snapshot_path(saved_name)?;
+                    if saved_path.symlink_metadata().is_ok() {
+                        to_move_back.push((saved_path, workspace.dir(exercise).join(&name)));
+                        to_delete.push(name);
                     }
-                    continue;
                 }
-            };
-            write.extend(bytes.map(|bytes| File::new(name, bytes)));
+            }
         }
 
-        let edited = workspace.edited_files(exercise, &self.base_files());
-        let saved =
-            workspace.change_exercise_files(exercise, &write, &delete, &edited, "undo", store)?;
-        for (from, to) in move_back {
+        let edited_files = workspace.edited_files(exercise, &self.base_files());
+        let saved = workspace.change_exercise_files(
+            exercise,
+            &to_write,
+            &to_delete,
+            &edited_files,
+            "undo",
+            store,
+        )?;
+        for (from, to) in to_move_back {
             backlings_base::fs_util::create_parent(&to)
                 .and_then(|()| fs::rename(&from, &to))
                 .with_context(|| {

@@ -118,6 +118,8 @@ impl LastOperation<'_> {
         })
     }
 
+    /// Reverses the operation's steps from the last to the first. Returns the code that came back, in the
+    /// original order.
     fn put_back_code(&self, store: &mut Store) -> anyhow::Result<Vec<PutBack>> {
         let mut code = Vec::new();
         for (index, step) in self.replaced.iter().enumerate().rev() {

@@ -21,6 +21,7 @@ impl WorkingCopy<'_> {
         !current.is_ok_and(|tree| code_hash(&tree.files) == replaced.result)
     }
 
+    /// Reverts a project to its state before a step, after saving the learner's later edits.
     /// `repository` is the name under which the operation has kept a ticket's repository.
     pub(super) fn put_back_project(
         &self,
@@ -30,35 +31,30 @@ impl WorkingCopy<'_> {
         store: &mut Store,
     ) -> Result<Saved, ResetError> {
         let ticket = self.workspace.ticket(self.course, self.exercise);
-        let kept_repository = ticket.as_ref().zip(repository);
-        let kept_repository =
-            kept_repository.and_then(|(ticket, name)| ticket.kept_repository(name));
-
-        let new = Replacement {
-            // Only `restore` replaces the learner's notes.
-            notes: if was_restore {
-                Notes::KeepExtra
-            } else {
-                Notes::Keep
-            },
-            always_save: kept_repository.is_some()
-                && ticket
-                    .as_ref()
-                    .is_some_and(TicketRepository::has_work_in_git),
-            ..Replacement::new(
-                self.former_code(replaced, store)?,
-                self.former_starts(replaced)?,
-                "undo",
-            )
+        let former_repository = match (&ticket, repository) {
+            (Some(ticket), Some(name)) => ticket.kept_repository(name),
+            _ => None,
         };
+        let replaces_work_in_git = former_repository.is_some()
+            && ticket
+                .as_ref()
+                .is_some_and(TicketRepository::has_work_in_git);
+
+        let code = self.former_code(replaced, store)?;
+        let mut replacement = Replacement::new(code, self.former_starts(replaced)?, "undo");
+        replacement.always_save = replaces_work_in_git;
+        if was_restore {
+            // Only `restore` replaces the learner's notes.
+            replacement.notes = Notes::KeepExtra;
+        }
         let project = self.workspace.project(self.course, self.exercise);
-        let mut saved = project.replace(new, store)?;
+        let mut saved = project.replace(replacement, store)?;
 
         if let Some(ticket) = ticket
-            && let Some(kept) = kept_repository
+            && let Some(path) = former_repository
         {
             ticket
-                .replace(&kept, &mut saved, store)
+                .replace(&path, &mut saved, store)
                 .map_err(ResetError::Ticket)?;
         }
         Ok(saved)
