@@ -28,22 +28,22 @@ impl Workspace {
 
     /// Adds the learner's new languages to a minimal workspace, with their exercises and settings.
     pub(super) fn add_languages(&self, course: &Course, progress: &Progress) -> anyhow::Result<()> {
-        let Layout::Minimal(before) = self.layout() else {
+        let Layout::Minimal(old_languages) = self.layout() else {
             return Ok(());
         };
-        let languages = before.clone().with(&progress.languages);
-        if languages == before || self.is_newer_than(course) {
+        let new_languages = old_languages.clone().with(&progress.languages);
+        if new_languages == old_languages || self.is_newer_than(course) {
             return Ok(());
         }
-        self.save_layout(&languages)?;
+        self.save_layout(&new_languages)?;
 
         log::info!("installing the exercises in the learner's new languages");
-        let layout = Layout::Minimal(languages);
+        let layout = Layout::Minimal(new_languages);
         let renamed = self.renamed(course);
         for version in &self.versions(course) {
-            if !self.is_installed(&layout, version)
-                && renamed.iter().all(|(_, it)| it.name != version.name)
-            {
+            // A renamed exercise is already there under its old name.
+            let is_renamed = renamed.iter().any(|(_, it)| it.name == version.name);
+            if !is_renamed && !self.is_installed(&layout, version) {
                 self.add_files(version, self.course_files(course, version)?)?;
             }
         }

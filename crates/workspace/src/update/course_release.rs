@@ -19,6 +19,9 @@ use crate::{WorkingCopy, Workspace};
 /// Replaces the fingerprint of a clone with uncommitted changes. Reverting those isn't a downgrade.
 const UNCOMMITTED: &str = "uncommitted";
 
+/// Replaces the release of a course in a directory.
+const NO_RELEASE: &str = "-";
+
 /// Returns the warning for using an older course in a workspace that contains a newer one.
 pub fn older_course_warning(course: &Course) -> String {
     format!(
@@ -100,15 +103,15 @@ impl Workspace {
         } else {
             course.bundle().fingerprint()?
         };
-        let own = format!("{} {fingerprint}", release(course));
-        let known = fs::read_to_string(self.courses_path()).unwrap_or_default();
-        if known.lines().next_back() == Some(&own) {
+        let new_line = format!("{} {fingerprint}", release(course));
+        let text = fs::read_to_string(self.courses_path()).unwrap_or_default();
+        if text.lines().next_back() == Some(&new_line) {
             return Ok(());
         }
 
-        let mut lines: Vec<&str> = known.lines().filter(|line| *line != own).collect();
-        lines.push(&own);
-        log::info!("recording the installed course: {own}");
+        let mut lines: Vec<&str> = text.lines().filter(|line| *line != new_line).collect();
+        lines.push(&new_line);
+        log::info!("recording the installed course: {new_line}");
         write(&self.courses_path(), (lines.join("\n") + "\n").as_bytes())?;
         Ok(())
     }
@@ -123,25 +126,30 @@ impl Workspace {
 
     /// Returns whether the workspace contains a newer course than `course`.
     pub fn is_newer_than(&self, course: &Course) -> bool {
-        let known = fs::read_to_string(self.courses_path()).unwrap_or_default();
-        let mut before: Vec<&str> = known.lines().collect();
-        let newest = before.pop().and_then(|line| line.split_once(' '));
-        let Some((newest, installed)) = newest else {
+        let text = fs::read_to_string(self.courses_path()).unwrap_or_default();
+        let lines: Vec<&str> = text.lines().collect();
+        let Some((last_line, earlier_lines)) = lines.split_last() else {
+            return false;
+        };
+        let Some((installed_release, installed_fingerprint)) = last_line.split_once(' ') else {
             return false;
         };
 
-        let ours = release(course);
-        let older = ours != "-" && numbers(ours) < numbers(newest);
+        let our_release = release(course);
+        let is_older_release =
+            our_release != NO_RELEASE && numbers(our_release) < numbers(installed_release);
+        let may_be_superseded = !earlier_lines.is_empty() && installed_fingerprint != UNCOMMITTED;
         // Return early, because fingerprinting a course directory is slow.
-        if !older && (before.is_empty() || installed == UNCOMMITTED) {
+        if !is_older_release && !may_be_superseded {
             return false;
         }
 
-        let Ok(own) = course.bundle().fingerprint() else {
+        let Ok(our_fingerprint) = course.bundle().fingerprint() else {
             return false;
         };
-        let superseded = || before.contains(&format!("{ours} {own}").as_str());
-        own != installed && (older || superseded())
+        let our_line = format!("{our_release} {our_fingerprint}");
+        let is_superseded = earlier_lines.contains(&our_line.as_str());
+        our_fingerprint != installed_fingerprint && (is_older_release || is_superseded)
     }
 
     /// Returns the judge's build directory. An older course gets a separate one, so that it doesn't
@@ -204,7 +212,7 @@ impl Workspace {
 fn release(course: &Course) -> &'static str {
     match course.bundle().dir() {
         None => env!("CARGO_PKG_VERSION"),
-        Some(_) => "-",
+        Some(_) => NO_RELEASE,
     }
 }
 

@@ -104,28 +104,33 @@ pub(crate) fn merge_config(base: &[u8], learner: &[u8], new: &[u8]) -> Option<St
     let learner = Text::new(learner)?;
     let new = Text::new(new)?;
 
-    let old = lines(&base.lf);
-    let new = lines(&new.lf);
-    let mut common_lines = align(&old, &new);
-    common_lines.push((old.len(), new.len()));
+    let old_lines = lines(&base.lf);
+    let new_lines = lines(&new.lf);
+    let mut common_lines = align(&old_lines, &new_lines);
+    // This ends the last hunk.
+    common_lines.push((old_lines.len(), new_lines.len()));
 
-    // Each change lies between two common lines. The leading newline anchors it to the start of a line.
+    // Each hunk lies between two common lines. The leading newline anchors it to the start of a line.
     let mut merged = format!("\n{}", learner.lf);
-    let mut from_old = 0;
-    let mut from_new = 0;
-    for (to_old, to_new) in common_lines {
-        // An insertion is anchored to the line above it.
-        let anchor = usize::from(from_old == to_old && from_old > 0);
-        let before = format!("\n{}", old[from_old - anchor..to_old].concat());
-        let after = format!("\n{}", new[from_new - anchor..to_new].concat());
+    let mut old_start = 0;
+    let mut new_start = 0;
+    for (old_end, new_end) in common_lines {
+        // An insertion has no text to search for, so it includes the line above it.
+        let is_insertion = old_start == old_end;
+        if is_insertion && old_start > 0 {
+            old_start -= 1;
+            new_start -= 1;
+        }
+        let old_hunk = format!("\n{}", old_lines[old_start..old_end].concat());
+        let new_hunk = format!("\n{}", new_lines[new_start..new_end].concat());
 
-        let is_applied = after.len() > 1 && merged.contains(&after);
-        if before.len() > 1 && !is_applied {
-            merged = merged.replacen(&before, &after, 1);
+        let is_applied = new_hunk != "\n" && merged.contains(&new_hunk);
+        if old_hunk != "\n" && !is_applied {
+            merged = merged.replacen(&old_hunk, &new_hunk, 1);
         }
 
-        from_old = to_old + 1;
-        from_new = to_new + 1;
+        old_start = old_end + 1;
+        new_start = new_end + 1;
     }
 
     Some(learner.encode(&merged[1..]))
@@ -201,9 +206,10 @@ impl Syntax {
     /// Splits the learner's file at the end of the problem statement, and replaces the statement if
     /// it has changed.
     fn update_statement(self, text: &str, old: &str, new: &str) -> (String, String) {
-        // An interrupted update may have replaced it already.
-        let outdated = old.len() > new.len() && text.contains(old);
-        if !outdated && let Some((above, body)) = text.split_once(new) {
+        // An interrupted update may have replaced it already. A shorter new statement can also be part of
+        // the old one.
+        let has_old_statement = old.len() > new.len() && text.contains(old);
+        if !has_old_statement && let Some((above, body)) = text.split_once(new) {
             return (format!("{above}{new}"), body.into());
         }
         if old == new {
@@ -213,8 +219,8 @@ impl Syntax {
         let (above, body) = self.remove_statement(text, old);
         // If the learner had deleted the statement, a blank line must separate it from what
         // follows.
-        let deleted = above.len() + body.len() == text.len();
-        let gap = if deleted && !body.starts_with('\n') {
+        let was_deleted = above.len() + body.len() == text.len();
+        let gap = if was_deleted && !body.starts_with('\n') {
             "\n"
         } else {
             ""
@@ -225,36 +231,49 @@ impl Syntax {
     /// Returns the text above the statement and the text below it. Any lines that the learner has
     /// added or edited within the statement go at the start of the text below it.
     fn remove_statement(self, text: &str, statement: &str) -> (String, String) {
-        let text = lines(text);
-        let statement = lines(statement);
-        let same = |one: &str, two: &str| one.trim_end() == two.trim_end();
+        let file_lines = lines(text);
+        let statement_lines = lines(statement);
         let has_words = |line: &str| line.contains(char::is_alphanumeric);
-        let in_statement = |line: &str| statement.iter().any(|known| same(known, line));
-
-        let start = text
-            .iter()
-            .position(|line| has_words(line) && in_statement(line));
-        let Some(start) = start else {
-            let directives = text.iter().take_while(|line| is_directive(line)).count();
-            return (text[..directives].concat(), text[directives..].concat());
+        let find_in = |candidates: &[&str], line: &str| {
+            candidates
+                .iter()
+                .position(|it| it.trim_end() == line.trim_end())
         };
 
-        let header = text[start..]
+        let start = file_lines
+            .iter()
+            .position(|line| has_words(line) && find_in(&statement_lines, line).is_some());
+        let Some(start) = start else {
+            // The learner has deleted the statement, which belongs right after any directives.
+            let directives = file_lines
+                .iter()
+                .take_while(|line| is_directive(line))
+                .count();
+            return (
+                file_lines[..directives].concat(),
+                file_lines[directives..].concat(),
+            );
+        };
+
+        let comment_block = file_lines[start..]
             .iter()
             .take_while(|line| self.is_comment(line) || line.trim().is_empty());
-        let end = start + header.count();
+        let end = start + comment_block.count();
 
-        let mut below = String::new();
-        let mut remaining = statement.as_slice();
-        for line in &text[start..end] {
-            let found = remaining.iter().position(|known| same(known, line));
-            match found {
-                Some(index) if has_words(line) => remaining = &remaining[index + 1..],
+        let mut learners_lines = String::new();
+        let mut unmatched_lines = statement_lines.as_slice();
+        for line in &file_lines[start..end] {
+            match find_in(unmatched_lines, line) {
+                Some(index) if has_words(line) => unmatched_lines = &unmatched_lines[index + 1..],
+                // An empty line matches in many places, so it doesn't advance the search.
                 Some(_) => {}
-                None => below.push_str(line),
+                None => learners_lines.push_str(line),
             }
         }
-        (text[..start].concat(), below + &text[end..].concat())
+        (
+            file_lines[..start].concat(),
+            learners_lines + &file_lines[end..].concat(),
+        )
     }
 
     /// Strips comments, whitespace and `todo!` messages, so that only the code is compared.
@@ -326,43 +345,45 @@ fn replace_blocks(mut text: &str, blocks: &[(String, String)]) -> String {
             .all(|(other_old, other_new)| other_old != old || other_new == new)
     };
 
-    let mut replaced = String::new();
+    let mut output = String::new();
     while let Some(line) = text.split_inclusive('\n').next() {
-        let longest = blocks
+        let longest_match = blocks
             .iter()
             .filter(|(old, _)| text.starts_with(old))
             .max_by_key(|(old, _)| old.len());
-        let (old, new) = match longest {
+        let (old, new) = match longest_match {
             Some((old, new)) if is_unambiguous(old, new) => (old.as_str(), new.as_str()),
             _ => (line, line),
         };
 
-        replaced.push_str(new);
+        output.push_str(new);
         text = &text[old.len()..];
     }
-    replaced
+    output
 }
 
 /// Rewords the `todo!` messages that the learner hasn't changed.
 fn reword_todos(syntax: Syntax, text: &str, old: &str, new: &str) -> String {
-    let old = todo_texts(syntax, old);
-    let new = todo_texts(syntax, new);
+    let old_messages = todo_texts(syntax, old);
+    let new_messages = todo_texts(syntax, new);
     let mut text = text.to_string();
-    if old.len() != new.len() {
+    // The messages are paired by their position.
+    if old_messages.len() != new_messages.len() {
         return text;
     }
 
+    // Going backward keeps the remaining ranges valid.
     for range in todo_messages(syntax, &text).into_iter().rev() {
-        let Some(index) = old
-            .iter()
-            .position(|message| **message == text[range.clone()])
-        else {
+        let message = &text[range.clone()];
+        let Some(index) = old_messages.iter().position(|it| *it == message) else {
             continue;
         };
 
         // A placeholder could name a variable that the learner has renamed.
-        if !old[index].contains('{') && !new[index].contains('{') {
-            text.replace_range(range, new[index]);
+        let new_message = new_messages[index];
+        let has_placeholder = message.contains('{') || new_message.contains('{');
+        if !has_placeholder {
+            text.replace_range(range, new_message);
         }
     }
     text
@@ -379,20 +400,20 @@ fn todo_texts(syntax: Syntax, text: &str) -> Vec<&str> {
 fn todo_messages(syntax: Syntax, text: &str) -> Vec<Range<usize>> {
     let (call, prefix) = syntax.step;
     let mut messages = Vec::new();
-    let mut from = 0;
+    let mut offset = 0;
 
-    while let Some((_, rest)) = text[from..].split_once(call) {
-        from = text.len() - rest.len();
-        let Some(rest) = rest.trim_start().strip_prefix('"') else {
+    while let Some((_, arguments)) = text[offset..].split_once(call) {
+        offset = text.len() - arguments.len();
+        let Some(after_quote) = arguments.trim_start().strip_prefix('"') else {
             continue;
         };
 
-        if rest.starts_with(prefix)
-            && let Some(length) = closing_quote(rest)
+        if after_quote.starts_with(prefix)
+            && let Some(length) = closing_quote(after_quote)
         {
-            let start = text.len() - rest.len();
-            from = start + length;
-            messages.push(start..from);
+            let start = text.len() - after_quote.len();
+            offset = start + length;
+            messages.push(start..offset);
         }
     }
     messages

@@ -190,16 +190,14 @@ pub fn plan_update(context: &Context) -> anyhow::Result<Plan> {
     Ok(plan)
 }
 
+/// Plans the changes to every exercise. A rename comes before the changes to that exercise's files.
 fn plan_exercises(workspace: &Workspace, course: &Course) -> anyhow::Result<Vec<Change>> {
     let renamed = workspace.renamed(course);
 
     let mut changes = Vec::new();
     for exercise in course.exercises() {
         let mut installed_in = exercise.shared_dir();
-        if let Some((from, _)) = renamed
-            .iter()
-            .find(|(_, known)| known.name == exercise.name)
-        {
+        if let Some((from, _)) = renamed.iter().find(|(_, it)| it.name == exercise.name) {
             installed_in.clone_from(from);
             changes.push(Change::Rename {
                 from: from.clone(),
@@ -311,6 +309,7 @@ fn plan_config_file(workspace: &Workspace, path: &str, new: &[u8]) -> Option<Cha
     (merged != current).then(|| Change::Merge(target(&merged)))
 }
 
+/// Decides what to do with one of an exercise's files, or returns `None` if it stays as it is.
 /// `installed_in` is the directory that contains all of the exercise's versions before the update.
 fn plan_file(
     workspace: &Workspace,
@@ -333,8 +332,9 @@ fn plan_file(
         bytes,
     };
     let is_editable = exercise.files.contains(&new.name);
-    let is_revised = base.as_ref() != Some(&new.bytes);
+    let has_course_changed = base.as_ref() != Some(&new.bytes);
 
+    // A new seed would change the cause that the learner is looking for.
     if exercise.is_seed(&new.name) && !matches!(current, Contents::Missing) {
         return None;
     }
@@ -346,17 +346,18 @@ fn plan_file(
         }
         Contents::Bytes(current) => current,
         Contents::Opaque if is_editable => {
-            return is_revised.then(|| Change::WriteAlongside(target(new.bytes)));
+            return has_course_changed.then(|| Change::WriteAlongside(target(new.bytes)));
         }
         Contents::Opaque => return Some(Change::ReplaceEdited(target(new.bytes))),
     };
 
     if base.as_ref() == Some(&current) {
-        return is_revised.then(|| Change::Replace(target(new.bytes)));
+        return has_course_changed.then(|| Change::Replace(target(new.bytes)));
     }
     if is_equivalent(&new.name, &current, &new.bytes) {
         return None;
     }
+    // The learner has only reformatted the file.
     if let Some(base) = &base
         && is_equivalent(&new.name, base, &current)
     {
@@ -368,7 +369,7 @@ fn plan_file(
         return Some(Change::ReplaceEdited(target(new.bytes)));
     }
 
-    if !is_revised {
+    if !has_course_changed {
         return None;
     }
 
@@ -390,14 +391,14 @@ fn plan_file(
 }
 
 fn retired(workspace: &Workspace, course: &Course) -> Vec<String> {
-    let known = |dir: &String| {
+    let is_in_course = |dir: &String| {
         course.exercise(exercise_name(dir)).is_some()
             || course.broken_exercise(exercise_name(dir)).is_some()
     };
     workspace
         .installed_exercises()
         .into_iter()
-        .filter(|dir| !known(dir))
+        .filter(|dir| !is_in_course(dir))
         .collect()
 }
 
@@ -436,6 +437,7 @@ fn changed_version(course: &Course, changes: &[Change]) -> Option<Exercise> {
     exercise.in_language(target.language)
 }
 
+/// Writes the changes to one version's files. Unless they are all routine, the history gets an entry.
 fn update_exercise(
     workspace: &Workspace,
     exercise: &Exercise,

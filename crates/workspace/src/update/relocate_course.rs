@@ -3,6 +3,7 @@
 use std::fs;
 use std::path::{Path, PathBuf};
 
+use backlings_base::fs_util::entries;
 use backlings_course::{Bundle, Course};
 
 use super::renames::exercise_name;
@@ -16,27 +17,27 @@ impl Workspace {
     /// Directories owned by other users are skipped, because a course contains code that backlings
     /// runs.
     pub fn find_course(&self, old_dir: &Path) -> Option<PathBuf> {
-        let parents = [old_dir.parent(), self.root.parent()].into_iter().flatten();
-        let mut candidates: Vec<PathBuf> = parents
-            .flat_map(fs::read_dir)
-            .flatten()
-            .flatten()
-            .map(|entry| entry.path())
-            .collect();
-        for above in self.root.ancestors() {
-            let tails = old_dir
-                .ancestors()
-                .flat_map(|prefix| old_dir.strip_prefix(prefix));
-            candidates.extend(tails.map(|tail| above.join(tail)));
+        let mut candidates = Vec::new();
+        for parent in [old_dir.parent(), self.root.parent()].into_iter().flatten() {
+            candidates.extend(entries(parent));
+        }
+        // If both have moved, the end of the old path is below one of the workspace's ancestors.
+        for ancestor in self.root.ancestors() {
+            for old_prefix in old_dir.ancestors() {
+                if let Ok(suffix) = old_dir.strip_prefix(old_prefix) {
+                    candidates.push(ancestor.join(suffix));
+                }
+            }
         }
 
-        let mut found = candidates
+        let mut matches = candidates
             .into_iter()
             .filter(|dir| owner(dir) == owner(&self.root))
             .filter(|dir| Bundle::folder(dir).is_ok_and(|course| self.was_last_installed(&course)))
-            .flat_map(fs::canonicalize);
-        let first = found.next()?;
-        found.all(|other| other == first).then_some(first)
+            .filter_map(|dir| fs::canonicalize(dir).ok());
+        let first_match = matches.next()?;
+        let is_unique = matches.all(|dir| dir == first_match);
+        is_unique.then_some(first_match)
     }
 
     /// Returns whether `course` contains any of the exercises installed in this workspace.

@@ -78,20 +78,25 @@ impl Workspace {
     /// Returns the exercises that are installed under another name or topic, each with its old
     /// directory.
     pub fn renamed<'t>(&self, course: &'t Course) -> Vec<(String, &'t Exercise)> {
-        let installed = self.installed_exercises();
-        let missing: Vec<&Exercise> = course
+        let installed_dirs = self.installed_exercises();
+        let missing_exercises: Vec<&Exercise> = course
             .exercises()
             .iter()
-            .filter(|exercise| installed.binary_search(&exercise.shared_dir()).is_err())
+            .filter(|exercise| {
+                installed_dirs
+                    .binary_search(&exercise.shared_dir())
+                    .is_err()
+            })
             .collect();
         // An older course has outdated exercise locations.
-        if missing.is_empty() || self.is_newer_than(course) {
+        if missing_exercises.is_empty() || self.is_newer_than(course) {
             return Vec::new();
         }
 
-        let installed_as = |name: &String| installed.iter().find(|dir| exercise_name(dir) == name);
+        let installed_as =
+            |name: &String| installed_dirs.iter().find(|dir| exercise_name(dir) == name);
         let mut renamed = Vec::new();
-        for exercise in missing {
+        for exercise in missing_exercises {
             let mut names = std::iter::once(&exercise.name).chain(&exercise.aliases);
             if let Some(dir) = names.find_map(installed_as) {
                 renamed.push((dir.clone(), exercise));
@@ -130,41 +135,41 @@ impl Workspace {
         store: &mut Store,
     ) -> anyhow::Result<Vec<String>> {
         log::info!("renaming {from} to {}", exercise.shared_dir());
-        let old = exercise_name(from);
-        let new = &exercise.name;
+        let old_name = exercise_name(from);
+        let new_name = &exercise.name;
 
-        let solution = from.replacen("exercises", "solutions", 1);
-        let pairs = [
+        let old_solution_dir = from.replacen("exercises", "solutions", 1);
+        let moves = [
             (
                 self.root().join(from),
                 self.root().join(exercise.shared_dir()),
             ),
             (
-                self.root().join(&solution),
+                self.root().join(&old_solution_dir),
                 self.root().join(exercise.solution_root()),
             ),
             (
-                self.checksum_path(&solution),
+                self.checksum_path(&old_solution_dir),
                 self.checksum_path(&exercise.solution_root()),
             ),
             // Move the base copies last, so that an interrupted rename is detected and retried.
             (self.base_dir(from), self.base_dir(&exercise.shared_dir())),
         ];
 
-        for (from, to) in pairs {
-            fs_util::create_parent(&to)?;
-            move_to(&from, &to)?;
+        for (old_dir, new_dir) in moves {
+            fs_util::create_parent(&new_dir)?;
+            move_to(&old_dir, &new_dir)?;
             for version in exercise.separate_versions() {
-                let dir = to.join(version.subdirectory().unwrap_or_default());
-                for [old, new] in renamed_files(version.runner(), old, new) {
-                    move_to(&dir.join(old), &dir.join(new))?;
+                let dir = new_dir.join(version.subdirectory().unwrap_or_default());
+                for [old_file, new_file] in renamed_files(version.runner(), old_name, new_name) {
+                    move_to(&dir.join(old_file), &dir.join(new_file))?;
                 }
             }
         }
 
         let notes = self.rename_in_packages(from, exercise)?;
-        if old != new {
-            store.rename(&Names::from([(old.to_string(), new.clone())]))?;
+        if old_name != new_name {
+            store.rename(&Names::from([(old_name.to_string(), new_name.clone())]))?;
         }
         Ok(notes)
     }
@@ -172,17 +177,20 @@ impl Workspace {
     /// Updates the paths in the generated manifests, because cargo rejects a package with a missing
     /// file.
     fn rename_in_packages(&self, from: &str, exercise: &Exercise) -> anyhow::Result<Vec<String>> {
-        let old = exercise_name(from);
+        let old_name = exercise_name(from);
         // Manifests differ in how they refer to the `exercises` directory.
-        let below = |path: &str| path.trim_start_matches("exercises").to_string();
-        let pairs = [
+        let without_root = |path: &str| path.trim_start_matches("exercises").to_string();
+        let replacements = [
             (
-                below(&format!("{from}/{old}.rs\"")),
-                below(&format!("{}/{}.rs\"", exercise.shared_dir(), exercise.name)),
+                without_root(&format!("{from}/{old_name}.rs\"")),
+                without_root(&format!("{}/{}.rs\"", exercise.shared_dir(), exercise.name)),
             ),
-            (below(from) + "/", below(&exercise.shared_dir()) + "/"),
             (
-                format!("name = \"{old}\"\n"),
+                without_root(from) + "/",
+                without_root(&exercise.shared_dir()) + "/",
+            ),
+            (
+                format!("name = \"{old_name}\"\n"),
                 format!("name = \"{}\"\n", exercise.name),
             ),
         ];
@@ -193,12 +201,12 @@ impl Workspace {
                 continue;
             };
 
-            let mut updated = text.clone();
-            for (old, new) in &pairs {
-                updated = updated.replace(old, new);
+            let mut new_text = text.clone();
+            for (old, new) in &replacements {
+                new_text = new_text.replace(old, new);
             }
-            if updated != text {
-                notes.extend(write_manifest(self, &path, updated)?);
+            if new_text != text {
+                notes.extend(write_manifest(self, &path, new_text)?);
             }
         }
         Ok(notes)
