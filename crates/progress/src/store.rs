@@ -21,12 +21,12 @@ use super::activity::{self, Activity};
 use super::change::diff;
 use super::error::{Notice, StateError};
 use super::history::graph::Graph;
-use super::history::{self, Entry, Event, Names};
+use super::history::{self, Entry, Event};
 use super::operation::Operation;
 use super::revisions::{Revision, RevisionsDir, Tested};
 use super::snapshots::{self, Snapshot, SnapshotContents};
-use super::state::Progress;
-use super::storage::browsing::{self, Opened};
+use super::state::{Names, Progress};
+use super::storage::browsing::Opened;
 use super::storage::disk::{Disk, Lock, RealDisk};
 use super::storage::lock;
 use super::storage::paths::Paths;
@@ -49,7 +49,7 @@ pub struct Store {
     /// The operation that new records belong to.
     operation: Option<Operation>,
     /// Whether earlier writes have been synced and leftover temporary files removed.
-    settled: bool,
+    is_synced: bool,
     lock_timeout: Duration,
     notices: Vec<Notice>,
 }
@@ -91,7 +91,7 @@ impl Store {
             disk,
             paths,
             operation: None,
-            settled: false,
+            is_synced: false,
             lock_timeout: lock::DEFAULT_TIMEOUT,
             notices: Vec::new(),
         };
@@ -388,7 +388,8 @@ impl Store {
         let dir = self.revisions_dir(folder)?;
 
         let _lock = self.lock()?;
-        browsing::create_local_dir(&*self.disk, &self.paths)
+        self.paths
+            .create_local_dir(&*self.disk)
             .and_then(|()| dir.add(tested, contents))
             .map_err(StateError::io("write", &dir.0))
     }

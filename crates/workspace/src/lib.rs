@@ -18,6 +18,8 @@ mod error;
 mod evidence;
 mod export;
 mod files;
+#[cfg(test)]
+mod fixture;
 mod formatting;
 mod generated;
 mod git_repository;
@@ -119,6 +121,7 @@ use std::path::{Path, PathBuf};
 
 use backlings_base::paths;
 use backlings_course::{Course, Exercise};
+use backlings_progress::StatePaths;
 
 /// The name of the state directory, where backlings stores its own files in a workspace.
 pub const STATE: &str = ".backlings";
@@ -153,6 +156,11 @@ impl Workspace {
     /// Returns the path of the state directory.
     pub fn state(&self) -> PathBuf {
         self.root.join(STATE)
+    }
+
+    /// Returns the paths of the progress store's files.
+    fn state_paths(&self) -> StatePaths {
+        StatePaths::of(&self.state())
     }
 
     /// Formats an absolute path for a message (see [`paths::shown`]).

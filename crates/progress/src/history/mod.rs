@@ -1,11 +1,12 @@
 //! `history.jsonl`, an append-only log with one JSON object per line. It has every verdict and every
 //! change to the progress.
 
+mod apply;
 pub(crate) mod graph;
 pub(crate) mod record;
 
 use std::borrow::Cow;
-use std::collections::{BTreeMap, HashSet};
+use std::collections::HashSet;
 use std::hash::{BuildHasher, RandomState};
 use std::io::{self, BufRead, BufReader, Read};
 use std::path::Path;
@@ -17,6 +18,7 @@ use serde::{Deserialize, Serialize};
 
 use super::done::Done;
 use super::id::id_of;
+use super::state::Names;
 use super::storage::disk::Disk;
 use super::storage::{atomic_write, git_merge};
 use record::{Details, Record};
@@ -27,9 +29,6 @@ const MAX_LINE_BYTES: usize = 2 * 1024 * 1024;
 
 /// The number of bytes that [`tail`] returns.
 const TAIL_BYTES: u64 = 120;
-
-/// Maps former exercise names to current ones.
-pub type Names = BTreeMap<String, String>;
 
 /// A history event other than a verdict.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -233,8 +232,17 @@ impl<'a> Entry<'a> {
 
     /// Returns whether the entry changes which exercises are done.
     pub(super) fn affects_progress(&self) -> bool {
-        let again = self.is(Event::Restore) && !self.passed_at.is_empty();
-        self.passed() || self.is(Event::Reopen) || self.is(Event::Review) || again
+        let restores_pass = self.is(Event::Restore) && !self.passed_at.is_empty();
+        self.passed() || self.is(Event::Reopen) || self.is(Event::Review) || restores_pass
+    }
+
+    /// Returns whether applying the entry can change the progress at all. A failed attempt can't,
+    /// unless it counts passed parts.
+    pub(super) fn may_change_progress(&self) -> bool {
+        self.affects_progress()
+            || self.is(Event::Hint)
+            || self.is(Event::Reset)
+            || self.parts.is_some()
     }
 }
 
@@ -266,13 +274,7 @@ impl Line<'_> {
 
     /// Gives a line of an earlier release an ID, if it may change the progress.
     fn implied_details(&self) -> Option<Details> {
-        let entry = &self.entry;
-        let may_change_progress = entry.affects_progress()
-            || entry.is(Event::Hint)
-            || entry.is(Event::Reset)
-            || entry.parts.is_some();
-
-        may_change_progress.then(|| Details {
+        self.entry.may_change_progress().then(|| Details {
             id: id_of(self.text.as_bytes()),
             ..Details::default()
         })
@@ -345,28 +347,37 @@ fn ends_line(disk: &dyn Disk, path: &Path, at: u64) -> io::Result<bool> {
     Ok(byte == *b"\n")
 }
 
+/// Calls `each` for every valid line, and counts the others.
 fn read(source: impl Read, mut each: impl FnMut(&Line<'_>)) -> io::Result<Unreadable> {
     let mut source = BufReader::with_capacity(64 * 1024, source);
     let mut bytes = Vec::new();
     let mut unreadable = Unreadable::default();
     // Git repeats lines if two computers have each merged the other's work.
-    let mut seen = HashSet::new();
+    let mut seen_hashes = HashSet::new();
     let hasher = RandomState::new();
 
     loop {
         bytes.clear();
-        let limited = &mut source.by_ref().take(MAX_LINE_BYTES as u64);
-        if limited.read_until(b'\n', &mut bytes)? == 0 {
+        let mut capped_source = source.by_ref().take(MAX_LINE_BYTES as u64);
+        let length = capped_source.read_until(b'\n', &mut bytes)?;
+        if length == 0 {
             return Ok(unreadable);
         }
-        if bytes.len() == MAX_LINE_BYTES && !bytes.ends_with(b"\n") {
+
+        let is_too_long = length == MAX_LINE_BYTES && !bytes.ends_with(b"\n");
+        if is_too_long {
             source.skip_until(b'\n')?;
             unreadable.malformed += 1;
             continue;
         }
 
         match parse(&bytes) {
-            Some(line) if line.has_details && !seen.insert(hasher.hash_one(line.text)) => {}
+            Some(line) if line.has_details => {
+                let is_first_copy = seen_hashes.insert(hasher.hash_one(line.text));
+                if is_first_copy {
+                    each(&line);
+                }
+            }
             Some(line) => each(&line),
             None if bytes.trim_ascii().is_empty() => {}
             None if git_merge::is_marker(&bytes) => unreadable.markers += 1,

@@ -23,16 +23,15 @@ pub(super) struct Transaction {
 impl Transaction {
     /// Begins with whatever was loaded that the history doesn't have yet.
     pub(super) fn begin(loaded: &Loaded, operation: Option<Operation>) -> Self {
-        let mut heads = loaded.heads.iter().cloned();
         let mut transaction = Self {
             progress: loaded.recorded.clone(),
-            head: heads.next().unwrap_or_default(),
+            head: loaded.heads.first().cloned().unwrap_or_default(),
             records: Vec::new(),
             inherited: 0,
             operation: None,
         };
 
-        let other_heads: Vec<String> = heads.collect();
+        let other_heads: Vec<String> = loaded.heads.iter().skip(1).cloned().collect();
         if !other_heads.is_empty() || !loaded.unrecorded.is_empty() {
             transaction.log(Record::catch_up(other_heads, loaded.unrecorded.clone()));
         }
@@ -41,6 +40,7 @@ impl Transaction {
             transaction.log(&Entry::event(opened.at, &opened.exercise, Event::Open));
         }
 
+        // The records so far aren't steps of the operation, so `undo` leaves them alone.
         transaction.inherited = transaction.records.len();
         transaction.operation = operation;
         transaction
@@ -58,26 +58,37 @@ impl Transaction {
     /// Adds a record, and applies it to the progress.
     pub(super) fn log(&mut self, record: impl Into<Record>) {
         let mut record: Record = record.into();
-        let before = self.progress.clone();
-        self.progress.apply(&record);
+        record.details.after = Some(self.head.clone());
+        record.details.operation.clone_from(&self.operation);
 
-        let details = &mut record.details;
-        details.after = Some(self.head.clone());
-        if self.operation.is_some() {
-            details.operation.clone_from(&self.operation);
-            details.changes = diff(&before, &self.progress);
-        } else {
-            // Only `undo` needs the old values, and that of an interview plan is large.
-            for change in &mut details.changes {
-                change.from = Value::Null;
-            }
-        }
-
-        if self.progress != before || details.is_needed_later() {
+        let has_changed_progress = self.apply(&mut record);
+        if has_changed_progress || record.details.is_needed_later() {
             record.assign_id();
             self.head.clone_from(&record.details.id);
         }
         self.records.push(record);
+    }
+
+    /// Applies a record, and leaves it with the changes that the history should store. Returns whether
+    /// the progress has changed.
+    fn apply(&mut self, record: &mut Record) -> bool {
+        // Most records are failed attempts, which aren't worth a copy of the progress.
+        if !record.entry.may_change_progress() && record.details.changes.is_empty() {
+            return false;
+        }
+
+        let before = self.progress.clone();
+        self.progress.apply(record);
+
+        if self.operation.is_some() {
+            record.details.changes = diff(&before, &self.progress);
+        } else {
+            // Only `undo` needs the old values, and that of an interview plan is large.
+            for change in &mut record.details.changes {
+                change.from = Value::Null;
+            }
+        }
+        self.progress != before
     }
 
     /// Logs whatever `change` does to the progress.

@@ -190,16 +190,14 @@ pub fn plan_update(context: &Context) -> anyhow::Result<Plan> {
     Ok(plan)
 }
 
+/// Plans the changes to every exercise. A rename comes before the changes to that exercise's files.
 fn plan_exercises(workspace: &Workspace, course: &Course) -> anyhow::Result<Vec<Change>> {
     let renamed = workspace.renamed(course);
 
     let mut changes = Vec::new();
     for exercise in course.exercises() {
         let mut installed_in = exercise.shared_dir();
-        if let Some((from, _)) = renamed
-            .iter()
-            .find(|(_, known)| known.name == exercise.name)
-        {
+        if let Some((from, _)) = renamed.iter().find(|(_, it)| it.name == exercise.name) {
             installed_in.clone_from(from);
             changes.push(Change::Rename {
                 from: from.clone(),
@@ -226,28 +224,26 @@ fn plan_exercises(workspace: &Workspace, course: &Course) -> anyhow::Result<Vec<
 /// Fails if a file can't be written. Earlier changes remain, and running the update again
 /// resumes it.
 pub fn update(context: &mut Context, plan: &Plan, notes: &mut Vec<String>) -> anyhow::Result<()> {
-    let workspace = &context.workspace;
-    let course = &context.course;
-    let store = &mut context.store;
-
     // `reset` has to return to the same language.
+    let starts = context.workspace.starts();
     for (name, files) in &plan.starters {
-        if let Some(stage) = course.exercise(name)
-            && !workspace.starts().has_begun(stage)
+        if let Some(stage) = context.course.exercise(name)
+            && !starts.has_begun(stage)
         {
-            workspace.starts().begin(stage, &files.clone().into())?;
+            starts.begin(stage, &files.clone().into())?;
         }
     }
 
     for changes in plan.changes.chunk_by(is_same_version) {
-        apply(workspace, course, changes, store, notes)?;
+        apply(context, changes, notes)?;
     }
-    for stage in plan
-        .starters
-        .iter()
-        .filter_map(|(name, _)| course.exercise(name))
-    {
-        assistants::configure_project(workspace, stage)?;
+
+    let workspace = &context.workspace;
+    let course = &context.course;
+    for (name, _) in &plan.starters {
+        if let Some(stage) = course.exercise(name) {
+            assistants::configure_project(workspace, stage)?;
+        }
     }
 
     for (path, text) in workspace.config_files() {
@@ -263,7 +259,7 @@ pub fn update(context: &mut Context, plan: &Plan, notes: &mut Vec<String>) -> an
     notes.extend(workspace.install_topic_readmes(course)?);
     notes.extend(workspace.install_shared_files(course)?);
     add_readme(workspace)?;
-    notes.extend(write_index(workspace, course, store)?);
+    notes.extend(write_index(workspace, course, &context.store)?);
     workspace.record_installed(course)
 }
 
@@ -313,6 +309,7 @@ fn plan_config_file(workspace: &Workspace, path: &str, new: &[u8]) -> Option<Cha
     (merged != current).then(|| Change::Merge(target(&merged)))
 }
 
+/// Decides what to do with one of an exercise's files, or returns `None` if it stays as it is.
 /// `installed_in` is the directory that contains all of the exercise's versions before the update.
 fn plan_file(
     workspace: &Workspace,
@@ -335,8 +332,9 @@ fn plan_file(
         bytes,
     };
     let is_editable = exercise.files.contains(&new.name);
-    let is_revised = base.as_ref() != Some(&new.bytes);
+    let has_course_changed = base.as_ref() != Some(&new.bytes);
 
+    // A new seed would change the cause that the learner is looking for.
     if exercise.is_seed(&new.name) && !matches!(current, Contents::Missing) {
         return None;
     }
@@ -348,17 +346,18 @@ fn plan_file(
         }
         Contents::Bytes(current) => current,
         Contents::Opaque if is_editable => {
-            return is_revised.then(|| Change::WriteAlongside(target(new.bytes)));
+            return has_course_changed.then(|| Change::WriteAlongside(target(new.bytes)));
         }
         Contents::Opaque => return Some(Change::ReplaceEdited(target(new.bytes))),
     };
 
     if base.as_ref() == Some(&current) {
-        return is_revised.then(|| Change::Replace(target(new.bytes)));
+        return has_course_changed.then(|| Change::Replace(target(new.bytes)));
     }
     if is_equivalent(&new.name, &current, &new.bytes) {
         return None;
     }
+    // The learner has only reformatted the file.
     if let Some(base) = &base
         && is_equivalent(&new.name, base, &current)
     {
@@ -370,7 +369,7 @@ fn plan_file(
         return Some(Change::ReplaceEdited(target(new.bytes)));
     }
 
-    if !is_revised {
+    if !has_course_changed {
         return None;
     }
 
@@ -392,67 +391,53 @@ fn plan_file(
 }
 
 fn retired(workspace: &Workspace, course: &Course) -> Vec<String> {
-    let known = |dir: &String| {
+    let is_in_course = |dir: &String| {
         course.exercise(exercise_name(dir)).is_some()
             || course.broken_exercise(exercise_name(dir)).is_some()
     };
     workspace
         .installed_exercises()
         .into_iter()
-        .filter(|dir| !known(dir))
+        .filter(|dir| !is_in_course(dir))
         .collect()
 }
 
 /// Applies a rename, a retirement, or all changes to the files of one exercise or to the
 /// configuration files.
-fn apply(
-    workspace: &Workspace,
-    course: &Course,
-    changes: &[Change],
-    store: &mut Store,
-    notes: &mut Vec<String>,
-) -> anyhow::Result<()> {
-    match changes {
-        [Change::Rename { from, to }] => {
-            if let Some(exercise) = course.exercise(exercise_name(to)) {
-                notes.extend(workspace.rename(from, exercise, store)?);
-                let entry = Entry::event(Timestamp::now(), &exercise.name, Event::Update);
-                store.record(&entry)?;
-            }
+fn apply(context: &mut Context, changes: &[Change], notes: &mut Vec<String>) -> anyhow::Result<()> {
+    let workspace = &context.workspace;
+    let course = &context.course;
+    let store = &mut context.store;
+
+    if let [Change::Rename { from, to }] = changes {
+        if let Some(exercise) = course.exercise(exercise_name(to)) {
+            notes.extend(workspace.rename(from, exercise, store)?);
+            let entry = Entry::event(Timestamp::now(), &exercise.name, Event::Update);
+            store.record(&entry)?;
         }
-        [Change::Retire { dir }] => fs::remove_dir_all(workspace.base_dir(dir))?,
-        _ => write_files(workspace, course, changes, store, notes)?,
+    } else if let [Change::Retire { dir }] = changes {
+        fs::remove_dir_all(workspace.base_dir(dir))?;
+    } else if let Some(version) = changed_version(course, changes) {
+        // Merging the course's new wording into an inactive answer isn't a new edit.
+        let was_inactive = workspace.has_inactive_answer(course, &version);
+        update_exercise(workspace, &version, changes, store, notes)?;
+        workspace.mark_as_inactive(course, was_inactive.then_some(version))?;
+    } else {
+        for file in changes.iter().filter_map(|change| change.file("")) {
+            notes.extend(workspace.write_config_file(file)?);
+        }
     }
     Ok(())
 }
 
-fn write_files(
-    workspace: &Workspace,
-    course: &Course,
-    changes: &[Change],
-    store: &mut Store,
-    notes: &mut Vec<String>,
-) -> anyhow::Result<()> {
-    let target = changes.iter().find_map(Change::target);
-    let version = target.and_then(|target| {
-        course
-            .exercise(&target.exercise)?
-            .in_language(target.language)
-    });
-    let Some(exercise) = version else {
-        for file in changes.iter().filter_map(|change| change.file("")) {
-            notes.extend(workspace.write_config_file(file)?);
-        }
-        return Ok(());
-    };
-
-    // Merging the course's new wording into an inactive answer isn't a new edit.
-    let is_inactive = workspace.has_inactive_answer(course, &exercise);
-    update_exercise(workspace, &exercise, changes, store, notes)?;
-    workspace.mark_as_inactive(course, is_inactive.then_some(exercise))?;
-    Ok(())
+/// Returns the version whose files `changes` write, or `None` if they belong to no exercise.
+fn changed_version(course: &Course, changes: &[Change]) -> Option<Exercise> {
+    let target = changes.iter().find_map(Change::target)?;
+    let exercise = course.exercise(&target.exercise)?;
+    exercise.in_language(target.language)
 }
 
+/// Writes the changes to one version's files. Unless they are all routine, the history gets an entry.
 fn update_exercise(
     workspace: &Workspace,
     exercise: &Exercise,
