@@ -5,11 +5,10 @@ use std::path::{Path, PathBuf};
 
 use backlings_base::logging::LogError;
 use backlings_progress::{Progress, StateData, StateDir, StateError, StateFile};
-use jiff::Timestamp;
+use jiff::{SignedDuration, Timestamp};
 use serde::{Deserialize, Serialize};
 
 use super::ComplexityAnswers;
-use super::timer::Timer;
 
 /// The type of a mock interview.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -53,6 +52,27 @@ pub struct Mock {
     /// The path of its TOML file.
     #[serde(skip)]
     pub path: PathBuf,
+}
+
+/// What an interview's record needs in order to survive changes of the system clock.
+#[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
+#[serde(default)]
+pub(super) struct Timer {
+    /// The time of the last history entry before the interview.
+    pub(super) after: Option<Timestamp>,
+    /// The time to sort by, if an earlier interview has a later start time.
+    pub(super) sort_time: Option<Timestamp>,
+    #[serde(rename = "correction", skip_serializing_if = "Vec::is_empty")]
+    pub(super) corrections: Vec<Correction>,
+}
+
+/// The time that had been used when the system clock showed `at`.
+#[derive(Clone, Copy, Debug, PartialEq, Serialize, Deserialize)]
+pub(super) struct Correction {
+    pub(super) at: Timestamp,
+    pub(super) used: SignedDuration,
+    /// The time of the last history entry before the correction.
+    pub(super) after: Option<Timestamp>,
 }
 
 /// A problem in a mock interview.

@@ -7,33 +7,11 @@ use std::time::Instant;
 
 use backlings_progress::{Entry, StateDir, StateError, Store};
 use jiff::{SignedDuration, Timestamp};
-use serde::{Deserialize, Serialize};
 
-use super::Mock;
+use super::record::{Correction, Mock};
 
 /// The system clock may deviate from the monotonic clock by this much without a correction.
 const TOLERANCE: SignedDuration = SignedDuration::from_secs(5);
-
-/// What an interview's record needs in order to survive changes of the system clock.
-#[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
-#[serde(default)]
-pub struct Timer {
-    /// The time of the last history entry before the interview.
-    pub(super) after: Option<Timestamp>,
-    /// The time to sort by, if an earlier interview has a later start time.
-    pub(super) sort_time: Option<Timestamp>,
-    #[serde(rename = "correction", skip_serializing_if = "Vec::is_empty")]
-    pub(super) corrections: Vec<Correction>,
-}
-
-/// The time that had been used when the system clock showed `at`.
-#[derive(Clone, Copy, Debug, PartialEq, Serialize, Deserialize)]
-pub(super) struct Correction {
-    at: Timestamp,
-    used: SignedDuration,
-    /// The time of the last history entry before the correction.
-    after: Option<Timestamp>,
-}
 
 impl Mock {
     /// Returns the time limit.
@@ -69,24 +47,19 @@ impl Mock {
         // Times can repeat after the clock was set back, so an entry's position decides which
         // corrections apply to it.
         let corrections = self.corrections();
-        let mut first_entries = vec![0; corrections.len()];
-        let mut count = 0;
-        store.history(|entry| {
-            count += 1;
-            let at = entry.time();
-            for (first, correction) in first_entries.iter_mut().zip(&corrections) {
-                if at.is_some() && correction.after == at {
-                    *first = count;
-                }
-            }
-        })?;
+        let start_indexes = start_indexes(store, &corrections)?;
 
         let mut index = 0;
         store.history(|entry| {
-            let known = first_entries.iter().take_while(|first| **first <= index);
-            let known = &corrections[..known.count()];
+            let in_effect = start_indexes
+                .iter()
+                .take_while(|start| **start <= index)
+                .count();
             index += 1;
-            if let Some(used) = entry.time().and_then(|at| self.measure(known, at)) {
+
+            if let Some(at) = entry.time()
+                && let Some(used) = self.measure(&corrections[..in_effect], at)
+            {
                 each(entry, used);
             }
         })?;
@@ -207,6 +180,25 @@ impl Mock {
         })
         .map(drop)
     }
+}
+
+/// Returns, for each correction, the index of the first history entry that it applies to.
+fn start_indexes(store: &Store, corrections: &[Correction]) -> Result<Vec<usize>, StateError> {
+    let mut start_indexes = vec![0; corrections.len()];
+    let mut entries_read = 0;
+    store.history(|entry| {
+        entries_read += 1;
+        let Some(at) = entry.time() else {
+            return;
+        };
+
+        for (start, correction) in start_indexes.iter_mut().zip(corrections) {
+            if correction.after == Some(at) {
+                *start = entries_read;
+            }
+        }
+    })?;
+    Ok(start_indexes)
 }
 
 fn last_entry_time(store: &Store) -> Result<Option<Timestamp>, StateError> {
