@@ -46,40 +46,43 @@ pub fn draw<'c>(
         None => Level::of_roadmap(&progress.roadmap),
     };
 
+    // Take the first mix of difficulties that fits, but prefer one without solved problems.
     let is_solved = |exercise: &&Exercise| progress.is_done(&exercise.name);
     let allows_hard = pool.allows_hard();
-    let mut drawn = mixes(level)
+    let mut problems = mixes(level)
         .iter()
         .filter(|mix| allows_hard || !mix.contains(&Hard))
         .filter_map(|mix| pool.fill(mix))
-        .min_by_key(|drawn| drawn.iter().any(is_solved))
+        .min_by_key(|problems| problems.iter().any(is_solved))
         .unwrap_or_default();
 
-    let extras: &[Difficulty] = match level {
+    // Fill the remaining time with one problem after another.
+    let extra_difficulties: &[Difficulty] = match level {
         Level::Junior => &[Easy, Medium],
         Level::Mid | Level::Senior => &[Medium, Easy],
     };
-    while drawn.len() < MAX_PROBLEMS {
-        let extra = extras
+    while problems.len() < MAX_PROBLEMS {
+        let minutes_reserved = 0;
+        let extra = extra_difficulties
             .iter()
-            .filter_map(|&difficulty| pool.pick(difficulty, &drawn, 0))
+            .filter_map(|&difficulty| pool.pick(difficulty, &problems, minutes_reserved))
             .min_by_key(is_solved);
         let Some(extra) = extra else {
             break;
         };
-        drawn.push(extra);
+        problems.push(extra);
     }
 
-    if drawn.is_empty() {
+    if problems.is_empty() {
         let shortest = pool
             .exercises
             .iter()
             .copied()
             .min_by_key(|exercise| exercise.minutes);
-        drawn.extend(shortest);
+        problems.extend(shortest);
     }
-    drawn.sort_by_key(|exercise| (exercise.difficulty, exercise.minutes));
-    drawn
+    problems.sort_by_key(|exercise| (exercise.difficulty, exercise.minutes));
+    problems
 }
 
 /// Returns the exercises that an interview may use, in order of preference.
@@ -100,6 +103,7 @@ fn candidates<'c>(
         .filter(matches_company)
         .collect();
 
+    // The topic of interview problems takes precedence, if it has any that match.
     let is_in_pool = |exercise: &&Exercise| course.topic(exercise).id == POOL;
     if exercises.iter().any(is_in_pool) {
         exercises.retain(is_in_pool);

@@ -19,11 +19,11 @@ impl Mock {
             seconds: vec![0; problems.len()],
             since: 0,
         };
-        let mut hashes: Vec<Vec<String>> = vec![Vec::new(); problems.len()];
-        let mut active = 0;
+        let mut code_hashes: Vec<Vec<String>> = vec![Vec::new(); problems.len()];
+        let mut active_index = 0;
 
-        self.history(store, |entry, used| {
-            if used > limit {
+        self.history(store, |entry, elapsed| {
+            if elapsed > limit {
                 return;
             }
             let entry = entry.with_current_name(names);
@@ -34,32 +34,36 @@ impl Mock {
                 return;
             };
 
+            // Opening a problem ends the time on the previous one. A verdict charges it to the problem tested.
+            let is_verdict = entry.event.is_empty();
             if entry.is(Event::Open) {
-                stopwatch.charge(active, &problems[active], used);
-                active = index;
-            } else if entry.event.is_empty() && problems[index].is_unsolved() {
+                stopwatch.charge(active_index, &problems[active_index], elapsed);
+                active_index = index;
+            } else if is_verdict && problems[index].is_unsolved() {
                 let problem = &mut problems[index];
-                stopwatch.charge(index, problem, used);
-                active = index;
+                stopwatch.charge(index, problem, elapsed);
+                active_index = index;
 
-                hashes[index].push(entry.hash.to_string());
+                code_hashes[index].push(entry.hash.to_string());
                 problem.parts = problem.parts.max(entry.parts);
                 problem.passed = pass_time(activity, &entry);
             }
         })?;
 
         // The remaining time goes to the active problem, or else to the first unsolved one.
-        let unsolved = std::iter::once(active)
-            .chain(0..problems.len())
-            .find(|&index| problems.get(index).is_some_and(Problem::is_unsolved));
-        if let Some(index) = unsolved {
+        let last_index = if problems.get(active_index).is_some_and(Problem::is_unsolved) {
+            Some(active_index)
+        } else {
+            problems.iter().position(Problem::is_unsolved)
+        };
+        if let Some(index) = last_index {
             stopwatch.charge(index, &problems[index], self.used().min(limit));
         }
 
         for (index, problem) in problems.iter_mut().enumerate() {
             // Testing the same code again, for example from a second terminal, isn't a new attempt.
-            hashes[index].dedup();
-            problem.attempts = Some(hashes[index].len());
+            code_hashes[index].dedup();
+            problem.attempts = Some(code_hashes[index].len());
             problem.seconds = Some(stopwatch.seconds[index]);
             if !problem.is_unsolved() {
                 problem.parts = None;

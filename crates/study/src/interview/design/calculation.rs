@@ -89,6 +89,7 @@ impl Operator {
         Some((operator, rest))
     }
 
+    /// Applies the operator to two quantities. Fails if their units don't allow it.
     fn apply(self, left: Quantity, right: Quantity) -> Result<Quantity, String> {
         use Dimension::{Bytes, BytesOrBillions, Count};
 
@@ -135,6 +136,7 @@ struct Parser<'a> {
 }
 
 impl<'a> Parser<'a> {
+    /// Evaluates the whole text, and checks that the result is a valid value of `measure`.
     fn evaluate(text: &'a str, measure: Measure) -> Result<Evaluated, String> {
         let mut parser = Self {
             rest: text,

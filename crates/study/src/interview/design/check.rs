@@ -123,23 +123,27 @@ impl Workload {
             notes: [invisible::describe(SHEET, text), sheet.notes.clone()].concat(),
             ..Report::default()
         };
-        let mut architecture_parsed = true;
+
+        let mut is_architecture_readable = true;
         for error in &sheet.errors {
-            let part = match error.section {
+            let error_scope = match error.section {
                 Some(Section::Estimates) => Scope::Estimates,
                 Some(Section::Components | Section::Flows) => Scope::Architecture,
                 None => scope,
             };
-            architecture_parsed &= part == Scope::Estimates;
-            if scope == Scope::All || scope == part {
+            if error_scope != Scope::Estimates {
+                is_architecture_readable = false;
+            }
+            if scope == Scope::All || scope == error_scope {
                 let message = format!("line {}: {}", error.line, error.message);
                 report.add(Category::Syntax, message);
             }
         }
+
         if scope != Scope::Architecture {
             self.check_estimates(&sheet, &mut report);
         }
-        if scope != Scope::Estimates && architecture_parsed {
+        if scope != Scope::Estimates && is_architecture_readable {
             self.check_architecture(&sheet, &mut report);
         }
         report.findings.sort_by_key(|finding| finding.category);
@@ -152,9 +156,10 @@ impl Workload {
         sheet.estimates.is_empty() && sheet.components.is_empty() && sheet.errors.is_empty()
     }
 
+    /// Reports each estimate that is missing or too far from the exact value.
     fn check_estimates(&self, sheet: &Sheet, report: &mut Report) {
         let estimates = self.estimates();
-        let mut correct = 0;
+        let mut correct_count = 0;
 
         for estimate in &estimates {
             let name = &estimate.name;
@@ -163,18 +168,22 @@ impl Workload {
 
             let (category, message) = match sheet.estimates.get(name) {
                 None => {
-                    let extra = sheet
+                    let unknown_names = sheet
                         .estimates
                         .keys()
-                        .filter(|key| estimates.iter().all(|known| known.name != **key));
+                        .filter(|key| estimates.iter().all(|expected| expected.name != **key));
                     (
                         Category::Missing,
-                        format!("`{name}` has no estimate.{}", misspelling(name, extra)),
+                        format!(
+                            "`{name}` has no estimate.{}",
+                            misspelling(name, unknown_names)
+                        ),
                     )
                 }
+                // An invalid value has already been reported as a syntax error.
                 Some(None) => continue,
                 Some(Some(value)) if at_most((value / exact - 1.0).abs(), TOLERANCE) => {
-                    correct += 1;
+                    correct_count += 1;
                     continue;
                 }
                 Some(Some(value)) => {
@@ -194,13 +203,14 @@ impl Workload {
             });
         }
 
-        if correct > 0 {
+        if correct_count > 0 {
             let total = estimates.len();
-            let passed = format!("Estimates within 20%: {correct} of {total}.");
+            let passed = format!("Estimates within 20%: {correct_count} of {total}.");
             report.passed.push(passed);
         }
     }
 
+    /// Routes the flows through the components, and checks the targets, the capacity and the budget.
     fn check_architecture(&self, sheet: &Sheet, report: &mut Report) {
         let earlier_findings = report.findings.len();
         let mut extra_paths = sheet.paths.clone();
@@ -208,14 +218,14 @@ impl Workload {
 
         let mut demands = vec![Demand::default(); sheet.components.len()];
         self.route_flows(sheet, &extra_paths, &mut demands, report);
-        let mut unchecked = route_extra_paths(sheet, &extra_paths, &mut demands, report);
+        let mut caveats = route_extra_paths(sheet, &extra_paths, &mut demands, report);
 
         self.check_targets(sheet, report);
         for (component, demand) in sheet.components.iter().zip(&demands) {
             if demand.used {
                 check_component(component, demand, report);
             } else {
-                unchecked.push(format!(
+                caveats.push(format!(
                     "No flow uses `{}`, so only its machines count.",
                     component.name
                 ));
@@ -229,14 +239,13 @@ impl Workload {
             report.add(Category::Budget, message);
         }
 
-        if report.findings.len() == earlier_findings
-            && let Some((name, usage)) = busiest_component(sheet, &demands)
-        {
+        let is_sound = report.findings.len() == earlier_findings;
+        if is_sound && let Some((name, usage)) = busiest_component(sheet, &demands) {
             report.passed.push(format!(
                 "The architecture meets every target with {machines} of {budget} machines. The \
                  busiest component is `{name}`, at {usage:.0}% of its request rate."
             ));
-            report.passed.extend(unchecked);
+            report.passed.extend(caveats);
         }
     }
 
@@ -277,15 +286,18 @@ impl Workload {
     /// component usually affects all flows.
     fn check_targets(&self, sheet: &Sheet, report: &mut Report) {
         let component = |at: &usize| &sheet.components[*at];
-        let mut worst = ("", 1.0);
+        let mut worst_flow = "";
+        let mut worst_availability = 1.0;
         for flow in &self.flows {
             let Some(path) = sheet.paths.get(&flow.name) else {
                 continue;
             };
 
+            // A write returns once it reaches a queue, so the rest of its path doesn't count.
+            let is_write = flow.reads.is_none();
             let queue = path.iter().position(|at| component(at).kind == Kind::Queue);
             let synchronous = match queue {
-                Some(queue) if flow.reads.is_none() => &path[..=queue],
+                Some(queue) if is_write => &path[..=queue],
                 _ => path.as_slice(),
             };
 
@@ -305,16 +317,17 @@ impl Workload {
                 .filter(|component| !component.kind.is_managed())
                 .map(Component::availability)
                 .product();
-            if availability < worst.1 {
-                worst = (name, availability);
+            if availability < worst_availability {
+                worst_flow = name;
+                worst_availability = availability;
             }
         }
 
-        let (name, availability) = worst;
-        if !at_most(self.availability, availability) {
-            let actual = percent(availability);
+        if !at_most(self.availability, worst_availability) {
+            let actual = percent(worst_availability);
             let target = percent(self.availability);
-            let message = format!("`{name}` is {actual} available, but the target is {target}.");
+            let message =
+                format!("`{worst_flow}` is {actual} available, but the target is {target}.");
             report.add(Category::Target, message);
         }
     }
@@ -342,6 +355,7 @@ impl Sheet {
         gb_per_day: f64,
         demands: &mut [Demand],
     ) {
+        // The share of the reads that no cache has served so far.
         let mut share = 1.0;
         for (hop, at) in (1..).zip(path) {
             let component = &self.components[*at];
@@ -353,7 +367,8 @@ impl Sheet {
             }
 
             demand.reads += peak * share;
-            if hop < path.len() {
+            let is_last_hop = hop == path.len();
+            if !is_last_hop {
                 demand.gb += component.working_set_gb(gb_per_day * share);
             }
             share *= 1.0 - component.hit;
@@ -361,6 +376,7 @@ impl Sheet {
     }
 }
 
+/// Reports a component that is overloaded, is a single point of failure or lacks storage.
 fn check_component(component: &Component, demand: &Demand, report: &mut Report) {
     let name = &component.name;
     let load = component.load(demand.reads, demand.writes);
@@ -415,7 +431,7 @@ fn route_extra_paths(
     demands: &mut [Demand],
     report: &mut Report,
 ) -> Vec<String> {
-    let mut unchecked = Vec::new();
+    let mut notes = Vec::new();
     for (name, path) in extra_paths {
         let rate = sheet
             .estimates
@@ -423,20 +439,22 @@ fn route_extra_paths(
             .copied()
             .flatten();
         if rate.is_none() {
-            unchecked.push(format!(
+            notes.push(format!(
                 "The load of `{name}` isn't checked. To check it, add `{name}_qps` to [estimates]."
             ));
         }
 
         // Only a write can pass through a queue. Anything else may be a read, which costs less.
         let is_write = sheet.kinds(path).contains(&Kind::Queue);
-        sheet.route(path, is_write, rate.unwrap_or(0.0), 0.0, demands);
+        let peak = rate.unwrap_or(0.0);
+        let gb_per_day = 0.0;
+        sheet.route(path, is_write, peak, gb_per_day, demands);
 
         if let Some(error) = sheet.extra_path_error(path) {
             report.add(Category::Path, format!("`{name}` {error}."));
         }
     }
-    unchecked
+    notes
 }
 
 /// Returns the name of the component that uses the most of its request rate, and that percentage.

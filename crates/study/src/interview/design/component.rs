@@ -106,19 +106,20 @@ impl Kind {
             let row = format!("{kind:<10}{rate:<12}{p99:<8}{size:<11}{options}");
             row.trim_end().to_string()
         };
-        let limit = |value: f64, format: fn(f64) -> String| match value {
+        let format_limit = |value: f64, format: fn(f64) -> String| match value {
             0.0 => String::new(),
             f64::INFINITY => "unlimited".into(),
             _ => format(value),
         };
+
         let mut rows = vec![row(["type", "requests/s", "p99", "holds", "options"])];
         rows.extend(Self::ALL.map(|kind| {
             let machine = kind.limits();
             row([
                 kind.name(),
-                &limit(machine.rate, units::count),
+                &format_limit(machine.rate, units::count),
                 &format!("{} ms", machine.p99_ms),
-                &limit(machine.gb * 1e9, units::size),
+                &format_limit(machine.gb * 1e9, units::size),
                 &kind.options().join(", "),
             ])
         }));
@@ -168,10 +169,11 @@ impl Component {
                 return Err(format!("a {word} has no options, so remove `{option}`"));
             }
 
-            match (option, kind.options().contains(&option)) {
-                ("shards", true) => component.shards = parse_count(option, value)?,
-                ("replicas", true) => component.replicas = parse_count(option, value)?,
-                ("hit", true) => component.hit = parse_hit(value)?,
+            let is_supported = kind.options().contains(&option);
+            match option {
+                "shards" if is_supported => component.shards = parse_count(option, value)?,
+                "replicas" if is_supported => component.replicas = parse_count(option, value)?,
+                "hit" if is_supported => component.hit = parse_hit(value)?,
                 _ => {
                     let options = kind.options().join("=N ");
                     return Err(format!(

@@ -35,13 +35,15 @@ pub fn review_file(problem: &DesignProblem, report: Option<&Report>) -> String {
         text += "\nTo record your score, run `backlings mock review`.\n";
     }
     if let Some(report) = report {
+        let reveal_solutions = true;
         text += &format!(
             "\n## Capacity check: {}\n\n{}{}",
             headline(report.findings.len()),
             markdown_list("- ", &report.passed),
-            markdown_list("- ", &report.describe(true))
+            markdown_list("- ", &report.describe(reveal_solutions))
         );
     }
+
     let rubrics = problem.material.iter();
     let levels = rubrics.flat_map(|material| material.rubric.levels());
     for (title, items) in levels.chain(checklists(problem)) {
@@ -80,23 +82,15 @@ pub fn critique(problem: &DesignProblem, dir: &Path) -> anyhow::Result<String> {
         sheet => Some(sheet.with_context(|| format!("cannot read {SHEET}"))?),
     };
     if let Some(sheet) = sheet {
-        // The learner's own comments stay, because they may explain the numbers.
-        let blank = problem.blank_sheet().unwrap_or_default();
-        let is_instruction =
-            |line: &str| line.starts_with('#') && blank.lines().any(|it| it == line);
-        let entries: Vec<&str> = sheet
-            .trim_start_matches('\u{feff}')
-            .lines()
-            .filter(|line| !is_instruction(line) && !line.trim().is_empty())
-            .collect();
-        text += &format!("\n## Capacity sheet\n\n{}", quoted(&entries.join("\n")));
+        let entries = without_instructions(problem, &sheet);
+        text += &format!("\n## Capacity sheet\n\n{}", quoted(&entries));
     }
 
     let levels = problem
         .material
         .iter()
         .flat_map(|material| material.rubric.levels());
-    let others = [
+    let other_lists = [
         ("Other points:", problem.design.points.as_slice()),
         (
             "Clarifying questions worth asking:",
@@ -104,13 +98,28 @@ pub fn critique(problem: &DesignProblem, dir: &Path) -> anyhow::Result<String> {
         ),
     ];
     text += "\n## Rubric\n";
-    for (title, points) in levels.chain(others) {
+    for (title, points) in levels.chain(other_lists) {
         if !points.is_empty() {
             text += &format!("\n### {title}\n\n{}", markdown_list("- [ ] ", points));
         }
     }
 
     Ok(text + "\n## Your comments\n")
+}
+
+/// Removes the blank lines and the template's comments from a capacity sheet. The learner's own comments
+/// stay, because they may explain the numbers.
+fn without_instructions(problem: &DesignProblem, sheet: &str) -> String {
+    let template = problem.blank_sheet().unwrap_or_default();
+    let is_instruction =
+        |line: &str| line.starts_with('#') && template.lines().any(|it| it == line);
+
+    let lines: Vec<&str> = sheet
+        .trim_start_matches('\u{feff}')
+        .lines()
+        .filter(|line| !is_instruction(line) && !line.trim().is_empty())
+        .collect();
+    lines.join("\n")
 }
 
 /// Puts the learner's text in a code block that nothing in it can close.

@@ -45,23 +45,24 @@ impl Answer {
     /// Splits the text into its paragraphs and list items.
     fn passages(&self) -> Vec<String> {
         let mut passages: Vec<String> = Vec::new();
-        let mut continues = false;
+        let mut is_mid_sentence = false;
         for line in self.text.lines().map(str::trim) {
             if line.is_empty() {
-                continues = false;
+                is_mid_sentence = false;
                 continue;
             }
 
-            let first = line.split(' ').next().unwrap_or_default();
-            let is_item = matches!(
-                first.trim_start_matches(char::is_numeric),
+            // A bullet, a number such as "1." or a table row starts a passage of its own.
+            let first_word = line.split(' ').next().unwrap_or_default();
+            let starts_item = matches!(
+                first_word.trim_start_matches(char::is_numeric),
                 "-" | "*" | "." | "|"
             );
             match passages.last_mut() {
-                Some(last) if continues && !is_item => *last += &format!(" {line}"),
+                Some(last) if is_mid_sentence && !starts_item => *last += &format!(" {line}"),
                 _ => passages.push(line.into()),
             }
-            continues = !line.ends_with(['.', '?', '!']);
+            is_mid_sentence = !line.ends_with(['.', '?', '!']);
         }
         passages
     }

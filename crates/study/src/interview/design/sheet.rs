@@ -58,14 +58,15 @@ impl Sheet {
     /// Parses as much as possible and collects the errors in line order.
     pub(super) fn parse(text: &str, workload: &Workload) -> Self {
         let mut sheet = Self::default();
-        let mut entries = sheet.entries(text);
+        let mut entries = sheet.read_entries(text);
         // Flows refer to components, wherever those are defined.
         entries.sort_by_key(|entry| entry.section);
-        let declared: Vec<&str> = entries
+        let component_names: Vec<&str> = entries
             .iter()
             .filter(|entry| entry.section == Section::Components)
             .map(|entry| entry.name.as_str())
             .collect();
+
         let mut invalid_flows = 0;
         for entry in &entries {
             if invalid_flows == MAX_INVALID_FLOWS {
@@ -74,19 +75,21 @@ impl Sheet {
                 break;
             }
 
-            let added = match entry.section {
+            let result = match entry.section {
                 Section::Estimates => sheet.add_estimate(entry, workload),
-                Section::Components => Component::parse(&entry.name, &entry.value.to_lowercase())
-                    .map(|component| sheet.components.push(component)),
-                Section::Flows => sheet.add_path(entry, &declared),
+                Section::Components => sheet.add_component(entry),
+                Section::Flows => sheet.add_path(entry, &component_names),
             };
-            if let Err(message) = added {
+            if let Err(message) = result {
                 sheet.report(entry.line, Some(entry.section), &message);
-                invalid_flows += usize::from(entry.section == Section::Flows);
+                if entry.section == Section::Flows {
+                    invalid_flows += 1;
+                }
             }
         }
+
         for entry in &entries {
-            if let Some(note) = sheet.ignored_part(entry, workload) {
+            if let Some(note) = sheet.note_on_ignored_input(entry, workload) {
                 sheet.note(entry.line, &note);
             }
         }
@@ -94,7 +97,8 @@ impl Sheet {
         sheet
     }
 
-    fn ignored_part(&self, entry: &Entry<'_>, workload: &Workload) -> Option<String> {
+    /// Returns a note if an entry is an estimate that nothing asks for, or sets an option twice.
+    fn note_on_ignored_input(&self, entry: &Entry<'_>, workload: &Workload) -> Option<String> {
         let name = &entry.name;
         match entry.section {
             Section::Estimates => {
@@ -111,13 +115,13 @@ impl Sheet {
             Section::Components => {
                 let value = entry.value.to_lowercase();
                 let component = self.components.iter().find(|it| it.name == *name)?;
-                let option = component
+                let repeated_option = component
                     .kind
                     .options()
                     .iter()
                     .find(|option| value.matches(**option).count() > 1)?;
                 Some(format!(
-                    "`{option}` is set twice, and only the last value counts."
+                    "`{repeated_option}` is set twice, and only the last value counts."
                 ))
             }
             Section::Flows => None,
@@ -137,14 +141,14 @@ impl Sheet {
         });
     }
 
-    /// Splits the text into its non-blank entries.
-    fn entries<'a>(&mut self, text: &'a str) -> Vec<Entry<'a>> {
+    /// Splits the text into its non-blank entries, and reports the lines that are invalid or repeated.
+    fn read_entries<'a>(&mut self, text: &'a str) -> Vec<Entry<'a>> {
         let mut entries = Vec::new();
-        let mut seen = BTreeSet::new();
-        let mut current = None;
-        for (content, line) in text.trim_start_matches('\u{feff}').lines().zip(1..) {
-            let (content, comment) =
-                content.split_at(content.find(['#', ';']).unwrap_or(content.len()));
+        let mut defined_names = BTreeSet::new();
+        let mut section = None;
+        for (source, line) in text.trim_start_matches('\u{feff}').lines().zip(1..) {
+            let comment_start = source.find(['#', ';']).unwrap_or(source.len());
+            let (content, comment) = source.split_at(comment_start);
             if may_continue_entry(content, comment) {
                 let comment = comment.trim_end();
                 self.note(
@@ -156,30 +160,35 @@ impl Sheet {
             let content = content.trim();
             match content.to_lowercase().as_str() {
                 "" => {}
-                "[estimates]" => current = Some(Section::Estimates),
-                "[components]" => current = Some(Section::Components),
-                "[flows]" => current = Some(Section::Flows),
-                _ => match Entry::parse(line, current, content) {
+                "[estimates]" => section = Some(Section::Estimates),
+                "[components]" => section = Some(Section::Components),
+                "[flows]" => section = Some(Section::Flows),
+                _ => match Entry::parse(line, section, content) {
                     Ok(entry) if entry.value.is_empty() => {}
-                    Ok(entry) if seen.insert((entry.section, entry.name.clone())) => {
-                        entries.push(entry);
-                    }
                     Ok(entry) => {
-                        let message = format!("`{}` is defined twice; remove one", entry.name);
-                        self.report(line, current, &message);
+                        let is_new = defined_names.insert((entry.section, entry.name.clone()));
+                        if is_new {
+                            entries.push(entry);
+                        } else {
+                            let message = format!("`{}` is defined twice; remove one", entry.name);
+                            self.report(line, section, &message);
+                        }
                     }
-                    Err(message) => self.report(line, current, message),
+                    Err(message) => self.report(line, section, message),
                 },
             }
         }
         entries
     }
 
+    /// Evaluates and stores an estimate. An invalid value is only an error if the problem asks for it.
     fn add_estimate(&mut self, entry: &Entry<'_>, workload: &Workload) -> Result<(), String> {
         let estimates = workload.estimates();
-        let asked = estimates.iter().find(|each| each.name == entry.name);
+        let required_estimate = estimates.iter().find(|it| it.name == entry.name);
+
+        // An estimate without a valid value still mustn't be reported as missing.
         self.estimates.insert(entry.name.clone(), None);
-        let measure = match asked {
+        let measure = match required_estimate {
             Some(estimate) => estimate.measure,
             None if entry.name.ends_with("_qps") => Measure::Qps,
             None => return Ok(()),
@@ -193,7 +202,7 @@ impl Sheet {
                     self.note(entry.line, &note);
                 }
             }
-            Err(cause) if asked.is_some() => {
+            Err(cause) if required_estimate.is_some() => {
                 let expected = measure.expected();
                 return Err(format!(
                     "expected {expected}, found `{:.60}`: {cause}",
@@ -205,6 +214,12 @@ impl Sheet {
                 &format!("`{}` has no value, because {cause}.", entry.name),
             ),
         }
+        Ok(())
+    }
+
+    fn add_component(&mut self, entry: &Entry<'_>) -> Result<(), String> {
+        let component = Component::parse(&entry.name, &entry.value.to_lowercase())?;
+        self.components.push(component);
         Ok(())
     }
 

@@ -113,34 +113,38 @@ pub(super) fn is_filler(word: &str) -> bool {
 pub(super) fn unit(text: &str, measure: Measure) -> Option<Quantity> {
     const MAX_LENGTH: usize = 60;
     let words = text.split(|next: char| next.is_whitespace() || next == '~');
-    let written: String = words.filter(|word| !is_filler(word)).collect();
-    if written.len() > MAX_LENGTH {
+    let original_case: String = words.filter(|word| !is_filler(word)).collect();
+    if original_case.len() > MAX_LENGTH {
         return None;
     }
 
     // "Gb/s" means gigabits, but "gb/s" is someone typing in a hurry. "GBPS" and "gbps" mean
     // gigabits too, and only "GBps" means gigabytes.
-    let lower = written.to_ascii_lowercase();
+    let lowercase = original_case.to_ascii_lowercase();
     let is_bits = |amount: &str| {
-        if lower.ends_with("bps") {
-            return !written.ends_with("Bps");
+        if lowercase.ends_with("bps") {
+            return !original_case.ends_with("Bps");
         }
-        written != lower && written[..amount.len()].ends_with('b')
+        original_case != lowercase && original_case[..amount.len()].ends_with('b')
     };
 
-    let mut amounts = PER_SECOND.iter().filter_map(|end| lower.strip_suffix(end));
-    let rate = amounts.find_map(|amount| match amount {
-        // In "tps", the letter stands for transactions.
-        "t" => Some(Quantity::count(1.0)),
-        _ => amount_in(amount, is_bits(amount)),
-    });
-    if let Some(rate) = rate {
-        return Some(Quantity {
-            is_rate: true,
-            ..rate
-        });
+    for suffix in PER_SECOND.iter() {
+        let quantity = match lowercase.strip_suffix(suffix) {
+            None => continue,
+            // In "tps", the letter stands for transactions.
+            Some("t") => Some(Quantity::count(1.0)),
+            Some(amount) => amount_in(amount, is_bits(amount)),
+        };
+        if let Some(quantity) = quantity {
+            return Some(Quantity {
+                is_rate: true,
+                ..quantity
+            });
+        }
     }
-    amount_in(&lower, measure == Measure::Bandwidth && is_bits(&lower))
+
+    let counts_bits = measure == Measure::Bandwidth && is_bits(&lowercase);
+    amount_in(&lowercase, counts_bits)
 }
 
 /// Returns the value of a lowercase unit that isn't a rate. `is_bits` says what a final "b" means.
@@ -163,26 +167,28 @@ fn amount_in(unit: &str, is_bits: bool) -> Option<Quantity> {
 /// Splits text such as "1,200 GB" into its number and the rest. A comma or a space is only a
 /// thousands separator, so that "1,5" isn't read as 15.
 pub(super) fn split_number(text: &str) -> Option<(f64, &str)> {
-    let digits = |text: &str| text.bytes().take_while(u8::is_ascii_digit).count();
+    let leading_digits = |text: &str| text.bytes().take_while(u8::is_ascii_digit).count();
     let is_numeric = |next: char| next.is_ascii_digit() || "._".contains(next);
     let is_separator = |next: char| next == ',' || next.is_whitespace();
 
     let mut rest = text.trim_start_matches(is_numeric);
     while let Some(group) = rest.strip_prefix(is_separator)
-        && digits(group) == 3
+        && leading_digits(group) == 3
     {
         rest = group.trim_start_matches(is_numeric);
     }
 
-    if let Some(signed) = rest.strip_prefix(['e', 'E']) {
-        let exponent = signed.strip_prefix(['+', '-']).unwrap_or(signed);
-        if digits(exponent) > 0 {
-            rest = &exponent[digits(exponent)..];
+    if let Some(signed_exponent) = rest.strip_prefix(['e', 'E']) {
+        let exponent = signed_exponent
+            .strip_prefix(['+', '-'])
+            .unwrap_or(signed_exponent);
+        if leading_digits(exponent) > 0 {
+            rest = &exponent[leading_digits(exponent)..];
         }
     }
 
-    let written = &text[..text.len() - rest.len()];
-    let number = written.replace(|next| next == '_' || is_separator(next), "");
+    let literal = &text[..text.len() - rest.len()];
+    let number = literal.replace(|next| next == '_' || is_separator(next), "");
     Some((number.parse().ok()?, rest))
 }
 

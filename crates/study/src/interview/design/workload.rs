@@ -100,22 +100,27 @@ impl Flow {
         items.unwrap_or(0.0) * self.bytes / 1e9
     }
 
+    /// Returns the exact value of one of the flow's estimates, and the formula that gives it.
     fn estimate(&self, measure: Measure) -> Estimate {
         let product = |factors: &[f64]| {
             let factors: Vec<String> = factors.iter().copied().map(units::factor).collect();
             factors.join(" * ")
         };
-        let days = self.days.map(|days| format!(" / {days} days"));
-        let peak = format!(
+        let per_day = match self.days {
+            Some(days) => format!(" / {days} days"),
+            None => String::new(),
+        };
+        let peak_formula = format!(
             "{}{} / 86,400 s * {} at peak",
             product(&self.requests),
-            days.unwrap_or_default(),
+            per_day,
             self.peak_factor
         );
+
         let size = units::size(self.bytes);
         let (exact, formula) = match measure {
-            Measure::Qps => (self.peak(), peak),
-            Measure::Bandwidth => (self.peak() * self.bytes, format!("{peak} * {size}")),
+            Measure::Qps => (self.peak(), peak_formula),
+            Measure::Bandwidth => (self.peak() * self.bytes, format!("{peak_formula} * {size}")),
             Measure::Storage => (
                 self.stored_gb() * 1e9,
                 format!("{} * {size}", product(&self.stored)),
@@ -153,26 +158,39 @@ impl Workload {
     /// Returns the first mistake that the course's author made, if any.
     pub(super) fn error(&self) -> Option<String> {
         self.flows.iter().find_map(|flow| {
-            let numbers = [flow.peak_factor, flow.bytes, flow.p99_ms, flow.per_day()];
-            let mut numbers = numbers.iter().chain(&flow.stored);
-            let is_write = |name: &String| {
-                let mut flows = self.flows.iter();
-                flows.any(|other| other.name == *name && other.reads.is_none())
-            };
-            let namesakes = self.flows.iter().filter(|other| other.name == flow.name);
-            let error = if !is_name(&flow.name) || namesakes.count() > 1 {
-                "the name must be unique and consist of lowercase letters, digits and underscores"
-            } else if !numbers.all(|number| number.is_finite() && *number > 0.0) {
-                "all numbers must be greater than 0"
-            } else if !flow.reads.iter().all(is_write) {
-                "`reads` must be the name of a write flow"
-            } else if flow.estimate.contains(&Measure::Storage) && flow.stored.is_empty() {
-                "a storage estimate needs `stored`"
-            } else {
-                return None;
-            };
+            let error = self.flow_error(flow)?;
             Some(format!("flow \"{}\": {error}", flow.name))
         })
+    }
+
+    /// Returns the first mistake in the definition of a flow.
+    fn flow_error(&self, flow: &Flow) -> Option<&'static str> {
+        let same_name = self.flows.iter().filter(|other| other.name == flow.name);
+        if !is_name(&flow.name) || same_name.count() > 1 {
+            return Some(
+                "the name must be unique and consist of lowercase letters, digits and underscores",
+            );
+        }
+
+        let numbers = [flow.peak_factor, flow.bytes, flow.p99_ms, flow.per_day()];
+        let is_positive = |number: &f64| number.is_finite() && *number > 0.0;
+        if !numbers.iter().chain(&flow.stored).all(is_positive) {
+            return Some("all numbers must be greater than 0");
+        }
+
+        let is_write_flow = |name: &String| {
+            self.flows
+                .iter()
+                .any(|other| other.name == *name && other.reads.is_none())
+        };
+        if !flow.reads.iter().all(is_write_flow) {
+            return Some("`reads` must be the name of a write flow");
+        }
+
+        if flow.estimate.contains(&Measure::Storage) && flow.stored.is_empty() {
+            return Some("a storage estimate needs `stored`");
+        }
+        None
     }
 
     /// Describes the traffic of each flow, and the targets.
@@ -206,6 +224,7 @@ impl Workload {
             sheet += &format!("#\n# {}:\n", flow.name);
             sheet.extend(flow.about.lines().map(|line| format!("#   {line}\n")));
         }
+
         sheet += &format!(
             "#\n# {}\n\n\
              [estimates]\n\
@@ -213,14 +232,19 @@ impl Workload {
              # Write values such as 12k, 40 TB, 300 MB/s or 5M * 3 / 86,400.\n",
             self.limits()
         );
-        let estimates = self.estimates().into_iter();
-        sheet.extend(estimates.map(|estimate| format!("{} = \n", estimate.name)));
-        let table = Kind::table().into_iter();
-        let table: String = table.map(|row| format!("#   {row}\n")).collect();
+        for estimate in self.estimates() {
+            sheet += &format!("{} = \n", estimate.name);
+        }
+
+        let table: String = Kind::table()
+            .iter()
+            .map(|row| format!("#   {row}\n"))
+            .collect();
         let help = COMPONENT_HELP.replace("{table}", &table);
         sheet += &format!("\n[components]\n{help}\n\n[flows]\n{FLOW_HELP}");
-        let flows = self.flows.iter();
-        sheet.extend(flows.map(|flow| format!("\n# {}\n{} = \n", flow.summary(), flow.name)));
+        for flow in &self.flows {
+            sheet += &format!("\n# {}\n{} = \n", flow.summary(), flow.name);
+        }
         sheet
     }
 }

@@ -28,20 +28,22 @@ pub(super) struct Item {
 }
 
 impl Item {
+    /// Describes the item that consists of `tokens`. Returns `None` if they have no identifier.
     fn new(tokens: &[TokenTree]) -> Option<Self> {
-        const NAMED: [&str; 5] = ["fn", "struct", "enum", "type", "trait"];
+        const KEYWORDS_WITH_NAME: [&str; 5] = ["fn", "struct", "enum", "type", "trait"];
 
         let header: Vec<String> = tokens
             .iter()
             .filter(|token| matches!(token, TokenTree::Ident(_)))
             .map(ToString::to_string)
             .collect();
-        let is_keyword =
-            |word: &String| NAMED.contains(&word.as_str()) || word == "impl" || word == "use";
-        let at = header.iter().position(is_keyword).unwrap_or(0);
-        let keyword = header.get(at)?.clone();
-        let name = if NAMED.contains(&keyword.as_str()) {
-            header.get(at + 1)
+        let is_keyword = |word: &String| {
+            KEYWORDS_WITH_NAME.contains(&word.as_str()) || word == "impl" || word == "use"
+        };
+        let keyword_index = header.iter().position(is_keyword).unwrap_or(0);
+        let keyword = header.get(keyword_index)?.clone();
+        let name = if KEYWORDS_WITH_NAME.contains(&keyword.as_str()) {
+            header.get(keyword_index + 1)
         } else {
             None
         };

@@ -21,25 +21,37 @@ const NUDGE: &str = "//! Before you start";
 /// collection imports that only those used. Anything that `tests` may need is kept.
 pub fn neutral_stub(stub: &str, tests: &str) -> String {
     let mut text = without_nudge(stub);
-    let mut edits = implementations(&text, tests);
+
+    // Each pass edits from the end to the start, so that the remaining ranges stay valid.
+    let mut edits = blanking_edits(&text, tests);
     edits.sort_by_key(|(range, _)| range.start);
     for (range, body) in edits.into_iter().rev() {
         text.replace_range(range, &body);
     }
-    let mut messages = Vec::new();
-    todo_arguments(parse(&text), &mut messages);
-    for range in messages.into_iter().rev() {
+
+    let mut todo_messages = Vec::new();
+    todo_arguments(parse(&text), &mut todo_messages);
+    for range in todo_messages.into_iter().rev() {
         text.replace_range(range, "()");
     }
-    let mut needed = needed_by(tests);
-    let statement = text.lines().filter(|line| line.starts_with("//!"));
-    needed.extend(statement.flat_map(|line| line.split('`').skip(1).step_by(2).map(String::from)));
-    while let Some(unused) = find_unused(&items(parse(&text)), &needed) {
-        for range in unused.into_iter().rev() {
+
+    let mut needed_names = needed_by(tests);
+    needed_names.extend(names_in_statement(&text));
+    while let Some(ranges) = find_unused(&items(parse(&text)), &needed_names) {
+        for range in ranges.into_iter().rev() {
             remove_lines(&mut text, range);
         }
     }
     text
+}
+
+/// Returns what the problem statement quotes in backticks.
+fn names_in_statement(stub: &str) -> Vec<String> {
+    stub.lines()
+        .filter(|line| line.starts_with("//!"))
+        .flat_map(|line| line.split('`').skip(1).step_by(2))
+        .map(String::from)
+        .collect()
 }
 
 fn without_nudge(stub: &str) -> String {
@@ -53,35 +65,55 @@ fn without_nudge(stub: &str) -> String {
 }
 
 /// Returns the edits that empty the unfinished functions, their callers, and the unfinished types.
-fn implementations(text: &str, tests: &str) -> Vec<Edit> {
-    let all = items(parse(text));
-    let helpers = all.iter().flat_map(Item::functions);
-    let helpers = helpers.filter(|item| item.is_private && item.uses.contains("todo"));
-    let mut markers: Vec<String> = helpers.map(|item| item.name.clone()).collect();
-    markers.push("todo".into());
-    let is_unfinished = |item: &&Item| {
-        let mut blocks = all.iter().filter(|block| block.implements(item));
-        let fields = item.private_fields();
-        !item.is_private
-            && !fields.is_empty()
-            && !fields.iter().any(|field| reads_field(tests, field))
-            && blocks.any(|block| block.uses.contains("todo"))
-    };
-    let types: Vec<&Item> = all.iter().filter(is_unfinished).collect();
-    let mut edits: Vec<Edit> = types
+fn blanking_edits(text: &str, tests: &str) -> Vec<Edit> {
+    let file_items = items(parse(text));
+
+    // A function is unfinished if its body mentions one of these names.
+    let mut markers = vec!["todo".to_string()];
+    for function in file_items.iter().flat_map(Item::functions) {
+        if function.is_private && function.uses.contains("todo") {
+            markers.push(function.name.clone());
+        }
+    }
+
+    let unfinished_types: Vec<&Item> = file_items
+        .iter()
+        .filter(|item| is_unfinished_type(item, &file_items, tests))
+        .collect();
+    let mut edits: Vec<Edit> = unfinished_types
         .iter()
         .filter_map(|item| blank_fields(item, text))
         .collect();
-    for item in &all {
-        let mut markers = markers.clone();
-        let own = types.iter().filter(|own| item.implements(own));
-        markers.extend(own.flat_map(|own| own.private_fields()));
-        edits.extend(
-            item.functions()
-                .filter_map(|function| blank_body(function, text, &markers)),
-        );
+
+    for item in &file_items {
+        // A method can't use the fields that its type has just lost.
+        let mut item_markers = markers.clone();
+        for unfinished_type in &unfinished_types {
+            if item.implements(unfinished_type) {
+                item_markers.extend(unfinished_type.private_fields());
+            }
+        }
+
+        for function in item.functions() {
+            edits.extend(blank_body(function, text, &item_markers));
+        }
     }
     edits
+}
+
+/// Returns whether `item` is a public type that has an unfinished method, and private fields that the
+/// tests don't read.
+fn is_unfinished_type(item: &Item, file_items: &[Item], tests: &str) -> bool {
+    let fields = item.private_fields();
+    if item.is_private || fields.is_empty() {
+        return false;
+    }
+
+    let tests_read_fields = fields.iter().any(|field| reads_field(tests, field));
+    let has_todo = file_items
+        .iter()
+        .any(|block| block.implements(item) && block.uses.contains("todo"));
+    has_todo && !tests_read_fields
 }
 
 fn reads_field(tests: &str, field: &str) -> bool {
@@ -95,14 +127,20 @@ fn reads_field(tests: &str, field: &str) -> bool {
 /// Replaces a struct's fields with a placeholder that uses its generic parameters.
 fn blank_fields(item: &Item, text: &str) -> Option<Edit> {
     let body = item.body.as_ref()?.span().byte_range();
-    let (_, generics) =
-        text[item.range.start..body.start].rsplit_once(&format!("struct {}", item.name))?;
-    let parameters = generics
-        .split(['<', ',', '>'])
-        .filter_map(|one| one.split(':').next());
-    let parameters = parameters.map(str::trim).filter(|name| !name.is_empty());
-    let (lifetimes, types): (Vec<&str>, Vec<&str>) =
-        parameters.partition(|name| name.starts_with('\''));
+    let declaration = &text[item.range.start..body.start];
+    let (_, generics) = declaration.rsplit_once(&format!("struct {}", item.name))?;
+
+    let mut lifetimes = Vec::new();
+    let mut types = Vec::new();
+    for parameter in generics.split(['<', ',', '>']) {
+        let without_bounds = parameter.split(':').next().unwrap_or_default().trim();
+        if without_bounds.starts_with('\'') {
+            lifetimes.push(without_bounds);
+        } else if !without_bounds.is_empty() {
+            types.push(without_bounds);
+        }
+    }
+
     let references: String = lifetimes.iter().map(|name| format!("&{name} ")).collect();
     let placeholder = match types.as_slice() {
         [] if lifetimes.is_empty() => String::new(),
@@ -165,32 +203,43 @@ fn todo_arguments(stream: TokenStream, found: &mut Vec<Range<usize>>) {
 
 /// Finds a private item that nothing else uses. Returns its range and those of its `impl` blocks,
 /// in file order.
-fn find_unused(all: &[Item], needed: &HashSet<String>) -> Option<Vec<Range<usize>>> {
-    let with_members = || all.iter().chain(all.iter().flat_map(|item| &item.members));
-    with_members().find_map(|item| {
+fn find_unused(file_items: &[Item], needed_names: &HashSet<String>) -> Option<Vec<Range<usize>>> {
+    let members = file_items.iter().flat_map(|item| &item.members);
+    let items_and_members: Vec<&Item> = file_items.iter().chain(members).collect();
+
+    let is_unused = |item: &Item| {
         let names = item.removable_names();
-        let is_part = |other: &&Item| other.range == item.range || other.implements(item);
-        let others = all.iter().filter(|other| !is_part(other));
-        let mut others = others.flat_map(|other| {
-            // A method's own `impl` block mentions it, so only the other methods count.
-            let is_parent = other
-                .members
-                .iter()
-                .any(|member| member.range == item.range);
-            let users = if is_parent {
-                other.members.as_slice()
-            } else {
-                std::slice::from_ref(other)
-            };
-            users.iter().filter(|user| user.range != item.range)
-        });
-        let is_used = names.iter().any(|name| needed.contains(*name))
-            || others.any(|other| names.iter().any(|name| other.uses.contains(*name)));
-        if names.is_empty() || is_used {
-            return None;
+        let is_used = |name: &String| {
+            needed_names.contains(name) || is_used_elsewhere(name, item, file_items)
+        };
+        !names.is_empty() && !names.into_iter().any(is_used)
+    };
+    let unused_item = items_and_members.iter().find(|item| is_unused(item))?;
+
+    let parts = items_and_members
+        .iter()
+        .filter(|other| belongs_to(other, unused_item));
+    Some(parts.map(|part| part.range.clone()).collect())
+}
+
+/// Returns whether `part` is `item` itself or one of its `impl` blocks.
+fn belongs_to(part: &Item, item: &Item) -> bool {
+    part.range == item.range || part.implements(item)
+}
+
+/// Returns whether anything besides `item` and its `impl` blocks mentions `name`.
+fn is_used_elsewhere(name: &str, item: &Item, file_items: &[Item]) -> bool {
+    let is_item = |other: &Item| other.range == item.range;
+    let uses_name = |user: &Item| !is_item(user) && user.uses.contains(name);
+
+    let mut other_items = file_items.iter().filter(|other| !belongs_to(other, item));
+    other_items.any(|other| {
+        // A method's own `impl` block mentions it, so only the other methods count.
+        if other.members.iter().any(is_item) {
+            other.members.iter().any(uses_name)
+        } else {
+            uses_name(other)
         }
-        let parts = with_members().filter(is_part);
-        Some(parts.map(|part| part.range.clone()).collect())
     })
 }
 
