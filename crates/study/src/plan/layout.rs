@@ -24,12 +24,13 @@ pub(super) struct Days {
 }
 
 impl Days {
+    /// Works out the recurring tasks and the free minutes of each study day before the interview.
     pub(super) fn new(planner: &Planner<'_>, plan: &InterviewPlan, completed: &[Task]) -> Self {
         let calendar = Calendar {
             start: planner.today,
             ..plan.calendar()
         };
-        let daily = calendar.minutes_per_day(plan.weekly().minutes());
+        let daily_minutes = calendar.minutes_per_day(plan.weekly().minutes());
         let dates = calendar.days_before(plan.until);
 
         let mut days = Self {
@@ -38,25 +39,29 @@ impl Days {
         };
 
         // With very few hours, the recurring tasks of one day take time from the following days.
-        let mut debt = 0;
-        for (&date, study_days) in dates.iter().zip((1..=dates.len() as u32).rev()) {
-            let recurring = recurring(planner, plan, date, study_days);
-            let (extra, own): (Vec<&Task>, Vec<&Task>) = completed
-                .iter()
-                .chain(&recurring)
-                .filter(|task| task.date == date)
-                .partition(|task| task.kind.is_recurring());
-            let minutes = |tasks: Vec<&Task>| tasks.iter().map(|task| task.minutes).sum::<u32>();
+        let mut minutes_owed = 0;
+        for (index, &date) in dates.iter().enumerate() {
+            let study_days_left = (dates.len() - index) as u32;
+            let recurring = recurring(planner, plan, date, study_days_left);
 
-            // Working ahead today doesn't shorten the other days.
-            let available = daily.saturating_sub(minutes(own));
-            debt += minutes(extra);
+            let mut available = daily_minutes;
+            let tasks = completed.iter().chain(&recurring);
+            for task in tasks.filter(|task| task.date == date) {
+                if task.kind.is_recurring() {
+                    minutes_owed += task.minutes;
+                } else {
+                    // Working ahead today doesn't shorten the other days.
+                    available = available.saturating_sub(task.minutes);
+                }
+            }
 
             // The last day is for rest, unless the plan has no other day.
-            if plan.days_left(date) > 1 || date == plan.calendar().day(0) {
-                days.free.push((date, available.saturating_sub(debt)));
+            let is_rest_day = plan.days_left(date) <= 1 && date != plan.calendar().day(0);
+            if !is_rest_day {
+                days.free
+                    .push((date, available.saturating_sub(minutes_owed)));
             }
-            debt = debt.saturating_sub(available);
+            minutes_owed = minutes_owed.saturating_sub(available);
             days.recurring.extend(recurring);
         }
         days
@@ -70,10 +75,11 @@ impl Days {
     /// Gives each task a date, and adds the recurring tasks. The work is spread evenly: a long day
     /// is followed by a short one or a day off.
     pub(super) fn assign(self, mut pending: Vec<Task>) -> Vec<Task> {
-        let work: u32 = pending.iter().map(|task| task.minutes).sum();
-        let load = f64::from(work) / f64::from(self.free_minutes().max(1));
+        let work_minutes: u32 = pending.iter().map(|task| task.minutes).sum();
+        let utilization = f64::from(work_minutes) / f64::from(self.free_minutes().max(1));
         let mut tasks = self.recurring;
 
+        // Each day earns its share of the work as credit, and passes its balance on to the next day.
         let mut credit = 0.0;
         for (index, &(date, free)) in self.free.iter().enumerate() {
             let mut day = OpenDay {
@@ -82,7 +88,7 @@ impl Days {
                 is_last: index + 1 == self.free.len(),
                 free,
                 used: 0,
-                credit: credit + f64::from(free) * load,
+                credit: credit + f64::from(free) * utilization,
             };
 
             while let Some(next) = day.next_task(&pending, &tasks) {
@@ -168,32 +174,39 @@ fn recurring(
     date: Date,
     study_days: u32,
 ) -> Vec<Task> {
-    let daily = plan.calendar().minutes_per_day(plan.weekly().minutes());
-    let left = plan.days_left(date);
-    let length = plan.days_left(plan.start);
+    let daily_minutes = plan.calendar().minutes_per_day(plan.weekly().minutes());
+    let days_left = plan.days_left(date);
+    let plan_days = plan.days_left(plan.start);
     let task = |kind, name, minutes| Task::new(date, kind, name, minutes);
 
     let mut tasks = Vec::new();
-    let interval = (REVIEW_MINUTES * 100).div_ceil((daily * REVIEW_PERCENT).max(1));
+    let interval = (REVIEW_MINUTES * 100).div_ceil((daily_minutes * REVIEW_PERCENT).max(1));
     let is_review_day = (study_days - 1).is_multiple_of(interval);
-    let is_due = left == 1 || (is_review_day && length - left >= DAYS_BEFORE_FIRST_REVIEW);
-    if is_due && (date > planner.today || !planner.progress.done.is_empty()) {
+    let have_reviews_begun = plan_days - days_left >= DAYS_BEFORE_FIRST_REVIEW;
+    let is_due = days_left == 1 || (is_review_day && have_reviews_begun);
+    // By a future date, the learner will have passed something.
+    let has_something_to_review = date > planner.today || !planner.progress.done.is_empty();
+    if is_due && has_something_to_review {
         tasks.push(task(TaskKind::Review, None, REVIEW_MINUTES));
     }
 
     // The stories are written in the first half of the plan.
-    if left * 2 <= length.max(4) {
+    let is_second_half = days_left * 2 <= plan_days.max(4);
+    if is_second_half {
         let guide = planner.guide;
         let emphasis = guide.emphasis(plan.company.as_deref());
         let general = guide.plan.as_ref();
-        let has_general = general.is_some_and(|plan| !plan.rehearsal.is_empty());
-        let has_specific = emphasis.is_some_and(|emphasis| !emphasis.rehearsal.is_empty());
+        let has_general_advice = general.is_some_and(|plan| !plan.rehearsal.is_empty());
+        let has_company_advice = emphasis.is_some_and(|emphasis| !emphasis.rehearsal.is_empty());
 
-        let week = plan.calendar().days_per_week();
-        if has_general && study_days % week == 2 % week {
+        // The rehearsals are weekly, and the last ones are 2 and 5 study days before the interview.
+        let days_per_week = plan.calendar().days_per_week();
+        let is_weekly_from =
+            |days_before: u32| study_days % days_per_week == days_before % days_per_week;
+        if has_general_advice && is_weekly_from(2) {
             tasks.push(task(TaskKind::Rehearsal, None, REHEARSAL_MINUTES));
         }
-        if has_specific && study_days % week == 5 % week {
+        if has_company_advice && is_weekly_from(5) {
             let company = plan.company.as_deref();
             tasks.push(task(TaskKind::Rehearsal, company, REHEARSAL_MINUTES));
         }

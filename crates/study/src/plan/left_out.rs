@@ -37,17 +37,17 @@ pub fn left_out<'c>(
     guide: &Guide,
 ) -> Vec<LeftOut<'c>> {
     let ranking = Ranking::of_plan(course, guide, plan, progress);
-    let mut rest: Vec<&Exercise> = course.exercises().iter().collect();
-    rest.retain(|exercise| {
+    let mut ungrouped: Vec<&Exercise> = course.exercises().iter().collect();
+    ungrouped.retain(|exercise| {
         let name = &exercise.name;
         !(progress.is_done(name) || plan.includes(name) || course.is_warm_up(exercise))
     });
-    let skipped = rest
+    let skipped = ungrouped
         .extract_if(.., |exercise| progress.is_skipped(&exercise.name))
         .collect();
 
     let mut groups = Vec::new();
-    let mut add = |reason, kind, exercises| {
+    let mut add_group = |reason, kind, exercises| {
         groups.push(LeftOut {
             reason,
             kind,
@@ -60,19 +60,28 @@ pub fn left_out<'c>(
         (TaskKind::Design, [ranking.design, ranking.sql].concat()),
         (TaskKind::Behavioral, ranking.behavioral),
     ] {
-        let exercises = ranked.iter().filter_map(|exercise| {
-            let at = rest.iter().position(|other| other.name == exercise.name)?;
-            Some(rest.remove(at))
-        });
-        add(Reason::NoTime, Some(kind), exercises.collect());
+        let mut exercises = Vec::new();
+        for exercise in ranked {
+            if let Some(index) = ungrouped
+                .iter()
+                .position(|other| other.name == exercise.name)
+            {
+                exercises.push(ungrouped.remove(index));
+            }
+        }
+        add_group(Reason::NoTime, Some(kind), exercises);
     }
 
-    let others = ranking.in_other_languages;
-    let needs_rust = |exercise: &&Exercise| others.iter().any(|other| other.name == exercise.name);
-    let (in_rust, rest) = rest.into_iter().partition(needs_rust);
-    add(Reason::NeedsRust, None, in_rust);
-    add(Reason::Skipped, None, skipped);
-    add(Reason::OutOfScope, None, rest);
+    let in_other_languages = ranking.in_other_languages;
+    let needs_rust = |exercise: &&Exercise| {
+        in_other_languages
+            .iter()
+            .any(|other| other.name == exercise.name)
+    };
+    let (in_rust, out_of_scope) = ungrouped.into_iter().partition(needs_rust);
+    add_group(Reason::NeedsRust, None, in_rust);
+    add_group(Reason::Skipped, None, skipped);
+    add_group(Reason::OutOfScope, None, out_of_scope);
 
     groups.retain(|group| !group.exercises.is_empty());
     groups

@@ -37,8 +37,8 @@ pub(super) fn teaching_order<'c>(
             .any(|round| round.contains(&exercise.name))
     };
     let (rounds, mut ordered): (Vec<_>, Vec<_>) = ordered.into_iter().partition(is_round);
-    let middle = (ordered.len() * 2).div_ceil(3);
-    ordered.splice(middle..middle, rounds);
+    let first_pass_end = (ordered.len() * 2).div_ceil(3);
+    ordered.splice(first_pass_end..first_pass_end, rounds);
     ordered
 }
 
@@ -82,6 +82,7 @@ impl<'r, 'c> Sorter<'r, 'c> {
         ordered
     }
 
+    /// Orders coding problems by pass, then by pattern, and then from easy to hard.
     fn by_pattern(&self, guide: &Guide, coding: &Syllabus) -> Vec<&'c Exercise> {
         let patterns = checklist_items(self.course, guide, coding);
         let groups: Vec<usize> = self
@@ -97,16 +98,16 @@ impl<'r, 'c> Sorter<'r, 'c> {
             let difficulty = exercise.difficulty;
 
             // An easier problem is a stepping stone, so it never follows a harder one.
-            let leads_in = (0..self.first_pass)
+            let is_stepping_stone = (0..self.first_pass)
                 .any(|index| groups[index] == group && self.ranked[index].difficulty > difficulty);
             let is_essential = coding.exercises.contains(&exercise.name);
-            let can_wait = rank >= self.first_pass && !leads_in && !is_essential;
-            let is_later = can_wait || difficulty == Difficulty::Hard;
+            let can_wait = rank >= self.first_pass && !is_stepping_stone && !is_essential;
+            let is_in_second_pass = can_wait || difficulty == Difficulty::Hard;
 
             // Among equals, a classic comes before its variants.
             let is_classic = is_essential || coding.classics.contains(&exercise.name);
             (
-                is_later,
+                is_in_second_pass,
                 group,
                 difficulty,
                 !is_classic,
@@ -126,23 +127,26 @@ impl<'r, 'c> Sorter<'r, 'c> {
             .unwrap_or_else(|| self.position(exercise))
     }
 
+    /// Orders design exercises by pass, and then as the guide lists their sections.
     fn by_section(&self, design: &Syllabus) -> Vec<&'c Exercise> {
-        let essential = &design.sections;
+        let essential_ids = &design.sections;
 
         let mut ordered = self.ranked.to_vec();
         ordered.sort_by_cached_key(|exercise| {
             let section = self.course.section_of(exercise);
-            let listed =
-                section.and_then(|section| essential.iter().position(|id| *id == section.id));
+            let list_index = essential_ids
+                .iter()
+                .position(|id| section.is_some_and(|section| section.id == *id));
 
             // The mock interviews rely on the chapters of the essential sections.
-            let opens_section =
-                section.and_then(|section| section.exercises().next()) == Some(&exercise.name);
-            let is_later =
-                self.rank(exercise) >= self.first_pass && !(opens_section && listed.is_some());
+            let first_in_section = section.and_then(|section| section.exercises().next());
+            let opens_essential_section =
+                list_index.is_some() && first_in_section == Some(&exercise.name);
+            let is_in_second_pass =
+                self.rank(exercise) >= self.first_pass && !opens_essential_section;
             (
-                is_later,
-                listed.unwrap_or(essential.len()),
+                is_in_second_pass,
+                list_index.unwrap_or(essential_ids.len()),
                 self.position(exercise),
             )
         });

@@ -118,11 +118,13 @@ pub fn rank<'c>(
     };
     let design = ranker.design_syllabus(plan);
 
+    let equal_weight = |_: &Exercise| 1.0;
+    let behavioral = ranker.candidates(&plan.behavioral, equal_weight);
     let sql = plan.sql.get(&level).into_iter().flatten();
     let mut ranking = Ranking {
         coding: ranker.rank_coding(&plan.coding),
         design: ranker.rank_design(&design),
-        behavioral: pick_greedily(ranker.candidates(&plan.behavioral, |_| 1.0), true),
+        behavioral: pick_greedily(behavioral, SectionOrder::Sequential),
         sql: sql.filter_map(|name| course.exercise(name)).collect(),
         reading: Vec::new(),
         further_reading: Vec::new(),
@@ -192,20 +194,20 @@ impl<'c> Ranker<'_, 'c> {
             design.sections.extend(emphasis.sections.iter().cloned());
         }
         if !self.has_design_exercises() {
-            let more = plan.design_without_rust.clone();
-            design.topics.extend(more.topics);
-            design.sections.extend(more.sections);
-            design.exercises.extend(more.exercises);
+            let substitutes = plan.design_without_rust.clone();
+            design.topics.extend(substitutes.topics);
+            design.sections.extend(substitutes.sections);
+            design.exercises.extend(substitutes.exercises);
         }
 
         // A company's topics are system design material, unless they serve another kind of interview.
         for id in self.company_topics() {
-            let serves_another = course.exercises().iter().any(|exercise| {
+            let serves_other_interview = course.exercises().iter().any(|exercise| {
                 course.topic(exercise).id == *id
                     && (includes(course, &plan.coding, exercise)
                         || includes(course, &plan.behavioral, exercise))
             });
-            if !serves_another {
+            if !serves_other_interview {
                 design.topics.push(id.clone());
             }
         }
@@ -221,7 +223,11 @@ impl<'c> Ranker<'_, 'c> {
             let is_second = prefers_another && self.learner.version_of(exercise) == Some(base);
             coding_fit(self.level, exercise.difficulty) * factor_if(is_second, SECOND_LANGUAGE)
         });
-        with_hard_problems(pick_greedily(candidates, false), coding, self.level)
+        with_hard_problems(
+            pick_greedily(candidates, SectionOrder::Any),
+            coding,
+            self.level,
+        )
     }
 
     fn rank_design(&self, design: &Syllabus) -> Vec<&'c Exercise> {
@@ -235,7 +241,7 @@ impl<'c> Ranker<'_, 'c> {
                 * factor_if(is_emphasized, EMPHASIZED)
                 * factor_if(!is_essential(course, design, exercise), SUPPLEMENTARY)
         });
-        pick_greedily(candidates, true)
+        pick_greedily(candidates, SectionOrder::Sequential)
     }
 
     /// Returns the material's exercises in course order, with their base values.
@@ -257,14 +263,15 @@ impl<'c> Ranker<'_, 'c> {
 
         let mut candidates = Vec::new();
         for exercise in exercises {
-            let is_tagged = exercise
+            let has_company_tag = exercise
                 .companies
                 .iter()
                 .any(|tag| Some(&**tag) == self.company);
+            // An exercise that is longer than usual loses value, but a shorter one gains none.
             let brevity = f64::from(TYPICAL_MINUTES) / f64::from(exercise.minutes.max(1));
             let value = weight(exercise)
                 * brevity.min(1.0).sqrt()
-                * factor_if(is_tagged, EMPHASIZED)
+                * factor_if(has_company_tag, EMPHASIZED)
                 * importance(course, material, exercise);
 
             let counts_toward =
@@ -345,19 +352,23 @@ fn with_hard_problems<'c>(
     };
 
     let is_hard = |exercise: &Exercise| exercise.difficulty == Difficulty::Hard;
-    let fame = |exercise: &Exercise| {
-        let mut known = material.exercises.iter().chain(&material.classics);
-        let at = known.position(|name| *name == exercise.name);
-        at.unwrap_or(usize::MAX)
+    let popularity_rank = |exercise: &Exercise| {
+        let mut best_known = material.exercises.iter().chain(&material.classics);
+        let rank = best_known.position(|name| *name == exercise.name);
+        rank.unwrap_or(usize::MAX)
     };
 
     for end in (stretch..ranked.len()).step_by(stretch) {
-        if ranked[end - stretch..end].iter().any(|it| is_hard(it)) {
+        let has_hard_problem = ranked[end - stretch..end].iter().any(|it| is_hard(it));
+        if has_hard_problem {
             continue;
         }
-        let hard = (end..ranked.len()).filter(|at| is_hard(ranked[*at]));
-        if let Some(at) = hard.min_by_key(|at| fame(ranked[*at])) {
-            ranked[end - 1..=at].rotate_right(1);
+
+        let later_hard = (end..ranked.len()).filter(|index| is_hard(ranked[*index]));
+        if let Some(index) = later_hard.min_by_key(|index| popularity_rank(ranked[*index])) {
+            // It becomes the last problem of this stretch.
+            let problem = ranked.remove(index);
+            ranked.insert(end - 1, problem);
         }
     }
     ranked
@@ -445,47 +456,68 @@ fn first_taught(course: &Course, exercise: &Exercise) -> Option<Level> {
     })
 }
 
-/// Orders the candidates, which must be in course order. If `sequential` is set, each exercise
-/// builds on the ones before it in its section and is never ranked above them.
-fn pick_greedily(mut left: Vec<Candidate<'_>>, sequential: bool) -> Vec<&Exercise> {
+/// How the exercises of one section may be ranked.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum SectionOrder {
+    Any,
+    /// Each exercise builds on the ones before it and is never ranked above them.
+    Sequential,
+}
+
+/// Ranks the candidates by repeatedly picking the most valuable one. A pick lowers the value of the others
+/// in its section and on its checklist items. The candidates must be in course order.
+fn pick_greedily(mut candidates: Vec<Candidate<'_>>, order: SectionOrder) -> Vec<&Exercise> {
     /// The extra value of an exercise for a checklist item that has no exercise yet.
     const UNCOVERED_ITEM: f64 = 1.5;
     /// The extra value of an exercise that is on a checklist at all.
     const ON_CHECKLIST: f64 = 0.3;
 
     // How much each earlier pick from the same section counts against an exercise.
-    let repeat_penalty = if sequential { 1.0 } else { 0.5 };
-    let mut by_section: HashMap<Option<&str>, f64> = HashMap::new();
-    let mut by_item: HashMap<usize, f64> = HashMap::new();
+    let repeat_penalty = match order {
+        SectionOrder::Any => 0.5,
+        SectionOrder::Sequential => 1.0,
+    };
+    let mut picks_by_section: HashMap<Option<&str>, f64> = HashMap::new();
+    let mut picks_by_item: HashMap<usize, f64> = HashMap::new();
     let mut ranked = Vec::new();
 
     loop {
         let value = |candidate: &Candidate<'_>| {
-            let repeats = by_section.get(&candidate.section_id).unwrap_or(&0.0);
-            let novelty = candidate.items.iter().map(|item| {
-                ON_CHECKLIST + UNCOVERED_ITEM / (1.0 + by_item.get(item).unwrap_or(&0.0))
-            });
-            candidate.value * (1.0 + novelty.fold(0.0, f64::max)) / (1.0 + repeat_penalty * repeats)
-        };
-        let is_ready = |at: &usize| {
-            let section = left[*at].section_id;
-            !sequential || *at == 0 || section.is_none() || left[at - 1].section_id != section
+            let mut bonus: f64 = 0.0;
+            for item in &candidate.items {
+                let picks = picks_by_item.get(item).unwrap_or(&0.0);
+                bonus = bonus.max(ON_CHECKLIST + UNCOVERED_ITEM / (1.0 + picks));
+            }
+
+            let repeats = picks_by_section.get(&candidate.section_id).unwrap_or(&0.0);
+            candidate.value * (1.0 + bonus) / (1.0 + repeat_penalty * repeats)
         };
 
-        // `max_by` returns the last of equal values, so reversing breaks ties by course order.
-        let values = (0..left.len()).rev().filter(is_ready);
-        let best = values
-            .map(|at| (at, value(&left[at])))
-            .max_by(|one, other| one.1.total_cmp(&other.1));
-        let Some((at, _)) = best else {
+        let mut best: Option<(usize, f64)> = None;
+        let mut previous_section = None;
+        for (index, candidate) in candidates.iter().enumerate() {
+            let has_predecessor =
+                previous_section.is_some() && candidate.section_id == previous_section;
+            previous_section = candidate.section_id;
+            if order == SectionOrder::Sequential && has_predecessor {
+                continue;
+            }
+
+            // Among equal values, the earliest in the course wins.
+            let value = value(candidate);
+            if best.is_none_or(|(_, best_value)| value.total_cmp(&best_value).is_gt()) {
+                best = Some((index, value));
+            }
+        }
+        let Some((best_index, _)) = best else {
             return ranked;
         };
 
-        let picked = left.remove(at);
-        *by_section.entry(picked.section_id).or_default() += 1.0;
-        for item in picked.items {
-            *by_item.entry(item).or_default() += 1.0;
+        let pick = candidates.remove(best_index);
+        *picks_by_section.entry(pick.section_id).or_default() += 1.0;
+        for item in pick.items {
+            *picks_by_item.entry(item).or_default() += 1.0;
         }
-        ranked.push(picked.exercise);
+        ranked.push(pick.exercise);
     }
 }

@@ -24,16 +24,14 @@ pub(super) fn retries(planner: &Planner<'_>, plan: &InterviewPlan) -> Vec<Task> 
         for exercise in mock.failed.iter().filter_map(|name| course.exercise(name)) {
             let name = &exercise.name;
             let pass = progress.done.get(name);
-            let is_settled = pass.is_some_and(|pass| pass.at > mock.ended);
-            let is_listed = tasks.iter().any(|task| task.name.as_ref() == Some(name));
-            if is_settled
-                || is_listed
-                || progress.is_skipped(name)
-                || !is_in_language(progress, exercise)
-            {
+            let has_passed_since = pass.is_some_and(|pass| pass.at > mock.ended);
+            let has_task = tasks.iter().any(|task| task.name.as_ref() == Some(name));
+            let is_excluded = progress.is_skipped(name) || !is_in_language(progress, exercise);
+            if has_passed_since || has_task || is_excluded {
                 continue;
             }
 
+            // If no day is free, the last one takes several retries.
             let free_day = days
                 .iter()
                 .copied()

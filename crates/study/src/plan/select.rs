@@ -57,33 +57,34 @@ pub(super) fn select(
     let ranking = Ranking::of_plan(course, guide, plan, planner.progress);
     let material = Material::new(planner, plan, &ranking);
 
-    let mut read = read_sections(planner, plan);
-    let company_chapter = guide
-        .emphasis(plan.company.as_deref())
-        .and_then(|emphasis| course.section(emphasis.chapter.as_ref()?))
-        .map(|(_, section)| section)
-        .filter(|section| !read.contains(&section.id));
-    read.extend(company_chapter.map(|section| section.id.clone()));
+    // The company's chapter is added last, so its time is set aside first.
+    let mut read_ids = read_sections(planner, plan);
+    let company_chapter = unread_company_chapter(planner, plan, &read_ids);
+    let mut minutes_left = minutes;
+    if let Some(section) = company_chapter {
+        read_ids.insert(section.id.clone());
+        minutes_left = minutes.saturating_sub(section.minutes);
+    }
 
     let mut selection = Selection {
         planner,
         plan,
         completed,
         tasks: Vec::new(),
-        left: minutes.saturating_sub(company_chapter.map_or(0, |section| section.minutes)),
-        read: read.clone(),
+        minutes_left,
+        read: read_ids.clone(),
     };
-    let total = minutes + completed.iter().map(|task| task.minutes).sum::<u32>();
+    let total_minutes = minutes + completed.iter().map(|task| task.minutes).sum::<u32>();
 
-    selection.choose_basics(&material, total);
-    let mut placed = selection.mocks(total);
-    selection.choose_other_rounds(&material, total);
+    selection.choose_basics(&material, total_minutes);
+    let mut placed = selection.choose_mocks(total_minutes);
+    selection.choose_other_rounds(&material, total_minutes);
     selection.choose_design(&material);
-    selection.use_spare_time(&material, total);
+    selection.use_spare_time(&material, total_minutes);
     placed.extend(selection.arrange(&material));
 
     // Each chapter goes with the first task that needs it in the final order.
-    selection.read = read;
+    selection.read = read_ids;
     let mut tasks = selection.in_order(placed);
     if let Some(section) = company_chapter {
         start_with_chapter(&mut tasks, section);
@@ -102,6 +103,20 @@ fn read_sections(planner: &Planner<'_>, plan: &InterviewPlan) -> HashSet<String>
         .map(|section| section.id.clone())
         .chain(plan.read.iter().cloned())
         .collect()
+}
+
+/// Returns the chapter about the plan's company, unless it is among `read_ids`.
+fn unread_company_chapter<'c>(
+    planner: &Planner<'c>,
+    plan: &InterviewPlan,
+    read_ids: &HashSet<String>,
+) -> Option<&'c Section> {
+    let emphasis = planner.guide.emphasis(plan.company.as_deref())?;
+    let (_, section) = planner.course.section(emphasis.chapter.as_ref()?)?;
+    if read_ids.contains(&section.id) {
+        return None;
+    }
+    Some(section)
 }
 
 /// The company's chapter comes first, because it says what the rest of the plan prepares for.
@@ -133,6 +148,7 @@ impl<'a> Material<'a> {
             .iter()
             .copied()
             .partition(|exercise| exercise.is_practical());
+        // Capacity sheets stand in for the design exercises that a language lacks.
         let sheets = if planner.progress.languages.base().has_design_exercises() {
             Vec::new()
         } else {
@@ -176,6 +192,13 @@ fn in_sittings(position: f64, task: Task) -> Vec<Placed> {
     (0..sittings).map(place).collect()
 }
 
+/// Returns the position of a mock interview in the plan. The first one comes early enough to reveal weak
+/// spots, and they become more frequent toward the end.
+fn mock_position(index: u32, count: u32) -> f64 {
+    let share = (f64::from(index) + 0.5) / (f64::from(count) - 0.5);
+    0.05 + 0.95 * share.powf(0.7)
+}
+
 fn names<'c>(exercises: &[&'c Exercise]) -> Vec<&'c str> {
     exercises.iter().map(|it| it.name.as_str()).collect()
 }
@@ -214,7 +237,7 @@ struct Selection<'a> {
     /// The tasks chosen so far.
     tasks: Vec<Task>,
     /// The minutes that are still free.
-    left: u32,
+    minutes_left: u32,
     /// The sections whose chapters are already accounted for.
     read: HashSet<String>,
 }
@@ -239,12 +262,12 @@ impl Selection<'_> {
 
     /// Adds SQL and, above the junior level, the guide's other rounds and practical problems.
     fn choose_other_rounds(&mut self, material: &Material<'_>, total: u32) {
-        self.sql(&names(&material.ranking.sql), total * SQL_PERCENT / 100);
+        self.choose_sql(&names(&material.ranking.sql), total * SQL_PERCENT / 100);
         if self.plan.level <= Level::Junior {
             return;
         }
 
-        self.rounds(material.ranking, total * MAX_ROUNDS_PERCENT / 100);
+        self.choose_rounds(material.ranking, total * MAX_ROUNDS_PERCENT / 100);
         if total >= SECOND_PRACTICAL_MINUTES {
             let mut practical = names(&material.practical);
             practical.truncate(2);
@@ -255,10 +278,12 @@ impl Selection<'_> {
     /// Fills system design's share of the time with exercises, capacity sheets and chapters.
     fn choose_design(&mut self, material: &Material<'_>) {
         let planner = self.planner;
-        let shared = self.left + self.spent(TaskKind::Coding) + self.spent_on_design();
-        let minutes = shared * (100 - self.coding_percent()) / 100;
+        let coding_and_design_minutes =
+            self.minutes_left + self.spent(TaskKind::Coding) + self.spent_on_design();
+        let design_minutes = coding_and_design_minutes * (100 - self.coding_percent()) / 100;
         let exercises = names(&material.ranking.design);
 
+        // The exercises that the learner's skills require get the first share.
         let all_required = required_exercises(
             planner.course,
             planner.guide,
@@ -267,12 +292,12 @@ impl Selection<'_> {
         );
         let mut required = exercises.clone();
         required.retain(|name| all_required.contains(name));
-        let free = minutes.saturating_sub(self.spent_on_design());
-        let for_required = self.spent(TaskKind::Design) + free * REQUIRED_PERCENT / 100;
-        self.fill(TaskKind::Design, &required, for_required);
+        let free_minutes = design_minutes.saturating_sub(self.spent_on_design());
+        let required_limit = self.spent(TaskKind::Design) + free_minutes * REQUIRED_PERCENT / 100;
+        self.fill(TaskKind::Design, &required, required_limit);
 
         if !planner.progress.languages.base().has_design_exercises() {
-            let share = |percent: u32| minutes * percent / 100;
+            let share = |percent: u32| design_minutes * percent / 100;
             self.fill(
                 TaskKind::CapacitySheet,
                 &material.sheets,
@@ -281,14 +306,14 @@ impl Selection<'_> {
             self.fill(TaskKind::Design, &exercises, share(EXERCISE_PERCENT));
         }
 
-        let for_reading = self.design_limit(TaskKind::Reading, minutes);
+        let reading_limit = self.design_limit(TaskKind::Reading, design_minutes);
         self.fill(
             TaskKind::Reading,
             material.essential_chapters(),
-            for_reading,
+            reading_limit,
         );
-        let for_exercises = self.design_limit(TaskKind::Design, minutes);
-        self.fill(TaskKind::Design, &exercises, for_exercises);
+        let exercise_limit = self.design_limit(TaskKind::Design, design_minutes);
+        self.fill(TaskKind::Design, &exercises, exercise_limit);
     }
 
     /// Lets each kind use the time that the others have no material for. Coding goes first.
@@ -299,13 +324,14 @@ impl Selection<'_> {
         self.fill(TaskKind::CapacitySheet, &material.sheets, total);
         self.fill(TaskKind::Design, &names(&ranking.sql), total);
 
-        if self.left >= MIN_SPARE_MINUTES {
+        if self.minutes_left >= MIN_SPARE_MINUTES {
             self.fill(TaskKind::Reading, &material.chapters, total);
         }
         self.fill(TaskKind::Reading, material.essential_chapters(), total);
     }
 
-    /// Gives each chosen task, apart from the mock interviews, its position in the plan.
+    /// Gives each chosen task, apart from the mock interviews, its position in the plan. Each kind
+    /// is spread over a span, where 0 is the start of the plan and 1 is the interview.
     fn arrange(&self, material: &Material<'_>) -> Vec<Placed> {
         let ranking = material.ranking;
 
@@ -320,13 +346,8 @@ impl Selection<'_> {
         // Design exercises bring their own chapters and teach the basics, so the other chapters can wait.
         let mut chapters = material.chapters.clone();
         let mut reading_from = 0.0;
-        if self
-            .planner
-            .progress
-            .languages
-            .base()
-            .has_design_exercises()
-        {
+        let language = self.planner.progress.languages.base();
+        if language.has_design_exercises() {
             reading_from = 0.3;
             chapters.retain(|id| !self.has_exercise_in(id));
         }
@@ -399,32 +420,34 @@ impl Selection<'_> {
     fn fill(&mut self, kind: TaskKind, ranked: &[&str], limit: u32) {
         let progress = self.planner.progress;
         for &name in ranked {
-            let is_same = |task: &Task| {
+            let is_same_task = |task: &Task| {
                 let is_alike = task.kind == kind || (task.kind.is_exercise() && kind.is_exercise());
                 is_alike && task.name.as_deref() == Some(name)
             };
-            let is_settled = match kind {
+            let is_done_or_skipped = match kind {
                 TaskKind::Reading => false,
                 TaskKind::CapacitySheet => progress.capacity_sheets.contains_key(name),
                 _ => progress.is_done(name) || progress.is_skipped(name),
             };
-            if is_settled || self.all().any(is_same) {
+            let is_planned = self.all().any(is_same_task);
+            if is_done_or_skipped || is_planned {
                 continue;
             }
 
             let task = self.task(kind, Some(name));
-            if task.minutes > self.left.min(limit.saturating_sub(self.spent(kind))) {
+            let minutes_left_for_kind = limit.saturating_sub(self.spent(kind));
+            if task.minutes > self.minutes_left.min(minutes_left_for_kind) {
                 return;
             }
 
-            self.left -= task.minutes;
+            self.minutes_left -= task.minutes;
             self.read.extend(task.chapters.iter().cloned());
             self.tasks.push(task);
         }
     }
 
     /// Adds SQL exercises until they take `share` minutes. They count as system design.
-    fn sql(&mut self, names: &[&str], share: u32) {
+    fn choose_sql(&mut self, names: &[&str], share: u32) {
         let kind = TaskKind::Design;
         for at in 0..names.len() {
             let planned = names.iter().filter_map(|it| self.find(kind, it));
@@ -440,7 +463,7 @@ impl Selection<'_> {
 
     /// Adds one exercise for each of the guide's rounds that the plan doesn't have yet, as long as
     /// they take at most `limit` minutes together.
-    fn rounds(&mut self, ranking: &Ranking<'_>, limit: u32) {
+    fn choose_rounds(&mut self, ranking: &Ranking<'_>, limit: u32) {
         let Planner {
             guide, progress, ..
         } = self.planner;
@@ -448,31 +471,32 @@ impl Selection<'_> {
             return;
         };
 
-        let floor = self.left.saturating_sub(limit);
+        let reserved_minutes = self.minutes_left.saturating_sub(limit);
+        let short_enough = limit * ROUND_PERCENT / MAX_ROUNDS_PERCENT;
+
         for (kind, material, ranked) in [
             (TaskKind::Coding, &plan.coding, &ranking.coding),
             (TaskKind::Design, &plan.design, &ranking.design),
         ] {
             for round in &material.rounds {
-                if round
-                    .iter()
-                    .any(|name| self.all().any(|task| task.exercise() == Some(name)))
-                {
+                let is_planned =
+                    |name: &String| self.all().any(|task| task.exercise() == Some(name));
+                if round.iter().any(is_planned) {
                     continue;
                 }
 
-                let is_open = |name: &&String| {
-                    !(progress.is_done(name) || progress.is_skipped(name))
-                        && ranked.iter().any(|exercise| exercise.name == **name)
+                let is_candidate = |name: &&String| {
+                    let is_ranked = ranked.iter().any(|exercise| exercise.name == **name);
+                    is_ranked && !progress.is_done(name) && !progress.is_skipped(name)
                 };
                 // The first one that is short enough for this plan, or else the shortest.
-                let short_enough = limit * ROUND_PERCENT / MAX_ROUNDS_PERCENT;
-                let length = |name: &&String| {
+                let excess_minutes = |name: &&String| {
                     let exercise = self.planner.course.exercise(name)?;
-                    Some(exercise.minutes.max(short_enough))
+                    Some(exercise.minutes.saturating_sub(short_enough))
                 };
-                if let Some(name) = round.iter().filter(is_open).min_by_key(length) {
-                    self.fill(kind, &[name], self.spent(kind) + self.left - floor);
+                if let Some(name) = round.iter().filter(is_candidate).min_by_key(excess_minutes) {
+                    let available = self.minutes_left - reserved_minutes;
+                    self.fill(kind, &[name], self.spent(kind) + available);
                 }
             }
         }
@@ -486,11 +510,9 @@ impl Selection<'_> {
         let mut section_ids = Vec::new();
         if let Some(exercise) = task.exercise().and_then(|name| course.exercise(name)) {
             task.minutes = self.planner.minutes(kind, exercise);
-            section_ids.extend(
-                course
-                    .section_of(exercise)
-                    .map(|section| section.id.as_str()),
-            );
+            if let Some(section) = course.section_of(exercise) {
+                section_ids.push(section.id.as_str());
+            }
         } else if kind == TaskKind::Reading {
             section_ids.extend(name);
         } else {
@@ -556,14 +578,19 @@ impl Selection<'_> {
         task
     }
 
-    /// Chooses the mock interviews. The first one comes early enough to reveal weak spots, and they
-    /// become more frequent toward the end.
-    fn mocks(&mut self, total: u32) -> Vec<Placed> {
-        let days = self.plan.calendar().days_before(self.plan.until).len() as u32;
+    /// Returns how many mock interviews a plan of `total` minutes has.
+    fn mock_count(&self, total: u32) -> u32 {
+        let usual_count = total * MOCK_PERCENT / 100 / MOCK_MINUTES;
         // Even a short plan gets one of each kind, as long as they take less than half of it.
-        let at_least = (total / 2 / MOCK_MINUTES).min(2);
-        let count = (total * MOCK_PERCENT / 100 / MOCK_MINUTES).max(at_least);
-        let count = count.min(days.saturating_sub(1));
+        let min_count = (total / 2 / MOCK_MINUTES).min(2);
+
+        let days = self.plan.calendar().days_before(self.plan.until).len() as u32;
+        usual_count.max(min_count).min(days.saturating_sub(1))
+    }
+
+    /// Chooses and places the mock interviews. Every second or third one is about system design.
+    fn choose_mocks(&mut self, total: u32) -> Vec<Placed> {
+        let count = self.mock_count(total);
 
         let mut designs = design_order(self.planner, self.plan).into_iter().cycle();
         let design_every = if self.plan.level == Level::Junior {
@@ -576,7 +603,7 @@ impl Selection<'_> {
         } = self.planner;
         let has_problems = problem_language(course, &progress.languages).is_some();
 
-        let mut done: Vec<&Task> = self.completed.iter().collect();
+        let mut unmatched_tasks: Vec<&Task> = self.completed.iter().collect();
         let mut placed = Vec::new();
         for number in 0..count {
             let is_design = number % design_every == 1;
@@ -587,20 +614,20 @@ impl Selection<'_> {
                 None => continue,
             };
 
-            let is_same = |done: &&Task| done.kind == task.kind && done.name == task.name;
-            if let Some(at) = done.iter().position(is_same) {
-                done.remove(at);
+            // Each completed mock interview stands for one planned one.
+            let is_same = |other: &&Task| other.kind == task.kind && other.name == task.name;
+            if let Some(index) = unmatched_tasks.iter().position(is_same) {
+                unmatched_tasks.remove(index);
                 continue;
             }
 
-            let Some(left) = self.left.checked_sub(task.minutes) else {
+            if task.minutes > self.minutes_left {
                 break;
-            };
-            self.left = left;
+            }
+            self.minutes_left -= task.minutes;
             self.read.extend(task.chapters.iter().cloned());
 
-            let share = (f64::from(number) + 0.5) / (f64::from(count) - 0.5);
-            placed.push((0.05 + 0.95 * share.powf(0.7), task));
+            placed.push((mock_position(number, count), task));
         }
         placed
     }
@@ -625,15 +652,16 @@ impl Selection<'_> {
                 task.minutes
             }
         };
-        let total = f64::from(tasks.clone().map(length).sum::<u32>().max(1));
-        let mut before = 0;
+        let total_length = f64::from(tasks.clone().map(length).sum::<u32>().max(1));
+
+        let mut length_so_far = 0;
         let mut placed = Vec::new();
         for task in tasks {
             if !self.completed.contains(task) {
-                let position = from + (to - from) * f64::from(before) / total;
+                let position = from + (to - from) * f64::from(length_so_far) / total_length;
                 placed.push((position, task.clone()));
             }
-            before += length(task);
+            length_so_far += length(task);
         }
         placed
     }

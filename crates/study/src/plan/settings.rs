@@ -55,9 +55,9 @@ impl Settings {
         }
 
         let today = today();
-        let known = progress.active_interview_plan(today);
-        let until = self.until.or(known.map(|plan| plan.until));
-        let hours = self.hours.or(known.map(InterviewPlan::weekly));
+        let active_plan = progress.active_interview_plan(today);
+        let until = self.until.or(active_plan.map(|plan| plan.until));
+        let hours = self.hours.or(active_plan.map(InterviewPlan::weekly));
         let (Some(until), Some(hours)) = (until, hours) else {
             return Err(UsageError(format!(
                 "a new plan needs the date of the interview and your hours per week, as in {}",
@@ -67,7 +67,7 @@ impl Settings {
         Self::check_date(until)?;
 
         let company = match self.company.as_deref().map(str::to_lowercase) {
-            None => known.and_then(|plan| plan.company.clone()),
+            None => active_plan.and_then(|plan| plan.company.clone()),
             Some(name) if name == NO_COMPANY => None,
             Some(name) if guide.company(&name).is_some() => Some(name),
             Some(name) => {
@@ -76,9 +76,10 @@ impl Settings {
             }
         };
 
-        let mut plan = known.cloned().unwrap_or_else(|| {
-            InterviewPlan::new(today, until, hours.whole, Level::of_roadmap(roadmap))
-        });
+        let mut plan = match active_plan {
+            Some(plan) => plan.clone(),
+            None => InterviewPlan::new(today, until, hours.whole, Level::of_roadmap(roadmap)),
+        };
         if let Some(name) = &self.level {
             plan.level = level(guide, company.as_deref(), name)?;
         }
@@ -98,7 +99,7 @@ impl Settings {
         Ok(Some(InterviewPlan {
             until,
             hours: hours.whole,
-            extra_minutes: Some(hours.extra_minutes).filter(|minutes| *minutes > 0),
+            extra_minutes: (hours.extra_minutes > 0).then_some(hours.extra_minutes),
             company,
             adjustment: None,
             ..plan

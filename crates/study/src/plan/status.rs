@@ -35,39 +35,23 @@ impl<'p> Status<'p> {
         mocks: &[FinishedMock],
         today: Date,
     ) -> Self {
-        let zone = TimeZone::system();
-        let mut unmatched: Vec<&FinishedMock> = mocks.iter().collect();
         let first_day = plan.first_day();
-        unmatched.retain(|mock| mock.attempted && mock.date >= first_day);
+        let mut unmatched_mocks: Vec<&FinishedMock> = mocks.iter().collect();
+        unmatched_mocks.retain(|mock| mock.attempted && mock.date >= first_day);
 
-        let completed = plan.tasks.iter().map(|task| {
-            if task.kind.is_mock() {
-                let index = unmatched.iter().position(|mock| mock.design == task.name)?;
-                return Some(unmatched.remove(index).date);
-            }
-
-            let name = task.name.as_ref()?;
-            match task.kind {
-                TaskKind::Reading if plan.read.contains(name) => {
-                    Some(task.date.min(today).max(first_day))
-                }
-                TaskKind::Reading => None,
-                TaskKind::CapacitySheet => {
-                    let checked = progress.capacity_sheets.get(name)?;
-                    Some(*checked.clamp(&first_day, &task.date))
-                }
-                _ => {
-                    let pass = progress.done.get(task.exercise()?)?;
-                    // A review updates the time of the pass, but doesn't move the task. Only a wrong
-                    // clock puts a pass before the plan.
-                    Some(zone.to_datetime(pass.at).date().clamp(first_day, task.date))
-                }
-            }
-        });
+        let mut completed = Vec::new();
+        for task in &plan.tasks {
+            let date = if task.kind.is_mock() {
+                take_mock_for(task, &mut unmatched_mocks)
+            } else {
+                completion_date(task, plan, progress, today)
+            };
+            completed.push(date);
+        }
 
         Self {
             plan,
-            completed: completed.collect(),
+            completed,
             today,
         }
     }
@@ -132,6 +116,39 @@ impl fmt::Display for Status<'_> {
             (0, left, 0) => write!(f, "{left} left today"),
             (0, left, _) => write!(f, "{left} left, then a mock"),
             (missed, ..) => write!(f, "{missed} task{} behind", plural(missed)),
+        }
+    }
+}
+
+/// Removes the first mock interview that completes `task`, so that it counts only once, and returns its date.
+fn take_mock_for(task: &Task, mocks: &mut Vec<&FinishedMock>) -> Option<Date> {
+    let index = mocks.iter().position(|mock| mock.design == task.name)?;
+    Some(mocks.remove(index).date)
+}
+
+/// Returns the day on which a task other than a mock interview counts as completed, if it is.
+fn completion_date(
+    task: &Task,
+    plan: &InterviewPlan,
+    progress: &Progress,
+    today: Date,
+) -> Option<Date> {
+    let name = task.name.as_ref()?;
+    let first_day = plan.first_day();
+
+    match task.kind {
+        TaskKind::Reading if plan.read.contains(name) => Some(task.date.min(today).max(first_day)),
+        TaskKind::Reading => None,
+        TaskKind::CapacitySheet => {
+            let checked_on = progress.capacity_sheets.get(name)?;
+            Some(*checked_on.clamp(&first_day, &task.date))
+        }
+        _ => {
+            let pass = progress.done.get(task.exercise()?)?;
+            let passed_on = TimeZone::system().to_datetime(pass.at).date();
+            // A review updates the time of the pass, but doesn't move the task. Only a wrong
+            // clock puts a pass before the plan.
+            Some(passed_on.clamp(first_day, task.date))
         }
     }
 }
