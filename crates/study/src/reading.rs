@@ -2,10 +2,9 @@
 //! [optional](is_optional) for this learner, and the reading that leads up to an exercise.
 
 use std::collections::HashSet;
-use std::mem;
 
 use backlings_course::language_tabs::{Passage, passages};
-use backlings_course::{Block, BlockStep, Course, Exercise, Language, Section};
+use backlings_course::{Block, BlockExercises, BlockStep, Course, Exercise, Language, Section};
 use backlings_progress::{InterviewPlan, Progress, Task, TaskKind};
 
 use super::inclusion::is_chapter_for;
@@ -48,57 +47,90 @@ impl<'c> Step<'c> {
 /// none of them is left.
 pub fn steps<'c>(course: &'c Course, progress: &Progress, roadmap: &str) -> Vec<BlockSteps<'c>> {
     let blocks = offered_blocks(course, progress, roadmap);
-    let mut covered: HashSet<&str> = blocks
-        .iter()
-        .flat_map(|block| &block.exercises)
-        .filter(|exercise| !is_optional(progress, exercise))
-        .filter_map(|exercise| Some(course.section_of(exercise)?.id.as_str()))
-        .collect();
-    let listed: HashSet<&str> = blocks
-        .iter()
-        .filter_map(|entry| entry.block)
-        .flat_map(|block| &block.steps)
-        .filter_map(BlockStep::chapter)
-        .collect();
+    let listed_chapters = listed_chapters(&blocks);
+    // A chapter appears only once, and a required exercise brings its own.
+    let mut covered_chapters = chapters_of_required_exercises(course, progress, &blocks);
 
     let mut block_steps = Vec::new();
     for entry in &blocks {
-        let mut candidates: Vec<_> = entry
-            .exercises
-            .iter()
-            .copied()
-            .map(Step::Exercise)
-            .collect();
-        if let Some(block) = entry.block {
-            insert_chapters(course, progress, block, &mut candidates);
-        }
-
         let mut steps = Vec::new();
-        for step in candidates {
-            if matches!(step, Step::Exercise(exercise) if !is_optional(progress, exercise)) {
-                steps.push(step);
-                continue;
-            }
-
-            // An optional exercise leaves only its chapter, unless that has a step of its own.
-            let Some(section) = step.section(course) else {
-                continue;
-            };
-            if matches!(step, Step::Exercise(_)) && listed.contains(&*section.id) {
-                continue;
-            }
-            if let Some(section) = useful_chapter(course, progress, &section.id)
-                && covered.insert(&section.id)
+        for step in candidate_steps(course, progress, entry) {
+            if let Step::Exercise(exercise) = step
+                && !is_optional(progress, exercise)
             {
+                steps.push(step);
+            } else if let Some(section) = chapter_to_read(course, progress, step, &listed_chapters)
+                && !covered_chapters.contains(section.id.as_str())
+            {
+                covered_chapters.insert(&section.id);
                 steps.push(Step::Reading(section));
             }
         }
+
         block_steps.push(BlockSteps {
             block: entry.block,
             steps,
         });
     }
     block_steps
+}
+
+/// Returns the IDs of the chapters that the blocks list as steps of their own.
+fn listed_chapters<'c>(blocks: &[BlockExercises<'c>]) -> HashSet<&'c str> {
+    blocks
+        .iter()
+        .filter_map(|entry| entry.block)
+        .flat_map(|block| &block.steps)
+        .filter_map(BlockStep::chapter)
+        .collect()
+}
+
+/// Returns the IDs of the chapters that have an exercise that isn't optional for the learner.
+fn chapters_of_required_exercises<'c>(
+    course: &'c Course,
+    progress: &Progress,
+    blocks: &[BlockExercises<'c>],
+) -> HashSet<&'c str> {
+    blocks
+        .iter()
+        .flat_map(|block| &block.exercises)
+        .filter(|exercise| !is_optional(progress, exercise))
+        .filter_map(|exercise| course.section_of(exercise))
+        .map(|section| section.id.as_str())
+        .collect()
+}
+
+/// Returns a block's exercises and chapters in order, whether or not they suit the learner.
+fn candidate_steps<'c>(
+    course: &'c Course,
+    progress: &Progress,
+    entry: &BlockExercises<'c>,
+) -> Vec<Step<'c>> {
+    let mut steps: Vec<_> = entry
+        .exercises
+        .iter()
+        .copied()
+        .map(Step::Exercise)
+        .collect();
+    if let Some(block) = entry.block {
+        insert_chapters(course, progress, block, &mut steps);
+    }
+    steps
+}
+
+/// Returns the chapter for a reading step or an optional exercise. An exercise leaves none if its chapter
+/// is listed as a step elsewhere.
+fn chapter_to_read<'c>(
+    course: &'c Course,
+    progress: &Progress,
+    step: Step<'c>,
+    listed_chapters: &HashSet<&str>,
+) -> Option<&'c Section> {
+    let id = step.section(course)?.id.as_str();
+    if matches!(step, Step::Exercise(_)) && listed_chapters.contains(id) {
+        return None;
+    }
+    useful_chapter(course, progress, id)
 }
 
 /// Returns a section if it has a chapter that suits the learner's languages.
@@ -136,22 +168,28 @@ fn insert_chapters<'c>(
             .collect()
     };
 
-    let position = |step: &Step<'c>| {
-        if block.steps.is_empty() {
-            let section = step.section(course)?;
-            return block.sections.iter().position(|id| *id == section.id);
-        }
-        block.steps.iter().position(|listed| match step {
-            Step::Exercise(it) => listed.exercise() == Some(&it.name),
-            Step::Reading(it) => listed.chapter() == Some(&it.id),
-        })
-    };
-
+    let position = |step: Step<'c>| position_in_block(course, block, step);
     for chapter in chapters.into_iter().map(Step::Reading) {
-        let own = position(&chapter);
-        let before = steps.iter().rposition(|it| position(it) < own);
-        steps.insert(before.map_or(0, |index| index + 1), chapter);
+        let chapter_position = position(chapter);
+        let predecessor = steps
+            .iter()
+            .rposition(|step| position(*step) < chapter_position);
+        let index = predecessor.map_or(0, |index| index + 1);
+        steps.insert(index, chapter);
     }
+}
+
+/// Returns the index of a step among those that a block lists, or of its section in a block of sections.
+fn position_in_block<'c>(course: &'c Course, block: &Block, step: Step<'c>) -> Option<usize> {
+    if block.steps.is_empty() {
+        let section = step.section(course)?;
+        return block.sections.iter().position(|id| *id == section.id);
+    }
+
+    block.steps.iter().position(|block_step| match step {
+        Step::Exercise(exercise) => block_step.exercise() == Some(&exercise.name),
+        Step::Reading(section) => block_step.chapter() == Some(&section.id),
+    })
 }
 
 /// Returns whether an exercise builds on a chapter, as opposed to merely following it. Either it
@@ -222,27 +260,39 @@ pub fn leading_to<'c>(
         return planned_before(course, plan, exercise);
     }
 
-    let mut unread = Vec::new();
-    let mut is_found = false;
-    let mut own = Vec::new();
+    // The learner doesn't stop at every exercise, and the chapters carry over to the next stop.
+    let is_stop = |it: &Exercise| !is_skipped(progress, it) && !comes_first(course, progress, it);
+    let is_to_read = |section: &Section| {
+        !progress.read.contains(&section.id) && !is_section_skipped(progress, section)
+    };
+
+    let mut chapters_before = Vec::new();
+    let mut chapters_after = Vec::new();
+    let mut has_reached_exercise = false;
     for step in own_steps(course, progress) {
         match step {
-            Step::Reading(section) if progress.read.contains(&section.id) => {}
-            Step::Reading(section) if is_section_skipped(progress, section) => {}
-            Step::Reading(section) => unread.push(section),
-            // The learner doesn't stop here, so the chapters carry over to the next exercise.
-            Step::Exercise(other)
-                if is_skipped(progress, other) || comes_first(course, progress, other) => {}
-            Step::Exercise(_) if is_found => return own,
-            Step::Exercise(other) => {
-                is_found = other.name == exercise.name;
-                own = mem::take(&mut unread);
+            Step::Reading(section) if is_to_read(section) => {
+                if has_reached_exercise {
+                    chapters_after.push(section);
+                } else {
+                    chapters_before.push(section);
+                }
             }
+            Step::Exercise(stop) if is_stop(stop) => {
+                if has_reached_exercise {
+                    return chapters_before;
+                }
+                has_reached_exercise = stop.name == exercise.name;
+                if !has_reached_exercise {
+                    chapters_before.clear();
+                }
+            }
+            Step::Reading(_) | Step::Exercise(_) => {}
         }
     }
 
-    if is_found {
-        [own, unread].concat()
+    if has_reached_exercise {
+        [chapters_before, chapters_after].concat()
     } else {
         Vec::new()
     }
@@ -274,20 +324,25 @@ pub fn language(
     section: &Section,
     exercise: Option<&Exercise>,
 ) -> Option<Language> {
-    if let Some(language) = exercise
-        .map(Exercise::language)
-        .filter(|it| *it != Language::Any)
+    if let Some(exercise) = exercise
+        && exercise.language() != Language::Any
     {
-        return Some(language);
+        return Some(exercise.language());
     }
+
     let has_exercises_only_in = |language: Language| {
         let exercises = section.core.iter().filter_map(|name| course.exercise(name));
         let mut versions = exercises.filter_map(|it| progress.languages.version_of(it));
         versions.all(|it| it == language || it == Language::Any)
     };
-    let first = Some(progress.languages.first()).filter(|it| has_passage_in(course, section, *it));
-    let mut candidates = first.into_iter().chain([progress.languages.base()]);
-    candidates.find(|it| has_exercises_only_in(*it))
+
+    let preferred = progress.languages.first();
+    if has_passage_in(course, section, preferred) && has_exercises_only_in(preferred) {
+        return Some(preferred);
+    }
+
+    let base = progress.languages.base();
+    has_exercises_only_in(base).then_some(base)
 }
 
 fn has_passage_in(course: &Course, section: &Section, language: Language) -> bool {
