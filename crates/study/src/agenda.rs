@@ -181,23 +181,27 @@ impl AgendaSources<'_> {
         let progress = self.progress;
         let reviews = Reviews::of(course, progress, self.activity, self.today);
         let tasks = self.pending_tasks(&reviews);
-        let due_tasks = tasks.iter().filter(|(task, _)| task.in_days == 0);
 
-        let mut mock = due_tasks.clone().find_map(|(task, _)| match &task.work {
-            Work::Mock(MockChoice::CapacitySheet { .. }) => None,
-            Work::Mock(mock) => Some(mock.clone()),
-            _ => None,
-        });
+        let mut mock = None;
+        let mut tasks_due = 0;
+        for (task, items_left) in tasks.iter().filter(|(task, _)| task.in_days == 0) {
+            if mock.is_none()
+                && let Work::Mock(choice) = &task.work
+                && !matches!(choice, MockChoice::CapacitySheet { .. })
+            {
+                mock = Some(choice.clone());
+            }
+            // A rehearsal is never ticked off, so it would be due all day.
+            if !matches!(task.work, Work::Rehearsal(_)) {
+                tasks_due += items_left;
+            }
+        }
         if mock.is_none() && self.guide.plan.is_some() {
             mock = self.coding_mock();
         }
 
-        // A rehearsal is never ticked off, so it would be due all day.
-        let tasks_due = due_tasks
-            .filter(|(task, _)| !matches!(task.work, Work::Rehearsal(_)))
-            .map(|(_, items)| items)
-            .sum();
-        let has_cards = !progress.done.is_empty() && !self.guide.terms.is_empty();
+        let can_take_quiz = !progress.done.is_empty() && !self.guide.terms.is_empty();
+        let has_cards = can_take_quiz || self.cards_due > 0;
 
         Agenda {
             today: self.today,
@@ -221,7 +225,7 @@ impl AgendaSources<'_> {
                 .upcoming
                 .first()
                 .map(|due| days(self.today, due.day)),
-            cards_due: (has_cards || self.cards_due > 0).then_some(self.cards_due),
+            cards_due: has_cards.then_some(self.cards_due),
             tasks_due,
             mock,
             tasks: tasks.into_iter().map(|(task, _)| task).collect(),
@@ -234,6 +238,8 @@ impl AgendaSources<'_> {
         (away >= BREAK_DAYS).then_some(away)
     }
 
+    /// Returns what the learner is working through: an interview plan, a week of the roadmap, or
+    /// nothing because the roadmap is finished.
     fn focus(&self) -> Focus {
         let course = self.course;
         let progress = self.progress;
@@ -265,21 +271,27 @@ impl AgendaSources<'_> {
         let Some(plan) = &self.plan else {
             return Vec::new();
         };
-        let pending = plan.tasks().filter(|(task, completed)| {
-            completed.is_none() && (!task.kind.is_recurring() || task.date == self.today)
-        });
-        let mut tasks: Vec<_> = pending
-            .filter_map(|(task, _)| {
-                let work = self.work(task, reviews)?;
-                let (work, minutes) = self.reading(task).unwrap_or((work, task.minutes));
-                let next = NextTask {
-                    work,
-                    minutes,
-                    in_days: days(self.today, task.date),
-                };
-                Some((next, plan.items_left(task)))
-            })
-            .collect();
+
+        let mut tasks = Vec::new();
+        for (task, completed) in plan.tasks() {
+            let recurs_on_another_day = task.kind.is_recurring() && task.date != self.today;
+            if completed.is_some() || recurs_on_another_day {
+                continue;
+            }
+            let Some(work) = self.work(task, reviews) else {
+                continue;
+            };
+
+            // A task's unread chapters come before the task itself.
+            let (work, minutes) = self.reading(task).unwrap_or((work, task.minutes));
+            let next = NextTask {
+                work,
+                minutes,
+                in_days: days(self.today, task.date),
+            };
+            tasks.push((next, plan.items_left(task)));
+        }
+
         tasks.sort_by_key(|(task, _)| (task.in_days, matches!(task.work, Work::Rehearsal(_))));
         tasks
     }
@@ -314,9 +326,9 @@ impl AgendaSources<'_> {
                 Work::Review(self.review(due)?)
             }
             TaskKind::Rehearsal => {
-                let specific = self.guide.emphasis(name).map(|it| &it.rehearsal);
-                let general = self.guide.plan.as_ref().map(|plan| &plan.rehearsal);
-                Work::Rehearsal(specific.or(general)?.clone())
+                let company_advice = self.guide.emphasis(name).map(|it| &it.rehearsal);
+                let general_advice = self.guide.plan.as_ref().map(|plan| &plan.rehearsal);
+                Work::Rehearsal(company_advice.or(general_advice)?.clone())
             }
             TaskKind::Draft => {
                 let name = name?;

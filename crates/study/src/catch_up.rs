@@ -18,20 +18,23 @@ pub fn stage_ahead<'c>(
     let block = block_of(course, progress, current)?;
     let is_current = |exercise: &&Exercise| exercise.name == current.name;
 
-    let mut own = entry_stages(course, progress);
-    own.retain(|stage| course.earlier_stages(stage).iter().any(is_current));
-    let mut others = entry_stages_in(progress, &block);
-    others.retain(|stage| !current.is_stage() || stage.project() != current.project());
-    let stages = if block.first().is_some_and(is_current) {
-        [others, own]
+    let mut in_same_project = entry_stages(course, progress);
+    in_same_project.retain(|stage| course.earlier_stages(stage).iter().any(is_current));
+    let mut in_other_projects = entry_stages_in(progress, &block);
+    in_other_projects.retain(|stage| !current.is_stage() || stage.project() != current.project());
+
+    let starts_block = block.first().is_some_and(is_current);
+    let stages = if starts_block {
+        [in_other_projects, in_same_project]
     } else {
-        [own, others]
+        [in_same_project, in_other_projects]
     };
 
     let sequence = Sequence::of(course, progress);
     stages.into_iter().flatten().find(|stage| {
         let name = &stage.name;
-        sequence.contains(name) && !sequence.is_done(name) && sequence.blocked_by(name).is_some()
+        let is_pending = sequence.contains(name) && !sequence.is_done(name);
+        is_pending && sequence.blocked_by(name).is_some()
     })
 }
 
@@ -73,7 +76,7 @@ pub(crate) fn behind_note(
 /// Notes that the project now has the starting code of `stage`. The earlier stages that the learner
 /// hasn't passed are bypassed, and the others aren't.
 pub fn bypass_stages_before(course: &Course, progress: &mut Progress, stage: &Exercise) {
-    let were_bypassed = progress.bypassed.clone();
+    let previously_bypassed = progress.bypassed.clone();
     update_bypassed(course, progress, stage);
 
     // A learner who is at the project and gets their code back returns to the stage that they left.
@@ -83,14 +86,16 @@ pub fn bypass_stages_before(course: &Course, progress: &mut Progress, stage: &Ex
         .and_then(|name| course.exercise(name));
     let is_at_project =
         current.is_some_and(|current| current.is_stage() && current.project() == stage.project());
-    let stage_left = roadmap_order(course, progress)
+    let reopened_stage = roadmap_order(course, progress)
         .into_iter()
-        .find(|exercise| were_bypassed.contains(&exercise.name) && is_pending(progress, exercise));
-    if is_at_project && let Some(stage_left) = stage_left {
-        progress.set_current(&stage_left.name);
+        .find(|exercise| {
+            previously_bypassed.contains(&exercise.name) && is_pending(progress, exercise)
+        });
+    if is_at_project && let Some(reopened_stage) = reopened_stage {
+        progress.set_current(&reopened_stage.name);
     }
 
-    // The other exercises before `stage` still come first.
+    // If the current stage is now bypassed, move on. The other exercises before `stage` still come first.
     if let Some(current) = progress.current.clone()
         && progress.is_bypassed(&current)
     {

@@ -21,6 +21,7 @@ impl SkippedLabs {
         Self::grouped(exercises, unavailable)
     }
 
+    /// Groups the exercises by the `reason` that they can't run, and leaves out those that have none.
     fn grouped(
         exercises: &[&Exercise],
         reason: impl Fn(&Exercise) -> Option<EnvironmentError>,

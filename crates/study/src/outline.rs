@@ -160,9 +160,12 @@ pub fn theme(course: &Course, block: &Block) -> String {
     titles.join(", ")
 }
 
+/// The label of a unit that belongs to no weeks.
+const NO_LABEL: &str = "";
+
 /// Returns the units of the learner's roadmap, in the order in which they take them.
 pub fn outline<'c>(course: &'c Course, progress: &Progress) -> Vec<Unit<'c>> {
-    let needed = roadmap_order(course, progress)
+    let needed_sections = roadmap_order(course, progress)
         .into_iter()
         .filter(|exercise| is_included(progress, exercise))
         .filter_map(|exercise| Some(&course.section_of(exercise)?.id))
@@ -170,11 +173,12 @@ pub fn outline<'c>(course: &'c Course, progress: &Progress) -> Vec<Unit<'c>> {
     let mut builder = Builder {
         course,
         progress,
-        needed,
+        needed: needed_sections,
         units: Vec::new(),
         chapters: HashSet::new(),
     };
 
+    // The warm-up and the project that the learner has put first precede the roadmap.
     let is_first = |exercise: &&Exercise| comes_first(course, progress, exercise);
     let mut before_roadmap = Vec::new();
     if progress.warm_up {
@@ -189,7 +193,7 @@ pub fn outline<'c>(course: &'c Course, progress: &Progress) -> Vec<Unit<'c>> {
             None => course.topic(exercise).title.clone(),
         };
         let entries = builder.entries(reading::Step::Exercise(exercise));
-        builder.extend("", theme, entries);
+        builder.extend(NO_LABEL, theme, entries);
     }
 
     let roadmap = course
@@ -201,7 +205,7 @@ pub fn outline<'c>(course: &'c Course, progress: &Progress) -> Vec<Unit<'c>> {
         );
         match block {
             Some(block) if block.span().is_some() => builder.add_block(block, steps),
-            Some(_) => builder.add_by_topic("", steps),
+            Some(_) => builder.add_by_topic(NO_LABEL, steps),
             None => builder.add_by_topic("Every week", steps),
         }
     }
@@ -289,8 +293,8 @@ impl<'c> Builder<'c, '_> {
 
         let mut entries = Vec::new();
         if let Some(section) = self.course.section_of(exercise) {
-            let is_needed = self.needed.contains(&section.id);
-            entries.extend(self.chapter(section, !is_needed));
+            let is_chapter_skipped = !self.needed.contains(&section.id);
+            entries.extend(self.chapter(section, is_chapter_skipped));
         }
 
         let is_skipped = is_skipped(self.progress, exercise);

@@ -29,25 +29,27 @@ pub fn answers<'c>(progress: &'c Progress, subject: &Subject) -> &'c [bool] {
 pub fn score<'a>(course: &Course, progress: &Progress, subject: &'a Subject) -> Score<'a> {
     let answers = answers(progress, subject);
     let correct = answers.iter().filter(|correct| **correct).count();
-    let is_known = correct > 0 && correct == subject.questions.len();
+    let is_perfect = correct > 0 && correct == subject.questions.len();
 
-    let known_sections = if is_known {
-        subject.sections.as_slice()
-    } else {
-        &[]
-    };
-    let (mut kept, suggested): (Vec<_>, _) = known_sections
-        .iter()
-        .filter_map(|id| course.section(id))
-        .flat_map(|(_, section)| section.exercises())
-        .filter(|name| !progress.is_done(name) && !progress.is_skipped(name))
-        .cloned()
-        .partition(|name| subject.keep.contains(name));
-    kept.retain(|name| {
-        course
-            .exercise(name)
-            .is_some_and(|it| !crate::is_optional(progress, it))
-    });
+    // After a perfect score, suggest skipping the subject's exercises, except for those that it keeps.
+    let mut suggested = Vec::new();
+    let mut kept = Vec::new();
+    if is_perfect {
+        let sections = subject.sections.iter().filter_map(|id| course.section(id));
+        for name in sections.flat_map(|(_, section)| section.exercises()) {
+            if progress.is_done(name) || progress.is_skipped(name) {
+                continue;
+            }
+
+            if !subject.keep.contains(name) {
+                suggested.push(name.clone());
+            } else if let Some(exercise) = course.exercise(name)
+                && !crate::is_optional(progress, exercise)
+            {
+                kept.push(name.clone());
+            }
+        }
+    }
 
     Score {
         subject: &subject.id,

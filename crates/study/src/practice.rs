@@ -55,25 +55,32 @@ pub fn best_alternative<'c>(
 /// Returns the exercises that a goal itself selects. A filter selects whatever the course has on a
 /// subject, so the part of that which the learner can pass will do.
 fn own_exercises<'c>(course: &'c Course, progress: &Progress, goal: &Practice) -> Alternative<'c> {
-    let all = course.practice(goal);
+    let selected = course.practice(goal);
     let can_pass = |it: &Exercise| !is_optional(progress, it) && !progress.is_bypassed(&it.name);
-    let mut kept = all.clone();
-    kept.retain(|it| goal.exercises.contains(&it.name) || can_pass(it));
+    let mut passable = selected.clone();
+    passable.retain(|it| goal.exercises.contains(&it.name) || can_pass(it));
 
-    let wanted = goal.count.unwrap_or(1);
-    let offered = all
+    // If the learner's languages have only some of what the goal asks for, that is enough.
+    let goal_count = goal.count.unwrap_or(1);
+    let falls_short = |count: usize| count > 0 && count < goal_count;
+    let in_own_languages = selected
         .iter()
-        .filter(|it| progress.languages.version_of(it).is_some());
-    let lacks_versions = (1..wanted).contains(&offered.count()) && !goal.planned;
-    if lacks_versions && (1..wanted).contains(&kept.len()) {
+        .filter(|it| progress.languages.version_of(it).is_some())
+        .count();
+    let lacks_versions = falls_short(in_own_languages) && !goal.planned;
+    if lacks_versions && falls_short(passable.len()) {
         return Alternative {
-            needed: kept.len(),
-            exercises: kept,
+            needed: passable.len(),
+            exercises: passable,
             is_capped: true,
         };
     }
 
-    let exercises = if kept.len() >= wanted { kept } else { all };
+    let exercises = if passable.len() >= goal_count {
+        passable
+    } else {
+        selected
+    };
     Alternative {
         needed: goal.count.unwrap_or(exercises.len()),
         exercises,

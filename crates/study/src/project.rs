@@ -43,25 +43,32 @@ pub fn current_project<'c>(
     progress: &Progress,
     exercise: &'c Exercise,
 ) -> Option<&'c str> {
-    let stages = course.exercises().iter().filter(|it| it.is_stage());
-    let passes = stages.filter_map(|it| Some((progress.done.get(&it.name)?.at, it.project()?)));
-    let latest = passes.max().map(|(_, project)| project);
-    let own = if exercise.is_stage() {
-        exercise.project()
-    } else {
-        None
-    };
+    let mut candidates = Vec::new();
+    if exercise.is_stage() {
+        candidates.extend(exercise.project());
+    }
+    candidates.extend(first_project(course, progress));
+    candidates.extend(last_passed_project(course, progress));
+    candidates.extend(
+        course
+            .projects()
+            .iter()
+            .map(|project| project.name.as_str()),
+    );
 
-    let likely = [own, first_project(course, progress), latest];
-    let others = course
-        .projects()
-        .iter()
-        .map(|project| project.name.as_str());
-    likely
+    candidates
         .into_iter()
-        .flatten()
-        .chain(others)
         .find(|project| open_stage(course, progress, project).is_some())
+}
+
+/// Returns the project of the stage that the learner passed most recently.
+fn last_passed_project<'c>(course: &'c Course, progress: &Progress) -> Option<&'c str> {
+    let stages = course.exercises().iter().filter(|it| it.is_stage());
+    let passes = stages.filter_map(|stage| {
+        let pass = progress.done.get(&stage.name)?;
+        Some((pass.at, stage.project()?))
+    });
+    passes.max().map(|(_, project)| project)
 }
 
 /// Puts a project first or, with `None`, returns to the roadmap's order. The current exercise moves
@@ -134,7 +141,9 @@ pub fn project_note(course: &Course, progress: &Progress, passed: &Exercise) -> 
     let next = sequence
         .next(Some(&passed.name))
         .and_then(|it| course.exercise(&it.exercise));
-    if next.is_some_and(|next| next.is_stage() && next.project() == Some(project)) {
+    let continues_project =
+        next.is_some_and(|next| next.is_stage() && next.project() == Some(project));
+    if continues_project {
         return None;
     }
 

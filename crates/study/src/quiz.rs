@@ -89,19 +89,21 @@ pub fn new_cards<'d, 'c>(
     };
 
     let mut turns = HashMap::new();
-    let mut new = Vec::new();
+    let mut new_cards = Vec::new();
     for card in deck {
         let topic = card.content.topic;
         let kind = card.content.kind;
         let section = card.content.section;
 
-        let is_foreign = |section| teaches_other_language(course, progress, section);
-        let is_ahead = !section.is_none_or(is_reached);
+        let is_for_other_language =
+            section.is_some_and(|section| teaches_other_language(course, progress, section));
+        let is_ahead = section.is_some_and(|section| !is_reached(section));
         let is_studied = match kind {
             FlashcardKind::Review => !is_ahead,
             FlashcardKind::Question | FlashcardKind::Term => topic.exercises.iter().any(is_started),
         };
-        if !(any_topic || is_studied) || section.is_some_and(is_foreign) {
+        let is_eligible = any_topic || is_studied;
+        if !is_eligible || is_for_other_language {
             continue;
         }
 
@@ -110,12 +112,13 @@ pub fn new_cards<'d, 'c>(
         *turn += 1;
         if card.schedule.is_none() {
             let needs_chapter = is_ahead && kind != FlashcardKind::Question;
-            new.push(((is_ahead, needs_chapter, *turn), card));
+            let order = (is_ahead, needs_chapter, *turn);
+            new_cards.push((order, card));
         }
     }
 
-    new.sort_by_key(|(order, _)| *order);
-    new.into_iter().map(|(_, card)| card).collect()
+    new_cards.sort_by_key(|(order, _)| *order);
+    new_cards.into_iter().map(|(_, card)| card).collect()
 }
 
 /// Fills a session with due cards and then new ones. An explicit `count` lifts the limit on new

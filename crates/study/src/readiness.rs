@@ -24,6 +24,8 @@ pub fn requirements<'c>(
     required
 }
 
+/// Returns the exercise that stands for the requirement `name`: one that meets it and has passed, or else
+/// one that the learner can still pass.
 fn requirement<'c>(
     course: &'c Course,
     progress: &Progress,
@@ -53,18 +55,18 @@ fn requirement<'c>(
         return Some(passed);
     }
 
-    let chosen = match substitute {
+    let preferred = match substitute {
         Some(substitute) if is_optional(progress, required) => substitute,
         _ => required,
     };
-    if !progress.is_bypassed(&chosen.name) {
-        return Some(chosen);
+    if !progress.is_bypassed(&preferred.name) {
+        return Some(preferred);
     }
 
-    let is_open = |exercise: &&Exercise| {
+    let can_pass = |exercise: &&Exercise| {
         !is_optional(progress, exercise) && !progress.is_bypassed(&exercise.name)
     };
-    equivalents.into_iter().find(is_open).or(Some(chosen))
+    Some(equivalents.into_iter().find(can_pass).unwrap_or(preferred))
 }
 
 #[cfg(test)]

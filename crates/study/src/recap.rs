@@ -53,18 +53,18 @@ impl Recap {
 
         let units = outline(course, after);
         let entries = || units.iter().flat_map(|unit| &unit.entries);
-        let is_new = |entry: &&Entry<'_>| {
+        let has_just_passed = |entry: &&Entry<'_>| {
             entry.state == State::Done && entry.step().is_some_and(|step| !step.is_done(before))
         };
-        let passed: Vec<_> = entries().filter(is_new).collect();
+        let just_passed: Vec<_> = entries().filter(has_just_passed).collect();
 
         let is_pending =
             |entry: &Entry<'_>| entry.state == State::Pending && entry.step().is_some();
-        if !passed.is_empty() && !entries().any(is_pending) {
+        if !just_passed.is_empty() && !entries().any(is_pending) {
             return Some(Self::of_roadmap(course, after));
         }
 
-        for entry in passed.iter().rev() {
+        for entry in just_passed.iter().rev() {
             let Some(week) = entry.week else {
                 continue;
             };
@@ -72,6 +72,7 @@ impl Recap {
             let is_last = steps.last().is_some_and(|last| last.step() == entry.step());
             let is_complete = steps.iter().all(|step| step.state == State::Done);
 
+            // A week also ends with its last step, even if earlier ones are still pending.
             if is_complete || (is_last && has_ended(&units, week)) {
                 return Some(Self::of_week(&units, week));
             }
@@ -132,7 +133,7 @@ fn has_ended(units: &[Unit<'_>], week: u32) -> bool {
 
 /// Names the work in `entries`, given the exercises that have passed a step in them.
 fn built(entries: &[&Entry<'_>], mut exercises: Vec<&Exercise>) -> Vec<String> {
-    let is_whole = |exercise: &Exercise| {
+    let is_finished = |exercise: &Exercise| {
         entries.iter().any(|entry| {
             let Some(step) = entry.step() else {
                 return false;
@@ -143,35 +144,39 @@ fn built(entries: &[&Entry<'_>], mut exercises: Vec<&Exercise>) -> Vec<String> {
     };
 
     exercises.sort_by_key(|exercise| Reverse(exercise.minutes));
-    let (stages, others): (Vec<_>, Vec<_>) = exercises.into_iter().partition(|it| it.is_stage());
+    let (stages, standalone_exercises): (Vec<_>, Vec<_>) =
+        exercises.into_iter().partition(|it| it.is_stage());
 
     let mut projects: Vec<_> = stages.iter().filter_map(|stage| stage.project()).collect();
     projects.sort_unstable();
     projects.dedup();
 
-    let mut built = Vec::new();
+    let mut names = Vec::new();
     for project in projects {
-        let own: Vec<_> = stages
+        let project_stages: Vec<_> = stages
             .iter()
             .filter(|stage| stage.project() == Some(project))
             .collect();
-        let whole: Vec<_> = own.iter().filter(|stage| is_whole(stage)).collect();
-        let what = match whole[..] {
-            [] => format!("part of {}", own[0].title),
+        let finished_stages: Vec<_> = project_stages
+            .iter()
+            .filter(|stage| is_finished(stage))
+            .collect();
+        let summary = match finished_stages[..] {
+            [] => format!("part of {}", project_stages[0].title),
             [stage] => stage.title.clone(),
-            _ => count(whole.len(), "stage"),
+            _ => count(finished_stages.len(), "stage"),
         };
-        built.push(format!("The {project} project: {what}"));
+        names.push(format!("The {project} project: {summary}"));
     }
 
-    for exercise in others {
-        built.push(if is_whole(exercise) {
+    for exercise in standalone_exercises {
+        names.push(if is_finished(exercise) {
             exercise.title.clone()
         } else {
             format!("Part of {}", exercise.title)
         });
     }
-    built
+    names
 }
 
 #[cfg(all(test, unix))]

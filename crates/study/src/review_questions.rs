@@ -20,27 +20,28 @@ pub fn review_questions(
     }
 
     let questions = questions::under(questions::REVIEW, &chapter);
-    let Some(mut copied) = questions.first().map(|first| first.range.start) else {
+    let Some(first_question) = questions.first() else {
         return Ok(chapter);
     };
 
+    let mut copied_until = first_question.range.start;
     let mut text = format!(
         "{}Answer from memory before you read on.\n\n",
-        &chapter[..copied]
+        &chapter[..copied_until]
     );
     let mut answers = String::new();
     for (number, question) in (1..).zip(&questions) {
-        text += &chapter[copied..question.range.start];
+        text += &chapter[copied_until..question.range.start];
         text += &list_item(number, question.markdown);
         answers += &list_item(number, question.answer);
-        copied = question.range.end;
+        copied_until = question.range.end;
     }
 
     let topic = &topic.id;
-    let rest = &chapter[copied..];
+    let ending = &chapter[copied_until..];
     Ok(format!(
         "{text}To keep practicing these, run `backlings quiz {topic}`.\n\n\
-         ### Answers\n\n{answers}{rest}"
+         ### Answers\n\n{answers}{ending}"
     ))
 }
 
@@ -64,13 +65,16 @@ fn term_questions(
     if has_exercise && !reading::is_reading(course, progress, &section.id) {
         return Ok(String::new());
     }
+
     let cards = course.term_cards(section, chapter)?;
     if cards.is_empty() {
         return Ok(String::new());
     }
+
     let mut text = format!("\n## {}\n\n", questions::REVIEW);
     for card in cards.iter().take(MAX_TERMS) {
-        let [question, answer] = [&card.question, &card.answer].map(|it| escape_markdown(it));
+        let question = escape_markdown(&card.question);
+        let answer = escape_markdown(&card.answer);
         text += &format!("### {question}\n\n{answer}\n\n");
     }
     Ok(text)

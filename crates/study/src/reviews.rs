@@ -22,40 +22,41 @@ pub struct Reviews<'a> {
 }
 
 impl<'a> Reviews<'a> {
-    /// Leaves out the stages of projects and the labs that have no server. The warm-up is never
-    /// scheduled, but the learner can start or queue a review of it by name.
+    /// Schedules the reviews, leaving out the stages of projects and the labs that have no server. The
+    /// warm-up is never scheduled, but the learner can start or queue a review of it by name.
     pub fn of(course: &Course, progress: &Progress, activity: &'a Activity, today: Date) -> Self {
         let zone = TimeZone::system();
-        let minutes_of = |name: &str| {
+        let minutes_if_reviewable = |name: &str| {
             let exercise = course.exercise(name)?;
-            let is_wanted = progress.in_review(name) || progress.queued_reviews.contains_key(name);
+            let is_requested =
+                progress.in_review(name) || progress.queued_reviews.contains_key(name);
             let is_reviewable = progress.is_done(name)
                 && exercise.can_be_reviewed()
                 && unavailable(exercise).is_none()
-                && (is_wanted || !course.is_warm_up(exercise));
+                && (is_requested || !course.is_warm_up(exercise));
             is_reviewable.then_some(exercise.minutes)
         };
 
-        let mut all = backlings_progress::due(activity, &zone, minutes_of);
-        for due in &mut all {
+        let mut reviews = backlings_progress::due(activity, &zone, minutes_if_reviewable);
+        for due in &mut reviews {
             if let Some(day) = progress.queued_reviews.get(due.exercise) {
                 due.queue_for(*day, &zone);
             }
         }
-        all.sort_by_key(|due| due.at);
+        reviews.sort_by_key(|due| due.at);
 
         let is_done_today =
             |due: &&Due<'_>| due.repetitions > 0 && zone.to_datetime(due.last).date() == today;
-        let minutes_done_today = all
+        let minutes_done_today = reviews
             .iter()
             .filter(is_done_today)
             .map(|due| due.minutes)
             .sum();
 
-        let (begun, rest): (Vec<_>, Vec<_>) = all
+        let (begun, not_begun): (Vec<_>, Vec<_>) = reviews
             .into_iter()
             .partition(|due| progress.in_review(due.exercise));
-        let (due, upcoming) = rest.into_iter().partition(|due| due.day <= today);
+        let (due, upcoming) = not_begun.into_iter().partition(|due| due.day <= today);
         Self {
             begun,
             due,

@@ -21,21 +21,25 @@ pub fn migrate(
     former: &FormerRoadmaps,
     was_installed: impl Fn(&Exercise) -> bool,
 ) {
-    let revision = progress.roadmap_revision.replace(former.revision);
+    let revision = progress.roadmap_revision;
+    progress.roadmap_revision = Some(former.revision);
     log::info!(
         "migrating the roadmaps from revision {revision:?} to {}",
         former.revision
     );
 
     for roadmap in course.roadmaps().iter().map(|it| &it.name) {
-        let earlier = progress.kept_places.remove(roadmap).unwrap_or_default();
-        let blocks = offered_blocks(course, progress, roadmap);
+        let previous_places = progress.kept_places.remove(roadmap).unwrap_or_default();
+        let new_blocks = offered_blocks(course, progress, roadmap);
 
-        let mut old = blocks.clone();
-        for block in &mut old {
+        // Rebuild the blocks as the learner knew them.
+        let mut old_blocks = new_blocks.clone();
+        for block in &mut old_blocks {
             let mut names = Vec::new();
             for former_block in former.blocks_at(revision.unwrap_or(0)) {
-                if former_block.roadmap != *roadmap || former_block.weeks != weeks(block) {
+                let is_same_block =
+                    former_block.roadmap == *roadmap && former_block.weeks == weeks(block);
+                if !is_same_block {
                     continue;
                 }
                 names.extend(&former_block.exercises);
@@ -51,17 +55,17 @@ pub fn migrate(
                 .filter(|exercise| was_installed(exercise))
                 .collect();
         }
-        keep_places(course, &earlier, &mut old);
+        keep_places(course, &previous_places, &mut old_blocks);
 
-        let place = if *roadmap == progress.roadmap {
-            current_block(progress, &old).unwrap_or(0)
+        let current_index = if *roadmap == progress.roadmap {
+            current_block(progress, &old_blocks).unwrap_or(0)
         } else {
             0
         };
-        let kept = compare(course, progress, &old, &blocks, place);
-        if kept != KeptPlaces::default() {
-            log::debug!("roadmap {roadmap} keeps {kept:?}");
-            progress.kept_places.insert(roadmap.clone(), kept);
+        let places = places_to_keep(course, progress, &old_blocks, &new_blocks, current_index);
+        if places != KeptPlaces::default() {
+            log::debug!("roadmap {roadmap} keeps {places:?}");
+            progress.kept_places.insert(roadmap.clone(), places);
         }
     }
 }
@@ -84,12 +88,12 @@ fn is_finished(progress: &Progress, block: &BlockExercises<'_>) -> bool {
 
 /// Works out what to keep, given the same blocks with their old and their new exercises, and the
 /// index of the one that the learner is in.
-fn compare(
+fn places_to_keep(
     course: &Course,
     progress: &Progress,
     old: &[BlockExercises<'_>],
     new: &[BlockExercises<'_>],
-    place: usize,
+    current_index: usize,
 ) -> KeptPlaces {
     let finished: Vec<bool> = old
         .iter()
@@ -97,50 +101,72 @@ fn compare(
         .collect();
 
     // The exercises that each block starts with.
-    let mut first = Vec::new();
+    let mut leading_names = Vec::new();
     // The exercises that each block had or has now, and those that they build on.
-    let mut needed = Vec::new();
+    let mut needed_names = Vec::new();
     for (index, (old, new)) in old.iter().zip(new).enumerate() {
-        first.push(reached(progress, old, finished[index]));
+        leading_names.push(reached(progress, old, finished[index]));
 
         let exercises = old.exercises.iter().chain(&new.exercises).copied();
-        needed.push(with_prerequisites(course, progress, exercises.collect()));
+        needed_names.push(with_prerequisites(course, progress, exercises.collect()));
     }
-    let staying: HashSet<String> = first.iter().flatten().cloned().collect();
-    let open: Vec<usize> = (0..old.len()).filter(|&index| !finished[index]).collect();
+    let staying_names: HashSet<String> = leading_names.iter().flatten().cloned().collect();
+    let open_blocks: Vec<usize> = (0..old.len()).filter(|&index| !finished[index]).collect();
 
-    let mut kept = KeptPlaces::default();
+    let mut places = KeptPlaces::default();
     for (index, block) in new.iter().enumerate() {
         for exercise in &block.exercises {
             let name = &exercise.name;
-            if staying.contains(name) || progress.is_done(name) || is_optional(progress, exercise) {
+            if staying_names.contains(name)
+                || progress.is_done(name)
+                || is_optional(progress, exercise)
+            {
                 continue;
             }
 
-            let was_ahead = old[place..].iter().any(|block| has(block, name));
-            let earliest = if was_ahead { index.max(place) } else { index };
-            if earliest == index && !finished[index] {
+            // An exercise that was ahead of the learner must not move behind them.
+            let was_ahead = old[current_index..].iter().any(|block| has(block, name));
+            let earliest = if was_ahead {
+                index.max(current_index)
+            } else {
+                index
+            };
+            let can_follow_new_roadmap = earliest == index && !finished[index];
+            if can_follow_new_roadmap {
                 continue;
             }
 
-            // It waits for the first open block that needs it. If only earlier blocks do, it goes
-            // to the next open one.
-            let needs_it = |&block: &usize| needed[block].contains(name);
-            let mut later = open.iter().copied().filter(|&block| block >= earliest);
-            let destination = later.clone().find(needs_it).or(later.next());
-            match destination {
-                Some(block) if open.iter().any(needs_it) => first[block].push(name.clone()),
-                _ => kept.optional.push(name.clone()),
+            let needs_it = |block: usize| needed_names[block].contains(name);
+            match destination(&open_blocks, earliest, needs_it) {
+                Some(block) => leading_names[block].push(name.clone()),
+                None => places.optional.push(name.clone()),
             }
         }
     }
 
-    for (block, names) in old.iter().zip(first) {
+    for (block, names) in old.iter().zip(leading_names) {
         if !names.is_empty() {
-            kept.blocks.insert(weeks(block).into(), names);
+            places.blocks.insert(weeks(block).into(), names);
         }
     }
-    kept
+    places
+}
+
+/// Returns the first open block from `earliest` on that needs an exercise. If only earlier open blocks
+/// need it, returns the next open one, and if none does, `None`.
+fn destination(
+    open_blocks: &[usize],
+    earliest: usize,
+    needs_it: impl Fn(usize) -> bool,
+) -> Option<usize> {
+    if !open_blocks.iter().any(|block| needs_it(*block)) {
+        return None;
+    }
+
+    let mut later_blocks = open_blocks.to_vec();
+    later_blocks.retain(|block| *block >= earliest);
+    let first_in_need = later_blocks.iter().find(|block| needs_it(**block));
+    first_in_need.or(later_blocks.first()).copied()
 }
 
 /// Returns the names of the exercises that stay in an old block: the learner's passes in their
@@ -156,25 +182,23 @@ fn reached(progress: &Progress, block: &BlockExercises<'_>, is_finished: bool) -
     names
 }
 
-/// Returns the names of the pending exercises among `open`, and of everything that they build on.
+/// Returns the names of the pending exercises among `stack`, and of everything that they build on.
 fn with_prerequisites<'c>(
     course: &'c Course,
     progress: &Progress,
-    mut open: Vec<&'c Exercise>,
+    mut stack: Vec<&'c Exercise>,
 ) -> HashSet<&'c String> {
     let mut names = HashSet::new();
-    while let Some(exercise) = open.pop() {
-        if !progress.is_done(&exercise.name)
-            && !is_optional(progress, exercise)
-            && names.insert(&exercise.name)
-        {
-            open.extend(course.previous_stage(exercise));
-            open.extend(
-                exercise
-                    .prerequisites
-                    .iter()
-                    .filter_map(|it| course.exercise(it)),
-            );
+    while let Some(exercise) = stack.pop() {
+        let is_pending = !progress.is_done(&exercise.name) && !is_optional(progress, exercise);
+        if !is_pending || names.contains(&exercise.name) {
+            continue;
+        }
+
+        names.insert(&exercise.name);
+        stack.extend(course.previous_stage(exercise));
+        for name in &exercise.prerequisites {
+            stack.extend(course.exercise(name));
         }
     }
     names

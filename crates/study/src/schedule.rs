@@ -46,11 +46,13 @@ impl Schedule {
             days_off: &plan.days_off,
         };
         let minutes_per_week = plan.weekly().map(minutes_in);
-        let reading = reading::minutes(course, progress, &progress.roadmap);
+        let reading_by_block = reading::minutes(course, progress, &progress.roadmap);
         let blocks = blocks(course, progress, &progress.roadmap);
 
-        let mut first = 0;
-        for (block_index, (mut entry, reading)) in blocks.into_iter().zip(reading).enumerate() {
+        // The days are study days, counted from the start of the schedule.
+        let mut first_day = 0;
+        let blocks_with_reading = blocks.into_iter().zip(reading_by_block);
+        for (block_index, (mut entry, reading_minutes)) in blocks_with_reading.enumerate() {
             let Some(span) = entry.block.and_then(|block| block.span()) else {
                 continue;
             };
@@ -59,15 +61,15 @@ impl Schedule {
             entry
                 .exercises
                 .retain(|it| !is_skipped(progress, it) || progress.is_bypassed(&it.name));
-            if entry.exercises.is_empty() && reading == 0 {
+            if entry.exercises.is_empty() && reading_minutes == 0 {
                 continue;
             }
 
             let steps: Vec<_> = entry.exercises.into_iter().flat_map(Step::of).collect();
             let minutes: u32 = steps.iter().map(|step| step.minutes).sum();
             let weeks = span.end() - span.start() + 1;
-            let length = match minutes_per_week {
-                Some(weekly) => calendar.days_for(minutes + reading, weekly),
+            let days = match minutes_per_week {
+                Some(weekly) => calendar.days_for(minutes + reading_minutes, weekly),
                 None => weeks * calendar.days_per_week(),
             };
 
@@ -75,7 +77,8 @@ impl Schedule {
             let mut minutes_so_far = 0;
             for step in steps {
                 minutes_so_far += step.minutes;
-                let mut date = calendar.day(first + due_day(minutes_so_far, minutes, length) - 1);
+                let day_in_block = due_day(minutes_so_far, minutes, days) - 1;
+                let mut date = calendar.day(first_day + day_in_block);
                 if let Some(earliest) = plan.earliest_due
                     && !step.is_done(progress)
                 {
@@ -88,11 +91,11 @@ impl Schedule {
 
             schedule.blocks.push(ScheduledBlock {
                 block_index,
-                first: calendar.day(first),
-                last: calendar.day(first + length - 1),
+                first: calendar.day(first_day),
+                last: calendar.day(first_day + days - 1),
                 due,
             });
-            first += length;
+            first_day += days;
         }
         schedule
     }
@@ -108,44 +111,57 @@ impl Schedule {
     /// Returns the plan that continues from `today`, or `None` if the learner isn't behind. It starts
     /// so much later that the work that they have done is due by today.
     pub fn resumed_plan(&self, progress: &Progress, today: Date) -> Option<Plan> {
-        self.status(progress, today)?.minutes_behind()?;
+        let is_behind = self.status(progress, today)?.minutes_behind().is_some();
+        if !is_behind {
+            return None;
+        }
+
         let plan = progress.plan.as_ref()?;
         let calendar_from = |start| Calendar {
             start,
             days_off: &plan.days_off,
         };
-
         let day_number = |day: Date| calendar_from(plan.start).days_before(day).len();
 
-        // These steps would be done if the learner had worked in order.
         let steps: Vec<_> = self.steps().collect();
-        let done = steps.iter().filter(|(step, _)| step.is_done(progress));
-        let mut minutes_done: u32 = done.map(|(step, _)| step.minutes).sum();
-        let mut in_order = 0;
-        while let Some((step, _)) = steps.get(in_order)
-            && step.minutes <= minutes_done
-        {
-            minutes_done -= step.minutes;
-            in_order += 1;
-        }
-        let (earlier, later) = steps.split_at(in_order);
+        let (earlier_steps, later_steps) = steps.split_at(self.steps_done_in_order(progress));
 
-        let last_done = earlier.iter().rfind(|(step, _)| step.is_done(progress));
+        let last_done = earlier_steps
+            .iter()
+            .rfind(|(step, _)| step.is_done(progress));
         let days_done = last_done.map_or(0, |(_, day)| day_number(*day));
         let start = calendar_from(today)
             .start_before(days_done)?
             .max(plan.start);
 
         // The steps that they have left behind are due along with the next one.
-        let next = later.iter().find(|(step, _)| !step.is_done(progress));
-        let (_, next_day) = next.or(steps.last())?;
-        let next_day = calendar_from(start).day(u32::try_from(day_number(*next_day)).ok()?);
+        let next_step = later_steps.iter().find(|(step, _)| !step.is_done(progress));
+        let (_, old_due_date) = next_step.or(steps.last())?;
+        let due_day_number = u32::try_from(day_number(*old_due_date)).ok()?;
+        let new_due_date = calendar_from(start).day(due_day_number);
+        let next_study_day = calendar_from(today).day(0);
 
         Some(Plan {
             start,
-            earliest_due: Some(next_day.max(calendar_from(today).day(0))),
+            earliest_due: Some(new_due_date.max(next_study_day)),
             ..plan.clone()
         })
+    }
+
+    /// Returns how many steps the learner would have done with the same work if they had gone in order.
+    fn steps_done_in_order(&self, progress: &Progress) -> usize {
+        let done_steps = self.steps().filter(|(step, _)| step.is_done(progress));
+        let mut minutes_done: u32 = done_steps.map(|(step, _)| step.minutes).sum();
+
+        let mut count = 0;
+        for (step, _) in self.steps() {
+            if step.minutes > minutes_done {
+                break;
+            }
+            minutes_done -= step.minutes;
+            count += 1;
+        }
+        count
     }
 
     /// Returns the learner's status as of `today`, or `None` if the schedule is empty.
@@ -201,18 +217,22 @@ pub fn reschedule(
     hours: Option<Hours>,
     days_off: Option<DaysOff>,
 ) {
-    let known = progress.plan.take();
-    let hours = hours.or(known.as_ref().and_then(Plan::weekly));
-    let earliest_due = match start {
-        Some(_) => None,
-        None => known.as_ref().and_then(|plan| plan.earliest_due),
+    let old_plan = progress.plan.as_ref();
+    let hours = hours.or(old_plan.and_then(Plan::weekly));
+    let days_off = days_off.or_else(|| old_plan.map(|plan| plan.days_off.clone()));
+
+    // A new start date also discards the postponement from resuming the schedule.
+    let (start, earliest_due) = match (start, old_plan) {
+        (Some(start), _) => (start, None),
+        (None, Some(plan)) => (plan.start, plan.earliest_due),
+        (None, None) => (today(), None),
     };
-    let start = start.or(known.as_ref().map(|plan| plan.start));
-    let days_off = days_off.or(known.map(|plan| plan.days_off));
+
+    let extra_minutes = hours.map_or(0, |hours| hours.extra_minutes);
     progress.plan = Some(Plan {
-        start: start.unwrap_or_else(today),
+        start,
         hours: hours.map(|hours| hours.whole),
-        extra_minutes: hours.map(|hours| hours.extra_minutes).filter(|it| *it > 0),
+        extra_minutes: (extra_minutes > 0).then_some(extra_minutes),
         days_off: days_off.unwrap_or_default(),
         earliest_due,
     });

@@ -76,6 +76,7 @@ impl Sequence {
         sequence
     }
 
+    /// Adds what the learner has done, and makes each stage wait for the previous one on the `roadmap`.
     fn for_learner(mut self, course: &Course, progress: &Progress, roadmap: &[&Exercise]) -> Self {
         self.done.extend(progress.done.keys().cloned());
         self.parts.clone_from(&progress.parts);
@@ -96,6 +97,7 @@ impl Sequence {
             }
 
             self.require(&stage.name, &previous.name);
+            // After a skipped stage, this one keeps its turn, because it offers starting code.
             if progress.is_skipped(&previous.name) {
                 self.entry_stages.insert(stage.name.clone());
             }

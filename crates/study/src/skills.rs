@@ -215,6 +215,7 @@ impl Skills {
             return None;
         }
 
+        // Among equally weak skills, the one that comes up first on the roadmap is named.
         let unmet = items.iter().filter(|skill| !skill.met);
         let weakest = unmet.min_by_key(|skill| (skill.counts.alone_percent(), learner.turn(skill)));
         Some(Self {

@@ -50,11 +50,11 @@ fn parts_passed(progress: &Progress, exercise: &Exercise) -> usize {
 pub fn unfinished(course: &Course, progress: &Progress, activity: &Activity) -> Vec<Unfinished> {
     let roadmap = roadmap_exercises(course, progress);
 
-    let mut all = Vec::new();
+    let mut started_exercises = Vec::new();
     for exercise in course.exercises() {
         let name = &exercise.name;
         if is_started(progress, activity, name) {
-            all.push(Unfinished {
+            started_exercises.push(Unfinished {
                 name: name.clone(),
                 title: exercise.title.clone(),
                 parts_passed: parts_passed(progress, exercise),
@@ -65,6 +65,6 @@ pub fn unfinished(course: &Course, progress: &Progress, activity: &Activity) -> 
         }
     }
 
-    all.sort_by_key(|unfinished| Reverse(unfinished.last_attempt));
-    all
+    started_exercises.sort_by_key(|unfinished| Reverse(unfinished.last_attempt));
+    started_exercises
 }

@@ -49,27 +49,29 @@ pub fn weak_subjects<'c>(
     progress: &Progress,
     activity: &Activity,
 ) -> Vec<WeakSubject<'c>> {
-    let mut helped = Vec::new();
+    let mut helped_exercises = Vec::new();
     for exercise in course.exercises() {
         if let Some(round) = latest_round(progress, activity, &exercise.name)
             && weight(round) > 0
         {
-            helped.push(Helped {
+            helped_exercises.push(Helped {
                 exercise,
                 subject: subject_of(course, exercise),
                 round,
             });
         }
     }
-    helped.sort_by_key(|it| (it.subject, Reverse(weight(it.round))));
+    helped_exercises.sort_by_key(|it| (it.subject, Reverse(weight(it.round))));
 
-    let total = |group: &[Helped<'_, '_>]| group.iter().map(|it| weight(it.round)).sum::<u32>();
-    let latest = |group: &[Helped<'_, '_>]| group.iter().map(|it| it.round.began).max();
-    let mut groups: Vec<_> = helped
+    // Each group is one subject, and starts with the exercise that took the most help.
+    let total_weight =
+        |group: &[Helped<'_, '_>]| group.iter().map(|it| weight(it.round)).sum::<u32>();
+    let latest_start = |group: &[Helped<'_, '_>]| group.iter().map(|it| it.round.began).max();
+    let mut groups: Vec<_> = helped_exercises
         .chunk_by(|one, next| one.subject == next.subject)
         .collect();
-    groups.retain(|group| total(group) >= MIN_WEIGHT);
-    groups.sort_by_key(|group| Reverse((total(group), latest(group))));
+    groups.retain(|group| total_weight(group) >= MIN_WEIGHT);
+    groups.sort_by_key(|group| Reverse((total_weight(group), latest_start(group))));
     groups.truncate(MAX_SUBJECTS);
 
     let describe = |group: &[Helped<'c, '_>]| WeakSubject {

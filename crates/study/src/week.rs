@@ -55,7 +55,7 @@ pub enum UpcomingKind {
 }
 
 impl Week {
-    /// Returns `None` if no step of the roadmap is pending.
+    /// Describes the week of the learner's next step. Returns `None` if no step of the roadmap is pending.
     pub fn of(
         course: &Course,
         progress: &Progress,
@@ -65,10 +65,10 @@ impl Week {
         let units = outline(course, progress);
         let entries: Vec<_> = units.iter().flat_map(|unit| &unit.entries).collect();
         let current = current_exercise(course, progress)?;
-        let names = next_exercises(course, progress);
+        let next_names = next_exercises(course, progress);
 
-        let next_name = names.first()?;
-        let (unit, next) = units.iter().find_map(|unit| {
+        let next_name = next_names.first()?;
+        let (unit, next_entry) = units.iter().find_map(|unit| {
             let entry = unit
                 .entries
                 .iter()
@@ -80,25 +80,26 @@ impl Week {
             .iter()
             .filter(|other| other.heading() == unit.heading())
             .flat_map(|other| &other.entries)
-            .filter(|entry| entry.week == next.week && entry.state == State::Pending)
+            .filter(|entry| entry.week == next_entry.week && entry.state == State::Pending)
             .map(|entry| entry.minutes)
             .sum();
         let left_behind = entries
             .iter()
-            .filter(|entry| entry.week.is_some() && entry.week < next.week)
+            .filter(|entry| entry.week.is_some() && entry.week < next_entry.week)
             .filter(|entry| entry.state == State::Pending)
             .filter_map(|entry| entry.step().cloned())
             .collect();
         let last_weeks = units.iter().rev().find_map(|unit| unit.weeks.as_ref());
 
-        let steps = unit.completion(next.week);
-        let previous = match next.week {
+        let steps = unit.completion(next_entry.week);
+        // The previous week is recapped until the first step of this one has passed.
+        let previous = match next_entry.week {
             Some(week) if steps.done == 0 => Recap::of_week_before(&units, week),
             _ => None,
         };
 
         Some(Self {
-            number: next.week,
+            number: next_entry.week,
             steps,
             previous,
             left_behind,
@@ -106,7 +107,7 @@ impl Week {
             theme: unit.theme.clone(),
             why: unit.why.clone(),
             minutes_left,
-            upcoming: names
+            upcoming: next_names
                 .iter()
                 .flat_map(|it| upcoming(&entries, it, schedule))
                 .collect(),
@@ -137,32 +138,42 @@ fn is_pending_in(entry: &Entry<'_>, exercise: &str) -> bool {
 /// Returns an exercise's pending steps, and before them the unread chapters since the previous step.
 /// Those are merged, except for the last one, so that they can't crowd out the steps.
 fn upcoming(entries: &[&Entry<'_>], exercise: &str, schedule: &Schedule) -> Vec<Upcoming> {
-    let first = entries.iter().position(|it| is_pending_in(it, exercise));
-    let (before, after) = entries.split_at(first.unwrap_or(0));
-    let mut chapters = before
-        .rsplit(|it| it.step().is_some())
-        .next()
-        .unwrap_or_default()
-        .to_vec();
+    let first_step = entries.iter().position(|it| is_pending_in(it, exercise));
+    let (before, after) = entries.split_at(first_step.unwrap_or(0));
+
+    let previous_step = before.iter().rposition(|it| it.step().is_some());
+    let chapters_start = previous_step.map_or(0, |index| index + 1);
+    let mut chapters = before[chapters_start..].to_vec();
     chapters.retain(|it| it.state == State::Pending);
-    let steps = after
-        .chunks(1)
-        .take_while(|it| is_pending_in(it[0], exercise));
-    let groups = chapters.chunks(chapters.len().max(2) - 1).chain(steps);
-    let each = groups.map(|group| {
-        let (title, kind) = match &group[0].content {
-            Content::Chapter(section) => (&section.title, UpcomingKind::Reading(group.len())),
-            Content::Step(exercise, step) => (&exercise.title, UpcomingKind::Step(step.clone())),
-        };
-        Upcoming {
-            title: title.clone(),
-            kind,
-            minutes: group.iter().map(|it| it.minutes).sum(),
-            week: group[0].week,
-            due: group[0].step().and_then(|it| schedule.due_date(it)),
+
+    let mut items = Vec::new();
+    if let Some((last_chapter, earlier_chapters)) = chapters.split_last() {
+        if !earlier_chapters.is_empty() {
+            items.push(merge(earlier_chapters, schedule));
         }
-    });
-    each.collect()
+        items.push(merge(&[last_chapter], schedule));
+    }
+    for step in after.iter().take_while(|it| is_pending_in(it, exercise)) {
+        items.push(merge(&[step], schedule));
+    }
+    items
+}
+
+/// Describes one step, or one or more chapters, as a single item.
+fn merge(entries: &[&Entry<'_>], schedule: &Schedule) -> Upcoming {
+    let first = entries[0];
+    let (title, kind) = match &first.content {
+        Content::Chapter(section) => (&section.title, UpcomingKind::Reading(entries.len())),
+        Content::Step(exercise, step) => (&exercise.title, UpcomingKind::Step(step.clone())),
+    };
+
+    Upcoming {
+        title: title.clone(),
+        kind,
+        minutes: entries.iter().map(|it| it.minutes).sum(),
+        week: first.week,
+        due: first.step().and_then(|step| schedule.due_date(step)),
+    }
 }
 
 #[cfg(test)]
