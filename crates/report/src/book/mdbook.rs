@@ -48,7 +48,7 @@ pub fn build(
     files: &[File],
     official: &Bundle,
     cache: &Path,
-    on: &mut dyn FnMut(Step),
+    on_step: &mut dyn FnMut(Step),
 ) -> anyhow::Result<PathBuf> {
     let driver_files = driver_files(official)?;
     let inputs = files.iter().chain(&driver_files);
@@ -56,19 +56,11 @@ pub fn build(
 
     let project = cache.join("project");
     let site = project.join("book");
-    let stamp = project.join("hash");
+    let hash_file = project.join("hash");
 
-    let is_unchanged = fs::read_to_string(&stamp).is_ok_and(|old| old == hash);
-    if is_unchanged && site.join("index.html").is_file() {
-        log::debug!("book cache hit in {}", site.display());
+    if is_cached(&site, &hash_file, &hash) {
         return Ok(site);
     }
-    let reason = if is_unchanged {
-        "the website is missing"
-    } else {
-        "no finished build has these sources"
-    };
-    log::debug!("book cache miss: {reason}");
 
     if project.exists() {
         fs::remove_dir_all(&project).with_context(|| cannot_write(&project))?;
@@ -76,18 +68,49 @@ pub fn build(
     write(&project, files).with_context(|| cannot_write(&project))?;
 
     let supervisor = Supervisor::from_current_exe()?;
-    let driver = cache.join("driver");
-    write(&driver, &driver_files).with_context(|| cannot_write(&driver))?;
-    let program = compile(&supervisor, &driver, &cache.join("target"), on)?;
+    let driver_dir = cache.join("driver");
+    write(&driver_dir, &driver_files).with_context(|| cannot_write(&driver_dir))?;
+    let program = compile(&supervisor, &driver_dir, &cache.join("target"), on_step)?;
 
-    on(Step::Rendering);
+    on_step(Step::Rendering);
+    run_driver(&supervisor, program, project, &driver_dir, cache)?;
+
+    fs::write(&hash_file, hash).with_context(|| cannot_write(&hash_file))?;
+    Ok(site)
+}
+
+/// Returns whether `site` holds a finished build of the sources that have this `hash`.
+fn is_cached(site: &Path, hash_file: &Path, hash: &str) -> bool {
+    let is_unchanged = fs::read_to_string(hash_file).is_ok_and(|old| old == hash);
+    if is_unchanged && site.join("index.html").is_file() {
+        log::debug!("book cache hit in {}", site.display());
+        return true;
+    }
+
+    let reason = if is_unchanged {
+        "the website is missing"
+    } else {
+        "no finished build has these sources"
+    };
+    log::debug!("book cache miss: {reason}");
+    false
+}
+
+/// Runs the compiled driver, which renders `project` with mdBook.
+fn run_driver(
+    supervisor: &Supervisor,
+    program: PathBuf,
+    project: PathBuf,
+    driver_dir: &Path,
+    cache: &Path,
+) -> anyhow::Result<()> {
     // These variables would override book.toml.
     let overrides = env::vars_os()
         .map(|(name, _)| name)
         .filter(|name| name.to_string_lossy().starts_with("MDBOOK_"));
     let job = Job {
         program,
-        args: vec![project.clone().into(), driver.join("plots").into()],
+        args: vec![project.clone().into(), driver_dir.join("plots").into()],
         dir: project,
         env: overrides.map(|name| (name, None)).collect(),
         scratch: None,
@@ -95,14 +118,14 @@ pub fn build(
     };
 
     let retry = format!("delete {}, then try again", cache.display());
-    run(&supervisor, &job, &mut |_| {})
-        .with_context(|| format!("cannot run mdBook; {retry}"))?
-        .map_err(|message| {
-            anyhow!("mdBook failed: {message}\nCheck the free disk space, or {retry}")
-        })?;
-
-    fs::write(&stamp, hash).with_context(|| cannot_write(&stamp))?;
-    Ok(site)
+    let outcome = run(supervisor, &job, &mut |_| {})
+        .with_context(|| format!("cannot run mdBook; {retry}"))?;
+    if let Err(message) = outcome {
+        return Err(anyhow!(
+            "mdBook failed: {message}\nCheck the free disk space, or {retry}"
+        ));
+    }
+    Ok(())
 }
 
 fn driver_files(bundle: &Bundle) -> anyhow::Result<Vec<File>> {
@@ -119,7 +142,7 @@ fn compile(
     supervisor: &Supervisor,
     dir: &Path,
     target: &Path,
-    on: &mut dyn FnMut(Step),
+    on_step: &mut dyn FnMut(Step),
 ) -> anyhow::Result<PathBuf> {
     #[derive(Deserialize)]
     struct Artifact {
@@ -150,25 +173,27 @@ fn compile(
     };
 
     // Listing the crates also downloads them.
-    on(Step::Downloading);
+    on_step(Step::Downloading);
     let mut crates = HashSet::new();
-    let list = "tree --locked --quiet --prefix none --edges normal,build";
-    cargo(list, &mut |line| {
+    let tree_args = "tree --locked --quiet --prefix none --edges normal,build";
+    cargo(tree_args, &mut |line| {
         crates.insert(line.trim().trim_end_matches(" (*)").to_string());
     })?
     .map_err(|message| DownloadError(root_cause(&message).into()))?;
 
     let total = crates.len();
-    on(Step::Compiling { done: 0, total });
-    let mut compiled = HashSet::new();
+    on_step(Step::Compiling { done: 0, total });
+    let mut compiled_crates = HashSet::new();
     let mut executable = None;
-    let build = "build --locked --quiet --message-format=json-render-diagnostics";
-    cargo(build, &mut |line| {
+    let build_args = "build --locked --quiet --message-format=json-render-diagnostics";
+    cargo(build_args, &mut |line| {
         if let Ok(artifact) = serde_json::from_str::<Artifact>(line) {
-            compiled.insert(artifact.package_id);
-            executable = artifact.executable.or(executable.take());
-            on(Step::Compiling {
-                done: compiled.len(),
+            compiled_crates.insert(artifact.package_id);
+            if artifact.executable.is_some() {
+                executable = artifact.executable;
+            }
+            on_step(Step::Compiling {
+                done: compiled_crates.len(),
                 total,
             });
         }

@@ -23,10 +23,10 @@ pub struct OutputDir {
 impl OutputDir {
     /// Accepts a directory that doesn't exist, is empty or holds an earlier build.
     pub fn check(path: &Path) -> anyhow::Result<Self> {
-        let shown = path.display();
+        let dir = path.display();
         let is_empty = is_new_or_empty(path).map_err(|error| {
             UsageError(format!(
-                "cannot use {shown}: {error}; choose another directory"
+                "cannot use {dir}: {error}; choose another directory"
             ))
         })?;
 
@@ -35,19 +35,24 @@ impl OutputDir {
         } else {
             fs::read_to_string(path.join(MANIFEST)).map_err(|_| {
                 UsageError(format!(
-                    "{shown} isn't empty and wasn't created by `backlings book`; choose a new or \
+                    "{dir} isn't empty and wasn't created by `backlings book`; choose a new or \
                      empty directory"
                 ))
             })?
         };
 
-        let is_inside = |file: &&str| {
+        // The old files may be deleted, so an edited manifest must not reach outside the directory.
+        let stays_inside = |file: &&str| {
             let mut parts = Path::new(file).components();
             parts.all(|part| matches!(part, Component::Normal(_)))
         };
         Ok(Self {
             path: path.into(),
-            old_files: manifest.lines().filter(is_inside).map(Into::into).collect(),
+            old_files: manifest
+                .lines()
+                .filter(stays_inside)
+                .map(Into::into)
+                .collect(),
         })
     }
 

@@ -47,10 +47,31 @@ impl<'t> SinglePage<'t> {
              <body>\n<header>\n<h1>{title}</h1>\n</header>\n<nav aria-label=\"Chapters\">\n"
         );
 
-        for part in self.chapters.chunk_by(|one, two| one.0.id == two.0.id) {
+        self.add_contents(&mut page);
+        page.push_str("</nav>\n<main>\n");
+
+        let renderer = Renderer::new(self.course, self);
+        for (topic, section, text) in &self.chapters {
+            let _ = writeln!(page, "<article id=\"{}\">", section.id);
+            page.push_str(&renderer.chapter(topic, section, text));
+            self.add_exercises(section, &mut page);
+            page.push_str("</article>\n");
+        }
+        page.push_str("</main>\n</body>\n</html>\n");
+        page
+    }
+
+    /// Adds the table of contents, which groups the chapters by topic.
+    fn add_contents(&self, page: &mut String) {
+        for chapters in self
+            .chapters
+            .chunk_by(|(topic, ..), (next, ..)| topic.id == next.id)
+        {
+            let (topic, ..) = chapters[0];
             // Writing to a string cannot fail.
-            let _ = writeln!(page, "<h2>{}</h2>\n<ol>", escape(&part[0].0.title));
-            for (_, section, _) in part {
+            let _ = writeln!(page, "<h2>{}</h2>\n<ol>", escape(&topic.title));
+
+            for (_, section, _) in chapters {
                 let id = &section.id;
                 let title = escape(&section.title);
                 let time = count(section.minutes as usize, "minute");
@@ -61,20 +82,9 @@ impl<'t> SinglePage<'t> {
             }
             page.push_str("</ol>\n");
         }
-        page.push_str("</nav>\n<main>\n");
-
-        let renderer = Renderer::new(self.course, self);
-        for (topic, section, text) in &self.chapters {
-            let _ = writeln!(page, "<article id=\"{}\">", section.id);
-            page.push_str(&renderer.chapter(topic, section, text));
-            self.exercises(section, &mut page);
-            page.push_str("</article>\n");
-        }
-        page.push_str("</main>\n</body>\n</html>\n");
-        page
     }
 
-    fn exercises(&self, section: &Section, page: &mut String) {
+    fn add_exercises(&self, section: &Section, page: &mut String) {
         for (title, names) in [
             ("Exercises", &section.core),
             ("Further practice", &section.deeper),

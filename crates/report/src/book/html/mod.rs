@@ -11,7 +11,6 @@ pub(super) mod words;
 
 use std::collections::HashSet;
 use std::fmt::Write as _;
-use std::ops::Range;
 
 use backlings_base::text::count;
 use backlings_course::language_tabs::{Passage, Tab, passages};
@@ -208,20 +207,23 @@ impl<'p> Page<'p> {
         events: &[Event<'_>],
         links: Links,
     ) -> Option<(String, usize)> {
-        let inner = || children(events);
+        let content = || children(events);
         let html = match tag {
             Tag::Heading { level, .. } => {
-                let id = slug(&plain(inner()), &mut self.heading_ids);
-                let html = self.render(inner(), Links::Omit);
+                let id = slug(&plain(content()), &mut self.heading_ids);
+                let html = self.render(content(), Links::Omit);
                 self.renderer.layout.heading(*level as usize, &id, &html)
             }
             Tag::Strong => {
-                let id = self.anchor(&plain(inner())).unwrap_or_default();
-                format!("<strong{id}>{}</strong>", self.render(inner(), Links::Omit))
+                let id = self.anchor(&plain(content())).unwrap_or_default();
+                format!(
+                    "<strong{id}>{}</strong>",
+                    self.render(content(), Links::Omit)
+                )
             }
             // An image becomes a link, because the output must work offline.
             Tag::Link { dest_url, .. } | Tag::Image { dest_url, .. } => {
-                let html = self.render(inner(), Links::Omit);
+                let html = self.render(content(), Links::Omit);
                 let is_web = dest_url.starts_with("https://") || dest_url.starts_with("http://");
                 if is_web && links == Links::Add {
                     link(dest_url, &html)
@@ -229,11 +231,14 @@ impl<'p> Page<'p> {
                     html
                 }
             }
-            Tag::CodeBlock(kind) => blocks::code(kind, &plain(inner())),
-            Tag::Table(alignments) => blocks::table(alignments, &self.rows(inner())),
+            Tag::CodeBlock(kind) => blocks::code(kind, &plain(content())),
+            Tag::Table(alignments) => blocks::table(alignments, &self.rows(content())),
             _ => return None,
         };
-        Some((html, inner().len() + 2))
+
+        // The element's start and end are events too.
+        let event_count = content().len() + 2;
+        Some((html, event_count))
     }
 
     fn rows(&mut self, table: &[Event<'_>]) -> Vec<Vec<Cell>> {
@@ -267,31 +272,35 @@ impl<'p> Page<'p> {
     /// Renders plain text, linking citations and the first mention of each term.
     fn prose(&mut self, text: &str) -> String {
         let mut links = citations::find(text, self.scope);
-        let terms = self
-            .scope
-            .map(|scope| self.renderer.terms.find(text, scope));
-        for (range, definition) in terms.into_iter().flatten() {
-            let overlaps =
-                |other: &Range<usize>| other.start < range.end && range.start < other.end;
-            if !links.iter().any(|(other, _)| overlaps(other))
-                && self.linked.insert(definition.anchor.clone())
-                && let Some(url) = self.renderer.layout.definition(definition)
-            {
+        let mentions = match self.scope {
+            Some(scope) => self.renderer.terms.find(text, scope),
+            None => Vec::new(),
+        };
+        for (range, definition) in mentions {
+            let overlaps_link = links
+                .iter()
+                .any(|(link, _)| link.start < range.end && range.start < link.end);
+            if overlaps_link {
+                continue;
+            }
+
+            let is_first_mention = self.linked.insert(definition.anchor.clone());
+            if is_first_mention && let Some(url) = self.renderer.layout.definition(definition) {
                 links.push((range, url));
             }
         }
         links.sort_by_key(|(range, _)| range.start);
 
         let mut html = String::new();
-        let mut at = 0;
+        let mut copied_until = 0;
         for (range, url) in links {
-            let before = escape(&text[at..range.start]);
+            let before = escape(&text[copied_until..range.start]);
             let words = escape(&text[range.clone()]);
             // Writing to a string cannot fail.
             let _ = write!(html, "{before}{}", link(&url, &words));
-            at = range.end;
+            copied_until = range.end;
         }
-        html + &escape(&text[at..])
+        html + &escape(&text[copied_until..])
     }
 
     /// Renders inline code as a link if it refers to an exercise or a chapter.

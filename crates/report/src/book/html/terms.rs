@@ -89,6 +89,7 @@ pub struct Terms<'c> {
 }
 
 impl<'c> Terms<'c> {
+    /// Indexes every term that a chapter explains, by its own name and by its synonyms.
     pub fn new(course: &'c Course) -> Self {
         let mut definitions = Vec::new();
         let mut names: HashMap<String, Vec<Name<'c>>> = HashMap::new();
@@ -96,13 +97,14 @@ impl<'c> Terms<'c> {
 
         for (topic, section) in course.sections() {
             for term in &section.explains {
-                let own = (bare_term(term), Some(Kind::of(term)));
-                let synonyms = section.synonyms.get(term).into_iter().flatten();
-                let synonyms = synonyms.map(|name| {
-                    let kind = is_acronym(name).then_some(Kind::Phrase);
-                    (name.as_str(), kind)
-                });
-                for (text, kind) in [own].into_iter().chain(synonyms) {
+                // A spelling without a kind is recognized, but never linked.
+                let mut spellings = vec![(bare_term(term), Some(Kind::of(term)))];
+                for synonym in section.synonyms.get(term).into_iter().flatten() {
+                    let kind = is_acronym(synonym).then_some(Kind::Phrase);
+                    spellings.push((synonym.as_str(), kind));
+                }
+
+                for (text, kind) in spellings {
                     let kind = if NEVER_LINKED.contains(&text) {
                         None
                     } else {
@@ -141,40 +143,38 @@ impl<'c> Terms<'c> {
     /// Returns the byte ranges in `text` that refer to a term.
     pub fn find(&self, text: &str, scope: Scope<'_>) -> Vec<(Range<usize>, &Definition<'c>)> {
         let words = words(text);
-        let mut found = Vec::new();
-        let mut at = 0;
-        while at < words.len() {
+        let mut matches = Vec::new();
+        let mut index = 0;
+        while index < words.len() {
             // The longest name wins even if it isn't linked, so that "key" never matches inside
             // "key exchange".
-            let Some((length, names)) = self.longest_name(&words[at..]) else {
-                at += 1;
+            let Some((length, names)) = self.longest_name(&words[index..]) else {
+                index += 1;
                 continue;
             };
 
-            let first = &words[at];
-            let last = &words[at + length - 1];
-            let phrase: Vec<&str> = words[at..at + length]
-                .iter()
-                .map(|word| word.text)
-                .collect();
+            let end = index + length;
+            let first = &words[index];
+            let last = &words[end - 1];
+            let phrase: Vec<&str> = words[index..end].iter().map(|word| word.text).collect();
             let before = if first.starts_clause {
                 None
             } else {
-                words[..at].last()
+                words[..index].last()
             };
             let mention = Mention {
                 text: phrase.join(" "),
                 before,
-                after: words.get(at + length).filter(|word| !word.starts_clause),
+                after: words.get(end).filter(|word| !word.starts_clause),
                 ends_clause: last.ends_clause,
             };
 
             if let Some(definition) = self.meaning(names, &mention, scope) {
-                found.push((first.range.start..last.range.end, definition));
+                matches.push((first.range.start..last.range.end, definition));
             }
-            at += length;
+            index = end;
         }
-        found
+        matches
     }
 
     /// Returns the longest name that `words` starts with, and its length in words.
@@ -207,10 +207,11 @@ impl<'c> Terms<'c> {
         scope: Scope<'_>,
     ) -> Option<&Definition<'c>> {
         let evidence = |name: &Name<'c>| Evidence::of(&self.definitions[name.definition], scope);
-        let strongest = names.iter().map(evidence).max()?;
-        let mut best = names.iter().filter(|name| evidence(name) == strongest);
-        let name = best.next()?;
-        if best.any(|other| other.definition != name.definition) {
+        let best_evidence = names.iter().map(evidence).max()?;
+        let mut best_names = names.iter().filter(|name| evidence(name) == best_evidence);
+        let name = best_names.next()?;
+        let is_ambiguous = best_names.any(|other| other.definition != name.definition);
+        if is_ambiguous {
             return None;
         }
 
@@ -218,32 +219,35 @@ impl<'c> Terms<'c> {
             .iter()
             .any(|other| other.definition != name.definition);
         let definition = &self.definitions[name.definition];
-        let required = match name.kind? {
+
+        // The more likely a name is to mean something else, the more evidence it needs.
+        let required_evidence = match name.kind? {
             Kind::Word if definition.topic.id != scope.topic.id => return None,
             Kind::Word => Evidence::ListedInSection,
             Kind::Phrase | Kind::Proper if has_homonyms => Evidence::DefinedInTopic,
             Kind::Phrase => Evidence::NeededInTopic,
             Kind::Proper => Evidence::None,
         };
-        (strongest >= required && mention.is_use_of(name)).then_some(definition)
+        (best_evidence >= required_evidence && mention.is_use_of(name)).then_some(definition)
     }
 }
 
 impl Kind {
+    /// Classifies a term by how distinctive its name is.
     fn of(term: &str) -> Self {
         let name = bare_term(term);
-        let (first, is_phrase) = match name.split_once(' ') {
-            Some((first, _)) => (first, true),
-            None => (name, false),
-        };
+        let is_phrase = name.contains(' ');
         let is_proper = if is_phrase {
             // "FIFO queue" and "API server" also have general meanings.
-            first.starts_with(char::is_uppercase) && !is_acronym(first)
+            let first_word = name.split(' ').next().unwrap_or_default();
+            first_word.starts_with(char::is_uppercase) && !is_acronym(first_word)
         } else {
             is_acronym(name)
         };
+
         // An author adds a qualifier because the name has other meanings.
-        if is_proper && name == term {
+        let has_qualifier = name != term;
+        if is_proper && !has_qualifier {
             Self::Proper
         } else if is_phrase || is_proper {
             Self::Phrase
@@ -289,32 +293,38 @@ struct Mention<'t> {
 impl Mention<'_> {
     /// Returns whether the capitalization and the grammar fit the term.
     fn is_use_of(&self, name: &Name<'_>) -> bool {
-        let is_one_of = |word: Option<&Word<'_>>, list: &[&str]| {
-            word.is_some_and(|word| {
-                list.iter()
-                    .any(|known| known.eq_ignore_ascii_case(word.text))
-            })
-        };
-        let is_capitalized = |text: &str| self.before.is_none() && text == capitalized(name.text);
-        let spelled = singulars(&self.text).find(|text| *text == name.text || is_capitalized(text));
-        let Some(singular) = spelled else {
+        let starts_clause = self.before.is_none();
+        let is_name =
+            |text: &&str| *text == name.text || (starts_clause && *text == capitalized(name.text));
+        let Some(singular) = singulars(&self.text).find(is_name) else {
             return false;
         };
-        if singular != self.text && is_one_of(self.before, &SINGULAR_DETERMINERS) {
+
+        // After a singular determiner, an apparent plural is a verb.
+        let looks_plural = singular != self.text;
+        if looks_plural && is_one_of(self.before, &SINGULAR_DETERMINERS) {
             return false;
         }
+
         if name.kind != Some(Kind::Word) {
             return true;
         }
         if name.text.starts_with(char::is_uppercase) {
             // At the start of a clause, a capital letter doesn't indicate a name.
-            return self.before.is_some();
+            return !starts_clause;
         }
+
+        // An ordinary word only counts if it is a whole noun phrase.
         let is_long_noun = name.text.len() >= LONG_WORD && !name.text.ends_with("ing");
         let starts_phrase = is_one_of(self.before, &["a", "an"])
             || (is_long_noun && is_one_of(self.before, &FUNCTION_WORDS));
-        starts_phrase && (self.ends_clause || is_one_of(self.after, &FUNCTION_WORDS))
+        let ends_phrase = self.ends_clause || is_one_of(self.after, &FUNCTION_WORDS);
+        starts_phrase && ends_phrase
     }
+}
+
+fn is_one_of(word: Option<&Word<'_>>, list: &[&str]) -> bool {
+    word.is_some_and(|word| list.iter().any(|it| it.eq_ignore_ascii_case(word.text)))
 }
 
 /// Returns `text` itself, followed by the singulars that it could be the plural of.

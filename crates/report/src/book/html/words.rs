@@ -14,21 +14,25 @@ pub(super) struct Word<'t> {
     pub(super) ends_clause: bool,
 }
 
+/// Splits text into words without their punctuation, which marks where clauses start and end.
 pub(super) fn words(text: &str) -> Vec<Word<'_>> {
     let mut words: Vec<Word<'_>> = Vec::new();
     let mut offset = 0;
     for chunk in text.split_inclusive([' ', '\n']) {
         let token = chunk.trim_end();
-        let opened = token.trim_start_matches(['(', '[', '"', '\'', '“']);
-        let word =
-            opened.trim_end_matches(['.', ',', ';', ':', '!', '?', ')', ']', '"', '\'', '”']);
-        let start = offset + token.len() - opened.len();
+        let without_opener = token.trim_start_matches(['(', '[', '"', '\'', '“']);
+        let word = without_opener
+            .trim_end_matches(['.', ',', ';', ':', '!', '?', ')', ']', '"', '\'', '”']);
+        let start = offset + token.len() - without_opener.len();
+
         if !word.is_empty() {
+            let has_opener = start > offset;
+            let follows_clause_end = words.last().is_none_or(|last| last.ends_clause);
             words.push(Word {
                 text: word,
                 range: start..start + word.len(),
-                starts_clause: start > offset || words.last().is_none_or(|last| last.ends_clause),
-                ends_clause: word.len() < opened.len(),
+                starts_clause: has_opener || follows_clause_end,
+                ends_clause: word.len() < without_opener.len(),
             });
         }
         offset += chunk.len();

@@ -29,7 +29,7 @@ pub(super) fn pages(
         by_letter.entry(letter).or_default().push(term);
     }
 
-    let mut letters = Vec::new();
+    let mut letter_pages = Vec::new();
     let mut links = Vec::new();
     for (letter, terms) in by_letter {
         let title = letter.map_or_else(|| "Symbols".into(), String::from);
@@ -37,14 +37,14 @@ pub(super) fn pages(
         links.push(link(&url(&path), &title));
 
         let mut ids = Ids::default();
-        // The page's own heading has this ID.
+        // Reserve the ID of the page's own heading.
         slug("title", &mut ids);
         let entries = terms.iter().map(|term| entry(renderer, term, &mut ids));
         let body = format!(
             "<div class=\"glossary\">{}</div>",
             entries.collect::<String>()
         );
-        letters.push(Page::new(path, &title, &body));
+        letter_pages.push(Page::new(path, &title, &body));
     }
 
     let body = format!(
@@ -54,15 +54,17 @@ pub(super) fn pages(
     );
     Ok(Some((
         Page::new("glossary/index".into(), "Glossary", &body),
-        letters,
+        letter_pages,
     )))
 }
 
+/// Renders a term's heading and definition, followed by its aliases and a link to its chapter.
 fn entry(renderer: &Renderer<'_>, term: &Term, ids: &mut Ids) -> String {
     let mut notes = Vec::new();
     if !term.aliases.is_empty() {
         notes.push(format!("Also called {}.", escape(&term.aliases.join(", "))));
     }
+
     let mut definitions = renderer
         .terms()
         .of_section(term.chapter.as_deref().unwrap_or_default());
@@ -74,6 +76,7 @@ fn entry(renderer: &Renderer<'_>, term: &Term, ids: &mut Ids) -> String {
             link(&url, &escape(&definition.section.title))
         ));
     }
+
     let text = one_line(&term.text);
     format!(
         "{}{}<p><small>{}</small></p>\n",

@@ -24,12 +24,13 @@ const TABS_SCRIPT: &str = include_str!("tabs.js");
 /// Returns the project's files, with paths relative to its root.
 pub fn files(course: &Course) -> Result<Vec<File>, CourseError> {
     let renderer = Renderer::new(course, &Site);
-    let exercise = |exercise: &Exercise| pages::exercise(course, &renderer, exercise);
+    let exercise_page = |exercise: &Exercise| pages::exercise(course, &renderer, exercise);
 
+    // Each page is added with its depth in the table of contents.
     let mut project = Project::default();
     project.add(0, pages::home(course));
-    for listed in pages::roadmaps(course) {
-        project.add(1, roadmap::page(course, listed));
+    for roadmap in pages::roadmaps(course) {
+        project.add(1, roadmap::page(course, roadmap));
     }
 
     for part in course
@@ -41,12 +42,12 @@ pub fn files(course: &Course) -> Result<Vec<File>, CourseError> {
             project.add(0, pages::topic(course, &renderer, topic)?);
             for section in &topic.sections {
                 project.add(1, pages::chapter(course, &renderer, topic, section)?);
-                for found in section.exercises().filter_map(|name| course.exercise(name)) {
-                    project.add(2, exercise(found)?);
+                for exercise in section.exercises().filter_map(|name| course.exercise(name)) {
+                    project.add(2, exercise_page(exercise)?);
                 }
             }
-            for found in pages::without_section(course, topic) {
-                project.add(1, exercise(found)?);
+            for exercise in pages::without_section(course, topic) {
+                project.add(1, exercise_page(exercise)?);
             }
         }
     }

@@ -126,10 +126,9 @@ fn starting_points(course: &Course) -> Vec<String> {
     };
 
     let mut items = Vec::new();
-    let warm_up = course
-        .warm_up()
-        .and_then(|topic| Some((topic, topic.sections.first()?)));
-    if let Some((topic, section)) = warm_up {
+    if let Some(topic) = course.warm_up()
+        && let Some(section) = topic.sections.first()
+    {
         items.push(format!(
             "<strong>{}</strong> (optional): start with {}.",
             escape(&topic.title),
@@ -146,9 +145,10 @@ fn starting_points(course: &Course) -> Vec<String> {
         ));
     }
 
-    if items.is_empty() {
-        let first = course.sections().next();
-        items.extend(first.map(|(_, section)| format!("Start with {}.", chapter(section))));
+    if items.is_empty()
+        && let Some((_, section)) = course.sections().next()
+    {
+        items.push(format!("Start with {}.", chapter(section)));
     }
     items
 }
@@ -191,6 +191,7 @@ pub(super) fn topic(
         };
         body = renderer.text(Some(scope), without_title(&escape_controls(&text)));
     }
+
     let chapters = topic.sections.iter().map(|section| {
         let minutes = count(section.minutes as usize, "minute");
         format!("{} <small>{minutes}</small>", chapter_link(section))

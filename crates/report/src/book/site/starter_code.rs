@@ -28,6 +28,7 @@ pub(super) fn html(
             continue;
         };
 
+        // The page already shows the problem statement.
         let statement = if name == exercise.main_file() {
             problem_text::header(name, text)
         } else {
@@ -36,13 +37,10 @@ pub(super) fn html(
         let code = escape_controls(text.strip_prefix(statement).unwrap_or(text));
 
         let is_edited = exercise.files.contains(&file.name);
-        let (state, note) = if is_edited {
-            (" open", "")
-        } else {
-            ("", " (provided)")
-        };
+        let open = if is_edited { " open" } else { "" };
+        let note = if is_edited { "" } else { " (provided)" };
         html += &format!(
-            "<details{state}><summary><code>{}</code>{note}</summary>{}</details>\n",
+            "<details{open}><summary><code>{}</code>{note}</summary>{}</details>\n",
             escape(name),
             blocks::highlighted(language(name), code.trim_matches(['\r', '\n']))
         );
