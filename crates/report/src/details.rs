@@ -29,14 +29,15 @@ pub fn lines(
         style,
         lines,
     };
-    page.current_part()?;
-    page.basics();
-    page.setup();
-    page.subject();
-    page.companies()?;
+
+    page.add_current_part()?;
+    page.add_basics();
+    page.add_setup();
+    page.add_subject();
+    page.add_companies()?;
     let parts = revealed_parts(&context.course, exercise, &context.store)?;
-    page.tests()?;
-    page.parts(&parts)?;
+    page.add_tests()?;
+    page.add_parts(&parts)?;
     Ok(page.lines)
 }
 
@@ -49,7 +50,7 @@ struct Page<'a> {
 
 impl Page<'_> {
     /// Adds the rules of the part that the learner has reached.
-    fn current_part(&mut self) -> Result<(), CourseError> {
+    fn add_current_part(&mut self) -> Result<(), CourseError> {
         let context = self.context;
         let exercise = self.exercise;
 
@@ -67,7 +68,7 @@ impl Page<'_> {
         Ok(())
     }
 
-    fn basics(&mut self) {
+    fn add_basics(&mut self) {
         let context = self.context;
         let exercise = self.exercise;
         self.row("topic", &context.course.topic(exercise).title);
@@ -106,7 +107,7 @@ impl Page<'_> {
     }
 
     /// Adds what the learner works with besides the exercise's own files.
-    fn setup(&mut self) {
+    fn add_setup(&mut self) {
         let exercise = self.exercise;
         if let Some(server) = exercise.lab_server() {
             let mut value = format!("optional; runs against a real {} server.", server.product());
@@ -135,16 +136,20 @@ impl Page<'_> {
         }
     }
 
-    fn subject(&mut self) {
+    /// Adds the aliases, concepts, prerequisites and complexity, unless they would be spoilers.
+    fn add_subject(&mut self) {
         let progress = self.context.store.progress();
         let exercise = self.exercise;
         let spoilers = self.context.spoilers(exercise);
 
+        // A required exercise doesn't send the learner to an optional one.
         let mut prerequisites = exercise.prerequisites.clone();
-        prerequisites.retain(|name| {
-            let needed = self.context.course.exercise(name);
-            is_optional(progress, exercise) || !needed.is_some_and(|it| is_optional(progress, it))
-        });
+        if !is_optional(progress, exercise) {
+            prerequisites.retain(|name| {
+                let prerequisite = self.context.course.exercise(name);
+                prerequisite.is_none_or(|it| !is_optional(progress, it))
+            });
+        }
 
         for (name, values, is_hidden) in [
             ("aliases", &exercise.other_titles, false),
@@ -165,7 +170,7 @@ impl Page<'_> {
         }
     }
 
-    fn companies(&mut self) -> Result<(), CourseError> {
+    fn add_companies(&mut self) -> Result<(), CourseError> {
         let guide = self.context.course.guide()?;
         for (index, name) in self.exercise.companies.iter().enumerate() {
             let emphasis = guide.company(name).map_or_else(String::new, |company| {
@@ -179,45 +184,49 @@ impl Page<'_> {
     }
 
     /// Adds the hints, and the tests by part. A practical problem hides its later parts.
-    fn tests(&mut self) -> Result<(), CourseError> {
+    fn add_tests(&mut self) -> Result<(), CourseError> {
         let context = self.context;
         let exercise = self.exercise;
         if exercise.runner().uses_cargo() {
             self.row("uses", &context.course.group(exercise).about);
         }
 
-        let shown = context
+        let hints_seen = context
             .working_copy(exercise)
             .seen_hints(&context.store)
             .len();
         self.row(
             "hints",
-            &format!("{shown} of {} shown", exercise.hints.len()),
+            &format!("{hints_seen} of {} shown", exercise.hints.len()),
         );
 
         self.row("tests", "");
         let tests = context.course.apparent_tests(exercise)?;
-        let names = |part, indent: &'static str| {
-            let tests = tests
+        let test_lines = |part: Option<usize>, indent: &str| -> Vec<String> {
+            tests
                 .iter()
-                .filter(move |it| exercise.parts.of_test(it) == part);
-            tests.map(move |test| format!("{indent}{}", test.replace('_', " ")))
+                .filter(|test| exercise.parts.of_test(test) == part)
+                .map(|test| format!("{indent}{}", test.replace('_', " ")))
+                .collect()
         };
-        self.lines.extend(names(None, "    "));
+        self.lines.extend(test_lines(None, "    "));
 
-        let passed = context.passed_parts(exercise);
+        let parts_passed = context.passed_parts(exercise);
+        let current_part = parts_passed + 1;
         for (part, number) in exercise.parts.iter().zip(1..) {
-            if !exercise.is_practical() || number <= passed + 1 {
-                let sign = self.style.sign(Mark::done_if(number <= passed));
-                self.lines.push(format!("  {sign} Part {number}: {part}"));
-                self.lines.extend(names(Some(number), "      "));
+            if exercise.is_practical() && number > current_part {
+                break;
             }
+
+            let sign = self.style.sign(Mark::done_if(number <= parts_passed));
+            self.lines.push(format!("  {sign} Part {number}: {part}"));
+            self.lines.extend(test_lines(Some(number), "      "));
         }
         Ok(())
     }
 
     /// Adds a practical problem's statement, up to the part that the learner has reached.
-    fn parts(&mut self, revealed: &[String]) -> Result<(), CourseError> {
+    fn add_parts(&mut self, revealed: &[String]) -> Result<(), CourseError> {
         let context = self.context;
         let exercise = self.exercise;
         if !exercise.is_practical() {

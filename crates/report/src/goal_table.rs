@@ -47,12 +47,14 @@ impl GoalTable {
         }
     }
 
+    /// Adds a goal's bar, followed by its next step or its remark. That goes on a second line if it
+    /// doesn't fit.
     pub(crate) fn add_row(&self, page: &mut Page, row: &Row<'_>) {
         let style = &page.style;
         let sign = style.sign(Mark::done_if(row.is_met));
         let title = text::pad(&style.cut(row.title, self.title_width), self.title_width);
 
-        let start = if self.is_wide {
+        let columns = if self.is_wide {
             let bar = bar(&row.counts, WIDE_BAR, style);
             let count = text::pad_left(&row.count(), self.count_width);
             format!("  {sign} {title}  {bar} {count}  ")
@@ -60,19 +62,19 @@ impl GoalTable {
             format!("{sign} {title} {} ", bar(&row.counts, NARROW_BAR, style))
         };
 
-        let end = match row.next {
+        let advice = match row.next {
             Some(next) if self.is_wide => format!("next: {}", words::next(next)),
             Some(next) => words::next(next),
             None => row.remark.clone(),
         };
-        let room = page.width.saturating_sub(text::width(&start));
-        let may_be_cut = row.next.is_some() && room >= MIN_NEXT_WIDTH;
-        if may_be_cut || text::width(&end) <= room {
-            let line = start + &style.paint(Tone::Dim, style.cut(&end, room));
+        let room = page.width.saturating_sub(text::width(&columns));
+        let can_truncate = row.next.is_some() && room >= MIN_NEXT_WIDTH;
+        if can_truncate || text::width(&advice) <= room {
+            let line = columns + &style.paint(Tone::Dim, style.cut(&advice, room));
             page.lines.push(line);
         } else {
-            page.lines.push(start.trim_end().into());
-            page.painted(Tone::Dim, &end, self.indent());
+            page.lines.push(columns.trim_end().into());
+            page.painted(Tone::Dim, &advice, self.indent());
         }
     }
 

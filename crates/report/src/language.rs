@@ -36,23 +36,21 @@ pub(crate) fn offered_in(exercises: &[&Exercise]) -> String {
 pub fn roadmap_note(context: &Context, roadmap: &str) -> Option<String> {
     let progress = context.store.progress();
     let course = &context.course;
-    let languages = &progress.languages;
-    let exercises = backlings_study::offered_exercises(course, progress, roadmap);
-    let (optional, own): (Vec<_>, Vec<_>) = exercises
-        .into_iter()
-        .filter(|it| why_optional(progress, it) != Some(Optional::ExtraStage))
-        .partition(|it| is_optional(progress, it));
+    let (optional, required): (Vec<_>, Vec<_>) =
+        backlings_study::offered_exercises(course, progress, roadmap)
+            .into_iter()
+            .filter(|it| why_optional(progress, it) != Some(Optional::ExtraStage))
+            .partition(|it| is_optional(progress, it));
 
-    // This is the only language that every course has exercises in.
-    let main = Language::Rust;
-    let accepted = languages.accepted();
-    let alternative = alternative_to(course, main);
+    // Rust is the only language that every course has exercises in.
+    let alternative = alternative_to(course, Language::Rust);
     if alternative.is_none() && optional.is_empty() {
         return None;
     }
 
     let mut sentences = Vec::new();
-    if accepted != [main] {
+    let accepted = progress.languages.accepted();
+    if accepted != [Language::Rust] {
         let names: Vec<String> = accepted.iter().map(Language::to_string).collect();
         sentences.push(format!(
             "The exercises are in {}.",
@@ -60,33 +58,48 @@ pub fn roadmap_note(context: &Context, roadmap: &str) -> Option<String> {
         ));
     }
 
-    let rust = count_rust(own.iter().copied());
-    let total = own.len();
-    let needed = format!("Rust is needed for {rust} of this roadmap's {total} exercises");
-    if languages.base() == main
-        && let Some(other) = alternative
-    {
-        let has_both = |exercise: &&&Exercise| {
-            exercise.needs().writes == Some(main) && exercise.has_version(other)
-        };
-        let switch = match own.iter().filter(has_both).count() {
-            0 => format!("To switch to {other}"),
-            number => format!("To write {number} of those in {other}"),
-        };
-        let order = languages.for_interviews();
-        sentences.push(format!(
-            "{needed}. {switch}, run `{}`.",
-            command_to_add(&order[..order.len() - 1], other)
-        ));
-    } else if accepted[1..].contains(&main) {
-        sentences.push(format!(
-            "{needed}, which `backlings roadmap --no-rust` makes optional."
-        ));
-    }
-
+    sentences.extend(rust_note(context, &required, alternative));
     sentences.extend(left_out(accepted, &optional));
     sentences.extend(new_versions_offer(context));
     Some(sentences.join(" "))
+}
+
+/// Says how many of the `required` exercises need Rust, if the learner has a way to write less of it.
+fn rust_note(
+    context: &Context,
+    required: &[&Exercise],
+    alternative: Option<Language>,
+) -> Option<String> {
+    let languages = &context.store.progress().languages;
+    let in_rust = count_rust(required.iter().copied());
+    let total = required.len();
+    let need = format!("Rust is needed for {in_rust} of this roadmap's {total} exercises");
+
+    if languages.base() == Language::Rust
+        && let Some(alternative) = alternative
+    {
+        let switchable = required
+            .iter()
+            .filter(|it| it.needs().writes == Some(Language::Rust) && it.has_version(alternative))
+            .count();
+        let purpose = match switchable {
+            0 => format!("To switch to {alternative}"),
+            number => format!("To write {number} of those in {alternative}"),
+        };
+
+        // The alternative replaces the base language, which comes last.
+        let order = languages.for_interviews();
+        let command = command_to_add(&order[..order.len() - 1], alternative);
+        return Some(format!("{need}. {purpose}, run `{command}`."));
+    }
+
+    let is_rust_a_fallback = languages.accepted()[1..].contains(&Language::Rust);
+    if is_rust_a_fallback {
+        return Some(format!(
+            "{need}, which `backlings roadmap --no-rust` makes optional."
+        ));
+    }
+    None
 }
 
 /// Offers the versions in a language to a learner who chose it before there were any.

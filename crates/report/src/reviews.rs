@@ -11,8 +11,9 @@ use jiff::tz::TimeZone;
 const LEGEND: &str =
     "Ratings: again = you saw the solution, hard = 2 or more hints, good = 1 hint or a slow pass.";
 
-/// Renders every review that is due, most useful first, and marks today's. `all` adds the upcoming ones.
-pub fn lines(context: &Context, reviews: &Reviews<'_>, all: bool) -> Vec<String> {
+/// Renders every review that is due, most useful first, and marks today's. `with_upcoming` adds
+/// those that aren't due yet.
+pub fn lines(context: &Context, reviews: &Reviews<'_>, with_upcoming: bool) -> Vec<String> {
     let style = Style::stdout();
     let mut lines = Vec::new();
 
@@ -32,19 +33,19 @@ pub fn lines(context: &Context, reviews: &Reviews<'_>, all: bool) -> Vec<String>
     }
 
     let suggested = reviews.suggested();
-    let mut shown = reviews.by_usefulness();
-    shown.sort_by_key(|due| !suggested.contains(due));
-    if all {
-        shown.extend(&reviews.upcoming);
+    let mut listed_reviews = reviews.by_usefulness();
+    listed_reviews.sort_by_key(|due| !suggested.contains(due));
+    if with_upcoming {
+        listed_reviews.extend(&reviews.upcoming);
     }
-    if !shown.is_empty() {
-        lines.extend(table(&shown, &suggested).lines(output::columns(), &style));
+    if !listed_reviews.is_empty() {
+        lines.extend(table(&listed_reviews, &suggested).lines(output::columns(), &style));
     }
 
     if !lines.is_empty() {
         lines.push(String::new());
     }
-    if shown.iter().any(|due| due.rating != Rating::Easy) {
+    if listed_reviews.iter().any(|due| due.rating != Rating::Easy) {
         let legend = output::paragraph(LEGEND).into_iter();
         lines.extend(legend.map(|line| style.paint(Tone::Dim, line)));
     }
@@ -54,7 +55,7 @@ pub fn lines(context: &Context, reviews: &Reviews<'_>, all: bool) -> Vec<String>
     lines
 }
 
-fn table(shown: &[&Due<'_>], suggested: &[&Due<'_>]) -> Table {
+fn table(reviews: &[&Due<'_>], suggested: &[&Due<'_>]) -> Table {
     let zone = TimeZone::system();
     let mut table = Table::new([
         ("exercise", Column::Flexible),
@@ -65,7 +66,7 @@ fn table(shown: &[&Due<'_>], suggested: &[&Due<'_>]) -> Table {
         ("", Column::Left),
     ]);
 
-    for due in shown {
+    for due in reviews {
         let note = if suggested.contains(due) {
             "today"
         } else if due.is_queued {

@@ -24,19 +24,24 @@ pub fn lines(
     let sign = style.sign(Mark::Current);
     let name = &exercise.name;
 
-    let failed = verdict.kind == VerdictKind::TestsFailed;
-    if failed && let Some(runbook) = exercise.runbook_path() {
+    let has_failed_tests = verdict.kind == VerdictKind::TestsFailed;
+    if has_failed_tests && let Some(runbook) = exercise.runbook_path() {
         let runbook = paths::shown(runbook);
         lines.extend(paragraph(&format!(
             "{sign} Read {runbook}, and run `backlings inspect {name}` to see the dashboard."
         )));
-    } else if failed && context.working_copy(exercise).is_untouched(sources) {
+    } else if has_failed_tests && context.working_copy(exercise).is_untouched(sources) {
         // Don't present an untouched stub as a failure. Its headline may have been wrapped.
-        let wrapped = lines[1..].iter().take_while(|it| it.starts_with(' '));
+        let continuation_lines = lines[1..]
+            .iter()
+            .take_while(|it| it.starts_with(' '))
+            .count();
         let headline = format!("{sign} Not started. {}", how_to_start(exercise));
-        lines.splice(..=wrapped.count(), [headline]);
+        lines.splice(..=continuation_lines, [headline]);
+
+        let is_in_mock_interview = context.unsolved_problems().contains(name);
         if let Some(section) = course.section_of(exercise)
-            && !context.unsolved_problems().contains(name)
+            && !is_in_mock_interview
         {
             let read = format!("  Read the chapter with `backlings read {}`.", section.id);
             lines.insert(1, invocation::message(&read).into_owned());

@@ -44,7 +44,11 @@ pub(crate) fn add(page: &mut Page, units: &[Unit<'_>], next: Option<&str>, max_r
     };
     let label_width = widest(&|row| row.label.clone());
     let tally_width = widest(&Row::tally);
-    let room = page.width.saturating_sub(label_width + tally_width + 7);
+    // The mark and the gaps between the columns.
+    let spacing = 7;
+    let room = page
+        .width
+        .saturating_sub(label_width + tally_width + spacing);
     let bars_width = widest(&|row| row.bars(style));
     let has_bars = bars_width + MIN_THEME_WIDTH <= room;
     let theme_width = if has_bars { room - bars_width } else { room };
@@ -90,7 +94,9 @@ impl Row {
         };
 
         let mut contents = unit.entries.iter().map(|entry| &entry.content);
-        let without_steps = if contents.any(|it| matches!(it, Content::Step(..))) {
+        let has_steps = contents.any(|it| matches!(it, Content::Step(..)));
+        // This replaces the tally if no step counts.
+        let without_steps = if has_steps {
             "skipped"
         } else if unit.minutes() > 0 {
             "reading"

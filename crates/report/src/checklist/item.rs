@@ -71,9 +71,10 @@ pub(super) struct MocksJson<'a> {
 }
 
 impl<'a> ItemJson<'a> {
+    /// Measures a practice goal by the set of exercises that suits the learner best.
     pub(crate) fn new(context: &'a Context, practice: &'a Practice) -> Self {
         let progress = context.store.progress();
-        let best = practice::best_alternative(&context.course, progress, practice);
+        let alternative = practice::best_alternative(&context.course, progress, practice);
         let mocks = practice.mock.as_ref().map(|goal| MocksJson {
             design: &goal.design,
             done: context.mocks().design_attempts(&goal.design),
@@ -81,48 +82,52 @@ impl<'a> ItemJson<'a> {
         });
 
         // If no exercise about a design is in the learner's languages, its mock interviews are enough.
-        let is_open = best.is_open(progress);
-        let is_mock_only = !is_open && mocks.is_some();
-        let counted = if is_mock_only {
+        let has_usable_exercises = alternative.is_open(progress);
+        let is_mock_only = !has_usable_exercises && mocks.is_some();
+        let counted_exercises = if is_mock_only {
             &[][..]
         } else {
-            &best.exercises
+            &alternative.exercises
         };
 
         Self {
             mocks,
-            optional: !is_open && !is_mock_only,
-            is_capped: best.is_capped,
+            optional: !has_usable_exercises && !is_mock_only,
+            is_capped: alternative.is_capped,
             line: &practice.line,
-            needed: if is_mock_only { 0 } else { best.needed },
+            needed: if is_mock_only { 0 } else { alternative.needed },
             planned: practice.planned,
-            ..Self::counting(context, counted, &best.exercises)
+            ..Self::counting(context, counted_exercises, &alternative.exercises)
         }
     }
 
-    /// Counts the learner's progress on `found`, and notes which of the `required` exercises aren't
+    /// Counts the learner's progress on `exercises`, and notes which of the `required` exercises aren't
     /// in their languages.
     pub(super) fn counting(
         context: &Context,
-        found: &[&'a Exercise],
+        exercises: &[&'a Exercise],
         required: &[&'a Exercise],
     ) -> Self {
         let progress = context.store.progress();
-        let mut lacking = required.to_vec();
-        lacking.retain(|it| is_optional(progress, it) && !is_for_other_learners(progress, it));
+        let mut in_other_languages = required.to_vec();
+        in_other_languages
+            .retain(|it| is_optional(progress, it) && !is_for_other_learners(progress, it));
 
-        let unsolved: Counts = found
+        let unsolved: Counts = exercises
             .iter()
             .filter(|exercise| !progress.is_done(&exercise.name))
             .map(|exercise| Outcome::without_pass(progress, exercise))
             .collect();
         Self {
-            done: found.len() - unsolved.total,
+            done: exercises.len() - unsolved.total,
             skipped: unsolved.total - unsolved.pending,
             unsolved,
-            exercises: found.iter().map(|it| it.name.as_str()).collect(),
-            in_other_languages: lacking.iter().map(|it| it.name.as_str()).collect(),
-            other_languages: offered_in(&lacking),
+            exercises: exercises.iter().map(|it| it.name.as_str()).collect(),
+            in_other_languages: in_other_languages
+                .iter()
+                .map(|it| it.name.as_str())
+                .collect(),
+            other_languages: offered_in(&in_other_languages),
             ..Self::default()
         }
     }
@@ -141,9 +146,9 @@ impl<'a> ItemJson<'a> {
             state += " in your language";
         }
 
-        let lacking = self.in_other_languages.len();
-        if lacking > 0 && self.needed > 0 {
-            state += &format!(", {lacking} more in {}", self.other_languages);
+        let unavailable_count = self.in_other_languages.len();
+        if unavailable_count > 0 && self.needed > 0 {
+            state += &format!(", {unavailable_count} more in {}", self.other_languages);
         }
         for exception in skills::exceptions(&self.unsolved) {
             state += &format!(", {exception}");

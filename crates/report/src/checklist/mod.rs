@@ -49,9 +49,12 @@ impl<'a> Checklists<'a> {
         guide: &'a Guide,
         name: Option<&'a str>,
     ) -> anyhow::Result<Self> {
-        let wanted = |known: &str| name.is_none_or(|name| name == known);
+        let is_requested = |list_name: &str| name.is_none_or(|name| name == list_name);
 
-        let lists = guide.checklists.iter().filter(|list| wanted(&list.name));
+        let lists = guide
+            .checklists
+            .iter()
+            .filter(|list| is_requested(&list.name));
         let checklists = lists.map(|list| ListJson {
             name: &list.name,
             title: &list.title,
@@ -61,18 +64,18 @@ impl<'a> Checklists<'a> {
                 .map(|item| ItemJson::new(context, item))
                 .collect(),
         });
-        let readiness = if wanted(READINESS) {
+        let readiness = if is_requested(READINESS) {
             readiness(context, guide)
         } else {
             Vec::new()
         };
-        let countdown = if wanted(COUNTDOWN) {
+        let countdown = if is_requested(COUNTDOWN) {
             guide.countdowns.iter().collect()
         } else {
             Vec::new()
         };
 
-        let skills = if wanted(SKILLS) || wanted(READINESS) {
+        let skills = if is_requested(SKILLS) || is_requested(READINESS) {
             let progress = context.store.progress();
             Skills::of(&context.course, guide, progress, &context.activity()?)
         } else {

@@ -1,7 +1,7 @@
 //! The learner's progress on the whole course's interview readiness metrics.
 
 use backlings_course::{Exercise, Guide, Metric};
-use backlings_progress::Progress;
+use backlings_progress::{InterviewPlan, Progress};
 use backlings_study::readiness::requirements;
 use backlings_study::skills::{Next, Outcome};
 use backlings_study::{Sequence, is_for_other_learners, is_optional, today};
@@ -16,38 +16,35 @@ pub(crate) fn readiness<'a>(context: &'a Context, guide: &'a Guide) -> Vec<ItemJ
     metrics.map(|it| measure(context, &sequence, it)).collect()
 }
 
+/// Measures one metric. It needs each of its required exercises, and a number of those that match its filters.
 fn measure<'a>(context: &'a Context, sequence: &Sequence, metric: &'a Metric) -> ItemJson<'a> {
     let progress = context.store.progress();
     let mut required = requirements(&context.course, progress, metric);
-    let mut found = context.course.matching_exercises(&metric.filters);
-    for list in [&mut required, &mut found] {
-        list.retain(|it| !is_for_other_learners(progress, it));
-    }
+    let mut exercises = context.course.matching_exercises(&metric.filters);
+    required.retain(|it| !is_for_other_learners(progress, it));
+    exercises.retain(|it| !is_for_other_learners(progress, it));
 
-    let is_out_of_reach = is_out_of_reach(progress, &required, &found);
-    let essential = if required.is_empty() {
-        found.clone()
+    // Exercises in other languages don't count, but they are still reported.
+    let in_any_language = if required.is_empty() {
+        exercises.clone()
     } else {
         required.clone()
     };
+    let is_out_of_reach = is_out_of_reach(progress, &required, &exercises);
     if !is_out_of_reach {
         required.retain(|it| !is_optional(progress, it));
-        found.retain(|it| !is_optional(progress, it));
+        exercises.retain(|it| !is_optional(progress, it));
     }
 
-    // A plan has time for only some of the problems, so those are the ones to aim for.
-    let plan = progress.active_interview_plan(today());
-    let plan = plan.filter(|plan| {
-        metric.requires.is_empty() && found.iter().any(|it| plan.includes(&it.name))
-    });
+    let plan = limiting_plan(progress, metric, &exercises);
     if let Some(plan) = plan {
-        found.retain(|it| plan.includes(&it.name) || progress.is_done(&it.name));
+        exercises.retain(|it| plan.includes(&it.name) || progress.is_done(&it.name));
     }
 
     let mut requires = Vec::new();
     for &exercise in &required {
-        if found.iter().all(|other| other.name != exercise.name) {
-            found.push(exercise);
+        if exercises.iter().all(|other| other.name != exercise.name) {
+            exercises.push(exercise);
         }
         requires.push(RequiredJson {
             exercise: &exercise.name,
@@ -57,20 +54,21 @@ fn measure<'a>(context: &'a Context, sequence: &Sequence, metric: &'a Metric) ->
         });
     }
 
-    let needed = metric.needed(found.len()).max(requires.len());
-    let mut item = ItemJson::counting(context, &found, &essential);
+    let needed = metric.needed(exercises.len()).max(requires.len());
+    let mut item = ItemJson::counting(context, &exercises, &in_any_language);
     // Each pending requirement holds one of the needed places, which nothing else can fill.
-    let pending = requires.iter().filter(|required| !required.done).count();
-    if pending > 0 {
-        item.done = item.done.min(needed - pending);
+    let pending_requirements = requires.iter().filter(|required| !required.done).count();
+    if pending_requirements > 0 {
+        item.done = item.done.min(needed - pending_requirements);
     }
+
     if item.done < needed && !is_out_of_reach {
         // The other exercises only help while there is a place left for them.
-        let candidates = if item.done + pending < needed {
-            [required, found.clone()].concat()
-        } else {
-            required
-        };
+        let has_free_place = item.done + pending_requirements < needed;
+        let mut candidates = required;
+        if has_free_place {
+            candidates.extend(&exercises);
+        }
         item.next = next(progress, sequence, &candidates);
     }
 
@@ -81,9 +79,21 @@ fn measure<'a>(context: &'a Context, sequence: &Sequence, metric: &'a Metric) ->
         line: &metric.line,
         title: metric.title.as_ref().unwrap_or(&metric.line),
         needed,
-        planned: found.is_empty(),
+        planned: exercises.is_empty(),
         ..item
     }
+}
+
+/// Returns the interview plan if it decides which `exercises` count. A plan has time for only some of the
+/// problems, so those are the ones to aim for.
+fn limiting_plan<'p>(
+    progress: &'p Progress,
+    metric: &Metric,
+    exercises: &[&Exercise],
+) -> Option<&'p InterviewPlan> {
+    let plan = progress.active_interview_plan(today())?;
+    let includes_any = exercises.iter().any(|it| plan.includes(&it.name));
+    (metric.requires.is_empty() && includes_any).then_some(plan)
 }
 
 /// Returns whether the learner's languages have too little for a metric to mean anything: less than

@@ -14,23 +14,24 @@ use crate::skills;
 pub fn lines(all: &Checklists<'_>, with_exercises: bool) -> Vec<String> {
     let mut page = Page::new();
 
-    if let Some(report) = &all.skills {
+    if let Some(roadmap_skills) = &all.skills {
         if all.name == Some(READINESS) {
             page.heading("Your roadmap (`backlings checklist skills`)");
-            let summary = words::summary(report, page.width.saturating_sub(2), &page.style);
+            let summary = words::summary(roadmap_skills, page.width.saturating_sub(2), &page.style);
             page.lines
                 .extend(summary.iter().map(|it| format!("  {it}")));
         } else {
-            skills::text::add(&mut page, report, with_exercises);
-            skills::text::add_advice(&mut page, report);
+            skills::text::add(&mut page, roadmap_skills, with_exercises);
+            skills::text::add_advice(&mut page, roadmap_skills);
         }
     }
 
+    let is_shown_alone = all.name.is_some();
     for list in &all.checklists {
         page.heading(&format!("{} ({})", list.title, list.name));
         for item in &list.items {
             page.lines.push(format!("  {}", item.text(&page.style)));
-            if with_exercises || all.name.is_some() {
+            if with_exercises || is_shown_alone {
                 add_exercises(&mut page, item, "      ");
             }
         }
@@ -44,15 +45,28 @@ pub fn lines(all: &Checklists<'_>, with_exercises: bool) -> Vec<String> {
 
     for Countdown { before, items, .. } in &all.countdown {
         page.heading(&format!("Before an interview: {before} (countdown)"));
-        items.iter().for_each(|item| page.bullet(item));
+        for item in items {
+            page.bullet(item);
+        }
     }
 
-    if all.name == Some(SKILLS) && page.lines.is_empty() {
+    add_footer(&mut page, all, with_exercises);
+    page.lines
+}
+
+/// Says how to see more, or why there is nothing to see.
+fn add_footer(page: &mut Page, checklists: &Checklists<'_>, with_exercises: bool) {
+    let is_skills_only = checklists.name == Some(SKILLS);
+    if is_skills_only && page.lines.is_empty() {
         let message = "Your roadmap has no skills of its own. `backlings progress` shows how far \
                        you are.";
         page.wrapped(message, "", "");
-    } else if !with_exercises && (all.skills.is_some() || !all.readiness.is_empty()) {
-        if all.name != Some(SKILLS) {
+        return;
+    }
+
+    let has_goals = checklists.skills.is_some() || !checklists.readiness.is_empty();
+    if has_goals && !with_exercises {
+        if !is_skills_only {
             page.blank();
         }
         page.painted(
@@ -61,7 +75,6 @@ pub fn lines(all: &Checklists<'_>, with_exercises: bool) -> Vec<String> {
             "",
         );
     }
-    page.lines
 }
 
 fn add_readiness(page: &mut Page, items: &[ItemJson<'_>], with_exercises: bool) {
@@ -109,6 +122,7 @@ fn row<'a>(item: &'a ItemJson<'_>) -> Row<'a> {
     }
 }
 
+/// Names what meets a goal: its mock interview, its required exercises, and the others that count.
 fn add_exercises(page: &mut Page, item: &ItemJson<'_>, indent: &str) {
     if let Some(mocks) = &item.mocks {
         let command = format!("`backlings mock design {}`", mocks.design);
@@ -119,19 +133,18 @@ fn add_exercises(page: &mut Page, item: &ItemJson<'_>, indent: &str) {
         page.painted(Tone::Dim, "Requires:", indent);
     }
     for required in &item.requires {
-        let first = format!("{indent}{} ", page.style.sign(Mark::done_if(required.done)));
+        let prefix = format!("{indent}{} ", page.style.sign(Mark::done_if(required.done)));
         let kind = if required.stage { "project stage " } else { "" };
         let row = format!("{} ({kind}{})", required.title, required.exercise);
-        page.wrapped(&row, &first, &format!("{indent}  "));
+        page.wrapped(&row, &prefix, &format!("{indent}  "));
     }
 
-    let mut others = item.exercises.clone();
-    others.retain(|name| item.requires.iter().all(|it| it.exercise != *name));
-    let mut names = others.join(", ");
-    if let more @ 1.. = item.needed.saturating_sub(item.requires.len())
-        && !item.requires.is_empty()
-    {
-        names = format!("And any {more} of: {names}");
+    let mut other_exercises = item.exercises.clone();
+    other_exercises.retain(|name| item.requires.iter().all(|it| it.exercise != *name));
+    let mut names = other_exercises.join(", ");
+    let free_places = item.needed.saturating_sub(item.requires.len());
+    if free_places > 0 && !item.requires.is_empty() {
+        names = format!("And any {free_places} of: {names}");
     }
     page.painted(Tone::Dim, &names, indent);
 }

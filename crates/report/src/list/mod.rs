@@ -102,11 +102,16 @@ impl<'a> Listing<'a> {
     /// Adds a row for an exercise, or for those of its parts that are in one week.
     fn portion(&mut self, heading: &str, exercise: &Exercise, portion: &Portion) {
         let progress = self.context.store.progress();
-        let unfinished = self.unfinished.iter().find(|it| it.name == exercise.name);
-        let unfinished = unfinished.filter(|it| portion.is_reached(it.parts_passed));
-        let is_current = self.current == Some(&exercise.name)
-            && self.current_row.is_none()
-            && (!portion.is_done || progress.is_done(&exercise.name));
+        let unfinished = self
+            .unfinished
+            .iter()
+            .find(|it| it.name == exercise.name)
+            .filter(|it| portion.is_reached(it.parts_passed));
+
+        // Of the current exercise's rows, only the first one that has work left is marked.
+        let has_work_in_later_row = portion.is_done && !progress.is_done(&exercise.name);
+        let awaits_mark = self.current == Some(&exercise.name) && self.current_row.is_none();
+        let is_current = awaits_mark && !has_work_in_later_row;
 
         let mark = if portion.is_done {
             Mark::Passed
@@ -118,7 +123,7 @@ impl<'a> Listing<'a> {
         } else {
             Mark::Pending
         };
-        let time = if portion.is_done {
+        let time_or_status = if portion.is_done {
             Status::Done.name().into()
         } else if let Some(unfinished) = unfinished {
             unfinished.state()
@@ -130,13 +135,13 @@ impl<'a> Listing<'a> {
             format!("{} min", portion.minutes)
         };
 
-        let language = language_mark(progress, exercise).map(|_| exercise.language().to_string());
-        let parts = portion.label();
-        let labels = label(exercise)
-            .into_iter()
-            .chain(language.as_deref())
-            .chain(parts.as_deref());
-        let labels: String = labels.map(|label| format!("[{label}] ")).collect();
+        let mut labels = Vec::new();
+        labels.extend(label(exercise).map(String::from));
+        if language_mark(progress, exercise).is_some() {
+            labels.push(exercise.language().to_string());
+        }
+        labels.extend(portion.label());
+        let prefix: String = labels.iter().map(|label| format!("[{label}] ")).collect();
 
         if is_current {
             self.current_row = Some(self.headings.len());
@@ -144,9 +149,9 @@ impl<'a> Listing<'a> {
         self.headings.push(heading.into());
         self.table.row([
             format!("{} {}", self.style.sign(mark), exercise.name),
-            labels + &exercise.title,
+            prefix + &exercise.title,
             exercise.difficulty.name().to_string(),
-            time,
+            time_or_status,
         ]);
     }
 
@@ -173,26 +178,26 @@ impl<'a> Listing<'a> {
         // The first row is the table's header.
         lines.extend(rows.next());
 
-        let mut previous = None;
-        let mut current = None;
+        let mut previous_heading = None;
+        let mut current_line = None;
         for (index, (row, heading)) in rows.zip(&self.headings).enumerate() {
-            if previous != Some(heading) {
-                previous = Some(heading);
+            if previous_heading != Some(heading) {
+                previous_heading = Some(heading);
                 lines.extend([String::new(), self.style.strong(Tone::Strong, heading)]);
             }
             if self.current_row == Some(index) {
-                current = Some(lines.len());
+                current_line = Some(lines.len());
             }
             lines.push(row);
         }
 
-        let room = Terminal::size().height.saturating_sub(NOTE_ROWS);
-        if let Some(current) = current
-            && stdout().is_terminal()
-            && lines.len() - current > room
+        let visible_rows = Terminal::size().height.saturating_sub(NOTE_ROWS);
+        let scrolls_off = |line: usize| stdout().is_terminal() && lines.len() - line > visible_rows;
+        if let Some(current_line) = current_line
+            && scrolls_off(current_line)
         {
-            let start = current.saturating_sub(ROWS_ABOVE_CURRENT);
-            let end = (start + room.saturating_sub(1)).max(current + 1);
+            let start = current_line.saturating_sub(ROWS_ABOVE_CURRENT);
+            let end = (start + visible_rows.saturating_sub(1)).max(current_line + 1);
             let title = "You are here (scroll up for the whole list):";
             lines.extend([String::new(), self.style.strong(Tone::Info, title)]);
             lines.extend_from_within(start..end);

@@ -21,16 +21,17 @@ pub fn search_results(
     filters: &[String],
     mut selected: Vec<&Exercise>,
 ) -> anyhow::Result<Vec<String>> {
-    let headings = rank_for_company(context, filters, &mut selected)?;
-    let unsolved = context.unsolved_problems();
-    selected.sort_by_key(|exercise| !unsolved.contains(&exercise.name));
+    let company_headings = rank_for_company(context, filters, &mut selected)?;
+    // The unsolved problems of a mock interview come first.
+    let mock_problems = context.unsolved_problems();
+    selected.sort_by_key(|exercise| !mock_problems.contains(&exercise.name));
 
     let mut listing = Listing::new(context);
     for exercise in &selected {
-        let heading = if unsolved.contains(&exercise.name) {
+        let heading = if mock_problems.contains(&exercise.name) {
             MOCK_INTERVIEW
-        } else if let Some(headings) = &headings {
-            headings.get(&*exercise.name).unwrap_or(&UNRANKED)
+        } else if let Some(company_headings) = &company_headings {
+            company_headings.get(&*exercise.name).unwrap_or(&UNRANKED)
         } else {
             chapter(&context.course, exercise)
         };
@@ -40,7 +41,7 @@ pub fn search_results(
     let mut lines = emphasis(&context.course, filters, &listing.style)?;
     lines.extend(listing.lines());
     lines.extend(summary(&listing, &selected));
-    if headings.is_some() {
+    if company_headings.is_some() {
         let note = "These exercises fit the company's emphasis, which doesn't mean that it asks \
                     these questions. `backlings plan` picks the ones that you have time for.";
         lines.extend(text::wrap(note, output::page(), "", ""));
@@ -71,14 +72,15 @@ pub(super) fn summary(listing: &Listing<'_>, selected: &[&Exercise]) -> Vec<Stri
         summary += &format!(", {started} started");
     }
 
-    let with_reason = |reason| -> Vec<&Exercise> {
+    let optional_because = |reason| -> Vec<&Exercise> {
         selected
             .iter()
             .copied()
-            .filter(|exercise| why_optional(progress, exercise) == reason)
+            .filter(|exercise| why_optional(progress, exercise) == Some(reason))
             .collect()
     };
-    let required = with_reason(None);
+    let mut required = selected.to_vec();
+    required.retain(|exercise| why_optional(progress, exercise).is_none());
     let skipped = required
         .iter()
         .filter(|it| is_skipped(progress, it))
@@ -86,11 +88,11 @@ pub(super) fn summary(listing: &Listing<'_>, selected: &[&Exercise]) -> Vec<Stri
     if skipped > 0 {
         summary += &format!(", {skipped} skipped");
     }
-    let stages = with_reason(Some(Optional::ExtraStage));
-    if !stages.is_empty() {
-        summary += &format!(", {}", count(stages.len(), "optional stage"));
+    let extra_stages = optional_because(Optional::ExtraStage);
+    if !extra_stages.is_empty() {
+        summary += &format!(", {}", count(extra_stages.len(), "optional stage"));
     }
-    let optional = with_reason(Some(Optional::OtherLanguage));
+    let optional = optional_because(Optional::OtherLanguage);
     if !optional.is_empty() {
         let languages = crate::language::offered_in(&optional);
         summary += &format!(", {} optional (in {languages})", optional.len());
@@ -118,8 +120,10 @@ fn rank_for_company<'c>(
         return Ok(None);
     }
 
-    let plan = context.store.progress().active_interview_plan(today());
-    let level = plan.map_or_else(|| Level::of_roadmap(context.roadmap()), |plan| plan.level);
+    let level = match context.store.progress().active_interview_plan(today()) {
+        Some(plan) => plan.level,
+        None => Level::of_roadmap(context.roadmap()),
+    };
     let ranking = rank(
         &context.course,
         &guide,
@@ -134,11 +138,13 @@ fn rank_for_company<'c>(
         ("System design, most valuable first", &ranking.design),
         ("Behavioral", &ranking.behavioral),
     ];
-    let ranked = lists.iter().flat_map(|(heading, list)| {
-        list.iter()
-            .map(|exercise| (exercise.name.as_str(), *heading))
-    });
-    let ranked: Vec<(&str, &str)> = ranked.collect();
+    let mut ranked = Vec::new();
+    for (heading, list) in lists {
+        ranked.extend(
+            list.iter()
+                .map(|exercise| (exercise.name.as_str(), heading)),
+        );
+    }
 
     exercises.sort_by_cached_key(|exercise| {
         let position = ranked.iter().position(|(name, _)| *name == exercise.name);
@@ -171,11 +177,11 @@ fn emphasis(course: &Course, filters: &[String], style: &Style) -> anyhow::Resul
     let guide = course.guide()?;
     let mut lines = Vec::new();
     for company in companies.iter().filter_map(|name| guide.company(name)) {
-        let first = format!("{}: ", company.name);
+        let label = format!("{}: ", company.name);
         lines.extend(text::wrap(
             &company.emphasis.join(", "),
             output::page(),
-            &style.strong(Tone::Info, first),
+            &style.strong(Tone::Info, label),
             "  ",
         ));
     }

@@ -27,7 +27,7 @@ pub fn by_week(context: &Context) -> Option<Vec<String>> {
 
     // The other chapters are offered along with their exercises.
     let blocks = steps(course, progress, context.roadmap());
-    let chapters: HashSet<&str> = blocks
+    let standalone_chapters: HashSet<&str> = blocks
         .iter()
         .flat_map(|block| &block.steps)
         .filter_map(|step| step.reading())
@@ -35,29 +35,33 @@ pub fn by_week(context: &Context) -> Option<Vec<String>> {
         .collect();
 
     let mut listing = Listing::new(context);
-    let unsolved = context.unsolved_problems();
-    for exercise in unsolved.iter().filter_map(|name| course.exercise(name)) {
+    let mock_problems = context.unsolved_problems();
+    for exercise in mock_problems
+        .iter()
+        .filter_map(|name| course.exercise(name))
+    {
         listing.exercise(MOCK_INTERVIEW, exercise);
     }
 
     listing.weeks(&units, |entry| match &entry.content {
-        Content::Chapter(section) => chapters.contains(section.id.as_str()),
-        Content::Step(exercise, _) => !unsolved.contains(&exercise.name),
+        Content::Chapter(section) => standalone_chapters.contains(section.id.as_str()),
+        Content::Step(exercise, _) => !mock_problems.contains(&exercise.name),
     });
 
-    let outside: Vec<_> = listing
+    let started_elsewhere: Vec<_> = listing
         .unfinished
         .iter()
         .filter(|unfinished| !unfinished.is_on_roadmap)
         .filter_map(|unfinished| course.exercise(&unfinished.name))
-        .filter(|exercise| !unsolved.contains(&exercise.name))
+        .filter(|exercise| !mock_problems.contains(&exercise.name))
         .collect();
-    for exercise in outside {
+    for exercise in started_elsewhere {
         listing.exercise(OUTSIDE, exercise);
     }
 
     let mut lines = listing.lines();
-    for note in notes(&listing, !chapters.is_empty()) {
+    let has_reading = !standalone_chapters.is_empty();
+    for note in notes(&listing, has_reading) {
         lines.extend(output::paragraph(&note));
     }
     Some(lines)
@@ -67,11 +71,11 @@ pub fn by_week(context: &Context) -> Option<Vec<String>> {
 pub fn filtered_by_week(context: &Context, filter: &Filter, selected: &[&Exercise]) -> Vec<String> {
     let units = outline(&context.course, context.store.progress());
     let unsolved = context.unsolved_problems();
-    let (problems, others): (Vec<&Exercise>, Vec<&Exercise>) =
+    let (mock_problems, regular_exercises): (Vec<&Exercise>, Vec<&Exercise>) =
         selected.iter().partition(|it| unsolved.contains(&it.name));
 
     let mut listing = Listing::new(context);
-    for exercise in problems {
+    for exercise in mock_problems {
         listing.exercise(MOCK_INTERVIEW, exercise);
     }
 
@@ -79,13 +83,16 @@ pub fn filtered_by_week(context: &Context, filter: &Filter, selected: &[&Exercis
         entry.exercise().is_some_and(|it| it.name == exercise.name)
     };
     listing.weeks(&units, |entry| {
-        others.iter().any(|exercise| is_exercise(entry, exercise))
-            && entry.week.is_none_or(|week| filter.allows_week(week))
+        let is_selected = regular_exercises
+            .iter()
+            .any(|exercise| is_exercise(entry, exercise));
+        is_selected && entry.week.is_none_or(|week| filter.allows_week(week))
     });
 
-    for exercise in &others {
+    for exercise in &regular_exercises {
         let mut entries = units.iter().flat_map(|unit| &unit.entries);
-        if !entries.any(|entry| is_exercise(entry, exercise)) {
+        let is_on_roadmap = entries.any(|entry| is_exercise(entry, exercise));
+        if !is_on_roadmap {
             listing.exercise(OUTSIDE, exercise);
         }
     }
@@ -97,9 +104,9 @@ pub fn filtered_by_week(context: &Context, filter: &Filter, selected: &[&Exercis
     };
     lines.extend(summary(&listing, selected));
     if filter.asks_for_started() && !selected.is_empty() {
-        let how =
+        let advice =
             "Continue one with `backlings watch NAME`, or drop it with `backlings skip NAME`.";
-        lines.extend(output::paragraph(how));
+        lines.extend(output::paragraph(advice));
     }
     lines
 }
@@ -155,6 +162,7 @@ fn portion(exercise: &Exercise, entries: &[Entry<'_>]) -> Option<Portion> {
     })
 }
 
+/// Returns the paragraphs below the list: where the learner is, and what else they can do.
 fn notes(listing: &Listing<'_>, has_reading: bool) -> Vec<String> {
     let context = listing.context;
     let course = &context.course;
@@ -183,9 +191,9 @@ fn notes(listing: &Listing<'_>, has_reading: bool) -> Vec<String> {
         notes.push(MISSING_SERVER.into());
     }
 
-    let all = course.exercises().len();
+    let course_total = course.exercises().len();
     notes.push(format!(
-        "Filter with `week=N` or `status=started`. `backlings list --all` shows all {all}."
+        "Filter with `week=N` or `status=started`. `backlings list --all` shows all {course_total}."
     ));
     notes
 }

@@ -5,7 +5,7 @@ pub mod text;
 
 use std::collections::BTreeMap;
 
-use backlings_course::{Countdown, Course, DaysOff, Guide, Hours, Language, Level};
+use backlings_course::{Countdown, Course, DaysOff, Exercise, Guide, Hours, Language, Level};
 use backlings_progress::{Activity, Adjustment, InterviewPlan, Task, TaskKind};
 use backlings_study::plan::{LeftOut, Reason, left_out};
 use backlings_study::problem_language;
@@ -120,27 +120,29 @@ impl<'a> Report<'a> {
         let activity = context.activity()?;
         let company = plan.company.as_deref();
 
+        let mut days = Vec::new();
         let dates = plan.first_day().series(1.day());
-        let days = dates.take_while(|date| *date < plan.until).map(|date| {
-            let tasks: Vec<TaskJson<'_>> = status
-                .tasks()
-                .filter(|(task, _)| task.date == date)
-                .map(|(task, completed)| match task.kind {
+        for date in dates.take_while(|date| *date < plan.until) {
+            let mut tasks = Vec::new();
+            for (task, completed_on) in status.tasks().filter(|(task, _)| task.date == date) {
+                tasks.push(match task.kind {
                     TaskKind::Review => review(context, &activity, task),
-                    _ => describe(course, guide, plan, task, completed.is_some()),
-                })
-                .collect();
-            Day {
+                    _ => describe(course, guide, plan, task, completed_on.is_some()),
+                });
+            }
+
+            days.push(Day {
                 date,
                 minutes: tasks.iter().map(|task| task.minutes).sum(),
                 tasks,
                 countdown: countdown(guide, plan, date),
-            }
-        });
+            });
+        }
 
         let languages = &progress.languages;
         let language = problem_language(course, languages).unwrap_or(languages.base());
         let exercises = || plan.exercises().filter_map(|name| course.exercise(name));
+        // A learner whose language has no design exercises can build a project instead.
         let suggested_stage = if languages.base().has_design_exercises() {
             None
         } else {
@@ -182,7 +184,7 @@ impl<'a> Report<'a> {
             exercises: Completion::of(progress, exercises()).total,
             steps: Completion::of_steps(progress, exercises()),
             adjustment: plan.adjustment.as_ref(),
-            days: days.collect(),
+            days,
             left_out: left_out
                 .iter()
                 .map(|group| LeftOutJson::new(course, plan, group))
@@ -221,6 +223,7 @@ fn countdown<'a>(guide: &'a Guide, plan: &InterviewPlan, date: Date) -> Vec<&'a 
         .collect()
 }
 
+/// Describes a task other than a review.
 fn describe<'a>(
     course: &'a Course,
     guide: &Guide,
@@ -237,31 +240,20 @@ fn describe<'a>(
         TaskKind::MockCoding => "Mock coding interview".into(),
         TaskKind::MockDesign => format!("Mock design interview: {design_title}"),
         TaskKind::CapacitySheet => format!("Capacity sheet: {design_title}"),
-        TaskKind::Reading => course.section(name).map_or(name, |it| &it.1.title).into(),
+        TaskKind::Reading => course
+            .section(name)
+            .map_or(name, |(_, section)| &section.title)
+            .into(),
         TaskKind::Draft => format!("{exercise_title} (write a few)"),
         TaskKind::Rehearsal => {
-            let specific = guide.emphasis(task.name.as_deref());
-            let general = guide.plan.as_ref().map(|plan| &plan.rehearsal);
-            let text = specific.map(|emphasis| &emphasis.rehearsal).or(general);
-            text.cloned().unwrap_or_default()
+            let company_advice = guide.emphasis(task.name.as_deref()).map(|it| &it.rehearsal);
+            let general_advice = guide.plan.as_ref().map(|plan| &plan.rehearsal);
+            company_advice
+                .or(general_advice)
+                .cloned()
+                .unwrap_or_default()
         }
         _ => exercise_title.into(),
-    };
-
-    let arguments = match (task.kind, &plan.company) {
-        (TaskKind::MockCoding, Some(company)) => Some(format!("mock coding --company {company}")),
-        (TaskKind::MockCoding, None) => Some("mock coding".into()),
-        (TaskKind::MockDesign, _) => Some(format!("mock design {name}")),
-        (TaskKind::CapacitySheet, _) => Some(format!("mock practice {name}")),
-        (TaskKind::Reading, _) => Some(format!("read {name}")),
-        (TaskKind::Rehearsal, _) => None,
-        _ => {
-            if exercise.is_some_and(|exercise| exercise.is_practical()) {
-                Some("mock coding --practical".into())
-            } else {
-                Some(format!("watch {name}"))
-            }
-        }
     };
 
     let sections = task.chapters.iter().filter_map(|id| course.section(id));
@@ -282,19 +274,39 @@ fn describe<'a>(
         difficulty: exercise.map(|exercise| exercise.difficulty.name()),
         minutes: task.minutes,
         chapters: chapters.collect(),
-        command: arguments.map(|it| format!("backlings {it}")),
+        command: command(plan, task, exercise),
         done,
     }
+}
+
+/// Returns the command that starts a task. A rehearsal has none.
+fn command(plan: &InterviewPlan, task: &Task, exercise: Option<&Exercise>) -> Option<String> {
+    let name = task.name.as_deref().unwrap_or_default();
+    let is_practical = exercise.is_some_and(|exercise| exercise.is_practical());
+
+    let arguments = match task.kind {
+        TaskKind::Rehearsal => return None,
+        TaskKind::MockCoding => match &plan.company {
+            Some(company) => format!("mock coding --company {company}"),
+            None => "mock coding".into(),
+        },
+        TaskKind::MockDesign => format!("mock design {name}"),
+        TaskKind::CapacitySheet => format!("mock practice {name}"),
+        TaskKind::Reading => format!("read {name}"),
+        _ if is_practical => "mock coding --practical".into(),
+        _ => format!("watch {name}"),
+    };
+    Some(format!("backlings {arguments}"))
 }
 
 /// Describes a review. Unless it is a retry, its exercise is only chosen on the day.
 fn review<'a>(context: &'a Context, activity: &Activity, task: &Task) -> TaskJson<'a> {
     let course = &context.course;
     let progress = context.store.progress();
-    let retry = task.name.as_ref().and_then(|name| course.exercise(name));
-    let reviewed = reviewed_for(activity, task).and_then(|name| course.exercise(name));
+    let retried_exercise = task.name.as_ref().and_then(|name| course.exercise(name));
+    let reviewed_exercise = reviewed_for(activity, task).and_then(|name| course.exercise(name));
 
-    let mut exercise = retry.or(reviewed);
+    let mut exercise = retried_exercise.or(reviewed_exercise);
     if exercise.is_none() && task.date == today() {
         let reviews = Reviews::of(course, progress, activity, task.date);
         let next = reviews.for_task(course, progress, task);
@@ -311,6 +323,6 @@ fn review<'a>(context: &'a Context, activity: &Activity, task: &Task) -> TaskJso
         minutes: task.minutes,
         chapters: Vec::new(),
         command: Some(format!("backlings review {}", name.unwrap_or("--all"))),
-        done: reviewed.is_some(),
+        done: reviewed_exercise.is_some(),
     }
 }

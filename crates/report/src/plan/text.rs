@@ -37,24 +37,25 @@ pub fn today(report: &Report<'_>) -> Vec<String> {
         return page.lines;
     };
 
-    let adjustment = report.adjustment.filter(|made| made.date == report.today);
-    if let Some(adjustment) = adjustment {
+    if let Some(adjustment) = report.adjustment
+        && adjustment.date == report.today
+    {
         page.blank();
-        page.paragraph(&adjusted(report.course, adjustment));
+        page.paragraph(&describe_adjustment(report.course, adjustment));
     }
     if report.pace_changed == Some(report.today) {
         add_pace(&mut page, report);
     }
 
     add_day(&mut page, report, today);
-    let begun = report.days.iter().filter(|day| day.date <= report.today);
-    if let Some(stage) = begun.flat_map(|day| &day.countdown).last() {
+    let days_so_far = report.days.iter().filter(|day| day.date <= report.today);
+    if let Some(stage) = days_so_far.flat_map(|day| &day.countdown).last() {
         add_stage(&mut page, stage);
     }
 
     let has_work = |day: &&Day<'_>| day.tasks.iter().any(|task| !task.done);
-    let mut upcoming = report.days.iter().filter(|day| day.date > report.today);
-    if let Some(next) = upcoming.find(has_work) {
+    let mut later_days = report.days.iter().filter(|day| day.date > report.today);
+    if let Some(next) = later_days.find(has_work) {
         add_preview(&mut page, report, next);
     }
     add_footer(&mut page);
@@ -142,28 +143,14 @@ fn add_footer(page: &mut Page) {
 
 /// Adds the number of tasks of each kind, the days off and the pace.
 fn add_contents(page: &mut Page, report: &Report<'_>) {
-    let days = report.days.iter();
-    let tasks = days.clone().flat_map(|day| &day.tasks);
-    let chapters: usize = tasks.clone().map(|task| task.chapters.len()).sum();
-
-    let mut counts: Vec<(TaskKind, &str, usize)> = Vec::new();
-    for (kind, noun) in tasks.filter_map(|task| Some((task.kind, task_noun(report, task)?))) {
-        match counts.iter_mut().find(|(_, known, _)| *known == noun) {
-            Some((.., number)) => *number += 1,
-            None => counts.push((kind, noun, 1)),
-        }
-    }
-
-    let position = |kind| NOUNS.iter().position(|(known, _)| *known == kind);
-    counts.sort_by_key(|&(kind, _, number)| (position(kind), Reverse(number)));
-    let mut parts: Vec<_> = counts
-        .iter()
-        .map(|&(_, noun, number)| count(number, noun))
-        .collect();
+    let tasks: Vec<_> = report.days.iter().flat_map(|day| &day.tasks).collect();
+    let mut parts = task_counts(report, &tasks);
+    let chapters: usize = tasks.iter().map(|task| task.chapters.len()).sum();
     if chapters > 0 {
         parts.push(count(chapters, "chapter"));
     }
-    let minutes = days.map(|day| day.minutes).sum();
+
+    let minutes = report.days.iter().map(|day| day.minutes).sum();
     page.paragraph(&format!("{}: {}.", duration(minutes), parts.join(", ")));
 
     add_language(page, report);
@@ -173,6 +160,40 @@ fn add_contents(page: &mut Page, report: &Report<'_>) {
     if report.pace_changed.is_some() {
         add_pace(page, report);
     }
+}
+
+/// Counts the tasks by their nouns. The kinds are in the order of [`NOUNS`], and within a kind, the most
+/// frequent noun comes first.
+fn task_counts(report: &Report<'_>, tasks: &[&TaskJson<'_>]) -> Vec<String> {
+    struct Group<'a> {
+        kind: TaskKind,
+        noun: &'a str,
+        size: usize,
+    }
+
+    let mut groups: Vec<Group<'_>> = Vec::new();
+    for task in tasks {
+        let Some(noun) = task_noun(report, task) else {
+            continue;
+        };
+        match groups.iter_mut().find(|group| group.noun == noun) {
+            Some(group) => group.size += 1,
+            None => groups.push(Group {
+                kind: task.kind,
+                noun,
+                size: 1,
+            }),
+        }
+    }
+
+    groups.sort_by_key(|group| {
+        let position = NOUNS.iter().position(|(kind, _)| *kind == group.kind);
+        (position, Reverse(group.size))
+    });
+    groups
+        .iter()
+        .map(|group| count(group.size, group.noun))
+        .collect()
 }
 
 /// Returns what the summary counts a task as. Chapters and drafts aren't counted as tasks.
@@ -203,14 +224,15 @@ fn add_language(page: &mut Page, report: &Report<'_>) {
         }
         return;
     }
+
     let mut message = format!(
         "{} You write no Rust in what is left.",
         report.about_problems
     );
-    let stage = report
-        .suggested_stage
-        .and_then(|name| report.course.exercise(name));
-    if let Some((stage, project)) = stage.and_then(|it| Some((it, it.project()?))) {
+    if let Some(name) = report.suggested_stage
+        && let Some(stage) = report.course.exercise(name)
+        && let Some(project) = stage.project()
+    {
         message += &format!(
             " If you have time to build a backend too, try the {} project: `backlings watch {}`.",
             capitalized(project),
@@ -265,7 +287,7 @@ fn add_day_heading(page: &mut Page, report: &Report<'_>, day: &Day<'_>) {
 /// Adds a task below its chapters. Today's tasks come with their commands, except for
 /// pending exercises and their own chapters, which watch mode offers by itself.
 fn add_task(page: &mut Page, report: &Report<'_>, task: &TaskJson<'_>, is_today: bool) {
-    let command = |page: &mut Page, command: &str| {
+    let add_command = |page: &mut Page, command: &str| {
         if is_today {
             page.painted(Tone::Info, &format!("`{command}`"), &" ".repeat(INDENT));
         }
@@ -273,7 +295,7 @@ fn add_task(page: &mut Page, report: &Report<'_>, task: &TaskJson<'_>, is_today:
 
     let course = report.course;
     // Watch mode offers a pending exercise's own chapter, so that one needs no command.
-    let offered = match task.name {
+    let own_section = match task.name {
         Some(name) if task.kind.is_exercise() && !task.done => course
             .exercise(name)
             .and_then(|exercise| course.section_of(exercise)),
@@ -290,23 +312,16 @@ fn add_task(page: &mut Page, report: &Report<'_>, task: &TaskJson<'_>, is_today:
             "",
             chapter.minutes,
         );
-        if !chapter.read && offered.is_none_or(|section| section.id != chapter.section) {
-            command(page, &format!("backlings read {}", chapter.section));
+        let is_own_chapter = own_section.is_some_and(|section| section.id == chapter.section);
+        if !chapter.read && !is_own_chapter {
+            add_command(page, &format!("backlings read {}", chapter.section));
         }
         minutes = minutes.saturating_sub(chapter.minutes);
     }
 
-    let named = task.name.and_then(|name| course.exercise(name));
-    let label = match task.kind {
-        // The chapter is the whole task.
-        TaskKind::Reading => return,
-        TaskKind::WarmUp => "warm-up",
-        TaskKind::Review => "review",
-        TaskKind::Coding if named.is_some_and(|it| it.ticket().is_some()) => "ticket",
-        TaskKind::Coding => "coding",
-        TaskKind::Design | TaskKind::CapacitySheet => "design",
-        TaskKind::Draft | TaskKind::Behavioral | TaskKind::Rehearsal => "stories",
-        TaskKind::MockCoding | TaskKind::MockDesign => "mock",
+    // A reading task consists only of its chapters.
+    let Some(label) = task_label(course, task) else {
+        return;
     };
     let difficulty = match task.kind {
         TaskKind::Coding => task.difficulty.unwrap_or_default(),
@@ -314,12 +329,26 @@ fn add_task(page: &mut Page, report: &Report<'_>, task: &TaskJson<'_>, is_today:
     };
 
     add_row(page, task.done, label, &task.title, difficulty, minutes);
-    if let Some(text) = &task.command
-        && !task.done
-        && !task.kind.is_exercise()
-    {
-        command(page, text);
+    let needs_command = !task.done && !task.kind.is_exercise();
+    if needs_command && let Some(command) = &task.command {
+        add_command(page, command);
     }
+}
+
+/// Returns the word that starts a task's row, or `None` for a reading task.
+fn task_label(course: &Course, task: &TaskJson<'_>) -> Option<&'static str> {
+    let exercise = task.name.and_then(|name| course.exercise(name));
+    let label = match task.kind {
+        TaskKind::Reading => return None,
+        TaskKind::WarmUp => "warm-up",
+        TaskKind::Review => "review",
+        TaskKind::Coding if exercise.is_some_and(|it| it.ticket().is_some()) => "ticket",
+        TaskKind::Coding => "coding",
+        TaskKind::Design | TaskKind::CapacitySheet => "design",
+        TaskKind::Draft | TaskKind::Behavioral | TaskKind::Rehearsal => "stories",
+        TaskKind::MockCoding | TaskKind::MockDesign => "mock",
+    };
+    Some(label)
 }
 
 fn add_row(page: &mut Page, done: bool, label: &str, title: &str, difficulty: &str, minutes: u32) {
@@ -359,6 +388,7 @@ fn add_left_out(page: &mut Page, report: &Report<'_>, in_detail: bool) {
     }
 }
 
+/// Says how many exercises the plan leaves out for one reason, and why.
 fn explanation(course: &Course, group: &LeftOutJson<'_>, in_detail: bool) -> String {
     let noun = group.kind.and_then(noun).unwrap_or("exercise");
     let what = count(group.exercises.len(), noun);
@@ -372,6 +402,7 @@ fn explanation(course: &Course, group: &LeftOutJson<'_>, in_detail: bool) -> Str
     if !in_detail {
         return format!("{what}: {why}");
     }
+
     let detail = match group.reason {
         Reason::NoTime => &format!("Next in line: {}.", examples(course, &group.exercises)),
         Reason::NeedsRust => "`backlings plan --language rust` makes a plan that draws on them.",
@@ -388,7 +419,8 @@ pub(crate) fn time_difference(percent: u32) -> String {
     format!("{}% {direction} time", percent.abs_diff(100))
 }
 
-fn adjusted(course: &Course, adjustment: &Adjustment) -> String {
+/// Tells the learner why the plan was rebuilt, and which exercises that added or dropped.
+fn describe_adjustment(course: &Course, adjustment: &Adjustment) -> String {
     let mut message = match (adjustment.missed, adjustment.early) {
         (0, 0) if !adjustment.retries.is_empty() => "The plan was updated.".to_string(),
         (0, 0) => "The course or the system date has changed, so the plan was updated.".to_string(),
@@ -401,6 +433,7 @@ fn adjusted(course: &Course, adjustment: &Adjustment) -> String {
             count(missed, "task")
         ),
     };
+
     let mut added = adjustment.added.clone();
     added.retain(|name| !adjustment.retries.contains(name));
     for (label, names) in [

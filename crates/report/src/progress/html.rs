@@ -214,14 +214,15 @@ fn roadmap(progress: &Progress<'_>) -> String {
     }
 
     let mut body = String::from("<ol class=\"map\">\n");
-    let mut phase = None;
+    let mut open_phase = None;
     for block in &progress.blocks {
-        if phase != Some(block.phase) {
-            if phase.is_some() {
+        // Each phase is a list of its own.
+        if open_phase != Some(block.phase) {
+            if open_phase.is_some() {
                 body.push_str("</ol></li>\n");
             }
             let _ = write!(body, "<li><h3>{}</h3>\n<ol>\n", text(block.phase));
-            phase = Some(block.phase);
+            open_phase = Some(block.phase);
         }
 
         let (class, state) = match block.tally {
@@ -267,32 +268,37 @@ fn readiness(progress: &Progress<'_>) -> String {
 
 /// Renders a heat map of the last six months, with one column per week and one row per weekday.
 fn calendar(days: &[DayJson], today: Date) -> String {
-    let back = i64::from(today.weekday().since(Weekday::Monday)) + 7 * (WEEKS - 1);
-    let first = today.saturating_sub(back.days());
+    let days_since_monday = i64::from(today.weekday().since(Weekday::Monday));
+    let days_shown_before = days_since_monday + 7 * (WEEKS - 1);
+    let first_monday = today.saturating_sub(days_shown_before.days());
     let mut body = String::from(
         "<div class=\"scroll\" tabindex=\"0\" role=\"region\" aria-label=\"Activity in the last \
          six months\">\n<table class=\"heat\">\n<caption>Minutes spent per day. Each column is \
          a week.</caption>\n",
     );
 
-    for row in 0..7_i64 {
-        let name = first.saturating_add(row.days()).strftime("%A").to_string();
+    for weekday in 0..7_i64 {
+        let name = first_monday
+            .saturating_add(weekday.days())
+            .strftime("%A")
+            .to_string();
         let _ = write!(
             body,
             "<tr><th scope=\"row\"><abbr title=\"{name}\">{}</abbr></th>",
             &name[..2]
         );
         for week in 0..WEEKS {
-            let day = first.saturating_add((7 * week + row).days());
+            let day = first_monday.saturating_add((7 * week + weekday).days());
             if day > today {
                 body.push_str("<td></td>");
                 continue;
             }
 
+            // A day with any activity counts as at least one second, so that it is colored.
             let seconds = days
                 .iter()
-                .find(|known| known.date == day)
-                .map_or(0, |known| known.seconds.max(1));
+                .find(|it| it.date == day)
+                .map_or(0, |it| it.seconds.max(1));
             let label = match seconds {
                 0 => format!("{day}: no activity"),
                 seconds => format!("{day}: {}", hours(seconds)),

@@ -193,14 +193,15 @@ pub struct Progress<'a> {
 }
 
 impl<'a> Progress<'a> {
+    /// Gathers the report. Its tallies count the exercises of the learner's roadmap.
     pub fn new(context: &'a Context, guide: &'a Guide) -> anyhow::Result<Self> {
         let course = &context.course;
         let activity = &context.activity()?;
         let progress = context.store.progress();
-        let ordered = backlings_study::roadmap_exercises(course, progress);
+        let on_roadmap = backlings_study::roadmap_exercises(course, progress);
 
         let tally_where = |keep: &dyn Fn(&Exercise) -> bool| {
-            Tally::count(context, ordered.iter().copied().filter(|it| keep(it)))
+            Tally::count(context, on_roadmap.iter().copied().filter(|it| keep(it)))
         };
         let topics = course.topics().iter().map(|topic| TopicTally {
             topic: &topic.id,
@@ -208,18 +209,13 @@ impl<'a> Progress<'a> {
             tally: tally_where(&|exercise| course.topic(exercise).id == topic.id),
         });
 
-        let is_on_roadmap = |name: &str| ordered.iter().any(|it| it.name == name);
-        let sequence = Sequence::of(course, progress);
-        let planned = sequence
-            .exercises()
-            .filter(|name| !is_on_roadmap(name))
-            .filter_map(|name| course.exercise(name));
-        let efforts: Vec<_> = ordered
-            .iter()
-            .copied()
-            .chain(planned)
-            .map(|exercise| effort(context, activity, exercise))
-            .collect();
+        let mut difficulty = BTreeMap::new();
+        for level in Difficulty::ALL {
+            let tally = tally_where(&|exercise| exercise.difficulty == level);
+            difficulty.insert(level.name(), tally);
+        }
+
+        let efforts = efforts(context, activity, &on_roadmap);
         let other_exercises = other_efforts(context, activity, &efforts);
 
         let agenda = context.workspace.agenda(course, &context.store)?;
@@ -241,14 +237,16 @@ impl<'a> Progress<'a> {
             .map(|effort| effort.repetitions());
 
         let is_bypassed = |exercise: &&Exercise| progress.is_bypassed(&exercise.name);
-        let is_marked =
+        let is_skipped_by_hand =
             |exercise: &&Exercise| progress.is_skipped(&exercise.name) && !is_bypassed(exercise);
-        let unmarked = ordered.iter().filter(|it| !progress.is_skipped(&it.name));
+        let not_skipped_by_hand = on_roadmap
+            .iter()
+            .filter(|it| !progress.is_skipped(&it.name));
 
         // Opening the workspace has already reported any problem with the records.
         let mut mocks = context.mocks().all().unwrap_or_default();
         mocks.retain(|mock| mock.ended.is_some());
-        let has_only_passed_stages = ordered
+        let has_only_passed_stages = on_roadmap
             .iter()
             .filter(|exercise| progress.is_done(&exercise.name))
             .all(|exercise| exercise.is_stage());
@@ -258,10 +256,12 @@ impl<'a> Progress<'a> {
             is_interviewing: !context.unsolved_problems().is_empty(),
             is_project_only: backlings_study::first_project(course, progress).is_some()
                 && has_only_passed_stages,
-            skipped_by_learner: course.exercises().iter().filter(is_marked).count(),
-            bypassed: ordered.iter().copied().filter(is_bypassed).count(),
-            without_server: unmarked.filter(|it| is_skipped(progress, it)).count(),
-            tally: tally_where(&|_| true),
+            skipped_by_learner: course.exercises().iter().filter(is_skipped_by_hand).count(),
+            bypassed: on_roadmap.iter().copied().filter(is_bypassed).count(),
+            without_server: not_skipped_by_hand
+                .filter(|it| is_skipped(progress, it))
+                .count(),
+            tally: Tally::count(context, on_roadmap.iter().copied()),
             current: context.current().map(|exercise| exercise.name.as_str()),
             roadmap: context.roadmap(),
             title: course
@@ -280,15 +280,7 @@ impl<'a> Progress<'a> {
             longest_streak: activity.longest_streak(),
             topics: topics.filter(|topic| topic.tally.total > 0).collect(),
             blocks: blocks(context),
-            difficulty: Difficulty::ALL
-                .into_iter()
-                .map(|level| {
-                    (
-                        level.name(),
-                        tally_where(&|exercise| exercise.difficulty == level),
-                    )
-                })
-                .collect(),
+            difficulty,
             readiness: readiness(context, guide),
             skills: Skills::of(course, guide, progress, activity),
             days: days.collect(),
@@ -325,6 +317,27 @@ fn recent_passes(context: &Context) -> Vec<&str> {
     titles.take(RECENT_PASSES).collect()
 }
 
+/// Returns the effort for each exercise of the roadmap, followed by those that only the interview plan has.
+fn efforts<'a>(
+    context: &'a Context,
+    activity: &Activity,
+    on_roadmap: &[&'a Exercise],
+) -> Vec<EffortJson<'a>> {
+    let course = &context.course;
+    let mut exercises = on_roadmap.to_vec();
+    for name in Sequence::of(course, context.store.progress()).exercises() {
+        if on_roadmap.iter().all(|exercise| exercise.name != *name) {
+            exercises.extend(course.exercise(name));
+        }
+    }
+
+    exercises
+        .into_iter()
+        .map(|exercise| effort(context, activity, exercise))
+        .collect()
+}
+
+/// Counts the exercises in each of the roadmap's blocks that has weeks.
 fn blocks(context: &Context) -> Vec<BlockTally<'_>> {
     let course = &context.course;
     let progress = context.store.progress();
@@ -332,23 +345,27 @@ fn blocks(context: &Context) -> Vec<BlockTally<'_>> {
         return Vec::new();
     };
 
-    let phases = roadmap.phases.iter().flat_map(|phase| {
-        phase
-            .blocks
-            .iter()
-            .map(move |block| (phase.title.as_str(), block))
-    });
-    let title = |id: &String| course.topic_of_id(id).map(|topic| topic.title.as_str());
-    phases
-        .zip(backlings_study::blocks(course, progress, &roadmap.name))
-        .filter(|((_, block), _)| !block.weeks.is_empty())
-        .map(|((phase, block), entry)| BlockTally {
-            phase,
+    let mut blocks = Vec::new();
+    for phase in &roadmap.phases {
+        blocks.extend(phase.blocks.iter().map(|block| (phase, block)));
+    }
+    let contents = backlings_study::blocks(course, progress, &roadmap.name);
+
+    let mut tallies = Vec::new();
+    for ((phase, block), content) in blocks.into_iter().zip(contents) {
+        if block.weeks.is_empty() {
+            continue;
+        }
+
+        let topics = block.topics.iter().filter_map(|id| course.topic_of_id(id));
+        tallies.push(BlockTally {
+            phase: &phase.title,
             weeks: &block.weeks,
-            topics: block.topics.iter().filter_map(title).collect(),
-            tally: Tally::count(context, entry.exercises.iter().copied()),
-        })
-        .collect()
+            topics: topics.map(|topic| topic.title.as_str()).collect(),
+            tally: Tally::count(context, content.exercises.iter().copied()),
+        });
+    }
+    tallies
 }
 
 fn other_efforts<'a>(

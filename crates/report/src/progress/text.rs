@@ -59,53 +59,60 @@ fn separated<const N: usize>(sections: [Vec<String>; N]) -> Vec<String> {
 }
 
 /// Renders the progress bars and the statistics, in at most `rows` lines if it can.
-fn overview(progress: &Progress<'_>, all: bool, rows: usize) -> Vec<String> {
-    let mut numbers = Page::new();
-    numbers.painted(Tone::Dim, &statistics(progress, all), "");
+fn overview(progress: &Progress<'_>, show_all: bool, rows: usize) -> Vec<String> {
+    let mut footer = Page::new();
+    footer.painted(Tone::Dim, &statistics(progress, show_all), "");
 
     let mut page = Page::new();
     if progress.plan.is_some() {
         add_headline(&mut page, "Interview plan", progress.agenda.completion);
     }
     // The roadmap's counts don't add up to those of an interview plan.
-    if all || progress.plan.is_none() {
+    if show_all || progress.plan.is_none() {
         add_headline(&mut page, progress.title, progress.tally.shown);
         let skills = match &progress.skills {
-            Some(skills) if !all => skills::summary(skills, page.width, &page.style),
+            Some(skills) if !show_all => skills::summary(skills, page.width, &page.style),
             _ => Vec::new(),
         };
-        let rows = rows.saturating_sub(page.lines.len() + skills.len() + numbers.lines.len());
+        let other_rows = page.lines.len() + skills.len() + footer.lines.len();
+        let rows_for_bars = rows.saturating_sub(other_rows);
 
         let has_weeks = !progress.blocks.is_empty() && !progress.is_project_only;
         if has_weeks {
-            weeks::add(&mut page, &progress.units, progress.next.as_deref(), rows);
+            weeks::add(
+                &mut page,
+                &progress.units,
+                progress.next.as_deref(),
+                rows_for_bars,
+            );
         }
-        if all || !has_weeks {
-            add_topics(&mut page, progress, rows);
+        if show_all || !has_weeks {
+            add_topics(&mut page, progress, rows_for_bars);
         }
         page.lines.extend(skills);
     }
-    if all || progress.plan.is_some() {
+
+    if show_all || progress.plan.is_some() {
         add_mocks(&mut page, &progress.mocks);
     }
-    if all {
+    if show_all {
         add_bars(&mut page, "By difficulty", progress.levels());
         page.blank();
     }
-    [page.lines, numbers.lines].concat()
+    [page.lines, footer.lines].concat()
 }
 
 /// Renders the last lines, which follow today's part unless that comes first.
-fn ending(progress: &Progress<'_>, all: bool, exercises: bool) -> Page {
+fn ending(progress: &Progress<'_>, show_all: bool, show_exercises: bool) -> Page {
     let mut page = Page::new();
-    if all {
+    if show_all {
         add_readiness(&mut page, progress);
     }
-    if exercises {
+    if show_exercises {
         page.blank();
         page.lines.extend(table(progress, &page.style));
     }
-    if !page.lines.is_empty() && (all || exercises) {
+    if !page.lines.is_empty() && (show_all || show_exercises) {
         page.blank();
     }
 
@@ -115,7 +122,7 @@ fn ending(progress: &Progress<'_>, all: bool, exercises: bool) -> Page {
     {
         footer.push(format!("current: {current}"));
     }
-    if all {
+    if show_all {
         page.wrapped(&progress.recent.join("; "), "Recently passed: ", "  ");
     } else {
         footer.push("more: `backlings progress --all`".into());
@@ -129,20 +136,23 @@ fn ending(progress: &Progress<'_>, all: bool, exercises: bool) -> Page {
 fn add_topics(page: &mut Page, progress: &Progress<'_>, rows: usize) {
     let mut topics: Vec<_> = progress.topics.iter().enumerate().collect();
     topics.retain(|(_, topic)| topic.tally.shown.total > 0);
-    let total = topics.len();
+    let topic_count = topics.len();
 
     // The heading takes two rows.
     let room = rows.saturating_sub(2).max(1);
     topics.sort_by_key(|(_, topic)| {
         let Completion { done, total } = topic.tally.shown;
-        (done == total, done == 0)
+        let is_finished = done == total;
+        let is_untouched = done == 0;
+        (is_finished, is_untouched)
     });
     topics.truncate(room);
     topics.sort_by_key(|(position, _)| *position);
 
-    let title = match topics.len() {
-        shown if shown < total => format!("By topic ({shown} of {total})"),
-        _ => "By topic".into(),
+    let title = if topics.len() < topic_count {
+        format!("By topic ({} of {topic_count})", topics.len())
+    } else {
+        "By topic".into()
     };
     add_bars(
         page,
@@ -216,7 +226,7 @@ fn add_readiness(page: &mut Page, progress: &Progress<'_>) {
     }
 }
 
-fn statistics(progress: &Progress<'_>, all: bool) -> String {
+fn statistics(progress: &Progress<'_>, show_all: bool) -> String {
     let days = |days: u32| count(days as usize, "day");
     let mut parts = vec![
         format!("{} spent", hours(progress.seconds)),
@@ -249,7 +259,7 @@ fn statistics(progress: &Progress<'_>, all: bool) -> String {
     if progress.streak > 1 {
         parts.push(format!("{}-day streak", progress.streak));
     }
-    if all && progress.longest_streak > 0 {
+    if show_all && progress.longest_streak > 0 {
         parts.push(format!("longest streak {}", days(progress.longest_streak)));
     }
     parts.join(", ")

@@ -113,6 +113,7 @@ impl Today {
         }
     }
 
+    /// Adds today's reviews, or says why there are none, followed by the flashcards that are due.
     fn add_reviews(&mut self, agenda: &Agenda) {
         let begun = agenda
             .reviews_begun
@@ -123,22 +124,23 @@ impl Today {
             .iter()
             .map(|review| review.name.clone());
         let names: Vec<_> = begun.chain(suggested).collect();
-        let waiting = agenda.reviews_due - agenda.reviews_today.len();
+        let deferred_count = agenda.reviews_due - agenda.reviews_today.len();
 
         if !names.is_empty() {
             let mut details = match agenda.review_minutes() {
                 0 => String::new(),
                 total => format!(" ({})", minutes(total)),
             };
-            if waiting > 0 {
-                details += &format!("; {waiting} more can wait");
+            if deferred_count > 0 {
+                details += &format!("; {deferred_count} more can wait");
             }
 
             let names = list_within(&names, ", ", self.room().saturating_sub(details.len()));
             self.add(Priority::Required, "Review", &(names + &details));
             self.add_note(Priority::Low, "Start with `backlings review NAME`.");
-        } else if waiting > 0 {
-            let text = format!("None for today. `backlings review` lists {waiting} that can wait.");
+        } else if deferred_count > 0 {
+            let text =
+                format!("None for today. `backlings review` lists {deferred_count} that can wait.");
             self.add(Priority::High, "Review", &text);
         } else if let Some(days) = agenda.next_review_in {
             let text = format!("None due. The next one is {}.", words::when(days));

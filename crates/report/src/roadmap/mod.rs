@@ -5,7 +5,7 @@ pub mod text;
 
 use std::collections::HashSet;
 
-use backlings_course::{Block, Exercise, Language, Roadmap, Status, Topic};
+use backlings_course::{Block, Course, Exercise, Language, Status, Topic};
 use backlings_progress::FirstProject;
 use backlings_study::outline::theme;
 use backlings_study::reading::{self, BlockSteps, Step};
@@ -118,8 +118,9 @@ impl<'a> RoadmapJson<'a> {
     pub fn new(context: &'a Context, name: &'a str) -> Self {
         let course = &context.course;
         let progress = context.store.progress();
-        let chosen = name == context.roadmap();
-        let schedule = if chosen {
+        let is_chosen = name == context.roadmap();
+        // Only the learner's own roadmap has dates.
+        let schedule = if is_chosen {
             context.schedule()
         } else {
             Schedule::default()
@@ -127,14 +128,20 @@ impl<'a> RoadmapJson<'a> {
         let standing = schedule.status(progress, today());
 
         let steps = reading::steps(course, progress, name);
-        let reading = reading::minutes_of(course, progress, &steps);
+        let reading_minutes = reading::minutes_of(course, progress, &steps);
         let mut blocks = Vec::new();
         for (index, entry) in steps.iter().enumerate() {
             let scheduled = schedule
                 .blocks
                 .iter()
                 .find(|block| block.block_index == index);
-            blocks.push(block(context, name, entry, reading[index], scheduled));
+            blocks.push(block(
+                context,
+                name,
+                entry,
+                reading_minutes[index],
+                scheduled,
+            ));
         }
 
         // A block may leave an exercise to a later one.
@@ -144,16 +151,14 @@ impl<'a> RoadmapJson<'a> {
         }
 
         let roadmap = context.course.roadmap(name);
-        let field = |part: fn(&'a Roadmap) -> &'a String| {
-            roadmap.map_or("", |roadmap| part(roadmap).as_str())
-        };
+
         Self {
             name,
-            title: field(|roadmap| &roadmap.title),
-            experience: field(|roadmap| &roadmap.experience),
-            goal: field(|roadmap| &roadmap.goal),
-            readiness: field(|roadmap| &roadmap.readiness),
-            chosen,
+            title: roadmap.map_or("", |roadmap| &roadmap.title),
+            experience: roadmap.map_or("", |roadmap| &roadmap.experience),
+            goal: roadmap.map_or("", |roadmap| &roadmap.goal),
+            readiness: roadmap.map_or("", |roadmap| &roadmap.readiness),
+            chosen: is_chosen,
             done: blocks.iter().map(|block| block.done).sum(),
             skipped: blocks.iter().map(|block| block.skipped).sum(),
             languages: progress.languages.accepted().to_vec(),
@@ -170,6 +175,7 @@ impl<'a> RoadmapJson<'a> {
     }
 }
 
+/// Returns the topics that a roadmap offers this learner without requiring them.
 fn optional_topics<'a>(context: &'a Context, name: &str) -> Vec<OptionalJson<'a>> {
     let course = &context.course;
     let progress = context.store.progress();
@@ -196,6 +202,7 @@ fn optional_topics<'a>(context: &'a Context, name: &str) -> Vec<OptionalJson<'a>
         exercises.retain(|exercise| course.topic(exercise).id == topic.id);
         let mut json = optional(context, topic, &exercises);
 
+        // If all of the exercises belong to projects, the learner is pointed to those.
         let projects: Option<Vec<_>> = exercises
             .iter()
             .map(|exercise| exercise.project())
@@ -224,6 +231,7 @@ fn optional<'a>(context: &Context, topic: &'a Topic, exercises: &[&Exercise]) ->
     }
 }
 
+/// Describes a block of the roadmap `name`. An `entry` without a block has the topics that run throughout it.
 fn block<'a>(
     context: &'a Context,
     name: &str,
@@ -233,28 +241,6 @@ fn block<'a>(
 ) -> BlockJson<'a> {
     let progress = context.store.progress();
     let course = &context.course;
-    let roadmap = course.roadmap(name);
-
-    let is_ours = |block: &Block| entry.block.is_some_and(|ours| std::ptr::eq(ours, block));
-    let phase = roadmap.and_then(|roadmap| {
-        roadmap
-            .phases
-            .iter()
-            .find(|phase| phase.blocks.iter().any(is_ours))
-    });
-
-    let beside = roadmap.map_or(&[][..], |roadmap| roadmap.beside.as_slice());
-    let topic_ids = entry.block.map_or(beside, |block| block.topics.as_slice());
-    let suggested = backlings_study::suggested_topics(course, progress, name);
-    let topics = topic_ids
-        .iter()
-        .filter(|id| !suggested.contains(id))
-        .filter_map(|id| course.topic_of_id(id))
-        .filter(|topic| {
-            course
-                .warm_up()
-                .is_none_or(|warm_up| warm_up.id != topic.id)
-        });
 
     let exercises: Vec<&Exercise> = entry
         .steps
@@ -275,7 +261,7 @@ fn block<'a>(
     let today = today();
 
     BlockJson {
-        phase: phase.map_or(ONGOING_PHASE, |phase| &phase.title),
+        phase: phase_title(course, name, entry.block).unwrap_or(ONGOING_PHASE),
         weeks: entry.block.map_or("", |block| &block.weeks),
         weeks_label: entry.block.map(Block::weeks_label).unwrap_or_default(),
         theme: entry.block.map(|it| theme(course, it)).unwrap_or_default(),
@@ -283,13 +269,7 @@ fn block<'a>(
         first_day: scheduled.map(|scheduled| scheduled.first),
         last_day: scheduled.map(|scheduled| scheduled.last),
         now: scheduled.is_some_and(|scheduled| (scheduled.first..=scheduled.last).contains(&today)),
-        topics: topics
-            .map(|topic| TopicJson {
-                topic: &topic.id,
-                title: &topic.title,
-                written: !topic.exercises.is_empty(),
-            })
-            .collect(),
+        topics: block_topics(context, name, entry.block),
         focus: entry.block.map_or(&[], |block| &block.focus),
         practice: goals.map(|it| ItemJson::new(context, it)).collect(),
         done: exercises
@@ -313,4 +293,40 @@ fn block<'a>(
             })
             .collect(),
     }
+}
+
+/// Returns the title of the phase that contains a block of the roadmap `name`.
+fn phase_title<'a>(course: &'a Course, name: &str, block: Option<&Block>) -> Option<&'a str> {
+    let block = block?;
+    let is_same_block = |other: &Block| std::ptr::eq(block, other);
+
+    let phases = &course.roadmap(name)?.phases;
+    let phase = phases
+        .iter()
+        .find(|phase| phase.blocks.iter().any(is_same_block))?;
+    Some(&phase.title)
+}
+
+/// Returns a block's topics, or without a block, those that run throughout the roadmap `name`. The warm-up
+/// and the topics that are only suggested are shown elsewhere.
+fn block_topics<'a>(context: &'a Context, name: &str, block: Option<&Block>) -> Vec<TopicJson<'a>> {
+    let course = &context.course;
+    let ids = match (block, course.roadmap(name)) {
+        (Some(block), _) => &block.topics,
+        (None, Some(roadmap)) => &roadmap.beside,
+        (None, None) => return Vec::new(),
+    };
+
+    let suggested = backlings_study::suggested_topics(course, context.store.progress(), name);
+    let is_warm_up = |topic: &Topic| course.warm_up().is_some_and(|it| it.id == topic.id);
+    ids.iter()
+        .filter(|id| !suggested.contains(id))
+        .filter_map(|id| course.topic_of_id(id))
+        .filter(|topic| !is_warm_up(topic))
+        .map(|topic| TopicJson {
+            topic: &topic.id,
+            title: &topic.title,
+            written: !topic.exercises.is_empty(),
+        })
+        .collect()
 }

@@ -44,6 +44,7 @@ pub fn lines(
     page.lines
 }
 
+/// Adds the roadmap's purpose, how far the learner is in it, and their schedule.
 fn add_introduction(page: &mut Page, context: &Context, roadmap: &RoadmapJson<'_>) {
     let course = &context.course;
     let progress = context.store.progress();
@@ -53,8 +54,10 @@ fn add_introduction(page: &mut Page, context: &Context, roadmap: &RoadmapJson<'_
     page.lines.push(format!("{title}  {experience}"));
     page.wrapped(roadmap.goal, "  goal: ", "    ");
     page.wrapped(roadmap.readiness, "  outcome: ", "    ");
-    let earlier = course.roadmap(roadmap.name).map(|it| &it.after);
-    if let Some(earlier) = earlier.filter(|name| !name.is_empty()) {
+    if let Some(definition) = course.roadmap(roadmap.name)
+        && !definition.after.is_empty()
+    {
+        let earlier = &definition.after;
         let note = format!("the {earlier} roadmap, and assumes that you know its subjects");
         page.wrapped(&note, "  continues: ", "    ");
     }
@@ -119,27 +122,34 @@ fn add_settings(page: &mut Page, context: &Context, roadmap: &RoadmapJson<'_>) {
     }
 }
 
+/// Adds a line for each block, and the goals of the one that the learner is in.
 fn add_overview(page: &mut Page, context: &Context, roadmap: &RoadmapJson<'_>) {
     let name = roadmap.name;
     let mut progress = context.store.progress().clone();
     progress.set_roadmap(name);
     let units = outline(&context.course, &progress);
-    let next = next_exercises(&context.course, &progress);
+    let next_names = next_exercises(&context.course, &progress);
     let next = if roadmap.chosen {
-        next.first().map(String::as_str)
+        next_names.first().map(String::as_str)
     } else {
         None
     };
     page.blank();
     weeks::add(page, &units, next, usize::MAX);
 
-    let next = next.filter(|name| {
+    // An exercise of the warm-up or of a project that comes first has no current block.
+    let is_in_weeks = |name: &str| {
         units
             .iter()
             .any(|unit| unit.weeks.is_some() && unit.contains(name))
-    });
-    let is_current = |block: &&BlockJson<'_>| next.is_some_and(|it| block.exercises.contains(&it));
-    if let Some(block) = roadmap.blocks.iter().find(is_current) {
+    };
+    if let Some(next) = next
+        && is_in_weeks(next)
+        && let Some(block) = roadmap
+            .blocks
+            .iter()
+            .find(|it| it.exercises.contains(&next))
+    {
         page.blank();
         add_block_heading(page, block);
         for goal in &block.practice {
@@ -150,13 +160,13 @@ fn add_overview(page: &mut Page, context: &Context, roadmap: &RoadmapJson<'_>) {
         add_unfinished(page, context);
     }
 
-    let more = if roadmap.chosen {
+    let footer = if roadmap.chosen {
         "`backlings roadmap --all` has the details, and how to switch or schedule.".into()
     } else {
         format!("`backlings roadmap {name} --show --all` has the details.")
     };
     page.blank();
-    page.painted(Tone::Dim, &more, "");
+    page.painted(Tone::Dim, &footer, "");
 }
 
 fn add_unfinished(page: &mut Page, context: &Context) {
@@ -221,17 +231,23 @@ fn notes(context: &Context, roadmap: &RoadmapJson<'_>) -> Vec<String> {
         notes.extend(waiting.instructions());
     }
 
-    let mut others = exercises;
-    others.retain(|it| is_skipped(progress, it) && missing_software(it).is_none());
-    notes.extend(SkippedLabs::among(&others).iter().map(SkippedLabs::note));
+    let mut skipped_exercises = exercises;
+    skipped_exercises.retain(|it| is_skipped(progress, it) && missing_software(it).is_none());
+    notes.extend(
+        SkippedLabs::among(&skipped_exercises)
+            .iter()
+            .map(SkippedLabs::note),
+    );
 
-    let kept = progress.kept_places.get(roadmap.name);
-    let mut added = kept.map(|it| it.optional.clone()).unwrap_or_default();
-    added.retain(|name| !progress.is_done(name));
-    if !added.is_empty() {
+    let kept_places = progress.kept_places.get(roadmap.name);
+    let mut added_later = kept_places
+        .map(|it| it.optional.clone())
+        .unwrap_or_default();
+    added_later.retain(|name| !progress.is_done(name));
+    if !added_later.is_empty() {
         notes.push(format!(
             "Optional, because they were added to weeks that you had finished: {}.",
-            added.join(", ")
+            added_later.join(", ")
         ));
     }
     notes
@@ -259,7 +275,8 @@ fn add_warm_up(page: &mut Page, context: &Context) {
         .iter()
         .map(|name| progress.is_done(name))
         .collect();
-    let hint = match (progress.warm_up, count.done == count.total) {
+    let is_finished = count.done == count.total;
+    let hint = match (progress.warm_up, is_finished) {
         (true, false) => "Drop the warm-up with `backlings roadmap --no-warm-up`.",
         (true, true) => "",
         (false, false) => "Optional. Take it first with `backlings roadmap --warm-up`.",
@@ -285,23 +302,22 @@ fn add_interview_advice(
         page.painted(Tone::Info, command, "  ");
     };
 
-    let names: Vec<_> = roadmap
-        .blocks
-        .iter()
-        .flat_map(|block| block.exercises.clone())
-        .collect();
+    let is_on_roadmap = |name: &String| {
+        let mut blocks = roadmap.blocks.iter();
+        blocks.any(|block| block.exercises.contains(&name.as_str()))
+    };
     for (kind, material) in [("coding", &plan.coding), ("system design", &plan.design)] {
         if let Some(id) = material.topics.first()
             && let Some(topic) = context.course.topic_of_id(id)
-            && !topic.exercises.iter().any(|it| names.contains(&&**it))
+            && !topic.exercises.iter().any(is_on_roadmap)
         {
-            let lack = format!("This roadmap has no {kind} problems for interviews. To find them:");
-            advise(&lack, &format!("`backlings list topic={id}`"));
+            let note = format!("This roadmap has no {kind} problems for interviews. To find them:");
+            advise(&note, &format!("`backlings list topic={id}`"));
         }
     }
 
-    if let Some(plan) = context.store.progress().active_interview_plan(today()) {
-        let until = day(plan.until, None);
+    if let Some(interview) = context.store.progress().active_interview_plan(today()) {
+        let until = day(interview.until, None);
         let note = format!("Until {until}, watch mode follows your interview plan instead:");
         advise(&note, "`backlings plan`");
     } else {
