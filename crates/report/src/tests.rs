@@ -132,6 +132,10 @@ fn progress_has_today_and_all_sixteen_weeks_on_one_screen() {
             crate::progress::text::lines(&Progress::new(context, &guide).unwrap(), false, false);
         let text = lines.join("\n");
         assert!(text.contains(" of 16") && text.contains("-16  "), "{text}");
+        assert!(
+            text.contains("Next steps") && !text.contains("Today"),
+            "{text}"
+        );
         // In a narrow terminal, the tests get narrow lines too.
         assert!(
             lines.len() < 24 || backlings_ui::output::page() < 80,

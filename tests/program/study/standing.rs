@@ -299,9 +299,9 @@ fn assert_progress_fits_at_every_point(roadmap: &str, language: Language) {
 
 fn assert_panel_has_the_essentials(panel: &str, json: &Value, point: Point) {
     let place = match point {
-        Point::Day1 => &["Week 1 of 16", "Today"][..],
-        Point::Week5 => &["Week 5 of 16", "Today"],
-        Point::AfterBreak => &["Welcome back", "roadmap --resume", "Today"],
+        Point::Day1 => &["Week 1 of 16", "Next steps"][..],
+        Point::Week5 => &["Week 5 of 16", "Next steps"],
+        Point::AfterBreak => &["Welcome back", "roadmap --resume", "Next steps"],
         Point::End => &["Roadmap finished", "You built", "Next"],
     };
     assert_has_all(panel, place);

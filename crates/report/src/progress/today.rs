@@ -106,8 +106,9 @@ impl Today {
             self.add_line(Priority::Medium, "You built", &built);
         }
 
+        // Some of these belong to later days, so each line says when it is due.
         for (index, line) in view.item_lines(self.room(), &self.style).iter().enumerate() {
-            let label = if index == 0 { "Today" } else { "" };
+            let label = if index == 0 { "Next steps" } else { "" };
             let priority = STEPS.get(index).copied().unwrap_or(Priority::Low);
             self.add_line(priority, label, line);
         }
