@@ -56,6 +56,13 @@ impl Learner {
         json!(Progress::new(&self.context, &guide).unwrap())
     }
 
+    /// Returns the text of `progress` without its line breaks.
+    fn progress_text(&self) -> String {
+        let guide = self.context.course.guide().unwrap();
+        let progress = Progress::new(&self.context, &guide).unwrap();
+        crate::progress::text::lines(&progress, false, false).join(" ")
+    }
+
     /// Returns each line of the readiness list, followed by its state.
     fn readiness(&self) -> String {
         let guide = self.context.course.guide().unwrap();
@@ -165,6 +172,19 @@ fn progress_has_today_and_all_sixteen_weeks_on_one_screen() {
             );
         }
     }
+}
+
+#[test]
+fn progress_says_that_its_totals_leave_out_skipped_exercises() {
+    let mut learner = Learner::new("junior", &[Rust]);
+    let skipped = learner
+        .context
+        .store
+        .update(|it| it.set_skipped("two_sum", true));
+    skipped.unwrap();
+
+    let text = learner.progress_text();
+    assert!(text.contains("1 skipped (not in the totals)"), "{text}");
 }
 
 #[test]

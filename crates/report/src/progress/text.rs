@@ -235,12 +235,7 @@ fn statistics(progress: &Progress<'_>, show_all: bool) -> String {
     ];
 
     if progress.skipped_by_learner > 0 {
-        let mut skipped = format!("{} skipped", progress.skipped_by_learner);
-        let in_roadmap = progress.tally.skipped - progress.without_server - progress.bypassed;
-        if in_roadmap != progress.skipped_by_learner {
-            skipped += &format!(" ({in_roadmap} in your roadmap)");
-        }
-        parts.push(skipped);
+        parts.push(skipped_note(progress));
     }
     if progress.bypassed > 0 {
         let stages = count(progress.bypassed, "stage");
@@ -263,6 +258,21 @@ fn statistics(progress: &Progress<'_>, show_all: bool) -> String {
         parts.push(format!("longest streak {}", days(progress.longest_streak)));
     }
     parts.join(", ")
+}
+
+/// Counts the exercises that the learner has skipped, and explains why the roadmap's totals have shrunk.
+fn skipped_note(progress: &Progress<'_>) -> String {
+    let skipped = progress.skipped_by_learner;
+    let in_roadmap = progress.tally.skipped - progress.without_server - progress.bypassed;
+
+    let note = if in_roadmap == skipped {
+        "not in the totals".into()
+    } else if in_roadmap == 0 {
+        "0 in your roadmap".into()
+    } else {
+        format!("{in_roadmap} in your roadmap, not in its totals")
+    };
+    format!("{skipped} skipped ({note})")
 }
 
 fn add_bars<'a>(page: &mut Page, title: &str, rows: impl Iterator<Item = (&'a str, Tally)>) {
