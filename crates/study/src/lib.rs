@@ -21,6 +21,7 @@ pub mod quiz;
 pub mod readiness;
 pub mod reading;
 pub mod recap;
+mod review_budget;
 mod review_questions;
 pub mod reviews;
 mod roadmap;

@@ -6,8 +6,8 @@ use backlings_progress::{Activity, Due, Progress, Task, TaskKind};
 use jiff::civil::Date;
 use jiff::tz::TimeZone;
 
-/// The most that a day's suggested reviews add up to, in estimated minutes.
-pub const DAILY_MINUTES: u32 = 45;
+pub use super::review_budget::DAILY_MINUTES;
+use super::weak_subjects::{Remedy, weak_subjects};
 
 /// The next review of every exercise that can be reviewed, earliest first.
 pub struct Reviews<'a> {
@@ -19,6 +19,8 @@ pub struct Reviews<'a> {
     pub upcoming: Vec<Due<'a>>,
     /// The estimate for the reviews that have passed today.
     minutes_done_today: u32,
+    /// The exercises whose review is the advice for a weak subject.
+    remedies: Vec<String>,
 }
 
 impl<'a> Reviews<'a> {
@@ -62,14 +64,18 @@ impl<'a> Reviews<'a> {
             due,
             upcoming,
             minutes_done_today,
+            remedies: remedies(course, progress, activity),
         }
     }
 
-    /// Returns the due reviews, most useful first: those that the learner asked for, then those that
-    /// took the most help, and then the most overdue.
+    /// Returns the due reviews, most useful first: those that the learner asked for, those that are
+    /// advised for a weak subject, those that took the most help, and then the most overdue.
     pub fn by_usefulness(&self) -> Vec<&Due<'a>> {
         let mut due: Vec<_> = self.due.iter().collect();
-        due.sort_by_key(|due| (!due.is_queued, due.rating, due.day));
+        due.sort_by_key(|due| {
+            let is_remedy = self.remedies.iter().any(|name| name == due.exercise);
+            (!due.is_queued, !is_remedy, due.rating, due.day)
+        });
         due
     }
 
@@ -111,6 +117,17 @@ impl<'a> Reviews<'a> {
         all.filter(fits)
             .min_by_key(|due| !is_planned_coding(due.exercise))
     }
+}
+
+/// Returns the names of the exercises that the learner is advised to review for their weak subjects.
+fn remedies(course: &Course, progress: &Progress, activity: &Activity) -> Vec<String> {
+    let mut names = Vec::new();
+    for subject in weak_subjects(course, progress, activity) {
+        if let Remedy::Review(name) = subject.remedy {
+            names.push(name.to_string());
+        }
+    }
+    names
 }
 
 /// Returns the name of the exercise whose review completed a task of the interview plan.
@@ -158,6 +175,7 @@ mod tests {
                 ],
                 upcoming: Vec::new(),
                 minutes_done_today,
+                remedies: Vec::new(),
             };
             Vec::from_iter(reviews.suggested().iter().map(|due| due.exercise))
         };
@@ -165,5 +183,23 @@ mod tests {
         assert_eq!(suggested(0), ["queued", "hard", "easy"]);
         assert_eq!(suggested(30), ["queued"]);
         assert_eq!(suggested(60), [""; 0]);
+    }
+
+    #[test]
+    fn the_review_for_a_weak_subject_follows_only_the_queued_ones() {
+        let reviews = Reviews {
+            begun: Vec::new(),
+            due: vec![
+                due("again", Again, 20),
+                due("weak", Hard, 25),
+                due("queued", Easy, 15),
+            ],
+            upcoming: Vec::new(),
+            minutes_done_today: 0,
+            remedies: vec!["weak".into()],
+        };
+
+        let suggested: Vec<_> = reviews.suggested().iter().map(|due| due.exercise).collect();
+        assert_eq!(suggested, ["queued", "weak"]);
     }
 }
