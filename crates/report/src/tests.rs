@@ -188,6 +188,20 @@ fn progress_says_that_its_totals_leave_out_skipped_exercises() {
 }
 
 #[test]
+fn readiness_says_how_it_differs_from_the_skills_before_it_lists_its_goals() {
+    let context = &Learner::new("mid", &[Rust]).context;
+    let guide = context.course.guide().unwrap();
+    let checklists = crate::checklist::Checklists::new(context, &guide, Some("readiness")).unwrap();
+
+    let lines = crate::checklist::lines(&checklists, false);
+    let heading = lines.iter().position(|it| it.contains("The whole course"));
+    assert!(
+        lines[heading.unwrap() + 1].contains("These goals"),
+        "{lines:#?}"
+    );
+}
+
+#[test]
 fn the_short_roadmap_ends_with_the_current_block() {
     let context = &Learner::new("junior", &[Rust]).context;
     let roadmap = RoadmapJson::new(context, "junior");

@@ -37,11 +37,7 @@ pub fn lines(all: &Checklists<'_>, with_exercises: bool) -> Vec<String> {
         }
     }
 
-    add_readiness(&mut page, &all.readiness, with_exercises);
-    if all.skills.is_some() && !all.readiness.is_empty() {
-        let scope = "These goals take more than any one roadmap.";
-        page.painted(Tone::Dim, scope, "  ");
-    }
+    add_readiness(&mut page, all, with_exercises);
 
     for Countdown { before, items, .. } in &all.countdown {
         page.heading(&format!("Before an interview: {before} (countdown)"));
@@ -77,7 +73,8 @@ fn add_footer(page: &mut Page, checklists: &Checklists<'_>, with_exercises: bool
     }
 }
 
-fn add_readiness(page: &mut Page, items: &[ItemJson<'_>], with_exercises: bool) {
+fn add_readiness(page: &mut Page, checklists: &Checklists<'_>, with_exercises: bool) {
+    let items = &checklists.readiness;
     if items.is_empty() {
         return;
     }
@@ -87,6 +84,11 @@ fn add_readiness(page: &mut Page, items: &[ItemJson<'_>], with_exercises: bool) 
     page.heading(&format!(
         "The whole course (readiness): {met} of {total} met"
     ));
+    if checklists.skills.is_some() {
+        let scope = "These goals take more than any one roadmap, so a goal can remain open after \
+                     you have met your roadmap's skill of the same name.";
+        page.painted(Tone::Dim, scope, "  ");
+    }
 
     let rows: Vec<_> = items.iter().map(row).collect();
     let table = GoalTable::new(page, &rows);
