@@ -64,6 +64,20 @@ fn short_title(title: &str, room: usize) -> &str {
     title
 }
 
+/// Lists as much of what the learner built as fits in `width`, but at least one item, and counts the rest.
+/// An item can end in a count of stages, so a bare "and 9 more" would seem to continue it.
+fn list_built(built: &[String], width: usize) -> String {
+    let mut list = built.join("; ");
+    for named in (1..built.len()).rev() {
+        if text::width(&list) <= width {
+            break;
+        }
+        let remainder = count(built.len() - named, "other thing");
+        list = format!("{}; and {remainder}", built[..named].join("; "));
+    }
+    list
+}
+
 struct Today {
     layout: Layout,
     width: usize,
@@ -74,7 +88,7 @@ impl Today {
     fn add_finish(&mut self, finished: &Recap, next_roadmap: Option<&str>) {
         self.add_paragraph(Priority::Required, Tone::Strong, &recap::headline(finished));
         if !finished.built.is_empty() {
-            let built = list_within(&finished.built, "; ", 2 * self.room());
+            let built = list_built(&finished.built, 2 * self.room());
             self.add(Priority::High, "You built", &built);
         }
         self.add(
@@ -102,7 +116,7 @@ impl Today {
             && let Some(previous) = &week.previous
         {
             self.add_line(Priority::Medium, "Last week", &recap::headline(previous));
-            let built = list_within(&previous.built, "; ", self.room());
+            let built = list_built(&previous.built, self.room());
             self.add_line(Priority::Medium, "You built", &built);
         }
 
@@ -235,5 +249,27 @@ impl Today {
         };
         page.painted(tone, message, indent);
         self.layout.add(priority, page.lines);
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn the_count_of_what_else_was_built_is_an_item_of_its_own() {
+        let built = [
+            "httpd: 6 stages",
+            "Two Sum",
+            "Binary tree level order traversal",
+        ]
+        .map(String::from);
+
+        assert_eq!(list_built(&built, 80), built.join("; "));
+        assert_eq!(
+            list_built(&built, 45),
+            "httpd: 6 stages; Two Sum; and 1 other thing"
+        );
+        assert_eq!(list_built(&built, 1), "httpd: 6 stages; and 2 other things");
     }
 }
