@@ -56,6 +56,13 @@ impl Learner {
         json!(Progress::new(&self.context, &guide).unwrap())
     }
 
+    /// Returns the text of `progress` without its line breaks.
+    fn progress_text(&self) -> String {
+        let guide = self.context.course.guide().unwrap();
+        let progress = Progress::new(&self.context, &guide).unwrap();
+        crate::progress::text::lines(&progress, false, false).join(" ")
+    }
+
     /// Returns each line of the readiness list, followed by its state.
     fn readiness(&self) -> String {
         let guide = self.context.course.guide().unwrap();
@@ -132,6 +139,10 @@ fn progress_has_today_and_all_sixteen_weeks_on_one_screen() {
             crate::progress::text::lines(&Progress::new(context, &guide).unwrap(), false, false);
         let text = lines.join("\n");
         assert!(text.contains(" of 16") && text.contains("-16  "), "{text}");
+        assert!(
+            text.contains("Next steps") && !text.contains("Today"),
+            "{text}"
+        );
         // In a narrow terminal, the tests get narrow lines too.
         assert!(
             lines.len() < 24 || backlings_ui::output::page() < 80,
@@ -161,6 +172,33 @@ fn progress_has_today_and_all_sixteen_weeks_on_one_screen() {
             );
         }
     }
+}
+
+#[test]
+fn progress_says_that_its_totals_leave_out_skipped_exercises() {
+    let mut learner = Learner::new("junior", &[Rust]);
+    let skipped = learner
+        .context
+        .store
+        .update(|it| it.set_skipped("two_sum", true));
+    skipped.unwrap();
+
+    let text = learner.progress_text();
+    assert!(text.contains("1 skipped (not in the totals)"), "{text}");
+}
+
+#[test]
+fn readiness_says_how_it_differs_from_the_skills_before_it_lists_its_goals() {
+    let context = &Learner::new("mid", &[Rust]).context;
+    let guide = context.course.guide().unwrap();
+    let checklists = crate::checklist::Checklists::new(context, &guide, Some("readiness")).unwrap();
+
+    let lines = crate::checklist::lines(&checklists, false);
+    let heading = lines.iter().position(|it| it.contains("The whole course"));
+    assert!(
+        lines[heading.unwrap() + 1].contains("These goals"),
+        "{lines:#?}"
+    );
 }
 
 #[test]

@@ -6,8 +6,8 @@ use backlings_progress::{Activity, Due, Progress, Task, TaskKind};
 use jiff::civil::Date;
 use jiff::tz::TimeZone;
 
-/// The most that a day's suggested reviews add up to, in estimated minutes.
-pub const DAILY_MINUTES: u32 = 45;
+pub use super::review_budget::DAILY_MINUTES;
+use super::weak_subjects::{Remedy, weak_subjects};
 
 /// The next review of every exercise that can be reviewed, earliest first.
 pub struct Reviews<'a> {
@@ -19,56 +19,63 @@ pub struct Reviews<'a> {
     pub upcoming: Vec<Due<'a>>,
     /// The estimate for the reviews that have passed today.
     minutes_done_today: u32,
+    /// The exercises whose review is the advice for a weak subject.
+    remedies: Vec<String>,
 }
 
 impl<'a> Reviews<'a> {
-    /// Leaves out the stages of projects and the labs that have no server. The warm-up is never
-    /// scheduled, but the learner can start or queue a review of it by name.
+    /// Schedules the reviews, leaving out the stages of projects and the labs that have no server. The
+    /// warm-up is never scheduled, but the learner can start or queue a review of it by name.
     pub fn of(course: &Course, progress: &Progress, activity: &'a Activity, today: Date) -> Self {
         let zone = TimeZone::system();
-        let minutes_of = |name: &str| {
+        let minutes_if_reviewable = |name: &str| {
             let exercise = course.exercise(name)?;
-            let is_wanted = progress.in_review(name) || progress.queued_reviews.contains_key(name);
+            let is_requested =
+                progress.in_review(name) || progress.queued_reviews.contains_key(name);
             let is_reviewable = progress.is_done(name)
                 && exercise.can_be_reviewed()
                 && unavailable(exercise).is_none()
-                && (is_wanted || !course.is_warm_up(exercise));
+                && (is_requested || !course.is_warm_up(exercise));
             is_reviewable.then_some(exercise.minutes)
         };
 
-        let mut all = backlings_progress::due(activity, &zone, minutes_of);
-        for due in &mut all {
+        let mut reviews = backlings_progress::due(activity, &zone, minutes_if_reviewable);
+        for due in &mut reviews {
             if let Some(day) = progress.queued_reviews.get(due.exercise) {
                 due.queue_for(*day, &zone);
             }
         }
-        all.sort_by_key(|due| due.at);
+        reviews.sort_by_key(|due| due.at);
 
         let is_done_today =
             |due: &&Due<'_>| due.repetitions > 0 && zone.to_datetime(due.last).date() == today;
-        let minutes_done_today = all
+        let minutes_done_today = reviews
             .iter()
             .filter(is_done_today)
             .map(|due| due.minutes)
             .sum();
 
-        let (begun, rest): (Vec<_>, Vec<_>) = all
+        let (begun, not_begun): (Vec<_>, Vec<_>) = reviews
             .into_iter()
             .partition(|due| progress.in_review(due.exercise));
-        let (due, upcoming) = rest.into_iter().partition(|due| due.day <= today);
+        let (due, upcoming) = not_begun.into_iter().partition(|due| due.day <= today);
         Self {
             begun,
             due,
             upcoming,
             minutes_done_today,
+            remedies: remedies(course, progress, activity),
         }
     }
 
-    /// Returns the due reviews, most useful first: those that the learner asked for, then those that
-    /// took the most help, and then the most overdue.
+    /// Returns the due reviews, most useful first: those that the learner asked for, those that are
+    /// advised for a weak subject, those that took the most help, and then the most overdue.
     pub fn by_usefulness(&self) -> Vec<&Due<'a>> {
         let mut due: Vec<_> = self.due.iter().collect();
-        due.sort_by_key(|due| (!due.is_queued, due.rating, due.day));
+        due.sort_by_key(|due| {
+            let is_remedy = self.remedies.iter().any(|name| name == due.exercise);
+            (!due.is_queued, !is_remedy, due.rating, due.day)
+        });
         due
     }
 
@@ -110,6 +117,17 @@ impl<'a> Reviews<'a> {
         all.filter(fits)
             .min_by_key(|due| !is_planned_coding(due.exercise))
     }
+}
+
+/// Returns the names of the exercises that the learner is advised to review for their weak subjects.
+fn remedies(course: &Course, progress: &Progress, activity: &Activity) -> Vec<String> {
+    let mut names = Vec::new();
+    for subject in weak_subjects(course, progress, activity) {
+        if let Remedy::Review(name) = subject.remedy {
+            names.push(name.to_string());
+        }
+    }
+    names
 }
 
 /// Returns the name of the exercise whose review completed a task of the interview plan.
@@ -157,6 +175,7 @@ mod tests {
                 ],
                 upcoming: Vec::new(),
                 minutes_done_today,
+                remedies: Vec::new(),
             };
             Vec::from_iter(reviews.suggested().iter().map(|due| due.exercise))
         };
@@ -164,5 +183,23 @@ mod tests {
         assert_eq!(suggested(0), ["queued", "hard", "easy"]);
         assert_eq!(suggested(30), ["queued"]);
         assert_eq!(suggested(60), [""; 0]);
+    }
+
+    #[test]
+    fn the_review_for_a_weak_subject_follows_only_the_queued_ones() {
+        let reviews = Reviews {
+            begun: Vec::new(),
+            due: vec![
+                due("again", Again, 20),
+                due("weak", Hard, 25),
+                due("queued", Easy, 15),
+            ],
+            upcoming: Vec::new(),
+            minutes_done_today: 0,
+            remedies: vec!["weak".into()],
+        };
+
+        let suggested: Vec<_> = reviews.suggested().iter().map(|due| due.exercise).collect();
+        assert_eq!(suggested, ["queued", "weak"]);
     }
 }
