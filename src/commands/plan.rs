@@ -71,8 +71,9 @@ pub(crate) fn run(global: &Global, options: &Options) -> anyhow::Result<()> {
 
     let guide = context.course.guide()?;
     let settings = options.settings();
+    let course_has_plans = guide.plan.is_some();
     let only_switches_language = options.language.is_given() && settings == Settings::default();
-    if guide.plan.is_none() && !only_switches_language {
+    if !course_has_plans && !only_switches_language {
         bail_usage!(
             "this course doesn't support interview plans; to schedule your roadmap, run \
                     `backlings roadmap --hours N`"
@@ -91,6 +92,11 @@ pub(crate) fn run(global: &Global, options: &Options) -> anyhow::Result<()> {
         };
         language::switch(context, choice, options.format)?;
 
+        // The switch has printed its own report, and there is no plan to add to it.
+        if !course_has_plans && options.format == CalendarFormat::Text {
+            return Ok(());
+        }
+
         // An active plan has to be rebuilt for the new language, even if its settings are the same.
         if new_plan.is_none() {
             new_plan = context
@@ -98,9 +104,6 @@ pub(crate) fn run(global: &Global, options: &Options) -> anyhow::Result<()> {
                 .progress()
                 .active_interview_plan(today())
                 .cloned();
-        }
-        if guide.plan.is_none() && options.format == CalendarFormat::Text {
-            return Ok(());
         }
     }
 

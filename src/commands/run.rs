@@ -169,9 +169,9 @@ fn attempt(
         real = Some(check_real(context, exercise, check, &sources)?);
     }
 
-    // Without its parts, the verdict shows the tests of all of them. A practical problem's later
-    // parts stay hidden.
-    if format == Format::Text && options.all && !exercise.is_practical() {
+    // A verdict with parts shows only the current part's failures, so `--all` removes the division.
+    let keeps_later_parts_secret = exercise.is_practical();
+    if format == Format::Text && options.all && !keeps_later_parts_secret {
         verdict.parts = backlings_course::Parts::default();
     }
     Ok(Attempt {

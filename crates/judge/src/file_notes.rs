@@ -25,6 +25,28 @@ const SCRIPTS: &str = "graphql lua sh";
 /// Real tools read these paths, but an exercise's sources never include hidden files.
 const HIDDEN: [&str; 4] = [".dockerignore", ".env", ".github", ".gitlab-ci.yml"];
 
+/// What one of the learner's files is to the tests.
+enum Role {
+    Code,
+    TestedFile,
+    UntestedConfiguration,
+    Other,
+}
+
+fn role(exercise: &Exercise, file: &File) -> Role {
+    if has_format(file, CODE) {
+        Role::Code
+    } else if exercise.files.contains(&file.name) {
+        Role::TestedFile
+    } else if !has_format(file, CONFIGURATION) {
+        Role::Other
+    } else if exercise.edits_project() {
+        Role::TestedFile
+    } else {
+        Role::UntestedConfiguration
+    }
+}
+
 /// Adds the notes about `sources` to their verdict.
 pub(crate) fn add(workspace: &Path, exercise: &Exercise, sources: &Sources, verdict: &mut Verdict) {
     if matches!(verdict.kind, VerdictKind::Environment { .. }) {
@@ -40,17 +62,12 @@ pub(crate) fn add(workspace: &Path, exercise: &Exercise, sources: &Sources, verd
     for file in &sources.files {
         notes.extend(about_punctuation(file, verdict));
 
-        let is_configuration = has_format(file, CONFIGURATION);
-        let is_tested =
-            exercise.files.contains(&file.name) || (exercise.edits_project() && is_configuration);
-        if has_format(file, CODE) {
-            if !verdict.passed() {
-                notes.extend(about_contents(file));
-            }
-        } else if is_tested {
-            notes.extend(about_contents(file));
-        } else if is_configuration {
-            ignored_paths.push(&file.name);
+        match role(exercise, file) {
+            // Code that passes can't have a problem with its contents.
+            Role::Code if verdict.passed() => {}
+            Role::Code | Role::TestedFile => notes.extend(about_contents(file)),
+            Role::UntestedConfiguration => ignored_paths.push(&file.name),
+            Role::Other => {}
         }
     }
 

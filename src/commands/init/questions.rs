@@ -175,6 +175,14 @@ fn ask_first_step(
     }
 }
 
+/// Returns whether the learner writes projects in a language that their problems aren't in.
+fn is_language_only_in_projects(course: &Course, languages: &Languages) -> bool {
+    match (languages.project(), problem_language(course, languages)) {
+        (Some(of_projects), Some(of_problems)) => of_problems != of_projects,
+        _ => false,
+    }
+}
+
 /// Returns the answers to "What comes first?", each with its row in the menu.
 fn first_step_answers(
     course: &Course,
@@ -186,15 +194,15 @@ fn first_step_answers(
     if open_projects > 0 {
         let article = if open_projects == 1 { "The" } else { "A" };
         let mut row = format!("{article} project");
-        let mut position = 1;
         if let Some(language) = languages.project() {
             row += &format!(", in {language}");
-            // The project comes first if their language is only available there.
-            if problem_language(course, languages).is_some_and(|other| other != language) {
-                position = 0;
-            }
         }
-        answers.insert(position, (row, Answer::Project));
+
+        if is_language_only_in_projects(course, languages) {
+            answers.insert(0, (row, Answer::Project));
+        } else {
+            answers.push((row, Answer::Project));
+        }
     }
 
     if course.guide().is_ok_and(|guide| guide.plan.is_some()) {

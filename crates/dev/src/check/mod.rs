@@ -235,6 +235,7 @@ impl Checker<'_> {
         let verdicts = match output {
             RunOutput::Verdicts(verdicts) => verdicts,
             RunOutput::Lints(findings) => {
+                // A linter runs no tests, so its outcome has no failures.
                 let outcome = ExpectedFailure::new("passed", Vec::new());
                 return Some(TargetResult {
                     key: target.key(&outcome).into(),
@@ -260,8 +261,8 @@ impl Checker<'_> {
             }
         }
 
+        // A solution counts as fully repeated even if a failed build left it with one verdict.
         if target.kind == TargetKind::Solution {
-            // A solution that doesn't build has one verdict, and repeating it wouldn't help.
             result.runs = self.options.repeat;
         }
 

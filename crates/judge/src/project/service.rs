@@ -95,7 +95,7 @@ impl Service {
         }
         verdict.diagnostics.append(&mut built.diagnostics);
         if !built.succeeded {
-            triage::failed_build(&build, &verdict.diagnostics, cancel)?;
+            triage::rule_out_machine(&build, &verdict.diagnostics, cancel)?;
             return Ok(None);
         }
 

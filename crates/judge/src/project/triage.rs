@@ -20,8 +20,8 @@ import json, socket
 if sys.version_info < (3, 9):
     sys.exit('Python %d.%d is too old; install 3.9 or later' % sys.version_info[:2])";
 
-/// Fails if the build's `errors` come from the machine.
-pub(super) fn failed_build(
+/// Returns an error if the machine caused a build's `errors`, and `Ok` if the learner's code did.
+pub(super) fn rule_out_machine(
     build: &Build,
     errors: &[Diagnostic],
     cancel: &Cancel,
@@ -34,11 +34,11 @@ pub(super) fn failed_build(
     };
 
     if build.uses_go() {
-        return failed_go_build(build, first_error, cancel);
+        return rule_out_go_toolchain(build, first_error, cancel);
     }
 
     if build.config.uses_cargo() {
-        // E0463 is a missing standard library.
+        // The learner's cargo configuration may deny warnings, and E0463 is a missing standard library.
         let signs = ["-D warnings", "E0463"];
         let is_suspicious = first_error.location.is_none()
             || signs.iter().any(|it| first_error.rendered.contains(it));
@@ -57,7 +57,11 @@ pub(super) fn failed_build(
 }
 
 /// Fails if Go's `error` comes from a missing or broken toolchain.
-fn failed_go_build(build: &Build, error: &Diagnostic, cancel: &Cancel) -> Result<(), JudgeError> {
+fn rule_out_go_toolchain(
+    build: &Build,
+    error: &Diagnostic,
+    cancel: &Cancel,
+) -> Result<(), JudgeError> {
     let output = &error.rendered;
     let names_file = build
         .files

@@ -75,8 +75,9 @@ impl Python {
         let mut first_error = None;
         for program in candidates() {
             match Self::probe(&program, dir) {
-                Ok(python) => return Ok(python),
-                Err(error) => first_error = first_error.or(error),
+                Ok(Some(python)) => return Ok(python),
+                Ok(None) => {}
+                Err(error) => first_error = first_error.or(Some(error)),
             }
         }
         Err(first_error.unwrap_or_else(|| {
@@ -105,9 +106,9 @@ impl Python {
         Ok(cached.python)
     }
 
-    /// Runs `program` to see whether it is usable. There is no error to show if it is only the
-    /// placeholder that Windows installs for the Microsoft Store.
-    fn probe(program: &Path, dir: &Path) -> Result<Self, Option<EnvironmentError>> {
+    /// Runs `program` to see whether it is usable. Returns `None` if it is only the placeholder
+    /// that Windows installs for the Microsoft Store.
+    fn probe(program: &Path, dir: &Path) -> Result<Option<Self>, EnvironmentError> {
         let mut command = Command::new(program);
         command.args(["-S", "-c", PROBE]);
         command.current_dir(dir);
@@ -133,22 +134,22 @@ impl Python {
         {
             if Version::find(version).is_none_or(|version| version < MINIMUM) {
                 let what = format!("{path} is Python {version}, but 3.9 or later is required");
-                return Err(Some(EnvironmentError::new(what, INSTALL)));
+                return Err(EnvironmentError::new(what, INSTALL));
             }
-            return Ok(Self {
+            return Ok(Some(Self {
                 path: path.into(),
                 version: version.into(),
                 prefix: prefix.into(),
-            });
+            }));
         }
 
         let errors = String::from_utf8_lossy(&output.stderr) + "\n" + stdout.as_ref();
         let status = output.status.to_string();
         let cause = errors.trim().lines().next().unwrap_or(&status);
         if cause.starts_with("Python was not found") {
-            return Err(None);
+            return Ok(None);
         }
-        Err(Some(broken(cause)))
+        Err(broken(cause))
     }
 
     /// The options that every run gets: no site packages or customizations, and no bytecode files.

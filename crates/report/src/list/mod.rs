@@ -191,16 +191,12 @@ impl<'a> Listing<'a> {
             lines.push(row);
         }
 
-        let visible_rows = Terminal::size().height.saturating_sub(NOTE_ROWS);
-        let scrolls_off = |line: usize| stdout().is_terminal() && lines.len() - line > visible_rows;
         if let Some(current_line) = current_line
-            && scrolls_off(current_line)
+            && let Some(excerpt) = excerpt_if_scrolled_off(&lines, current_line)
         {
-            let start = current_line.saturating_sub(ROWS_ABOVE_CURRENT);
-            let end = (start + visible_rows.saturating_sub(1)).max(current_line + 1);
             let title = "You are here (scroll up for the whole list):";
             lines.extend([String::new(), self.style.strong(Tone::Info, title)]);
-            lines.extend_from_within(start..end);
+            lines.extend(excerpt);
         }
 
         lines.push(String::new());
@@ -217,4 +213,19 @@ fn label(exercise: &Exercise) -> Option<&'static str> {
         ExerciseKind::Stage(_) => Some("project"),
         ExerciseKind::Ticket(_) => Some("ticket"),
     }
+}
+
+/// Returns a screenful of the lines around `current_line`, if printing them all scrolls it away.
+fn excerpt_if_scrolled_off(lines: &[String], current_line: usize) -> Option<Vec<String>> {
+    let visible_rows = Terminal::size().height.saturating_sub(NOTE_ROWS);
+    let rows_from_current = lines.len() - current_line;
+    if !stdout().is_terminal() || rows_from_current <= visible_rows {
+        return None;
+    }
+
+    let rows_below_title = visible_rows.saturating_sub(1);
+    let start = current_line.saturating_sub(ROWS_ABOVE_CURRENT);
+    // Even in a tiny window, the excerpt reaches the current line.
+    let end = (start + rows_below_title).max(current_line + 1);
+    Some(lines[start..end].to_vec())
 }

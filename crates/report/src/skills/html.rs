@@ -25,13 +25,13 @@ fn item(skill: &SkillProgress) -> String {
         None => "Met.".into(),
     };
 
-    let mut counts = Vec::new();
+    let mut labels = Vec::new();
     let mut lists = String::new();
-    for (outcome, count) in words::breakdown(&skill.counts) {
+    for (outcome, label) in words::breakdown(&skill.counts) {
         let exercises = skill.exercises.iter().filter(|it| it.outcome == outcome);
         let names: Vec<_> = exercises.map(|it| escape(&it.exercise)).collect();
-        lists += &format!("<li>{count}: {}</li>\n", names.join(", "));
-        counts.push(count);
+        lists += &format!("<li>{label}: {}</li>\n", names.join(", "));
+        labels.push(label);
     }
 
     format!(
@@ -42,6 +42,6 @@ fn item(skill: &SkillProgress) -> String {
          <div>{} {state}</div>\n\
          <details><summary><em>{}</em></summary>\n<ul>\n{lists}</ul></details>\n",
         escape(&skill.goal),
-        counts.join(", ")
+        labels.join(", ")
     )
 }

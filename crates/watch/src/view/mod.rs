@@ -58,11 +58,12 @@ fn main_frame(session: &Session) -> Vec<String> {
     };
     let body_rows = height - header_rows - footer.len();
 
-    let footer_names_file = footer.len() > 1 && session.footer_notice().is_none();
-    // A pass is about the previous exercise, whose name the header has to keep.
-    let header_names_file = !footer_names_file && session.passed.is_none();
+    // The file's path goes in the footer if that has a row for it, and otherwise in the header.
+    // After a pass, the header has to name the exercise that passed instead.
+    let is_path_in_footer = footer.len() > 1 && session.footer_notice().is_none();
+    let is_path_in_header = !is_path_in_footer && session.passed.is_none();
 
-    let mut lines = header::lines(session, header_rows, header_names_file);
+    let mut lines = header::lines(session, header_rows, is_path_in_header);
     let mut body = body::lines(session, body_rows);
     body.resize(body_rows, String::new());
     lines.extend(body);

@@ -69,6 +69,16 @@ impl Scope {
             taken: earlier.chain([stage]).collect(),
         }
     }
+
+    /// Removes `stage` and the later ones. The earlier stages that have passed stay in the code.
+    fn go_back_to_start_of(&mut self, stage: usize, last_pass_before: Option<usize>) {
+        let furthest = [self.reached, last_pass_before].into_iter().flatten().max();
+        self.reached = match furthest {
+            Some(furthest) if stage > 0 => Some(furthest.min(stage - 1)),
+            _ => None,
+        };
+        self.taken.retain(|taken_stage| *taken_stage < stage);
+    }
 }
 
 /// The result of replaying the history.
@@ -99,6 +109,7 @@ pub(super) fn replay<'a>(stages: &[&Exercise], changes: &'a [Change]) -> Replay<
                     reset_stage = None;
                 }
 
+                // A stage's first pass counts, unless the stage was reset and solved again.
                 let has_later_pass = passes.keys().any(|passed_stage| *passed_stage > stage);
                 let is_redone = was_reset && !has_later_pass;
                 if is_redone || !passes.contains_key(&stage) {
@@ -120,10 +131,8 @@ pub(super) fn replay<'a>(stages: &[&Exercise], changes: &'a [Change]) -> Replay<
                 if stages[stage].is_side_stage() {
                     now.taken.remove(&stage);
                 } else {
-                    // The code is back at the start of this stage, so it ends before it.
                     let last_pass_before = passes.range(..stage).next_back().map(|(it, _)| *it);
-                    now.reached = now.reached.max(last_pass_before).min(stage.checked_sub(1));
-                    now.taken.retain(|taken_stage| *taken_stage < stage);
+                    now.go_back_to_start_of(stage, last_pass_before);
                 }
             }
             Kind::Restored => {
