@@ -443,7 +443,9 @@ fn shell_completions_and_the_man_page_are_generated() {
         man.contains(".TH backlings") && man.contains("Exit codes"),
         "{man}"
     );
-    let dev_check = man.split(".SS ").find(|it| it.starts_with("backlings dev check\n"));
+    let dev_check = man
+        .split(".SS ")
+        .find(|it| it.starts_with("backlings dev check\n"));
     assert!(dev_check.unwrap().contains(r"\-\-write"), "{man}");
 
     let mut names = project.command(&["--", "backlings", "show", "sec"]);
