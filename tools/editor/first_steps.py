@@ -8,8 +8,9 @@ import re
 import sys
 from pathlib import Path
 
-from code_server import Window, open_window
 from playwright.sync_api import expect
+
+from code_server import Window, open_window
 
 STEPS = ["first_step_back", "insert_position"]
 
