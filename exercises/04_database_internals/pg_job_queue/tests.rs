@@ -35,6 +35,19 @@ fn expire_leases(db: &TestDb) {
     db.run("UPDATE jobs SET run_at = now() - interval '1 second'");
 }
 
+/// Prints the state of job 1. Its times vary between runs, so they stay out of failure messages.
+fn print_first_job(db: &TestDb) {
+    let rows: Vec<String> = db.column(
+        "SELECT format('attempts = %s and run_at = %s, which is %s seconds from now()',
+                       attempts, run_at, round(extract(epoch FROM run_at - now())))
+         FROM jobs WHERE id = 1",
+    );
+    match rows.first() {
+        Some(row) => println!("Job 1 has {row}."),
+        None => println!("Job 1 no longer exists."),
+    }
+}
+
 /// Runs `call`, and checks that it set the `run_at` of job 1 to `seconds` from then.
 fn expect_delay(db: &TestDb, what: &str, seconds: u32, call: impl FnOnce()) {
     let before: String = db.value("SELECT now()::text");
@@ -42,10 +55,10 @@ fn expect_delay(db: &TestDb, what: &str, seconds: u32, call: impl FnOnce()) {
     let exact: Vec<bool> = db.column(&format!(
         "SELECT run_at - interval '{seconds} s' BETWEEN '{before}' AND now() FROM jobs WHERE id = 1"
     ));
-    assert!(
-        exact == [true],
-        "after {what}, the job's run_at is not {seconds} seconds from now()"
-    );
+    if exact != [true] {
+        print_first_job(db);
+        panic!("after {what}, the job's run_at is not {seconds} seconds from now()");
+    }
 }
 
 #[test]
@@ -194,10 +207,13 @@ fn stalled_worker_cannot_change_a_reclaimed_job() {
         );
         let untouched: Vec<bool> =
             db.column("SELECT attempts = 2 AND run_at = '2100-01-01' FROM jobs");
-        assert!(
-            untouched == [true],
-            "{name} returned false but changed the job"
-        );
+        if untouched != [true] {
+            print_first_job(&db);
+            panic!(
+                "{name} returned false but changed the job, which had attempts = 2 and \
+                 run_at = 2100-01-01"
+            );
+        }
     }
 }
 
@@ -291,10 +307,16 @@ fn times_come_from_the_database_clock() {
             call(c, &job(1, 1))
         });
         same(name, got, Ok(true));
-        assert!(
-            db.value::<bool>("SELECT used FROM clock"),
-            "{name} doesn't set run_at to {seconds} seconds after the database's now()"
-        );
+        if !db.value::<bool>("SELECT used FROM clock") {
+            let expected: String = db.value(&format!(
+                "SELECT (now() + interval '1 day {seconds} seconds')::text"
+            ));
+            let actual: Vec<String> = db.column("SELECT run_at::text FROM jobs");
+            println!("In this test, the database's now() is a day ahead of the worker's clock.");
+            println!("expected run_at: about {expected}");
+            println!("actual run_at:   {}", actual.join(", "));
+            panic!("{name} doesn't set run_at to {seconds} seconds after the database's now()");
+        }
     }
 }
 
@@ -311,7 +333,7 @@ fn failed_commit_is_not_reported_as_a_result() {
         let got = db.call(move |c| call(c, &job(1, 1)));
         assert!(
             got.is_err() || state() != before,
-            "{name} returns {got:?} although its commit failed"
+            "{name} when its commit fails: expected an error, got {got:?} with the job unchanged"
         );
     }
 }
@@ -327,7 +349,7 @@ fn random_calls_match_a_model() {
         let mut claimed: Vec<Job> = Vec::new();
         for step in 0..60 {
             let state = format!("with the (due, ID, attempts) rows {rows:?}");
-            if step % 3 == 0 {
+            let action = if step % 3 == 0 {
                 // A job is added, or an existing job becomes due.
                 let (id, due) = (FIRST_ID + rng.range(0..5_i64), rng.range(0..3_i32));
                 db.run(&format!(
@@ -341,6 +363,7 @@ fn random_calls_match_a_model() {
                         rows.push((Some(due), id, 0));
                     }
                 }
+                format!("job {id} became due")
             } else if claimed.is_empty() || rng.chance(0.5) {
                 let limit = *rng.pick(&[0, 1, 1, 2, u32::MAX]);
                 rows.sort();
@@ -361,6 +384,7 @@ fn random_calls_match_a_model() {
                     Ok(expected.clone()),
                 );
                 claimed.extend(expected);
+                format!("claim({limit})")
             } else {
                 let (job, (name, report)) = (rng.pick(&claimed), *rng.pick(&REPORTS));
                 let owned = rows
@@ -378,7 +402,8 @@ fn random_calls_match_a_model() {
                     }
                     None => {}
                 }
-            }
+                format!("{name} of {job:?}")
+            };
             rows.sort_by_key(|row| row.1);
             let expected = rows
                 .iter()
@@ -386,7 +411,7 @@ fn random_calls_match_a_model() {
             let table =
                 "SELECT (id, attempts, (run_at <= now())::text)::text FROM jobs ORDER BY id";
             same(
-                &format!("(ID, attempts, is due) after a call {state}"),
+                &format!("(ID, attempts, is due) after {action} {state}"),
                 db.column::<String>(table),
                 expected.collect(),
             );

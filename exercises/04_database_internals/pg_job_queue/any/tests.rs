@@ -4,7 +4,8 @@ use learner_files::Queries;
 /// Jobs 1 to 5 are available, in that order.
 const SCHEMA: &str = include_str!("schema.sql");
 const EXPIRE_LEASES: &str = "UPDATE jobs SET run_at = now() - interval '10 years'";
-const OTHER_JOBS: &str = "SELECT * FROM jobs WHERE id <> 1 ORDER BY id";
+const OTHER_JOBS: &str =
+    r"SELECT string_agg(jobs::text, E'\n' ORDER BY id) FROM jobs WHERE id <> 1";
 
 fn script(name: &'static str) -> Script {
     Script::single(
@@ -44,7 +45,20 @@ fn expect_delay(db: &Database, call: &Script, expected: &str, seconds: i32) {
         println!("Seconds until job 1 is due: {delay}");
         panic!("after {what}, the job's run_at is not {seconds} seconds from now");
     }
-    assert!(db.text(OTHER_JOBS) == others, "{what} changes other jobs");
+    expect_other_jobs(db, &what, &others);
+}
+
+/// Prints the first row that has changed. Its time varies, so it stays out of the failure message.
+fn expect_other_jobs(db: &Database, what: &str, before: &str) {
+    let after = db.text(OTHER_JOBS);
+    let old_rows = before.lines().chain(["no row"]);
+    let new_rows = after.lines().chain(["no row"]);
+
+    if let Some((old, new)) = old_rows.zip(new_rows).find(|(old, new)| old != new) {
+        println!("The columns are (id, payload, run_at, attempts).");
+        println!("expected: {old}\ngot:      {new}");
+        panic!("{what} changes other jobs");
+    }
 }
 
 #[test]
