@@ -361,6 +361,7 @@ fn a_code_is_bound_to_client_uri_and_verifier() {
         ("redirect_uri", CLIENTS[1].1),
         ("code_verifier", CHALLENGE),
         ("code_verifier", &"a".repeat(43)),
+        ("code_verifier", &format!("{VERIFIER}é")),
     ] {
         let code = world.code();
         ends(
