@@ -1,6 +1,8 @@
 use counted::expect;
-use std::sync::Arc;
 use std::sync::atomic::{AtomicU64, Ordering::SeqCst};
+use std::sync::{Arc, Mutex, mpsc};
+use std::thread;
+use std::time::Duration;
 
 use super::Reference::{ChildOf, FollowsFrom};
 use super::{Context, Host, Record, TextMap, Tracer, activate, extract, inject};
@@ -11,10 +13,17 @@ struct Fake {
     time: AtomicU64,
     ids: AtomicU64,
     asked: AtomicU64,
+    /// Runs during the next call to `now`.
+    interruption: Mutex<Option<Box<dyn FnOnce() + Send>>>,
 }
 
 impl Host for Fake {
     fn now(&self) -> u64 {
+        let interruption = self.interruption.lock().unwrap().take();
+        if let Some(interruption) = interruption {
+            interruption();
+        }
+
         self.time.load(SeqCst)
     }
 
@@ -192,7 +201,7 @@ fn active_span_is_thread_local() {
         (alone, tracer.start("handed").begin().context().trace)
     };
     expect!(
-        std::thread::scope(|threads| threads.spawn(work).join().unwrap()),
+        thread::scope(|threads| threads.spawn(work).join().unwrap()),
         (2, 1),
         "trace ids on a new thread, before and after it activates span 1"
     );
@@ -228,6 +237,40 @@ fn a_full_queue_drops_and_counts() {
                 );
             }
         }
+    });
+}
+
+#[test]
+fn two_threads_cannot_both_take_the_last_slot() {
+    counted::ends(|_| {
+        let (host, tracer) = setup(1);
+        let tracer = Arc::new(tracer);
+        let mut first = tracer.start("first").begin();
+
+        let (start, started) = mpsc::channel();
+        let (finish, finished) = mpsc::channel();
+        let shared = tracer.clone();
+        let parent = first.context();
+        let other_thread = thread::spawn(move || {
+            started.recv().ok();
+            shared.start("second").child_of(parent).begin().finish();
+            finish.send(()).ok();
+        });
+
+        *host.interruption.lock().unwrap() = Some(Box::new(move || {
+            start.send(()).ok();
+            // The wait times out if `finish` reads the clock under the lock, which is also correct.
+            finished.recv_timeout(Duration::from_millis(500)).ok();
+        }));
+        first.finish();
+        // This starts the other thread even if `finish` didn't read the clock.
+        host.now();
+        other_thread.join().expect("the other thread panicked");
+
+        let queue = tracer.drain();
+        let what = "capacity 1: while `finish` reads the clock, another thread finishes a span";
+        expect!(queue.records.len(), 1, "{what}\nthe length of the queue");
+        expect!(queue.dropped, 1, "{what}\nthe count of dropped spans");
     });
 }
 
