@@ -26,6 +26,7 @@
 //   - Use about 5 schedules if the scenario dictates the order of events, and 200 or more if calls race.
 //   - Race the calls that fail or are canceled too. If none of them waits, [Atomic] checks the results.
 //   - Call [Stall] where the answer has to keep waiting.
+//   - Call [DelayNextLock] to let time pass between the start of a call and its critical section.
 package turns
 
 import (

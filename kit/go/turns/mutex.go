@@ -2,20 +2,22 @@ package turns
 
 import (
 	"runtime"
+	"slices"
 	"sync"
+	"time"
 )
 
 // Mutex replaces [sync.Mutex] in the answer, so that a report can say who holds it.
 type Mutex struct{ inner sync.Mutex }
 
-func (m *Mutex) Lock()         { acquire(m, exclusive, m.inner.Lock) }
+func (m *Mutex) Lock()         { lockAfterDelay(m, m.inner.Lock) }
 func (m *Mutex) TryLock() bool { return tryAcquire(m, exclusive, m.inner.TryLock) }
 func (m *Mutex) Unlock()       { release(m, m.inner.Unlock) }
 
 // RWMutex replaces [sync.RWMutex] in the same way.
 type RWMutex struct{ inner sync.RWMutex }
 
-func (m *RWMutex) Lock()                { acquire(m, exclusive, m.inner.Lock) }
+func (m *RWMutex) Lock()                { lockAfterDelay(m, m.inner.Lock) }
 func (m *RWMutex) TryLock() bool        { return tryAcquire(m, exclusive, m.inner.TryLock) }
 func (m *RWMutex) Unlock()              { release(m, m.inner.Unlock) }
 func (m *RWMutex) RLock()               { acquire(m, shared, m.inner.RLock) }
@@ -59,6 +61,25 @@ func forgetClaims() {
 func currentClaims() []claim {
 	copied := claims
 	return copied[:]
+}
+
+// DelayNextLock makes the next goroutine that calls Lock on one of the answer's mutexes sleep first.
+// Another call can then overtake it at a later time, which exposes a clock reading outside the lock.
+//
+//go:norace
+func DelayNextLock(d time.Duration) { schedule.lockDelay = d }
+
+//go:norace
+func lockAfterDelay(lock sync.Locker, wait func()) {
+	delay := schedule.lockDelay
+	schedule.lockDelay = 0
+
+	// Sleeping while a lock is held could stop the clock.
+	isInUse := func(c claim) bool { return c.lock != nil }
+	if delay > 0 && !slices.ContainsFunc(currentClaims(), isInUse) {
+		time.Sleep(delay)
+	}
+	acquire(lock, exclusive, wait)
 }
 
 //go:norace

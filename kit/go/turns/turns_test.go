@@ -137,6 +137,25 @@ func TestSleepingWithALockNamesTheRule(t *testing.T) {
 	expectParts(t, reportOf(t, contend(answer.SelectLocked)), "broken rule: "+lockRule, "<select>")
 }
 
+func TestOnlyTheNextLockIsDelayedAndOnlyIfNoneIsHeld(t *testing.T) {
+	Explore(t, 1, func(t *testing.T) {
+		var outer, inner Mutex
+		start := time.Now()
+
+		DelayNextLock(time.Second)
+		outer.Lock()
+		outer.Unlock()
+		outer.Lock()
+		defer outer.Unlock()
+		check.Equal(t, "the fake time after two locks", time.Since(start), time.Second)
+
+		DelayNextLock(time.Second)
+		inner.Lock()
+		defer inner.Unlock()
+		check.Equal(t, "the fake time after a nested lock", time.Since(start), time.Second)
+	})
+}
+
 func TestAnEndlessLoopShowsItsLine(t *testing.T) {
 	expectParts(t, reportOf(t, func() { answer.Spin(Yield) }), "endless loop", "<spin>: running")
 	poll := func() {

@@ -1,6 +1,9 @@
 package turns
 
-import "runtime"
+import (
+	"runtime"
+	"time"
+)
 
 const (
 	// maxSteps is the number of statements after which a schedule counts as endless.
@@ -21,6 +24,8 @@ var schedule struct {
 	skipped uint64
 	// cancellations counts the test's cancellations, which a paused goroutine can miss like steps.
 	cancellations uint64
+	// lockDelay is how long the next call to Lock sleeps first.
+	lockDelay time.Duration
 }
 
 // never belongs to no bubble, so waiting for it also stops the fake clock.
@@ -36,7 +41,10 @@ func startSchedule(p plan) {
 }
 
 //go:norace
-func stopSchedule() { schedule.active = false }
+func stopSchedule() {
+	schedule.active = false
+	schedule.lockDelay = 0
+}
 
 //go:norace
 func currentPlan() plan { return schedule.plan }

@@ -1,6 +1,7 @@
 package registry_test
 
 import (
+	"errors"
 	"fmt"
 	"maps"
 	"math"
@@ -220,6 +221,7 @@ func TestOldChangesAndLeasesAreFreed(t *testing.T) {
 		return r
 	})
 	if retained > 2e6 {
+		fmt.Printf("The live heap grew by %.1f MB.\n", float64(retained)/1e6)
 		check.Fail(t, "the live heap after 200 leases with 20 kB addresses have expired, with a history of 3",
 			"under 2 MB", "more")
 	}
@@ -286,21 +288,30 @@ func TestRacingMethodsAreAtomic(t *testing.T) {
 			views.Add(view{replay(changes), index})
 		}
 		register := func() { ids.Add(r.Register("pay", "new")) }
-		deregister := func() { ended.Add(fmt.Sprint(r.Deregister(old) == nil)) }
+		deregister := func() { ended.Add(outcome(r.Deregister(old))) }
 		heartbeat := func() { r.Heartbeat(old) }
 		turns.Together(lookup, lookup, watch, watch, heartbeat, heartbeat, register, register, deregister,
 			deregister)
 		lookup()
 
-		check.AnyOrder(t, "whether two racing Deregister calls succeed", ended.Events(), []string{"false", "true"})
+		check.AnyOrder(t, "the results of two racing Deregister calls", ended.Events(), []string{"nil", "ErrNoLease"})
 		check.ErrorIs(t, "Heartbeat after an earlier one raced with Deregister", r.Heartbeat(old), ErrNoLease)
-		check.Equal(t, "whether exactly one lease is active after an instance registers twice at once",
-			(r.Heartbeat(ids.Events()[0]) == nil) != (r.Heartbeat(ids.Events()[1]) == nil), true)
+		var renewed []string
+		for _, id := range ids.Events() {
+			renewed = append(renewed, outcome(r.Heartbeat(id)))
+		}
+		check.AnyOrder(t, "Heartbeat for each lease after an instance registers twice at once",
+			renewed, []string{"nil", "ErrNoLease"})
+
 		changes, _, _ := r.ChangesSince("pay", 0)
-		check.Equal(t, "the number of changes after 3 instances came and 2 went", len(changes), 5)
+		if len(changes) != 5 {
+			fmt.Printf("The changes were %+v.\n", changes)
+			check.Fail(t, "the number of changes after 3 instances came and 2 went", "5", fmt.Sprint(len(changes)))
+		}
 		for _, v := range views.Events() {
-			check.Equal(t, "the list that a racing reader saw, compared with the list at the index that it got",
-				v.addrs, replay(changes[:min(5, v.index)]))
+			what := fmt.Sprintf("the list that a racing reader got with index %d, if the changes are %+v",
+				v.index, changes)
+			check.Equal(t, what, v.addrs, replay(changes[:min(5, v.index)]))
 		}
 	})
 }
@@ -318,18 +329,63 @@ func TestRacingRestartsAndFailuresAreAtomic(t *testing.T) {
 			})
 			return []turns.Op{
 				turns.Do(`Register("pay", "a") issues a new ID`, func() bool { return r.Register("pay", "a") != id }),
-				turns.Do("Heartbeat(lease) succeeds", func() bool { return r.Heartbeat(id) == nil }),
-				turns.Do("Deregister(lease) succeeds", func() bool { return r.Deregister(id) == nil }),
+				turns.Do("Heartbeat(lease)", func() string { return outcome(r.Heartbeat(id)) }),
+				turns.Do("Deregister(lease)", func() string { return outcome(r.Deregister(id)) }),
 				turns.Do(`ChangesSince("pay", 1)`, func() string {
 					changes, index, err := r.ChangesSince("pay", 1)
 					if err != nil {
-						return "an error"
+						return outcome(err)
 					}
 					return fmt.Sprintf("%+v at index %d", changes, index)
 				}),
 				lookup,
 			}, lookup
 		})
+	}
+}
+
+func TestAnOvertakenCallDoesNotShortenALease(t *testing.T) {
+	expectFullTTL(t, "Heartbeat(lease)", func(r *Registry, id LeaseID) { r.Heartbeat(id) })
+	expectFullTTL(t, `Register("pay", "a")`, func(r *Registry, _ LeaseID) { r.Register("pay", "a") })
+}
+
+// expectFullTTL delays one call to renew until a later one has returned. In either order, the last
+// renewal can't take effect before the later call starts.
+func expectFullTTL(t *testing.T, name string, renew func(*Registry, LeaseID)) {
+	turns.Explore(t, 1, func(t *testing.T) {
+		var history check.History
+		history.Add(`at 0s, New(%v, 9) and lease = Register("pay", "a")`, ttl)
+		r := New(ttl, 9)
+		id := r.Register("pay", "a")
+
+		history.Add("at 0s, %s starts, but doesn't get the lock until 2s", name)
+		turns.DelayNextLock(2 * time.Second)
+		overtaken := turns.Go(func() { renew(r, id) })
+		time.Sleep(time.Second)
+
+		history.Add("at 1s, another goroutine calls %s", name)
+		expires := time.Now().Add(ttl)
+		renew(r, id)
+		overtaken.Wait()
+
+		time.Sleep(time.Until(expires) - time.Millisecond)
+		what := history.Add(`Lookup("pay") just before %v`, time.Second+ttl)
+		addrs, _ := r.Lookup("pay")
+		check.Equal(t, "the addresses from "+what, addrs, []string{"a"})
+	})
+}
+
+// outcome names an error without its text, which may contain a lease ID that varies between runs.
+func outcome(err error) string {
+	switch {
+	case err == nil:
+		return "nil"
+	case errors.Is(err, ErrNoLease):
+		return "ErrNoLease"
+	case errors.Is(err, ErrResync):
+		return "ErrResync"
+	default:
+		return "another error"
 	}
 }
 
