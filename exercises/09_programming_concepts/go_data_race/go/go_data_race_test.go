@@ -72,7 +72,17 @@ func TestUsageIsConsistentDuringCharges(t *testing.T) {
 			turns.Yield()
 			total, sum = usage.Total, usage.ByEndpoint["/search"]
 		})
-		check.Equal(t, "Total minus the sum of ByEndpoint, in a snapshot taken during charges (rule 5)", total-sum, 0)
+		if total == sum {
+			return
+		}
+
+		// The numbers depend on the schedule, so they stay out of the failure message.
+		fmt.Printf("Total was %d, and the sum of ByEndpoint was %d.\n", total, sum)
+		actual := "less than that"
+		if total > sum {
+			actual = "more than that"
+		}
+		check.Fail(t, "Total in a snapshot taken during charges (rule 5)", "the sum of ByEndpoint", actual)
 	})
 }
 
@@ -126,7 +136,22 @@ func TestAKeysFirstChargesAreAllRecorded(t *testing.T) {
 }
 
 func TestEveryMethodCanRaceWithTheOthers(t *testing.T) {
-	turns.Atomic(t, 200, `With quotas of 10, after Charge("ada", "/search", 6)`, func() ([]turns.Op, turns.Op) {
+	const situation = `With quotas of 10, after Charge("ada", "/search", 6)`
+
+	// Pairs of calls come first, because a bug then fails in the same way under every schedule.
+	turns.Atomic(t, 100, situation, func() ([]turns.Op, turns.Op) {
+		m := New(quotaOfTen)
+		m.Charge("ada", "/search", 6)
+		usage := turns.Do(`Usage("ada")`, func() Usage { return m.Usage("ada") })
+		return []turns.Op{charging(m, "ada", 4), usage}, usage
+	})
+	turns.Atomic(t, 100, situation, func() ([]turns.Op, turns.Op) {
+		m := New(quotaOfTen)
+		m.Charge("ada", "/search", 6)
+		return []turns.Op{charging(m, "ada", 4), charging(m, "ada", 3)}, turns.Do("Rejected()", m.Rejected)
+	})
+
+	turns.Atomic(t, 200, situation, func() ([]turns.Op, turns.Op) {
 		m := New(quotaOfTen)
 		m.Charge("ada", "/search", 6)
 		return []turns.Op{
