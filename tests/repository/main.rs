@@ -81,14 +81,17 @@ fn course_files() -> BTreeSet<String> {
 fn files(dir: &str, found: &mut BTreeSet<String>) {
     for entry in fs::read_dir(root().join(dir)).unwrap() {
         let entry = entry.unwrap();
-        let path = format!("{dir}/{}", entry.file_name().to_str().unwrap());
-        if file_manager::is_metadata(&entry.file_name().to_string_lossy()) {
+        let name = entry.file_name().into_string().unwrap();
+        let path = format!("{dir}/{name}");
+        if file_manager::is_metadata(&name) {
             continue;
         }
 
+        // The build script leaves out the same directories, such as a linter's cache.
+        let is_generated = name == "target" || name.starts_with('.');
         if !entry.path().is_dir() {
             found.insert(path);
-        } else if entry.file_name() != "target" {
+        } else if !is_generated {
             files(&path, found);
         }
     }
