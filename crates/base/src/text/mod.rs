@@ -6,7 +6,7 @@ mod spacing;
 mod wrapping;
 
 pub use spacing::{one_line, pad, pad_left, skip_printable_ascii, width};
-pub use wrapping::{fold, fold_at_spaces, fold_hanging, words, wrap};
+pub use wrapping::{fold, fold_at_spaces, fold_code, fold_hanging, words, wrap};
 
 /// Escapes plain text, such as `Option<T>`, for use within one line of Markdown.
 pub fn escape_markdown(text: &str) -> String {

@@ -25,15 +25,26 @@ pub fn fold_at_spaces(line: &str, columns: usize) -> Vec<String> {
 /// Like [`fold_at_spaces`], but continuation rows are indented like the first row, and by at least
 /// two columns.
 pub fn fold_hanging(line: &str, columns: usize) -> Vec<String> {
+    fold_with_indent(line, columns, indentation(line).max(2))
+}
+
+/// Like [`fold_at_spaces`], but continuation rows are indented further than the first row, so that
+/// they don't look like lines of their own.
+pub fn fold_code(line: &str, columns: usize) -> Vec<String> {
+    fold_with_indent(line, columns, indentation(line) + 4)
+}
+
+fn fold_with_indent(line: &str, columns: usize, indent: usize) -> Vec<String> {
     if width(line) <= columns {
         return vec![line.into()];
     }
 
-    let plain = strip_ansi_codes(line);
-    let own_indent = plain.len() - plain.trim_start_matches(' ').len();
-    let indent = " ".repeat(own_indent.max(2).min(columns / 2));
+    flow(line, columns, "", &" ".repeat(indent.min(columns / 2)))
+}
 
-    flow(line, columns, "", &indent)
+fn indentation(line: &str) -> usize {
+    let plain = strip_ansi_codes(line);
+    plain.len() - plain.trim_start_matches(' ').len()
 }
 
 /// Hard-wraps a line at `columns` columns.

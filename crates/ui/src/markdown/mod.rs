@@ -258,7 +258,7 @@ impl Page<'_> {
                 if open_delimiter.as_ref() == Some(&source) {
                     open_delimiter = None;
                 }
-                text::fold_hanging(line.trim_end(), self.columns)
+                text::fold_code(line.trim_end(), self.columns)
             };
 
             for row in rows {

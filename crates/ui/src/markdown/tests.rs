@@ -70,6 +70,14 @@ fn long_code_is_wrapped_but_a_figure_is_truncated() {
 }
 
 #[test]
+fn the_rest_of_a_long_line_of_code_does_not_look_like_the_next_line() {
+    assert_eq!(
+        plain("```\nopen(name) -> Result<File>\nsync()\n```", 24),
+        ["    open(name) ->", "        Result<File>", "    sync()"]
+    );
+}
+
+#[test]
 fn commands_can_be_copied() {
     let script = "cat <<'EOF'\nit's text\nEOF\necho one two three";
     assert_eq!(
