@@ -65,8 +65,8 @@ impl EffectRunner {
         Ok(vec![Event::Outdated(reload)])
     }
 
-    /// Says where replaced code was saved, and that `u` brings it back.
+    /// Says that `u` brings replaced code back, and then where it was saved, which a small panel cuts off.
     pub(super) fn undo_note(&self, saved: &Saved) -> String {
-        format!("{} Press u to undo.", self.backup_note(saved))
+        format!(" Press u to undo.{}", self.backup_note(saved))
     }
 }
