@@ -9,6 +9,7 @@ use std::ffi::OsString;
 use std::path::Path;
 
 use backlings_base::supervise::{Cancelled, Job, Outcome, Stream, Supervisor, Termination};
+use backlings_course::Exercise;
 
 use crate::environment_error::remedy;
 use crate::line_buffer::LineBuffer;
@@ -74,14 +75,25 @@ pub(crate) fn listen(request: &Request<'_>, supervisor: &Supervisor, job: &Job) 
     }
 
     if !report.is_ready {
-        let errors = outcome.stderr.text();
-        let cause = errors.trim().lines().next_back().unwrap_or("no output");
-        let language = exercise.language();
-        let what = format!("{language} can't run the tests: {cause}");
-        let help = format!("run `backlings doctor` or reinstall {language}, then save again");
-        return Err(EnvironmentError::new(what, remedy(&errors).unwrap_or(help)).into());
+        return Err(startup_error(exercise, &outcome).into());
     }
     Ok((report, outcome))
+}
+
+/// Explains why the driver ended before it got to the learner's code.
+fn startup_error(exercise: &Exercise, outcome: &Outcome) -> EnvironmentError {
+    let language = exercise.language();
+    let errors = outcome.stderr.text();
+
+    let cause = match (errors.trim().lines().next_back(), outcome.termination) {
+        (Some(last_line), _) => last_line.to_string(),
+        (None, Termination::Exited(exit)) => failure::describe_crash(exit, ""),
+        (None, _) => "no output".into(),
+    };
+
+    let what = format!("{language} can't run the tests: {cause}");
+    let help = format!("run `backlings doctor` or reinstall {language}, then save again");
+    EnvironmentError::new(what, remedy(&errors).unwrap_or(help))
 }
 
 /// Returns a job with the exercise's limits.

@@ -96,7 +96,7 @@ pub(crate) fn out_of_memory_error(
     }
 }
 
-fn describe_crash(exit: ExitKind, text: &str) -> String {
+pub(crate) fn describe_crash(exit: ExitKind, text: &str) -> String {
     if text.contains("has overflowed its stack") {
         return "stack overflow".into();
     }

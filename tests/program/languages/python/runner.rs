@@ -110,6 +110,14 @@ fn deep_python_runs_on_a_restricted_machine() {
     let (code, verdict) = project.verdict("double");
     assert_eq!(code, 3);
     assert_has_all(&verdict.to_string(), &["can't run the tests", "_missing"]);
+
+    // This stands for a program that kills processes to save memory.
+    if cfg!(unix) {
+        write(&prelude, "import os\nos.kill(os.getpid(), 9)\n");
+        let (code, verdict) = project.verdict("double");
+        assert_eq!(code, 3);
+        assert_has_all(&verdict.to_string(), &["can't run the tests", "SIGKILL"]);
+    }
 }
 
 #[test]
