@@ -257,6 +257,17 @@ fn a_python_learner_gets_the_rust_examples_for_a_rust_exercise() {
 }
 
 #[test]
+fn a_plan_does_not_suggest_a_skipped_project() {
+    let project = TestProject::official_without_files(&["--language", "python"]);
+    create_plan(&project, &[]);
+    let suggestion = || project.json(&["plan"]).1["plan"]["suggested_stage"].take();
+    assert_eq!(suggestion(), "conduit_health");
+
+    project.unwrapped(&["skip", "project=conduit"]);
+    assert_eq!(suggestion(), "chat_echo");
+}
+
+#[test]
 fn the_official_python_plan_has_no_rust_and_tracks_chapters_and_sheets() {
     let project = TestProject::official_without_files(&["--language", "python", "--warm-up"]);
     project.unwrapped(&["skip", "--undo", "warm-up"]);

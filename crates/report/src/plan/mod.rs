@@ -150,7 +150,7 @@ impl<'a> Report<'a> {
                 .projects()
                 .iter()
                 .flat_map(|project| course.stages(&project.name))
-                .find(|stage| !progress.is_done(&stage.name))
+                .find(|stage| !progress.is_done(&stage.name) && !progress.is_skipped(&stage.name))
         };
         let left_out = left_out(course, progress, plan, guide);
 
