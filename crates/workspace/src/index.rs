@@ -175,7 +175,6 @@ pub fn refresh_index(
 ) -> anyhow::Result<Vec<String>> {
     let written_version = fs::read_to_string(workspace.state().join(VERSION_FILE));
     if written_version.is_ok_and(|version| version == store.version()) {
-        log::debug!("{INDEX} is up to date");
         return Ok(Vec::new());
     }
 
