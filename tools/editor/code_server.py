@@ -3,6 +3,7 @@
 import json
 import os
 import re
+import shlex
 import signal
 import subprocess
 from collections.abc import Iterator
@@ -38,13 +39,22 @@ SETTINGS: dict[str, object] = {
 }
 
 
+def create_home(home: Path) -> None:
+    """Creates a home directory in which VS Code's login shell finds this user's toolchains."""
+    path = shlex.quote(os.environ["PATH"])
+    rustup_home = shlex.quote(os.environ.get("RUSTUP_HOME", str(Path.home() / ".rustup")))
+
+    home.mkdir()
+    (home / ".profile").write_text(f"export PATH={path} RUSTUP_HOME={rustup_home}\n")
+
+
 @contextmanager
 def code_server(directory: Path, settings: dict[str, object]) -> Iterator[str]:
     """Starts code-server on loopback, and yields its address."""
     settings_file = directory / "data/User/settings.json"
     settings_file.parent.mkdir(parents=True)
     settings_file.write_text(json.dumps(SETTINGS | settings))
-    (directory / "home").mkdir()
+    create_home(directory / "home")
 
     command = ["code-server", "--auth=none", "--bind-addr=127.0.0.1:0", "--disable-proxy"]
     command += ["--disable-telemetry", "--disable-update-check", "--disable-workspace-trust"]

@@ -5,7 +5,6 @@ Usage: screenshot.py [BACKLINGS]   (default: target/debug/backlings)
 It needs Playwright for Python, and `code-server` and `chromium` on the PATH.
 """
 
-import os
 import shutil
 import subprocess
 import sys
@@ -21,17 +20,15 @@ SOLUTIONS = ROOT / "solutions"
 EARLIER_STEPS = ["first_step_back", "insert_position"]
 EXERCISE = "ring_owner"
 MISTAKE = "no_wrap"
-WINDOW_SIZE = (1200, 900)
+WINDOW_SIZE = (1040, 1000)
 SETTINGS: dict[str, object] = {
     "workbench.colorTheme": "Default Dark Modern",
     "workbench.startupEditor": "none",
     "workbench.secondarySideBar.defaultVisibility": "hidden",
     "editor.minimap.enabled": False,
+    "breadcrumbs.enabled": False,
+    "editor.scrollBeyondLastLine": False,
     "terminal.integrated.stickyScroll.enabled": False,
-    # The editor gets a home directory of its own, where rustup would find no toolchain.
-    "terminal.integrated.env.linux": {
-        "RUSTUP_HOME": os.environ.get("RUSTUP_HOME", str(Path.home() / ".rustup")),
-    },
 }
 
 
@@ -51,13 +48,16 @@ def create_workspace(backlings: Path, workspace: Path) -> None:
         subprocess.run(arguments, check=True, stdout=subprocess.DEVNULL, cwd=workspace.parent)
 
     run(backlings, "init", workspace, "--no-git", "--roadmap", "junior")
+    (workspace / "backlings.toml").write_text('auto_open = "in-editor"\n')
     for name in EARLIER_STEPS:
         shutil.copy(solution_of(name), answer_in(workspace, name))
         run(backlings, "--workspace", workspace, "run", name)
 
+    answer = answer_in(workspace, EXERCISE)
+    statement = [line for line in answer.read_text().splitlines() if line.startswith("//!")]
     solution = solution_of(EXERCISE)
-    mistake = solution.parent / f"wrong/{MISTAKE}.diff"
-    run("patch", "--output", answer_in(workspace, EXERCISE), solution, mistake)
+    run("patch", "--output", answer, solution, solution.parent / f"wrong/{MISTAKE}.diff")
+    answer.write_text("\n".join([*statement, "", answer.read_text()]))
 
 
 def show_the_failure(window: Window, workspace: Path) -> None:
@@ -66,7 +66,6 @@ def show_the_failure(window: Window, workspace: Path) -> None:
     window.press_until_a_terminal_opens("Control+Shift+B")
     window.shows("Likely cause")
 
-    window.type("o")
     window.has_open(f"{EXERCISE}.rs")
     # Syntax highlighting arrives after the text, and gives a keyword a class of its own.
     window.page.locator(".view-line span", has_text="pub").get_by_text("pub", exact=True).wait_for()
