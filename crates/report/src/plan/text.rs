@@ -226,7 +226,7 @@ fn add_language(page: &mut Page, report: &Report<'_>) {
     }
 
     let mut message = format!(
-        "{} You write no Rust in what is left.",
+        "{} None of the remaining tasks needs Rust.",
         report.about_problems
     );
     if let Some(name) = report.suggested_stage
