@@ -40,8 +40,9 @@ fn a_line_can_contain_any_byte() {
     let server = Server::shared();
     let mut ann = server.connect("ann");
     expect_echo(&mut ann, b"\xff\x00 isn't UTF-8\n");
-    let all_bytes = (0..=255).filter(|byte| *byte != b'\n');
-    expect_echo(&mut ann, all_bytes.chain([b'\n']).collect::<Vec<u8>>());
+    let mut all_bytes: Vec<u8> = (0..=255).filter(|byte| *byte != b'\n').collect();
+    all_bytes.push(b'\n');
+    expect_echo(&mut ann, all_bytes);
 }
 
 #[test]
