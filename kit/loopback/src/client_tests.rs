@@ -34,7 +34,7 @@ fn lines_and_bytes_arrive_as_sent() {
     assert_eq!(ann.until(b"\r\n\r\n", "a head"), b"HEAD\r\n\r\n");
     assert_eq!(ann.exactly(3, "most of a body"), b"bod");
     let mut byte = [0];
-    assert_eq!((ann.read(&mut byte).unwrap(), byte), (1, [b'y']));
+    assert_eq!((ann.read(&mut byte).unwrap(), byte), (1, *b"y"));
     ann.send("to you");
     let mut taken = [0; 6];
     far.read_exact(&mut taken).unwrap();
