@@ -24,6 +24,8 @@ use crate::command::stdout;
 const MAX_DELAY_MS: f64 = 750.0;
 /// The same target for the stages that have servers.
 const MAX_DELAY_WITH_SERVERS_MS: f64 = 3000.0;
+/// How long watch mode may take to record a verdict that it has reached.
+const RECORDING_TIMEOUT: Duration = Duration::from_secs(60);
 /// The file to edit.
 const MAIN: &str = "src/main.rs";
 
@@ -176,11 +178,13 @@ fn time_saves(
         times.cargo.push_time(time_plain_build(&revision)?);
 
         let earlier_attempts = attempts(&store)?.len();
+        let earlier_verdicts = watched.count(Milestone::Verdict)?;
 
         let start = Instant::now();
         let save = || fs::write(&workspace_main, revision);
         let stage_time = millis(watched.time(milestone, save)?);
-        let build_time = wait_for_attempt(&store, earlier_attempts)?
+        watched.wait_for(Milestone::Verdict, earlier_verdicts + 1)?;
+        let build_time = wait_for_pass(&store, earlier_attempts)?
             .with_context(|| format!("the reference for {} doesn't pass", stage.name))?;
         times.regressions.push_time(start.elapsed());
         ensure!(
@@ -206,16 +210,17 @@ fn attempts(store: &Store) -> anyhow::Result<Vec<Option<u64>>> {
     Ok(attempts)
 }
 
-/// Waits for the attempt after the `known` ones, and returns it.
-fn wait_for_attempt(store: &Store, known: usize) -> anyhow::Result<Option<u64>> {
+/// Waits for a passing attempt after the `known` ones, and returns its build time. The attempts before
+/// it don't mean failure, because each part's pass is recorded as one.
+fn wait_for_pass(store: &Store, known: usize) -> anyhow::Result<Option<u64>> {
     let start = Instant::now();
-    loop {
-        if let Some(attempt) = attempts(store)?.get(known) {
-            return Ok(*attempt);
+    while start.elapsed() < RECORDING_TIMEOUT {
+        if let Some(build_time) = attempts(store)?.into_iter().skip(known).flatten().next() {
+            return Ok(Some(build_time));
         }
-        ensure!(start.elapsed() < PATIENCE, "watch mode recorded no result");
         std::thread::sleep(Duration::from_millis(10));
     }
+    Ok(None)
 }
 
 /// Adds a statement at the start of `main`.
