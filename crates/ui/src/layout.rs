@@ -52,9 +52,19 @@ impl Layout {
 
 /// Lists as many items as fit in `width` columns, but at least one, and counts the rest.
 pub fn list_within(items: &[String], separator: &str, width: usize) -> String {
+    list_within_with(items, separator, width, |rest| format!(" and {rest} more"))
+}
+
+/// Like [`list_within`], but `ending` words the number of items that don't fit.
+pub fn list_within_with(
+    items: &[String],
+    separator: &str,
+    width: usize,
+    ending: impl Fn(usize) -> String,
+) -> String {
     let list = |shown: usize| match items.len() - shown {
         0 => items.join(separator),
-        rest => format!("{} and {rest} more", items[..shown].join(separator)),
+        rest => items[..shown].join(separator) + &ending(rest),
     };
 
     let mut longest_first = (1..=items.len()).rev().map(list);

@@ -5,7 +5,7 @@ use backlings_base::text::{self, count, minutes};
 use backlings_study::agenda::{Agenda, Focus};
 use backlings_study::note::{Audience, Note};
 use backlings_study::recap::Recap;
-use backlings_ui::layout::{Layout, Priority, list_within};
+use backlings_ui::layout::{Layout, Priority, list_within, list_within_with};
 use backlings_ui::week::View;
 use backlings_ui::{Style, Tone, agenda as words, invocation, note, recap};
 
@@ -67,15 +67,9 @@ fn short_title(title: &str, room: usize) -> &str {
 /// Lists as much of what the learner built as fits in `width`, but at least one item, and counts the rest.
 /// An item can end in a count of stages, so a bare "and 9 more" would seem to continue it.
 fn list_built(built: &[String], width: usize) -> String {
-    let mut list = built.join("; ");
-    for named in (1..built.len()).rev() {
-        if text::width(&list) <= width {
-            break;
-        }
-        let remainder = count(built.len() - named, "other thing");
-        list = format!("{}; and {remainder}", built[..named].join("; "));
-    }
-    list
+    list_within_with(built, "; ", width, |rest| {
+        format!("; and {}", count(rest, "other thing"))
+    })
 }
 
 struct Today {
