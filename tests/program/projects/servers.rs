@@ -3,6 +3,9 @@
 
 use std::fs;
 
+use backlings_base::supervise::{Cancel, Supervisor};
+use backlings_course::{Course, Language};
+use backlings_judge::{Judge, Sources};
 use rustix::process::Signal;
 
 use super::fixture::{SH_CONFIG, script};
@@ -170,4 +173,24 @@ fn the_previous_revision_is_the_code_that_the_stage_began_from() {
     assert_has(&output, "continues from the reference");
     // Its build shares the target directory, but hasn't replaced the current executable.
     project.succeed(&["run", "two", "--test", "names"]);
+}
+
+#[test]
+fn a_references_previous_revision_is_in_the_same_language() {
+    let project = TestProject::with_project();
+    project.extend_stage("two", "exercise.toml", "previous_version = true\n");
+    let test = "#[test]\nfn previous() { assert_eq!(output(\"PREVIOUS\"), \"hello one\"); }\n";
+    project.extend_stage("two", "tests.rs", &format!("{SYSTEM}{test}"));
+    let course = Course::from_dir(&project.course_dir()).unwrap();
+    let stage = course.exercise("two").unwrap();
+    let files = course.reference_after(stage, Language::from_name("sh"));
+    let sources = Sources::from_files(files.unwrap());
+
+    let supervisor = Supervisor::new(env!("CARGO_BIN_EXE_backlings"));
+    let dir = project.workspace();
+    let verdict = Judge::new(supervisor, &dir, &dir.join(".backlings"))
+        .judge(&course, stage, &sources, &Cancel::new(), &mut |_| {})
+        .unwrap();
+
+    assert!(verdict.passed(), "{verdict:#?}");
 }

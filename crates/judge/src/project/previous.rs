@@ -163,7 +163,13 @@ fn choose_for_stage(
     let course = request.course;
     let stage = request.exercise;
     let Some(starts) = &request.judge.stage_starts else {
-        return Ok((Origin::Reference, course.stub(stage)?));
+        let files = match current.config.language {
+            Some(language) if course.has_reference(stage, language) => {
+                course.reference_before(stage, language)?
+            }
+            _ => course.stub(stage)?,
+        };
+        return Ok((Origin::Reference, files));
     };
 
     let dir = starts.join(&stage.name);
