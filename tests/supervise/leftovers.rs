@@ -42,6 +42,13 @@ fn an_orphaned_daemon_is_killed() {
 }
 
 #[test]
+fn a_process_that_the_program_has_killed_is_not_counted_while_it_dies() {
+    // With this many, some haven't been scheduled again by the time the program exits.
+    let start = "for _ in $(seq 100); do nice -n 19 sleep 1000 & pids=\"$pids $!\"; done";
+    assert_leftovers(&format!("exec > /dev/null 2>&1; {start}; kill -9 $pids"), 0);
+}
+
+#[test]
 fn a_process_that_exits_within_the_grace_period_is_captured_and_not_counted() {
     // Retry, because on a busy machine the grace period may end before the process is scheduled.
     let job = sh("{ sleep 0.02; echo late; } & echo early");

@@ -4,7 +4,7 @@ use std::fs;
 use std::path::Path;
 use std::time::Duration;
 
-use rustix::process::{self, Pid};
+use rustix::process::{self, Pid, Signal};
 
 use crate::supervise::monitor::Usage;
 
@@ -51,6 +51,16 @@ fn children_of(process: Pid) -> Vec<Pid> {
     lists
         .flat_map(|list| pids(&list).collect::<Vec<_>>())
         .collect()
+}
+
+/// Returns whether a process has been sent `SIGKILL`, which stays pending until it's reaped.
+pub(crate) fn has_been_killed(process: Pid) -> bool {
+    let status = fs::read_to_string(format!("/proc/{process}/status")).unwrap_or_default();
+    let mask = status.lines().find_map(|line| line.strip_prefix("ShdPnd:"));
+    let pending = mask.and_then(|mask| u128::from_str_radix(mask.trim(), 16).ok());
+    // The lowest bit stands for signal 1.
+    let kill_bit = 1 << (Signal::KILL.as_raw() - 1);
+    pending.is_some_and(|pending| pending & kill_bit != 0)
 }
 
 /// Returns the combined usage of `processes`: their anonymous, shared and swapped memory, and their
@@ -157,6 +167,8 @@ fn pid(number: &str) -> Option<Pid> {
 mod tests {
     use std::process::Command;
 
+    use rustix::process::{WaitId, WaitIdOptions};
+
     use super::*;
 
     #[test]
@@ -177,6 +189,22 @@ mod tests {
             assert!(found.contains(&number), "{found:?}");
             assert!(!found.contains(&Pid::INIT) && !found.contains(&own));
         }
+    }
+
+    #[test]
+    fn a_process_counts_as_killed_from_the_signal_until_it_is_reaped() {
+        let mut child = Command::new("sleep").arg("1000").spawn().unwrap();
+        let pid = Pid::from_child(&child);
+
+        let before = has_been_killed(pid);
+        child.kill().unwrap();
+        let at_once = has_been_killed(pid);
+        let without_reaping = WaitIdOptions::EXITED | WaitIdOptions::NOWAIT;
+        process::waitid(WaitId::Pid(pid), without_reaping).unwrap();
+        let as_zombie = has_been_killed(pid);
+        child.wait().unwrap();
+
+        assert_eq!([before, at_once, as_zombie], [false, true, true]);
     }
 
     #[test]

@@ -1,5 +1,7 @@
 //! Tracks, reaps and kills a job's process tree from inside the reaper.
 
+#[cfg(target_os = "linux")]
+use std::collections::HashSet;
 use std::mem::MaybeUninit;
 use std::path::PathBuf;
 use std::time::Duration;
@@ -65,9 +67,17 @@ impl Tree {
         self.childless && process::test_kill_process_group(self.program).is_err()
     }
 
-    /// Kills all remaining processes and waits for them. Returns how many were killed.
+    /// Kills all remaining processes and waits for them. Returns how many were killed, apart from
+    /// those that the program had killed before it exited.
     #[cfg(target_os = "linux")]
     pub(crate) fn kill_all(&mut self) -> usize {
+        // On a busy machine, a process that was killed can outlast the one that killed it.
+        let mut dying = HashSet::new();
+        if self.exit.is_some() {
+            let processes = procfs::descendants().into_iter();
+            dying.extend(processes.filter(|&pid| procfs::has_been_killed(pid)));
+        }
+
         let mut killed = 0;
         loop {
             let Some(children) = procfs::children() else {
@@ -82,8 +92,9 @@ impl Tree {
             } else {
                 WaitOptions::empty()
             };
-            while let Some(status) = self.reap_one(options) {
-                killed += usize::from(status.terminating_signal() == Some(Signal::KILL.as_raw()));
+            while let Some((pid, status)) = self.reap_one(options) {
+                let was_killed = status.terminating_signal() == Some(Signal::KILL.as_raw());
+                killed += usize::from(was_killed && !dying.contains(&pid));
                 options = WaitOptions::NOHANG;
             }
 
@@ -110,13 +121,13 @@ impl Tree {
     }
 
     /// Reaps one child. Returns `None` if no child has exited or there are no children.
-    fn reap_one(&mut self, options: WaitOptions) -> Option<WaitStatus> {
+    fn reap_one(&mut self, options: WaitOptions) -> Option<(Pid, WaitStatus)> {
         match rustix::io::retry_on_intr(|| process::wait(options)) {
             Ok(Some((pid, status))) => {
                 if pid == self.program {
                     self.exit = exit(status);
                 }
-                Some(status)
+                Some((pid, status))
             }
             Ok(None) => None,
             Err(_) => {
