@@ -17,10 +17,10 @@ use jiff::{SignedDuration, Timestamp, ToSpan};
 use serde::{Deserialize, Serialize};
 
 use super::change::Key;
+use super::files::atomic_write::{self, log_unless_missing, replace_without_sync};
+use super::files::disk::{Disk, RealDisk};
 use super::history::{self, Entry, Event, Line};
 use super::state::Names;
-use super::storage::atomic_write::{self, log_unless_missing, replace_without_sync};
-use super::storage::disk::{Disk, RealDisk};
 
 /// A gap between events that is longer than this counts as a break.
 const PAUSE: SignedDuration = SignedDuration::from_mins(20);

@@ -13,12 +13,13 @@ use jiff::tz::TimeZone;
 use serde::{Deserialize, Serialize};
 
 use super::error::{Notice, StateError};
+use super::files::disk::{Disk, RealDisk};
+use super::files::{atomic_write, git_merge};
 use super::history::append;
 use super::rating::Rating;
 use super::spaced_repetition::next_due;
-use super::storage::disk::{Disk, RealDisk};
 use super::storage::state_file::StateDir;
-use super::storage::{atomic_write, conflict_copies, git_merge, merge_logs};
+use super::storage::{conflict_copies, merge_logs};
 
 const FILE: &str = "quiz.jsonl";
 

@@ -13,9 +13,9 @@ use backlings_base::fs_util::{create_parent, entries, read_cache};
 use jiff::Timestamp;
 use serde::{Deserialize, Serialize};
 
+use crate::files::atomic_write::replace_without_sync;
+use crate::files::disk::RealDisk;
 use crate::snapshots::{META, Meta, Snapshot, SnapshotContents};
-use crate::storage::atomic_write::replace_without_sync;
-use crate::storage::disk::RealDisk;
 
 const INDEX: &str = "index.json";
 

@@ -10,8 +10,8 @@ use jiff::{SignedDuration, Timestamp};
 use serde::{Deserialize, Serialize};
 
 use super::error::StateError;
-use super::storage::atomic_write;
-use super::storage::disk::Disk;
+use super::files::atomic_write;
+use super::files::disk::Disk;
 
 /// The directory of all snapshots, in the state directory.
 pub(super) const DIR: &str = "attempts";

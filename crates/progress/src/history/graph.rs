@@ -11,9 +11,9 @@ use serde_json::Value;
 use super::Unreadable;
 use super::record::Record;
 use crate::change::{Change, Key, json};
+use crate::files::disk::Disk;
 use crate::merge::{Side, three_way};
 use crate::state::Progress;
-use crate::storage::disk::Disk;
 
 /// The records that have an ID. Each one comes after its parents.
 #[derive(Default)]

@@ -17,10 +17,10 @@ use jiff::Timestamp;
 use serde::{Deserialize, Serialize};
 
 use super::done::Done;
+use super::files::disk::Disk;
+use super::files::{atomic_write, git_merge};
 use super::id::id_of;
 use super::state::Names;
-use super::storage::disk::Disk;
-use super::storage::{atomic_write, git_merge};
 use record::{Details, Record};
 
 /// The maximum line length, which leaves room for a year's interview plan. Longer lines are skipped
@@ -401,7 +401,7 @@ fn parse(bytes: &[u8]) -> Option<Line<'_>> {
 mod tests {
 
     use super::*;
-    use crate::storage::disk::RealDisk;
+    use crate::files::disk::RealDisk;
 
     fn entry(number: i64) -> Entry<'static> {
         let at = Timestamp::from_second(number).unwrap();

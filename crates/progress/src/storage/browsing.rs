@@ -5,11 +5,11 @@ use backlings_base::logging::LogError;
 use jiff::Timestamp;
 use serde::{Deserialize, Serialize};
 
-use super::atomic_write;
-use super::disk::Disk;
 use super::paths::Paths;
 use crate::change::Change;
 use crate::error::StateError;
+use crate::files::atomic_write;
+use crate::files::disk::Disk;
 use crate::state::Progress;
 
 /// A larger file is ignored.

@@ -1,11 +1,8 @@
 //! Crash-safe file storage for progress.
 
-pub(crate) mod atomic_write;
 pub(crate) mod browsing;
 pub(crate) mod conflict_copies;
-pub(crate) mod disk;
 pub mod format;
-pub(crate) mod git_merge;
 mod import;
 mod language_keys;
 pub mod lock;

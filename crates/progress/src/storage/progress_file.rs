@@ -3,12 +3,12 @@
 use std::io;
 use std::path::Path;
 
-use super::atomic_write;
-use super::disk::Disk;
 use super::format::{self, Parsed, Stored};
-use super::git_merge;
 use super::import::Import;
 use crate::error::StateError;
+use crate::files::atomic_write;
+use crate::files::disk::Disk;
+use crate::files::git_merge;
 use crate::history::graph::Graph;
 use crate::state::Progress;
 

@@ -8,15 +8,15 @@ use std::path::Path;
 
 use backlings_base::text::count;
 
-use super::atomic_write;
 use super::browsing::Browsing;
-use super::disk::{Disk, Stat};
 use super::format::{self, Stored};
 use super::import::Import;
 use super::paths::Paths;
 use super::progress_file::ProgressFile;
 use crate::change::{Change, diff};
 use crate::error::StateError;
+use crate::files::atomic_write;
+use crate::files::disk::{Disk, Stat};
 use crate::history::{self, graph::Graph};
 use crate::merge::Side;
 use crate::state::Progress;

@@ -10,10 +10,11 @@ use backlings_base::logging::LogError;
 use serde::Serialize;
 use serde::de::DeserializeOwned;
 
-use super::disk::{Lock, RealDisk};
 use super::paths::Paths;
-use super::{atomic_write, conflict_copies, git_merge, lock};
+use super::{conflict_copies, lock};
 use crate::error::{Notice, StateError};
+use crate::files::disk::{Lock, RealDisk};
+use crate::files::{atomic_write, git_merge};
 
 /// A larger file is treated as corrupted.
 const MAX_BYTES: u64 = 1024 * 1024;

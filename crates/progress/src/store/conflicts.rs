@@ -6,10 +6,11 @@ use std::path::Path;
 use super::Store;
 use crate::change::diff;
 use crate::error::{Notice, StateError};
+use crate::files::atomic_write;
 use crate::merge::Side;
 use crate::state::Progress;
 use crate::storage::progress_file::ProgressFile;
-use crate::storage::{atomic_write, conflict_copies, merge_logs};
+use crate::storage::{conflict_copies, merge_logs};
 
 impl Store {
     /// Rewrites the files without Git's conflict markers, and adds a notice.

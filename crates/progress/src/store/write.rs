@@ -8,12 +8,13 @@ use backlings_base::logging::LogError;
 use super::Store;
 use super::transaction::Transaction;
 use crate::error::{Notice, StateError};
+use crate::files::atomic_write;
+use crate::files::disk::Lock;
 use crate::state::Progress;
-use crate::storage::disk::Lock;
 use crate::storage::format::{self, Stored};
+use crate::storage::lock;
 use crate::storage::progress_file::ProgressFile;
 use crate::storage::recover::{self, Loaded, Stamp};
-use crate::storage::{atomic_write, lock};
 use crate::{activity, history};
 
 /// How many bytes of history may accumulate before the progress file is brought up to date. This limits

@@ -5,7 +5,7 @@ use std::time::Duration;
 use jiff::civil::date;
 
 use super::*;
-use crate::storage::disk::RealDisk;
+use crate::files::disk::RealDisk;
 
 fn at(time: &str) -> Timestamp {
     format!("2026-01-{time}:00Z").parse().unwrap()
