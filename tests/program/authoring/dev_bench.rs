@@ -126,8 +126,6 @@ fn slow_a_project_benchmark_ignores_the_toolchain_file_of_a_dependency() {
 #[test]
 #[ignore = "slow tier"]
 fn slow_a_project_benchmark_handles_a_part_that_passes_without_the_service() {
-    let parts = "[[part]]\ntitle = \"Files\"\nminutes = 2\ntests = [\"has_a_manifest\"]\n\
-        [[part]]\ntitle = \"Service\"\nminutes = 3\ntests = [\"*\"]\n";
     let test = r#"
 #[test]
 fn has_a_manifest() {
@@ -135,9 +133,39 @@ fn has_a_manifest() {
     assert!(std::path::Path::new(&dir).join("Cargo.toml").exists());
 }
 "#;
+    let report = benchmark_stage_in_two_parts(test, "has_a_manifest");
+    assert_has(&report, "one, later than cargo build");
+}
+
+#[test]
+#[ignore = "slow tier"]
+fn slow_a_project_benchmark_waits_for_the_verdict_after_a_part_has_passed() {
+    // Watch mode only records the first part's pass by itself if the second part is still running.
+    let test = r#"
+#[test]
+fn waits_until_the_first_part_is_recorded() {
+    let dir = std::path::PathBuf::from(std::env::var("BACKLINGS_PROJECT_DIR").unwrap());
+    let workspace = dir.ancestors().find(|it| it.join(".backlings").is_dir()).unwrap();
+    let history = workspace.join(".backlings/history.jsonl");
+    while !std::fs::read_to_string(&history).unwrap().contains("\"parts\":1") {
+        std::thread::sleep(std::time::Duration::from_millis(10));
+    }
+}
+"#;
+    let report = benchmark_stage_in_two_parts(test, "names_the_number");
+    assert_has(&report, "one, later than cargo build");
+}
+
+/// Adds `test` to a stage, makes the test named `first_part` its first part, and returns what the
+/// benchmark prints.
+fn benchmark_stage_in_two_parts(test: &str, first_part: &str) -> String {
+    let parts = format!(
+        "[[part]]\ntitle = \"First\"\nminutes = 2\ntests = [\"{first_part}\"]\n\
+        [[part]]\ntitle = \"Second\"\nminutes = 3\ntests = [\"*\"]\n"
+    );
     let project = TestProject::course(&[]);
     project.write_project_course();
-    for (name, addition) in [("exercise.toml", parts), ("tests.rs", test)] {
+    for (name, addition) in [("exercise.toml", parts.as_str()), ("tests.rs", test)] {
         let path = project
             .course_dir()
             .join("exercises/01_basics/one")
@@ -148,6 +176,5 @@ fn has_a_manifest() {
     let mut bench = project.command(&["--track", "track", "dev", "bench", "--quick"]);
     bench.args(["--project", "counter", "--stages", "one"]);
     let output = bench.output().unwrap();
-    let text = stdout(&output) + &stderr(&output);
-    assert_has(&text, "one, later than cargo build");
+    stdout(&output) + &stderr(&output)
 }
