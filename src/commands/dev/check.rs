@@ -2,9 +2,9 @@
 
 use std::path::Path;
 
-use backlings_base::exit::Exit;
+use backlings_base::exit::{Exit, bail_usage};
 use backlings_base::text::count;
-use backlings_course::{Course, escape_controls};
+use backlings_course::{BrokenExercise, Course, Exercise, Language, escape_controls};
 use backlings_dev::check::{self, Checked, Checker, Finding, Report, Rule, Scope};
 use backlings_study::labs::{self, SkippedLabs};
 use backlings_ui::{Mark, Style, Tone, output};
@@ -14,6 +14,7 @@ use super::setup::{self, course_dir, jobs, state_dir};
 use crate::commands::shared::filters::Filters;
 use crate::commands::shared::options::{Format, FormatOption, Global};
 use crate::commands::shared::progress_bar::with_progress;
+use crate::commands::shared::project;
 
 /// Options for `dev check`.
 #[derive(Debug, clap::Args)]
@@ -49,6 +50,12 @@ pub struct Options {
     /// compiling
     #[arg(long, conflicts_with_all = ["full", "force", "write", "sample", "agree", "load"])]
     records: bool,
+    /// Test only the reference's commits for the parts of stages. With --sample, test three of them
+    #[arg(long, conflicts_with_all = ["full", "write", "solutions", "records", "agree", "load"])]
+    parts: bool,
+    /// With --parts, test only the reference in this language
+    #[arg(long, value_name = "NAME", requires = "parts")]
+    language: Option<String>,
     /// Has no effect, because a change to something shared doesn't make a record outdated
     #[arg(long, conflicts_with_all = ["full", "force", "write"])]
     allow_stale: bool,
@@ -99,8 +106,11 @@ pub(super) fn run(global: &Global, options: &Options) -> anyhow::Result<Exit> {
 
     let terms = &options.filters.filters;
     let is_whole_course = terms.is_empty();
-    let (selected, broken_exercises) = check::select(&course, terms)?;
+    let (mut selected, broken_exercises) = check::select(&course, terms)?;
     let mut skipped_labs = Vec::new();
+    if options.parts {
+        selected = divided_stages(&course, selected, &broken_exercises)?;
+    }
     if !options.records {
         labs::require_requested(&selected, terms)?;
         skipped_labs = SkippedLabs::among(&selected);
@@ -136,6 +146,10 @@ pub(super) fn run(global: &Global, options: &Options) -> anyhow::Result<Exit> {
 
     let format = options.format.format;
     let report = with_progress(format, |on_progress| {
+        if options.parts {
+            let language = reference_language(&course, &selected, options)?;
+            return check::check_parts(&checker, &selected, language, on_progress);
+        }
         checker.check(&selected, &broken_exercises, is_whole_course, on_progress)
     })?;
     match format {
@@ -144,12 +158,52 @@ pub(super) fn run(global: &Global, options: &Options) -> anyhow::Result<Exit> {
             let style = Style::stdout();
             let mut lines = lines(&report, &scope, &skipped_labs, &style);
             lines.extend(skipped_labs.iter().map(SkippedLabs::note));
-            let notes = notes(&report, &scope, options.verbose, &course);
+            let notes = notes(&report, &scope, options, &course);
             lines.extend(notes.iter().map(|note| style.paint(Tone::Dim, note)));
             output::lines(lines)?;
         }
     }
     Ok(exit(&report))
+}
+
+/// Returns those of the `selected` exercises that `--parts` applies to.
+fn divided_stages<'c>(
+    course: &Course,
+    mut selected: Vec<&'c Exercise>,
+    broken_exercises: &[&BrokenExercise],
+) -> anyhow::Result<Vec<&'c Exercise>> {
+    if let Some(broken) = broken_exercises.first() {
+        bail_usage!("{}", broken.error);
+    }
+
+    selected.retain(|stage| {
+        let languages = course.project_languages(stage);
+        languages
+            .iter()
+            .any(|&it| course.has_part_commits(stage, it))
+    });
+    if selected.is_empty() {
+        bail_usage!(
+            "none of these exercises is a stage with a commit for each part; create the commits \
+             with `backlings dev reference`"
+        );
+    }
+    Ok(selected)
+}
+
+/// Parses `--language`, which the project of every selected stage must offer.
+fn reference_language(
+    course: &Course,
+    stages: &[&Exercise],
+    options: &Options,
+) -> anyhow::Result<Option<Language>> {
+    let mut language = None;
+    if let Some(name) = &options.language {
+        for offering in stages.iter().filter_map(|it| course.project_of(it)) {
+            language = Some(project::language(offering, name)?);
+        }
+    }
+    Ok(language)
 }
 
 fn exit(report: &Report) -> Exit {
@@ -200,11 +254,22 @@ fn print_json(report: &Report, scope: &Scope, skipped: &[SkippedLabs]) -> anyhow
 }
 
 /// Returns informational notes, which don't affect the exit code.
-fn notes(report: &Report, scope: &Scope, verbose: bool, course: &Course) -> Vec<String> {
+fn notes(report: &Report, scope: &Scope, options: &Options, course: &Course) -> Vec<String> {
+    let verbose = options.verbose;
     let mut notes = Vec::new();
+    for checked in &report.exercises {
+        for part in &checked.unproven_parts {
+            notes.push(format!(
+                "Part {part} of {} passes without its commit, so another language has to fail it.",
+                checked.name
+            ));
+        }
+    }
+
     if let Scope::Sample(seed) = scope {
+        let parts = if options.parts { " --parts" } else { "" };
         notes.push(format!(
-            "Sample seed: {seed}. Run `backlings dev check --sample={seed}` to repeat this sample."
+            "Sample seed: {seed}. Run `backlings dev check{parts} --sample={seed}` to repeat this sample."
         ));
     }
 

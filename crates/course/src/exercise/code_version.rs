@@ -23,6 +23,7 @@ struct Spec {
     #[serde(default)]
     hint_steps: Vec<Vec<u32>>,
     part: Option<Parts>,
+    former_parts: Option<Vec<Vec<usize>>>,
     #[serde(default)]
     limits: ExerciseLimits,
     complexity: Option<Complexity>,
@@ -57,6 +58,9 @@ pub(super) fn version(
         hints: spec.hints,
         hint_steps: spec.hint_steps,
         parts: spec.part.unwrap_or_else(|| exercise.parts.clone()),
+        former_parts: spec
+            .former_parts
+            .unwrap_or_else(|| exercise.former_parts.clone()),
         teaches_errors: Vec::new(),
         limits: spec.limits,
         isolate: false,

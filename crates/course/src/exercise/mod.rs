@@ -103,6 +103,9 @@ pub struct Exercise {
     pub rules: BTreeMap<String, Vec<u32>>,
     /// The parts that the learner works through in order, if it is long.
     pub parts: Parts,
+    /// The earlier divisions into parts, oldest first. Each has, for each of its parts, the number of
+    /// the last current part that it became.
+    pub former_parts: Vec<Vec<usize>>,
     /// The compiler errors that it teaches, as codes such as `E0382`.
     pub teaches_errors: Vec<String>,
     /// The resource limits for a test run.

@@ -17,6 +17,8 @@ pub struct Part {
     pub minutes: Option<u32>,
     /// One sentence that says what works once the part passes.
     pub goal: Option<String>,
+    /// One line of Markdown that says how to see the part work, for when it has passed.
+    pub try_it: Option<String>,
     /// The titles of the statement's sections that its rules rely on, such as "Example".
     #[serde(default)]
     pub sections: Vec<String>,

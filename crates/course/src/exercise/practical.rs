@@ -54,6 +54,7 @@ pub(super) fn parts(bundle: &Bundle, exercise: &Exercise) -> Result<Parts, Cours
             title: title.unwrap_or(&exercise.title).into(),
             minutes: None,
             goal: None,
+            try_it: None,
             sections: Vec::new(),
             tests: vec![match number {
                 1 => "*".into(),

@@ -61,6 +61,8 @@ pub(super) struct Spec {
     #[serde(default)]
     part: Parts,
     #[serde(default)]
+    former_parts: Vec<Vec<usize>>,
+    #[serde(default)]
     rules: BTreeMap<String, Vec<u32>>,
     #[serde(default)]
     teaches_errors: Vec<String>,
@@ -141,6 +143,7 @@ impl Spec {
             hint_steps: self.hint_steps,
             rules: self.rules,
             parts: self.part,
+            former_parts: self.former_parts,
             teaches_errors: self.teaches_errors,
             limits: self.limits,
             isolate: self.isolate,

@@ -31,7 +31,7 @@ impl Course {
         Ok(Some(self.bundle.text(&path)?.into_owned()))
     }
 
-    /// Returns the starter of the project of `stage`, followed by the reference after each stage.
+    /// Returns the starter of the project of `stage`, followed by each commit of the reference.
     pub fn project_versions(
         &self,
         stage: &Exercise,
@@ -49,12 +49,15 @@ impl Course {
             }
 
             let mut reference = files.clone();
-            self.apply(&Self::changes_path(project_stage, language), &mut reference)?;
+            let path = Self::changes_path(project_stage, language);
+            self.replay(&path, &mut reference, |files| {
+                revisions.push(files.to_vec())
+            })?;
+
             // Later stages don't build on an optional one.
             if !project_stage.is_optional_stage() {
-                files.clone_from(&reference);
+                files = reference;
             }
-            revisions.push(reference);
         }
         Ok(revisions)
     }

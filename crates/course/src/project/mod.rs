@@ -2,6 +2,7 @@
 //! test it from outside.
 //!
 //! A course stores a project's code as diffs: one that creates the starter, and one for each stage.
+//! A stage with parts may have a [series] of diffs instead, one for each part.
 //!
 //! A *side stage* builds on the numbered stage before it, but nothing builds on it. Its diff only
 //! adds files, which the later references include. The diff of an *optional* side stage can change any
@@ -13,6 +14,7 @@ pub mod frameworks;
 pub mod history;
 pub mod patch;
 mod reference;
+pub mod series;
 pub mod serving;
 mod shortcut;
 pub(crate) mod stages;

@@ -1,6 +1,6 @@
 //! Builds a project's starters and references from the course's diffs.
 
-use super::{patch, ticket};
+use super::{patch, series, ticket};
 use crate::{Course, CourseError, Exercise, File, Language};
 
 impl Course {
@@ -31,10 +31,57 @@ impl Course {
         self.bundle.contains(&Self::changes_path(stage, language))
     }
 
-    /// Returns the reference's changes for a stage, as a diff.
+    /// Returns whether the reference has a commit for each of a stage's parts.
+    pub fn has_part_commits(&self, stage: &Exercise, language: Language) -> bool {
+        let changes = self.bundle.text(&Self::changes_path(stage, language));
+        changes.is_ok_and(|changes| series::is_series(&changes))
+    }
+
+    /// Returns the reference's changes for a whole stage, as one diff.
     pub fn changes(&self, stage: &Exercise, language: Language) -> Result<String, CourseError> {
         let diff = self.bundle.text(&Self::changes_path(stage, language))?;
-        Ok(diff.into_owned())
+        if !series::is_series(&diff) {
+            return Ok(diff.into_owned());
+        }
+
+        let before = self.reference_before(stage, language)?;
+        let mut after = before.clone();
+        self.apply(&Self::changes_path(stage, language), &mut after)?;
+        Ok(patch::diff(&before, &after))
+    }
+
+    /// Returns the diff of each part's commit, which is empty if the part needs no new code. Returns
+    /// no diffs if the reference has one commit for the whole stage, or none.
+    pub fn part_changes(
+        &self,
+        stage: &Exercise,
+        language: Language,
+    ) -> Result<Vec<String>, CourseError> {
+        if !self.has_part_commits(stage, language) {
+            return Ok(Vec::new());
+        }
+
+        let changes = self.bundle.text(&Self::changes_path(stage, language))?;
+        Ok(series::split(&changes)
+            .into_iter()
+            .map(String::from)
+            .collect())
+    }
+
+    /// Returns the reference's files after each of the commits in [`Self::part_changes`].
+    pub fn reference_after_parts(
+        &self,
+        stage: &Exercise,
+        language: Language,
+    ) -> Result<Vec<Vec<File>>, CourseError> {
+        let mut revisions = Vec::new();
+        if self.has_part_commits(stage, language) {
+            let mut files = self.reference_before(stage, language)?;
+            self.replay(&Self::changes_path(stage, language), &mut files, |files| {
+                revisions.push(files.to_vec());
+            })?;
+        }
+        Ok(revisions)
     }
 
     /// Returns the reference's files as they are when a stage begins.
@@ -92,7 +139,7 @@ impl Course {
         let path = Self::changes_path(stage, language);
         let mut files = Vec::new();
         let what = "the reference of a side stage may only add files";
-        patch::apply(&self.bundle.text(&path)?, &mut files)
+        series::replay(&self.bundle.text(&path)?, &mut files, |_| {})
             .map_err(|_| self.bundle.wrong(&path, what.to_string()))?;
         Ok(files)
     }
@@ -119,8 +166,18 @@ impl Course {
         self.bundle.list(&format!("{}/starter/former", first.dir()))
     }
 
-    pub(super) fn apply(&self, path: &str, files: &mut Vec<File>) -> Result<(), CourseError> {
-        patch::apply(&self.bundle.text(path)?, files)
+    fn apply(&self, path: &str, files: &mut Vec<File>) -> Result<(), CourseError> {
+        self.replay(path, files, |_| {})
+    }
+
+    /// Applies the changes at `path`, and calls `each` with the files after every commit in them.
+    pub(super) fn replay(
+        &self,
+        path: &str,
+        files: &mut Vec<File>,
+        each: impl FnMut(&[File]),
+    ) -> Result<(), CourseError> {
+        series::replay(&self.bundle.text(path)?, files, each)
             .map_err(|error| self.bundle.wrong(path, error.to_string()))
     }
 }

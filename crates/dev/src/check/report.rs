@@ -50,6 +50,9 @@ pub struct Checked {
     pub unseen_hints: Vec<String>,
     /// Wrong answers that used more than half of the CPU time limit on this machine.
     pub near_limit: Vec<String>,
+    /// The parts that pass without their commits in the one language that `--parts` was given.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    pub unproven_parts: Vec<usize>,
     /// The languages of the versions whose records are outdated.
     #[serde(rename = "stale_versions", skip_serializing_if = "BTreeSet::is_empty")]
     pub outdated: BTreeSet<Language>,
@@ -202,6 +205,7 @@ impl Checker<'_> {
             near_limit,
             expected_failures,
             outdated,
+            unproven_parts: Vec::new(),
         }
     }
 

@@ -1,16 +1,17 @@
 //! Converts a project's reference between the course's diffs and a Git repository that has one
-//! commit for the starter and one for each stage. Authors edit the repository.
+//! commit for the starter and one for each stage, or for each of its parts. Authors edit the repository.
 
 pub mod ticket;
 
+use std::collections::HashMap;
 use std::fs;
 use std::path::Path;
 
-use anyhow::{Context as _, ensure};
+use anyhow::{Context as _, bail, ensure};
 use backlings_base::fs_util::save;
 use backlings_base::supervise::git;
 use backlings_course::project::export::{FORMER_HASHES, readme_hashes};
-use backlings_course::project::patch;
+use backlings_course::project::{patch, series};
 use backlings_course::{Course, Exercise, File, Language};
 use backlings_workspace::projects;
 
@@ -26,73 +27,95 @@ pub struct Reference<'a> {
     pub language: Language,
 }
 
+struct Commit {
+    subject: String,
+    files: Vec<File>,
+}
+
 impl Reference<'_> {
     /// Creates the repository in `dir`, which must not exist. Returns the number of stages in it.
     pub fn check_out(&self, dir: &Path) -> anyhow::Result<usize> {
-        let course = self.course;
-        let language = self.language;
-
-        let mut revisions = vec![(STARTER, course.starter(self.stages[0], language)?)];
+        let starter = self.course.starter(self.stages[0], self.language)?;
+        let mut stages = Vec::new();
         for stage in &self.stages {
-            if course.has_reference(stage, language) {
-                revisions.push((&stage.name, course.reference_after(stage, language)?));
+            if self.course.has_reference(stage, self.language) {
+                stages.push(self.commits_of(stage)?);
             }
         }
 
         init(dir)?;
-        for (subject, files) in &revisions {
+        commit(dir, AUTHOR, STARTER, &starter)?;
+        for Commit { subject, files } in stages.iter().flatten() {
             commit(dir, AUTHOR, subject, files)?;
         }
-        Ok(revisions.len() - 1)
+        Ok(stages.len())
+    }
+
+    /// Returns the commits that the course has for a stage: one for each part, or a single one.
+    fn commits_of(&self, stage: &Exercise) -> anyhow::Result<Vec<Commit>> {
+        let parts = self.course.reference_after_parts(stage, self.language)?;
+        if parts.is_empty() {
+            return Ok(vec![Commit {
+                subject: stage.name.clone(),
+                files: self.course.reference_after(stage, self.language)?,
+            }]);
+        }
+
+        let commits = parts.into_iter().zip(1..).map(|(files, number)| Commit {
+            subject: part_subject(&stage.name, number),
+            files,
+        });
+        Ok(commits.collect())
     }
 
     /// Writes the diffs of the repository in `dir` to the course in `course_dir`. Returns the
     /// number of stages in the repository.
     pub fn write(&self, dir: &Path, course_dir: &Path) -> anyhow::Result<usize> {
-        let log = String::from_utf8(git::run(dir, &["log", "--reverse", "--format=%H %s"])?)?;
-        let commits: Vec<_> = log
-            .lines()
-            .filter_map(|line| line.split_once(' '))
-            .collect();
-        let mut targets = self.targets(&commits).into_iter();
+        let commits = read_commits(dir)?;
 
-        let mut revisions = Vec::new();
         let mut diffs = Vec::new();
-        for &(commit, subject) in &commits {
-            let (expected_subject, path) = targets
-                .next()
-                .with_context(|| format!("the commit \"{subject}\" follows the last stage"))?;
-            ensure!(
-                subject == expected_subject,
-                "expected a commit with the subject \"{expected_subject}\", found \"{subject}\"; the \
-                 repository needs one commit for the starter and then one for each stage"
-            );
+        let mut before: &[File] = &[];
+        let mut remaining = commits.as_slice();
+        for (name, path) in self.targets(&commits) {
+            let Some(next) = remaining.first() else { break };
+            let (own, later) = remaining.split_at(count_commits(name, remaining));
+            let Some(last) = own.last() else {
+                bail!(
+                    "expected a commit with the subject \"{name}\", found \"{}\"; the repository \
+                     needs one commit for the starter and then one for each stage, or \
+                     \"STAGE part 1\", \"STAGE part 2\" and so on",
+                    next.subject
+                );
+            };
 
-            let after = files_of(dir, commit)?;
-            let before = revisions.last().map_or(&[][..], Vec::as_slice);
-            let diff = patch::diff(before, &after);
-            ensure!(!diff.is_empty(), "the commit \"{subject}\" changes nothing");
-            diffs.push((path, diff));
-            revisions.push(after);
+            diffs.push((path, changes(name, before, own)?));
+            before = &last.files;
+            remaining = later;
+        }
+        if let Some(extra) = remaining.first() {
+            bail!("the commit \"{}\" follows the last stage", extra.subject);
         }
 
+        let revisions: Vec<_> = commits.into_iter().map(|commit| commit.files).collect();
         self.record_former_hashes(&revisions, course_dir)?;
-        for (path, diff) in diffs {
+        for (path, diff) in &diffs {
             save(&course_dir.join(path), diff.as_bytes())?;
         }
 
-        // The first commit is the starter.
-        Ok(commits.len() - 1)
+        // The first diff is the starter's.
+        Ok(diffs.len() - 1)
     }
 
-    /// Returns the subject that each of the `commits` should have, and the path of its diff.
-    fn targets(&self, commits: &[(&str, &str)]) -> Vec<(&str, String)> {
+    /// Returns the names of the starter and the stages that `commits` should have, each with the
+    /// path of its diff.
+    fn targets(&self, commits: &[Commit]) -> Vec<(&str, String)> {
         let starter = self.course.starter_path(self.stages[0], self.language);
         let mut targets = vec![(STARTER, starter)];
 
         for stage in &self.stages {
             // A side stage without a commit keeps its diff, which doesn't depend on the other files.
-            let has_commit = commits.iter().any(|(_, subject)| *subject == stage.name);
+            let subjects = [stage.name.clone(), part_subject(&stage.name, 1)];
+            let has_commit = commits.iter().any(|it| subjects.contains(&it.subject));
             if !stage.is_side_stage() || has_commit {
                 targets.push((&stage.name, Course::changes_path(stage, self.language)));
             }
@@ -117,7 +140,8 @@ impl Reference<'_> {
         let mut old_revisions = Vec::new();
         old_revisions.extend(course.starter(first_stage, self.language));
         for stage in &self.stages {
-            old_revisions.extend(course.reference_after(stage, self.language));
+            let commits = self.commits_of(stage).unwrap_or_default();
+            old_revisions.extend(commits.into_iter().map(|commit| commit.files));
         }
 
         let hashes = |revisions: &[Vec<File>]| {
@@ -144,6 +168,59 @@ impl Reference<'_> {
     }
 }
 
+/// Returns the subject of a part's commit.
+pub(crate) fn part_subject(stage: &str, number: usize) -> String {
+    format!("{stage} part {number}")
+}
+
+/// Returns how many commits at the start of `commits` belong to the stage with this name.
+fn count_commits(name: &str, commits: &[Commit]) -> usize {
+    if commits.first().is_some_and(|first| first.subject == name) {
+        return 1;
+    }
+
+    let numbered = commits.iter().zip(1..);
+    numbered
+        .take_while(|(commit, number)| commit.subject == part_subject(name, *number))
+        .count()
+}
+
+/// Returns what the course stores for a stage's commits: a diff, or a series of them.
+fn changes<'f>(
+    name: &str,
+    mut before: &'f [File],
+    commits: &'f [Commit],
+) -> anyhow::Result<String> {
+    let mut diffs = Vec::new();
+    for commit in commits {
+        diffs.push(patch::diff(before, &commit.files));
+        before = &commit.files;
+    }
+
+    let changes_something = diffs.iter().any(|diff| !diff.is_empty());
+    ensure!(changes_something, "the commit \"{name}\" changes nothing");
+
+    if commits[0].subject == name {
+        return Ok(diffs.concat());
+    }
+    Ok(series::join(&diffs))
+}
+
+/// Returns the commits of the repository in `dir`, oldest first.
+fn read_commits(dir: &Path) -> anyhow::Result<Vec<Commit>> {
+    let log = String::from_utf8(git::run(dir, &["log", "--reverse", "--format=%H %s"])?)?;
+
+    let mut blobs = Blobs::new();
+    let mut commits = Vec::new();
+    for (hash, subject) in log.lines().filter_map(|line| line.split_once(' ')) {
+        commits.push(Commit {
+            subject: subject.into(),
+            files: files_of(dir, hash, &mut blobs)?,
+        });
+    }
+    Ok(commits)
+}
+
 fn init(dir: &Path) -> anyhow::Result<()> {
     ensure!(
         !dir.exists(),
@@ -164,22 +241,35 @@ fn commit(dir: &Path, author: &str, message: &str, files: &[File]) -> anyhow::Re
 
     git::run(dir, &["add", "--all", "--force"])?;
     let committer = ["-c", "user.name=backlings", "-c", "user.email="];
-    let commit = ["commit", "-q", "--no-gpg-sign", "--no-verify"];
+    let commit = [
+        "commit",
+        "-q",
+        "--no-gpg-sign",
+        "--no-verify",
+        "--allow-empty",
+    ];
     let details = ["--author", &format!("{author} <>"), "-m", message];
-    git::run(dir, &[committer, commit, details].concat())?;
+    git::run(dir, &[&committer[..], &commit, &details].concat())?;
     Ok(())
 }
 
-fn files_of(dir: &Path, commit: &str) -> anyhow::Result<Vec<File>> {
-    let names = String::from_utf8(git::run(dir, &["ls-tree", "-rz", "--name-only", commit])?)?;
-    let file = |name: &str| {
-        let bytes = git::run(dir, &["show", &format!("{commit}:{name}")])?;
-        ensure!(
-            str::from_utf8(&bytes).is_ok(),
-            "{name} is not UTF-8, but a reference can only contain text files"
-        );
-        let name = name.to_string();
-        Ok(File { name, bytes })
-    };
-    names.split_terminator('\0').map(file).collect()
+/// The contents that have been read, by their line in `git ls-tree`. Most commits share most files.
+type Blobs = HashMap<String, Vec<u8>>;
+
+fn files_of(dir: &Path, commit: &str, blobs: &mut Blobs) -> anyhow::Result<Vec<File>> {
+    let tree = String::from_utf8(git::run(dir, &["ls-tree", "-rz", commit])?)?;
+
+    let mut files = Vec::new();
+    for (blob, name) in tree.split('\0').filter_map(|entry| entry.split_once('\t')) {
+        if !blobs.contains_key(blob) {
+            let bytes = git::run(dir, &["show", &format!("{commit}:{name}")])?;
+            ensure!(
+                str::from_utf8(&bytes).is_ok(),
+                "{name} is not UTF-8, but a reference can only contain text files"
+            );
+            blobs.insert(blob.into(), bytes);
+        }
+        files.push(File::new(name, blobs[blob].clone()));
+    }
+    Ok(files)
 }

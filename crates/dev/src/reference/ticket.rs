@@ -10,7 +10,7 @@ use backlings_course::project::history::{Change, History};
 use backlings_course::project::patch;
 use backlings_course::{Course, Exercise, Language};
 
-use super::{AUTHOR, commit, files_of, init};
+use super::{AUTHOR, Blobs, commit, files_of, init};
 
 const BASE: &str = "base";
 const PLANTED: &str = "planted";
@@ -87,6 +87,7 @@ pub fn write(
 fn changes(dir: &Path) -> anyhow::Result<Vec<Change>> {
     let log = git::run(dir, &["log", "-z", "--reverse", "--format=%H%n%an%n%B"])?;
 
+    let mut blobs = Blobs::new();
     let mut before = Vec::new();
     let mut changes = Vec::new();
     for entry in String::from_utf8(log)?.split_terminator('\0') {
@@ -95,7 +96,7 @@ fn changes(dir: &Path) -> anyhow::Result<Vec<Change>> {
         let author = fields.next().unwrap_or_default();
         let message = fields.next().unwrap_or_default();
 
-        let after = files_of(dir, &hash)?;
+        let after = files_of(dir, &hash, &mut blobs)?;
         let diff = patch::diff(&before, &after);
         ensure!(!diff.is_empty(), "the commit \"{message}\" changes nothing");
         changes.push(Change {

@@ -6,6 +6,6 @@ mod incident;
 pub(crate) mod layout;
 pub(crate) mod metadata;
 pub(crate) mod prose;
-mod stage;
+pub(super) mod stage;
 pub mod terms;
 mod words;

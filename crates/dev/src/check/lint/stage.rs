@@ -1,5 +1,6 @@
 //! Checks what is specific to the stages of a project.
 
+use backlings_base::text::count;
 use backlings_course::project::Project;
 use backlings_course::project::config::ProjectConfig;
 use backlings_course::project::ticket::{FIX, REGRESSION_TEST};
@@ -33,6 +34,7 @@ pub(super) fn exercise(course: &Course, stage: &Exercise) -> Vec<Finding> {
     for &language in course.project_languages(stage) {
         if required_language.is_none_or(|required| required == language) {
             findings.extend(code_in(course, stage, language));
+            findings.extend(commit_count(course, stage, language));
         }
     }
 
@@ -79,6 +81,29 @@ fn code_in(course: &Course, stage: &Exercise, language: Language) -> Option<Find
         )),
         Err(error) => finding(error.to_string()),
     }
+}
+
+/// Checks that a reference that is divided into parts has a commit for each of them.
+pub(in crate::check) fn commit_count(
+    course: &Course,
+    stage: &Exercise,
+    language: Language,
+) -> Option<Finding> {
+    let commits = course.part_changes(stage, language).ok()?.len();
+    if commits == 0 || commits == stage.parts.len() {
+        return None;
+    }
+
+    let what = format!(
+        "the reference has {}, but the stage has {}; edit the commits with `backlings dev reference`",
+        count(commits, "commit"),
+        count(stage.parts.len(), "part")
+    );
+    Some(Finding::new(
+        Rule::Files,
+        Course::changes_path(stage, language),
+        what,
+    ))
 }
 
 fn side_stage(course: &Course, exercise: &Exercise, stage: &Stage) -> Option<Finding> {

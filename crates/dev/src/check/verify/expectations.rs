@@ -338,7 +338,7 @@ pub fn near_limit(exercise: &Exercise, verdict: &Verdict) -> bool {
     verdict.cpu > exercise.limits.cpu() / 2
 }
 
-fn warnings(rule: Rule, place: &str, verdict: &Verdict) -> Vec<Finding> {
+pub(crate) fn warnings(rule: Rule, place: &str, verdict: &Verdict) -> Vec<Finding> {
     let mut findings = Vec::new();
     for diagnostic in &verdict.diagnostics {
         if diagnostic.level == Level::Warning {
