@@ -14,6 +14,7 @@ from commands import (
     deep_test_command,
     install_programs,
     install_servers_and_go,
+    part_sample_commands,
 )
 from course import ROOT
 from deep_tests import PROGRAMS
@@ -35,6 +36,7 @@ def describe(plan: Plan) -> str:
     rows = {
         "Exercises": [label(check) for check in plan.exercises],
         "References": [label(check) for check in plan.references],
+        "Sampled parts": [str(check) for check in plan.divided_stages],
         "Deep tests": [test.prefix for test in plan.deep_tests],
         "Left out": plan.left_out,
     }
@@ -47,6 +49,7 @@ def narrow(plan: Plan, text: str) -> Plan:
     return Plan(
         exercises=[check for check in plan.exercises if text in str(check)],
         references=[check for check in plan.references if text in str(check)],
+        divided_stages=[check for check in plan.divided_stages if text in str(check)],
         deep_tests=[test for test in plan.deep_tests if text in test.prefix],
         left_out=plan.left_out,
     )
@@ -54,6 +57,7 @@ def narrow(plan: Plan, text: str) -> Plan:
 
 def commands_of(plan: Plan) -> list[Command]:
     commands = check_commands(plan.exercises) + check_commands(plan.references)
+    commands += part_sample_commands(plan.divided_stages)
     for test in plan.deep_tests:
         targets = sorted({function.target for function in test.functions()})
         if not targets:

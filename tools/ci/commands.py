@@ -51,6 +51,21 @@ def check_commands(checks: list[ExerciseCheck]) -> list[Command]:
     return commands
 
 
+def parts_command(stages: list[Exercise], language: Language, option: str) -> Command:
+    """Returns the command that judges the commits of the stages' parts."""
+    return (*DEV_CHECK, "--parts", option, f"--language={language}", *name_filters(stages))
+
+
+def part_sample_commands(checks: list[ExerciseCheck]) -> list[Command]:
+    """Samples each reference once. A sample's size doesn't depend on the number of stages."""
+    references: dict[tuple[str | None, Language], list[Exercise]] = {}
+    for check in checks:
+        references.setdefault(check.subject, []).append(check.exercise)
+    return [
+        parts_command(stages, language, "--sample") for (_, language), stages in references.items()
+    ]
+
+
 def install_servers_and_go() -> None:
     """Installs the labs' servers and Go, and makes every later command use them."""
     servers = subprocess.check_output([ROOT / "tools/setup/lab-servers.sh"], text=True)

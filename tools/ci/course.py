@@ -51,6 +51,11 @@ class Exercise:
     def default_language(self) -> Language:
         return self.languages[0]
 
+    def has_part_commits(self, language: Language) -> bool:
+        """Returns whether a stage's reference has a commit for each of its parts."""
+        changes = ROOT / "solutions" / self.topic / self.name / f"{language}.diff"
+        return changes.is_file() and changes.read_bytes().startswith(b"# Part ")
+
     def uses_any(self, groups: Container[str]) -> bool:
         return any(group in groups for _, group in self.groups)
 

@@ -74,6 +74,8 @@ class Plan:
     exercises: list[ExerciseCheck]
     # The references of projects and tickets.
     references: list[ExerciseCheck]
+    # The changed stages of those references from whose parts a few commits are sampled.
+    divided_stages: list[ExerciseCheck]
     deep_tests: list[DeepTest]
     left_out: list[str]
 
@@ -91,7 +93,18 @@ def make_plan(candidates: Candidates, limits: Limits) -> Plan:
     chosen = {str(check) for check in exercises + references}
     left_out = sorted({str(check) for _, check in candidates.exercises} - chosen)
     left_out += [test.prefix for test in candidates.deep_tests if test not in deep_tests]
-    return Plan(exercises, references, deep_tests, left_out)
+    return Plan(exercises, references, divided_stages(candidates, references), deep_tests, left_out)
+
+
+def divided_stages(candidates: Candidates, references: list[ExerciseCheck]) -> list[ExerciseCheck]:
+    """Only takes the stages of the chosen references, whose dependencies get built anyway."""
+    subjects = {check.subject for check in references}
+    changed = {check for priority, check in candidates.exercises if priority == Priority.OWNER}
+    return [
+        check
+        for check in sorted(changed, key=str)
+        if check.subject in subjects and check.exercise.has_part_commits(check.language)
+    ]
 
 
 def rank(candidates: list[tuple[Priority, ExerciseCheck]]) -> list[ExerciseCheck]:

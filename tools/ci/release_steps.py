@@ -5,7 +5,14 @@ import random
 from dataclasses import dataclass
 
 import course
-from commands import DEV_CHECK, Command, deep_test_command, name_filters, reference_command
+from commands import (
+    DEV_CHECK,
+    Command,
+    deep_test_command,
+    name_filters,
+    parts_command,
+    reference_command,
+)
 from course import Exercise, Kind
 from deep_tests import test_functions
 
@@ -32,6 +39,7 @@ def release_steps(version: str) -> list[Step]:
         *solution_steps(),
         *reference_steps(),
         *sample_steps(version),
+        *part_steps("sample_parts", f"--sample={version}"),
     ]
 
 
@@ -42,6 +50,7 @@ def all_steps() -> list[Step]:
         script("lint_every_stage", "cargo build --locked && tools/ci/lint"),
         *all_answers_steps(),
         *reference_steps(),
+        *part_steps("parts", "--force"),
         *deep_test_steps(),
     ]
 
@@ -119,6 +128,18 @@ def sample_steps(version: str) -> list[Step]:
         sample = random.Random(f"{version} {name}").sample(exercises, size)
         command = (*DEV_CHECK, f"--sample={version}", *name_filters(sample))
         steps.append(Step(f"sample_{name}", command))
+    return steps
+
+
+def part_steps(prefix: str, option: str) -> list[Step]:
+    """Judges the commits that each reference has for the parts of its stages."""
+    steps = []
+    for project, stages in course.projects().items():
+        for language in stages[0].languages:
+            divided = [stage for stage in stages if stage.has_part_commits(language)]
+            if divided:
+                command = parts_command(divided, language, option)
+                steps.append(Step(f"{prefix}_{project}_{language}", command))
     return steps
 
 

@@ -3,6 +3,7 @@
 import fnmatch
 import re
 import unittest
+from unittest import mock
 
 import course
 import ownership
@@ -81,7 +82,7 @@ class References(unittest.TestCase):
         plan = choose([f"solutions/{RESPD_STRINGS}/go.diff"])
         self.assertEqual(names(plan.references), ["respd_strings:go"])
 
-        [command] = commands_of(plan)
+        command = commands_of(plan)[0]
         self.assertIn("BACKLINGS_REFERENCES=respd_strings:go", command)
 
     def test_the_default_reference_is_tested_with_its_wrong_answers(self):
@@ -89,7 +90,14 @@ class References(unittest.TestCase):
         for file in ["python.diff", "wrong/counter_overflows.diff", "wrong/mistake.go.diff"]:
             with self.subTest(file):
                 plan = choose([f"solutions/{RESPD_STRINGS}/{file}"])
-                self.assertEqual(commands_of(plan), expected)
+                self.assertEqual(commands_of(plan)[:1], expected)
+
+    @mock.patch.object(course.Exercise, "has_part_commits", return_value=True)
+    def test_each_chosen_reference_gets_one_sample_of_its_parts(self, _):
+        plan = choose(fnmatch.filter(FILES, "solutions/24_from_scratch/*.diff"))
+        samples = [command for command in commands_of(plan) if "--parts" in command]
+        self.assertEqual(len(samples), len(plan.references))
+        self.assertTrue(all("--sample" in command for command in samples))
 
     def test_a_starter_and_a_ticket_are_tested_in_their_own_language(self):
         starter = "exercises/24_from_scratch/chat_echo/starter/rust.diff"
@@ -264,7 +272,7 @@ class Tables(unittest.TestCase):
 
     def test_an_entry_without_a_function_is_an_error(self):
         with self.assertRaises(SystemExit):
-            commands_of(Plan([], [], [DeepTest("deep_renamed")], []))
+            commands_of(Plan([], [], [], [DeepTest("deep_renamed")], []))
 
     def test_a_deep_test_owns_its_source_file(self):
         self.assertIn("deep_sql_matches_postgres", chosen("tests/repository/sql.rs"))
