@@ -129,7 +129,7 @@ fn reset_several(
 fn reset_part(context: &mut Context, exercise: &Exercise) -> anyhow::Result<()> {
     let exercise = setup::open_version(context, exercise)?;
     let name = &exercise.name;
-    let part = context.store.progress().parts_passed(name) + 1;
+    let part = context.store.progress().passed_parts_of(&exercise) + 1;
 
     let copy = WorkingCopy::new(&context.workspace, &context.course, &exercise);
     let saved = rewind::reset_part(copy, &mut context.store)?;

@@ -53,7 +53,7 @@ pub use exercise::test_names::apparent_tests;
 pub(crate) use exercise::wrong_answer::NamedWrongAnswer;
 pub use exercise::wrong_answer::{WrongAnswer, WrongAnswerError};
 pub use exercise::{
-    Difficulty, Exercise, ExerciseKind, ExerciseLimits, Hint, Needs, Part, Parts, ProjectTests,
+    Difficulty, Divisions, Exercise, ExerciseKind, ExerciseLimits, Hint, Needs, Part, Parts, ProjectTests,
     Runner, Stage, Ticket, Utility, causes, go, hint_steps, hints, incident, problem_text, python,
     steps,
 };

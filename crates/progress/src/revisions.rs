@@ -13,6 +13,7 @@ use backlings_base::fs_util::{create_parent, entries, read_cache};
 use jiff::Timestamp;
 use serde::{Deserialize, Serialize};
 
+use crate::passed_parts::PartCounts;
 use crate::files::atomic_write::replace_without_sync;
 use crate::files::disk::RealDisk;
 use crate::snapshots::{META, Meta, Snapshot, SnapshotContents};
@@ -37,8 +38,11 @@ pub struct Tested {
     pub passed_tests: usize,
     /// The number of tests, which is 0 if the code didn't get as far as running them.
     pub total_tests: usize,
-    /// The number of leading parts that passed.
+    /// The number of leading parts of the original division that passed.
     pub passed_parts: usize,
+    /// The same for every division. Releases up to 0.15 leave it out.
+    #[serde(default, skip_serializing_if = "PartCounts::is_empty")]
+    pub part_counts: PartCounts,
     /// The stages of its project that were bypassed.
     #[serde(default, skip_serializing_if = "BTreeSet::is_empty")]
     pub bypassed: BTreeSet<String>,
@@ -262,6 +266,7 @@ mod tests {
                     passed_tests: usize::from(number == 1),
                     total_tests: 2,
                     passed_parts: 0,
+part_counts: PartCounts::new(),
                     bypassed: BTreeSet::new(),
                 },
             };

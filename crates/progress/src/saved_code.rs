@@ -2,18 +2,23 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use backlings_course::Exercise;
 use serde::{Deserialize, Serialize};
 
 use crate::done::Done;
+use crate::passed_parts::{self, PartCounts};
 use crate::state::{Names, Progress};
 
 #[derive(Clone, Debug, Serialize, Deserialize)]
 pub(crate) struct SavedCode {
     /// The snapshot's directory, relative to `attempts`.
     pub(crate) path: String,
-    /// The number of the part whose pass it was saved for.
+    /// The number of the part of the original division whose pass it was saved for.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub(crate) passed_part: Option<usize>,
+    /// Whether it was saved for the pass of a part that completes none of the original ones.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub(crate) passed_subdivision: bool,
     #[serde(flatten)]
     pub(crate) results: Results,
 }
@@ -25,7 +30,7 @@ pub struct Results {
     #[serde(skip_serializing_if = "BTreeMap::is_empty")]
     pub done: BTreeMap<String, Done>,
     #[serde(skip_serializing_if = "BTreeMap::is_empty")]
-    pub parts: BTreeMap<String, usize>,
+    pub parts: PartCounts,
     #[serde(skip_serializing_if = "BTreeSet::is_empty")]
     pub bypassed: BTreeSet<String>,
 }
@@ -39,8 +44,8 @@ impl Results {
                 && !progress.in_review(name)
             {
                 results.done.insert(name.clone(), done.clone());
-            } else if let Some(&parts) = progress.parts.get(name) {
-                results.parts.insert(name.clone(), parts);
+            } else {
+                results.parts.extend(passed_parts::counts_of(&progress.parts, name));
             }
             if progress.bypassed.contains(name) {
                 results.bypassed.insert(name.clone());
@@ -49,10 +54,16 @@ impl Results {
         results
     }
 
+    /// Returns how many of an unfinished exercise's current parts the code has passed.
+    pub fn passed_parts_of(&self, exercise: &Exercise) -> usize {
+        passed_parts::current_count(&self.parts, &exercise.name, &exercise.divisions())
+    }
+
     /// Returns whether there is a pass or a passed part that the progress lacks.
     pub fn go_beyond(&self, progress: &Progress) -> bool {
-        let has_more_parts = |(name, parts): (&String, &usize)| {
-            progress.awaits_pass(name) && *parts > progress.parts_passed(name)
+        let has_more_parts = |(key, count): (&String, &usize)| {
+            let recorded = progress.parts.get(key).unwrap_or(&0);
+ progress.awaits_pass(passed_parts::exercise_of(key)) && count > recorded
         };
         self.done.keys().any(|name| progress.awaits_pass(name))
             || self.parts.iter().any(has_more_parts)
@@ -65,9 +76,9 @@ impl Results {
         for (name, done) in &later.done {
             self.done.insert(current(name), done.clone());
         }
-        for (name, &parts) in &later.parts {
-            let most = self.parts.entry(current(name)).or_default();
-            *most = parts.max(*most);
+        for (key, &count) in &later.parts {
+            let key = passed_parts::with_current_name(key, names);
+            passed_parts::raise(&mut self.parts, [(key, count)]);
         }
         self.bypassed = later.bypassed.iter().map(current).collect();
     }

@@ -10,6 +10,7 @@ use serde::{Deserialize, Serialize};
 use super::done::Done;
 use super::interview_plan::InterviewPlan;
 use super::languages::Languages;
+use super::passed_parts::PartCounts;
 
 /// Maps former exercise names to current ones.
 pub type Names = BTreeMap<String, String>;
@@ -59,9 +60,9 @@ pub struct Progress {
     pub done: BTreeMap<String, Done>,
     /// The number of hints shown, keyed by exercise name.
     pub hints: BTreeMap<String, u32>,
-    /// The number of leading parts that have passed, keyed by the name of an unfinished exercise.
+    /// The passed parts of unfinished exercises. Read them with [`Self::passed_parts_of`].
     #[serde(skip_serializing_if = "BTreeMap::is_empty")]
-    pub parts: BTreeMap<String, usize>,
+    pub parts: PartCounts,
     /// The start time of each review in progress, keyed by exercise name.
     #[serde(skip_serializing_if = "BTreeMap::is_empty")]
     pub review: BTreeMap<String, Timestamp>,
@@ -175,8 +176,8 @@ impl Progress {
         self.hints.get(name).copied().unwrap_or(0)
     }
 
-    /// Returns how many leading parts have passed since the exercise last passed or started over.
-    /// Like a pass, the count doesn't depend on the language, and a failure doesn't lower it.
+    /// Returns how many parts of the exercise's original division have passed. For its current parts,
+    /// use [`Self::passed_parts_of`].
     pub fn parts_passed(&self, name: &str) -> usize {
         self.parts.get(name).copied().unwrap_or(0)
     }
@@ -281,9 +282,7 @@ impl Progress {
             let shown = self.hints.entry(new.to_string()).or_default();
             *shown = hints.max(*shown);
         }
-        if let Some(passed) = self.parts.remove(old) {
-            self.pass_parts(new, passed);
-        }
+        self.rename_parts(old, new);
 
         if let Some(since) = self.review.remove(old) {
             self.review.entry(new.to_string()).or_insert(since);

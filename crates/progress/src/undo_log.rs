@@ -14,6 +14,7 @@ use crate::change::{Change, Key, json};
 use crate::history::record::Details;
 use crate::history::{Entry, Event, Line};
 use crate::operation::{Operation, OperationKind};
+use crate::passed_parts::with_current_name;
 use crate::state::{Names, Progress};
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -242,10 +243,8 @@ fn net_changes(changes: &[Change]) -> Vec<Change> {
 }
 
 fn with_current_names(mut change: Change, names: &Names) -> Change {
-    if change.key.is_per_exercise()
-        && let Some(name) = names.get(&change.name)
-    {
-        change.name.clone_from(name);
+    if change.key.is_per_exercise() {
+        change.name = with_current_name(&change.name, names);
     }
     if matches!(change.key, Key::Current | Key::ReturnTo) {
         for place in [&mut change.from, &mut change.to] {

@@ -319,7 +319,7 @@ impl<'c> Builder<'c, '_> {
         }
 
         let path = section.chapter_path(course.section(&section.id)?.0);
-        let has_pass = |name: &String| progress.is_done(name) || progress.parts_passed(name) > 0;
+        let has_pass = |name: &String| progress.is_done(name) || progress.has_passed_parts(name);
         let is_read = progress.read.contains(&section.id) || section.exercises().any(has_pass);
         let entry = Entry::new(Content::Chapter(section), is_read, is_skipped);
         course.bundle().contains(&path).then_some(entry)

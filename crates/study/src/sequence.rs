@@ -81,7 +81,7 @@ impl Sequence {
     /// Adds what the learner has done, and makes each stage wait for the previous one on the `roadmap`.
     fn for_learner(mut self, course: &Course, progress: &Progress, roadmap: &[&Exercise]) -> Self {
         self.done.extend(progress.done.keys().cloned());
-        self.parts.clone_from(&progress.parts);
+        self.parts = progress.passed_parts_in(course);
         self.return_to = progress.place_before_review().map(String::from);
 
         for stage in entry_stages(course, progress) {

@@ -1,7 +1,7 @@
 //! Steps, the units in which a learner's work is counted and scheduled.
 
-use backlings_course::Exercise;
-use backlings_progress::Progress;
+use backlings_course::{Divisions, Exercise};
+use backlings_progress::{Progress, current_count};
 
 /// A piece of work that ends in a pass: an exercise, or one part of a long one.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -21,6 +21,7 @@ pub struct StepPart {
     /// The number of parts in the exercise.
     pub total: usize,
     pub title: String,
+    pub divisions: Divisions,
 }
 
 impl Step {
@@ -40,6 +41,7 @@ impl Step {
                 number,
                 total: exercise.parts.len(),
                 title: part.title.clone(),
+divisions: exercise.divisions(),
             };
             step(Some(step_part), part.minutes.unwrap_or_default())
         });
@@ -58,7 +60,8 @@ impl Step {
     }
 
     pub fn is_done(&self, progress: &Progress) -> bool {
-        progress.is_done(&self.exercise) || self.is_among(progress.parts_passed(&self.exercise))
+        let passed = self.part.as_ref().map_or(0, |part| current_count(&progress.parts, &self.exercise, &part.divisions));
+        progress.is_done(&self.exercise) || self.is_among(passed)
     }
 
     /// Whether it is one of the first `passed` parts. The last part only passes with its exercise,

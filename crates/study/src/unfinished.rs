@@ -37,13 +37,13 @@ pub fn is_started(progress: &Progress, activity: &Activity, name: &str) -> bool 
     }
 
     let effort = activity.exercises.get(name);
-    progress.parts_passed(name) > 0 || effort.is_some_and(|effort| effort.has_own_code)
+    progress.has_passed_parts(name) || effort.is_some_and(|effort| effort.has_own_code)
 }
 
 /// Returns how many parts of a pending exercise have passed. The last part only passes with its exercise.
 fn parts_passed(progress: &Progress, exercise: &Exercise) -> usize {
     let most = exercise.parts.len().saturating_sub(1);
-    progress.parts_passed(&exercise.name).min(most)
+    progress.passed_parts_of(exercise).min(most)
 }
 
 /// Returns the unfinished exercises, most recent first.

@@ -152,7 +152,7 @@ impl ExerciseList {
         let mut sequence = self.sequence.clone();
         let is_done = |name: &&String| !(self.interview && progress.in_review(name));
         sequence.done = progress.done.keys().filter(is_done).cloned().collect();
-        sequence.parts.clone_from(&progress.parts);
+        sequence.parts = progress.passed_parts_in(&self.course);
         if !self.interview {
             sequence.return_to = progress.place_before_review().map(String::from);
         }

@@ -12,7 +12,7 @@ use super::session::{Event, Notice, Question, Reload, ResetSize};
 impl EffectRunner {
     pub(super) fn reset(&mut self, item: usize, size: ResetSize) -> Result<Vec<Event>> {
         let name = self.exercise(item).name.clone();
-        let part = self.progress().parts_passed(&name) + 1;
+        let part = self.progress().passed_parts_of(self.exercise(item)) + 1;
 
         let (copy, store) = self.editing(item);
         let (saved, action) = match size {

@@ -103,6 +103,7 @@ fn first_error(version: &Exercise) -> Option<String> {
     limits_error(version.minutes, version.limits)
         .or_else(|| hint_steps_error(&version.hints, &version.hint_steps))
         .or_else(|| hints::error(&version.hints, version.parts.len(), is_stage))
+        .or_else(|| version.divisions().error())
         .or_else(|| given_error(version))
 }
 

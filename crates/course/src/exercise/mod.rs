@@ -17,6 +17,7 @@ pub(super) mod lab;
 mod limits;
 pub(super) mod load;
 mod needs;
+mod divisions;
 mod part_outline;
 mod part_rules;
 mod parts;
@@ -44,6 +45,7 @@ pub use hints::Hint;
 pub use kind::{ExerciseKind, ProjectTests, Stage, Ticket};
 pub use limits::ExerciseLimits;
 pub use needs::{Needs, Utility};
+pub use divisions::Divisions;
 pub use parts::{Part, Parts};
 pub use runner::Runner;
 

@@ -4,6 +4,7 @@ use std::collections::BTreeMap;
 
 use serde::Deserialize;
 
+use super::divisions::Divisions;
 use super::causes::{self, Causes};
 use super::{
     Difficulty, EquivalentMutant, Exercise, ExerciseKind, ExerciseLimits, Hint, Parts,
@@ -347,6 +348,7 @@ impl Spec {
         limits_error(self.minutes, self.limits)
             .or_else(|| hint_steps_error(&self.hints, &self.hint_steps))
             .or_else(|| hints::error(&self.hints, self.part.len(), self.kind == KindKey::Stage))
+            .or_else(|| Divisions::new(&self.former_parts, self.part.len()).error())
             .map_or(Ok(()), Err)
     }
 }

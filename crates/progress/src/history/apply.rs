@@ -31,6 +31,7 @@ impl Progress {
         }
 
         self.set_all(&record.details.changes);
+        self.drop_orphaned_part_counts();
     }
 
     /// Applies a history entry to the passed parts.

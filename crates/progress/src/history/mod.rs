@@ -99,7 +99,8 @@ pub struct Entry<'a> {
     /// The hash of the judged files, in hexadecimal.
     #[serde(borrow, default, skip_serializing_if = "str::is_empty")]
     pub hash: Cow<'a, str>,
-    /// For an exercise with parts that didn't pass, the number of leading parts that did.
+    /// For an exercise with parts that didn't pass, the number of leading parts of its original
+    /// division that did.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub parts: Option<usize>,
     /// For [`Event::Hint`], the number of hints shown so far.

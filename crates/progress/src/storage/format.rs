@@ -37,6 +37,8 @@ pub struct Stored {
     pub history_checksum: Option<String>,
     /// Whether a release that doesn't maintain `parts` has advanced `history_bytes`.
     pub are_parts_stale: bool,
+    /// Whether a release that doesn't remove the counts of subdivided parts has done so.
+    pub are_subdivisions_stale: bool,
 }
 
 impl Stored {
@@ -62,6 +64,8 @@ struct Document<'a> {
     format_version: i64,
     /// A copy of `history_bytes`, which releases up to 0.13 preserve without advancing it.
     parts_history_bytes: u64,
+    /// The same for releases up to 0.15, if the progress counts subdivided parts.
+    subdivisions_history_bytes: Option<u64>,
     #[serde(flatten)]
     progress: &'a Progress,
     history_bytes: u64,
@@ -70,9 +74,11 @@ struct Document<'a> {
 
 /// Renders the contents of `progress.toml`.
 pub fn render(stored: &Stored) -> Result<String, toml::ser::Error> {
+    let counts_subdivisions = stored.progress.counts_subdivisions();
     let document = Document {
         format_version: VERSION,
         parts_history_bytes: stored.history_bytes,
+        subdivisions_history_bytes: counts_subdivisions.then_some(stored.history_bytes),
         progress: &stored.progress,
         history_bytes: stored.history_bytes,
         history_head: stored.history_head.as_deref(),
@@ -128,6 +134,7 @@ pub fn home_of(key: &str) -> Option<&'static str> {
         | "read"
         | "history_bytes"
         | "parts_history_bytes"
+        | "subdivisions_history_bytes"
         | "history_head" => Some(""),
         "order" | "problems" | "project" | "rust_exercises" | "go_exercises" | "go_problems" => {
             Some("[languages]")
@@ -182,6 +189,7 @@ struct Parser {
     version: Option<i64>,
     history_bytes: u64,
     parts_history_bytes: u64,
+    subdivisions_history_bytes: u64,
     history_head: Option<String>,
     progress: Progress,
     project_keys: ProjectKeys,
@@ -211,6 +219,7 @@ impl Parser {
                 "history_bytes" => self.history_bytes = self.parse_value(&key, value),
                 "history_head" => self.history_head = self.parse_value(&key, value),
                 "parts_history_bytes" => self.parts_history_bytes = self.parse_value(&key, value),
+                "subdivisions_history_bytes" => { self.subdivisions_history_bytes = self.parse_value(&key, value); }
                 "parts" => self.progress.parts = self.parse_value(&key, value),
                 "plan" => self.progress.plan = self.parse_value(&key, value),
                 "interview_plan" => self.progress.interview_plan = self.parse_value(&key, value),
@@ -318,12 +327,14 @@ impl Parser {
             _ => self.report("`format_version` is missing or invalid"),
         }
 
+        let are_subdivisions_stale = self.progress.counts_subdivisions() && self.subdivisions_history_bytes != self.history_bytes;
         let mut stored = Stored {
             progress: self.progress,
             history_bytes: self.history_bytes,
             history_head: self.history_head,
             history_checksum,
             are_parts_stale: self.parts_history_bytes != self.history_bytes,
+            are_subdivisions_stale,
         };
         let Some(problem) = self.problem else {
             return Parsed::Good(stored);

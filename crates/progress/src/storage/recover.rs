@@ -141,6 +141,10 @@ impl Loaded {
             log::debug!("the progress file was edited, or written by an earlier release");
             return Ok(false);
         };
+        if stored.are_subdivisions_stale {
+            log::debug!("an earlier release may have kept the counts of parts that were reset");
+            return Ok(false);
+        }
         if stored.history_bytes > self.seen.history_bytes() {
             log::debug!("the history is shorter than the progress file expects");
             return Ok(false);

@@ -4,7 +4,7 @@ use std::collections::HashMap;
 use std::path::{Path, PathBuf};
 
 use backlings_base::logging::LogError;
-use backlings_course::VerdictName;
+use backlings_course::{Exercise, VerdictName};
 use jiff::Timestamp;
 
 use super::transaction::Transaction;
@@ -12,6 +12,7 @@ use super::{Passed, Store};
 use crate::error::{Notice, StateError};
 use crate::history::Entry;
 use crate::history::record::{Details, Record};
+use crate::passed_parts::{counts_of, exercise_of, raise};
 use crate::saved_code::{Results, SavedCode};
 use crate::snapshots::{self, Damage, Snapshot, SnapshotContents};
 use crate::state::{Names, Progress};
@@ -29,8 +30,8 @@ pub struct Code<'a> {
 #[derive(Default)]
 pub struct SnapshotLog {
     results: HashMap<PathBuf, Results>,
-    /// Each snapshot that was saved because a part passed, oldest first, with the part's number.
-    passed_parts: Vec<(PathBuf, usize)>,
+    /// Each snapshot that was saved because a part passed, oldest first, with its results at that time.
+    passed_parts: Vec<(PathBuf, Results)>,
 }
 
 impl SnapshotLog {
@@ -45,11 +46,11 @@ impl SnapshotLog {
     }
 
     /// Returns the directories of the snapshots with which a part of this number passed, newest first.
-    pub fn passed_part(&self, number: usize) -> impl Iterator<Item = &Path> {
+    pub fn passed_part(&self, exercise: &Exercise, number: usize) -> impl Iterator<Item = &Path> {
         self.passed_parts
             .iter()
             .rev()
-            .filter(move |(_, part)| *part == number)
+            .filter(move |(_, results)| results.passed_parts_of(exercise) == number)
             .map(|(path, _)| path.as_path())
     }
 }
@@ -64,7 +65,8 @@ impl Store {
         let name = self.snapshot_name(&path);
 
         self.transact(|transaction, _| {
-            log_snapshot(transaction, name, code, None);
+            let snapshot = saved_code(name, code, transaction.progress());
+log_snapshot(transaction, snapshot);
             Ok(path)
         })
     }
@@ -82,8 +84,19 @@ impl Store {
         let exercise = passed.exercise;
         let why = VerdictName::Passed.as_str();
 
-        let failure = self.record_with_snapshot(&entry_of(passed), code, why, change)?;
-        if let Some(error) = failure {
+        let entry = entry_of(passed);
+        let saved = self.save_judged(&entry, code, why)?;
+        self.transact(|transaction, _| {
+            transaction.log(&entry);
+            if let Ok(name) = &saved {
+                let snapshot = saved_code(name.clone(), code, transaction.progress());
+                log_snapshot(transaction, snapshot);
+            }
+            transaction.change(change);
+            Ok(())
+        })?;
+
+        if let Err(error) = saved {
             self.notices.push(Notice(format!(
                 "{exercise} is done, but a snapshot of your solution could not be saved: {error}"
             )));
@@ -107,15 +120,38 @@ impl Store {
         })
     }
 
-    /// Records a verdict that passes a new part, and saves a snapshot of its code.
+    /// Records a verdict that passes the part `number` for the first time, and saves a snapshot of its
+    /// code.
     ///
     /// # Errors
     /// Fails if the verdict can't be recorded.
-    pub fn pass_part(&mut self, entry: &Entry<'_>, code: &Code<'_>) -> Result<(), StateError> {
-        let why = format!("part {} passed", entry.parts.unwrap_or(0));
+    pub fn pass_part(&mut self, exercise: &Exercise, number: usize, entry: &Entry<'_>, code: &Code<'_>) -> Result<(), StateError> {
+        let why = if exercise.former_parts.is_empty() {
+            format!("part {number} passed")
+        } else {
+            format!("part {number} of {} passed", exercise.parts.len())
+        };
 
-        let failure = self.record_with_snapshot(entry, code, &why, |_| ())?;
-        if let Some(error) = failure {
+        let saved = self.save_judged(entry, code, &why)?;
+        self.transact(|transaction, _| {
+            let original_before = transaction.progress().parts_passed(&exercise.name);
+            transaction.log(entry);
+            transaction.change(|progress| progress.pass_parts_of(exercise, number));
+            let original_after = transaction.progress().parts_passed(&exercise.name);
+
+            if let Ok(name) = &saved {
+                let mut snapshot = saved_code(name.clone(), code, transaction.progress());
+                if original_after > original_before {
+                    snapshot.passed_part = Some(original_after);
+                } else {
+                    snapshot.passed_subdivision = true;
+                }
+                log_snapshot(transaction, snapshot);
+            }
+            Ok(())
+        })?;
+
+        if let Err(error) = saved {
             self.notices.push(Notice(format!(
                 "{why}, but a snapshot of your code could not be saved: {error}"
             )));
@@ -123,42 +159,14 @@ impl Store {
         Ok(())
     }
 
-    /// Records the verdict even if its snapshot can't be saved, and then returns the reason for that.
-    fn record_with_snapshot(
-        &mut self,
-        entry: &Entry<'_>,
-        code: &Code<'_>,
-        why: &str,
-        change: impl FnOnce(&mut Progress),
-    ) -> Result<Option<StateError>, StateError> {
+    /// Saves a snapshot of a verdict's code, and returns its name. After the inner error, the verdict
+    /// can still be recorded.
+    fn save_judged(&mut self, entry: &Entry<'_>, code: &Code<'_>, why: &str) -> Result<Result<String, StateError>, StateError> {
         let at = entry.time().unwrap_or_else(Timestamp::now);
 
-        // The transaction below takes the lock itself.
-        let lock = self.lock()?;
-        let disk = &*self.disk;
-        let snapshot_result = snapshots::save(
-            disk,
-            &self.paths.dir,
-            code.folder,
-            code.contents,
-            why,
-            at,
-            &entry.hash,
-        );
-        let snapshot_name = snapshot_result
-            .as_ref()
-            .ok()
-            .map(|path| self.snapshot_name(path));
-        drop(lock);
-
-        self.transact(|transaction, _| {
-            transaction.log(entry);
-            if let Some(snapshot_name) = snapshot_name {
-                log_snapshot(transaction, snapshot_name, code, entry.parts);
-            }
-            transaction.change(change);
-            Ok(snapshot_result.err())
-        })
+        let _lock = self.lock()?;
+        let saved = snapshots::save(&*self.disk, &self.paths.dir, code.folder, code.contents, why, at, &entry.hash);
+        Ok(saved.map(|path| self.snapshot_name(&path)))
     }
 
     /// Logs that the code of `exercise` was restored, and adds the `results` that it had. Nothing that
@@ -180,10 +188,20 @@ impl Store {
 
             for (name, &parts) in &results.parts {
                 let progress = transaction.progress();
-                if progress.awaits_pass(name) && parts > progress.parts_passed(name) {
+                let is_subdivision = exercise_of(name) != name;
+                if is_subdivision || !progress.awaits_pass(name) {
+                    continue;
+                }
+
+                if parts > progress.parts_passed(name) {
                     let mut entry = Entry::restored(now, name, None);
                     entry.parts = Some(parts);
                     transaction.log(&entry);
+                }
+
+                let counts = counts_of(&results.parts, name);
+                if counts.values().any(|&count| count > 0) {
+                    transaction.change(|progress| raise(&mut progress.parts, counts));
                 }
             }
             Ok(())
@@ -206,8 +224,10 @@ impl Store {
                 return;
             };
 
-            if let Some(number) = saved_code.passed_part {
-                log.passed_parts.push((path.clone(), number));
+            if saved_code.passed_part.is_some() || saved_code.passed_subdivision {
+                let mut results = Results::default();
+                results.extend(&saved_code.results, names);
+                log.passed_parts.push((path.clone(), results));
             }
             log.results
                 .entry(path)
@@ -263,17 +283,16 @@ fn entry_of<'a>(passed: &Passed<'a>) -> Entry<'a> {
     )
 }
 
-fn log_snapshot(
-    transaction: &mut Transaction,
-    path: String,
-    code: &Code<'_>,
-    passed_part: Option<usize>,
-) {
-    let snapshot = SavedCode {
+fn saved_code(path: String, code: &Code<'_>, progress: &Progress) -> SavedCode {
+    SavedCode {
         path,
-        passed_part,
-        results: Results::of(transaction.progress(), code.exercises),
-    };
+        passed_part: None,
+        passed_subdivision: false,
+        results: Results::of(progress, code.exercises),
+    }
+}
+
+fn log_snapshot(transaction: &mut Transaction, snapshot: SavedCode) {
     transaction.log(Record::change(Details {
         snapshot: Some(snapshot),
         ..Details::default()

@@ -11,6 +11,7 @@ use crate::history::record::{Details, Record};
 use crate::history::{Entry, Event};
 use crate::merge::Side;
 use crate::operation::{Operation, Scope};
+use crate::passed_parts::exercise_of;
 use crate::state::{Names, Progress};
 use crate::undo_log::{self, Direction, UndoLog, Undoable};
 
@@ -145,6 +146,10 @@ fn reverted(progress: &Progress, changes: &[Change]) -> Progress {
         }
     }
 
+    let mut after_operation = Progress::default();
+    after_operation.set_all(changes);
+    reverted.complete_part_counts(progress, &after_operation);
+
     reverted.drop_reviews_without_a_pass();
     if reverted.has_work_at(former_exercise.as_deref()) {
         reverted.current = former_exercise;
@@ -161,7 +166,7 @@ fn log_results(transaction: &mut Transaction, target: &Progress, restored: &[Str
     let mut names: Vec<String> = diff(&before, target)
         .into_iter()
         .filter(|change| matches!(change.key, Key::Done | Key::Review | Key::Parts))
-        .map(|change| change.name)
+        .map(|change| exercise_of(&change.name).to_string())
         .collect();
     names.extend_from_slice(restored);
     names.sort();

@@ -12,6 +12,7 @@ fn test_code(store: &mut Store, second: i64, passed_tests: usize) {
         passed_tests,
         total_tests: 9,
         passed_parts: 0,
+        part_counts: crate::PartCounts::new(),
         bypassed: Default::default(),
     };
     let edited = format!("// {second}");

@@ -5,7 +5,7 @@ use backlings_base::paths;
 use backlings_course::Exercise;
 use backlings_judge::{Sources, Verdict, VerdictKind};
 use backlings_progress::{
-    Code, Entry, Passed, Progress, Snapshot, SnapshotContents, StateError, Store,
+    Code, Entry, Passed, Progress, Snapshot, SnapshotContents, StateError, Store, original_count,
 };
 use backlings_study::note::{Audience, Note};
 use backlings_study::{credited_stages, current_names, project_note, servers};
@@ -128,7 +128,7 @@ fn is_news(exercise: &Exercise, verdict: &Verdict, progress: &Progress) -> bool 
 
 fn passes_new_part(exercise: &Exercise, verdict: &Verdict, progress: &Progress) -> bool {
     let name = &exercise.name;
-    progress.awaits_pass(name) && verdict.passed_parts().unwrap_or(0) > progress.parts_passed(name)
+    progress.awaits_pass(name) && verdict.passed_parts().unwrap_or(0) > progress.passed_parts_of(exercise)
 }
 
 /// Returns a warning if the verdict was stored, but its code couldn't be kept.
@@ -198,10 +198,11 @@ fn record_failure(
         verdict.run,
         &hash,
     );
-    entry.parts = verdict.passed_parts();
+    let passed_parts = verdict.passed_parts();
+    entry.parts = passed_parts.map(|passed| original_count(copy.exercise, passed));
 
-    if passes_new_part(copy.exercise, verdict, store.progress()) {
-        store.pass_part(&entry, code)?;
+    if let Some(number) = passed_parts && passes_new_part(copy.exercise, verdict, store.progress()) {
+        store.pass_part(copy.exercise, number, &entry, code)?;
     } else {
         store.record(&entry)?;
     }

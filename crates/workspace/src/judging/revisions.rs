@@ -1,7 +1,7 @@
 //! Keeps the code that was tested recently, so that the learner can get back what they had minutes ago.
 
 use backlings_judge::Verdict;
-use backlings_progress::{Results, SnapshotContents, Store, Tested};
+use backlings_progress::{Results, SnapshotContents, Store, Tested, original_count, part_counts};
 use jiff::Timestamp;
 
 use crate::WorkingCopy;
@@ -13,13 +13,15 @@ pub(super) fn keep_revision(
     contents: &SnapshotContents<'_>,
     store: &mut Store,
 ) -> Option<String> {
+    let passed_parts = verdict.passed_parts().unwrap_or(0);
     let tested = Tested {
         exercise: copy.exercise.name.clone(),
         at: Timestamp::now(),
         hash: verdict.hash.to_string(),
         passed_tests: verdict.passed.len(),
         total_tests: verdict.expected.len(),
-        passed_parts: verdict.passed_parts().unwrap_or(0),
+        passed_parts: original_count(copy.exercise, passed_parts),
+part_counts: part_counts(copy.exercise, passed_parts),
         bypassed: Results::of(store.progress(), &copy.answered()).bypassed,
     };
 

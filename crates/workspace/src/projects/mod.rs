@@ -213,7 +213,7 @@ impl<'a> ProjectCode<'a> {
             let progress = store.progress();
             if store.operation_has_steps()
                 || progress.is_done(name)
-                || progress.parts_passed(name) > 0
+                || progress.has_passed_parts(name)
             {
                 store.reset(&[was_reset], Timestamp::now())?;
             }

@@ -284,14 +284,22 @@ pub fn describe_code(exercise: &Exercise, code: &EarlierCode) -> String {
                 None => why,
             }
         }
+        // The snapshot has the number that its part had at the time.
+        Origin::Saved(results) if why.starts_with("part ") && !exercise.former_parts.is_empty() => {
+            describe_parts(exercise, results).unwrap_or(why)
+        }
         Origin::Saved(_) | Origin::EarlierRelease => why,
     }
 }
 
+fn describe_parts(exercise: &Exercise, results: &Results) -> Option<String> {
+    let number = results.passed_parts_of(exercise);
+    (number > 0).then(|| format!("part {number} passed"))
+}
+
 /// Says how far code with these results had got.
 fn describe_results(exercise: &Exercise, results: &Results) -> Option<String> {
-    let parts = results.parts.get(&exercise.name);
-    let parts = parts.map(|number| format!("part {number} passed"));
+    let parts = describe_parts(exercise, results);
 
     let stages = results.done.len();
     if stages == 0 {

@@ -58,7 +58,7 @@ fn log_resets(course: &Course, resets: &[WasReset], store: &mut Store) -> Result
         let efforts = activity(course, store)?.exercises;
         let has_status = |name: &String| {
             !progress.awaits_pass(name)
-                || progress.parts_passed(name) > 0
+                || progress.has_passed_parts(name)
                 || efforts.get(name).is_some_and(|it| it.has_own_code)
         };
         if !resets.iter().any(|reset| has_status(&reset.exercise)) {
@@ -203,14 +203,14 @@ fn restore_stub(copy: WorkingCopy<'_>, why: &str, store: &mut Store) -> Result<S
 /// previous one passed in another language or in a release up to 0.14.
 fn part_start(copy: WorkingCopy<'_>, store: &Store) -> Result<Option<Snapshot>, StateError> {
     let name = &copy.exercise.name;
-    let passed = store.progress().parts_passed(name);
+    let passed = store.progress().passed_parts_of(copy.exercise);
     if passed == 0 || !store.progress().awaits_pass(name) {
         return Ok(None);
     }
 
     let log = store.snapshot_log(&current_names(copy.course))?;
     let path = log
-        .passed_part(passed)
+        .passed_part(copy.exercise, passed)
         .find(|path| is_snapshot_of(copy, path));
     path.map(|path| store.snapshot(&store.snapshot_name(path)))
         .transpose()
@@ -222,7 +222,7 @@ fn part_start(copy: WorkingCopy<'_>, store: &Store) -> Result<Option<Snapshot>, 
 /// It is a usage error if there is no such code. See also [`reset`].
 pub fn reset_part(copy: WorkingCopy<'_>, store: &mut Store) -> anyhow::Result<Saved> {
     let name = &copy.exercise.name;
-    let passed_parts = store.progress().parts_passed(name);
+    let passed_parts = store.progress().passed_parts_of(copy.exercise);
 
     if copy.exercise.parts.is_empty() {
         bail_usage!("{name} has no parts; to start it over, run `backlings reset {name}`");

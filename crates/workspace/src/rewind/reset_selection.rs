@@ -36,6 +36,6 @@ pub fn is_reset_filter(context: &Context, word: &str) -> bool {
 fn has_anything_to_reset(context: &Context, exercise: &Exercise) -> bool {
     let progress = context.store.progress();
     progress.is_done(&exercise.name)
-        || progress.parts_passed(&exercise.name) > 0
+        || progress.has_passed_parts(&exercise.name)
         || answers::has_changes(context, &answers::working_version(context, exercise))
 }

@@ -86,6 +86,8 @@ fn restore_revision(
         bypassed: tested.bypassed.clone(),
         ..Results::default()
     };
+    results.parts.extend(tested.part_counts.clone());
+
     if tested.has_passed() {
         let hashes = [tested.hash.clone()];
         let pass = store.earlier_pass(&tested.exercise, &hashes, &current_names(copy.course))?;

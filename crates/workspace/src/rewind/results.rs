@@ -22,8 +22,8 @@ impl ResultChanges {
         let mut changes = Self::default();
         for exercise in course.exercises() {
             let name = &exercise.name;
-            let parts_before = before.parts_passed(name);
-            let parts_after = after.parts_passed(name);
+            let parts_before = before.passed_parts_of(exercise);
+            let parts_after = after.passed_parts_of(exercise);
 
             if before.is_done(name) && !after.is_done(name) {
                 changes.removed_passes.push(name.clone());

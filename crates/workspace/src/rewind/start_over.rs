@@ -105,7 +105,7 @@ fn worked_on(course: &Course, progress: &Progress, activity: &Activity) -> Vec<W
         let has_work = activity.exercises.get(name).is_some_and(|it| {
             it.has_own_code || it.open_round().is_some_and(|round| round.solution)
         });
-        if progress.is_done(name) || progress.parts_passed(name) > 0 || has_work {
+        if progress.is_done(name) || progress.has_passed_parts(name) || has_work {
             exercises.push(WasReset {
                 exercise: name.clone(),
                 hash: String::new(),

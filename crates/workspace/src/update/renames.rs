@@ -132,7 +132,7 @@ pub fn rename_in_progress(course: &Course, store: &mut Store) {
             || progress.is_done(name)
             || progress.is_skipped(name)
             || progress.hints_shown(name) > 0
-            || progress.parts_passed(name) > 0
+            || progress.has_passed_parts(name)
             || progress.languages.switched(name).is_some()
     };
 
