@@ -6,7 +6,9 @@ use backlings_base::supervise::Cancel;
 use backlings_course::{Exercise, RealCheck};
 use backlings_judge::{Sources, TestFilter, TestPlan, Verdict, VerdictKind, disk_use};
 use backlings_ops::real_tools::{Outcome, Report, Request};
+use backlings_progress::Progress;
 use backlings_study::note::Note;
+use backlings_study::open_part;
 use backlings_ui::status_line::StepLine;
 use backlings_ui::verdict::{self, Viewport};
 use backlings_ui::{Style, note, output, real_report};
@@ -103,7 +105,7 @@ pub(crate) fn run(global: &Global, options: &Options) -> anyhow::Result<Exit> {
 
     match format {
         Format::Json => print_json(&attempt)?,
-        Format::Text => print(&context, &exercise, &attempt, options)?,
+        Format::Text => print(&context, &exercise, &attempt, &progress_before, options)?,
     }
     if format == Format::Text && Mocks::of(&context).live_coding().is_none() {
         let recap = backlings_report::verdict::recap(&context, &progress_before, &Style::stdout())?;
@@ -251,10 +253,15 @@ fn judge(
     options: &Options,
 ) -> anyhow::Result<Verdict> {
     let filter = options.test.clone().map(TestFilter::Contains);
-    let plan = TestPlan::interactive(filter, options.shows_everything());
+    let mut plan = TestPlan::interactive(filter, options.shows_everything());
+
+    // The later parts' failures wouldn't be shown, and a stage's tests may take long to fail.
+    let is_text = options.format.format == Format::Text;
+    if is_text && !options.all && exercise.is_stage() {
+        plan.open_part = open_part(&context.store, exercise);
+    }
     let judge = context.judge()?.with_plan(plan).with_seed(options.seed);
 
-    let is_text = options.format.format == Format::Text;
     let line = StepLine::stderr()
         .announcing_builds(is_text)
         .announcing_steps(is_text && exercise.edits_project());
@@ -345,6 +352,7 @@ fn print(
     context: &Context,
     exercise: &Exercise,
     attempt: &Attempt,
+    progress_before: &Progress,
     options: &Options,
 ) -> anyhow::Result<()> {
     let verdict = &attempt.verdict;
@@ -369,6 +377,13 @@ fn print(
         viewport,
         &style,
     );
+    lines.extend(backlings_report::verdict::advice(
+        context,
+        exercise,
+        verdict,
+        progress_before,
+        &style,
+    ));
     if let Some(real_report) = real_report {
         lines.push(String::new());
         let width = output::columns();

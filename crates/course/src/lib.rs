@@ -53,9 +53,9 @@ pub use exercise::test_names::apparent_tests;
 pub(crate) use exercise::wrong_answer::NamedWrongAnswer;
 pub use exercise::wrong_answer::{WrongAnswer, WrongAnswerError};
 pub use exercise::{
-    Difficulty, Divisions, Exercise, ExerciseKind, ExerciseLimits, Hint, Needs, Part, Parts, ProjectTests,
-    Runner, Stage, Ticket, Utility, causes, go, hint_steps, hints, incident, problem_text, python,
-    steps,
+    Difficulty, Divisions, Exercise, ExerciseKind, ExerciseLimits, Hint, Needs, Part, Parts,
+    ProjectTests, Runner, Stage, Ticket, Utility, causes, go, hint_steps, hints, incident,
+    problem_text, python, steps,
 };
 pub use figure::Figure;
 pub use filter::{COMPANIES, Filter, FilterError, Status, no_match};

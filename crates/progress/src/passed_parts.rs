@@ -125,7 +125,8 @@ impl Progress {
     pub(crate) fn drop_orphaned_part_counts(&mut self) {
         if self.counts_subdivisions() {
             let all = self.parts.clone();
-            self.parts.retain(|key, _| all.contains_key(exercise_of(key)));
+            self.parts
+                .retain(|key, _| all.contains_key(exercise_of(key)));
         }
     }
 

@@ -13,9 +13,9 @@ use backlings_base::fs_util::{create_parent, entries, read_cache};
 use jiff::Timestamp;
 use serde::{Deserialize, Serialize};
 
-use crate::passed_parts::PartCounts;
 use crate::files::atomic_write::replace_without_sync;
 use crate::files::disk::RealDisk;
+use crate::passed_parts::PartCounts;
 use crate::snapshots::{META, Meta, Snapshot, SnapshotContents};
 
 const INDEX: &str = "index.json";
@@ -266,7 +266,7 @@ mod tests {
                     passed_tests: usize::from(number == 1),
                     total_tests: 2,
                     passed_parts: 0,
-part_counts: PartCounts::new(),
+                    part_counts: PartCounts::new(),
                     bypassed: BTreeSet::new(),
                 },
             };

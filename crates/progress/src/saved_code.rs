@@ -45,7 +45,9 @@ impl Results {
             {
                 results.done.insert(name.clone(), done.clone());
             } else {
-                results.parts.extend(passed_parts::counts_of(&progress.parts, name));
+                results
+                    .parts
+                    .extend(passed_parts::counts_of(&progress.parts, name));
             }
             if progress.bypassed.contains(name) {
                 results.bypassed.insert(name.clone());
@@ -63,7 +65,7 @@ impl Results {
     pub fn go_beyond(&self, progress: &Progress) -> bool {
         let has_more_parts = |(key, count): (&String, &usize)| {
             let recorded = progress.parts.get(key).unwrap_or(&0);
- progress.awaits_pass(passed_parts::exercise_of(key)) && count > recorded
+            progress.awaits_pass(passed_parts::exercise_of(key)) && count > recorded
         };
         self.done.keys().any(|name| progress.awaits_pass(name))
             || self.parts.iter().any(has_more_parts)

@@ -2,13 +2,14 @@
 
 use backlings_base::paths;
 use backlings_base::text::{self, count};
-use backlings_course::{CourseError, Exercise, Resource, Status};
+use backlings_course::{CourseError, Exercise, Resource, Status, hints};
 use backlings_judge::needs::missing_software;
 use backlings_ui::{Mark, Style, Tone, markdown, output};
+use backlings_workspace::projects::FilesToEdit;
 use backlings_workspace::{Context, feedback, interviews, reading};
 
 use super::language::language_mark;
-use backlings_study::{is_optional, is_skipped, passed_parts, revealed_parts};
+use backlings_study::{is_optional, is_skipped, open_part, passed_parts, revealed_parts};
 
 /// Renders a heading, a row for each detail that isn't a spoiler, and the names of the tests.
 pub fn lines(
@@ -58,7 +59,8 @@ impl Page<'_> {
         if let Some(part) = exercise.parts.get(number - 1)
             && !interviews::unsolved_problems(context).contains(&exercise.name)
             && let statement = reading::problem(context.working_copy(exercise))?
-            && let Some(rules) = exercise.text_of_part(&statement, number)
+            && let files = FilesToEdit::of(context.working_copy(exercise)).describe(number)
+            && let Some(rules) = exercise.text_of_part(&statement, number, files.as_deref())
         {
             let text = format!("## Part {number}: {part}\n\n{rules}");
             self.lines
@@ -191,10 +193,16 @@ impl Page<'_> {
             self.row("uses", &context.course.group(exercise).about);
         }
 
-        let hints_seen = feedback::seen_hints(context.working_copy(exercise), &context.store).len();
+        let open_part = open_part(&context.store, exercise);
+        let offered = hints::offered(&exercise.hints, open_part);
+        let mut seen = feedback::seen_hints(context.working_copy(exercise), &context.store);
+        seen.retain(|index| offered.contains(index));
+
+        let is_for_part = offered.len() < exercise.hints.len();
+        let scope = if is_for_part { " for this part" } else { "" };
         self.row(
             "hints",
-            &format!("{hints_seen} of {} shown", exercise.hints.len()),
+            &format!("{} of {} shown{scope}", seen.len(), offered.len()),
         );
 
         self.row("tests", "");
@@ -217,7 +225,11 @@ impl Page<'_> {
 
             let sign = self.style.sign(Mark::done_if(number <= parts_passed));
             self.lines.push(format!("  {sign} Part {number}: {part}"));
-            self.lines.extend(test_lines(Some(number), "      "));
+
+            // All of a stage's tests would push the open part's rules off the screen.
+            if !exercise.is_stage() || open_part.is_none_or(|open| open == number) {
+                self.lines.extend(test_lines(Some(number), "      "));
+            }
         }
         Ok(())
     }

@@ -8,12 +8,12 @@ use backlings_study::note::{Audience, Note};
 use backlings_study::passed_parts;
 use backlings_study::recap::Recap;
 use backlings_ui::verdict::{self, Viewport};
-use backlings_ui::{Mark, Style, Tone, invocation, note, output};
+use backlings_ui::{Mark, Style, Tone, invocation, markdown, note, output};
 use backlings_workspace::interviews::{self, Mocks};
 use backlings_workspace::projects::ProjectCode;
 use backlings_workspace::{Context, answers, planning};
 
-/// Renders a verdict, followed by what the learner needs to go on.
+/// Renders a verdict. If the exercise hasn't been started, that says how to.
 pub fn lines(
     context: &Context,
     exercise: &Exercise,
@@ -50,9 +50,39 @@ pub fn lines(
             lines.insert(1, invocation::message(&read).into_owned());
         }
     }
+    lines
+}
 
+/// Renders what follows a verdict: how to see a part work if it has passed since the progress was
+/// `before`, and what the learner needs to go on.
+pub fn advice(
+    context: &Context,
+    exercise: &Exercise,
+    verdict: &Verdict,
+    before: &Progress,
+    style: &Style,
+) -> Vec<String> {
+    let mut lines = how_to_try(context, exercise, before, style);
     if let Some(advice) = next_step(context, exercise, verdict) {
         lines.extend(paragraph(&advice));
+    }
+    lines
+}
+
+fn how_to_try(
+    context: &Context,
+    exercise: &Exercise,
+    before: &Progress,
+    style: &Style,
+) -> Vec<String> {
+    let passed = passed_parts(&context.store, exercise);
+    let is_new = before.awaits_pass(&exercise.name) && passed > before.passed_parts_of(exercise);
+
+    let mut lines = Vec::new();
+    if is_new && let Some(how_to_try) = exercise.how_to_try(passed) {
+        let text = format!("Part {passed} passed. {how_to_try}");
+        lines.push(String::new());
+        lines.extend(markdown::lines(&text, output::page(), style));
     }
     lines
 }
@@ -96,6 +126,13 @@ fn how_to_start(exercise: &Exercise) -> String {
 
     match exercise.kind {
         ExerciseKind::Ticket(_) => format!("Read {main}, then investigate in {dir}."),
+        ExerciseKind::Stage(_) if !exercise.parts.is_empty() => {
+            let show = format!("Read part 1 with `backlings show {}`", exercise.name);
+            format!(
+                "{}, then write your code in {dir}.",
+                invocation::message(&show)
+            )
+        }
         ExerciseKind::Stage(_) => format!("Read {main}, then write your code in {dir}."),
         ExerciseKind::Code(_) | ExerciseKind::Files | ExerciseKind::Incident(_) => {
             let task = if exercise.is_repair {

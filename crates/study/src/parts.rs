@@ -24,7 +24,9 @@ pub fn passed_parts(store: &Store, exercise: &Exercise) -> usize {
     if progress.is_done(name) && !progress.in_review(name) {
         return total;
     }
-    progress.passed_parts_of(exercise).min(total.saturating_sub(1))
+    progress
+        .passed_parts_of(exercise)
+        .min(total.saturating_sub(1))
 }
 
 /// Returns the number of the part to work on, unless the exercise has none or is done.

@@ -203,7 +203,7 @@ mod tests {
     fn pass(progress: &mut Progress, step: &Step) {
         match &step.part {
             Some(part) if part.number < part.total => {
-                progress.parts.insert(step.exercise.clone(), part.number);
+                progress.pass_parts_of(course().exercise(&step.exercise).unwrap(), part.number);
             }
             _ => progress.pass(&step.exercise, Timestamp::UNIX_EPOCH, "ab"),
         }

@@ -431,7 +431,7 @@ mod tests {
         };
         let (before, after) = (day.yesterday().unwrap(), day.tomorrow().unwrap());
         assert_eq!(pace(&progress, after), Pace::Behind(amount));
-        progress.parts.insert(part.exercise.clone(), 1);
+        progress.pass_parts_of(course().exercise(&part.exercise).unwrap(), 1);
         assert_eq!(pace(&progress, after), Pace::OnSchedule);
         assert_eq!(pace(&progress, before), Pace::Ahead(amount));
     }

@@ -41,7 +41,7 @@ impl Step {
                 number,
                 total: exercise.parts.len(),
                 title: part.title.clone(),
-divisions: exercise.divisions(),
+                divisions: exercise.divisions(),
             };
             step(Some(step_part), part.minutes.unwrap_or_default())
         });
@@ -60,7 +60,9 @@ divisions: exercise.divisions(),
     }
 
     pub fn is_done(&self, progress: &Progress) -> bool {
-        let passed = self.part.as_ref().map_or(0, |part| current_count(&progress.parts, &self.exercise, &part.divisions));
+        let passed = self.part.as_ref().map_or(0, |part| {
+            current_count(&progress.parts, &self.exercise, &part.divisions)
+        });
         progress.is_done(&self.exercise) || self.is_among(passed)
     }
 

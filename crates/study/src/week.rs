@@ -259,7 +259,7 @@ mod tests {
             for Step { exercise, part, .. } in entries.filter_map(Entry::step) {
                 match part {
                     Some(it) if it.number < it.total => {
-                        progress.parts.insert(exercise.clone(), it.number);
+                        progress.pass_parts_of(course().exercise(exercise).unwrap(), it.number);
                     }
                     _ if number == 2 => progress.set_skipped(exercise, true),
                     _ => progress.pass(exercise, Timestamp::UNIX_EPOCH, "ab"),
@@ -286,7 +286,7 @@ mod tests {
         );
         crate::set_first_project(course(), &mut progress, Some("respd"));
         assert_eq!(place(&progress), (None, "The respd project".into()));
-        progress.parts.insert("respd_protocol".into(), 1);
+        progress.pass_parts_of(course().exercise("respd_protocol").unwrap(), 1);
         assert_eq!(
             first_step(week(&progress).unwrap())
                 .unwrap()

@@ -5,9 +5,10 @@ use std::path::Path;
 use std::process::Command;
 
 use backlings_base::logging::LogError;
+use backlings_study::open_part;
 use backlings_ui::editor::{Editor, EditorError, Host, Location, NoEditor, Running};
 use backlings_ui::prompt;
-use backlings_workspace::projects::ProjectCode;
+use backlings_workspace::projects::{FilesToEdit, ProjectCode};
 use backlings_workspace::setup::AutoOpen;
 use backlings_workspace::{feedback, reading};
 
@@ -122,7 +123,10 @@ impl EffectRunner {
             }
         }
 
-        let file = ProjectCode::new(&self.workspace, course, exercise).file_to_open();
+        let files = FilesToEdit::of(self.working_copy(item));
+        let file = open_part(&self.store, exercise)
+            .and_then(|part| files.to_open(part))
+            .unwrap_or_else(|| ProjectCode::new(&self.workspace, course, exercise).file_to_open());
         Location::start(root.join(file))
     }
 

@@ -8,7 +8,7 @@ use backlings_study::revealed_parts;
 use backlings_ui::diff::stage_caption;
 use backlings_ui::note;
 use backlings_workspace::incidents;
-use backlings_workspace::projects::{self, ProjectCode};
+use backlings_workspace::projects::{self, FilesToEdit, ProjectCode};
 use backlings_workspace::reading::{chapter, problem, record_reading};
 
 use super::effects::EffectRunner;
@@ -77,7 +77,6 @@ impl EffectRunner {
             language: projects::language_of(&self.workspace, exercise),
             in_review: progress.in_review(&exercise.name),
             code_offers: self.code_offers(item),
-            first_file: self.first_file(item),
             ..self.statement(statement)
         }))
     }
@@ -100,11 +99,14 @@ impl EffectRunner {
     fn statement(&self, mut statement: String) -> Details {
         let exercise = self.exercise(self.current);
         let parts = exercise.parts.clone();
+        let files = FilesToEdit::of(self.working_copy(self.current));
         let mut rules: Vec<String> = (1..=parts.len())
-            .map(|number| exercise.text_of_part(&statement, number))
+            .map(|number| {
+                exercise.text_of_part(&statement, number, files.describe(number).as_deref())
+            })
             .map(Option::unwrap_or_default)
             .collect();
-        let first_part = exercise.text_up_to_first_part(&statement);
+        let first_part = exercise.text_up_to_first_part(&statement, files.describe(1).as_deref());
         if !parts.is_empty() && !exercise.is_practical() {
             statement = exercise.with_outline(&statement);
         }
@@ -121,6 +123,10 @@ impl EffectRunner {
         Details {
             statement,
             first_part,
+            first_file: files.to_open(1).or_else(|| self.first_file(self.current)),
+            how_to_try: (1..=parts.len())
+                .map(|number| exercise.how_to_try(number))
+                .collect(),
             parts,
             rules,
             ..Details::default()

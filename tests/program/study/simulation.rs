@@ -249,7 +249,13 @@ impl<'c> Learner<'c> {
 
         let instant = Duration::ZERO;
         let mut entry = Entry::judged(self.now, &exercise.name, verdict, instant, instant, "ab");
-        entry.parts = parts;
+        entry.parts = parts.map(|passed| backlings_progress::original_count(exercise, passed));
         self.store.record(&entry).unwrap();
+
+        if let Some(passed) = parts {
+            self.store
+                .update(|it| it.pass_parts_of(exercise, passed))
+                .unwrap();
+        }
     }
 }

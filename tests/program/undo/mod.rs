@@ -7,4 +7,5 @@ mod missing_snapshots;
 mod model;
 mod projects;
 mod reviews;
+mod subdivided_parts;
 mod watch;

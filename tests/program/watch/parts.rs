@@ -16,9 +16,9 @@ hints = [
     { parts = [1], text = "Look for the newline." },
 ]
 part = [
-    { title = "Reading (rule 1)", minutes = 10, goal = "Read a line.", sections = ["Example"], tests = ["reads"] },
+    { title = "Reading (rule 1)", minutes = 10, goal = "Read a line.", try_it = "Type a line.", sections = ["Example"], tests = ["reads"] },
     { title = "Writing (rule 2)", minutes = 10, goal = "Write a line.", tests = ["writes"] },
-    { title = "Closing (rule 3)", minutes = 10, goal = "Close the file.", tests = ["closes"] },
+    { title = "Closing (rule 3)", minutes = 10, goal = "Close the file.", try_it = "Press Ctrl-D.", tests = ["closes"] },
 ]
 "#;
 const STATEMENT: &str = "//! Lines\n//!\n//! 1. Read it as in the example.\n//! 2. Add a newline.\n\
@@ -69,7 +69,9 @@ fn a_parts_verdict_appears_while_a_later_test_is_blocked() {
     terminal.wait_for_text("1 of 1 test failed");
 
     project.save("lines", &code([true, false, false]));
-    assert_has(&terminal.wait_for_text("Part 1 passed"), "Write a line.");
+    let pass = terminal.wait_for_text("Part 1 passed");
+    assert_has(&pass, "Try it: Type a line.");
+    assert_has(&pass, "Write a line.");
     eventually("the part is recorded", || passed_parts(&project) == 1);
 
     terminal.send("\r");
@@ -86,7 +88,10 @@ fn a_complete_answer_passes_in_one_save() {
     let terminal = watch(&project);
 
     project.save("lines", &code([true; 3]));
-    terminal.wait_for_text("Passed: 3 tests");
+    assert_has(
+        &terminal.wait_for_text("Passed: 3 tests"),
+        "Try it: Press Ctrl-D.",
+    );
     eventually("the pass is recorded", || project.is_done("lines"));
 }
 

@@ -98,7 +98,13 @@ mod tests {
         assert_eq!(error(&[]), None);
         assert_eq!(error(&[vec![2, 4], vec![1, 2, 4]]), None);
         assert!(error(&[vec![3, 4], vec![1, 2, 4]]).is_some());
-        for ends in [vec![], vec![0, 4], vec![2, 2, 4], vec![2, 3], vec![1, 2, 3, 4]] {
+        for ends in [
+            vec![],
+            vec![0, 4],
+            vec![2, 2, 4],
+            vec![2, 3],
+            vec![1, 2, 3, 4],
+        ] {
             assert!(error(&[ends]).is_some());
         }
     }

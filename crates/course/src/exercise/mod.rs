@@ -4,6 +4,7 @@ pub mod causes;
 mod code_version;
 pub(crate) mod container_check;
 mod difficulty;
+mod divisions;
 pub(super) mod expected_failures;
 mod files_version;
 pub mod go;
@@ -17,7 +18,6 @@ pub(super) mod lab;
 mod limits;
 pub(super) mod load;
 mod needs;
-mod divisions;
 mod part_outline;
 mod part_rules;
 mod parts;
@@ -41,11 +41,11 @@ use std::collections::BTreeMap;
 use serde::Deserialize;
 
 pub use difficulty::Difficulty;
+pub use divisions::Divisions;
 pub use hints::Hint;
 pub use kind::{ExerciseKind, ProjectTests, Stage, Ticket};
 pub use limits::ExerciseLimits;
 pub use needs::{Needs, Utility};
-pub use divisions::Divisions;
 pub use parts::{Part, Parts};
 pub use runner::Runner;
 

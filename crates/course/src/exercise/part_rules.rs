@@ -23,12 +23,19 @@ impl Course {
 }
 
 impl Exercise {
-    /// Returns the Markdown that a learner needs for one part: its goal, its rules and its sections.
-    pub fn text_of_part(&self, statement: &str, number: usize) -> Option<String> {
+    /// Returns the Markdown that a learner needs for one part: its goal, the sentence about its `files`,
+    /// its rules and its sections.
+    pub fn text_of_part(
+        &self,
+        statement: &str,
+        number: usize,
+        files: Option<&str>,
+    ) -> Option<String> {
         let part = self.parts.get(number - 1)?;
         let mut text = String::new();
-        if let Some(goal) = &part.goal {
-            text += &format!("{goal}\n\n");
+        let task: Vec<&str> = part.goal.as_deref().into_iter().chain(files).collect();
+        if !task.is_empty() {
+            text += &format!("{}\n\n", task.join(" "));
         }
         if let Some(excerpt) = excerpt(statement, &self.rules_of_part(number)) {
             text += &excerpt.rules;
@@ -45,12 +52,25 @@ impl Exercise {
 
     /// Returns the statement's introduction, followed by the text of the first part, provided that
     /// the part has rules of its own.
-    pub fn text_up_to_first_part(&self, statement: &str) -> Option<String> {
+    pub fn text_up_to_first_part(&self, statement: &str, files: Option<&str>) -> Option<String> {
         let introduction = excerpt(statement, &self.rules_of_part(1))?.introduction;
         Some(format!(
             "{introduction}{}",
-            self.text_of_part(statement, 1)?
+            self.text_of_part(statement, 1, files)?
         ))
+    }
+
+    /// Returns the Markdown that says how to see a part work once it has passed.
+    pub fn how_to_try(&self, number: usize) -> Option<String> {
+        let try_it = self.parts.get(number.checked_sub(1)?)?.try_it.as_ref()?;
+        if self.is_stage() {
+            Some(format!(
+                "Try it with `backlings serve {}` running: {try_it}",
+                self.name
+            ))
+        } else {
+            Some(format!("Try it: {try_it}"))
+        }
     }
 
     /// Says which of the rules and sections that the parts name are missing from the statement.

@@ -108,6 +108,12 @@ impl Parts {
                 errors.push(format!("part {number} needs a `title`"));
             }
 
+            if let Some(try_it) = &part.try_it
+                && try_it.trim().lines().count() != 1
+            {
+                errors.push(format!("`try_it` of part {number} must be one line"));
+            }
+
             // The last part may consist of the earlier stages' tests alone.
             let may_have_no_tests = has_regression_tests && number == self.len();
             if part.tests.is_empty() && !may_have_no_tests {

@@ -4,8 +4,8 @@ use std::collections::BTreeMap;
 
 use serde::Deserialize;
 
-use super::divisions::Divisions;
 use super::causes::{self, Causes};
+use super::divisions::Divisions;
 use super::{
     Difficulty, EquivalentMutant, Exercise, ExerciseKind, ExerciseLimits, Hint, Parts,
     ProjectTests, Runner, Stage, Ticket, Utility, hints, is_error_code,

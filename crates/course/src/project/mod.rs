@@ -12,6 +12,7 @@ pub mod config;
 pub mod export;
 pub mod frameworks;
 pub mod history;
+pub mod part_files;
 pub mod patch;
 mod reference;
 pub mod series;

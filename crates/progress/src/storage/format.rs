@@ -219,7 +219,9 @@ impl Parser {
                 "history_bytes" => self.history_bytes = self.parse_value(&key, value),
                 "history_head" => self.history_head = self.parse_value(&key, value),
                 "parts_history_bytes" => self.parts_history_bytes = self.parse_value(&key, value),
-                "subdivisions_history_bytes" => { self.subdivisions_history_bytes = self.parse_value(&key, value); }
+                "subdivisions_history_bytes" => {
+                    self.subdivisions_history_bytes = self.parse_value(&key, value);
+                }
                 "parts" => self.progress.parts = self.parse_value(&key, value),
                 "plan" => self.progress.plan = self.parse_value(&key, value),
                 "interview_plan" => self.progress.interview_plan = self.parse_value(&key, value),
@@ -327,7 +329,8 @@ impl Parser {
             _ => self.report("`format_version` is missing or invalid"),
         }
 
-        let are_subdivisions_stale = self.progress.counts_subdivisions() && self.subdivisions_history_bytes != self.history_bytes;
+        let are_subdivisions_stale = self.progress.counts_subdivisions()
+            && self.subdivisions_history_bytes != self.history_bytes;
         let mut stored = Stored {
             progress: self.progress,
             history_bytes: self.history_bytes,

@@ -66,7 +66,7 @@ impl Store {
 
         self.transact(|transaction, _| {
             let snapshot = saved_code(name, code, transaction.progress());
-log_snapshot(transaction, snapshot);
+            log_snapshot(transaction, snapshot);
             Ok(path)
         })
     }
@@ -125,7 +125,13 @@ log_snapshot(transaction, snapshot);
     ///
     /// # Errors
     /// Fails if the verdict can't be recorded.
-    pub fn pass_part(&mut self, exercise: &Exercise, number: usize, entry: &Entry<'_>, code: &Code<'_>) -> Result<(), StateError> {
+    pub fn pass_part(
+        &mut self,
+        exercise: &Exercise,
+        number: usize,
+        entry: &Entry<'_>,
+        code: &Code<'_>,
+    ) -> Result<(), StateError> {
         let why = if exercise.former_parts.is_empty() {
             format!("part {number} passed")
         } else {
@@ -161,11 +167,24 @@ log_snapshot(transaction, snapshot);
 
     /// Saves a snapshot of a verdict's code, and returns its name. After the inner error, the verdict
     /// can still be recorded.
-    fn save_judged(&mut self, entry: &Entry<'_>, code: &Code<'_>, why: &str) -> Result<Result<String, StateError>, StateError> {
+    fn save_judged(
+        &mut self,
+        entry: &Entry<'_>,
+        code: &Code<'_>,
+        why: &str,
+    ) -> Result<Result<String, StateError>, StateError> {
         let at = entry.time().unwrap_or_else(Timestamp::now);
 
         let _lock = self.lock()?;
-        let saved = snapshots::save(&*self.disk, &self.paths.dir, code.folder, code.contents, why, at, &entry.hash);
+        let saved = snapshots::save(
+            &*self.disk,
+            &self.paths.dir,
+            code.folder,
+            code.contents,
+            why,
+            at,
+            &entry.hash,
+        );
         Ok(saved.map(|path| self.snapshot_name(&path)))
     }
 

@@ -205,7 +205,7 @@ impl Store {
             history_head: Some(transaction.head.clone()),
             history_checksum: Some(format::checksum(&tail)),
             are_parts_stale: false,
-are_subdivisions_stale: false,
+            are_subdivisions_stale: false,
         };
         let bytes = format::render(&stored)
             .map_err(|error| StateError::io("write", &paths.progress)(io::Error::other(error)))?

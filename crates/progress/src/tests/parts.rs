@@ -68,3 +68,62 @@ fn a_conflict_copy_adds_its_parts_unless_they_were_reset() {
     reset(&mut state_dir.open());
     assert_eq!(passed(&merged()), 0);
 }
+
+/// Passes parts of a subdivision in which each of two original parts has become three.
+fn pass_subdivided(progress: &mut Progress, passed: usize) {
+    progress.parts.insert("long".into(), passed / 3);
+    progress.parts.insert("long/6".into(), passed);
+}
+
+fn passed_subdivided(progress: &Progress, name: &str) -> usize {
+    let divisions = backlings_course::Divisions::new(&[vec![3, 6]], 6);
+    current_count(&progress.parts, name, &divisions)
+}
+
+#[test]
+fn an_earlier_releases_reset_removes_subdivided_parts_that_its_progress_file_keeps() {
+    let state_dir = TestDir::new();
+    let mut store = state_dir.open();
+    store.update(|it| pass_subdivided(it, 5)).unwrap();
+    let bytes_before = state_dir.text("history.jsonl").len();
+    reset(&mut store);
+    fail_after(&mut store, 1, 6);
+
+    // Release 0.15 preserves both keys without knowing them, and writes valid checksums.
+    let file = state_dir.text("progress.toml");
+    let (text, checksums) = file.split_once("# checksums: ").unwrap();
+    let (_, ending) = checksums.split_once(' ').unwrap();
+    let text = text.replace("long = 1\n", "long = 1\n\"long/6\" = 5\n");
+    let text = format!("subdivisions_history_bytes = {bytes_before}\n{text}");
+    let checksum = storage::format::checksum(text.as_bytes());
+    state_dir.write(
+        "progress.toml",
+        format!("{text}# checksums: {checksum} {ending}"),
+    );
+
+    assert_eq!(passed_subdivided(state_dir.open().progress(), "long"), 3);
+}
+
+#[test]
+fn a_reset_on_one_computer_only_loses_to_a_subdivided_part_that_passed_since() {
+    let mut base = Progress::default();
+    pass_subdivided(&mut base, 4);
+    let mut further = base.clone();
+    pass_subdivided(&mut further, 5);
+    let was_reset = Progress::default();
+
+    let merged = |ours, theirs| merge::three_way(&base, ours, theirs, |_, _| merge::Side::Ours);
+    assert_eq!(merged(&was_reset, &further), further);
+    assert_eq!(merged(&further, &was_reset), further);
+    assert_eq!(merged(&base, &was_reset), was_reset);
+}
+
+#[test]
+fn subdivided_parts_follow_a_renamed_exercise() {
+    let mut progress = Progress::default();
+    pass_subdivided(&mut progress, 2);
+    progress.rename("long", "longer");
+
+    assert_eq!(passed_subdivided(&progress, "longer"), 2);
+    assert!(!progress.has_passed_parts("long"));
+}

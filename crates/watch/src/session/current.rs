@@ -45,6 +45,8 @@ pub struct Details {
     pub parts: Parts,
     /// The Markdown of each part's goal and rules, which may be empty.
     pub rules: Vec<String>,
+    /// The Markdown that says how to see each part work.
+    pub how_to_try: Vec<Option<String>>,
     /// The language of the learner's code, which a project may not name.
     pub language: Option<Language>,
     /// The unread chapters that come before the exercise, each with its section's id.
@@ -55,6 +57,6 @@ pub struct Details {
     pub in_review: bool,
     /// The course's code that the learner can get for it.
     pub code_offers: CodeOffers,
-    /// In a project's first stage, the starter's file to edit.
+    /// The file to begin a stage in, if that is known.
     pub first_file: Option<String>,
 }

@@ -81,14 +81,34 @@ impl Session {
         lines
     }
 
-    /// Renders the hints shown so far, oldest first.
+    /// Renders the hints shown so far, oldest first, leaving out those for other parts.
     pub(super) fn hint_lines(&self, width: usize) -> Vec<String> {
+        let offered = self.offered_hints();
+
         let mut lines = Vec::new();
-        for &index in &self.current.hints {
+        for &index in self.current.hints.iter().filter(|it| offered.contains(it)) {
             lines.extend(self.hint(index, width));
             lines.push(String::new());
         }
         lines
+    }
+
+    /// Scrolls the details to the hint that was on screen, if their first page cuts it off.
+    pub(super) fn scroll_to_shown_hint(&mut self) {
+        let page = self.page();
+        if self.is_hint_shown()
+            && let Some(index) = self.latest_hint()
+            && let hint = self.hint(index, self.size.width)
+            && let Some(Overlay::Pager(pager)) = &mut self.overlay
+            && let Some(top) = pager
+                .lines
+                .iter()
+                .position(|line| Some(line) == hint.first())
+            && top + hint.len() > page
+        {
+            pager.top = top;
+            pager.clamp(page);
+        }
     }
 
     fn show_hint(&mut self, index: usize) -> Vec<Effect> {

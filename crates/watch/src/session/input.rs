@@ -300,6 +300,7 @@ impl Session {
             _ => {
                 let title = format!("Details for {}", self.item().name);
                 self.open_pager(Source::Everything, title);
+                self.scroll_to_shown_hint();
             }
         }
     }

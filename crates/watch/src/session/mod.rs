@@ -84,6 +84,8 @@ pub(super) struct Pass {
     pub(super) item: usize,
     /// The rendered verdict, without its warnings.
     pub(super) lines: Vec<String>,
+    /// The Markdown that says how to see its last part work.
+    pub(super) how_to_try: Option<String>,
     /// The exercise's explanation (`after.md`).
     pub(super) after: Afterword,
     /// The compiler's rendered warnings.

@@ -119,6 +119,12 @@ impl Session {
         is_new && self.open_part().is_some() && !self.current.untouched
     }
 
+    /// Returns the Markdown that says how to see a part of the current exercise work.
+    pub(crate) fn how_to_try(&self, number: usize) -> Option<&str> {
+        let index = number.checked_sub(1)?;
+        self.current.details.how_to_try.get(index)?.as_deref()
+    }
+
     pub(crate) fn is_part_pass_shown(&self) -> bool {
         self.passed.is_none() && self.current.passed_part.is_some()
     }

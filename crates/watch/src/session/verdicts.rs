@@ -251,9 +251,15 @@ impl Session {
         let mut verdict = judged.verdict.clone();
         let warnings = std::mem::take(&mut verdict.diagnostics);
 
+        let last_part = self.current.details.parts.len();
+        let how_to_try = self
+            .how_to_try(last_part)
+            .filter(|_| item == self.current.item);
+
         Pass {
             item,
             lines: verdict::lines(&verdict, viewport, &self.style),
+            how_to_try: how_to_try.map(String::from),
             after: Afterword::parse(&judged.after),
             warnings: warnings
                 .into_iter()

@@ -23,6 +23,9 @@ pub(super) fn lines(session: &Session, rows: usize) -> Option<Vec<String>> {
         &format!("{headline} {}", passed_part.title),
         width,
     );
+    if let Some(how_to_try) = session.how_to_try(number) {
+        lines.extend(markdown::lines(how_to_try, width, style));
+    }
     lines.push(String::new());
 
     let next_up = format!(
@@ -36,6 +39,9 @@ pub(super) fn lines(session: &Session, rows: usize) -> Option<Vec<String>> {
     lines.push(String::new());
 
     lines.extend(markdown::lines(rules, width, style));
+    if lines.len() > rows {
+        lines.retain(|line| !line.is_empty());
+    }
     if lines.len() > rows && rows > 1 {
         let more = format!("{} press i to see the rest", style.mark(Mark::Cut));
         lines.truncate(rows - 1);

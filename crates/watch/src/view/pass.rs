@@ -24,7 +24,10 @@ pub(super) fn lines(session: &Session, pass: &Pass, rows: usize) -> Vec<String> 
         .iter()
         .flat_map(|line| text::fold_hanging(line, width))
         .collect();
-    lines.extend(server_commands(session, pass));
+    match &pass.how_to_try {
+        Some(how_to_try) => lines.extend(markdown::lines(how_to_try, width, &session.style)),
+        None => lines.extend(server_commands(session, pass)),
+    }
     let next_up = next_up(session, pass);
 
     // The explanation has a blank line on each side.

@@ -115,7 +115,11 @@ impl Transcript {
             && update(&mut self.rules, rules.clone())
         {
             let part = &details.parts[passed];
-            let text = format!("Part {passed} passed. Next: {part}\n\n{rules}");
+            let how_to_try = match session.how_to_try(passed) {
+                Some(line) => format!("{line}\n\n"),
+                None => String::new(),
+            };
+            let text = format!("Part {passed} passed. {how_to_try}Next: {part}\n\n{rules}");
             return prose(&text, session);
         }
         Vec::new()
@@ -133,6 +137,9 @@ fn pass_lines(session: &Session, pass: &Pass) -> Vec<String> {
     let name = &session.items[pass.item].name;
 
     let mut lines = pass.lines.clone();
+    if let Some(how_to_try) = &pass.how_to_try {
+        lines.extend(prose(how_to_try, session));
+    }
     lines.push(String::new());
     lines.extend(prose(&pass.after.with_answer_command(name), session));
     lines

@@ -128,7 +128,8 @@ fn is_news(exercise: &Exercise, verdict: &Verdict, progress: &Progress) -> bool 
 
 fn passes_new_part(exercise: &Exercise, verdict: &Verdict, progress: &Progress) -> bool {
     let name = &exercise.name;
-    progress.awaits_pass(name) && verdict.passed_parts().unwrap_or(0) > progress.passed_parts_of(exercise)
+    progress.awaits_pass(name)
+        && verdict.passed_parts().unwrap_or(0) > progress.passed_parts_of(exercise)
 }
 
 /// Returns a warning if the verdict was stored, but its code couldn't be kept.
@@ -201,7 +202,9 @@ fn record_failure(
     let passed_parts = verdict.passed_parts();
     entry.parts = passed_parts.map(|passed| original_count(copy.exercise, passed));
 
-    if let Some(number) = passed_parts && passes_new_part(copy.exercise, verdict, store.progress()) {
+    if let Some(number) = passed_parts
+        && passes_new_part(copy.exercise, verdict, store.progress())
+    {
         store.pass_part(copy.exercise, number, &entry, code)?;
     } else {
         store.record(&entry)?;

@@ -21,7 +21,7 @@ pub(super) fn keep_revision(
         passed_tests: verdict.passed.len(),
         total_tests: verdict.expected.len(),
         passed_parts: original_count(copy.exercise, passed_parts),
-part_counts: part_counts(copy.exercise, passed_parts),
+        part_counts: part_counts(copy.exercise, passed_parts),
         bypassed: Results::of(store.progress(), &copy.answered()).bypassed,
     };
 

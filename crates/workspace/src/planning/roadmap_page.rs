@@ -10,7 +10,7 @@ use backlings_course::{Course, Exercise, File};
 use backlings_progress::{Progress, Store, is_conflict_marker};
 use backlings_study::outline::{Content, Entry, State, Unit, outline};
 use backlings_study::unfinished::{Unfinished, unfinished};
-use backlings_study::{Completion, Step, activity};
+use backlings_study::{Completion, Step, StepPart, activity};
 
 use crate::Workspace;
 use crate::files::{self, Contents};
@@ -31,7 +31,19 @@ const STARTED_ITEM: &str = "- Started: ";
 /// What marks the next step of an unfinished exercise.
 const STARTED_STEP: &str = ", **started**";
 
-fn index(course: &Course, progress: &Progress, unfinished: &[Unfinished]) -> String {
+/// The stages whose parts are listed below them.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Expanded {
+    Started,
+    All,
+}
+
+fn index(
+    course: &Course,
+    progress: &Progress,
+    unfinished: &[Unfinished],
+    expanded: Expanded,
+) -> String {
     let mut text = format!(
         "{GENERATED}\n\n# Your roadmap: {}\n\nRun `backlings` to continue where you left off, or \
          `backlings watch NAME` to go to an exercise.\nbacklings checks off each step when it \
@@ -44,12 +56,12 @@ fn index(course: &Course, progress: &Progress, unfinished: &[Unfinished]) -> Str
     }
 
     for unit in outline(course, progress) {
-        text += &unit_section(&unit, unfinished);
+        text += &unit_section(&unit, unfinished, expanded);
     }
     text
 }
 
-fn unit_section(unit: &Unit<'_>, unfinished: &[Unfinished]) -> String {
+fn unit_section(unit: &Unit<'_>, unfinished: &[Unfinished], expanded: Expanded) -> String {
     let Completion { done, total } = unit.completion(None);
     let facts = match (total, unit.minutes()) {
         (0, 0) => "There is nothing for you to do here.".into(),
@@ -70,7 +82,11 @@ fn unit_section(unit: &Unit<'_>, unfinished: &[Unfinished]) -> String {
             let _ = write!(text, "\n### Week {number}\n");
         }
         text.push('\n');
-        text.extend(week.iter().map(|entry| list_item(entry, unfinished)));
+
+        for entries in week.chunk_by(are_in_same_stage) {
+            let items = stage_items(entries, unfinished, expanded);
+            text += &items.unwrap_or_else(|| list_item(&entries[0], unfinished));
+        }
     }
     text
 }
@@ -102,31 +118,88 @@ fn list_item(entry: &Entry<'_>, unfinished: &[Unfinished]) -> String {
             chapter.id
         ),
         Content::Step(exercise, step) => {
-            let mut text = describe_step(exercise, step);
-
-            let number = step.part.as_ref().map(|part| part.number);
-            let is_next_step = |started: &Unfinished| {
-                started.name == exercise.name
-                    && number.is_none_or(|number| number == started.parts_passed + 1)
-            };
-            if entry.state == State::Pending && unfinished.iter().any(is_next_step) {
-                text += STARTED_STEP;
-            }
-            text
+            describe_step(exercise, step.part.as_ref()) + started_mark(entry, step, unfinished)
         }
     };
+    task(&description, entry.state, entry.minutes)
+}
 
-    match entry.state {
-        State::Pending => format!("- [ ] {description}, {} min\n", entry.minutes),
-        State::Done => format!("- [x] {description}, {} min\n", entry.minutes),
+fn are_in_same_stage(one: &Entry<'_>, next: &Entry<'_>) -> bool {
+    match (stage_part(one), stage_part(next)) {
+        (Some((first, _)), Some((second, _))) => first.exercise == second.exercise,
+        _ => false,
+    }
+}
+
+fn stage_part<'e>(entry: &'e Entry<'_>) -> Option<(&'e Step, &'e StepPart)> {
+    match &entry.content {
+        Content::Step(exercise, step) if exercise.is_stage() => Some((step, step.part.as_ref()?)),
+        Content::Step(..) | Content::Chapter(_) => None,
+    }
+}
+
+/// Renders a stage's parts in one week as a single item, with a nested list if the stage is expanded.
+/// Returns `None` for any other entries.
+fn stage_items(
+    entries: &[Entry<'_>],
+    unfinished: &[Unfinished],
+    expanded: Expanded,
+) -> Option<String> {
+    let last_entry = entries.last()?;
+    let stage = last_entry.exercise()?;
+    let (_, first) = stage_part(entries.first()?)?;
+    let (_, last) = stage_part(last_entry)?;
+
+    let parts = if entries.len() == last.total {
+        count(last.total, "part")
+    } else if entries.len() == 1 {
+        format!("part {}", last.number)
+    } else {
+        format!("parts {} to {}", first.number, last.number)
+    };
+    let description = format!("{}, {parts}", describe_step(stage, None));
+    let minutes = entries.iter().map(|entry| entry.minutes).sum();
+    let mut text = task(&description, last_entry.state, minutes);
+
+    let is_started = unfinished.iter().any(|started| started.name == stage.name);
+    if is_started || expanded == Expanded::All {
+        for entry in entries {
+            let (step, part) = stage_part(entry)?;
+            let title = escape_markdown(&part.title);
+            let mark = started_mark(entry, step, unfinished);
+            let description = format!("Part {}: {title}{mark}", part.number);
+            let _ = write!(text, "  {}", task(&description, entry.state, entry.minutes));
+        }
+    }
+    Some(text)
+}
+
+fn started_mark(entry: &Entry<'_>, step: &Step, unfinished: &[Unfinished]) -> &'static str {
+    let number = step.part.as_ref().map(|part| part.number);
+    let is_next_step = |started: &Unfinished| {
+        started.name == step.exercise
+            && number.is_none_or(|number| number == started.parts_passed + 1)
+    };
+
+    if entry.state == State::Pending && unfinished.iter().any(is_next_step) {
+        STARTED_STEP
+    } else {
+        ""
+    }
+}
+
+fn task(description: &str, state: State, minutes: u32) -> String {
+    match state {
+        State::Pending => format!("- [ ] {description}, {minutes} min\n"),
+        State::Done => format!("- [x] {description}, {minutes} min\n"),
         State::Skipped => format!("- [ ] {description}, skipped\n"),
     }
 }
 
 /// Names an exercise and its part, with a link to the file to edit.
-fn describe_step(exercise: &Exercise, step: &Step) -> String {
+fn describe_step(exercise: &Exercise, part: Option<&StepPart>) -> String {
     // A part may be named after its file.
-    let path = match &step.part {
+    let path = match part {
         Some(part) if exercise.files.contains(&part.title) => {
             format!("{}/{}", exercise.dir(), part.title)
         }
@@ -138,7 +211,7 @@ fn describe_step(exercise: &Exercise, step: &Step) -> String {
         let dir = exercise.code_dir();
         let _ = write!(text, " in {}", link(&dir, &dir));
     }
-    if let Some(part) = &step.part {
+    if let Some(part) = part {
         let title = escape_markdown(&part.title);
         let _ = write!(text, ", part {}: {title}", part.number);
     }
@@ -188,11 +261,13 @@ pub fn write_index(
         // In a fixed order, the file doesn't change with every attempt.
         unfinished.sort_by(|one, other| one.name.cmp(&other.name));
 
-        let text = index(course, progress, &unfinished);
+        let text = index(course, progress, &unfinished, Expanded::Started);
+        // Other stages may have been started on the computer that wrote the file.
+        let every_line = || index(course, progress, &unfinished, Expanded::All);
         let is_untouched = |name: &str, current: &Contents| {
             let current_text = current.text();
             files::is_as_generated(workspace, name, current)
-                || current_text.is_some_and(|it| has_only_lines_like(&it, &text))
+                || current_text.is_some_and(|it| has_only_lines_like(&it, &every_line()))
         };
         notes = files::write_generated_over(
             workspace,

@@ -15,7 +15,7 @@ fn halfway() -> (TestSession, Verdict) {
     let steps = verdict.parts.iter().zip(1..).map(|(part, number)| Step {
         exercise: "a".into(),
         part: Some(StepPart {
-divisions: backlings_course::Divisions::default(),
+            divisions: backlings_course::Divisions::default(),
             number,
             total: 2,
             title: part.title.clone(),
