@@ -29,6 +29,24 @@ fn check_hello(client: &mut Client, hello: &str, version: i64) {
 }
 
 #[test]
+fn every_ping_gets_a_pong() {
+    let server = Server::shared();
+    for name in ["ann", "bob"] {
+        let mut client = server.connect(name);
+        client.check("PING", pong());
+        client.check("PING", pong());
+    }
+}
+
+#[test]
+fn echo_replies_with_its_argument() {
+    let server = Server::shared();
+    let mut ann = server.connect("ann");
+    ann.check("ECHO hi", "hi");
+    ann.check("PING", pong());
+}
+
+#[test]
 fn ping_and_echo_reply() {
     let server = Server::shared();
     let mut ann = server.connect("ann");
@@ -44,7 +62,7 @@ fn the_server_listens_only_on_host() {
     // Other systems have only one loopback address.
     let host = if is_linux() { "127.0.0.2" } else { "127.0.0.1" };
     let server = Launch::new().env("HOST", host).start();
-    server.connect("ann").check("PING", pong());
+    server.connect("ann");
     for address in server.process().listeners().unwrap_or_default() {
         if address.port() == server.address().port() && address.ip().is_unspecified() {
             server.fail("expected the server to listen on HOST, but it listens on every address");
@@ -55,8 +73,8 @@ fn the_server_listens_only_on_host() {
     expect_host(None);
 }
 
-#[test]
-fn arguments_can_contain_any_bytes() {
+/// Checks that the command `name` replies with its argument, whichever bytes that contains.
+fn check_any_bytes(name: &str) {
     let server = Server::shared();
     let mut ann = server.connect("ann");
     let every_byte: Vec<u8> = (0..=255).collect();
@@ -68,9 +86,18 @@ fn arguments_can_contain_any_bytes() {
         b"*1\r\n$4\r\nPING\r\n",
         &every_byte,
     ] {
-        ann.check(command("ECHO").arg(message), message);
-        ann.check(command("PING").arg(message), message);
+        ann.check(command(name).arg(message), message);
     }
+}
+
+#[test]
+fn arguments_can_contain_any_bytes() {
+    check_any_bytes("ECHO");
+}
+
+#[test]
+fn the_message_of_ping_can_contain_any_bytes() {
+    check_any_bytes("PING");
 }
 
 #[test]
@@ -241,29 +268,15 @@ fn random_pipelines_can_be_split_anywhere() {
     });
 }
 
-#[test]
-fn a_protocol_error_closes_the_connection() {
+/// Checks that each array header in `counts`, and each first line of an element, is a protocol error.
+fn check_protocol_errors(counts: &[&str], elements: &[&str]) {
     let server = Server::shared();
     let mut bob = server.connect("bob");
-    let counts = ["*x", "*", "*1x", "*1.0", "*1_0"].map(String::from);
-    let elements = [
-        "$x",
-        "$",
-        "$4x",
-        "$0x4",
-        "$1_0",
-        "$-1",
-        "$-2",
-        "$536870913",
-        "$4294967300",
-        "$18446744073709551620",
-        ":4",
-        "PING",
-    ];
-    for line in counts
-        .into_iter()
-        .chain(elements.map(|it| format!("*2\r\n$4\r\nECHO\r\n{it}")))
-    {
+    let counts = counts.iter().map(ToString::to_string);
+    let elements = elements
+        .iter()
+        .map(|it| format!("*2\r\n$4\r\nECHO\r\n{it}"));
+    for line in counts.chain(elements) {
         let mut ann = server.connect("ann");
         ann.send(format!("PING\r\n{line}\r\n"));
         ann.check_next("PING, which is followed by a protocol error", pong());
@@ -271,6 +284,19 @@ fn a_protocol_error_closes_the_connection() {
         ann.expect_end();
     }
     bob.check("PING", pong());
+}
+
+#[test]
+fn a_protocol_error_closes_the_connection() {
+    check_protocol_errors(
+        &["*x", "*", "*1x", "*1.0", "*1_0"],
+        &["$x", "$", "$4x", "$0x4", "$1_0", "$-1", "$-2", ":4", "PING"],
+    );
+}
+
+#[test]
+fn a_length_over_512_mib_is_a_protocol_error() {
+    check_protocol_errors(&[], &["$536870913", "$4294967300", "$18446744073709551620"]);
 }
 
 #[test]

@@ -21,12 +21,9 @@ fn get_returns_what_set_stored() {
     server.connect("bob").check("get name", "Grace");
 }
 
-#[test]
-fn keys_and_values_can_contain_any_bytes() {
-    let server = Server::shared();
-    let mut ann = server.connect("ann");
-    let (every_byte, large): (Vec<u8>, _) = ((0..=255).collect(), b"large\r\n".repeat(300_000));
-    let all = [
+/// Returns byte sequences that break a server that treats them as text.
+fn binary_strings() -> Vec<Vec<u8>> {
+    let short = [
         b"",
         &b" "[..],
         b"a\0b",
@@ -35,14 +32,37 @@ fn keys_and_values_can_contain_any_bytes() {
         b"\xfe",
         b"\r\n",
         b"__proto__",
-        &every_byte,
-        &large,
     ];
-    for bytes in all {
+    let mut all = Vec::from(short.map(Vec::from));
+    all.push((0..=255).collect());
+    all.push(b"large\r\n".repeat(300_000));
+    all
+}
+
+#[test]
+fn keys_and_values_can_contain_any_bytes() {
+    let server = Server::shared();
+    let mut ann = server.connect("ann");
+    let all = binary_strings();
+    for bytes in &all {
         ann.check(command("GET").arg(bytes), Reply::Null);
         ann.check(command("SET").args([bytes, bytes]), ok());
     }
-    ann.check(command("MGET").args(all), all);
+    for bytes in &all {
+        ann.check(command("GET").arg(bytes), &bytes[..]);
+    }
+}
+
+#[test]
+fn del_and_exists_count_keys() {
+    let server = Server::shared();
+    let mut ann = server.connect("ann");
+    ann.check("SET full 1", ok());
+    ann.check(command("SET empty").arg(""), ok());
+    ann.check("EXISTS full nothing empty full", 3);
+    ann.check("DEL full nothing empty full", 2);
+    ann.check("EXISTS full empty", 0);
+    ann.check("GET full", Reply::Null);
 }
 
 #[test]
@@ -82,6 +102,14 @@ fn commands_with_several_keys_handle_repeats() {
         ok(),
     );
     ann.check("DBSIZE", 1501);
+
+    // On the shared server, another test expects these keys to be missing.
+    let all = binary_strings();
+    for bytes in &all {
+        ann.check(command("SET").args([bytes, bytes]), ok());
+    }
+    let values = all.iter().map(|bytes| bytes[..].into()).collect();
+    ann.check(command("MGET").args(&all), Reply::Array(values));
 }
 
 #[test]
@@ -91,16 +119,32 @@ fn null_depends_on_the_version_of_the_connection() {
     ann.call("HELLO 3");
     ann.check("GET v", Reply::Null3);
     bob.check("GET v", Reply::Null);
-    ann.check("SET v 1 XX", Reply::Null3);
-    ann.check(command("SET v").arg("$-1\r\n"), ok());
-    ann.check("SET v 1 NX", Reply::Null3);
-    ann.check("MGET v nothing", ["$-1\r\n".into(), Reply::Null3]);
+
     let replies = ann.pipeline(&["GET nothing", "HELLO 2", "GET nothing"].map(command));
     let nulls = [&replies[0], &replies[2]];
     assert!(
         nulls == [&Reply::Null3, &Reply::Null],
         "HELLO must only affect the replies after it"
     );
+}
+
+#[test]
+fn null_in_an_array_depends_on_the_version() {
+    let server = Server::shared();
+    let mut ann = server.connect("ann");
+    ann.call("HELLO 3");
+    ann.check(command("SET item").arg("$-1\r\n"), ok());
+    ann.check("MGET item nothing", ["$-1\r\n".into(), Reply::Null3]);
+}
+
+#[test]
+fn null_from_set_depends_on_the_version() {
+    let server = Server::shared();
+    let mut ann = server.connect("ann");
+    ann.call("HELLO 3");
+    ann.check("SET w 1 XX", Reply::Null3);
+    ann.check("SET w 1", ok());
+    ann.check("SET w 1 NX", Reply::Null3);
 }
 
 #[test]
@@ -170,35 +214,57 @@ fn only_the_shortest_form_is_an_integer() {
     }
 }
 
-#[test]
-fn a_command_with_bad_arguments_changes_nothing() {
+/// Checks that each command gets an error, and leaves the keys `a` and `b` unchanged.
+#[track_caller]
+fn check_rejected(commands: &[&str]) {
     let server = Server::shared();
     let mut ann = server.connect("ann");
     ann.check("SET a 1", ok());
-    let too_few = [
-        "GET", "SET", "SET a", "MGET", "MSET", "MSET a", "DEL", "EXISTS", "INCR", "DECR",
-        "INCRBY a", "DECRBY a",
-    ];
-    let too_many = [
-        "GET a b",
-        "DBSIZE a",
-        "INCR a 1",
-        "DECR a 1",
-        "INCRBY a 1 1",
-        "DECRBY a 1 1",
-        "MSET a 2 b",
-    ];
-    let options = [
+    for &words in commands {
+        ann.check(words, error("ERR"));
+        ann.check("GET a", "1");
+        ann.check("GET b", Reply::Null);
+    }
+}
+
+#[test]
+fn get_and_set_check_their_arguments() {
+    check_rejected(&["GET", "SET", "SET a", "GET a b"]);
+}
+
+#[test]
+fn del_and_exists_need_a_key() {
+    check_rejected(&["DEL", "EXISTS"]);
+}
+
+#[test]
+fn a_command_with_bad_arguments_changes_nothing() {
+    check_rejected(&["MGET", "MSET", "MSET a", "DBSIZE a", "MSET a 2 b"]);
+}
+
+#[test]
+fn set_with_bad_options_changes_nothing() {
+    check_rejected(&[
         "SET a 2 NOPE",
         "SET a 2 XX NOPE",
         "SET a 2 NX NOPE",
         "SET a 2 NX XX",
         "SET b 2 xx nx",
-    ];
-    for words in [&too_few[..], &too_many, &options].concat() {
-        ann.check(words, error("ERR"));
-        ann.check("MGET a b", [Some("1"), None]);
-    }
+    ]);
+}
+
+#[test]
+fn counters_check_their_arguments() {
+    check_rejected(&[
+        "INCR",
+        "DECR",
+        "INCRBY a",
+        "DECRBY a",
+        "INCR a 1",
+        "DECR a 1",
+        "INCRBY a 1 1",
+        "DECRBY a 1 1",
+    ]);
 }
 
 #[test]
