@@ -43,6 +43,14 @@ fn keyslot_hashes_the_key_or_its_tag() {
     let mut ann = first.connect("ann");
     ann.check("CLUSTER KEYSLOT 123456789", 0x31C3);
     ann.check("cluster keyslot foo", 12182);
+    for words in [
+        "CLUSTER",
+        "CLUSTER NOPE foo",
+        "CLUSTER KEYSLOT",
+        "CLUSTER KEYSLOT a b",
+    ] {
+        ann.check(words, error("ERR"));
+    }
     let keys = [
         "", "Foo", "café", "{foo}", "a{foo}b", "{a}{b}", "{}", "{}{foo}", "a{}b}", "{{foo}}",
         "}{foo}", "a}b{c", "{foo", "foo}", "{a\nb}", "é{é}",
@@ -151,17 +159,7 @@ fn commands_without_keys_and_bad_commands_are_not_redirected() {
         "INCRBY foo",
         "EXPIRE foo",
     ];
-    for words in [
-        &bad[..],
-        &[
-            "CLUSTER",
-            "CLUSTER NOPE foo",
-            "CLUSTER KEYSLOT",
-            "CLUSTER KEYSLOT a b",
-        ],
-    ]
-    .concat()
-    {
+    for words in bad {
         ann.check(words, error("ERR"));
     }
 }

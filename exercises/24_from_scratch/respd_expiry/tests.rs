@@ -14,11 +14,18 @@ fn ttl_reports_missing_keys_and_keys_without_a_ttl() {
     for (name, expected) in [
         ("TTL a", -1),
         ("PTTL a", -1),
-        ("TTL new", -2),
-        ("PTTL new", -2),
+        ("TTL missing", -2),
+        ("PTTL missing", -2),
     ] {
         ann.check(name, expected);
     }
+}
+
+#[test]
+fn expire_and_persist_reply_0_if_they_change_nothing() {
+    let server = Server::shared();
+    let mut ann = server.connect("ann");
+    ann.check("SET a 1", ok());
     for words in [
         "EXPIRE new 10",
         "PEXPIRE new 10000",
@@ -34,23 +41,43 @@ fn ttl_reports_missing_keys_and_keys_without_a_ttl() {
 }
 
 #[test]
+fn set_with_ex_or_px_sets_a_ttl() {
+    let server = Server::shared();
+    let mut ann = server.connect("ann");
+    for (words, milliseconds) in [
+        ("SET a 1 EX 100", 100_000),
+        ("SET a 1 px 200400", 200_400),
+        ("SET a 1 PX 300900 XX", 300_900),
+        ("SET a 1 XX ex 50", 50_000),
+        ("SET a 1 EX 315360000", 315_360_000_000),
+    ] {
+        Expiry::set(&mut ann, words, ok(), milliseconds).check(&mut ann, "a");
+    }
+    ann.check("SET a 1", ok());
+    ann.check("TTL a", -1);
+}
+
+#[test]
 fn four_commands_set_a_ttl() {
     let server = Server::shared();
     let mut ann = server.connect("ann");
     for (words, reply, milliseconds) in [
         ("SET a 1 EX 100", ok(), 100_000),
-        ("SET a 1 px 200400", ok(), 200_400),
-        ("SET a 1 PX 300900 XX", ok(), 300_900),
-        ("SET a 1 XX ex 50", ok(), 50_000),
         ("EXPIRE a 400", 1.into(), 400_000),
         ("PEXPIRE a 30700", 1.into(), 30_700),
         ("EXPIRE a 315360000", 1.into(), 315_360_000_000),
         ("PEXPIRE a 315360000000", 1.into(), 315_360_000_000),
-        ("SET a 1 EX 315360000", ok(), 315_360_000_000),
         ("SET a 1 PX 315360000000", ok(), 315_360_000_000),
     ] {
         Expiry::set(&mut ann, words, reply, milliseconds).check(&mut ann, "a");
     }
+}
+
+#[test]
+fn a_short_ttl_runs_out_and_a_long_one_does_not() {
+    let server = Server::shared();
+    let mut ann = server.connect("ann");
+    ann.check("SET a 1 PX 315360000000", ok());
     Expiry::set(&mut ann, "SET b 1 PX 30", ok(), 30).wait();
     ann.check("MGET a b", [Some("1"), None]);
 }
@@ -119,11 +146,21 @@ fn a_ttl_of_zero_or_less_deletes_the_key() {
     }
 }
 
-#[test]
-fn an_invalid_duration_changes_nothing() {
+/// Checks that each command gets an error, and leaves the value and the TTL of the key `a` unchanged.
+#[track_caller]
+fn check_rejected(commands: &[impl AsRef<str>]) {
     let server = Server::shared();
     let mut ann = server.connect("ann");
     let expiry = Expiry::set(&mut ann, "SET a 1 EX 1000", ok(), 1_000_000);
+    for words in commands {
+        ann.check(words.as_ref(), error("ERR"));
+        ann.check("GET a", "1");
+    }
+    expiry.check(&mut ann, "a");
+}
+
+#[test]
+fn an_invalid_duration_changes_nothing() {
     let options = [
         "EX",
         "NX PX",
@@ -143,7 +180,13 @@ fn an_invalid_duration_changes_nothing() {
         "NX PX 5 XX",
         "EX 5 XX PX 5",
     ];
-    let others = [
+    check_rejected(&options.map(|it| format!("SET a 2 {it}")));
+    check_rejected(&["TTL", "PTTL a b"]);
+}
+
+#[test]
+fn expire_and_persist_check_their_arguments() {
+    check_rejected(&[
         "EXPIRE a",
         "EXPIRE a 1.5",
         "EXPIRE a +5",
@@ -151,20 +194,9 @@ fn an_invalid_duration_changes_nothing() {
         "EXPIRE b x",
         "PEXPIRE b 1.5",
         "PEXPIRE a 5 5",
-        "TTL",
-        "PTTL a b",
         "PERSIST",
         "PERSIST a b",
-    ];
-    for words in options
-        .map(|it| format!("SET a 2 {it}"))
-        .into_iter()
-        .chain(others.map(String::from))
-    {
-        ann.check(words, error("ERR"));
-        ann.check("GET a", "1");
-    }
-    expiry.check(&mut ann, "a");
+    ]);
 }
 
 #[test]

@@ -11,11 +11,8 @@ use socketbed::{Client, Launch, patience, sleep_since};
 use subprocess::poll;
 use testbed::tcp::Proxy;
 
-#[test]
-fn a_replica_receives_writes_and_rejects_its_own() {
-    let mut pair = Pair::start();
-    pair.writer.check("MSET a 1 b 2", ok());
-    pair.reader.check_eventually("MGET a b", ["1", "2"]);
+#[track_caller]
+fn check_read_only(reader: &mut Client) {
     let writes = [
         "SET a 5",
         "set a 5 NX",
@@ -31,8 +28,40 @@ fn a_replica_receives_writes_and_rejects_its_own() {
         "PERSIST a",
     ];
     for words in writes {
-        pair.reader.check(words, error("READONLY"));
+        reader.check(words, error("READONLY"));
     }
+}
+
+#[test]
+fn a_replica_is_read_only_even_without_its_primary() {
+    let primary = Launch::named("the primary");
+    let replica = Launch::named("the replica")
+        .env("REPLICAOF", primary.address())
+        .start();
+    let mut reader = replica.connect("the reader");
+    check_read_only(&mut reader);
+    reader.check("DBSIZE", 0);
+}
+
+#[test]
+fn a_new_replica_receives_a_snapshot() {
+    let primary = Launch::named("the primary").start();
+    primary.connect("the writer").check("MSET a 1 b 2", ok());
+
+    let replica = Launch::named("the replica")
+        .env("REPLICAOF", primary.address())
+        .start();
+    replica
+        .connect("the reader")
+        .check_eventually("MGET a b", ["1", "2"]);
+}
+
+#[test]
+fn a_replica_receives_writes_and_rejects_its_own() {
+    let mut pair = Pair::start();
+    pair.writer.check("MSET a 1 b 2", ok());
+    pair.reader.check_eventually("MGET a b", ["1", "2"]);
+    check_read_only(&mut pair.reader);
     for (words, reply) in [
         ("EXISTS a b", 2),
         ("DBSIZE", 2),
