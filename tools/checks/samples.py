@@ -22,9 +22,9 @@ WORK = ROOT / "target/samples"
 PYTHON_TOOLS = ["mypy==2.5.0", "ruff==0.17.8", "types-gunicorn==27.0.1.20261122"]
 # Go samples may use these packages without importing them.
 GO_PACKAGES = """
-    bytes context crypto/hmac crypto/pbkdf2 crypto/rand crypto/sha256 database/sql encoding/base64
-    encoding/json errors fmt io log/slog net/http os os/signal path/filepath runtime/debug strconv
-    strings sync syscall testing time unicode/utf8
+    bytes cmp context crypto/hmac crypto/rand crypto/sha256 crypto/subtle database/sql
+    encoding/base64 encoding/json errors fmt io log/slog net net/http os os/signal path/filepath
+    runtime/debug strconv strings sync syscall testing time unicode/utf8
 """
 
 
@@ -82,8 +82,11 @@ def create_project(language: str, files: dict[str, str]) -> Path:
 def check_rust(samples: Samples) -> None:
     files = dict(samples.files)
     for path in map(Path, samples.files):
-        if path.parent.name == "src" and path.stem != "main":
-            files["src/main.rs"] += f"mod {path.stem};\n"
+        if path.parts[0] != "src" or path.stem == "main":
+            continue
+        module = path.parent if path.stem == "mod" else path
+        parent = module.with_name("main.rs" if module.parent.name == "src" else "mod.rs")
+        files[parent.as_posix()] += f"mod {module.stem};\n"
     project = create_project("rust", files)
     for arguments in re.findall(r"`cargo add ([a-z][^`]*)`", samples.text):
         run(project, "cargo", "add", "--quiet", *arguments.split())
@@ -119,7 +122,9 @@ def check_go(samples: Samples) -> None:
     files = {name: with_go_imports(code) for name, code in samples.files.items()}
     project = create_project("go", files)
     tools = subprocess.check_output([ROOT / "tools/setup/go.sh"], text=True)
-    run(project, Path(tools.strip()) / "go", "vet", "-mod=mod", "./...")
+    go = Path(tools.strip()) / "go"
+    run(project, go, "get", *re.findall(r"`go get (\S+@v[\d.]+)`", samples.text))
+    run(project, go, "vet", "-mod=mod", "./...")
 
 
 def main() -> None:
