@@ -57,6 +57,86 @@ fn copy_directory(from: &Path, to: &Path) {
     }
 }
 
+/// Returns the contents of all files in `path`, except for the index of SQLite's write-ahead log,
+/// which even a read can change.
+fn contents(path: &Path) -> Vec<u8> {
+    match fs::read_dir(path) {
+        Ok(entries) => entries
+            .flatten()
+            .flat_map(|it| contents(&it.path()))
+            .collect(),
+        Err(_) if !path.is_file() || path.to_string_lossy().ends_with("-shm") => Vec::new(),
+        Err(_) => fs::read(path).unwrap_or_default(),
+    }
+}
+
+/// Returns bytes that change with every commit.
+fn stored(service: &Service) -> Vec<u8> {
+    match service.database() {
+        Some(database) => postgres::rows(&database).into(),
+        None => contents(&service.data_dir()),
+    }
+}
+
+fn has_table(service: &Service) -> bool {
+    if let Some(database) = service.database() {
+        return !database.tables().is_empty();
+    }
+
+    // SQLite stores each table's definition as text, in UTF-8 or UTF-16.
+    let mut bytes = contents(&service.data_dir());
+    bytes.retain(|&byte| byte != 0);
+    String::from_utf8_lossy(&bytes).contains("CREATE TABLE")
+}
+
+#[test]
+fn the_first_start_sets_up_the_database() {
+    if Database::is_provided() {
+        return postgres::the_first_start_creates_the_tables();
+    }
+    let parent = TempDir::create();
+    let directory = parent.path().join("new").join("conduit data");
+    let service = Launch::new().env("DATA_DIR", &directory).start();
+    register(&service, "ada");
+    if fs::read_dir(&directory).map_or(0, Iterator::count) == 0 {
+        service.fail("expected the service to create DATA_DIR and a database in it, but it didn't");
+    }
+    if !has_sqlite_file(&directory) {
+        service.fail("after a registration: expected a SQLite database in DATA_DIR, but no file has SQLite's header. A new database file stays empty until its first write, such as `PRAGMA journal_mode = WAL`");
+    }
+}
+
+#[test]
+fn the_database_has_a_table() {
+    let service = Service::shared();
+    register(&service, "ada");
+
+    // One reading can miss a page that is just moving from the write-ahead log to the main file.
+    if !(0..2).any(|_| has_table(&service)) {
+        service.fail("after a registration: expected a table in the database, but there is none");
+    }
+}
+
+#[test]
+fn a_registration_and_an_update_are_written_to_the_database() {
+    let service = Service::shared();
+    let before = stored(&service);
+    let ada = register(&service, "ada");
+    let registered = stored(&service);
+    if registered == before {
+        service.fail(
+            "after a registration: expected a committed write, but the database is unchanged",
+        );
+    }
+
+    user_update(&service, &ada, json!({"bio": "Hello"}))
+        .send()
+        .expect_status(200);
+    if stored(&service) == registered {
+        service.fail("after an update: expected a committed write, but the database is unchanged");
+    }
+}
+
 #[test]
 fn users_keep_their_logins_names_and_tokens_across_restarts() {
     let service = Service::start();
@@ -182,7 +262,9 @@ fn a_copy_of_the_data_has_the_same_users_and_an_empty_one_has_none() {
         return postgres::the_database_holds_everything();
     }
     let (copy, empty) = (TempDir::create(), TempDir::create());
-    let service = Service::start();
+    let parent = TempDir::create();
+    let first = parent.path().join("new").join("conduit data");
+    let service = Launch::new().env("DATA_DIR", &first).start();
     let ada = register(&service, "ada");
     service.signal(Signal::Kill);
     copy_directory(&service.data_dir(), copy.path());
@@ -196,31 +278,8 @@ fn a_copy_of_the_data_has_the_same_users_and_an_empty_one_has_none() {
 
     service.restart_with(Launch::new().env("DATA_DIR", empty.path()));
     expect_unknown(&service, &ada, "on an empty DATA_DIR");
-    service.restart_with(Launch::new());
+    service.restart_with(Launch::new().env("DATA_DIR", &first));
     expect_login(&service, &ada, "back on the first DATA_DIR");
-}
-
-#[test]
-fn the_first_start_sets_up_the_database() {
-    if Database::is_provided() {
-        return postgres::the_first_start_creates_the_tables();
-    }
-    let parent = TempDir::create();
-    let directory = parent.path().join("new").join("conduit data");
-    let service = Launch::new().env("DATA_DIR", &directory).start();
-    let ada = register(&service, "ada");
-    if fs::read_dir(&directory).map_or(0, Iterator::count) == 0 {
-        service.fail("expected the service to create DATA_DIR and a database in it, but it didn't");
-    }
-    if !has_sqlite_file(&directory) {
-        service.fail("after a registration: expected a SQLite database in DATA_DIR, but it only has other files");
-    }
-    service.restart();
-    expect_login(
-        &service,
-        &ada,
-        "after a restart on a DATA_DIR that the service created",
-    );
 }
 
 #[test]
@@ -313,6 +372,14 @@ fn an_unusable_database_location_is_a_configuration_error() {
 /// What the tests of `DATA_DIR` check instead, once a later stage has moved the data to PostgreSQL.
 mod postgres {
     use super::*;
+
+    pub fn rows(database: &Database) -> String {
+        let mut sql = String::new();
+        for table in database.tables() {
+            sql += &format!("SELECT * FROM {table};");
+        }
+        database.query(&sql).concat().join("\n")
+    }
 
     pub fn the_database_holds_everything() {
         let empty = TempDir::create();

@@ -1,6 +1,6 @@
 use blackbox::{Request, Response, Service, Value, json};
 use conduit_api::{
-    Authenticate, ExpectError, current_user, email_of, login, register, register_with,
+    Authenticate, ExpectError, User, current_user, email_of, login, register, register_with,
     registration, unique_user, user_fields, user_update, with, without,
 };
 
@@ -110,56 +110,25 @@ fn login_returns_the_user_and_a_token() {
     }
 }
 
-#[test]
-fn every_token_stays_valid_after_many_logins() {
-    let service = Service::shared();
-    let ada = register(&service, "ada");
-    let expected = account(&ada.username);
-    let log_in = |_| expect_user(login(&service, &ada.email, &ada.password), &expected);
-    let responses: Vec<_> = (0..21).map(log_in).collect();
-    let update = user_update(
-        &service,
-        &ada,
-        json!({"password": "new password", "bio": "Hello"}),
-    );
-    let expected = with(expected, "bio", "Hello");
-    expect_user(
-        update.about("with a token from before many logins"),
-        &expected,
-    );
-    for response in responses {
-        expect_working_token(
-            &service,
-            &response,
-            &expected,
-            "an earlier login, after a change of password and bio",
-        );
+/// Checks that the user can log in with `password`, but not with a trimmed or similar one.
+#[track_caller]
+fn expect_exact_password(service: &Service, user: &User, password: &str) {
+    let attempt = |text: &str| {
+        login(service, &user.email, text)
+            .about(&format!("with {text:?} when the password is {password:?}"))
+    };
+    expect_user(attempt(password), &account(&user.username));
+    for wrong in [password.trim(), &password.replace('ö', "ü")] {
+        attempt(wrong).send().expect_error(401, "credentials");
     }
 }
 
 #[test]
 fn a_password_is_kept_exactly_as_it_was_sent() {
     let service = Service::shared();
-    let (first, second) = (" Pässwört 🔑 ", " Änother öne ");
-    let ada = register_with(
-        &service,
-        with(unique_user(&service, "ada"), "password", first),
-    );
-    let expect_exact = |password: &str| {
-        let attempt = |text: &str| {
-            login(&service, &ada.email, text)
-                .about(&format!("with {text:?} when the password is {password:?}"))
-        };
-        expect_user(attempt(password), &account(&ada.username));
-        for wrong in [password.trim(), &password.replace('ö', "ü")] {
-            attempt(wrong).send().expect_error(401, "credentials");
-        }
-    };
-    expect_exact(first);
-    user_update(&service, &ada, json!({"password": second}))
-        .send()
-        .expect_status(200);
-    expect_exact(second);
+    let fields = with(unique_user(&service, "ada"), "password", " Pässwört 🔑 ");
+    let ada = register_with(&service, fields);
+    expect_exact_password(&service, &ada, &ada.password);
 }
 
 #[test]
@@ -229,52 +198,79 @@ fn a_malformed_login_is_422() {
         .expect_error(422, "body");
 }
 
+/// Checks that the request is rejected with anything but the user's token in the right form.
+#[track_caller]
+fn expect_token_required(request: &Request<'_>, user: &User) {
+    request
+        .clone()
+        .about("without a token")
+        .send()
+        .expect_error(401, "token");
+    for (header, about) in [
+        ("Token 0123456789abcdef", "with a made-up token"),
+        ("Token", "with an empty token"),
+        (
+            &format!("Token {}", &user.token[..user.token.len() / 2]),
+            "with half of a token",
+        ),
+        (
+            &format!("Token {}", user.email),
+            "with an email as the token",
+        ),
+        (&user.token, "with a token but no scheme"),
+        (&format!("Basic {}", user.token), "with the scheme Basic"),
+        (&format!("Bearer {}", user.token), "with the scheme Bearer"),
+        (
+            &format!("Token{}", user.token),
+            "with no space after the scheme",
+        ),
+        (&format!("Tokens {}", user.token), "with the scheme Tokens"),
+        (
+            &format!("Token {} x", user.token),
+            "with a word after the token",
+        ),
+        (
+            &format!("Token {}xxxx", user.token),
+            "with characters added to the token",
+        ),
+        ("Token ünknöwn-0123456789", "with a token that isn't ASCII"),
+    ] {
+        let request = request.clone().header("Authorization", header);
+        request.about(about).send().expect_error(401, "token");
+    }
+}
+
 #[test]
 fn a_missing_or_invalid_token_is_401() {
+    let service = Service::shared();
+    let ada = register(&service, "ada");
+    expect_token_required(&service.get("/api/user"), &ada);
+}
+
+#[test]
+fn an_update_sets_the_bio_or_the_image() {
+    let service = Service::shared();
+    let ada = register(&service, "ada");
+    let mut expected = account(&ada.username);
+    for (field, value) in [
+        ("bio", "Hello"),
+        ("image", "https://example.com/ada.png"),
+        ("bio", "  "),
+    ] {
+        expected[field] = value.into();
+        let update = user_update(&service, &ada, json!({field: value}));
+        expect_user(update.about(&format!("with a new {field}")), &expected);
+    }
+}
+
+#[test]
+fn an_update_without_a_valid_token_is_401() {
     let service = Service::shared();
     let ada = register(&service, "ada");
     let update = service
         .put("/api/user")
         .json(json!({"user": {"bio": "Hello"}}));
-    for request in [service.get("/api/user"), update] {
-        request
-            .clone()
-            .about("without a token")
-            .send()
-            .expect_error(401, "token");
-        for (header, about) in [
-            ("Token 0123456789abcdef", "with a made-up token"),
-            ("Token", "with an empty token"),
-            (
-                &format!("Token {}", &ada.token[..ada.token.len() / 2]),
-                "with half of a token",
-            ),
-            (
-                &format!("Token {}", ada.email),
-                "with an email as the token",
-            ),
-            (&ada.token, "with a token but no scheme"),
-            (&format!("Basic {}", ada.token), "with the scheme Basic"),
-            (&format!("Bearer {}", ada.token), "with the scheme Bearer"),
-            (
-                &format!("Token{}", ada.token),
-                "with no space after the scheme",
-            ),
-            (&format!("Tokens {}", ada.token), "with the scheme Tokens"),
-            (
-                &format!("Token {} x", ada.token),
-                "with a word after the token",
-            ),
-            (
-                &format!("Token {}xxxx", ada.token),
-                "with characters added to the token",
-            ),
-            ("Token ünknöwn-0123456789", "with a token that isn't ASCII"),
-        ] {
-            let request = request.clone().header("Authorization", header);
-            request.about(about).send().expect_error(401, "token");
-        }
-    }
+    expect_token_required(&update, &ada);
     let malformed = service.put("/api/user").body("application/json", "hello");
     malformed
         .about("with neither a token nor JSON")
@@ -359,6 +355,22 @@ fn null_or_an_empty_string_resets_bio_and_image() {
 }
 
 #[test]
+fn a_bio_or_image_of_another_type_is_422() {
+    let service = Service::shared();
+    let ada = register(&service, "ada");
+    let valid = json!({"bio": "Hello", "image": "new.png"});
+    for (field, value) in [("bio", json!(7)), ("image", json!(false))] {
+        let about = format!("with {value} as the {field}");
+        let update = user_update(&service, &ada, with(valid.clone(), field, value));
+        update.about(&about).send().expect_error(422, field);
+    }
+    expect_user(
+        current_user(&service, &ada).about("after rejected updates"),
+        &account(&ada.username),
+    );
+}
+
+#[test]
 fn new_credentials_replace_the_old_ones() {
     let service = Service::shared();
     let ada = register(&service, "ada");
@@ -380,6 +392,44 @@ fn new_credentials_replace_the_old_ones() {
     );
     let old = login(&service, &ada.email, "new password").about("with the old email");
     old.send().expect_error(401, "credentials");
+}
+
+#[test]
+fn every_token_stays_valid_after_many_logins() {
+    let service = Service::shared();
+    let ada = register(&service, "ada");
+    let expected = account(&ada.username);
+    let log_in = |_| expect_user(login(&service, &ada.email, &ada.password), &expected);
+    let responses: Vec<_> = (0..21).map(log_in).collect();
+    let update = user_update(
+        &service,
+        &ada,
+        json!({"password": "new password", "bio": "Hello"}),
+    );
+    let expected = with(expected, "bio", "Hello");
+    expect_user(
+        update.about("with a token from before many logins"),
+        &expected,
+    );
+    for response in responses {
+        expect_working_token(
+            &service,
+            &response,
+            &expected,
+            "an earlier login, after a change of password and bio",
+        );
+    }
+}
+
+#[test]
+fn a_new_password_is_kept_exactly_as_it_was_sent() {
+    let service = Service::shared();
+    let ada = register(&service, "ada");
+    let password = " Änother öne ";
+    user_update(&service, &ada, json!({"password": password}))
+        .send()
+        .expect_status(200);
+    expect_exact_password(&service, &ada, password);
 }
 
 #[test]

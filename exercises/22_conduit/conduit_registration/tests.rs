@@ -56,15 +56,21 @@ fn a_body_may_arrive_in_several_parts() {
 }
 
 #[test]
-fn no_response_contains_the_password() {
+fn the_new_user_has_no_password_field() {
     let service = Service::shared();
-    let ada = user(&service, "ada", "ada@example.com");
-    let created = expect_created(&service, ada.clone(), "with a valid user");
+    let created = expect_created(&service, unique_user(&service, "ada"), "with a valid user");
     let has_field = created.at("/user").get("password").is_some();
     created.expect(
         !has_field,
         "expected no user.password, but the response has one",
     );
+}
+
+#[test]
+fn no_response_contains_the_password() {
+    let service = Service::shared();
+    let ada = user(&service, "ada", "ada@example.com");
+    let created = expect_created(&service, ada.clone(), "with a valid user");
     let taken = registration(&service, ada.clone())
         .about("for the second time")
         .send();
@@ -156,6 +162,15 @@ fn each_field_must_be_a_string_that_is_not_blank() {
             );
         }
     }
+}
+
+#[test]
+fn all_missing_fields_are_reported_at_once() {
+    let service = Service::shared();
+    registration(&service, json!({}))
+        .about("with an empty user object")
+        .send()
+        .expect_errors(422, &["username", "email", "password"]);
 }
 
 #[test]
@@ -302,8 +317,6 @@ fn all_invalid_fields_are_reported_at_once() {
         .send()
         .expect_errors(422, &["email", "password"]);
     let all = ["username", "email", "password"];
-    let empty = registration(&service, json!({})).about("with an empty user object");
-    empty.send().expect_errors(422, &all);
     let mixed = registration(&service, json!({"username": 7, "email": "ada"}));
     mixed
         .about("with three different problems")
