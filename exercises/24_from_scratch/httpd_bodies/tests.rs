@@ -19,6 +19,10 @@ fn header_names_are_case_insensitive() {
     check_tag(&["x-tag: red"], "red");
     check_tag(&["X-TAG: Red"], "Red");
     check(get("/headers/HOST?a=1"), &Expect::ok("a"));
+}
+
+#[test]
+fn content_length_and_host_are_case_insensitive() {
     let request = "POST /echo HTTP/1.1\r\ncontent-LENGTH:\t2 \r\nhOST: a\r\n\r\nhi";
     check(request, &Expect::ok("hi"));
 }
@@ -101,11 +105,16 @@ fn a_request_needs_exactly_one_host_header() {
 }
 
 #[test]
-fn the_new_paths_each_allow_one_method() {
+fn the_echo_paths_each_allow_one_method() {
     for start in ["GET /echo", "PUT /echo", "DELETE /echo?a"] {
         check(head(start, &[]), &Expect::status(405).allows("POST"));
     }
-    for start in ["POST /headers/host", "PUT /headers/host", "POST /echo/"] {
+    check(head("POST /echo/", &[]), &Expect::status(405).allows("GET"));
+}
+
+#[test]
+fn the_headers_path_only_allows_get() {
+    for start in ["POST /headers/host", "PUT /headers/host"] {
         check(head(start, &[]), &Expect::status(405).allows("GET"));
     }
 }
@@ -188,23 +197,36 @@ fn chunk_extensions_and_trailers_are_discarded() {
 fn large_bodies_arrive_in_full() {
     let body = binary(8 * MIB);
     check(post(&[], &body), &Expect::ok(&body));
+}
+
+#[test]
+fn large_chunked_bodies_arrive_in_full() {
+    let body = binary(8 * MIB);
     for (length, size) in [(2 * MIB, MIB + 1), (20_000, 7)] {
         let body = &body[..length];
         check(post_chunked(chunked(body, size)), &Expect::ok(body));
     }
 }
 
+#[track_caller]
+fn check_every_split(request: &[u8], body: &str) {
+    let server = Server::shared();
+    for offset in 30..request.len() {
+        let mut client = server.connect("the client");
+        client.send_fragments([&request[..offset], &request[offset..]]);
+        client.expect_response(&Expect::ok(body));
+    }
+}
+
 #[test]
 fn a_body_may_be_split_at_any_byte() {
-    let server = Server::shared();
+    check_every_split(&post(&[], "é\r\n"), "é\r\n");
+}
+
+#[test]
+fn a_chunked_body_may_be_split_at_any_byte() {
     let encoded = "3;a\r\né\r\r\n1\r\n\n\r\n0\r\nA: 1\r\nB: 2\r\n\r\n";
-    for request in [post(&[], "é\r\n"), post_chunked(encoded)] {
-        for offset in 30..request.len() {
-            let mut client = server.connect("the client");
-            client.send_fragments([&request[..offset], &request[offset..]]);
-            client.expect_response(&Expect::ok("é\r\n"));
-        }
-    }
+    check_every_split(&post_chunked(encoded), "é\r\n");
 }
 
 #[test]
@@ -212,6 +234,10 @@ fn an_unfinished_body_is_not_echoed() {
     for body in ["", "four"] {
         check_unfinished(head("POST /echo", &["Content-Length: 5"]) + body);
     }
+}
+
+#[test]
+fn an_unfinished_chunked_body_is_not_echoed() {
     let encoded = "2\r\nhi\r\n0\r\nA: 1\r\nB: 2\r\n\r\n";
     for end in 0..encoded.len() {
         check_unfinished(post_chunked(&encoded[..end]));

@@ -15,10 +15,10 @@ fn check_files(files: &[(&str, &str)]) {
     }
 }
 
-/// Checks that each target gets 404, whatever the method and the conditions.
+/// Checks that each target gets 404, whatever the method.
 #[track_caller]
-fn check_not_found(targets: &[&str]) {
-    for target in targets {
+fn check_not_found(targets: &[impl AsRef<str>]) {
+    for target in targets.iter().map(AsRef::as_ref) {
         let expect = Expect::status(404)
             .not_last()
             .about(&format!("for {target:.40}"));
@@ -28,8 +28,6 @@ fn check_not_found(targets: &[&str]) {
             head(&format!("DELETE {target}"), &[]),
             &expect,
         );
-        let request = if_none_match(&format!("HEAD {target}"), "*");
-        check_on(&Site::shared(), request, &expect.for_head());
     }
 }
 
@@ -108,8 +106,7 @@ fn no_files_are_served_without_a_document_root() {
     check(get("/backlings.toml"), &Expect::status(404));
 }
 
-#[test]
-fn anything_but_a_regular_file_is_404() {
+fn targets_without_a_file() -> Vec<String> {
     let too_long = format!("/{}", "a".repeat(300));
     let missing = [
         "/missing.txt",
@@ -123,7 +120,13 @@ fn anything_but_a_regular_file_is_404() {
     ];
     let not_files = ["/docs", "/docs/guide/", "/odd/", "/pipe.txt"];
     let impossible = ["/hello.txt%00", "/hello.txt%00.png", "/%FF.txt", &too_long];
-    check_not_found(&[&missing[..], &not_files, &impossible].concat());
+    let targets = [&missing[..], &not_files, &impossible].concat();
+    targets.into_iter().map(String::from).collect()
+}
+
+#[test]
+fn anything_but_a_regular_file_is_404() {
+    check_not_found(&targets_without_a_file());
 }
 
 #[test]
@@ -136,23 +139,24 @@ fn a_file_only_allows_get_and_head() {
     }
 }
 
+const DOT_SEGMENTS: &[&str] = &[
+    "/../secret.txt",
+    "/../",
+    "/docs/../../secret.txt",
+    "/.//../secret.txt",
+    "/....//secret.txt",
+    "/%2e%2e/secret.txt",
+    "/.%2E%2fsecret.txt",
+    "/%252e%252e/secret.txt",
+    "/../site-private/secret.txt",
+    "/%2E%2E%2Fsite-private/",
+    // Without the `..`, this would name a file.
+    "/../hello.txt",
+];
+
 #[test]
 fn dot_segments_cannot_leave_the_root() {
-    let targets = [
-        "/../secret.txt",
-        "/../",
-        "/docs/../../secret.txt",
-        "/.//../secret.txt",
-        "/....//secret.txt",
-        "/%2e%2e/secret.txt",
-        "/.%2E%2fsecret.txt",
-        "/%252e%252e/secret.txt",
-        "/../site-private/secret.txt",
-        "/%2E%2E%2Fsite-private/",
-        // Without the `..`, this would name a file.
-        "/../hello.txt",
-    ];
-    check_not_found(&targets);
+    check_not_found(DOT_SEGMENTS);
 }
 
 #[test]
@@ -172,11 +176,14 @@ fn an_absolute_path_cannot_leave_the_root() {
     }
 }
 
+const LINKS_TO_PRIVATE_FILES: &[&str] = &["/leak.txt", "/indirect.txt", "/trap/"];
+const LINKS_TO_PRIVATE_DIRECTORIES: &[&str] =
+    &["/parent/secret.txt", "/parent/", "/private/secret.txt"];
+
 #[test]
 fn symbolic_links_cannot_leave_the_root() {
-    let to_files = ["/leak.txt", "/indirect.txt", "/trap/"];
-    let to_directories = ["/parent/secret.txt", "/parent/", "/private/secret.txt"];
-    check_not_found(&[to_files, to_directories].concat());
+    check_not_found(LINKS_TO_PRIVATE_FILES);
+    check_not_found(LINKS_TO_PRIVATE_DIRECTORIES);
 }
 
 #[test]
@@ -286,6 +293,26 @@ fn any_other_tag_gets_the_file() {
     let longer = format!("\"x{0}\", \"{0}x\"", tag.trim_matches('"'));
     for tags in ["\"other\"", "W/\"other\"", "\"*\"", "\"\"", &longer] {
         check_on(&site, if_none_match("GET /hello.txt", tags), &expect);
+    }
+}
+
+#[test]
+fn a_404_stays_a_404_with_head_and_if_none_match() {
+    let private = [
+        DOT_SEGMENTS,
+        LINKS_TO_PRIVATE_FILES,
+        LINKS_TO_PRIVATE_DIRECTORIES,
+    ]
+    .concat();
+    let missing = targets_without_a_file();
+
+    for target in missing.iter().map(String::as_str).chain(private) {
+        let request = if_none_match(&format!("HEAD {target}"), "*");
+        let expect = Expect::status(404)
+            .not_last()
+            .for_head()
+            .about(&format!("for {target:.40}"));
+        check_on(&Site::shared(), request, &expect);
     }
 }
 

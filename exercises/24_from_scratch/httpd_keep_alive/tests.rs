@@ -24,16 +24,22 @@ fn check_sequence(exchanges: &[(Vec<u8>, Expect)]) {
     client.finish();
 }
 
-/// Checks that `request` gets the last response, whether or not it's the first request.
+/// Checks that each request gets the last response, whether or not it's the first on its connection.
 #[track_caller]
-fn check_last(request: &str, expect: Expect) {
-    let expect = expect.last();
-    check(request, &expect);
+fn check_last(exchanges: Vec<(String, Expect)>) {
     let server = Server::shared();
-    let mut client = server.connect("the client");
-    client.send(get("/echo/first") + request + &get("/echo/ignored"));
-    client.expect_response(&Expect::ok("first").not_last());
-    client.expect_response(&expect);
+    for (request, expect) in exchanges {
+        let expect = expect.last();
+        let mut client = server.connect("the client");
+        client.send(&request);
+        client.expect_response(&expect);
+        drop(client);
+
+        let mut client = server.connect("the client");
+        client.send(get("/echo/first") + &request + &get("/echo/ignored"));
+        client.expect_response(&Expect::ok("first").not_last());
+        client.expect_response(&expect);
+    }
 }
 
 fn echo(text: &str) -> (Vec<u8>, Expect) {
@@ -148,8 +154,8 @@ fn a_response_does_not_wait_for_the_next_request() {
     }
 }
 
-#[test]
-fn connection_close_ends_the_connection() {
+fn connection_close_requests() -> Vec<(String, Expect)> {
+    let mut exchanges = Vec::new();
     for headers in [
         &["Connection: close"][..],
         &["connection: CLOSE"],
@@ -159,16 +165,17 @@ fn connection_close_ends_the_connection() {
         &["Connection: keep-alive, Close , TE"],
         &["Connection: TE", "Connection: close", "Connection: Upgrade"],
     ] {
-        check_last(&head("GET /echo/a", headers), Expect::ok("a"));
+        exchanges.push((head("GET /echo/a", headers), Expect::ok("a")));
     }
-    check_last(
-        &head("GET /nowhere", &["Connection: close"]),
-        Expect::status(404),
-    );
-    check_last(
-        &head("GET /echo", &["Connection: close"]),
-        Expect::status(405),
-    );
+    for (start, status) in [("GET /nowhere", 404), ("GET /echo", 405)] {
+        exchanges.push((head(start, &["Connection: close"]), Expect::status(status)));
+    }
+    exchanges
+}
+
+#[test]
+fn connection_close_ends_the_connection() {
+    check_last(connection_close_requests());
 }
 
 #[test]
@@ -182,22 +189,49 @@ fn other_connection_options_keep_it_open() {
     }
 }
 
+fn http_1_0_requests() -> Vec<(String, Expect)> {
+    vec![
+        ("GET /echo/a HTTP/1.0\r\n\r\n".into(), Expect::ok("a")),
+        (
+            "GET /nowhere HTTP/1.0\r\nConnection: TE\r\n\r\n".into(),
+            Expect::status(404),
+        ),
+    ]
+}
+
 #[test]
 fn http_1_0_ends_the_connection() {
-    check_last("GET /echo/a HTTP/1.0\r\n\r\n", Expect::ok("a"));
-    check_last(
-        "GET /nowhere HTTP/1.0\r\nConnection: TE\r\n\r\n",
-        Expect::status(404),
-    );
+    check_last(http_1_0_requests());
+}
+
+fn invalid_requests() -> Vec<(String, Expect)> {
+    vec![
+        ("nonsense\r\n\r\n".into(), Expect::status(400)),
+        ("GET / HTTP/1.1\r\n\r\n".into(), Expect::status(400)),
+        (head("GET /", &["No colon"]), Expect::status(400)),
+        (get("/echo/%zz"), Expect::status(400)),
+        (
+            "GET / HTTP/2.0\r\nHost: a\r\n\r\n".into(),
+            Expect::status(505),
+        ),
+    ]
 }
 
 #[test]
 fn a_400_or_505_ends_the_connection() {
-    check_last("nonsense\r\n\r\n", Expect::status(400));
-    check_last("GET / HTTP/1.1\r\n\r\n", Expect::status(400));
-    check_last(&head("GET /", &["No colon"]), Expect::status(400));
-    check_last(&get("/echo/%zz"), Expect::status(400));
-    check_last("GET / HTTP/2.0\r\nHost: a\r\n\r\n", Expect::status(505));
+    check_last(invalid_requests());
+}
+
+#[test]
+fn every_last_response_has_a_lingering_close() {
+    let exchanges = [
+        connection_close_requests(),
+        http_1_0_requests(),
+        invalid_requests(),
+    ];
+    for (request, expect) in exchanges.concat() {
+        check(request, &expect.last());
+    }
 }
 
 #[test]
