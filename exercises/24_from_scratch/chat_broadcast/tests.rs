@@ -102,26 +102,36 @@ fn a_message_keeps_its_bytes() {
     }
 }
 
+#[track_caller]
+fn check_unknown_commands(client: &mut Client) {
+    for line in [
+        "/dance",
+        "/",
+        "/JOIN cem",
+        "/joincem",
+        "/join\tcem",
+        "/whoami",
+        "/ who",
+        "//who",
+    ] {
+        request(client, line, "! unknown command");
+    }
+    client.send(b"/\xff\n");
+    client.expect("! unknown command\n");
+}
+
 #[test]
 fn an_unknown_command_is_an_error() {
     let server = Server::start();
+    check_unknown_commands(&mut server.connect("a guest"));
+}
+
+#[test]
+fn only_the_sender_gets_the_error_for_an_unknown_command() {
+    let server = Server::start();
     let [mut ann, mut bob] = join(&server, ["ann", "bob"]);
-    for client in [&mut server.connect("a guest"), &mut ann] {
-        for line in [
-            "/dance",
-            "/",
-            "/JOIN cem",
-            "/joincem",
-            "/join\tcem",
-            "/whoami",
-            "/ who",
-            "//who",
-        ] {
-            request(client, line, "! unknown command");
-        }
-        client.send(b"/\xff\n");
-        client.expect("! unknown command\n");
-    }
+    check_unknown_commands(&mut server.connect("a guest"));
+    check_unknown_commands(&mut ann);
     request(&mut bob, "/who", "* online: ann bob");
 }
 

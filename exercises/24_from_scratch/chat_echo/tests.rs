@@ -182,12 +182,15 @@ fn clients_can_keep_coming_and_going() {
     }
 }
 
-#[test]
-fn the_server_listens_only_on_host() {
+fn start_with_host() -> Server {
     // Other systems have only one loopback address.
     let host = if is_linux() { "127.0.0.2" } else { "127.0.0.1" };
-    let server = Launch::new().env("HOST", host).start();
-    expect_echo(&mut server.connect("ann"), "hello\n");
+    Launch::new().env("HOST", host).start()
+}
+
+#[test]
+fn the_server_listens_only_on_host() {
+    let server = start_with_host();
     for address in server.process().listeners().unwrap_or_default() {
         if address.port() == server.address().port() && address.ip().is_unspecified() {
             server.fail("expected the server to listen on HOST, but it listens on every address");
@@ -200,7 +203,7 @@ fn the_server_listens_only_on_host() {
 
 #[test]
 fn a_restarted_server_can_listen_on_the_same_port() {
-    let mut server = Server::start();
+    let mut server = start_with_host();
     let mut ann = server.connect("ann");
     expect_echo(&mut ann, "hello\n");
     server.restart();

@@ -199,32 +199,36 @@ fn each_member_can_fall_behind_by_the_whole_limit() {
     }
 }
 
+/// Has a member that is far behind send `last_line` and finish. It must get its backlog and `response`.
+fn check_outbox_is_drained(last_line: &str, response: &str) {
+    let server = start_with_limit(16 * MIB);
+    let [mut ann, mut slow, mut bob] = join(&server, ["ann", "slow", "bob"]);
+    let backlog = talk(&mut ann, &mut bob, 6 * MIB);
+    // Bob can get the last message before it's in the other outbox, where an error could overtake it.
+    request(&mut ann, "/who", "* online: ann bob slow");
+    slow.send(last_line);
+    slow.half_close();
+    bob.expect("* slow left\n");
+    ann.send("Too late for that one.\n");
+    bob.expect("ann: Too late for that one.\n");
+    let [mut successor] = join(&server, ["slow"]);
+    slow.expect_as("the messages that it had missed", backlog);
+    slow.expect(response);
+    slow.expect_end();
+    drop(slow);
+    request(&mut successor, "/who", "* online: ann bob slow");
+    successor.send("I'm new.\n");
+    bob.expect("* slow joined\nslow: I'm new.\n");
+}
+
 #[test]
 fn a_client_that_has_finished_sending_still_gets_its_outbox() {
-    for last_line in ["", &"x".repeat(10_000)] {
-        let server = start_with_limit(16 * MIB);
-        let [mut ann, mut slow, mut bob] = join(&server, ["ann", "slow", "bob"]);
-        let backlog = talk(&mut ann, &mut bob, 6 * MIB);
-        // Bob can get the last message before it's in the other outbox, where an error could overtake it.
-        request(&mut ann, "/who", "* online: ann bob slow");
-        slow.send(last_line);
-        slow.half_close();
-        bob.expect("* slow left\n");
-        ann.send("Too late for that one.\n");
-        bob.expect("ann: Too late for that one.\n");
-        let [mut successor] = join(&server, ["slow"]);
-        slow.expect_as("the messages that it had missed", backlog);
-        slow.expect(if last_line.is_empty() {
-            ""
-        } else {
-            "! line too long\n"
-        });
-        slow.expect_end();
-        drop(slow);
-        request(&mut successor, "/who", "* online: ann bob slow");
-        successor.send("I'm new.\n");
-        bob.expect("* slow joined\nslow: I'm new.\n");
-    }
+    check_outbox_is_drained("", "");
+}
+
+#[test]
+fn a_client_whose_line_is_too_long_still_gets_its_outbox() {
+    check_outbox_is_drained(&"x".repeat(10_000), "! line too long\n");
 }
 
 #[test]
