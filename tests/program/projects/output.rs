@@ -27,7 +27,7 @@ class Handler(socketserver.BaseRequestHandler):
             self.request.sendall(b"START")
             while True:
                 self.request.sendall(b"x" * 65536)
-socketserver.ThreadingTCPServer(("127.0.0.1", int(os.environ["PORT"])), Handler).serve_forever()
+socketserver.ThreadingTCPServer((os.environ.get("HOST", "127.0.0.1"), int(os.environ["PORT"])), Handler).serve_forever()
 "#;
 
 fn workspace() -> TestProject {
