@@ -8,6 +8,7 @@ use backlings_ui::status_line::StepLine;
 use backlings_ui::{Style, Tone, markdown, output};
 use backlings_workspace::interviews::Mocks;
 use backlings_workspace::projects::{self, ProjectCode};
+use backlings_workspace::reading::parts_with_solution;
 use backlings_workspace::{Context, WorkingCopy, answers, feedback};
 
 use super::shared::options::Global;
@@ -161,12 +162,20 @@ fn solution_offer(context: &Context, exercise: &Exercise) -> Vec<String> {
         return Vec::new();
     }
 
-    let mut offer = format!(
-        "If you are still stuck, run `backlings solution {name} --spoil`. Your progress will show \
-         that you used the solution."
-    );
     let progress = context.store.progress();
-    if let Some(command) = ProjectCode::of(context, exercise).take_command(progress) {
+    let part_solutions = parts_with_solution(context.working_copy(exercise), progress);
+    let advice = match open_part(&context.store, exercise) {
+        Some(number) if part_solutions.contains(&number) => {
+            format!("`backlings solution {name} --spoil --part` for the solution to this part")
+        }
+        Some(_) => format!("`backlings solution {name} --spoil`, which shows all of the parts"),
+        None => format!("`backlings solution {name} --spoil`"),
+    };
+
+    let mut offer = format!(
+        "If you are still stuck, run {advice}. Your progress will show that you used the solution."
+    );
+    if let Some(command) = ProjectCode::of(context, exercise).smallest_take_command(progress) {
         offer += &format!(" To continue from its code, run `{command}`.");
     }
     output::paragraph(&offer)

@@ -25,6 +25,11 @@ fn a_solution_of_the_first_parts_passes_them_and_fails_the_next() {
     let course = Course::official().unwrap();
     let exercises = course.exercises().iter();
     for exercise in exercises.filter(|it| it.minutes > LONGEST_UNPROVEN_MINUTES) {
+        // `dev check --parts` proves those.
+        if has_part_commits(&course, exercise) {
+            continue;
+        }
+
         let answers = course.record(exercise).unwrap().unwrap().failures.wrong;
         for finished in 1..exercise.parts.len() {
             let name = format!("{PARTIAL_SOLUTION}{finished}");
@@ -41,6 +46,51 @@ fn a_solution_of_the_first_parts_passes_them_and_fails_the_next() {
             );
         }
     }
+}
+
+fn has_part_commits(course: &Course, stage: &Exercise) -> bool {
+    let languages = course.project_languages(stage);
+    languages
+        .iter()
+        .any(|&it| course.has_part_commits(stage, it))
+}
+
+#[test]
+fn a_divided_stage_has_commits_in_every_language_and_no_partial_solutions() {
+    let course = Course::official().unwrap();
+    let exercises = course.exercises().iter();
+    for stage in exercises.filter(|it| has_part_commits(&course, it)) {
+        for &language in course.project_languages(stage) {
+            let commits = course.part_changes(stage, language).unwrap();
+            assert_eq!(
+                commits.len(),
+                stage.parts.len(),
+                "{} in {language}",
+                stage.name
+            );
+        }
+        for (name, _) in course.wrong_answers(stage).unwrap() {
+            assert!(
+                !name.starts_with(PARTIAL_SOLUTION),
+                "{name} of {}",
+                stage.name
+            );
+        }
+    }
+}
+
+#[test]
+fn a_part_that_names_its_steps_has_a_solution_of_its_own() {
+    let course = Course::official().unwrap();
+    let mut lacking = Vec::new();
+    for version in course.exercises().iter().flat_map(Exercise::versions) {
+        for part in version.parts.iter().filter(|it| !it.own_steps().is_empty()) {
+            if course.solution_of_part(version, part).unwrap().is_empty() {
+                lacking.push(format!("{}: {}", version.dir(), part.title));
+            }
+        }
+    }
+    assert_eq!(lacking, [""; 0]);
 }
 
 fn first_failing_part(exercise: &Exercise, failure: &ExpectedFailure) -> Option<usize> {

@@ -4,7 +4,7 @@
 //! start of watch mode. Gaps longer than [`PAUSE`] are ignored, so leaving a terminal open doesn't
 //! count as work.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::io;
 use std::mem;
 use std::path::Path;
@@ -22,13 +22,14 @@ use super::files::disk::{Disk, RealDisk};
 use super::history::order::{self, Frontier};
 use super::history::record::Details;
 use super::history::{self, Entry, Event, Line};
+use super::part_number::PartNumber;
 use super::state::Names;
 
 /// A gap between events that is longer than this counts as a break.
 const PAUSE: SignedDuration = SignedDuration::from_mins(20);
 
 /// The cache's format version. A cache with any other version is rebuilt.
-const VERSION: u32 = 5;
+const VERSION: u32 = 6;
 
 /// Statistics derived from the history.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
@@ -82,8 +83,19 @@ pub struct Round {
     pub attempts: u32,
     /// The number of hints shown during the round.
     pub hints: u32,
-    /// Whether the learner viewed the solution, or took a stage's reference, before passing.
+    /// Whether the learner viewed the solution, or took a stage's reference, before passing. Seeing the
+    /// solutions to more than half of the parts counts too.
     pub solution: bool,
+    /// The parts whose own solutions the learner viewed or took.
+    #[serde(default, skip_serializing_if = "BTreeSet::is_empty")]
+    pub seen_parts: BTreeSet<PartNumber>,
+}
+
+impl Round {
+    fn see_part(&mut self, part: PartNumber) {
+        self.seen_parts.insert(part);
+        self.solution |= self.seen_parts.len() > part.of / 2;
+    }
 }
 
 /// Statistics for one day.
@@ -153,6 +165,14 @@ impl Activity {
         if !entry.exercise.is_empty() {
             self.apply(&entry, zone);
         }
+
+        if entry.is_part_solution()
+            && let Some(part) = line.details().and_then(|details| details.shown_part)
+            && let Some(effort) = self.exercises.get_mut(&*entry.exercise)
+            && let Some(round) = &mut effort.open
+        {
+            round.see_part(part);
+        }
     }
 
     /// Follows a record that hides hints again, or undoes that.
@@ -202,6 +222,9 @@ impl Activity {
                 round.attempts += earlier.attempts;
                 round.hints = round.hints.max(earlier.hints);
                 round.solution |= earlier.solution;
+                for part in earlier.seen_parts {
+                    round.see_part(part);
+                }
             }
         }
     }
@@ -302,7 +325,10 @@ impl Effort {
         }
 
         let reveals_solution = entry.is(Event::Solution) || entry.is(Event::Take);
-        if reveals_solution && let Some(round) = &mut self.open {
+        if reveals_solution
+            && !entry.is_part_solution()
+            && let Some(round) = &mut self.open
+        {
             round.solution = true;
         }
     }

@@ -15,7 +15,7 @@ use crate::activity::Round;
 pub enum Rating {
     /// The learner viewed the solution.
     Again,
-    /// The learner needed at least two hints.
+    /// The learner needed at least two hints, or a part's solution.
     Hard,
     /// The learner needed one hint, or took long.
     Good,
@@ -32,6 +32,9 @@ impl Rating {
     pub fn of(round: &Round, minutes: u32) -> Self {
         if round.solution {
             return Self::Again;
+        }
+        if !round.seen_parts.is_empty() {
+            return Self::Hard;
         }
 
         let limit = SignedDuration::from_mins(QUICK_FACTOR * i64::from(minutes));

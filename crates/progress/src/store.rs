@@ -2,6 +2,7 @@
 
 mod code;
 mod conflicts;
+mod part_solutions;
 mod transaction;
 mod transitions;
 mod undo;

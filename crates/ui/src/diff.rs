@@ -15,6 +15,19 @@ pub fn stage_caption(language: Language) -> String {
     )
 }
 
+/// Says what the diff of a part's commit compares, or why it is empty.
+pub fn part_caption(number: usize, language: Language, diff: &str) -> String {
+    if diff.is_empty() {
+        return format!(
+            "The {language} reference needs no new code for part {number}, because its libraries or its \
+             earlier code already do this."
+        );
+    }
+    format!(
+        "This diff shows what part {number} changes in the {language} reference, not in your code."
+    )
+}
+
 /// Computing a minimal diff takes quadratic time, so longer files are shown as a full replacement.
 const MAX_DIFF_LINES: usize = 3_000;
 

@@ -122,6 +122,9 @@ impl EffectRunner {
                 events.extend(self.chapter(&section, None));
                 events.push(self.details());
             }
+            Effect::RevealPartSolution(item, part) => {
+                events.push(self.reveal_part_solution(item, part)?)
+            }
             Effect::LoadSolution(item) => events.push(self.solution(item)?),
             Effect::RecordHintUse(item) => {
                 self.update_problem(item, |problem| problem.help.extend([Help::Hint]))?;

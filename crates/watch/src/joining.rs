@@ -6,6 +6,7 @@ use backlings_progress::OperationKind;
 use backlings_study::catch_up::stage_ahead;
 use backlings_study::note::Note;
 use backlings_workspace::projects::{MAP, ProjectCode};
+use backlings_workspace::reading::parts_with_solution;
 
 use super::effects::EffectRunner;
 use super::session::{CodeOffers, Event, Notice, Question, Reload, Source};
@@ -24,7 +25,8 @@ impl EffectRunner {
         CodeOffers {
             start: ProjectCode::new(workspace, course, stage).starting_code(progress),
             patch: ProjectCode::new(workspace, course, stage).patch_offer(progress),
-            take: take(stage),
+            part_solutions: parts_with_solution(self.working_copy(item), progress),
+            take: ProjectCode::new(workspace, course, stage).smallest_take_command(progress),
             take_previous: previous.and_then(take),
         }
     }

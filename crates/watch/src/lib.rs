@@ -19,6 +19,7 @@ mod keybindings;
 mod message;
 mod mode;
 mod options;
+mod part_solution;
 mod reading;
 mod real_check;
 mod reload;

@@ -9,7 +9,7 @@ use backlings_ui::diff::stage_caption;
 use backlings_ui::note;
 use backlings_workspace::incidents;
 use backlings_workspace::projects::{self, FilesToEdit, ProjectCode};
-use backlings_workspace::reading::{chapter, problem, record_reading};
+use backlings_workspace::reading::{chapter, diff_for_reading, problem, record_reading};
 
 use super::effects::EffectRunner;
 use super::message::Message;
@@ -141,7 +141,9 @@ impl EffectRunner {
         let title = format!("Solution to {}", exercise.name);
         if let Some(project) = ProjectCode::edited_in(self.working_copy(item)) {
             let language = project.reference_language(self.progress());
-            let diff = course.changes(exercise, language)?;
+            let before = course.reference_before(exercise, language)?;
+            let diff = diff_for_reading(&before, &course.reference_after(exercise, language)?);
+
             let mut notes = Vec::new();
             if exercise.is_stage() {
                 notes.push(stage_caption(language));

@@ -1,6 +1,7 @@
 //! `backlings solution`: prints an exercise's solution, optionally as a diff.
 
 mod options;
+mod part;
 mod stage;
 
 pub use options::Options;
@@ -27,6 +28,10 @@ pub(crate) fn run(global: &Global, options: &Options) -> anyhow::Result<()> {
         answers::working_version(&context, context.exercise(options.exercise.as_deref())?);
     let has_passed = context.store.progress().is_done(&exercise.name);
     let language = check_options(&context, &exercise, has_passed, options)?;
+    let mut open_part = None;
+    if options.part {
+        open_part = Some(part::find(&context, &exercise, language)?);
+    }
 
     // An incident's solution depends on the cause that is drawn when it is installed.
     if uses_learners_code || exercise.is_incident() {
@@ -40,6 +45,9 @@ pub(crate) fn run(global: &Global, options: &Options) -> anyhow::Result<()> {
 
     if !interview_help::allow(&context, &exercise, Help::Solution)? {
         return Ok(());
+    }
+    if let Some(open_part) = open_part {
+        return part::print_or_take(&mut context, &exercise, open_part, options);
     }
     if !is_done {
         let entry = Entry::event(Timestamp::now(), &exercise.name, Event::Solution);
@@ -71,7 +79,7 @@ fn check_options(
         language = Some(stage::language(context, exercise, options)?);
     }
     if options.take {
-        stage::check_take(context, exercise)?;
+        stage::check_take(context, exercise, options)?;
     }
     Ok(language)
 }

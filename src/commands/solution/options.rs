@@ -12,6 +12,9 @@ pub struct Options {
     /// Show the solution even if you haven't completed the exercise
     #[arg(long)]
     pub(super) spoil: bool,
+    /// Show or take only the solution to your current part
+    #[arg(long, conflicts_with_all = ["diff", "answer"])]
+    pub(super) part: bool,
     /// Replace your project with the reference's code as of this stage, saving a snapshot first
     #[arg(long, conflicts_with = "diff")]
     pub(super) take: bool,

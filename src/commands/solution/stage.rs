@@ -97,7 +97,7 @@ pub(super) fn notes(
     options: &Options,
 ) -> Vec<String> {
     let mut notes = Vec::new();
-    if stage.is_stage() && !options.diff && !options.take {
+    if stage.is_stage() && !options.diff && !options.take && !options.part {
         notes.push(diff::stage_caption(language));
     }
     if let Some(framework) = ProjectCode::of(context, stage).framework_note(language) {
@@ -130,9 +130,14 @@ pub(super) fn text(
 }
 
 /// Rejects `--take` if the reference would undo the learner's later stages.
-pub(super) fn check_take(context: &Context, stage: &Exercise) -> anyhow::Result<()> {
-    if stage.is_optional_stage()
-        && ProjectCode::of(context, stage).is_past(context.store.progress())
+pub(super) fn check_take(
+    context: &Context,
+    stage: &Exercise,
+    options: &Options,
+) -> anyhow::Result<()> {
+    let replaces_with_side_stage =
+        stage.is_optional_stage() || (stage.is_side_stage() && options.part);
+    if replaces_with_side_stage && ProjectCode::of(context, stage).is_past(context.store.progress())
     {
         bail_usage!(
             "the reference for {0} lacks the later stages, so taking it would undo them; read it \

@@ -20,6 +20,7 @@ mod optional_stages;
 mod orders;
 mod output;
 mod own_code;
+mod part_commits;
 mod part_order;
 mod released;
 mod released_go;

@@ -3,6 +3,7 @@
 pub mod causes;
 mod code_version;
 pub(crate) mod container_check;
+mod definitions;
 mod difficulty;
 mod divisions;
 pub(super) mod expected_failures;
@@ -20,6 +21,7 @@ pub(super) mod load;
 mod needs;
 mod part_outline;
 mod part_rules;
+mod part_solution;
 mod parts;
 mod paths;
 mod practical;

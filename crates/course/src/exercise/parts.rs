@@ -1,5 +1,6 @@
 //! The ordered parts of a long exercise, each of which has its own tests.
 
+use std::collections::BTreeSet;
 use std::fmt;
 use std::ops::Deref;
 
@@ -22,6 +23,9 @@ pub struct Part {
     /// The titles of the statement's sections that its rules rely on, such as "Example".
     #[serde(default)]
     pub sections: Vec<String>,
+    /// The stub's steps that it consists of, unless its title names them.
+    #[serde(default)]
+    pub steps: BTreeSet<u32>,
     /// The names of its tests, where a final `*` matches any ending. A stage's last part may have
     /// none, and then consists of the earlier stages' tests.
     #[serde(default)]

@@ -3,6 +3,8 @@
 //! The statement has the first part, and the provided file `parts.md` has the others. The names of a
 //! part's tests start with its number, as in `part_2_splits_an_order`.
 
+use std::collections::BTreeSet;
+
 use super::parts::{Part, Parts};
 use crate::{Bundle, Course, CourseError, Exercise, escape_controls};
 
@@ -54,6 +56,7 @@ pub(super) fn parts(bundle: &Bundle, exercise: &Exercise) -> Result<Parts, Cours
             title: title.unwrap_or(&exercise.title).into(),
             minutes: None,
             goal: None,
+            steps: BTreeSet::new(),
             try_it: None,
             sections: Vec::new(),
             tests: vec![match number {

@@ -1,5 +1,5 @@
 //! Benchmarks how soon watch mode announces that a stage's first part has passed, while the later parts
-//! are still unwritten. It uses the partial solutions that prove the parts.
+//! are still unwritten. It uses the reference's first commit for the stage, or else a partial solution.
 
 use std::fs;
 use std::io::Write;
@@ -74,12 +74,20 @@ pub fn measure(
 
     ensure!(
         !rows.is_empty(),
-        "none of these stages can run here and has the wrong answer `{PARTIAL_SOLUTION}1`"
+        "none of these stages can run here and has a commit for its first part, or the wrong answer \
+         `{PARTIAL_SOLUTION}1`"
     );
     Ok(rows)
 }
 
 fn solution_of_first_part(course: &Course, stage: &Exercise) -> anyhow::Result<Option<Vec<File>>> {
+    if let Some(project) = course.project_of(stage) {
+        let revisions = course.reference_after_parts(stage, project.language_of(stage))?;
+        if let [first, _, ..] = revisions.as_slice() {
+            return Ok(Some(first.clone()));
+        }
+    }
+
     let answers = course.wrong_answers(stage)?;
     let first_part = format!("{PARTIAL_SOLUTION}1");
     let is_partial = |name: &str| name.split('.').next() == Some(first_part.as_str());

@@ -183,6 +183,10 @@ impl<'a> StageCheck<'a> {
     }
 
     fn judge_commit(&mut self, commit: CommitId) {
+        if self.is_blocked() {
+            return;
+        }
+
         let is_sample = self.checker.options.scope.is_sample();
         let has_own_tests = self.stage.parts.of_regression_tests() != Some(commit.part);
         // The previous commit is still built, so this only costs the time until its first failure.
@@ -192,10 +196,19 @@ impl<'a> StageCheck<'a> {
 
         let files = &self.references[commit.reference].revisions[commit.part];
         let trial = self.trial(files, 1..=commit.part);
-        if is_sample || !self.confirmed.passes.contains(&trial.key) {
+        let is_cached = !is_sample && self.confirmed.passes.contains(&trial.key);
+        if !is_cached && !self.is_blocked() {
             self.expect_pass(commit, trial);
         }
         fs_util::write_cache(&self.cache_file, &self.confirmed);
+    }
+
+    /// Returns whether there was an error that every other commit would run into as well.
+    fn is_blocked(&self) -> bool {
+        self.result
+            .findings
+            .iter()
+            .any(|it| it.rule == Rule::Environment)
     }
 
     fn trial(&self, files: &[File], parts: RangeInclusive<usize>) -> Trial {

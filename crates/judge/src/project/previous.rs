@@ -226,6 +226,11 @@ fn follows_reference(
         return Ok(false);
     }
 
+    let parts = course.reference_after_parts(stage, language)?;
+    if parts.iter().any(|files| resembles(files)) {
+        return Ok(true);
+    }
+
     let stages = std::iter::successors(Some(stage), |it| course.next_stage(it));
     for stage in stages.take_while(|it| course.has_reference(it, language)) {
         if resembles(&course.reference_after(stage, language)?) {

@@ -103,7 +103,8 @@ pub struct Entry<'a> {
     /// division that did.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub parts: Option<usize>,
-    /// For [`Event::Hint`], the number of hints shown so far.
+    /// For [`Event::Hint`], the number of hints shown so far. For [`Event::Solution`] and
+    /// [`Event::Take`], the number of parts shown, unless it was the whole solution.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub shown: Option<u32>,
     /// For [`Event::Restore`], the time of the pass that was restored along with the snapshot, if
@@ -206,6 +207,11 @@ impl<'a> Entry<'a> {
     /// Returns whether this entry records `event`.
     pub fn is(&self, event: Event) -> bool {
         self.event == event.name()
+    }
+
+    /// Returns whether the learner saw or took the solution to just one part.
+    pub fn is_part_solution(&self) -> bool {
+        self.shown.is_some() && (self.is(Event::Solution) || self.is(Event::Take))
     }
 
     /// Returns whether this entry comes from [`Self::joined`].

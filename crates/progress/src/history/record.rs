@@ -8,6 +8,7 @@ use super::Entry;
 use crate::change::{Change, json};
 use crate::id::id_of;
 use crate::operation::{Operation, OperationKind};
+use crate::part_number::PartNumber;
 use crate::saved_code::SavedCode;
 
 /// The event of a record that is about no exercise, and only has [`Details`].
@@ -53,6 +54,9 @@ pub(crate) struct Details {
     /// The code that the step replaces, as the workspace describes it.
     #[serde(skip_serializing_if = "Value::is_null")]
     pub(crate) replaces: Value,
+    /// The only part whose solution was shown or taken.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub(crate) shown_part: Option<PartNumber>,
     /// The ID of the operation that this record undoes.
     #[serde(skip_serializing_if = "String::is_empty")]
     pub(crate) undoes: String,

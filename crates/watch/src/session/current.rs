@@ -3,6 +3,7 @@
 use std::sync::Arc;
 
 use backlings_course::{Language, Parts};
+use backlings_progress::PartNumber;
 
 use super::{Chapter, CodeOffers, Judged};
 
@@ -31,6 +32,8 @@ pub(crate) struct Current {
     pub(crate) hints: Vec<usize>,
     /// Whether the latest hint was dismissed.
     pub(super) hint_dismissed: bool,
+    /// The part whose solution the learner has agreed to see, so that they aren't asked again.
+    pub(super) revealed_part: Option<PartNumber>,
     /// The name of another exercise whose file was just saved.
     pub(super) elsewhere: Option<String>,
 }

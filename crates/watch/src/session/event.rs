@@ -7,6 +7,7 @@ use backlings_base::logging::Milestone;
 use backlings_course::{ContentHash, Difficulty, Hint, Language};
 use backlings_judge::{JudgeStep, MainRun, OwnMain, Sources, TestPlan, Verdict};
 use backlings_ops::real_tools::Report;
+use backlings_progress::PartNumber;
 use backlings_study::Sequence;
 use backlings_study::agenda::Agenda;
 use backlings_study::interview::ComplexityAnswers;
@@ -335,6 +336,8 @@ pub enum Effect {
     LoadReading(String),
     /// Load this item's solution.
     LoadSolution(usize),
+    /// Load the solution to one of an item's parts, and record that it was seen.
+    RevealPartSolution(usize, PartNumber),
     /// Check this item's files on disk with the real tool.
     RealCheck(usize),
     /// Collect this incident's evidence from its files on disk.

@@ -129,54 +129,8 @@ impl Session {
         self.latest_hint().is_some() && !self.current.hint_dismissed && self.passed.is_none()
     }
 
-    fn offers_solution(&self) -> bool {
+    pub(super) fn offers_solution(&self) -> bool {
         let next = feedback::next_hint(&self.offered_hints(), &self.current.hints, &[]);
         next.is_none() && !self.is_disabled(Action::Solution) && !self.is_done(self.item())
-    }
-
-    /// Shows the solution to a completed exercise, or offers it once the hints have run out.
-    pub(super) fn solution(&mut self) -> Vec<Effect> {
-        let item = self.shown_item();
-        if self.is_done(&self.items[item]) {
-            return vec![Effect::LoadSolution(item)];
-        }
-        if item == self.current.item && self.offers_solution() {
-            self.overlay = Some(Overlay::Confirm(Question::ShowSolution));
-            return Vec::new();
-        }
-        let mut text = format!(
-            "The solution to {} unlocks when you pass, or after the last hint. Press h for a hint.",
-            self.items[item].name
-        );
-        text += &self.take_advice();
-        self.notice = Some(Notice::info(text));
-        Vec::new()
-    }
-
-    /// Returns the question to ask before showing the solution to a pending exercise.
-    pub(crate) fn solution_question(&self) -> String {
-        let name = &self.item().name;
-        let take = self.take_advice();
-        format!(
-            "Show the solution to {name}? Your progress will show that you used it.{take} (y/n)"
-        )
-    }
-
-    fn take_advice(&self) -> String {
-        let advice = |command| format!(" To continue from its code, run `{command}`.");
-        self.current
-            .details
-            .code_offers
-            .take
-            .as_ref()
-            .map(advice)
-            .unwrap_or_default()
-    }
-
-    pub(super) fn reveal_solution(&self) -> Vec<Effect> {
-        vec![
-            Effect::RecordSolutionUse(self.current.item),
-            Effect::LoadSolution(self.current.item),
-        ]
     }
 }

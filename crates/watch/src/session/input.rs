@@ -90,7 +90,9 @@ impl Session {
             Source::Map(_) => Action::Join,
             Source::Chapter(_) => Action::Chapter,
             Source::Everything | Source::After => Action::Everything,
-            Source::Solution(_) | Source::Reference { .. } => Action::Solution,
+            Source::Solution(_) | Source::PartSolution(_) | Source::Reference { .. } => {
+                Action::Solution
+            }
             Source::Answer(_) => Action::Answer,
             Source::RealCheck(_) => Action::RealCheck,
             Source::Dashboard(..) | Source::Statement(_) => Action::Inspect,

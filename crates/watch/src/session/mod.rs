@@ -22,6 +22,7 @@ mod parts;
 mod real_check;
 mod reset;
 mod search;
+mod solution;
 mod stage;
 mod summary;
 #[cfg(test)]
@@ -538,6 +539,9 @@ impl Session {
             }
             Source::RealCheck(report) => self.real_check_lines(report.as_deref()),
             Source::Dashboard(item, inspection) => self.dashboard_lines(*item, inspection),
+            Source::PartSolution(files) => {
+                pager::solution(files, self.item().files.len() > 1, &self.style)
+            }
             Source::Solution(files) => {
                 pager::solution(files, self.shown_incident().is_some(), &self.style)
             }

@@ -24,6 +24,8 @@ pub enum Source {
     Answer(String),
     /// The solution's file names and contents.
     Solution(Vec<(String, String)>),
+    /// The same for the code of one part.
+    PartSolution(Vec<(String, String)>),
     /// The reference's changes for a stage, with the notes that introduce them.
     Reference { notes: Vec<String>, diff: String },
     /// The result of a check with the real tool, or `None` while it is running.

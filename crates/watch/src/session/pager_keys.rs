@@ -57,6 +57,11 @@ impl Session {
                 let text = format!("{}\n\n{diff}", notes.join("\n"));
                 document(format!("{shown_name}-solution.diff"), &text)
             }
+            Source::PartSolution(files) => {
+                let name = files.first()?.0.replace('/', "-");
+                let texts: Vec<&str> = files.iter().map(|(_, text)| text.as_str()).collect();
+                document(format!("{shown_name}/solution-{name}"), &texts.join("\n"))
+            }
             Source::Solution(_) => Document::Solution(self.shown_item()),
             Source::Help | Source::RealCheck(_) | Source::Dashboard(..) => return None,
         })

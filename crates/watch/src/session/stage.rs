@@ -1,5 +1,7 @@
 //! Handles what is specific to the stages of a project.
 
+use std::collections::BTreeSet;
+
 use backlings_study::note::{PatchOffer, StartingCode};
 
 use super::{Effect, Session};
@@ -30,7 +32,9 @@ pub struct CodeOffers {
     pub start: Option<StartingCode>,
     /// The patch that does some of the stage's work.
     pub patch: Option<PatchOffer>,
-    /// The command that takes this stage's reference.
+    /// The numbers of the parts that have a solution of their own.
+    pub part_solutions: BTreeSet<usize>,
+    /// The command that takes this stage's reference, or that of its current part.
     pub take: Option<String>,
     /// The command that takes the previous stage's reference, while that stage is pending.
     pub take_previous: Option<String>,

@@ -18,6 +18,7 @@ mod side_stage;
 mod snapshot;
 mod start_recovery;
 mod starts;
+mod take_part;
 mod ticket;
 
 use std::path::{Path, PathBuf};

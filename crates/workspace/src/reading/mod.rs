@@ -2,12 +2,14 @@
 //! back what would spoil an exercise.
 
 mod editor_copy;
+mod part_solution;
 mod solutions;
 mod spoilers;
 mod texts;
 mod tips;
 
 pub use editor_copy::write_reading_copy;
+pub use part_solution::{PartSolution, diff_for_reading, part_solution, parts_with_solution};
 pub use spoilers::{Spoilers, spoilers};
 pub use texts::{afterword, chapter, problem, record_reading};
 pub use tips::{record_tip, seen_tips};

@@ -103,7 +103,10 @@ fn worked_on(course: &Course, progress: &Progress, activity: &Activity) -> Vec<W
     for exercise in course.exercises() {
         let name = &exercise.name;
         let has_work = activity.exercises.get(name).is_some_and(|it| {
-            it.has_own_code || it.open_round().is_some_and(|round| round.solution)
+            it.has_own_code
+                || it
+                    .open_round()
+                    .is_some_and(|round| round.solution || !round.seen_parts.is_empty())
         });
         if progress.is_done(name) || progress.has_passed_parts(name) || has_work {
             exercises.push(WasReset {

@@ -100,6 +100,20 @@ fn parts_and_rules(course: &Course, exercise: &Exercise) -> Vec<String> {
     let statement = course.problem_markdown(exercise).unwrap_or_default();
     errors.extend(exercise.part_text_errors(&statement));
 
+    for (part, number) in exercise.parts.iter().zip(1..) {
+        let has_no_code = || {
+            course
+                .solution_of_part(exercise, part)
+                .is_ok_and(|it| it.is_empty())
+        };
+        if !part.steps.is_empty() && has_no_code() {
+            errors.push(format!(
+                "the `steps` of part {number} must be in functions or queries that both the stub and \
+                 the solution have"
+            ));
+        }
+    }
+
     let is_missing = |rule: &&u32| !statement.contains(&format!("\n{rule}. "));
     for (test, rules) in &exercise.rules {
         if !tests.contains(test) {

@@ -55,7 +55,9 @@ pub fn describe(verdict: &Verdict) -> String {
             format!("the run printed too much output{}", in_test(test))
         }
         VerdictKind::Tampered { what } | VerdictKind::NoTests { what } => what.clone(),
-        VerdictKind::Environment { what, help: remedy } => format!("{what}; {remedy}"),
+        VerdictKind::Environment { what, help: remedy } => {
+            format!("{}; {remedy}", console::strip_ansi_codes(what))
+        }
     }
 }
 

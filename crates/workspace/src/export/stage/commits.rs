@@ -111,6 +111,10 @@ fn message(revision: &Revision<'_>) -> String {
             "{title} (reference solution)\n\nThe code for the stage {name} was taken from the \
              course."
         ),
+        Origin::PartlyReference => format!(
+            "{title} (includes reference code)\n\nPasses the stage {name}, continuing from the \
+             course's code for its first parts."
+        ),
         Origin::Takeover => format!(
             "Continue from the reference solution\n\nThis is the course's code as of the end of \
              {name}."

@@ -24,6 +24,8 @@ pub(super) enum Kind {
     Shown,
     /// The reference replaced the project.
     Taken,
+    /// The reference as of one of the stage's parts replaced the project.
+    PartTaken,
     /// The reference's files for a side stage were added to the project.
     Added,
     Reset,
@@ -34,6 +36,8 @@ impl Kind {
     pub(super) fn of(entry: &Entry<'_>) -> Option<Self> {
         if entry.passed() {
             Some(Self::Passed)
+        } else if entry.is_part_solution() {
+            entry.is(Event::Take).then_some(Self::PartTaken)
         } else if entry.is(Event::Solution) {
             Some(Self::Shown)
         } else if entry.is(Event::Take) && entry.hash.is_empty() {
@@ -59,6 +63,8 @@ pub(super) struct Scope {
     pub(super) reached: Option<usize>,
     /// The stages that were taken from the reference.
     pub(super) taken: BTreeSet<usize>,
+    /// The one among those whose later parts were left to the learner.
+    pub(super) partly_taken: Option<usize>,
 }
 
 impl Scope {
@@ -67,6 +73,7 @@ impl Scope {
         Self {
             reached: Some(stage),
             taken: earlier.chain([stage]).collect(),
+            partly_taken: None,
         }
     }
 
@@ -119,6 +126,14 @@ pub(super) fn replay<'a>(stages: &[&Exercise], changes: &'a [Change]) -> Replay<
             Kind::Taken => {
                 previous_scope = Some(now);
                 now = Scope::of_reference(stages, stage);
+            }
+            Kind::PartTaken => {
+                previous_scope = Some(now);
+                now = Scope {
+                    reached: stage.checked_sub(1),
+                    partly_taken: Some(stage),
+                    ..Scope::of_reference(stages, stage)
+                };
             }
             Kind::Added => {
                 previous_scope = Some(now.clone());

@@ -17,6 +17,8 @@ pub(super) enum Origin {
     Own,
     /// The reference's code passed the stage, perhaps after some edits.
     Reference,
+    /// The learner finished the stage from the reference's code for its first parts.
+    PartlyReference,
     /// The learner continued from the reference, without passing the stage with it.
     Takeover,
 }
@@ -79,6 +81,7 @@ impl<'c> Archive<'c> {
             let hash = projects::code_hash(&tree.files);
             if self.provided.has_code(&hash) {
                 scope.taken.insert(index);
+                scope.partly_taken = None;
             }
             // The history doesn't say which snapshot was restored, or what Git checked out.
             if hash == current_hash && scope.reached >= now.reached {
@@ -86,10 +89,12 @@ impl<'c> Archive<'c> {
             }
             passed_hashes.push((&stage.name, hash));
 
-            let origin = if scope.taken.contains(&index) {
-                Origin::Reference
-            } else {
+            let origin = if !scope.taken.contains(&index) {
                 Origin::Own
+            } else if scope.partly_taken == Some(index) {
+                Origin::PartlyReference
+            } else {
+                Origin::Reference
             };
             revisions.push(Revision {
                 stage,
