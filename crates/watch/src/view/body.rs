@@ -352,7 +352,16 @@ fn statement(session: &Session, rows: usize) -> Vec<String> {
     let key = keybindings::key_name(Action::Inspect);
     let more = format!("press {key} to see the rest");
     let details = &session.current.details;
-    let statement = details.first_part.as_ref().unwrap_or(&details.statement);
+    let mut statement = details.first_part.as_ref().unwrap_or(&details.statement);
+
+    // A stage's introduction would take the place of the first part's goal and files.
+    let has_goal = details.parts.first().is_some_and(|it| it.goal.is_some());
+    if has_goal
+        && session.item().stage().is_some()
+        && markdown::lines(markdown::without_title(statement), width, style).len() > rows
+    {
+        statement = &details.rules[0];
+    }
     preview::lines(statement, width, rows, &more, style)
 }
 
