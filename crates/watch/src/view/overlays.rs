@@ -176,6 +176,14 @@ fn list_counts(session: &Session, list: &List) -> String {
 }
 
 /// Returns the number of exercises that are started but unfinished.
+fn status_width(session: &Session) -> usize {
+    let started = session.agenda.iter().flat_map(|agenda| &agenda.unfinished);
+    match started.map(|exercise| exercise.state().len()).max() {
+        Some(widest) => widest.max("1/2 parts".len()),
+        None => "done".len(),
+    }
+}
+
 fn started_count(session: &Session) -> usize {
     session
         .agenda
@@ -280,11 +288,7 @@ fn list_line(session: &Session, index: usize, is_selected: bool, name_width: usi
         None => String::new(),
     };
 
-    let status_width = if started_count(session) > 0 {
-        "1/2 parts".len()
-    } else {
-        "done".len()
-    };
+    let status_width = status_width(session);
     let facts = if width >= MIN_WIDTH_FOR_FACTS {
         format!("{status:status_width$}  {difficulty:6}  ")
     } else if mark == Mark::Started {
