@@ -13,6 +13,9 @@
 //! Example: there are 10 builds, and builds 7 and later are bad. You test builds 5 (good), 8 (bad),
 //! 6 (good) and 7 (bad), so the result is `Some(7)`.
 //!
+//! The type `impl FnMut(u64) -> bool` means that `is_bad` is a function or a closure. Call it like
+//! any other function, as in `is_bad(5)`.
+//!
 //! How it's tested: the tests cover every build count up to 20 with every possible first bad build,
 //! and `u64::MAX` builds where the first bad build is at the start, in the middle, at the end or
 //! absent. Calls to `is_bad` are counted, and a search that doesn't terminate is stopped.

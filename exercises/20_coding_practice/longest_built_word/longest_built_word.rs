@@ -19,6 +19,9 @@
 //! Example: for `["go", "gold", "g", "gol", "god", "silver"]`, the result is "gold". "silver" is
 //! longer, but "s" is not in the list.
 //!
+//! The `'a` in the signature is a lifetime. It says that the result borrows from the input's words,
+//! so return one of them instead of building a new string.
+//!
 //! How it's tested: the tests cover examples for each rule, as well as 3,000 random lists of up to
 //! twelve words over a two-letter alphabet, checked against a brute-force test of every prefix. Two
 //! large inputs must each finish within two seconds (a good solution takes a fraction of a second):

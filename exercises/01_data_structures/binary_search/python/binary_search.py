@@ -20,6 +20,9 @@ the loop yourself, without the `bisect` module.
 Example: in `[10, 20, 20, 30]`, the lower bound of 20 is 1 and its upper bound is 3. Both bounds of
 25 are 3. Calling `between` with 20 and 30 returns `[20, 20]`.
 
+A `Callable` is a function that is passed as an argument. You can write a short one in place with
+`lambda`: `partition_point([-2, -1, 5], lambda value: value < 0)` returns 2.
+
 How it's tested: the tests try every boundary for every length up to 33, and every sorted list of up
 to 4 elements drawn from 3 values. They count calls and comparisons, including on 1,000 elements,
 and check that you don't call `bisect`.

@@ -18,6 +18,9 @@
 // Example: after `New[int](2)`, `Push(5)` and `Push(6)`, the capacity is still 2. `Push(7)` doubles
 // it to 4. Then `Pop()` returns 7, the length is 2, the capacity is 4, and `Get(2)` fails.
 //
+// `[T any]` makes `Array` generic: `T` stands for the element type that the caller chooses. Use it
+// like any other type, as in `make([]T, n)`. `var zero T` declares its zero value.
+//
 // How it's tested: sequences of calls are compared with a model. The tests also measure what you
 // allocate, run the garbage collector after a `Pop`, and push and pop a million values.
 

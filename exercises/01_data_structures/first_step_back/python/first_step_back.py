@@ -21,6 +21,9 @@ To get started, replace the `raise` line below with your code and save the file.
 you'll see its input, the expected result and yours, along with anything that you `print`. If you
 get stuck, run `backlings hint`.
 
+In the `def` line, `list[int]` and `-> int | None` are type hints: the function takes a list of
+integers, and returns an integer or `None`. You don't have to add any to your own code.
+
 How it's tested: there are examples for each rule, plus every list of up to 5 timestamps drawn from
 3 values. For rule 4, the tests allow two comparisons per timestamp, up to and including the first
 one that is out of order.

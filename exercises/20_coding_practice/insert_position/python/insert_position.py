@@ -10,6 +10,10 @@ the index at which inserting it would keep `nums` sorted.
 
 Example: in `[10, 20, 30]`, 20 belongs at index 1, 25 at index 2 and 99 at index 3.
 
+Interview sites such as LeetCode wrap the answer in `class Solution`, so our coding problems do too.
+Write the method like any other function, and ignore `self`. To call it, create an instance first:
+`Solution().searchInsert([10, 20, 30], 25)`.
+
 How it's tested: examples and random lists are checked against a linear scan. On 10,000 values, you
 may read 100 elements. A slice counts as reading every element in it.
 """

@@ -10,6 +10,9 @@ A rate limiter needs to know how many requests arrived in the last three seconds
 
 Example: pings at 50, 2000, 3050 and 3051 return 1, 2, 3 and 3.
 
+`RecentCounter()` creates a counter and runs its `__init__` method. Whatever you assign to an
+attribute there, such as `self.times`, belongs to that counter and keeps its value between calls.
+
 How it's tested: sequences of calls are compared with a model. A sequence of 40,000 calls must take
 less than a second of CPU time.
 """
