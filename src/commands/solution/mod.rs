@@ -28,9 +28,9 @@ pub(crate) fn run(global: &Global, options: &Options) -> anyhow::Result<()> {
         answers::working_version(&context, context.exercise(options.exercise.as_deref())?);
     let has_passed = context.store.progress().is_done(&exercise.name);
     let language = check_options(&context, &exercise, has_passed, options)?;
-    let mut open_part = None;
-    if options.part {
-        open_part = Some(part::find(&context, &exercise, language)?);
+    let mut selected_part = None;
+    if let Some(requested) = options.part {
+        selected_part = Some(part::find(&context, &exercise, language, requested)?);
     }
 
     // An incident's solution depends on the cause that is drawn when it is installed.
@@ -46,8 +46,8 @@ pub(crate) fn run(global: &Global, options: &Options) -> anyhow::Result<()> {
     if !interview_help::allow(&context, &exercise, Help::Solution)? {
         return Ok(());
     }
-    if let Some(open_part) = open_part {
-        return part::print_or_take(&mut context, &exercise, open_part, options);
+    if let Some(selected_part) = selected_part {
+        return part::print_or_take(&mut context, &exercise, selected_part, options);
     }
     if !is_done {
         let entry = Entry::event(Timestamp::now(), &exercise.name, Event::Solution);

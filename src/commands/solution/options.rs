@@ -12,9 +12,13 @@ pub struct Options {
     /// Show the solution even if you haven't completed the exercise
     #[arg(long)]
     pub(super) spoil: bool,
-    /// Show or take only the solution to your current part
-    #[arg(long, conflicts_with_all = ["diff", "answer"])]
-    pub(super) part: bool,
+    /// Show or take only the solution to your current part, or to the earlier part N
+    #[arg(long, value_name = "N", require_equals = true, conflicts_with_all = ["diff", "answer"])]
+    #[expect(
+        clippy::option_option,
+        reason = "this is how clap represents an optional value"
+    )]
+    pub(super) part: Option<Option<usize>>,
     /// Replace your project with the reference's code as of this stage, saving a snapshot first
     #[arg(long, conflicts_with = "diff")]
     pub(super) take: bool,

@@ -13,28 +13,39 @@ use backlings_workspace::reading::{PartSolution, part_solution};
 use super::options::Options;
 use super::stage;
 
-/// The learner's current part.
-pub(super) struct OpenPart {
+/// The part that `--part` refers to.
+pub(super) struct SelectedPart {
     part: PartNumber,
     solution: PartSolution,
 }
 
-/// Finds the current part's solution. If there is none, the error says how to see the whole one.
+/// Finds the solution to the `requested` part, or else to the current one. If there is none, the
+/// error says how to see the whole one.
 pub(super) fn find(
     context: &Context,
     exercise: &Exercise,
     reference: Option<Language>,
-) -> anyhow::Result<OpenPart> {
+    requested: Option<usize>,
+) -> anyhow::Result<SelectedPart> {
     let name = &exercise.name;
     let of = exercise.parts.len();
     if of == 0 {
         bail_usage!("{name} has no parts; leave out `--part` for its whole solution");
     }
-    let Some(number) = open_part(&context.store, exercise) else {
+
+    let current = open_part(&context.store, exercise);
+    let Some(number) = requested.or(current) else {
         bail_usage!(
             "you have passed every part of {name}; leave out `--part` for its whole solution"
         );
     };
+
+    let reached = current.unwrap_or(of);
+    if !(1..=reached).contains(&number) {
+        bail_usage!(
+            "you have reached part {reached} of {name}; choose that part or an earlier one"
+        );
+    }
 
     let part = PartNumber { number, of };
     let Some(solution) = part_solution(&context.course, exercise, reference, part)? else {
@@ -43,18 +54,21 @@ pub(super) fn find(
              solution to all {of} parts"
         );
     };
-    Ok(OpenPart { part, solution })
+    Ok(SelectedPart { part, solution })
 }
 
 pub(super) fn print_or_take(
     context: &mut Context,
     exercise: &Exercise,
-    OpenPart { part, solution }: OpenPart,
+    SelectedPart { part, solution }: SelectedPart,
     options: &Options,
 ) -> anyhow::Result<()> {
     let style = Style::stdout();
     let PartNumber { number, of } = part;
-    context.store.record_part_solution(&exercise.name, part)?;
+    let has_passed = open_part(&context.store, exercise) != Some(number);
+    if !has_passed {
+        context.store.record_part_solution(&exercise.name, part)?;
+    }
 
     match solution {
         PartSolution::Code(files) => {

@@ -97,7 +97,7 @@ pub(super) fn notes(
     options: &Options,
 ) -> Vec<String> {
     let mut notes = Vec::new();
-    if stage.is_stage() && !options.diff && !options.take && !options.part {
+    if stage.is_stage() && !options.diff && !options.take && options.part.is_none() {
         notes.push(diff::stage_caption(language));
     }
     if let Some(framework) = ProjectCode::of(context, stage).framework_note(language) {
@@ -136,7 +136,7 @@ pub(super) fn check_take(
     options: &Options,
 ) -> anyhow::Result<()> {
     let replaces_with_side_stage =
-        stage.is_optional_stage() || (stage.is_side_stage() && options.part);
+        stage.is_optional_stage() || (stage.is_side_stage() && options.part.is_some());
     if replaces_with_side_stage && ProjectCode::of(context, stage).is_past(context.store.progress())
     {
         bail_usage!(

@@ -9,7 +9,8 @@ use jiff::tz::TimeZone;
 
 use super::fixture::export::assert_log;
 use super::fixture::{diff, pass, script};
-use crate::support::{Terminal, TestProject, assert_has, skip_without_git, write};
+use crate::support::pty::Terminal;
+use crate::support::{TestProject, assert_has, skip_without_git, write};
 
 const WORDS: [&str; 3] = ["uno", "eins", "one"];
 const SHOW_PART: [&str; 4] = ["solution", "one", "--spoil", "--part"];
@@ -46,7 +47,7 @@ fn changes_path(project: &TestProject) -> PathBuf {
 
 fn write_commits(project: &TestProject, commits: &[&str]) {
     let mut diffs = vec![String::new(); commits.len()];
-    diffs[0] = diff("README.md", "", "Counts.\n") + &diff("a.lock", "", "1.0\n");
+    diffs[0] = diff("README.md", "", "\tCounts.\n") + &diff("a.lock", "", "1.0\n");
 
     let mut before = "";
     for (changes, &words) in diffs.iter_mut().zip(commits) {
@@ -105,6 +106,8 @@ fn dev_check_wants_each_commit_to_pass_its_part_and_to_be_needed() {
     let check = ["--track", &dir, "dev", "check", "--parts"];
     assert_has(&project.succeed(&check), "1 judged");
     assert_has(&project.succeed(&check), "0 judged");
+    let sample = [&check[..], &["--sample=seed", "--language=sh"]].concat();
+    assert_has(&project.succeed(&sample), "1 judged");
 
     for (commits, finding) in [
         (
@@ -171,7 +174,9 @@ fn a_part_can_be_taken_and_given_back() {
     project.succeed(&["undo"]);
     assert_eq!(project.read_own("main.sh"), script("mine"));
 
-    assert_has(&project.succeed(&take), "as of part 1");
+    let take_number = |part| ["solution", "one", "--spoil", "--take", part];
+    assert_has(&project.fail(2, &take_number("--part=3")), "reached part 2");
+    assert_has(&project.succeed(&take_number("--part=1")), "as of part 1");
     pass(&project, "one", "uno, eins, one");
     if !skip_without_git() {
         assert_log(&project, &["(includes reference code)"]);
@@ -181,14 +186,13 @@ fn a_part_can_be_taken_and_given_back() {
 #[test]
 fn watch_mode_offers_the_solution_to_the_current_part() {
     let project = learner();
-    project.succeed(&["hint", "one"]);
-    project.succeed(&["hint", "one"]);
-    let mut terminal = Terminal::run(&project.workspace(), project.command(&["watch", "one"]));
+    let terminal = Terminal::run(&project.workspace(), project.command(&["watch", "one"]));
     terminal.wait_for_text("Say it");
 
-    terminal.send("s");
+    terminal.send("hhs");
     terminal.wait_for_text("part 1 only?");
     terminal.send("y");
     let screen = terminal.wait_for_text("+echo \"$GREETING uno\"");
     assert!(!screen.contains("eins"), "{screen}");
+    terminal.wait_for_text("+    Counts.");
 }

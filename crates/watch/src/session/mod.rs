@@ -534,7 +534,9 @@ impl Session {
             Source::Reference { notes, diff } => {
                 let mut lines = text::wrap(&notes.join(" "), width, "", "");
                 lines.push(String::new());
-                lines.extend(backlings_ui::diff::lines(diff, &self.style));
+                // A tab would move the cursor without erasing the previous screen.
+                let diff = diff.replace('\t', "    ");
+                lines.extend(backlings_ui::diff::lines(&diff, &self.style));
                 lines
             }
             Source::RealCheck(report) => self.real_check_lines(report.as_deref()),

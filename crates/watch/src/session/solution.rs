@@ -64,10 +64,18 @@ impl Session {
     }
 
     fn take_advice(&self) -> String {
-        match &self.current.details.code_offers.take {
-            Some(command) => format!(" To continue from its code, run `{command}`."),
-            None => String::new(),
+        let Some(mut command) = self.current.details.code_offers.take.clone() else {
+            return String::new();
+        };
+
+        // Without a number, the command would skip a part that passed once and now fails again.
+        if let Some(part) = self.part_with_solution()
+            && part.number <= self.parts_passed()
+            && command.ends_with("--part")
+        {
+            command += &format!("={}", part.number);
         }
+        format!(" To continue from its code, run `{command}`.")
     }
 
     pub(super) fn reveal_solution(&mut self) -> Vec<Effect> {
