@@ -41,6 +41,22 @@ fn slug_for(service: &Service, author: &User, title: &str) -> String {
 }
 
 #[test]
+fn a_new_article_is_returned_with_a_slug() {
+    let service = Service::shared();
+    let alice = register(&service, "alice");
+    let created = new_article(&service, &alice, article_fields("My first article", &[]))
+        .send()
+        .expect_status(201)
+        .expect_json("/article/title", "My first article")
+        .expect_json("/article/description", "Summary")
+        .expect_json("/article/body", "Text");
+    created.expect(
+        created.string("/article/slug").contains("my-first-article"),
+        "expected a slug that contains `my-first-article`",
+    );
+}
+
+#[test]
 fn an_article_can_be_published_and_read() {
     let service = Service::shared();
     let alice = register(&service, "alice");
@@ -64,7 +80,21 @@ fn an_article_can_be_published_and_read() {
             .expect_json("/article/slug", slug.as_str())
             .expect_json("/article/title", "Indexes in SQLite")
             .expect_json("/article/description", "A short tour")
-            .expect_json("/article/body", "Start with EXPLAIN.")
+            .expect_json("/article/body", "Start with EXPLAIN.");
+    }
+}
+
+#[test]
+fn an_article_shows_its_author() {
+    let service = Service::shared();
+    let alice = register(&service, "alice");
+    let created = new_article(&service, &alice, article_fields("Signed", &[]))
+        .send()
+        .expect_status(201);
+    let slug = created.capture("/article/slug", "SLUG");
+
+    for response in [created, read(&service, &slug)] {
+        response
             .expect_json("/article/favorited", false)
             .expect_json("/article/favoritesCount", 0)
             .expect_json("/article/author/username", alice.username.as_str())
@@ -150,12 +180,11 @@ fn an_unknown_slug_is_404() {
 }
 
 #[test]
-fn publishing_needs_a_token_but_reading_does_not() {
+fn publishing_needs_a_token() {
     let service = Service::shared();
-    let (alice, bob) = (register(&service, "alice"), register(&service, "bob"));
     let valid = service
         .post("/api/articles")
-        .json(json!({"article": article_fields("Public", &[])}));
+        .json(json!({"article": article_fields("Private", &[])}));
     valid
         .clone()
         .about("without a token")
@@ -171,7 +200,12 @@ fn publishing_needs_a_token_but_reading_does_not() {
         .about("without a token or valid JSON")
         .send()
         .expect_error(401, "token");
+}
 
+#[test]
+fn reading_needs_no_token_but_rejects_an_invalid_one() {
+    let service = Service::shared();
+    let (alice, bob) = (register(&service, "alice"), register(&service, "bob"));
     let slug = create_article(&service, &alice, "Public", &[]);
     let get = |about| service.get(&format!("/api/articles/{slug}")).about(about);
     get("without a token").send().expect_status(200);

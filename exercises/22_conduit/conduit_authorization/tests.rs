@@ -202,25 +202,70 @@ fn an_edit_replaces_the_tags() {
     replace(json!([]), &[], &["sql"]);
 }
 
+/// Checks that an otherwise valid edit is rejected with each invalid value of the field `name`.
+#[track_caller]
+fn expect_validated(service: &Service, author: &User, slug: &str, name: &str) {
+    let valid = json!({"title": "New", "description": "New", "body": "New", "tagList": ["new"]});
+    for value in [json!(""), Value::Null, json!([" "]), json!(" "), json!(0)] {
+        let about = format!("with {name} {value}");
+        edit(service, slug, with(valid.clone(), name, value))
+            .by(author)
+            .about(&about)
+            .send()
+            .expect_error(422, name);
+    }
+}
+
 #[test]
 fn an_invalid_edit_changes_nothing() {
     let (service, alice, _, slug) = set_up(Service::shared());
     let original = read(&service, &url(&slug), "");
-    let put = |fields, about: &str| edit(&service, &slug, fields).by(&alice).about(about).send();
-    let valid = json!({"title": "New", "description": "New", "body": "New", "tagList": ["new"]});
-    for name in ["title", "description", "body", "tagList"] {
-        for value in [json!(""), Value::Null, json!([" "]), json!(" "), json!(0)] {
-            let about = format!("with {name} {value}");
-            put(with(valid.clone(), name, value), &about).expect_error(422, name);
-        }
+
+    for name in ["title", "description", "body"] {
+        expect_validated(&service, &alice, &slug, name);
     }
-    put(
-        json!({"title": " ", "tagList": 7}),
-        "with two invalid fields",
-    )
-    .expect_errors(422, &["title", "tagList"]);
-    put(Value::Null, "without an article object").expect_error(422, "body");
+    edit(&service, &slug, Value::Null)
+        .by(&alice)
+        .about("without an article object")
+        .send()
+        .expect_error(422, "body");
+
     expect_unchanged(&service, &slug, &original, "after rejected edits");
+}
+
+#[test]
+fn an_edit_with_invalid_tags_changes_nothing() {
+    let (service, alice, _, slug) = set_up(Service::shared());
+    let original = read(&service, &url(&slug), "");
+
+    expect_validated(&service, &alice, &slug, "tagList");
+    edit(&service, &slug, json!({"title": " ", "tagList": 7}))
+        .by(&alice)
+        .about("with two invalid fields")
+        .send()
+        .expect_errors(422, &["title", "tagList"]);
+
+    expect_unchanged(&service, &slug, &original, "after rejected edits");
+}
+
+#[test]
+fn a_new_comment_gets_its_own_id() {
+    let (service, _, bob, slug) = set_up(Service::shared());
+    let [first, second] = ["Thanks!", "Also, a typo"].map(|body| {
+        let created = comment(&service, &slug, json!({"body": body}))
+            .by(&bob)
+            .send()
+            .expect_status(201)
+            .expect_json("/comment/body", body);
+        created.expect(
+            created.at("/comment/id").is_i64(),
+            "expected comment.id to be an integer",
+        )
+    });
+    second.expect(
+        second.at("/comment/id") != first.at("/comment/id"),
+        "expected a different ID than the first comment's",
+    );
 }
 
 #[test]
@@ -274,14 +319,18 @@ fn every_comment_is_listed_exactly_as_it_was_sent() {
     let (service, _, bob, slug) = set_up(Service::shared());
     let mut bodies: Vec<_> = (0..24).map(|number| number.to_string()).collect();
     bodies.extend([" <b>Café</b>\n", "Twice", "Twice"].map(String::from));
-    let mut bodies: Vec<_> = bodies.iter().map(String::as_str).collect();
-    let ids: Vec<_> = bodies
-        .iter()
-        .map(|body| create_comment(&service, &bob, &slug, body))
-        .collect();
+    let bodies: Vec<_> = bodies.iter().map(String::as_str).collect();
+    for body in &bodies {
+        create_comment(&service, &bob, &slug, body);
+    }
     expect_comments(&service, &slug, "with many comments", &bodies);
-    bodies.pop();
-    delete_comment(&service, &slug, &ids[bodies.len()])
+}
+
+#[test]
+fn deleting_a_comment_leaves_the_others() {
+    let (service, _, bob, slug) = set_up(Service::shared());
+    let ids = ["Once", "Twice", "Twice"].map(|body| create_comment(&service, &bob, &slug, body));
+    delete_comment(&service, &slug, &ids[2])
         .by(&bob)
         .send()
         .expect_status(204);
@@ -289,13 +338,12 @@ fn every_comment_is_listed_exactly_as_it_was_sent() {
         &service,
         &slug,
         "after one of two equal comments was deleted",
-        &bodies,
+        &["Once", "Twice"],
     );
 }
 
-#[test]
-fn an_invalid_comment_is_not_stored() {
-    let (service, _, bob, slug) = set_up(Service::shared());
+#[track_caller]
+fn send_invalid_comments(service: &Service, author: &User, slug: &str) {
     for fields in [
         json!({"body": ""}),
         json!({"body": " \n"}),
@@ -305,12 +353,24 @@ fn an_invalid_comment_is_not_stored() {
         Value::Null,
     ] {
         let about = format!("with the comment {fields}");
-        comment(&service, &slug, fields)
-            .by(&bob)
+        comment(service, slug, fields)
+            .by(author)
             .about(&about)
             .send()
             .expect_error(422, "body");
     }
+}
+
+#[test]
+fn an_invalid_comment_is_422() {
+    let (service, _, bob, slug) = set_up(Service::shared());
+    send_invalid_comments(&service, &bob, &slug);
+}
+
+#[test]
+fn an_invalid_comment_is_not_stored() {
+    let (service, _, bob, slug) = set_up(Service::shared());
+    send_invalid_comments(&service, &bob, &slug);
     expect_comments(&service, &slug, "after rejected comments", &[]);
 }
 

@@ -82,11 +82,10 @@ fn articles_are_listed_newest_first() {
 
 #[test]
 fn limit_and_offset_select_a_page() {
-    let (service, [alice, bob, _]) = set_up(Service::start());
+    let (service, [alice, ..]) = set_up(Service::start());
     for (title, tags) in [("One", &["sql"][..]), ("Two", &[]), ("Three", &["sql"])] {
         create_article(&service, &alice, title, tags);
     }
-    follow(&service, &bob, "alice");
     expect_page(list(&service, "limit=2"), &["Three", "Two"], 3);
     expect_page(list(&service, "limit=2&offset=2"), &["One"], 3);
     expect_page(list(&service, "offset=1&limit=1"), &["Two"], 3);
@@ -97,11 +96,7 @@ fn limit_and_offset_select_a_page() {
     );
     for query in ["offset=3", "offset=65536", "offset=1000000000"] {
         expect_page(list(&service, query), &[], 3);
-        expect_page(feed(&service, &bob, query), &[], 3);
     }
-    expect_page(list(&service, "tag=sql&author=alice&offset=1"), &["One"], 2);
-    expect_page(feed(&service, &bob, "limit=1"), &["Three"], 3);
-    expect_page(list(&service, "tag=sql&offset=2"), &[], 2);
     expect_page(
         list(&service, "follower_id=1&title=One&sort=asc&flag"),
         &["Three", "Two", "One"],
@@ -111,6 +106,36 @@ fn limit_and_offset_select_a_page() {
 
 #[test]
 fn a_page_has_20_articles_by_default() {
+    let service = Service::shared();
+    let alice = register(&service, "alice");
+    for number in 0..21 {
+        create_article(&service, &alice, &format!("Page {number}"), &[]);
+    }
+
+    let page = list(&service, "").send().expect_status(200);
+    page.expect(page.array("/articles").len() == 20, "expected 20 articles");
+}
+
+#[test]
+fn pages_of_the_feed_and_of_filters_keep_the_total() {
+    let (service, [alice, bob, _]) = set_up(Service::shared());
+    let tag = service.unique("sql");
+    create_article(&service, &alice, "One", &[&tag]);
+    create_article(&service, &alice, "Two", &[]);
+    create_article(&service, &alice, "Three", &[&tag]);
+    follow(&service, &bob, "alice");
+
+    expect_page(feed(&service, &bob, "limit=1"), &["Three"], 3);
+    for query in ["offset=3", "offset=65536", "offset=1000000000"] {
+        expect_page(feed(&service, &bob, query), &[], 3);
+    }
+
+    let query = format!("tag={tag}&author={}&offset=1", alice.username);
+    expect_page(list(&service, &query), &["One"], 2);
+}
+
+#[test]
+fn a_long_feed_is_paginated_like_the_list() {
     let (service, [alice, bob, _]) = set_up(Service::start());
     follow(&service, &bob, "alice");
     // Neither the titles nor the slugs sort in the order of creation.
@@ -149,13 +174,12 @@ fn a_page_has_20_articles_by_default() {
     );
 }
 
-#[test]
-fn an_invalid_limit_or_offset_is_422() {
-    let (service, [alice, bob, _]) = set_up(Service::shared());
-    follow(&service, &bob, "alice");
-    create_article(&service, &alice, "One", &[]);
-    let huge = "99999999999999999999";
-    let both = |query: &str| [list(&service, query), feed(&service, &bob, query)];
+/// A number that doesn't fit in 64 bits.
+const HUGE: &str = "99999999999999999999";
+
+/// Checks that the endpoint rejects each query with an invalid `limit` or `offset`.
+#[track_caller]
+fn expect_page_validation<'a>(endpoint: impl Fn(&str) -> Request<'a>) {
     for (name, values) in [
         (
             "limit",
@@ -169,22 +193,38 @@ fn an_invalid_limit_or_offset_is_422() {
                 "%C2%B2",
                 "",
                 "4294967297",
-                huge,
+                HUGE,
             ][..],
         ),
         ("offset", &["-1", "ten", "1.5", "5x", "%C2%B2", ""]),
     ] {
-        for request in values
-            .iter()
-            .flat_map(|value| both(&format!("{name}={value}")))
-        {
-            request.send().expect_error(422, name);
+        for value in values {
+            endpoint(&format!("{name}={value}"))
+                .send()
+                .expect_error(422, name);
         }
     }
-    for request in both("limit=0&offset=-1") {
-        request.send().expect_errors(422, &["limit", "offset"]);
-    }
-    for offset in ["4294967296", huge] {
+    endpoint("limit=0&offset=-1")
+        .send()
+        .expect_errors(422, &["limit", "offset"]);
+}
+
+#[test]
+fn the_feed_rejects_an_invalid_limit_or_offset() {
+    let (service, [alice, bob, _]) = set_up(Service::shared());
+    follow(&service, &bob, "alice");
+    create_article(&service, &alice, "One", &[]);
+    expect_page_validation(|query| feed(&service, &bob, query));
+}
+
+#[test]
+fn an_invalid_limit_or_offset_is_422() {
+    let service = Service::shared();
+    let alice = register(&service, "alice");
+    create_article(&service, &alice, "One", &[]);
+    expect_page_validation(|query| list(&service, query));
+
+    for offset in ["4294967296", HUGE] {
         let response = list(&service, &format!("offset={offset}")).send();
         let is_empty = || response.status() == 200 && response.array("/articles").is_empty();
         response.expect(
@@ -196,6 +236,21 @@ fn an_invalid_limit_or_offset_is_422() {
 
 #[test]
 fn an_entry_is_the_article_without_its_body() {
+    let (service, [alice, bob, _]) = set_up(Service::shared());
+    let slug = create_article(&service, &alice, "One", &["sql", "a, b"]);
+    favorite(&service, &bob, &slug);
+    follow(&service, &bob, "alice");
+
+    let page = list(&service, "").by(&bob).about("as bob").send();
+    let single = service
+        .get(&format!("/api/articles/{slug}"))
+        .by(&bob)
+        .send();
+    expect_entry(&page.expect_status(200), 0, &single.expect_status(200));
+}
+
+#[test]
+fn the_feed_and_the_filters_return_the_same_entries() {
     let (service, [alice, bob, carol]) = set_up(Service::shared());
     user_update(&service, &alice, json!({"bio": "Writer"}))
         .send()
@@ -292,6 +347,26 @@ fn expect_entry(page: &Response, index: usize, single: &Response) {
         !page.text().contains("@example.com"),
         "expected no email address",
     );
+}
+
+#[test]
+fn the_tag_filter_selects_and_counts_the_articles_with_that_tag() {
+    let service = Service::shared();
+    let alice = register(&service, "alice");
+    let tag = service.unique("sql");
+    create_article(&service, &alice, "One", &[&tag]);
+    create_article(&service, &alice, "Two", &[&tag.to_uppercase()]);
+    create_article(&service, &alice, "Three", &[&tag, "go"]);
+
+    let page = expect_page(list(&service, &format!("tag={tag}")), &["Three", "One"], 2);
+    page.expect(
+        page.array("/articles/0/tagList").len() == 2,
+        "expected the article's tagList to have all of its tags",
+    );
+    expect_page(list(&service, &format!("tag={tag}&offset=2")), &[], 2);
+    for query in ["tag=%25", "tag=%27"] {
+        expect_page(list(&service, query), &[], 0);
+    }
 }
 
 #[test]
@@ -512,19 +587,27 @@ fn the_feed_has_the_articles_of_followed_authors() {
 }
 
 #[test]
-fn the_feed_needs_a_token_and_an_invalid_one_is_always_401() {
+fn the_feed_needs_a_valid_token() {
     let service = Service::shared();
     service
         .get("/api/articles/feed")
         .about("without a token")
         .send()
         .expect_error(401, "token");
-    for path in ["/api/articles/feed", "/api/articles"] {
-        service
-            .get(path)
-            .token("invalid")
-            .about("with an invalid token")
-            .send()
-            .expect_error(401, "token");
-    }
+    service
+        .get("/api/articles/feed")
+        .token("invalid")
+        .about("with an invalid token")
+        .send()
+        .expect_error(401, "token");
+}
+
+#[test]
+fn the_list_rejects_an_invalid_token() {
+    let service = Service::shared();
+    list(&service, "")
+        .token("invalid")
+        .about("with an invalid token")
+        .send()
+        .expect_error(401, "token");
 }

@@ -67,8 +67,8 @@ fn expect_favorited(
         .expect_json("/article/favoritesCount", count)
 }
 
-#[test]
-fn a_profile_is_public_and_has_no_email_address() {
+/// Registers "Alice.B", who has a bio and an image, and Bob.
+fn set_up_profile() -> (Service, User, User) {
     let service = Service::shared();
     let (alice, bob) = (register(&service, "Alice.B"), register(&service, "bob"));
     user_update(
@@ -78,6 +78,12 @@ fn a_profile_is_public_and_has_no_email_address() {
     )
     .send()
     .expect_status(200);
+    (service, alice, bob)
+}
+
+#[test]
+fn a_profile_is_public_and_has_no_email_address() {
+    let (service, alice, bob) = set_up_profile();
     for (viewer, name) in [
         (None, "Alice.B"),
         (Some(&bob), "aLICE.b"),
@@ -93,7 +99,12 @@ fn a_profile_is_public_and_has_no_email_address() {
             "expected no email address",
         );
     }
-    for method in ["POST", "DELETE"] {
+}
+
+#[test]
+fn following_and_unfollowing_return_the_profile() {
+    let (service, alice, bob) = set_up_profile();
+    for method in ["POST", "POST", "DELETE", "DELETE"] {
         follow(&service, method, &bob, "alice.b")
             .expect_json("/profile/username", alice.username.as_str())
             .expect_json("/profile/bio", "Writer")
@@ -199,20 +210,12 @@ fn favorited_is_personal_but_the_count_is_shared() {
     expect_favorited(&service, Some(&bob), &slug, false, 2);
 }
 
-#[test]
-fn the_token_is_checked_before_the_name_or_slug() {
-    let (service, [alice, bob, _]) = set_up(Service::shared());
-    let slug = create_article(&service, &alice, &service.unique("Hello"), &[]);
+/// Checks POST and DELETE on the path of something that exists, and of something that doesn't.
+#[track_caller]
+fn expect_401_before_404(service: &Service, user: &User, known: &str, unknown: &str, key: &str) {
     for method in ["POST", "DELETE"] {
-        let follow = |name: &str| service.request(method, &format!("/api/profiles/{name}/follow"));
-        let favorite =
-            |slug: &str| service.request(method, &format!("/api/articles/{slug}/favorite"));
-        for request in [
-            follow(&alice.username),
-            follow("nobody"),
-            favorite(&slug),
-            favorite("unknown"),
-        ] {
+        for path in [known, unknown] {
+            let request = service.request(method, path);
             request
                 .clone()
                 .about("without a token")
@@ -224,15 +227,35 @@ fn the_token_is_checked_before_the_name_or_slug() {
                 .send()
                 .expect_error(401, "token");
         }
-        follow("nobody")
-            .by(&bob)
+        service
+            .request(method, unknown)
+            .by(user)
             .send()
-            .expect_error(404, "profile");
-        favorite("unknown")
-            .by(&bob)
-            .send()
-            .expect_error(404, "article");
+            .expect_error(404, key);
     }
+}
+
+#[test]
+fn a_follow_checks_the_token_before_the_name() {
+    let (service, [alice, bob, _]) = set_up(Service::shared());
+    let known = format!("/api/profiles/{}/follow", alice.username);
+    let unknown = "/api/profiles/nobody/follow";
+    expect_401_before_404(&service, &bob, &known, unknown, "profile");
+}
+
+#[test]
+fn a_favorite_checks_the_token_before_the_slug() {
+    let (service, [alice, bob, _]) = set_up(Service::shared());
+    let slug = create_article(&service, &alice, &service.unique("Hello"), &[]);
+    let known = format!("/api/articles/{slug}/favorite");
+    let unknown = "/api/articles/unknown/favorite";
+    expect_401_before_404(&service, &bob, &known, unknown, "article");
+}
+
+#[test]
+fn a_profile_checks_the_token_before_the_name() {
+    let service = Service::shared();
+    let alice = register(&service, "alice");
     for name in [&alice.username, "nobody"] {
         let request = service
             .get(&format!("/api/profiles/{name}"))
@@ -247,6 +270,18 @@ fn the_token_is_checked_before_the_name_or_slug() {
             .get(&format!("/api/profiles/{name}"))
             .send()
             .expect_error(404, "profile");
+    }
+}
+
+#[test]
+fn the_author_of_an_article_depends_on_who_asks() {
+    let (service, [alice, bob, carol]) = set_up(Service::shared());
+    let slug = create_article(&service, &alice, &service.unique("Hello"), &[]);
+    follow(&service, "POST", &bob, "alice");
+
+    for (viewer, following) in [(Some(&bob), true), (Some(&carol), false), (None, false)] {
+        send_as(service.get(&format!("/api/articles/{slug}")), viewer)
+            .expect_json("/article/author/following", following);
     }
 }
 

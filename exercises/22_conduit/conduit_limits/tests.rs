@@ -199,8 +199,9 @@ fn article_fields_have_maximum_lengths() {
     }
 }
 
-#[test]
-fn a_body_over_the_limit_is_413_on_every_endpoint() {
+/// Gives `expect_rejected` a body that is one byte too large for each endpoint, and then checks
+/// that the endpoint accepts a body at the limit.
+fn check_every_endpoint(expect_rejected: impl Fn(Request<'_>, String)) {
     let service = Launch::new().env("MAX_BODY_BYTES", "300").shared();
     let alice = register(&service, "alice");
     let article = format!(
@@ -240,24 +241,35 @@ fn a_body_over_the_limit_is_413_on_every_endpoint() {
             201,
         ),
     ] {
-        let send = |bytes| {
-            let request = request
-                .clone()
-                .body("application/json", padded(body.clone(), bytes));
-            request
-                .about(&format!("with a body of {bytes} bytes"))
-                .send()
-        };
-        send(301).expect_error(413, "body");
+        expect_rejected(request.clone(), padded(body.clone(), 301));
+        request
+            .body("application/json", padded(body, 300))
+            .about("with a body of 300 bytes")
+            .send()
+            .expect_status(status);
+    }
+}
+
+#[test]
+fn a_body_over_the_limit_is_413_on_every_endpoint() {
+    check_every_endpoint(|request, body| {
+        request
+            .body("application/json", body)
+            .about("with a body of 301 bytes")
+            .send()
+            .expect_error(413, "body");
+    });
+}
+
+#[test]
+fn a_chunked_body_over_the_limit_is_rejected_on_every_endpoint() {
+    check_every_endpoint(|request, body| {
         // Cutting this body off at the limit would leave valid JSON.
-        if let Some(response) = chunked(request.clone(), &padded(body.clone(), 301))
-            .about("with a chunked body of 301 bytes")
-            .try_send()
-        {
+        let request = chunked(request, &body).about("with a chunked body of 301 bytes");
+        if let Some(response) = request.try_send() {
             response.expect(response.status() >= 400, "expected an error status");
         }
-        send(300).expect_status(status);
-    }
+    });
 }
 
 #[test]
@@ -328,6 +340,47 @@ fn a_chunked_body_cannot_get_around_the_limit() {
             "expected 201, but the chunked request had been accepted",
         )
         .expect_status(201);
+}
+
+#[test]
+fn failed_logins_are_counted_per_address() {
+    let (service, alice) = start(2, HOUR);
+    let unknown = email_of(&service.unique("nobody"));
+    login(&service, &alice.email, "")
+        .about("with a blank password")
+        .send()
+        .expect_error(422, "password");
+    fail_logins(&service, &alice.email, 1);
+    fail_logins(&service, &alice.email.to_uppercase(), 1);
+    fail_logins(&service, &unknown, 2);
+
+    for email in [&alice.email, &unknown] {
+        guess(&service, email)
+            .about("with a wrong password, over the limit")
+            .send()
+            .expect_error(429, "credentials");
+    }
+
+    log_in(&service, &alice)
+        .about("with the right password, over the limit")
+        .send()
+        .expect_error(429, "credentials");
+}
+
+#[test]
+fn failures_before_a_successful_login_do_not_count() {
+    let (service, alice) = start(2, HOUR);
+    fail_logins(&service, &alice.email, 1);
+    log_in(&service, &alice)
+        .about("with the right password, within the limit")
+        .send()
+        .expect_status(200);
+
+    fail_logins(&service, &alice.email, 2);
+    log_in(&service, &alice)
+        .about("with the right password, over the limit")
+        .send()
+        .expect_error(429, "credentials");
 }
 
 #[test]

@@ -25,15 +25,11 @@ fn a_retry_returns_the_same_article() {
     let service = Service::shared();
     let alice = register(&service, "alice");
     let fields = json!({"title": "On a train", "description": "d", "body": "b"});
-    let request = publish(&service, &alice, "7f3a", fields.clone());
+    let request = publish(&service, &alice, "7f3a", fields);
     let slug = created(request.clone(), "with a new key");
     expect_retry(request.clone(), "as a retry", &slug)
         .expect_json("/article/title", "On a train")
         .expect_json("/article/body", "b");
-    let bus = publish(&service, &alice, "7f3a", with(fields, "title", "On a bus"));
-    bus.about("with a used key and another title")
-        .send()
-        .expect_error(422, "idempotency_key");
     let escaped =
         r#"{"article":{"title":"On a train","description":"d","body":"\u0062","attempt":2}}"#;
     expect_retry(
@@ -115,6 +111,22 @@ fn only_the_same_key_from_the_same_user_is_a_retry() {
         );
     }
     expect_count(&service, &bob, "after one key", 1);
+}
+
+#[test]
+fn a_used_key_with_another_title_is_422() {
+    let service = Service::shared();
+    let alice = register(&service, "alice");
+    let request = |title: &str| {
+        let fields = json!({"title": title, "description": "d", "body": "b"});
+        publish(&service, &alice, "9c1e", fields)
+    };
+
+    created(request("On a boat"), "with a new key");
+    request("On a bus")
+        .about("with a used key and another title")
+        .send()
+        .expect_error(422, "idempotency_key");
 }
 
 #[test]
