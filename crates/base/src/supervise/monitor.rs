@@ -19,6 +19,9 @@ const MAX_INTERVAL: Duration = Duration::from_millis(20);
 const SAMPLE_COST_FACTOR: u32 = 10;
 const MAX_SLOW_INTERVAL: Duration = Duration::from_millis(100);
 
+/// The same multiple for a job that is far from its memory limit, such as a stage with many services.
+const RELAXED_COST_FACTOR: u32 = 50;
+
 /// The memory that must stay available for the machine to remain usable.
 const MEMORY_RESERVE: u64 = 128 << 20;
 
@@ -154,7 +157,13 @@ impl UsageMonitor {
 /// the last sample took.
 fn interval(headroom: u64, sample: Duration) -> Duration {
     let filled = Duration::from_micros(headroom / (MAX_FILL_RATE / 1_000_000));
-    let paced = (sample * SAMPLE_COST_FACTOR).min(MAX_SLOW_INTERVAL);
+    let cost_factor = if filled > MAX_INTERVAL {
+        RELAXED_COST_FACTOR
+    } else {
+        SAMPLE_COST_FACTOR
+    };
+
+    let paced = (sample * cost_factor).min(MAX_SLOW_INTERVAL);
     filled.clamp(MIN_INTERVAL, MAX_INTERVAL).max(paced)
 }
 
@@ -207,6 +216,7 @@ mod tests {
         let sample = Duration::from_millis(5);
         assert_eq!(interval(0, sample), sample * SAMPLE_COST_FACTOR);
         assert_eq!(interval(0, sample * 100), MAX_SLOW_INTERVAL);
+        assert!(interval(2 << 30, sample) > interval(500 << 20, sample));
     }
 
     #[test]

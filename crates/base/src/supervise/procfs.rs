@@ -1,12 +1,16 @@
 //! Reads our descendants and their resource usage from Linux's `/proc`. See `man 5 proc`.
 
+use std::collections::BTreeSet;
 use std::fs;
+use std::os::unix::fs::DirEntryExt;
 use std::path::Path;
+use std::sync::Mutex;
 use std::time::Duration;
 
 use rustix::process::{self, Pid, Signal};
 
 use super::monitor::Usage;
+use crate::sync::lock;
 
 /// Returns our children, including zombies, or `None` if `/proc` can't list them.
 pub fn children() -> Option<Vec<Pid>> {
@@ -19,23 +23,27 @@ pub fn children() -> Option<Vec<Pid>> {
 
 /// Returns all of our descendants. A process that is just being spawned or orphaned may be missing.
 pub(crate) fn descendants() -> Vec<Pid> {
-    with_descendants(children().unwrap_or_default())
+    if lists_children() {
+        with_descendants(children().unwrap_or_default(), None)
+    } else {
+        descendants_of(process::getpid())
+    }
 }
 
-/// Like [`descendants`], for another process.
+/// Like [`descendants`], for one of them.
 pub(crate) fn descendants_of(process: Pid) -> Vec<Pid> {
-    with_descendants(vec![process]).split_off(1)
+    let scanned = if lists_children() { None } else { scan() };
+    with_descendants(vec![process], scanned.as_deref()).split_off(1)
 }
 
-fn with_descendants(mut found: Vec<Pid>) -> Vec<Pid> {
-    let scanned = match fs::exists("/proc/thread-self/children") {
-        Ok(true) => None,
-        _ => scan(),
-    };
+fn lists_children() -> bool {
+    Path::new("/proc/thread-self/children").exists()
+}
 
+fn with_descendants(mut found: Vec<Pid>, scanned: Option<&[(Pid, Pid)]>) -> Vec<Pid> {
     let mut next = 0;
     while let Some(&pid) = found.get(next) {
-        match &scanned {
+        match scanned {
             Some(all) => found.extend(children_in(pid, all)),
             None => found.extend(children_of(pid)),
         }
@@ -125,19 +133,31 @@ fn fields(stat: &str) -> impl Iterator<Item = &str> {
     rest.split_whitespace()
 }
 
-/// Lists every process with its parent.
+/// Lists the processes that may be our descendants, each with its parent.
 fn scan() -> Option<Vec<(Pid, Pid)>> {
+    // The PIDs and inodes of the processes that are older than this one. A reused PID gets a new inode.
+    static OLDER: Mutex<BTreeSet<(i32, u64)>> = Mutex::new(BTreeSet::new());
+
     // If `/proc` belongs to another PID namespace, its PIDs refer to different processes.
     if fs::read_link("/proc/self").ok()?.to_str().and_then(pid) != Some(process::getpid()) {
         return None;
     }
 
+    let own_start = start_time(&fs::read_to_string("/proc/self/stat").ok()?)?;
+    let mut older = lock(&OLDER);
+
     let mut processes = Vec::new();
     for entry in fs::read_dir("/proc").ok()?.flatten() {
         if let Some(process) = entry.file_name().to_str().and_then(pid)
-            && let Some(parent) = parent(&entry.path())
+            && let key = (process.as_raw_nonzero().get(), entry.ino())
+            && !older.contains(&key)
+            && let Ok(stat) = fs::read_to_string(entry.path().join("stat"))
         {
-            processes.push((process, parent));
+            if start_time(&stat).is_some_and(|start| start < own_start) {
+                older.insert(key);
+            } else if let Some(parent) = parent(&stat) {
+                processes.push((process, parent));
+            }
         }
     }
 
@@ -149,10 +169,13 @@ fn children_in(parent: Pid, all: &[(Pid, Pid)]) -> Vec<Pid> {
     children.map(|&(pid, _)| pid).collect()
 }
 
-/// Returns the parent of the process that a `/proc/PID` directory describes.
-fn parent(dir: &Path) -> Option<Pid> {
-    let stat = fs::read_to_string(dir.join("stat")).ok()?;
-    pid(fields(&stat).nth(1)?)
+fn parent(stat: &str) -> Option<Pid> {
+    pid(fields(stat).nth(1)?)
+}
+
+/// Parses field 22 of `/proc/PID/stat`, the clock ticks between the boot and the process's start.
+fn start_time(stat: &str) -> Option<u64> {
+    fields(stat).nth(19)?.parse().ok()
 }
 
 fn pids(list: &str) -> impl Iterator<Item = Pid> {
@@ -209,11 +232,10 @@ mod tests {
 
     #[test]
     fn parses_a_name_with_spaces_and_parentheses() {
-        let stat = "7 (a) S 3 (b) R 42 7 7 0 -1 4194304 1 2 3 4 100 20 3 7 20 0 1 0\n";
-        let dir = tempfile::tempdir().unwrap();
-        fs::write(dir.path().join("stat"), stat).unwrap();
-        assert_eq!(parent(dir.path()), Pid::from_raw(42));
-        assert_eq!(parent(Path::new("/nowhere")), None);
+        let stat = "7 (a) S 3 (b) R 42 7 7 0 -1 4194304 1 2 3 4 100 20 3 7 20 0 1 0 555\n";
+        assert_eq!(parent(stat), Pid::from_raw(42));
+        assert_eq!(parent(""), None);
+        assert_eq!(start_time(stat), Some(555));
         let ticks = 130 * 1000 / rustix::param::clock_ticks_per_second();
         assert_eq!(cpu_time(stat), Duration::from_millis(ticks));
     }

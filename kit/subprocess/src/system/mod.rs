@@ -39,6 +39,7 @@ pub fn is_linux() -> bool {
     cfg!(target_os = "linux") && env::var_os("BACKLINGS_NO_PROC").is_none()
 }
 
+/// Returns a process table that has at least the descendants of this process.
 pub(crate) fn processes() -> Vec<Entry> {
     if is_linux() {
         procfs::processes()
