@@ -5,31 +5,21 @@
 //! count as work.
 
 use std::collections::{BTreeMap, BTreeSet};
-use std::io;
 use std::mem;
-use std::path::Path;
 
-use backlings_base::fs_util;
-use backlings_base::logging::LogError;
 use jiff::civil::Date;
 use jiff::tz::TimeZone;
 use jiff::{SignedDuration, Timestamp, ToSpan};
 use serde::{Deserialize, Serialize};
 
 use super::change::Key;
-use super::files::atomic_write::{self, log_unless_missing, replace_without_sync};
-use super::files::disk::{Disk, RealDisk};
-use super::history::order::{self, Frontier};
 use super::history::record::Details;
-use super::history::{self, Entry, Event, Line};
+use super::history::{Entry, Event, Line};
 use super::part_number::PartNumber;
 use super::state::Names;
 
 /// A gap between events that is longer than this counts as a break.
 const PAUSE: SignedDuration = SignedDuration::from_mins(20);
-
-/// The cache's format version. A cache with any other version is rebuilt.
-const VERSION: u32 = 6;
 
 /// Statistics derived from the history.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
@@ -152,7 +142,7 @@ impl Activity {
     }
 
     /// Adds a line of the history.
-    fn add(&mut self, line: &Line<'_>, zone: &TimeZone, names: &Names) {
+    pub(crate) fn add(&mut self, line: &Line<'_>, zone: &TimeZone, names: &Names) {
         let entry = line.entry.with_current_name(names);
         if !entry.event.is_empty()
             && let Some(details) = line.details_with(&["operation", "undoes", "changes"])
@@ -361,138 +351,6 @@ impl Effort {
         self.first_pass.get_or_insert(at);
         true
     }
-}
-
-/// The cached statistics for a prefix of the history.
-#[derive(Serialize, Deserialize)]
-struct Cache {
-    version: u32,
-    zone: String,
-    names: Names,
-    /// The length of that prefix in bytes.
-    bytes: u64,
-    /// The last bytes of the prefix, used to detect that the history was replaced.
-    tail: String,
-    frontier: Frontier,
-    activity: Activity,
-}
-
-impl Cache {
-    fn load(path: &Path) -> Option<Self> {
-        let bytes = log_unless_missing(std::fs::read(path), "reading", path)?;
-        serde_json::from_slice(&bytes).log_error("parsing the activity cache")
-    }
-
-    fn save(&self, dir: &Path) -> io::Result<()> {
-        let bytes = serde_json::to_vec(self)?;
-        fs_util::create_dir_all(dir)?;
-        replace_without_sync(&RealDisk, &dir.join(CACHE_FILE), &bytes)
-    }
-}
-
-const CACHE_FILE: &str = "activity.json";
-
-/// Removes the cached statistics, after entries were inserted into the history.
-pub(super) fn discard_cache(disk: &dyn Disk, cache_dir: &Path) {
-    log::debug!("discarding the activity cache, because the history was replayed");
-    atomic_write::discard(disk, &cache_dir.join(CACHE_FILE));
-}
-
-/// Computes the statistics and caches them. Only the entries added since the last call are read.
-pub(super) fn read(
-    disk: &dyn Disk,
-    path: &Path,
-    cache_dir: &Path,
-    zone: &TimeZone,
-    names: &Names,
-) -> io::Result<Activity> {
-    let history_bytes = history::length(disk, path)?;
-    let zone_name = zone_key(zone);
-
-    let cached = match Cache::load(&cache_dir.join(CACHE_FILE)) {
-        None => Err("there is no readable cache"),
-        Some(cache) if cache.version != VERSION => Err("its format has changed"),
-        Some(cache) if cache.zone != zone_name => Err("the time zone has changed"),
-        Some(cache) if cache.names != *names => Err("exercises were renamed"),
-        Some(cache) if cache.bytes > history_bytes => Err("the history has become shorter"),
-        Some(cache) => match tail(disk, path, cache.bytes) {
-            Ok(tail) if tail == cache.tail => Ok(cache),
-            _ => Err("the history was replaced"),
-        },
-    };
-    let (cached_bytes, mut frontier, mut activity) = match cached {
-        Ok(cache) => {
-            log::debug!(
-                "activity cache hit for {} of {history_bytes} bytes",
-                cache.bytes
-            );
-            (cache.bytes, cache.frontier, cache.activity)
-        }
-        Err(reason) => {
-            log::debug!("activity cache miss: {reason}");
-            (0, Frontier::default(), Activity::default())
-        }
-    };
-    if cached_bytes == history_bytes {
-        return Ok(activity);
-    }
-
-    let replay_from = |start, frontier: &mut Frontier, activity: &mut Activity| {
-        order::resume(disk, path, start..history_bytes, frontier, |line| {
-            activity.add(line, zone, names)
-        })
-    };
-    if !replay_from(cached_bytes, &mut frontier, &mut activity)? {
-        log::debug!("replaying the activity, because new lines belong before the cached ones");
-        (frontier, activity) = Default::default();
-        replay_from(0, &mut frontier, &mut activity)?;
-    }
-
-    let Ok(tail) = tail(disk, path, history_bytes) else {
-        // The last line is torn or still being written, so there is no safe offset to resume from.
-        log::debug!("not caching the activity: the history's last line is incomplete");
-        return Ok(activity);
-    };
-    let cache = Cache {
-        version: VERSION,
-        zone: zone_name,
-        names: names.clone(),
-        bytes: history_bytes,
-        tail,
-        frontier,
-        activity,
-    };
-    // The cache is only an optimization, so a failure to write it is harmless.
-    cache
-        .save(cache_dir)
-        .log_error("writing the activity cache");
-    Ok(cache.activity)
-}
-
-/// Identifies a time zone in the cache. A zone without a name, such as a POSIX `TZ` rule or a
-/// copied `/etc/localtime`, is identified by its current offset and its two latest transitions.
-fn zone_key(zone: &TimeZone) -> String {
-    if let Some(name) = zone.iana_name() {
-        return name.to_string();
-    }
-    let now = Timestamp::now();
-    let transitions = zone.preceding(now).take(2);
-    let transitions: Vec<_> = transitions
-        .map(|at| (at.timestamp(), at.offset()))
-        .collect();
-    format!("{} {transitions:?}", zone.to_offset(now))
-}
-
-/// Returns the bytes just before `end` in hexadecimal. Fails unless they end with a newline.
-fn tail(disk: &dyn Disk, path: &Path, end: u64) -> io::Result<String> {
-    if end == 0 {
-        return Ok(String::new());
-    }
-    let bytes = history::tail(disk, path, end)?;
-    if bytes.last() != Some(&b'\n') {
-        return Err(io::ErrorKind::InvalidData.into());
-    }
-    Ok(bytes.iter().map(|byte| format!("{byte:02x}")).collect())
 }
 
 #[cfg(test)]

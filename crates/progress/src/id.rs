@@ -3,7 +3,7 @@
 use backlings_course::ContentHash;
 
 /// The number of hexadecimal digits in an ID.
-const ID_LENGTH: usize = 12;
+pub(crate) const ID_LENGTH: usize = 12;
 
 /// Returns a short hash of `contents`.
 pub(crate) fn id_of(contents: &[u8]) -> String {

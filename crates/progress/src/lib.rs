@@ -41,6 +41,7 @@ mod part_number;
 mod passed_parts;
 mod quiz_log;
 mod rating;
+mod record_index;
 mod revisions;
 mod saved_code;
 mod snapshots;
@@ -48,6 +49,7 @@ mod spaced_repetition;
 mod state;
 mod storage;
 mod store;
+mod summary;
 mod undo_log;
 
 #[cfg(test)]

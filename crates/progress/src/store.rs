@@ -17,13 +17,15 @@ use backlings_base::logging::LogError;
 use jiff::Timestamp;
 use jiff::tz::TimeZone;
 
-use super::activity::{self, Activity};
+use super::activity::Activity;
 use super::change::diff;
 use super::error::{Notice, StateError};
 use super::files::disk::{Disk, Lock, RealDisk};
 use super::history::graph::Graph;
+use super::history::record::Record;
 use super::history::{self, Entry, Event, Line};
 use super::operation::Scope;
+use super::record_index::{Place, RecordIndex};
 use super::revisions::{Revision, RevisionsDir, Tested};
 use super::snapshots::{self, Snapshot, SnapshotContents};
 use super::state::{Names, Progress};
@@ -32,6 +34,7 @@ use super::storage::lock;
 use super::storage::paths::Paths;
 use super::storage::progress_file::ProgressFile;
 use super::storage::recover::{self, Loaded, Stamp};
+use super::summary::Summarizer;
 
 pub use code::{Code, SnapshotLog};
 pub use transitions::WasReset;
@@ -290,9 +293,31 @@ impl Store {
     /// # Errors
     /// Fails if the history is unreadable.
     pub fn activity(&self, zone: &TimeZone, names: &Names) -> Result<Activity, StateError> {
-        let path = &self.paths.history;
-        activity::read(&*self.disk, path, &self.cache_dir(), zone, names)
-            .map_err(StateError::io("read", path))
+        self.summarizer(zone, names)
+            .activity()
+            .map_err(StateError::io("read", &self.paths.history))
+    }
+
+    /// See [`Summarizer::look_up`].
+    fn look_up(
+        &self,
+        names: &Names,
+        select: &dyn Fn(&RecordIndex) -> Vec<&Place>,
+    ) -> Result<(RecordIndex, Vec<Record>), StateError> {
+        // The index shares its cache with the statistics, which the commands show in local time.
+        self.summarizer(&TimeZone::system(), names)
+            .look_up(select)
+            .map_err(StateError::io("read", &self.paths.history))
+    }
+
+    fn summarizer<'a>(&'a self, zone: &'a TimeZone, names: &'a Names) -> Summarizer<'a> {
+        Summarizer {
+            disk: &*self.disk,
+            path: &self.paths.history,
+            cache_dir: self.cache_dir(),
+            zone,
+            names,
+        }
     }
 
     /// Calls `each` for every history entry about an exercise, in the file's order, and returns the

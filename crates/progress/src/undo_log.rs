@@ -8,11 +8,12 @@ use std::collections::{BTreeMap, BTreeSet, HashMap, HashSet};
 
 use jiff::Timestamp;
 use serde::de::DeserializeOwned;
+use serde::{Deserialize, Serialize};
 use serde_json::Value;
 
 use crate::change::{Change, Key, json};
-use crate::history::record::Details;
-use crate::history::{Entry, Event, Line};
+use crate::history::record::{Details, Record};
+use crate::history::{Entry, Event};
 use crate::operation::{Operation, OperationKind};
 use crate::passed_parts::with_current_name;
 use crate::state::{Names, Progress};
@@ -79,10 +80,37 @@ pub struct UndoLog {
     pub to_undo: Vec<Undoable>,
     /// What `redo` reverses, in that order. A new operation empties the list.
     pub to_redo: Vec<Undoable>,
-    /// The position of the last work on each exercise.
-    last_work: BTreeMap<String, usize>,
-    last_passes: BTreeMap<String, usize>,
-    last_choice: usize,
+    last_work: LastWork,
+}
+
+/// The positions in the history of the learner's latest work, apart from operations.
+#[derive(Default, Serialize, Deserialize)]
+pub(crate) struct LastWork {
+    exercises: BTreeMap<String, usize>,
+    passes: BTreeMap<String, usize>,
+    choice: usize,
+}
+
+impl LastWork {
+    pub(crate) fn add_entry(&mut self, entry: &Entry<'_>, position: usize, names: &Names) {
+        let name = names
+            .get(&*entry.exercise)
+            .map_or(&*entry.exercise, String::as_str);
+
+        if !entry.verdict.is_empty() || entry.is(Event::Hint) || entry.is(Event::Solution) {
+            self.exercises.insert(name.into(), position);
+        }
+        if entry.passed() {
+            self.passes.insert(name.into(), position);
+        }
+    }
+
+    pub(crate) fn add_choices(&mut self, details: &Details, position: usize) {
+        // A merge only repeats the choices of the other branch.
+        if details.merges.is_empty() && details.changes.iter().any(is_choice) {
+            self.choice = position;
+        }
+    }
 }
 
 impl UndoLog {
@@ -96,17 +124,21 @@ impl UndoLog {
         };
 
         LaterWork {
-            exercises: later(&self.last_work),
-            passes: later(&self.last_passes),
-            has_choices: self.last_choice > undoable.position,
+            exercises: later(&self.last_work.exercises),
+            passes: later(&self.last_work.passes),
+            has_choices: self.last_work.choice > undoable.position,
         }
     }
 }
 
-/// Builds an [`UndoLog`] from the history's lines, in replay order.
+/// Returns whether a record is a step of an operation, or of undoing one.
+pub(crate) fn is_step(details: &Details) -> bool {
+    details.operation.is_some() || details.undoing.is_some() || !details.undoes.is_empty()
+}
+
+/// Builds an [`UndoLog`] from the history's [steps](is_step), in replay order.
 #[derive(Default)]
 pub(crate) struct Reader {
-    log: UndoLog,
     position: usize,
     /// The steps of each operation, keyed by its ID.
     operations: HashMap<String, Undoable>,
@@ -116,11 +148,10 @@ pub(crate) struct Reader {
 }
 
 impl Reader {
-    pub(crate) fn add(&mut self, line: &Line<'_>, names: &Names) {
-        self.position += 1;
-        let entry = line.entry.with_current_name(names);
-        let keys = ["operation", "undoing", "undoes", "changes"];
-        let details = line.details_with(&keys).unwrap_or_default();
+    pub(crate) fn add(&mut self, step: Record, position: usize, names: &Names) {
+        self.position = position;
+        let entry = step.entry.with_current_name(names);
+        let details = step.details;
 
         if !details.undoes.is_empty() {
             self.undone_ids.insert(details.undoes.clone());
@@ -135,11 +166,9 @@ impl Reader {
             self.add_step(operation, Direction::Undo, &entry, details, names);
         } else if let Some(operation) = details.undoing.clone() {
             self.add_step(operation, Direction::Redo, &entry, details, names);
-        } else if !details.undoes.is_empty() {
+        } else {
             // Release 0.15 didn't log what its undo replaced, so `redo` can't get past it.
             self.undos.clear();
-        } else {
-            self.add_work(&entry, &details);
         }
     }
 
@@ -178,24 +207,7 @@ impl Reader {
         }
     }
 
-    fn add_work(&mut self, entry: &Entry<'_>, details: &Details) {
-        let log = &mut self.log;
-        if !entry.verdict.is_empty() || entry.is(Event::Hint) || entry.is(Event::Solution) {
-            log.last_work
-                .insert(entry.exercise.to_string(), self.position);
-        }
-        if entry.passed() {
-            log.last_passes
-                .insert(entry.exercise.to_string(), self.position);
-        }
-
-        // A merge only repeats the choices of the other branch.
-        if details.merges.is_empty() && details.changes.iter().any(is_choice) {
-            log.last_choice = self.position;
-        }
-    }
-
-    pub(crate) fn finish(mut self) -> UndoLog {
+    pub(crate) fn finish(mut self, last_work: LastWork) -> UndoLog {
         for (id, undo) in &mut self.undos {
             if let Some(operation) = self.operations.get(id) {
                 undo.reset_exercises.clone_from(&operation.reset_exercises);
@@ -211,7 +223,7 @@ impl Reader {
         UndoLog {
             to_undo,
             to_redo: latest_first(self.undos),
-            ..self.log
+            last_work,
         }
     }
 }

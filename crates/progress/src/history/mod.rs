@@ -3,13 +3,14 @@
 
 mod apply;
 pub(crate) mod graph;
+mod lines;
 pub(crate) mod order;
 pub(crate) mod record;
 
 use std::borrow::Cow;
 use std::collections::HashSet;
 use std::hash::{BuildHasher, RandomState};
-use std::io::{self, BufRead, BufReader, Read};
+use std::io::{self, Read};
 use std::path::Path;
 use std::time::Duration;
 
@@ -18,15 +19,13 @@ use jiff::Timestamp;
 use serde::{Deserialize, Serialize};
 
 use super::done::Done;
+use super::files::atomic_write;
 use super::files::disk::Disk;
-use super::files::{atomic_write, git_merge};
-use super::id::id_of;
+use super::id::{ID_LENGTH, id_of};
 use super::state::Names;
+use lines::Lines;
+pub(crate) use lines::Unreadable;
 use record::{Details, Record};
-
-/// The maximum line length, which leaves room for a year's interview plan. Longer lines are skipped
-/// without being buffered.
-const MAX_LINE_BYTES: usize = 2 * 1024 * 1024;
 
 /// The number of bytes that [`tail`] returns.
 const TAIL_BYTES: u64 = 120;
@@ -258,11 +257,17 @@ impl<'a> Entry<'a> {
 pub(crate) struct Line<'a> {
     pub(crate) entry: Entry<'a>,
     text: &'a str,
+    /// Where the line starts in the file.
+    pub(crate) offset: u64,
 }
 
 impl Line<'_> {
     /// Returns the whole record, unless it only counts toward the statistics.
     pub(crate) fn record(&self) -> Option<Record> {
+        if self.sole_link().is_some() {
+            return None;
+        }
+
         let details = self.details().or_else(|| self.implied_details())?;
         (!details.id.is_empty()).then(|| Record {
             entry: self.entry.to_static(),
@@ -285,6 +290,14 @@ impl Line<'_> {
         has_key.then(|| self.details())?
     }
 
+    /// Returns the ID that the line builds on, if it has no other details. Most lines are like that, and
+    /// their ends say so without being parsed.
+    pub(crate) fn sole_link(&self) -> Option<&str> {
+        let rest = self.text.strip_suffix("\"}")?;
+        let (rest, id) = rest.split_at_checked(rest.len().checked_sub(ID_LENGTH)?)?;
+        rest.ends_with(",\"after\":\"").then_some(id)
+    }
+
     /// Gives a line of an earlier release an ID, if it may change the progress.
     fn implied_details(&self) -> Option<Details> {
         self.entry.may_change_progress().then(|| Details {
@@ -292,14 +305,6 @@ impl Line<'_> {
             ..Details::default()
         })
     }
-}
-
-/// The numbers of lines that a reader skipped.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub(crate) struct Unreadable {
-    pub(crate) malformed: usize,
-    /// Git's conflict markers.
-    pub(crate) markers: usize,
 }
 
 /// Appends entries in a single write and returns the new file length. If a crash left a torn last line,
@@ -354,7 +359,16 @@ pub(super) fn read_from(
     }
     let continues = from > 0 && from < len && ends_line(disk, path, from)?;
     let start = if continues { from } else { 0 };
-    read(disk.reader(path, start)?, each)
+    read(disk.reader(path, start)?, start, each)
+}
+
+/// Returns the record whose line starts at `offset`, if there is one.
+pub(super) fn record_at(disk: &dyn Disk, path: &Path, offset: u64) -> io::Result<Option<Record>> {
+    let mut lines = Lines::new(disk.reader(path, offset)?, offset);
+    let line = lines
+        .next_text()?
+        .and_then(|(offset, text)| parse(text, offset));
+    Ok(line.as_ref().and_then(Line::record))
 }
 
 /// Returns whether the byte before offset `at` is a newline.
@@ -364,10 +378,10 @@ fn ends_line(disk: &dyn Disk, path: &Path, at: u64) -> io::Result<bool> {
     Ok(byte == *b"\n")
 }
 
-/// Calls `each` for every valid line, and counts the others.
-fn read(source: impl Read, mut each: impl FnMut(&Line<'_>)) -> io::Result<Unreadable> {
+/// Calls `each` for every valid line, and counts the others. `source` begins at the offset `start`.
+fn read(source: impl Read, start: u64, mut each: impl FnMut(&Line<'_>)) -> io::Result<Unreadable> {
     let mut malformed = 0;
-    let mut unreadable = read_lines(source, |text| match parse(text) {
+    let mut unreadable = read_distinct(source, start, |offset, text| match parse(text, offset) {
         Some(line) => each(&line),
         None => malformed += 1,
     })?;
@@ -375,50 +389,24 @@ fn read(source: impl Read, mut each: impl FnMut(&Line<'_>)) -> io::Result<Unread
     Ok(unreadable)
 }
 
-/// Calls `each` with the text of every line that may be an entry, and counts the others.
-fn read_lines(source: impl Read, mut each: impl FnMut(&str)) -> io::Result<Unreadable> {
-    let mut source = BufReader::with_capacity(64 * 1024, source);
-    let mut bytes = Vec::new();
-    let mut unreadable = Unreadable::default();
+/// Calls `each` with the offset and the text of every line that may be an entry, and counts the others.
+fn read_distinct(
+    source: impl Read,
+    start: u64,
+    mut each: impl FnMut(u64, &str),
+) -> io::Result<Unreadable> {
     // Git repeats lines if two computers have each merged the other's work.
     let mut seen_hashes = HashSet::new();
     let hasher = RandomState::new();
 
-    loop {
-        bytes.clear();
-        let mut capped_source = source.by_ref().take(MAX_LINE_BYTES as u64);
-        let length = capped_source.read_until(b'\n', &mut bytes)?;
-        if length == 0 {
-            return Ok(unreadable);
-        }
-
-        let is_too_long = length == MAX_LINE_BYTES && !bytes.ends_with(b"\n");
-        if is_too_long {
-            source.skip_until(b'\n')?;
-            unreadable.malformed += 1;
-            continue;
-        }
-
-        match text_of(&bytes) {
-            Some(text) => {
-                let is_repeated = has_details(text) && !seen_hashes.insert(hasher.hash_one(text));
-                if !is_repeated {
-                    each(text);
-                }
-            }
-            None if bytes.trim_ascii().is_empty() => {}
-            None if git_merge::is_marker(&bytes) => unreadable.markers += 1,
-            None => unreadable.malformed += 1,
+    let mut lines = Lines::new(source, start);
+    while let Some((offset, text)) = lines.next_text()? {
+        let is_repeated = has_details(text) && !seen_hashes.insert(hasher.hash_one(text));
+        if !is_repeated {
+            each(offset, text);
         }
     }
-}
-
-/// Returns a line's text if it begins like a JSON object.
-fn text_of(bytes: &[u8]) -> Option<&str> {
-    // Validating the whole line as UTF-8 is faster than validating each string separately.
-    let text = str::from_utf8(git_merge::without_diff_sign(bytes.trim_ascii())).ok()?;
-    let text = text.strip_prefix('\u{feff}').unwrap_or(text);
-    text.starts_with('{').then_some(text)
+    Ok(lines.unreadable)
 }
 
 /// Returns whether a line seems to have [`Details`]. Most readers don't need to parse them.
@@ -426,14 +414,19 @@ fn has_details(text: &str) -> bool {
     text.contains("\"after\"")
 }
 
-fn parse(text: &str) -> Option<Line<'_>> {
+fn parse(text: &str, offset: u64) -> Option<Line<'_>> {
     let entry = serde_json::from_str(text).ok()?;
-    Some(Line { entry, text })
+    Some(Line {
+        entry,
+        text,
+        offset,
+    })
 }
 
 #[cfg(test)]
 mod tests {
 
+    use super::lines::MAX_LINE_BYTES;
     use super::*;
     use crate::files::disk::RealDisk;
 
@@ -523,7 +516,7 @@ mod tests {
         line.push(b'\n');
         let mut count = 0;
         let twice = [line.clone(), line].concat();
-        assert_eq!(read(&twice[..], |_| count += 1).unwrap().malformed, 0);
+        assert_eq!(read(&twice[..], 0, |_| count += 1).unwrap().malformed, 0);
         assert_eq!(count, 2);
     }
 
@@ -539,7 +532,7 @@ mod tests {
     fn arbitrary_bytes_never_panic() {
         seeded::cases(256, |rng| {
             let bytes = rng.bytes(rng.size());
-            read(&bytes[..], |_| {}).unwrap();
+            read(&bytes[..], 0, |_| {}).unwrap();
         });
     }
 }

@@ -3,10 +3,11 @@
 //!
 //! After a merge, the order of the lines in the file depends on which computer merged. This order doesn't,
 //! so both computers derive the same ratings and due dates. A first pass over the file reads only the
-//! links between the lines, and a second pass holds back only the lines that come too early.
+//! links between the lines, and a second pass holds back only the lines that come too early. A history
+//! that was never merged is already in this order, so it takes a single pass.
 
 use std::cmp::Reverse;
-use std::collections::{BinaryHeap, HashMap};
+use std::collections::{BTreeMap, BinaryHeap, HashMap, HashSet};
 use std::io::{self, Read};
 use std::ops::Range;
 use std::path::Path;
@@ -14,7 +15,8 @@ use std::path::Path;
 use jiff::Timestamp;
 use serde::{Deserialize, Serialize};
 
-use super::{Line, length, parse, read_lines};
+use super::lines::Lines;
+use super::{Line, has_details, length, parse, read_distinct};
 use crate::files::disk::Disk;
 use crate::id::id_of;
 
@@ -33,8 +35,8 @@ struct Links<'a> {
 }
 
 struct Node {
-    /// The line's position among those that were read.
-    position: usize,
+    /// Where the line starts in the file.
+    offset: u64,
     at: Timestamp,
     /// The record's ID, or else the hash of the line.
     name: String,
@@ -45,10 +47,10 @@ struct Node {
 }
 
 impl Node {
-    fn parse(text: &str, position: usize) -> Option<Self> {
+    fn parse(text: &str, offset: u64) -> Option<Self> {
         let links: Links<'_> = serde_json::from_str(text).ok()?;
         Some(Self {
-            position,
+            offset,
             at: links.at.parse().unwrap_or_default(),
             has_id: links.id.is_some(),
             name: links.id.unwrap_or_else(|| id_of(text.as_bytes())),
@@ -59,6 +61,24 @@ impl Node {
                 .chain(links.follows)
                 .chain(links.merges)
                 .collect(),
+        })
+    }
+
+    /// Avoids parsing a line again if it has no ID. Its name is then empty, which only matters for sorting.
+    fn of(line: &Line<'_>) -> Option<Self> {
+        let parents = match line.sole_link() {
+            Some(id) => vec![id.to_string()],
+            None if has_details(line.text) => return Self::parse(line.text, line.offset),
+            None => Vec::new(),
+        };
+
+        Some(Self {
+            offset: line.offset,
+            at: line.entry.time().unwrap_or_default(),
+            name: String::new(),
+            has_id: false,
+            is_legacy: parents.is_empty(),
+            parents,
         })
     }
 }
@@ -124,6 +144,46 @@ pub(crate) fn replay(disk: &dyn Disk, path: &Path, each: impl FnMut(&Line<'_>)) 
     resume(disk, path, bytes, &mut Frontier::default(), each).map(drop)
 }
 
+/// Calls `each` for the lines before the offset `end`, for as long as the file has them in replay order.
+/// If the result is `None`, it doesn't, and the caller has to start over with [`resume`].
+pub(crate) fn replay_if_ordered(
+    disk: &dyn Disk,
+    path: &Path,
+    end: u64,
+    mut each: impl FnMut(&Line<'_>),
+) -> io::Result<Option<Frontier>> {
+    let mut frontier = Frontier::default();
+    let mut is_all_legacy = true;
+    // A record with one of these IDs is repeated, or comes after a line that builds on it.
+    let mut mentioned_ids = HashSet::new();
+
+    let mut lines = Lines::new(disk.reader(path, 0)?.take(end), 0);
+    while let Some((offset, text)) = lines.next_text()? {
+        let Some(line) = parse(text, offset) else {
+            continue;
+        };
+        let Some(node) = Node::of(&line) else {
+            continue;
+        };
+
+        is_all_legacy &= node.is_legacy;
+        let is_next = is_all_legacy || frontier.precedes(&node);
+        let was_mentioned = node.has_id && !mentioned_ids.insert(node.name.clone());
+        if !is_next || was_mentioned {
+            return Ok(None);
+        }
+
+        for parent in &node.parents {
+            if *parent != frontier.head {
+                mentioned_ids.insert(parent.clone());
+            }
+        }
+        frontier.advance(&node);
+        each(&line);
+    }
+    Ok(Some(frontier))
+}
+
 /// Continues a replay with the lines in the range `bytes`. If any of them belongs before the `frontier`,
 /// it returns `false` without calling `each`.
 pub(crate) fn resume(
@@ -144,10 +204,8 @@ pub(crate) fn resume(
     };
 
     let mut nodes = Vec::new();
-    let mut position = 0;
-    read_lines(open()?, |text| {
-        nodes.extend(Node::parse(text, position));
-        position += 1;
+    read_distinct(open()?, bytes.start, |offset, text| {
+        nodes.extend(Node::parse(text, offset));
     })?;
 
     let edges = Edges::between(&nodes);
@@ -155,12 +213,12 @@ pub(crate) fn resume(
         return Ok(false);
     }
 
-    let mut positions = Vec::new();
+    let mut offsets = Vec::new();
     for index in edges.sort(&nodes) {
         frontier.advance(&nodes[index]);
-        positions.push(nodes[index].position);
+        offsets.push(nodes[index].offset);
     }
-    read_in_order(open()?, positions, each)?;
+    read_in_order(Lines::new(open()?, bytes.start), offsets, each)?;
     Ok(true)
 }
 
@@ -234,29 +292,28 @@ impl Edges {
     }
 }
 
-/// Calls `each` for the lines at these positions.
+/// Calls `each` for the lines at these offsets.
 fn read_in_order(
-    source: impl Read,
-    positions: Vec<usize>,
+    mut lines: Lines<impl Read>,
+    offsets: Vec<u64>,
     mut each: impl FnMut(&Line<'_>),
 ) -> io::Result<()> {
-    let mut emit = |text: &str| parse(text).iter().for_each(&mut each);
-    let mut wanted = positions.into_iter().peekable();
-    let mut held_back: HashMap<usize, String> = HashMap::new();
+    let mut emit = |offset, text: &str| parse(text, offset).iter().for_each(&mut each);
+    let mut wanted = offsets.into_iter().peekable();
+    let mut held_back: BTreeMap<u64, String> = BTreeMap::new();
 
-    let mut position = 0;
-    read_lines(source, |text| {
-        if wanted.next_if_eq(&position).is_some() {
-            emit(text);
+    while let Some((offset, text)) = lines.next_text()? {
+        if wanted.next_if_eq(&offset).is_some() {
+            emit(offset, text);
         } else {
-            held_back.insert(position, text.into());
+            held_back.insert(offset, text.into());
         }
-        position += 1;
 
-        while let Some(text) = wanted.peek().and_then(|next| held_back.remove(next)) {
+        while let Some((offset, text)) = wanted.peek().and_then(|next| held_back.remove_entry(next))
+        {
             wanted.next();
-            emit(&text);
+            emit(offset, &text);
         }
-    })?;
+    }
     Ok(())
 }

@@ -227,20 +227,26 @@ impl Store {
         })
     }
 
-    /// Reads what the history says about the snapshots. `names` updates the exercises' names.
+    /// Reads what the history says about the snapshots in the wanted folders, such as `NN_topic/NAME`.
+    /// `names` updates the exercises' names.
     ///
     /// # Errors
     /// Fails if the history is unreadable.
-    pub fn snapshot_log(&self, names: &Names) -> Result<SnapshotLog, StateError> {
+    pub fn snapshot_log(
+        &self,
+        names: &Names,
+        is_wanted: &dyn Fn(&Path) -> bool,
+    ) -> Result<SnapshotLog, StateError> {
+        let (_, records) = self.look_up(names, &|index| index.snapshots_in(is_wanted))?;
+
         let mut log = SnapshotLog::default();
-        self.replay_lines(|line| {
-            let details = line.details_with(&["snapshot"]);
-            let Some(saved_code) = details.and_then(|it| it.snapshot) else {
-                return;
+        for record in records {
+            let Some(saved_code) = record.details.snapshot else {
+                continue;
             };
             let path = self.snapshot_path(&saved_code.path);
             let Some(path) = path.log_error("locating a snapshot") else {
-                return;
+                continue;
             };
 
             if saved_code.passed_part.is_some() || saved_code.passed_subdivision {
@@ -252,7 +258,7 @@ impl Store {
                 .entry(path)
                 .or_default()
                 .extend(&saved_code.results, names);
-        })?;
+        }
         Ok(log)
     }
 

@@ -86,9 +86,13 @@ impl Store {
     /// # Errors
     /// Fails if the history is unreadable.
     pub fn undo_log(&self, names: &Names) -> Result<UndoLog, StateError> {
+        let (index, steps) = self.look_up(names, &|index| index.steps.iter().collect())?;
+
         let mut reader = undo_log::Reader::default();
-        self.replay_lines(|line| reader.add(line, names))?;
-        Ok(reader.finish())
+        for (place, step) in index.steps.iter().zip(steps) {
+            reader.add(step, place.position, names);
+        }
+        Ok(reader.finish(index.last_work))
     }
 
     /// Reverses the changes to the progress, and marks the operation as undone or redone. `restored` names the

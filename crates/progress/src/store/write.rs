@@ -17,7 +17,7 @@ use crate::storage::format::{self, Stored};
 use crate::storage::lock;
 use crate::storage::progress_file::ProgressFile;
 use crate::storage::recover::{self, Loaded, Stamp};
-use crate::{activity, history};
+use crate::{history, summary};
 
 /// How many bytes of history may accumulate before the progress file is brought up to date. This limits
 /// how much has to be replayed at startup.
@@ -150,7 +150,7 @@ impl Store {
             atomic_write::discard(&*self.disk, &self.paths.browsing);
         }
         if loaded.replay.is_some() {
-            activity::discard_cache(&*self.disk, &self.cache_dir());
+            summary::discard_cache(&*self.disk, &self.cache_dir());
         }
 
         // Without the new metadata, the next call reads the files again.

@@ -6,6 +6,8 @@ use jiff::civil::date;
 
 use super::*;
 use crate::files::disk::RealDisk;
+use crate::history;
+use crate::summary::Summarizer;
 
 fn at(time: &str) -> Timestamp {
     format!("2026-01-{time}:00Z").parse().unwrap()
@@ -150,7 +152,14 @@ fn days_use_the_learners_time_zone() {
 fn cached_result_matches_a_full_read() {
     let dir = tempfile::tempdir().unwrap();
     let (path, cache) = (dir.path().join("history.jsonl"), dir.path().join("cache"));
-    let read = || read(&RealDisk, &path, &cache, &TimeZone::UTC, &Names::new()).unwrap();
+    let summarizer = Summarizer {
+        disk: &RealDisk,
+        path: &path,
+        cache_dir: cache.clone(),
+        zone: &TimeZone::UTC,
+        names: &Names::new(),
+    };
+    let read = || summarizer.activity().unwrap();
     assert_eq!(read(), Activity::default());
     let entries = [
         judged("05T10:00", "a", "tests_failed"),

@@ -72,7 +72,7 @@ pub struct Comparison {
 /// # Errors
 /// Fails if the snapshots or the history are unreadable.
 pub fn earlier_code(copy: WorkingCopy<'_>, store: &Store) -> Result<Vec<EarlierCode>, StateError> {
-    let log = store.snapshot_log(&current_names(copy.course))?;
+    let log = snapshot_log(copy, store)?;
 
     let mut candidates = Vec::new();
     for snapshot in restorable_snapshots(copy, store)? {
@@ -164,14 +164,19 @@ fn all_snapshots(copy: WorkingCopy<'_>, store: &Store) -> Result<Vec<Snapshot>, 
     Ok(snapshots)
 }
 
-/// Returns whether a snapshot's directory belongs to this version of the exercise, or to its project.
-pub(super) fn is_snapshot_of(copy: WorkingCopy<'_>, path: &Path) -> bool {
+/// Reads what the history says about the snapshots of this version of the exercise, or of its project.
+pub(super) fn snapshot_log(
+    copy: WorkingCopy<'_>,
+    store: &Store,
+) -> Result<SnapshotLog, StateError> {
     let exercise = copy.exercise;
-    let mut names = iter::once(&exercise.name).chain(&exercise.aliases);
-    path.parent().is_some_and(|dir| {
-        dir.ends_with(copy.code_folder())
-            || names.any(|name| dir.ends_with(exercise.version_key_for(name)))
-    })
+    let names = iter::once(&exercise.name).chain(&exercise.aliases);
+
+    let mut endings = vec![copy.code_folder()];
+    endings.extend(names.map(|name| exercise.version_key_for(name)));
+
+    let is_own = |folder: &Path| endings.iter().any(|ending| folder.ends_with(ending));
+    store.snapshot_log(&current_names(copy.course), &is_own)
 }
 
 /// Returns a note if the history has snapshots of the exercise whose code this computer lacks.
@@ -182,10 +187,10 @@ pub fn missing_snapshots_note(
     copy: WorkingCopy<'_>,
     store: &Store,
 ) -> Result<Option<String>, StateError> {
-    let log = store.snapshot_log(&current_names(copy.course))?;
+    let log = snapshot_log(copy, store)?;
 
     let mut missing = 0;
-    for path in log.paths().filter(|path| is_snapshot_of(copy, path)) {
+    for path in log.paths() {
         let snapshot = store.snapshot(&store.snapshot_name(path))?;
         let is_mixed = store.damage(&snapshot) == Some(Damage::Mixed);
         missing += usize::from(!is_mixed && damage::check(copy, &snapshot, store).is_err());
@@ -243,7 +248,7 @@ pub fn find_earlier_code(
 fn find_by_id(copy: WorkingCopy<'_>, id: &CodeId, store: &Store) -> anyhow::Result<EarlierCode> {
     let has_id = |snapshot: &Snapshot| snapshot.why != EDITED_TESTS && CodeId::of(snapshot) == *id;
     if let Some(snapshot) = all_snapshots(copy, store)?.into_iter().find(has_id) {
-        let log = store.snapshot_log(&current_names(copy.course))?;
+        let log = snapshot_log(copy, store)?;
         return Ok(EarlierCode::saved(snapshot, &log));
     }
 

@@ -7,11 +7,11 @@ use backlings_base::logging::LogError;
 use backlings_course::{Course, Exercise, File, Language};
 use backlings_judge::Sources;
 use backlings_progress::{Operation, OperationKind, Snapshot, StateError, Store, WasReset};
+use backlings_study::activity;
 use backlings_study::note::Note;
-use backlings_study::{activity, current_names};
 use jiff::Timestamp;
 
-use super::earlier_code::{is_snapshot_of, load_snapshot};
+use super::earlier_code::{load_snapshot, snapshot_log};
 use super::results::ResultChanges;
 use super::{damage, later_stages};
 use crate::files::{self, Contents, Saved};
@@ -208,10 +208,8 @@ fn part_start(copy: WorkingCopy<'_>, store: &Store) -> Result<Option<Snapshot>, 
         return Ok(None);
     }
 
-    let log = store.snapshot_log(&current_names(copy.course))?;
-    let path = log
-        .passed_part(copy.exercise, passed)
-        .find(|path| is_snapshot_of(copy, path));
+    let log = snapshot_log(copy, store)?;
+    let path = log.passed_part(copy.exercise, passed).next();
     path.map(|path| store.snapshot(&store.snapshot_name(path)))
         .transpose()
 }
