@@ -117,6 +117,17 @@ impl Terminal {
         Ok(self.master.write_all(keys.as_bytes())?)
     }
 
+    pub(super) fn is_running(&mut self) -> anyhow::Result<bool> {
+        Ok(self.child.try_wait()?.is_none())
+    }
+
+    /// Returns whether the output so far contains `needle`.
+    pub(super) fn has_shown(&self, needle: &str) -> bool {
+        let mut output = self.output.borrow_mut();
+        output.extend(self.chunks.try_iter().flatten());
+        String::from_utf8_lossy(&output).contains(needle)
+    }
+
     /// Discards the output received so far.
     pub(super) fn clear(&self) {
         self.chunks.try_iter().for_each(drop);

@@ -178,3 +178,33 @@ fn benchmark_stage_in_two_parts(test: &str, first_part: &str) -> String {
     let output = bench.output().unwrap();
     stdout(&output) + &stderr(&output)
 }
+
+#[test]
+#[ignore = "slow tier"]
+fn slow_a_whole_run_is_compared_with_another_binary() {
+    let project = TestProject::course(&[]);
+    project.write_project_course();
+
+    let mut bench = project.command(&["--track", "track", "dev", "bench", "--quick"]);
+    bench.args(["--project", "counter", "--stages", "two"]);
+    bench.args(["--against", env!("CARGO_BIN_EXE_backlings")]);
+    let output = bench.output().unwrap();
+
+    let report = stdout(&output) + &stderr(&output);
+    for row in ["two, until you can go on", "two, whole run", "ratio"] {
+        assert_has(&report, row);
+    }
+}
+
+#[test]
+#[ignore = "slow tier"]
+fn slow_commands_are_timed_with_and_without_a_history() {
+    let project = TestProject::course(&["first", "second"].map(Exercise::answer));
+
+    let mut bench = project.command(&["--track", "track", "dev", "bench", "--quick"]);
+    let output = bench.arg("--commands").output().unwrap();
+
+    let report = stdout(&output) + &stderr(&output);
+    assert_has(&report, "list, new workspace");
+    assert_has(&report, "undo, 50 MB of history");
+}

@@ -8,8 +8,8 @@ use std::process::Command;
 use std::time::Instant;
 
 use anyhow::Context as _;
-use backlings_base::logging::LogError;
-use backlings_course::Language;
+use backlings_base::fs_util;
+use backlings_course::{Course, Language};
 use backlings_judge::GoToolchain;
 use backlings_workspace::Workspace;
 use serde::Deserialize;
@@ -36,12 +36,12 @@ pub(super) struct Timing {
 }
 
 impl Contender {
-    /// Creates a workspace at `root` for `course`, or for the binary's own course if that is `None`.
-    /// If an earlier benchmark left a workspace there, only its build cache is kept.
+    /// Creates a workspace at `root` for `course`. If that is embedded, the binary uses its own.
+    /// If an earlier benchmark left a workspace there, only what it has built is kept.
     pub(super) fn new(
         program: &Path,
         root: &Path,
-        course: Option<&Path>,
+        course: &Course,
         language: Language,
     ) -> anyhow::Result<Self> {
         #[derive(Deserialize)]
@@ -54,18 +54,16 @@ impl Contender {
             files: Vec<String>,
         }
 
-        let cache = Workspace::at(root).state().join("cache");
-        let saved_cache = root.with_extension("cache");
+        let build_dirs = build_dirs(course);
+        let set_aside = root.with_extension("builds");
         if Workspace::is_at(root) {
-            if cache.is_dir() && !saved_cache.exists() {
-                fs::rename(&cache, &saved_cache)?;
-            }
+            move_dirs(&build_dirs, root, &set_aside)?;
             fs::remove_dir_all(root)?;
         }
 
         let mut init = Command::new(program);
         init.arg("init").arg(root).arg("--no-git");
-        if let Some(course) = course {
+        if let Some(course) = course.bundle().dir() {
             init.arg("--track").arg(course);
         }
         // Earlier releases don't have this option.
@@ -73,13 +71,7 @@ impl Contender {
             init.args(["--language", language.name()]);
         }
         stdout(&mut init)?;
-
-        if saved_cache.is_dir() {
-            if cache.exists() {
-                fs::remove_dir_all(&cache).log_error("removing the new workspace's cache");
-            }
-            fs::rename(&saved_cache, &cache)?;
-        }
+        move_dirs(&build_dirs, &set_aside, root)?;
 
         let mut contender = Self {
             program: program.into(),
@@ -95,6 +87,25 @@ impl Contender {
             contender.files.insert(exercise.name, exercise.files);
         }
         Ok(contender)
+    }
+
+    pub(super) fn workspace(&self) -> Workspace {
+        Workspace::at(&self.root)
+    }
+
+    #[cfg(unix)]
+    pub(super) fn program(&self) -> &Path {
+        &self.program
+    }
+
+    /// Returns the names of the exercises in the binary's course.
+    #[cfg(unix)]
+    pub(super) fn exercises(&self) -> impl Iterator<Item = &String> {
+        self.files.keys()
+    }
+
+    pub(super) fn main_file(&self, exercise: &str) -> PathBuf {
+        self.root.join(&self.files[exercise][0])
     }
 
     /// Returns whether the binary's course has the exercise.
@@ -145,7 +156,7 @@ impl Contender {
     }
 
     fn go_test(&self, go: &GoToolchain, exercise: &str) -> anyhow::Result<()> {
-        let dir = self.root.join(&self.files[exercise][0]).with_file_name("");
+        let dir = self.main_file(exercise).with_file_name("");
         let mut command = Command::new(&go.path);
         for (name, value) in go.env() {
             if let Some(value) = value {
@@ -164,11 +175,40 @@ impl Contender {
         Ok(())
     }
 
-    fn command(&self, args: &[&str]) -> Command {
+    pub(super) fn command(&self, args: &[&str]) -> Command {
         let mut command = Command::new(&self.program);
         command.args(args).current_dir(&self.root);
         command
     }
+}
+
+/// Returns the directories of a workspace that take long to fill.
+fn build_dirs(course: &Course) -> Vec<String> {
+    let mut dirs = vec![".backlings/cache".to_string()];
+    for project in course.projects() {
+        for name in ["target", ".venv"] {
+            dirs.push(format!("projects/{}/{name}", project.name));
+        }
+    }
+    dirs
+}
+
+/// Moves those of `dirs` that exist in `from`, replacing the ones in `to`.
+fn move_dirs(dirs: &[String], from: &Path, to: &Path) -> std::io::Result<()> {
+    for dir in dirs {
+        let source = from.join(dir);
+        if !source.is_dir() {
+            continue;
+        }
+
+        let target = to.join(dir);
+        if target.exists() {
+            fs::remove_dir_all(&target)?;
+        }
+        fs_util::create_parent(&target)?;
+        fs::rename(source, target)?;
+    }
+    Ok(())
 }
 
 /// Splits the output of `backlings solution` into files. If there are several, each one follows a

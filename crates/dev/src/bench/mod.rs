@@ -3,6 +3,8 @@
 //! Wall-clock times are noisy on a busy machine, so measurements that are compared with each other
 //! are interleaved, and each result is the median and p95 of many samples.
 
+pub mod commands;
+mod comparison;
 mod contender;
 // The watch mode helpers are unused on platforms without pseudo-terminals.
 #[cfg_attr(not(unix), allow(dead_code))]
@@ -28,9 +30,12 @@ mod stage_workspace;
 mod watch;
 #[cfg(unix)]
 mod watched_stage;
+#[cfg(unix)]
+pub mod whole_run;
 
 use std::path::Path;
 
+pub use comparison::Comparison;
 pub use plan::Plan;
 pub use row::Row;
 

@@ -2,12 +2,13 @@
 
 use std::path::{Path, PathBuf};
 
-use anyhow::{Context as _, ensure};
+use anyhow::ensure;
 use backlings_course::{ContentHash, Course, Exercise, Language, Runner};
 use backlings_judge::GoToolchain;
 use backlings_workspace::setup;
 use serde::Serialize;
 
+use super::comparison::{Comparison, OTHER};
 use super::contender::{Contender, Timing};
 use super::stats::Samples;
 
@@ -83,7 +84,6 @@ pub fn measure(
 ) -> anyhow::Result<SampleReport> {
     let temp_dir = tempfile::TempDir::with_prefix("backlings-bench-")?;
     let dir = std::path::absolute(plan.dir.as_deref().unwrap_or(temp_dir.path()))?;
-    std::fs::create_dir_all(&dir).with_context(|| format!("cannot create {}", dir.display()))?;
 
     on("creating workspaces");
     let contenders = contenders(program, course, plan, &dir)?;
@@ -129,22 +129,18 @@ fn contenders(
     plan: &SamplePlan,
     dir: &Path,
 ) -> anyhow::Result<Vec<Contender>> {
-    let contender = |program: &Path, name: &str| {
-        let program = std::path::absolute(program)?;
-        Contender::new(
-            &program,
-            &dir.join(name),
-            course.bundle().dir(),
-            plan.language,
-        )
+    let comparison = Comparison {
+        program,
+        against: plan.against.as_deref(),
+        course,
+        language: plan.language,
+        dir,
     };
+    let mut contenders = comparison.contenders()?;
 
-    let mut contenders = vec![contender(program, "bench-this")?];
-    if let Some(other_program) = &plan.against {
-        contenders.push(contender(other_program, "bench-other")?);
-    } else if plan.language == Language::Go {
-        // Without another binary, Go exercises are compared with a plain `go test`.
-        let mut go_test = contender(program, "bench-other")?;
+    // Without another binary, Go exercises are compared with a plain `go test`.
+    if plan.against.is_none() && plan.language == Language::Go {
+        let mut go_test = comparison.contender(program, OTHER)?;
         go_test.go = Some(GoToolchain::find(dir)?);
         contenders.push(go_test);
     }

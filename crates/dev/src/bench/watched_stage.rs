@@ -27,6 +27,16 @@ impl WatchedStage {
         workspace: &Workspace,
         stage: &Exercise,
     ) -> anyhow::Result<Self> {
+        let watched = Self::spawn(program, workspace, stage)?;
+        watched.wait_for(Milestone::Verdict, 1)?;
+        Ok(watched)
+    }
+
+    pub(super) fn spawn(
+        program: &Path,
+        workspace: &Workspace,
+        stage: &Exercise,
+    ) -> anyhow::Result<Self> {
         let log = NamedTempFile::new()?;
         let mut command = std::process::Command::new(program);
         command
@@ -35,9 +45,7 @@ impl WatchedStage {
             .env(logging::VARIABLE, log.path());
 
         let terminal = Terminal::run(command)?;
-        let watched = Self { terminal, log };
-        watched.wait_for(Milestone::Verdict, 1)?;
-        Ok(watched)
+        Ok(Self { terminal, log })
     }
 
     /// Makes a change, and returns the time until watch mode next reaches `milestone`.

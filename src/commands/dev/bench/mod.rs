@@ -1,5 +1,6 @@
 //! `backlings dev bench`: runs the benchmarks and prints the results.
 
+mod comparison;
 mod sample;
 
 use std::path::Path;
@@ -17,12 +18,17 @@ use crate::commands::shared::progress_bar::progress_bar;
 
 /// Options for `dev bench`.
 #[derive(Debug, clap::Args)]
+#[command(group = clap::ArgGroup::new("subject").args(["commands", "project", "sample"]))]
 pub struct Options {
     /// Collect fewer samples, for a faster run
     #[arg(long)]
     quick: bool,
-    /// Time each stage of this project in watch mode, next to a plain `cargo build`
-    #[arg(long, value_name = "NAME", conflicts_with = "sample")]
+    /// Time everyday commands in a new workspace, and with 50 MB of history
+    #[arg(long)]
+    commands: bool,
+    /// Time each stage of this project in watch mode, next to a plain `cargo build`; with `--language`,
+    /// `--against` or `--keep`, time whole runs of its reference instead
+    #[arg(long, value_name = "NAME")]
     project: Option<String>,
     /// Only time the project's stages that match this filter, such as `roadmap=senior`
     #[arg(long, value_name = "FILTER", requires = "project")]
@@ -30,8 +36,13 @@ pub struct Options {
     /// Time the pass of each stage's first part instead, next to that part's tests alone
     #[arg(long, requires = "project")]
     parts: bool,
+    /// Only build what the whole runs need, so that they can be timed later
+    #[arg(long, requires_all = ["project", "keep"])]
+    prepare: bool,
     #[command(flatten)]
     sample: sample::SampleOptions,
+    #[command(flatten)]
+    comparison: comparison::ComparisonOptions,
     #[command(flatten)]
     format: FormatOption,
 }
@@ -59,6 +70,9 @@ pub(super) fn run(global: &Global, options: &Options) -> anyhow::Result<Exit> {
     let results = results?;
     match format {
         Format::Json => output::json(&results)?,
+        Format::Text if options.prepare => {
+            output::text("Everything is built. To time it, leave out `--prepare`.\n")?
+        }
         Format::Text => print(&results)?,
     }
     Ok(Exit::passed_if(results.held))
@@ -71,12 +85,17 @@ fn measure(
 ) -> anyhow::Result<Bench> {
     // Benchmark the running executable, so the results describe this exact build.
     let program = std::env::current_exe()?;
+    let plan = if options.quick {
+        Plan::QUICK
+    } else {
+        Plan::FULL
+    };
 
     let mut rows = Vec::new();
     let mut sample = None;
     if let Some(name) = &options.project {
         rows = measure_project(global, &program, name, options, on_progress)?;
-    } else if let Some(plan) = options.sample.plan(options.quick) {
+    } else if let Some(plan) = options.sample.plan(options.quick, &options.comparison) {
         let mut course = load_course::from_options(global)?;
         course.select_languages(|_| plan.language);
         sample = Some(bench::sample::measure(
@@ -85,12 +104,12 @@ fn measure(
             &plan,
             on_progress,
         )?);
+    } else if options.commands {
+        let course = load_course::from_options(global)?;
+        rows = options.comparison.run(&program, &course, |comparison| {
+            bench::commands::measure(comparison, plan.samples, on_progress)
+        })?;
     } else {
-        let plan = if options.quick {
-            Plan::QUICK
-        } else {
-            Plan::FULL
-        };
         rows = bench::run(&program, &plan, on_progress)?;
     }
 
@@ -126,6 +145,15 @@ fn measure_project(
     let runs = if options.quick { 1 } else { 3 };
     if options.parts {
         return bench::parts::measure(program, &course, &stages, runs, on_progress);
+    }
+    if options.comparison.is_any_given() {
+        return options.comparison.run(program, &course, |comparison| {
+            if options.prepare {
+                bench::whole_run::prepare(comparison, &stages, on_progress)?;
+                return Ok(Vec::new());
+            }
+            bench::whole_run::measure(comparison, &stages, runs, on_progress)
+        });
     }
     bench::project::measure(program, &course, &stages, runs, on_progress)
 }

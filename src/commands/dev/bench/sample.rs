@@ -1,11 +1,10 @@
 //! The options and text output of `dev bench --sample`.
 
-use std::path::PathBuf;
-
-use backlings_course::Language;
 use backlings_dev::bench::sample::{Distribution, Measured, SamplePlan, SampleReport};
 use backlings_ui::Style;
 use backlings_ui::table::{Column, Table};
+
+use super::comparison::ComparisonOptions;
 
 /// The number of exercises in a sample.
 const SIZE: usize = 30;
@@ -16,31 +15,22 @@ pub(super) struct SampleOptions {
     /// Time `run` after a one-line edit, on 30 random exercises from the course
     #[arg(long, value_name = "SEED", num_args = 0..=1, require_equals = true, default_missing_value = "0")]
     sample: Option<u64>,
-    /// Language of the exercises to sample; Go is compared with `go test`
-    #[arg(long, value_enum, default_value_t, requires = "sample")]
-    language: Language,
-    /// Time another backlings binary side by side, on exercises that both have
-    #[arg(long, value_name = "BINARY", requires = "sample")]
-    against: Option<PathBuf>,
     /// Only sample exercises whose dependencies build offline
     #[arg(long, requires = "sample")]
     offline: bool,
-    /// Keep the workspaces in DIR, so that the next run reuses their dependencies
-    #[arg(long, value_name = "DIR", requires = "sample")]
-    keep: Option<PathBuf>,
 }
 
 impl SampleOptions {
     /// Returns what to measure, or `None` if no sample was requested.
-    pub(super) fn plan(&self, quick: bool) -> Option<SamplePlan> {
+    pub(super) fn plan(&self, quick: bool, comparison: &ComparisonOptions) -> Option<SamplePlan> {
         Some(SamplePlan {
             size: SIZE,
             seed: self.sample?,
-            language: self.language,
+            language: comparison.language.unwrap_or_default(),
             runs: if quick { 1 } else { 5 },
             offline: self.offline,
-            against: self.against.clone(),
-            dir: self.keep.clone(),
+            against: comparison.against.clone(),
+            dir: comparison.keep.clone(),
         })
     }
 }
