@@ -17,7 +17,7 @@ pub(crate) fn run(
     all: bool,
     format: Format,
 ) -> anyhow::Result<()> {
-    let context = open::context(global)?;
+    let context = open::for_report(global)?;
     context.course.require_intact(filters)?;
 
     // A person who asks for nothing in particular gets an overview. Scripts get every exercise.

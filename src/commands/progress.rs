@@ -22,7 +22,7 @@ pub struct Options {
 }
 
 pub(crate) fn run(global: &Global, options: &Options) -> anyhow::Result<()> {
-    let context = open::context(global)?;
+    let context = open::for_report(global)?;
     let guide = context.course.guide()?;
     let progress = Progress::new(&context, &guide)?;
     match options.format {

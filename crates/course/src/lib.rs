@@ -19,6 +19,7 @@ mod hash;
 mod house_rules;
 mod language;
 pub mod language_tabs;
+mod lookups;
 mod manifest;
 pub mod merge;
 pub mod names;
@@ -83,7 +84,10 @@ use std::collections::HashMap;
 use std::path::Path;
 
 use backlings_base::exit::UsageError;
+use backlings_base::logging::LogError;
 
+use exercise::cache::ExerciseCache;
+use lookups::Lookups;
 use manifest::Manifest;
 
 /// The name of the roadmap that includes every topic.
@@ -100,6 +104,7 @@ pub struct Course {
     section_places: HashMap<String, (usize, usize)>,
     faults: Vec<BrokenExercise>,
     advice: advice::Advice,
+    lookups: Lookups,
 }
 
 impl Course {
@@ -109,6 +114,32 @@ impl Course {
     /// Reports every error with its file, its line and a suggested fix.
     pub fn from_bundle(bundle: Bundle) -> Result<Self, CourseError> {
         Self::read(bundle)?.reject_broken()
+    }
+
+    /// Like [`Self::from_bundle`], but keeps an embedded course's exercises in `cache_dir`.
+    ///
+    /// # Errors
+    /// See [`Self::from_bundle`]. A cache that can't be read or written only costs time.
+    pub fn from_bundle_cached(bundle: Bundle, cache_dir: &Path) -> Result<Self, CourseError> {
+        let Some(cache) = ExerciseCache::new(cache_dir, &bundle) else {
+            return Self::from_bundle(bundle);
+        };
+
+        let (manifest, cached) = std::thread::scope(|scope| {
+            let reader = scope.spawn(|| cache.read());
+            (Manifest::read(&bundle), reader.join())
+        });
+        if let Ok(Some(exercises)) = cached {
+            log::debug!("the course's exercises: cache hit");
+            return Self::new(bundle, manifest?, exercises, Vec::new());
+        }
+
+        log::debug!("the course's exercises: cache miss");
+        let course = Self::read_exercises(bundle, manifest?)?.reject_broken()?;
+        cache
+            .write(&course.exercises)
+            .log_error("caching the course's exercises");
+        Ok(course)
     }
 
     /// Loads the official course from the repository that this crate was built in. It is meant for
@@ -138,7 +169,10 @@ impl Course {
 
     fn read(bundle: Bundle) -> Result<Self, CourseError> {
         let manifest = Manifest::read(&bundle)?;
+        Self::read_exercises(bundle, manifest)
+    }
 
+    fn read_exercises(bundle: Bundle, manifest: Manifest) -> Result<Self, CourseError> {
         let mut exercises = Vec::new();
         let mut faults = Vec::new();
         for loaded in exercise::load::read_each(&bundle, &manifest) {
@@ -149,6 +183,15 @@ impl Course {
         }
 
         project::stages::inherit_servers(&mut exercises);
+        Self::new(bundle, manifest, exercises, faults)
+    }
+
+    fn new(
+        bundle: Bundle,
+        manifest: Manifest,
+        exercises: Vec<Exercise>,
+        faults: Vec<BrokenExercise>,
+    ) -> Result<Self, CourseError> {
         let by_name = exercise::load::index(&manifest, &exercises)?;
         Ok(Self {
             section_places: section::places(&manifest.topics),
@@ -158,6 +201,7 @@ impl Course {
             by_name,
             faults,
             advice: advice::Advice::default(),
+            lookups: Lookups::default(),
         })
     }
 
@@ -186,6 +230,7 @@ impl Course {
             });
 
             // The exercises after the removed one have moved down by one.
+            self.lookups = Lookups::default();
             self.by_name.retain(|_, index| *index != removed_index);
             for index in self.by_name.values_mut() {
                 if *index > removed_index {
@@ -309,6 +354,11 @@ impl Course {
     /// Returns all exercises in course order.
     pub fn exercises(&self) -> &[Exercise] {
         &self.exercises
+    }
+
+    fn exercises_at(&self, indices: &[usize]) -> Vec<&Exercise> {
+        let exercises = self.exercises();
+        indices.iter().map(|&index| &exercises[index]).collect()
     }
 
     /// Finds an exercise by its current or former name.

@@ -15,6 +15,20 @@ pub(super) fn places(topics: &[Topic]) -> HashMap<String, (usize, usize)> {
     places
 }
 
+fn index_by_exercise(topics: &[Topic]) -> HashMap<String, usize> {
+    let count = topics.iter().map(|topic| topic.exercises.len()).sum();
+
+    let mut sections = HashMap::with_capacity(count);
+    for topic in topics {
+        for (index, section) in topic.sections.iter().enumerate() {
+            for name in section.exercises() {
+                sections.insert(name.clone(), index);
+            }
+        }
+    }
+    sections
+}
+
 impl Course {
     /// Returns every section with its topic, in course order.
     pub fn sections(&self) -> impl Iterator<Item = (&Topic, &Section)> {
@@ -31,8 +45,12 @@ impl Course {
 
     /// Returns the section that lists an exercise, if there is one.
     pub fn section_of(&self, exercise: &Exercise) -> Option<&Section> {
-        let mut sections = self.topic(exercise).sections.iter();
-        sections.find(|section| section.exercises().any(|name| *name == exercise.name))
+        let sections = self
+            .lookups
+            .sections
+            .get_or_init(|| index_by_exercise(self.topics()));
+        let index = *sections.get(&exercise.name)?;
+        self.topic(exercise).sections.get(index)
     }
 
     /// Finds the section whose chapter explains a term, ignoring case.

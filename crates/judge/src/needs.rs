@@ -8,7 +8,7 @@ use backlings_course::project::config::ProjectConfig;
 use backlings_course::{Exercise, LabServer, Utility};
 
 use crate::labs::find_server;
-use crate::{EnvironmentError, Sources};
+use crate::{EnvironmentError, Sources, inventory};
 
 /// Returns the reason that an optional exercise can't run on this machine. A missing toolchain
 /// isn't such a reason, because the learner is expected to install it: see [`crate::Judge::compiler`].
@@ -38,10 +38,18 @@ pub fn missing_products(
 ) -> impl Iterator<Item = (&'static str, EnvironmentError)> {
     let needs = exercise.needs();
     let servers = needs.servers.iter();
-    let servers = servers.filter_map(|it| Some((it.product(), find_server(*it).err()?)));
+    let servers = servers.filter_map(|it| Some((it.product(), server_problem(*it)?)));
     // Installing a program doesn't help if the tests can't run on this system.
     let programs = (needs.programs.iter()).filter(move |_| cfg!(unix) || !needs.signals);
-    servers.chain(programs.filter_map(|it| Some((it.name(), find_program(*it).err()?))))
+    servers.chain(programs.filter_map(|it| Some((it.name(), program_problem(*it)?))))
+}
+
+fn server_problem(server: LabServer) -> Option<EnvironmentError> {
+    inventory::problem(server.product(), || find_server(server))
+}
+
+fn program_problem(program: Utility) -> Option<EnvironmentError> {
+    inventory::problem(program.name(), || find_program(program))
 }
 
 /// Looks for a program on the `PATH`.
@@ -72,7 +80,7 @@ pub(crate) fn unsupported(exercise: &Exercise) -> Option<EnvironmentError> {
             "Run backlings in WSL to do the projects and the shell exercises.",
         ));
     }
-    if let Some(error) = needs.programs.iter().find_map(|it| find_program(*it).err()) {
+    if let Some(error) = needs.programs.iter().find_map(|it| program_problem(*it)) {
         return Some(error);
     }
     (needs.git && !*HAS_GIT).then(|| {

@@ -37,7 +37,10 @@ pub(crate) fn for_workspace(
 ) -> anyhow::Result<Course> {
     let old_dir = match store.progress().course.as_str() {
         "" | "official" => {
-            let course = open(global.track.as_deref())?;
+            let course = match &global.track {
+                Some(dir) => open(Some(dir))?,
+                None => open_official(workspace)?,
+            };
             return Ok(SourceClone::without_edits(workspace, course)?);
         }
         dir => PathBuf::from(dir),
@@ -111,6 +114,12 @@ fn prompt_location(old_dir: &Path) -> Option<PathBuf> {
 fn open(dir: Option<&Path>) -> anyhow::Result<Course> {
     let course = dir.map_or_else(official::course, Course::from_dir_lenient)?;
     report_broken(course.broken_exercises());
+    Ok(course.with_advice_from(official::bundle()))
+}
+
+fn open_official(workspace: &Workspace) -> anyhow::Result<Course> {
+    let cache_dir = workspace.state().join("cache");
+    let course = Course::from_bundle_cached(official::bundle(), &cache_dir)?;
     Ok(course.with_advice_from(official::bundle()))
 }
 

@@ -34,6 +34,13 @@ pub(crate) fn context(global: &Global) -> anyhow::Result<Opened> {
     at(workspace, global, cwd).map(Opened::new)
 }
 
+/// Like [`context`], for a command that prints a report on many exercises and then exits.
+pub(crate) fn for_report(global: &Global) -> anyhow::Result<Opened> {
+    let opened = context(global)?;
+    backlings_judge::keep_inventory(&opened.workspace.state().join("cache"));
+    Ok(opened)
+}
+
 /// Reopens a workspace to pick up changes made since it was opened.
 pub(crate) fn again(workspace: &Workspace, global: &Global) -> anyhow::Result<Context> {
     let cwd = workspace.root().to_path_buf();

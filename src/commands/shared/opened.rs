@@ -37,7 +37,7 @@ impl DerefMut for Opened {
 
 impl Drop for Opened {
     fn drop(&mut self) {
-        if let Some(context) = &self.0 {
+        if let Some(context) = self.0.take() {
             if let Some(note) = git::tracked_copies_note(&context.workspace, &context.course) {
                 output::note(note);
             }
@@ -48,6 +48,9 @@ impl Drop for Opened {
             if let Some(notes) = notes.log_error("updating ROADMAP.md") {
                 notes.iter().for_each(output::note);
             }
+
+            // The command is about to exit, and freeing every exercise would take a tenth of its time.
+            std::mem::forget(context.course);
         }
     }
 }

@@ -15,9 +15,9 @@ pub const OTHER_FIX: &str = "fix-for-";
 /// An incident's possible causes. The list is empty if it always has the same one.
 #[derive(Clone, Debug)]
 pub struct Causes {
-    names: Vec<String>,
+    pub(super) names: Vec<String>,
     /// An index into `names`, if the exercise is one of its [`Exercise::variants`].
-    selected: Option<usize>,
+    pub(super) selected: Option<usize>,
 }
 
 impl Causes {

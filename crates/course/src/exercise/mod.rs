@@ -1,5 +1,6 @@
 //! An exercise: the metadata that every kind has, and its [kind](ExerciseKind).
 
+pub(super) mod cache;
 pub mod causes;
 mod code_version;
 pub(crate) mod container_check;

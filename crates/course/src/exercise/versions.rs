@@ -6,6 +6,7 @@
 use std::mem;
 
 use super::{Exercise, Runner};
+use crate::lookups::Lookups;
 use crate::{Course, Language};
 
 impl Exercise {
@@ -125,6 +126,8 @@ impl Course {
     /// Replaces each exercise with its version in the language that `choose` returns. An exercise
     /// that has no such version gets the first of its [languages](Exercise::languages).
     pub fn select_languages<L: Into<Option<Language>>>(&mut self, choose: impl Fn(&Exercise) -> L) {
+        self.lookups = Lookups::default();
+
         for exercise in &mut self.exercises {
             let chosen = choose(exercise)
                 .into()

@@ -1,6 +1,6 @@
 //! The order of a project's stages, and which of them an exercise builds on.
 
-use std::collections::HashMap;
+use std::collections::{BTreeMap, HashMap};
 
 use crate::{Course, CourseError, Exercise, LabServer};
 
@@ -25,6 +25,17 @@ pub(crate) fn inherit_servers(exercises: &mut [Exercise]) {
     }
 }
 
+fn index_by_project(exercises: &[Exercise]) -> BTreeMap<String, Vec<usize>> {
+    let mut stages: BTreeMap<String, Vec<usize>> = BTreeMap::new();
+    for (index, exercise) in exercises.iter().enumerate() {
+        if let Some(stage) = exercise.stage() {
+            let project = stage.tests.project.clone();
+            stages.entry(project).or_default().push(index);
+        }
+    }
+    stages
+}
+
 fn numbered(mut stages: Vec<&Exercise>) -> Vec<&Exercise> {
     stages.retain(|it| !it.is_side_stage());
     stages
@@ -33,9 +44,11 @@ fn numbered(mut stages: Vec<&Exercise>) -> Vec<&Exercise> {
 impl Course {
     /// Returns a project's stages in order, including the side stages.
     pub fn all_stages(&self, project: &str) -> Vec<&Exercise> {
-        let all = self.exercises().iter();
-        all.filter(|it| it.is_stage() && it.project() == Some(project))
-            .collect()
+        let stages = self
+            .lookups
+            .stages
+            .get_or_init(|| index_by_project(self.exercises()));
+        self.exercises_at(stages.get(project).map_or(&[], Vec::as_slice))
     }
 
     /// Returns a project's numbered stages in order.

@@ -7,6 +7,7 @@ mod warm_up;
 use std::collections::HashSet;
 use std::ops::RangeInclusive;
 
+use backlings_base::sync::lock;
 use serde::Deserialize;
 
 use self::steps::BlockStep;
@@ -295,39 +296,57 @@ impl Course {
             return Vec::new();
         };
 
+        // A block's filter may name another roadmap, so the lock isn't held while they are selected.
+        let known = lock(&self.lookups.blocks).get(&roadmap.name).cloned();
+        let selections = known.unwrap_or_else(|| {
+            let selections = self.select_by_block(roadmap);
+            lock(&self.lookups.blocks).insert(roadmap.name.clone(), selections.clone());
+            selections
+        });
+
+        let mut blocks = roadmap.blocks();
+        selections
+            .iter()
+            .map(|indices| BlockExercises {
+                block: blocks.next(),
+                exercises: self.exercises_at(indices),
+            })
+            .collect()
+    }
+
+    /// Returns the indices of each block's exercises.
+    fn select_by_block(&self, roadmap: &Roadmap) -> Vec<Vec<usize>> {
         // An exercise belongs to the first block that has it.
-        let mut claimed_names = HashSet::new();
+        let mut is_claimed = vec![false; self.exercises.len()];
         let mut claim_exercises = |block: &Block| {
-            let mut exercises = if block.sections.is_empty() && block.steps.is_empty() {
+            let exercises = if block.sections.is_empty() && block.steps.is_empty() {
                 self.topic_exercises(block)
             } else {
                 self.block_exercises(block)
             };
-            exercises.retain(|exercise| claimed_names.insert(exercise.name.as_str()));
-            exercises
+
+            let mut indices = Vec::new();
+            for exercise in exercises {
+                let index = self.by_name[&exercise.name];
+                if !is_claimed[index] {
+                    is_claimed[index] = true;
+                    indices.push(index);
+                }
+            }
+            indices
         };
 
-        let mut blocks = Vec::new();
-        for block in roadmap.blocks() {
-            blocks.push(BlockExercises {
-                block: Some(block),
-                exercises: claim_exercises(block),
-            });
-        }
+        let mut selections: Vec<_> = roadmap.blocks().map(&mut claim_exercises).collect();
 
         // The topics to study throughout the roadmap belong to no block, and come last.
         if !roadmap.beside.is_empty() {
-            let beside_block = Block {
+            selections.push(claim_exercises(&Block {
                 topics: roadmap.beside.clone(),
                 sections: roadmap.beside_sections.clone(),
                 ..Block::default()
-            };
-            blocks.push(BlockExercises {
-                block: None,
-                exercises: claim_exercises(&beside_block),
-            });
+            }));
         }
-        blocks
+        selections
     }
 
     /// Returns the exercises of a block that only lists topics.
@@ -352,17 +371,19 @@ impl Course {
             let names = block.steps.iter().filter_map(BlockStep::exercise);
             return names.filter_map(|name| self.exercise(name)).collect();
         }
-        let sections = block.sections.iter().filter_map(|id| self.section(id));
-        let names = sections.flat_map(|(_, section)| {
-            let also = |name: &&String| block.also.contains(name);
-            section
-                .core
-                .iter()
-                .chain(section.deeper.iter().filter(also))
-        });
-        let names: Vec<&String> = names.collect();
-        let earlier = block.also.iter().filter(|name| !names.contains(name));
-        let all = earlier.chain(names.iter().copied());
+
+        let mut unplaced: HashSet<&String> = block.also.iter().collect();
+        let mut names = Vec::new();
+        for (_, section) in block.sections.iter().filter_map(|id| self.section(id)) {
+            for name in &section.core {
+                unplaced.remove(name);
+                names.push(name);
+            }
+            names.extend(section.deeper.iter().filter(|name| unplaced.remove(name)));
+        }
+
+        let earlier = block.also.iter().filter(|name| unplaced.contains(name));
+        let all = earlier.chain(names);
         all.filter(|name| !block.except.contains(name))
             .filter_map(|name| self.exercise(name))
             .collect()

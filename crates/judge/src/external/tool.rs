@@ -119,7 +119,9 @@ fn locate(name: &'static str, path: PathBuf) -> Option<Program> {
 }
 
 /// A major, minor and patch version.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+#[derive(
+    Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, serde::Serialize, serde::Deserialize,
+)]
 pub struct Version(pub u32, pub u32, pub u32);
 
 impl Version {

@@ -9,8 +9,8 @@ use backlings_base::sync::lock;
 use backlings_course::LabServer;
 
 use super::{postgres, rabbitmq};
-use crate::EnvironmentError;
 use crate::external::tool::{Program, Tool, Version, tool};
+use crate::{EnvironmentError, inventory};
 
 /// If this variable is set, only the directories that it lists are searched for servers.
 const SEARCH_PATH: &str = "BACKLINGS_SERVER_PATH";
@@ -169,6 +169,10 @@ fn probe_rabbitmq(program: &Program) -> Result<Option<Version>, String> {
 }
 
 fn version(program: &Program, user: Option<User>) -> Result<Option<Version>, String> {
+    inventory::version(&program.path, || ask_for_version(program, user))
+}
+
+fn ask_for_version(program: &Program, user: Option<User>) -> Result<Option<Version>, String> {
     let mut command = Command::new(&program.path);
     command.arg("--version").current_dir("/").env_clear();
     command.envs(std::env::var_os("PATH").map(|path| ("PATH", path)));

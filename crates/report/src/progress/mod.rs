@@ -322,10 +322,14 @@ fn efforts<'a>(
     on_roadmap: &[&'a Exercise],
 ) -> Vec<EffortJson<'a>> {
     let course = &context.course;
+    let progress = context.store.progress();
+
     let mut exercises = on_roadmap.to_vec();
-    for name in Sequence::of(course, context.store.progress()).exercises() {
-        if on_roadmap.iter().all(|exercise| exercise.name != *name) {
-            exercises.extend(course.exercise(name));
+    if progress.active_interview_plan(today()).is_some() {
+        for name in Sequence::of(course, progress).exercises() {
+            if on_roadmap.iter().all(|exercise| exercise.name != *name) {
+                exercises.extend(course.exercise(name));
+            }
         }
     }
 
