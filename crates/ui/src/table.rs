@@ -1,5 +1,7 @@
 //! Text tables with aligned columns, some of which can be truncated to fit the terminal.
 
+use std::borrow::Cow;
+
 use backlings_base::text;
 
 use super::style::{Style, Tone};
@@ -73,14 +75,23 @@ impl Table {
     }
 
     fn line(&self, cells: &[String], widths: &[usize], style: &Style) -> String {
-        let cells = cells.iter().enumerate().map(|(index, cell)| {
-            let cell = style.cut(cell, widths[index]);
-            match self.columns[index] {
-                Column::Right => text::pad_left(&cell, widths[index]),
-                Column::Left | Column::Flexible => text::pad(&cell, widths[index]),
+        let mut line = String::new();
+        for (index, cell) in cells.iter().enumerate() {
+            let room = widths[index];
+            let mut cell = Cow::from(cell);
+            let mut width = text::width(&cell);
+            if width > room {
+                cell = style.cut(&cells[index], room);
+                width = text::width(&cell);
             }
-        });
-        let line = Vec::from_iter(cells).join(&" ".repeat(GAP));
+
+            let padding = room.saturating_sub(width);
+            let (before, after) = match self.columns[index] {
+                Column::Right => (padding, GAP),
+                Column::Left | Column::Flexible => (0, padding + GAP),
+            };
+            line += &format!("{:before$}{cell}{:after$}", "", "");
+        }
         line.trim_end().into()
     }
 }
