@@ -8,8 +8,8 @@ use tempfile::TempDir;
 
 #[derive(Debug, clap::Args)]
 pub(super) struct ComparisonOptions {
-    /// Language of the exercises or of the reference; a sample in Go is compared with `go test`
-    /// [default: rust]
+    /// Language of the exercises or of the reference, which is Rust by default; a sample in Go is
+    /// compared with `go test`
     #[arg(long, value_enum, requires = "subject", conflicts_with = "parts")]
     pub(super) language: Option<Language>,
     /// Time another backlings binary side by side, on exercises that both have
