@@ -9,6 +9,7 @@ use std::sync::mpsc;
 use std::time::{Duration, Instant};
 
 use anyhow::Context as _;
+use rustix::fs::{Mode, OFlags};
 use rustix::io::{FdFlags, fcntl_setfd};
 use rustix::pty::{OpenptFlags, grantpt, openpt, ptsname, unlockpt};
 use rustix::termios::{Winsize, tcsetwinsize};
@@ -55,10 +56,9 @@ impl Terminal {
         tcsetwinsize(&master, size)?;
 
         let name = ptsname(&master, Vec::new())?;
-        let slave = File::options().read(true).write(true).open(
-            name.to_str()
-                .context("the terminal's name is not valid UTF-8")?,
-        )?;
+        // Without NOCTTY, a session leader would adopt the terminal, and get SIGHUP when it closes.
+        let flags = OFlags::RDWR | OFlags::NOCTTY | OFlags::CLOEXEC;
+        let slave = rustix::fs::open(name, flags, Mode::empty())?;
 
         log::debug!(
             "starting `{}` in a pseudo-terminal",
