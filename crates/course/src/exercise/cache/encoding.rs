@@ -2,7 +2,7 @@
 //!
 //! It doesn't use serde, whose generic code is most of what makes loading slow in an unoptimized build.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 /// A type that the cache can store.
 pub(super) trait Encoding: Sized {
@@ -164,6 +164,19 @@ impl<T: Encoding> Encoding for Vec<T> {
             items.push(T::decode(input)?);
         }
         Some(items)
+    }
+}
+
+impl<T: Encoding + Ord> Encoding for BTreeSet<T> {
+    fn encode(&self, output: &mut Vec<u8>) {
+        self.len().encode(output);
+        for item in self {
+            item.encode(output);
+        }
+    }
+
+    fn decode(input: &mut &[u8]) -> Option<Self> {
+        Vec::<T>::decode(input).map(Self::from_iter)
     }
 }
 

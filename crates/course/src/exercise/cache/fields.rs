@@ -25,7 +25,7 @@ structs! {
     ExerciseLimits { seconds, memory_mb }
     Hint { text, parts, by_language }
     HttpCheck { method, path, headers, body, status, expect, save }
-    Part { title, minutes, goal, try_it, sections, tests }
+    Part { title, minutes, goal, try_it, steps, sections, tests }
     Parts { 0 }
     ProjectTests { project, learner_tests, previous_version, previous_version_tests }
     Shortcut { name, does }
