@@ -19,9 +19,6 @@ use super::stats::Samples;
 use super::watched_stage::{PATIENCE, WatchedStage};
 use crate::command::{logged_output, stdout};
 
-/// What the screen says when the learner can go on before the verdict. Releases up to 0.15 log the same
-/// milestone at that point, but make them wait.
-const CAN_GO_ON: &str = "This stage passes its";
 /// With this filter, `run` builds everything and tests nothing.
 const NO_TEST: &str = "no_test_has_this_name";
 const POLL_INTERVAL: Duration = Duration::from_millis(100);
@@ -175,6 +172,8 @@ fn time_pass(contender: &Contender, stage: &Exercise) -> anyhow::Result<Times> {
     let start = Instant::now();
     let mut watched = WatchedStage::spawn(contender.program(), &workspace, stage)?;
 
+    // Releases up to 0.15 also log that the stage's own tests have passed, but make the learner wait.
+    let can_go_on = format!("Checking {} in the background", stage.name);
     let mut until_going_on = None;
     while watched.count(Milestone::Verdict)? == 0 {
         ensure!(
@@ -182,7 +181,7 @@ fn time_pass(contender: &Contender, stage: &Exercise) -> anyhow::Result<Times> {
             "watch mode didn't reach a verdict on {}",
             stage.name
         );
-        if until_going_on.is_none() && watched.terminal.has_shown(CAN_GO_ON) {
+        if until_going_on.is_none() && watched.terminal.has_shown(&can_go_on) {
             until_going_on = Some(start.elapsed());
         }
         std::thread::sleep(POLL_INTERVAL);
