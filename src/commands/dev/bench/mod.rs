@@ -37,7 +37,7 @@ pub struct Options {
     #[arg(long, requires = "project")]
     parts: bool,
     /// Only build what the whole runs need, so that they can be timed later
-    #[arg(long, requires_all = ["project", "keep"])]
+    #[arg(long, requires = "keep", conflicts_with_all = ["commands", "sample", "parts"])]
     prepare: bool,
     #[command(flatten)]
     sample: sample::SampleOptions,
