@@ -6,6 +6,7 @@ use backlings_course::{Exercise, ExpectedFailure};
 use backlings_judge::markers::PARTIAL_SOLUTION;
 
 const LONGEST_STEP_MINUTES: u32 = 120;
+const LONGEST_JUNIOR_STEP_MINUTES: u32 = 90;
 /// A longer exercise needs partial solutions that prove its parts.
 const LONGEST_UNPROVEN_MINUTES: u32 = 240;
 
@@ -13,11 +14,25 @@ const LONGEST_UNPROVEN_MINUTES: u32 = 240;
 fn no_step_is_longer_than_two_hours() {
     let course = Course::official().unwrap();
     let versions = course.exercises().iter().flat_map(Exercise::versions);
-    let too_long = versions.filter(|version| {
-        let parts = version.parts.iter().filter_map(|part| part.minutes);
-        parts.max().unwrap_or(version.minutes) > LONGEST_STEP_MINUTES
-    });
+    let too_long = versions.filter(|version| longest_step(version) > LONGEST_STEP_MINUTES);
     assert_eq!(Vec::from_iter(too_long.map(Exercise::dir)), [""; 0]);
+}
+
+#[test]
+fn no_step_of_junior_is_longer_than_90_minutes() {
+    let course = Course::official().unwrap();
+    let junior = course.roadmap("junior").unwrap();
+    let steps = junior.blocks().flat_map(|block| &block.steps);
+    let exercises = steps.filter_map(|step| course.exercise(step.exercise()?));
+
+    let versions = exercises.flat_map(Exercise::versions);
+    let too_long = versions.filter(|version| longest_step(version) > LONGEST_JUNIOR_STEP_MINUTES);
+    assert_eq!(Vec::from_iter(too_long.map(Exercise::dir)), [""; 0]);
+}
+
+fn longest_step(exercise: &Exercise) -> u32 {
+    let parts = exercise.parts.iter().filter_map(|part| part.minutes);
+    parts.max().unwrap_or(exercise.minutes)
 }
 
 #[test]
