@@ -15,6 +15,7 @@ mod failure_order;
 mod file_notes;
 pub mod fingerprint;
 mod first_builds;
+mod foreground;
 pub mod formatting;
 mod go;
 mod inventory;
@@ -66,7 +67,7 @@ pub use python::Python;
 pub use reproduction::Invocation;
 pub use request::Request;
 pub use runner::failure::BACKTRACE_NOTE;
-pub use runner::plan::{TestFilter, TestPlan};
+pub use runner::plan::{StageScope, TestFilter, TestPlan};
 pub use runner::test_limits;
 pub use sections::{Section, SectionKind};
 pub use server::ServerBuild;
@@ -91,6 +92,7 @@ use std::sync::Arc;
 
 use deps::Groups;
 use first_builds::FirstBuilds;
+use foreground::Foreground;
 use labs::Servers;
 use lookup::Lookup;
 use prebuilt::Executable;
@@ -177,6 +179,7 @@ pub struct Judge {
     groups: Arc<Groups>,
     servers: Arc<Servers>,
     first_builds: Arc<FirstBuilds>,
+    foreground: Arc<Foreground>,
     /// The directory with the code that each of the learner's stages began from. It is set if
     /// `dir` is a learner's workspace.
     stage_starts: Option<PathBuf>,
@@ -280,6 +283,7 @@ impl Judge {
             cache,
             groups: Arc::new(groups),
             first_builds: Arc::default(),
+            foreground: Arc::default(),
             stage_starts: None,
             uses_prebuilt_tests: false,
             toolchain: Lookup::new(),
@@ -322,6 +326,20 @@ impl Judge {
         Self {
             plan,
             ..self.clone()
+        }
+    }
+
+    /// Returns a judge that checks a stage in the background, continuing from its provisional `pass`.
+    /// It has its own servers, so that it never resets one that the learner is inspecting.
+    #[must_use]
+    pub fn for_background(&self, pass: Option<Verdict>) -> Self {
+        let plan = TestPlan {
+            stage_scope: StageScope::Background(pass.map(Arc::new)),
+            ..TestPlan::interactive(None, false)
+        };
+        Self {
+            servers: Arc::new(Servers::new(self.supervisor.clone())),
+            ..self.with_plan(plan)
         }
     }
 
@@ -391,8 +409,16 @@ impl Judge {
         cancel: &Cancel,
         on: &mut dyn FnMut(JudgeStep),
     ) -> Result<Verdict, Cancelled> {
-        let request = self.request(course, exercise, sources, cancel);
-        Ok(request.reporting(on).judge_repeatedly(1)?.remove(0))
+        let request = self
+            .request(course, exercise, sources, cancel)
+            .reporting(on);
+        let run = || Ok(request.judge_repeatedly(1)?.remove(0));
+
+        if self.plan.is_background() {
+            run()
+        } else {
+            self.foreground.run(run)
+        }
     }
 
     /// Starts building an upcoming exercise's dependencies in the background. Returns whether they

@@ -36,6 +36,8 @@ pub struct Verdict {
     pub failures: Vec<Failure>,
     /// If set, only these tests ran, so the verdict doesn't show that the exercise is done.
     pub filter: Option<TestFilter>,
+    /// Whether a stage's soak and regression tests were left for a later run.
+    pub has_deferred_tests: bool,
     /// The number of tests without a result because the run stopped at a test's own deadline.
     pub unfinished: usize,
     /// The output of the passing tests that printed something, if it was requested.
@@ -226,6 +228,11 @@ impl Verdict {
     /// Returns whether the exercise passed or, with a filter, whether the selected tests did.
     pub fn passed(&self) -> bool {
         self.kind == VerdictKind::Passed
+    }
+
+    /// Returns whether a stage has passed its own tests, but isn't done until the deferred ones pass.
+    pub fn is_provisional(&self) -> bool {
+        self.passed() && self.has_deferred_tests
     }
 
     /// Returns whether this verdict counts as an attempt. Passing only some of the tests doesn't,

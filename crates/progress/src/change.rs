@@ -33,6 +33,7 @@ pub(crate) enum Key {
     Hints,
     Parts,
     Review,
+    Waiting,
     QueuedReview,
     Placement,
     CapacitySheet,
@@ -46,7 +47,10 @@ impl Key {
     /// Returns whether the field is a result of working on an exercise, as opposed to a choice.
     /// Releases up to 0.14 logged only the results.
     pub(crate) fn is_result(self) -> bool {
-        matches!(self, Self::Done | Self::Hints | Self::Parts | Self::Review)
+        matches!(
+            self,
+            Self::Done | Self::Hints | Self::Parts | Self::Review | Self::Waiting
+        )
     }
 
     /// Returns whether the field is a map or a set whose keys are exercise names.
@@ -105,6 +109,7 @@ pub(crate) fn diff(old: &Progress, new: &Progress) -> Vec<Change> {
         hints,
         parts,
         review,
+        waiting,
         queued_reviews,
         placement,
         capacity_sheets,
@@ -139,6 +144,7 @@ pub(crate) fn diff(old: &Progress, new: &Progress) -> Vec<Change> {
     diff.map(Key::Hints, hints, &new.hints);
     diff.map(Key::Parts, parts, &new.parts);
     diff.map(Key::Review, review, &new.review);
+    diff.map(Key::Waiting, waiting, &new.waiting);
     diff.map(Key::QueuedReview, queued_reviews, &new.queued_reviews);
     diff.map(Key::Placement, placement, &new.placement);
     diff.map(Key::CapacitySheet, capacity_sheets, &new.capacity_sheets);
@@ -212,6 +218,7 @@ impl Progress {
             Key::Hints => json(&self.hints.get(name)),
             Key::Parts => json(&self.parts.get(name)),
             Key::Review => json(&self.review.get(name)),
+            Key::Waiting => json(&self.waiting.get(name)),
             Key::QueuedReview => json(&self.queued_reviews.get(name)),
             Key::Placement => json(&self.placement.get(name)),
             Key::CapacitySheet => json(&self.capacity_sheets.get(name)),
@@ -245,6 +252,7 @@ impl Progress {
             Key::Hints => set_entry(&mut self.hints, name, value),
             Key::Parts => set_entry(&mut self.parts, name, value),
             Key::Review => set_entry(&mut self.review, name, value),
+            Key::Waiting => set_entry(&mut self.waiting, name, value),
             Key::QueuedReview => set_entry(&mut self.queued_reviews, name, value),
             Key::Placement => set_entry(&mut self.placement, name, value),
             Key::CapacitySheet => set_entry(&mut self.capacity_sheets, name, value),

@@ -63,6 +63,10 @@ pub struct Progress {
     /// The passed parts of unfinished exercises. Read them with [`Self::passed_parts_of`].
     #[serde(skip_serializing_if = "BTreeMap::is_empty")]
     pub parts: PartCounts,
+    /// The hash of the code that passed a stage's own tests, keyed by the name of a stage that is waiting
+    /// for the rest of its tests.
+    #[serde(skip_serializing_if = "BTreeMap::is_empty")]
+    pub(super) waiting: BTreeMap<String, String>,
     /// The start time of each review in progress, keyed by exercise name.
     #[serde(skip_serializing_if = "BTreeMap::is_empty")]
     pub review: BTreeMap<String, Timestamp>,
@@ -136,6 +140,30 @@ impl Progress {
     /// Returns whether an exercise is done.
     pub fn is_done(&self, name: &str) -> bool {
         self.done.contains_key(name)
+    }
+
+    /// Returns whether a pending stage has passed its own tests, and is waiting for the others.
+    pub fn is_waiting(&self, name: &str) -> bool {
+        self.waiting_hash(name).is_some()
+    }
+
+    /// Returns the hash of a waiting stage's code. Release 0.15 keeps the entry when the stage passes.
+    pub fn waiting_hash(&self, name: &str) -> Option<&str> {
+        let hash = self.waiting.get(name)?;
+        (!self.is_done(name) && !self.is_skipped(name)).then_some(hash)
+    }
+
+    pub fn waiting_stages(&self) -> impl Iterator<Item = &String> {
+        self.waiting.keys().filter(|name| self.is_waiting(name))
+    }
+
+    pub fn stop_waiting(&mut self, name: &str) {
+        self.waiting.remove(name);
+    }
+
+    /// Returns whether an exercise is done or waiting, so that the learner can go on.
+    pub fn has_passed_own_tests(&self, name: &str) -> bool {
+        self.is_done(name) || self.is_waiting(name)
     }
 
     /// Returns whether a pass would be news, because the exercise is pending or under review.
@@ -284,6 +312,9 @@ impl Progress {
         }
         self.rename_parts(old, new);
 
+        if let Some(hash) = self.waiting.remove(old) {
+            self.waiting.entry(new.to_string()).or_insert(hash);
+        }
         if let Some(since) = self.review.remove(old) {
             self.review.entry(new.to_string()).or_insert(since);
         }

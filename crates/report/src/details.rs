@@ -95,7 +95,12 @@ impl Page<'_> {
         } else {
             ""
         };
-        self.row("status", &format!("{status}{current}"));
+        let waiting = if context.store.progress().is_waiting(&exercise.name) {
+            ", waiting for its check"
+        } else {
+            ""
+        };
+        self.row("status", &format!("{status}{waiting}{current}"));
 
         let time = count(exercise.minutes as usize, "minute");
         self.row(

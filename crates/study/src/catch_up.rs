@@ -114,7 +114,7 @@ fn update_bypassed(course: &Course, progress: &mut Progress, stage: &Exercise) {
     };
     let is_behind = course
         .previous_stage(stage)
-        .is_some_and(|previous| !progress.is_done(&previous.name));
+        .is_some_and(|previous| !progress.has_passed_own_tests(&previous.name));
 
     let mut is_earlier = true;
     for other in course.all_stages(project) {

@@ -18,9 +18,11 @@ pub fn open_stage<'c>(
     project: &str,
 ) -> Option<&'c Exercise> {
     let mut stages = course.all_stages(project);
-    let last_done = stages.iter().rposition(|it| progress.is_done(&it.name));
+    let last_done = stages
+        .iter()
+        .rposition(|it| progress.has_passed_own_tests(&it.name));
     stages.rotate_left(last_done.unwrap_or(0));
-    stages.retain(|it| !progress.is_done(&it.name) && is_included(progress, it));
+    stages.retain(|it| !progress.has_passed_own_tests(&it.name) && is_included(progress, it));
     let is_current = |it: &&Exercise| progress.current.as_ref() == Some(&it.name);
     let current = stages.iter().copied().find(is_current);
     current.or(stages.first().copied())
@@ -133,7 +135,8 @@ pub fn project_note(course: &Course, progress: &Progress, passed: &Exercise) -> 
     };
     if course.stages(project).last()?.name == passed.name {
         let project = project.into();
-        return Some(Note::ProjectFinished { project });
+        let is_finished = !progress.is_waiting(&passed.name);
+        return is_finished.then_some(Note::ProjectFinished { project });
     }
 
     let stage = open_stage(course, progress, project)?;
@@ -159,7 +162,8 @@ fn blocked_stage_note(course: &Course, progress: &Progress, passed: &Exercise) -
     let sequence = Sequence::of(course, progress);
     let mut from_passed = sequence.exercises().skip_while(|it| *it != passed.name);
     let next = course.exercise(from_passed.nth(1)?)?;
-    let is_open = |it: &&Exercise| !progress.is_done(&it.name) && it.name != passed.name;
+    let is_open =
+        |it: &&Exercise| !progress.has_passed_own_tests(&it.name) && it.name != passed.name;
     sequence
         .blocked_by(&next.name)
         .filter(|it| *it != passed.name && sequence.is_postponed(&next.name))?;

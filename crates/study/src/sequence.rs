@@ -25,6 +25,8 @@ pub struct Sequence {
     entry_stages: HashSet<String>,
     /// The exercises that have passed, including those outside the sequence.
     pub done: HashSet<String>,
+    /// The stages that have passed their own tests, and are waiting for the others.
+    pub waiting: HashSet<String>,
     /// The number of parts that have passed in each unfinished exercise.
     pub parts: BTreeMap<String, usize>,
     /// The exercise that the learner has left for a review.
@@ -82,6 +84,7 @@ impl Sequence {
     fn for_learner(mut self, course: &Course, progress: &Progress, roadmap: &[&Exercise]) -> Self {
         self.done.extend(progress.done.keys().cloned());
         self.parts = progress.passed_parts_in(course);
+        self.waiting.extend(progress.waiting_stages().cloned());
         self.return_to = progress.place_before_review().map(String::from);
 
         for stage in entry_stages(course, progress) {
@@ -142,6 +145,22 @@ impl Sequence {
         self.done.contains(exercise)
     }
 
+    pub fn is_waiting(&self, exercise: &str) -> bool {
+        self.waiting.contains(exercise) && !self.is_done(exercise)
+    }
+
+    pub fn has_passed_own_tests(&self, exercise: &str) -> bool {
+        self.is_done(exercise) || self.is_waiting(exercise)
+    }
+
+    /// Returns whether a waiting stage builds on `exercise`, which will pass along with it.
+    fn precedes_waiting_stage(&self, exercise: &str) -> bool {
+        self.waiting.iter().any(|stage| {
+            let previous = |name: &&String| self.prerequisites.get(*name);
+            std::iter::successors(previous(&stage), previous).any(|name| name == exercise)
+        })
+    }
+
     pub fn has_passed(&self, step: &Step) -> bool {
         let parts = self.parts.get(&step.exercise);
         self.is_done(&step.exercise) || parts.is_some_and(|&passed| step.is_among(passed))
@@ -151,7 +170,7 @@ impl Sequence {
     /// the sequence.
     pub fn blocked_by(&self, exercise: &str) -> Option<&str> {
         let prerequisite = self.prerequisites.get(exercise)?;
-        if self.is_done(prerequisite) {
+        if self.has_passed_own_tests(prerequisite) {
             return None;
         }
         Some(prerequisite)
@@ -169,7 +188,8 @@ impl Sequence {
 
     /// Returns the first pending step that follows the exercise `after`, wrapping around at the
     /// end. If `after` is `None` or not in the sequence, the search starts at the beginning. A
-    /// postponed step comes last, so that an unfinished project holds nobody up.
+    /// postponed step comes last, so that an unfinished project holds nobody up. Only the stages that
+    /// need no more work than a check come after it.
     pub fn next(&self, after: Option<&str>) -> Option<&Step> {
         let position = after.and_then(|name| self.positions.get(name));
         let start = position.map_or(0, |steps| steps.end);
@@ -179,7 +199,14 @@ impl Sequence {
             .iter()
             .chain(earlier)
             .filter(|step| !self.has_passed(step))
-            .min_by_key(|step| self.is_postponed(&step.exercise))
+            .min_by_key(|step| {
+                let name = &step.exercise;
+                (
+                    self.precedes_waiting_stage(name),
+                    self.is_waiting(name),
+                    self.is_postponed(name),
+                )
+            })
     }
 
     /// Returns the exercise to go on with after `exercise`. A review leads back to the learner's place,
@@ -282,6 +309,21 @@ mod tests {
         sequence.done.insert("elsewhere".into());
         assert_eq!(sequence.blocked_by("stage"), None);
         assert_eq!(next(&sequence, "a"), Some("stage"));
+    }
+
+    #[test]
+    fn a_waiting_stage_blocks_nothing_and_comes_up_when_nothing_else_is_left() {
+        let mut sequence = Sequence::new(["one", "two", "three", "other"]);
+        sequence.require("two", "one");
+        sequence.require("three", "two");
+        sequence.waiting.insert("two".into());
+
+        assert_eq!(sequence.blocked_by("three"), None);
+        assert_eq!(next(&sequence, "other"), Some("three"));
+        assert_eq!(sequence.completion().done, 0);
+
+        sequence.done.extend(["three".into(), "other".into()]);
+        assert_eq!(next(&sequence, "other"), Some("two"));
     }
 
     #[test]

@@ -17,12 +17,18 @@ pub struct Unfinished {
     /// The number of parts, which is zero if the exercise isn't divided.
     pub parts: usize,
     pub is_on_roadmap: bool,
+    /// Whether it is a stage that only needs its check.
+    pub is_waiting: bool,
     pub last_attempt: Option<Timestamp>,
 }
 
 impl Unfinished {
     /// Says how far the learner got, as in "2/4 parts" or "started".
     pub fn state(&self) -> String {
+        if self.is_waiting {
+            return "waiting".into();
+        }
+
         match self.parts_passed {
             0 => "started".into(),
             passed => format!("{passed}/{} parts", self.parts),
@@ -34,6 +40,9 @@ impl Unfinished {
 pub fn is_started(progress: &Progress, activity: &Activity, name: &str) -> bool {
     if progress.is_done(name) || progress.is_skipped(name) {
         return false;
+    }
+    if progress.is_waiting(name) {
+        return true;
     }
 
     let effort = activity.exercises.get(name);
@@ -60,6 +69,7 @@ pub fn unfinished(course: &Course, progress: &Progress, activity: &Activity) -> 
                 parts_passed: parts_passed(progress, exercise),
                 parts: exercise.parts.len(),
                 is_on_roadmap: roadmap.iter().any(|it| it.name == *name),
+                is_waiting: progress.is_waiting(name),
                 last_attempt: activity.exercises.get(name).and_then(|effort| effort.last),
             });
         }

@@ -124,7 +124,7 @@ pub fn next_exercises(course: &Course, progress: &Progress) -> Vec<String> {
         .place_before_review()
         .or(progress.current.as_deref());
     let current = place.unwrap_or_default();
-    let is_pending = sequence.contains(current) && !sequence.is_done(current);
+    let is_pending = sequence.contains(current) && !sequence.has_passed_own_tests(current);
     let all = std::iter::successors(Some(current.to_string()), |last| {
         if sequence.contains(last) {
             sequence.done.insert(last.clone());

@@ -47,7 +47,9 @@ pub fn due(agenda: &Agenda, suffix: impl Fn(DueKind) -> String) -> Option<String
 /// Names an unfinished exercise, as in "lru_cache (2/4 parts)".
 pub fn unfinished(exercise: &Unfinished) -> String {
     let mut notes = Vec::new();
-    if exercise.parts_passed > 0 {
+    if exercise.is_waiting {
+        notes.push("waiting for its check".into());
+    } else if exercise.parts_passed > 0 {
         notes.push(exercise.state());
     }
     if !exercise.is_on_roadmap {

@@ -49,6 +49,11 @@ impl BackgroundTask {
         let thread = Some(backlings_base::sync::spawn(name, move || work(&token))?);
         Ok(Self { cancel, thread })
     }
+
+    /// Cancels the task without waiting for it.
+    pub(super) fn cancel(&self) {
+        self.cancel.cancel();
+    }
 }
 
 impl Drop for BackgroundTask {

@@ -8,7 +8,7 @@ use anyhow::Result;
 use backlings_base::logging::LogError;
 use backlings_base::paths;
 use backlings_course::{Course, Exercise};
-use backlings_judge::{Judge, TestPlan, Verdict};
+use backlings_judge::{Judge, Sources, StageScope, TestPlan, Verdict};
 use backlings_progress::{Entry, Event as Logged, Progress, Store};
 use backlings_study::interview::Help;
 use backlings_study::note::Audience;
@@ -26,7 +26,8 @@ use super::exercise_list::ExerciseList;
 use super::input::Signals;
 use super::message::Message;
 use super::mode::Mode;
-use super::session::{Effect, Event, Judged, Notice, Purpose, Reload};
+use super::session::{CheckEvent, Effect, Event, Judged, Notice, Purpose, Reload};
+use super::stage_check::StageChecks;
 use super::watcher::FileWatcher;
 use super::worker::{Job, Worker};
 
@@ -41,6 +42,9 @@ pub(super) struct EffectRunner {
     /// Declared before `terminal` so that it's dropped first, which stops any test run before the
     /// terminal is restored.
     pub(super) worker: Worker,
+    pub(super) checks: StageChecks,
+    /// Whether the next run is only due to arriving at its exercise.
+    pub(super) has_just_arrived: bool,
     /// The latest check with a real tool. Replacing it cancels it.
     pub(super) real_check: Option<BackgroundTask>,
     /// The latest collection of an incident's evidence. Replacing it cancels it.
@@ -173,6 +177,7 @@ impl EffectRunner {
 
     fn watch(&mut self, item: usize) -> Vec<Event> {
         self.current = item;
+        self.has_just_arrived = true;
 
         let mut events = Vec::new();
         let installed = setup::install_version(&self.workspace, self.course(), self.exercise(item));
@@ -334,6 +339,7 @@ impl EffectRunner {
     /// Submits an item's files to the worker as run `id`. Returns what the session can show in the
     /// meantime, or why the run can't start.
     fn judge(&mut self, id: u64, item: usize, plan: TestPlan) -> Vec<Event> {
+        let is_arrival = std::mem::take(&mut self.has_just_arrived);
         if self.has_changed_version(item) {
             return vec![Event::Outdated(Reload::Version)];
         }
@@ -355,12 +361,13 @@ impl EffectRunner {
             events.push(Event::Untouched);
         }
         events.push(Event::CodeOffers(Box::new(self.code_offers(item))));
-        self.worker.submit(Job::Judge {
-            id,
-            item,
-            sources,
-            plan,
-        });
+
+        if is_arrival {
+            events.extend(self.update_check());
+        } else if self.checks.is_using(self.exercise(item)) {
+            events.extend(self.checks.stop(CheckEvent::Stopped));
+        }
+        events.extend(self.submit(id, item, sources, plan, is_arrival));
 
         events.extend(ticket_notice.map(Event::Notice));
         let version = answers::version_note(self.working_copy(item), self.progress());
@@ -368,6 +375,42 @@ impl EffectRunner {
         // The judge always uses the course's own tests, regardless of the copy in the workspace.
         events.extend(self.restore_tests(item));
         events
+    }
+
+    /// Starts run `id`, unless a stage's check is using the project or has just found the verdict.
+    fn submit(
+        &mut self,
+        id: u64,
+        item: usize,
+        sources: Sources,
+        mut plan: TestPlan,
+        is_arrival: bool,
+    ) -> Option<Event> {
+        self.worker.cancel();
+
+        let exercise = self.exercise_list.exercise(item);
+        let failure = self.checks.take_failure(exercise, sources.hash);
+        if is_arrival && failure.is_some() {
+            return Some(Event::Judged {
+                id,
+                judged: failure,
+                on_disk: None,
+            });
+        }
+        if self.checks.is_using(exercise) {
+            return Some(Event::StageCheck(CheckEvent::Postponed));
+        }
+
+        if !self.allows_checks() {
+            plan.stage_scope = StageScope::All;
+        }
+        self.worker.enqueue(Job::Judge {
+            id,
+            item,
+            sources,
+            plan,
+        });
+        None
     }
 
     /// Opens an item's ticket if it is one and isn't open yet. Returns a notice about that, or the
@@ -419,7 +462,17 @@ impl EffectRunner {
         let is_pass = verdict.passed() && recorded.is_stored;
 
         let mut events: Vec<Event> = self.notices().collect();
-        if is_pass || recorded.note.is_some() || self.progress().parts != before.parts {
+        if verdict.is_provisional() {
+            self.checks.add_pass(verdict);
+            events.extend(self.update_check());
+        }
+
+        let affects_wait = verdict.is_provisional() || before.is_waiting(&verdict.exercise);
+        if is_pass
+            || affects_wait
+            || recorded.note.is_some()
+            || self.progress().parts != before.parts
+        {
             // The session has already drawn the pass, but the stored progress is authoritative.
             events.extend(self.progress_events());
             events.extend(self.week_ended(&before));

@@ -153,6 +153,7 @@ impl ExerciseList {
         let is_done = |name: &&String| !(self.interview && progress.in_review(name));
         sequence.done = progress.done.keys().filter(is_done).cloned().collect();
         sequence.parts = progress.passed_parts_in(&self.course);
+        sequence.waiting = progress.waiting_stages().cloned().collect();
         if !self.interview {
             sequence.return_to = progress.place_before_review().map(String::from);
         }

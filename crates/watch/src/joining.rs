@@ -21,7 +21,7 @@ impl EffectRunner {
         let take = |stage| ProjectCode::new(workspace, course, stage).take_command(progress);
         let previous = course
             .previous_stage(stage)
-            .filter(|it| !progress.is_done(&it.name));
+            .filter(|it| !progress.has_passed_own_tests(&it.name));
         CodeOffers {
             start: ProjectCode::new(workspace, course, stage).starting_code(progress),
             patch: ProjectCode::new(workspace, course, stage).patch_offer(progress),

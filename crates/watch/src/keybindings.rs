@@ -59,7 +59,7 @@ pub enum Action {
     Mock,
     /// Rechecks all completed exercises.
     Check,
-    /// Switches to the exercise whose file was just saved.
+    /// Switches to the exercise whose file was just saved, or to the stage that failed its check.
     GoToSaved,
     /// Continues after a pass, or dismisses the hint.
     Continue,
@@ -137,7 +137,7 @@ const MAIN: &[(&str, &[Binding])] = &[
         binding(&[Key::Tab], Action::Project, "put your project first, or go back to the roadmap's order"),
         binding(&[Key::Char('j')], Action::Join, "get a stage's starting code or its patch, or skip ahead"),
         binding(&[Key::Char('>')], Action::ResumeSchedule, "move your schedule so that it continues from today"),
-        binding(&[Key::Char('g')], Action::GoToSaved, "switch to the other exercise you just saved"),
+        binding(&[Key::Char('g')], Action::GoToSaved, "switch to the exercise you just saved, or to a failed check"),
         binding(&[Key::Char('c')], Action::Check, "check that all completed exercises still pass"),
         binding(&[Key::Ctrl('l')], Action::Redraw, "redraw the screen"),
         binding(&[Key::Ctrl('z')], Action::Suspend, "suspend to the shell (resume with `fg`)"),

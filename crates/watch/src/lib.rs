@@ -26,6 +26,7 @@ mod reload;
 mod saves;
 pub mod serve;
 pub mod session;
+mod stage_check;
 mod undo;
 mod update_notice;
 mod versions;
@@ -51,6 +52,7 @@ use input::Signals;
 use message::Message;
 use mode::Mode;
 use session::{Effect, Event, Judged, Notice, Purpose, Reload, Session, Start, Tip};
+use stage_check::StageChecks;
 use update_notice::Installation;
 use watcher::{Change, FileWatcher};
 use worker::Worker;
@@ -145,6 +147,8 @@ pub fn run(mut context: Context, options: Options, reopen: Reopen<'_>) -> anyhow
         current: session.current(),
         real_check: None,
         inspection: None,
+        checks: StageChecks::default(),
+        has_just_arrived: false,
         last_progress: store.progress().clone(),
         judge,
         workspace,
@@ -401,6 +405,10 @@ impl Watch {
         for event in self.runner.refresh() {
             self.event(event);
         }
+        if !self.session.is_busy() {
+            let event = self.runner.update_check();
+            self.events(event);
+        }
         if let Some(notice) = self.installation.take_notice() {
             self.event(Event::DeferredNotice(notice));
         }
@@ -430,6 +438,10 @@ impl Watch {
                 }
             }
             Message::Judged(id, judged) => self.run_ended(id, judged),
+            Message::StageCheck(id, report) => {
+                let events = self.runner.check_reported(id, report);
+                self.events(events);
+            }
             Message::Broken => return Err(WatchError::Broken.into()),
         }
         Ok(())

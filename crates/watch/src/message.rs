@@ -6,6 +6,7 @@ use std::sync::mpsc::Sender;
 use backlings_ui::keyboard::Input;
 
 use super::session::{Event, Judged};
+use super::stage_check::Report;
 use super::watcher::FsEvent;
 
 /// Accompanies a key. The next key isn't read until this is dropped, so that the reader can't steal
@@ -25,6 +26,8 @@ pub(super) enum Message {
     /// A part has passed in the run with this ID, which continues.
     PartPassed(u64, Arc<Judged>),
     Judged(u64, Option<Arc<Judged>>),
+    /// A report from the stage check with this ID, which outlives the list.
+    StageCheck(u64, Report),
     Broken,
 }
 

@@ -150,8 +150,7 @@ impl WorkerThread {
                     servers = needed_servers(self.shared.list.exercise(item), &sources);
                     self.shared.judge.servers().keep_only(&servers);
 
-                    let verdict = self.judge(id, item, &sources, plan, &cancel);
-                    let judged = verdict.map(|verdict| self.judged(item, verdict, sources));
+                    let judged = self.judge(id, item, sources, plan, &cancel);
                     self.shared.send(Message::Judged(id, judged));
 
                     self.prepare(item);
@@ -179,10 +178,10 @@ impl WorkerThread {
         &self,
         id: u64,
         item: usize,
-        sources: &Sources,
+        sources: Sources,
         plan: TestPlan,
         cancel: &Cancel,
-    ) -> Option<Verdict> {
+    ) -> Option<Arc<Judged>> {
         let (course, exercise) = self.shared.exercise(item);
         let copy = WorkingCopy::new(&self.shared.workspace, course, exercise);
 
@@ -193,7 +192,7 @@ impl WorkerThread {
                 return self.shared.send(Message::PartPassed(id, Arc::new(judged)));
             }
             if let JudgeStep::Failed(failure) = &mut step {
-                feedback::relocate_failure(copy, sources, failure);
+                feedback::relocate_failure(copy, &sources, failure);
             }
             if last_step.as_ref() != Some(&step) {
                 last_step = Some(step.clone());
@@ -204,48 +203,13 @@ impl WorkerThread {
         let name = &exercise.name;
         log::info!("run {id} of {name} started");
         let judge = self.shared.judge.with_plan(plan);
-        let Ok(verdict) = judge.judge(course, exercise, sources, cancel, &mut on_step) else {
+        let Ok(verdict) = judge.judge(course, exercise, &sources, cancel, &mut on_step) else {
             log::info!("run {id} of {name} was canceled");
             return None;
         };
 
         log::info!("run {id} of {name} ended: {}", verdict.kind.name());
-        Some(verdict)
-    }
-
-    /// Adds what the session shows with a verdict: notes for the learner, and a pass's explanation.
-    fn judged(&self, item: usize, mut verdict: Verdict, sources: Sources) -> Arc<Judged> {
-        let (course, exercise) = self.shared.exercise(item);
-        let workspace = &self.shared.workspace;
-        let audience = Audience::Watch;
-
-        let notes = feedback::annotate(
-            workspace,
-            course,
-            exercise,
-            &sources,
-            &mut verdict,
-            audience,
-        );
-        for note in &notes {
-            verdict.notes.push(note::render(note, audience));
-        }
-
-        let finished_hints = feedback::finished_hints(course, exercise, &sources, &verdict);
-        let mut after = String::new();
-        if verdict.passed()
-            && let Some(variant) = exercise.variant_in(&sources.files)
-        {
-            after = reading::afterword(WorkingCopy::new(workspace, course, &variant));
-        }
-
-        Arc::new(Judged {
-            own_main: OwnMain::of(course, exercise, &sources),
-            after,
-            verdict,
-            sources,
-            finished_hints,
-        })
+        Some(explained(copy, verdict, sources))
     }
 
     /// Builds the dependencies of upcoming exercises while the learner works on this one.
@@ -388,4 +352,46 @@ impl WorkerThread {
             Rechecked::Unreadable(_) => (Checked::Fails, None),
         })
     }
+}
+
+/// Adds what the session shows with a verdict: notes for the learner, and a pass's explanation.
+pub(super) fn explained(
+    copy: WorkingCopy<'_>,
+    mut verdict: Verdict,
+    sources: Sources,
+) -> Arc<Judged> {
+    let WorkingCopy {
+        workspace,
+        course,
+        exercise,
+    } = copy;
+    let audience = Audience::Watch;
+
+    let notes = feedback::annotate(
+        workspace,
+        course,
+        exercise,
+        &sources,
+        &mut verdict,
+        audience,
+    );
+    for note in &notes {
+        verdict.notes.push(note::render(note, audience));
+    }
+
+    let finished_hints = feedback::finished_hints(course, exercise, &sources, &verdict);
+    let mut after = String::new();
+    if verdict.passed()
+        && let Some(variant) = exercise.variant_in(&sources.files)
+    {
+        after = reading::afterword(WorkingCopy::new(workspace, course, &variant));
+    }
+
+    Arc::new(Judged {
+        own_main: OwnMain::of(course, exercise, &sources),
+        after,
+        verdict,
+        sources,
+        finished_hints,
+    })
 }

@@ -26,7 +26,10 @@ pub(crate) fn run(global: &Global, options: &Options) -> anyhow::Result<()> {
     };
     let exercise =
         answers::working_version(&context, context.exercise(options.exercise.as_deref())?);
-    let has_passed = context.store.progress().is_done(&exercise.name);
+    let has_passed = context
+        .store
+        .progress()
+        .has_passed_own_tests(&exercise.name);
     let language = check_options(&context, &exercise, has_passed, options)?;
     let mut selected_part = None;
     if let Some(requested) = options.part {

@@ -2,6 +2,7 @@
 
 mod advice;
 mod authoring;
+mod background;
 mod build_script;
 mod building;
 #[cfg(all(target_os = "linux", target_env = "gnu"))]

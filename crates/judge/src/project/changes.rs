@@ -14,7 +14,7 @@ use serde::{Deserialize, Serialize};
 
 use super::build_lock::BuildLock;
 use super::lock_files::is_lock_file;
-use crate::{EnvironmentError, Sources, Unreadable, list_project};
+use crate::{EnvironmentError, Judge, Sources, TestPlan, Unreadable, list_project};
 
 /// A file that this many builds in a row have written is the build's output.
 pub(super) const BUILDS_TO_CLASSIFY: u8 = 3;
@@ -190,9 +190,12 @@ impl Tracker {
     }
 
     /// Records what the service has written. Returns a file that was edited since the build.
-    pub(super) fn finish_tests(&mut self) -> Result<Option<String>, EnvironmentError> {
+    pub(super) fn finish_tests(
+        &mut self,
+        plan: &TestPlan,
+    ) -> Result<Option<String>, EnvironmentError> {
         let before = self.read_again()?;
-        let changed_files = differing(&before.hashes, &self.latest.hashes);
+        let mut changed_files = differing(&before.hashes, &self.latest.hashes);
         let learners_extensions: HashSet<_> = before
             .hashes
             .keys()
@@ -207,13 +210,19 @@ impl Tracker {
             let has_unfamiliar_extension =
                 !learners_extensions.contains(&Path::new(name).extension());
 
-            if is_services_data || has_unfamiliar_extension {
+            // During a run in the background, the learner may add the next stage's first Dockerfile.
+            if is_services_data || (has_unfamiliar_extension && !plan.is_background()) {
                 self.record.writers.insert(name.clone(), Writer::Tool);
             }
         }
 
         self.record.changed_in_tests.clone_from(&changed_files);
         self.save_with_hashes_of(&changed_files, |writer| writer == Writer::Tool);
+
+        if plan.is_background() {
+            // A save doesn't cancel this run at once, so an edit may have been undone in the meantime.
+            changed_files.extend(differing(&before.modified, &self.latest.modified));
+        }
         let is_edit = |name: &String| self.record.writer(name) != Writer::Tool;
         Ok(changed_files.into_iter().find(is_edit))
     }
@@ -282,6 +291,22 @@ pub fn cause_of_change(
         }
     }
     cause
+}
+
+/// Returns whether the learner may have made any of the changes between two revisions of their project.
+/// Unlike [`cause_of_change`], it doesn't wait for a run to end.
+pub fn has_edits(judge: &Judge, stage: &Exercise, [before, now]: [&Sources; 2]) -> bool {
+    if before.hash == now.hash {
+        return false;
+    }
+
+    let record = Record::load(&own_state(&judge.groups.cache, stage));
+    let changed_files = differing(&hashes(&before.files), &hashes(&now.files));
+    changed_files.iter().any(|name| match record.writer(name) {
+        Writer::Learner => true,
+        Writer::Unknown(_) => !is_data(name),
+        Writer::Tool => false,
+    })
 }
 
 /// Returns a changed file if all of the changes look like a running service's data.

@@ -12,9 +12,11 @@ mod cargo;
 mod changes;
 mod checkout;
 mod command;
+mod deferral;
 mod environment;
 mod evidence;
 mod exercise;
+mod failed_stages;
 mod first_build;
 mod freshness;
 pub(crate) mod go;
@@ -42,7 +44,7 @@ mod ticket;
 mod triage;
 
 pub use cache::project_cache;
-pub use changes::{Cause, cause_of_change, changed_data_file, only_tests_changed};
+pub use changes::{Cause, cause_of_change, changed_data_file, has_edits, only_tests_changed};
 pub(crate) use environment::from_shell;
 pub use environment::{overridden_variables, relative_path_variables};
 pub use exercise::ProjectExercise;
@@ -62,7 +64,7 @@ use super::{Diagnostic, Judge, JudgeError, Sources, Verdict, mistakes, needed_se
 use build::Build;
 use build_lock::BuildLock;
 use exercise::StageRequest;
-use regressions::test_earlier_stages;
+use regressions::test_stages;
 use selection::Selection;
 use stage_tests::test_service;
 
@@ -107,7 +109,7 @@ pub(crate) fn attempt(
         let result = with_servers(request, &mut leases, &mut verdict, |verdict| {
             test_once(request, &selection, &mut service, is_first_run, verdict)
         });
-        service.check_for_edits(&mut verdict);
+        service.check_for_edits(&judge.plan, &mut verdict);
         result?;
         verdicts.push(verdict);
     }
@@ -125,19 +127,28 @@ fn test_once(
     let course = request.course;
     let stage = &request.stage;
 
+    let is_resumed = deferral::resume(request, verdict);
     if selection.has_two_steps() {
         ticket::test(request, service, verdict)?;
-    } else {
+    } else if !is_resumed {
         test_in_order(request, verdict, &|selected, verdict| {
             test_service(&selected.for_stage(*stage), service, verdict)
         })?;
+    }
+
+    let defers = deferral::applies(request, verdict);
+    if !defers && !selection.has_two_steps() {
         soak::test(request, service, verdict)?;
     }
     verdict.known_mistake = symptoms::recognize(course, stage, &service.build, verdict)
         .or_else(|| mistakes::recognize_mistake(request, verdict));
 
     if is_first_run && verdict.passed() && verdict.filter.is_none() {
-        test_earlier_stages(request, service, verdict)?;
+        if defers {
+            deferral::defer(request, service, verdict)?;
+        } else {
+            test_stages(request, &stage.regression_stages(course), service, verdict)?;
+        }
         verdict.known_mistake = symptoms::recognize(course, stage, &service.build, verdict);
     }
 

@@ -1,31 +1,52 @@
 //! Runs the tests of the earlier stages as regression tests.
 
 use std::cmp::Reverse;
-use std::fs;
 use std::time::Instant;
 
-use backlings_base::logging::LogError;
-use backlings_base::supervise::{Cancelled, cores, run_parallel};
+use backlings_base::supervise::{Cancel, Cancelled, cores, run_parallel};
 use backlings_course::Exercise;
 
-use super::cache::project_cache;
 use super::exercise::{ProjectExercise, StageRequest};
+use super::failed_stages::FailedStages;
 use super::service::Service;
 use super::stage_tests::{qualify, test_stage};
 use crate::runner::plan::COMPLETE;
 use crate::{JudgeStep, TestPlan, Verdict, VerdictKind};
 
-/// The file in the project's cache that lists the earlier stages that didn't pass last time.
-const FAILED_STAGES: &str = "failed-stages";
-
-/// Runs the earlier stages' tests, and adds their results to a passing verdict.
-pub(super) fn test_earlier_stages(
+/// Runs the tests of these earlier stages, and adds their results to a passing verdict.
+pub(super) fn test_stages(
     request: &StageRequest<'_>,
+    stages: &[ProjectExercise<'_>],
     service: &Service,
     verdict: &mut Verdict,
 ) -> Result<(), Cancelled> {
-    let stage = &request.stage;
-    let stages = stage.regression_stages(request.course);
+    let started = Instant::now();
+    let mut results = request
+        .cancel
+        .with_child(|stop| run_stages(request, stages, service, verdict, stop));
+
+    let has_failure = results.iter().any(|(_, result)| !result.passed());
+    if request.cancel.is_cancelled() || (results.len() < stages.len() && !has_failure) {
+        return Err(Cancelled);
+    }
+
+    verdict.run += started.elapsed();
+    results.sort_by_key(|(index, _)| *index);
+    let results = results
+        .into_iter()
+        .map(|(index, result)| (&stages[index], result));
+    merge(verdict, &request.stage, results);
+    Ok(())
+}
+
+/// Returns the index and the result of each stage whose tests have ended before `stop` is canceled.
+fn run_stages(
+    request: &StageRequest<'_>,
+    stages: &[ProjectExercise<'_>],
+    service: &Service,
+    verdict: &Verdict,
+    stop: &Cancel,
+) -> Vec<(usize, Verdict)> {
     let passed = verdict.passed.len();
     let total = stages.len();
 
@@ -40,30 +61,28 @@ pub(super) fn test_earlier_stages(
     };
     report_progress(0);
 
-    let started = Instant::now();
+    let is_background = request.judge.plan.is_background();
     let judge = request.judge.with_plan(TestPlan {
         interactive: request.judge.plan.interactive,
         ..COMPLETE.clone()
     });
 
     // After the stages that failed come the latest ones, which an edit is most likely to break.
-    let record = project_cache(&judge, stage).join(FAILED_STAGES);
-    let failed_before = fs::read_to_string(&record).unwrap_or_default();
-    let mut failed_stages: Vec<&str> = failed_before.lines().collect();
+    let mut failed_stages = FailedStages::load(request);
     let mut order: Vec<usize> = (0..total).rev().collect();
-    order.sort_by_key(|&index| {
-        let has_failed = failed_stages.contains(&stages[index].name.as_str());
-        Reverse(has_failed)
-    });
+    order.sort_by_key(|&index| Reverse(failed_stages.contains(&stages[index])));
 
     // The workers can't share the request itself, because it reports progress on this thread.
     let course = request.course;
     let sources = request.sources;
-    let cancel = request.cancel;
     let endpoints = &verdict.endpoints;
     let test_one = |_, &index: &usize| {
+        if is_background {
+            judge.foreground.give_way(stop);
+        }
+
         let earlier = &stages[index];
-        let quiet_request = judge.request(course, earlier, sources, cancel);
+        let quiet_request = judge.request(course, earlier, sources, stop);
         let mut result = quiet_request.new_verdict();
         result.endpoints.clone_from(endpoints);
         let tested = test_stage(&quiet_request.for_stage(*earlier), service, &mut result);
@@ -73,12 +92,13 @@ pub(super) fn test_earlier_stages(
         Some((index, result))
     };
 
+    // A run in the background leaves a core for the learner's saves.
+    let workers = if is_background { cores() - 1 } else { cores() };
     let mut results = Vec::new();
-    run_parallel(&order, cores(), &test_one, &mut |_, (index, result)| {
-        let name = stages[index].name.as_str();
-        failed_stages.retain(|failed| *failed != name);
-        if !result.passed() {
-            failed_stages.push(name);
+    run_parallel(&order, workers, &test_one, &mut |_, (index, result)| {
+        failed_stages.record(&stages[index], &result);
+        if is_background && !result.passed() {
+            stop.cancel();
         }
 
         if judge.plan.interactive
@@ -89,19 +109,7 @@ pub(super) fn test_earlier_stages(
         results.push((index, result));
         report_progress(results.len());
     });
-
-    // A learner often saves a fix before the run ends, so a canceled run counts too. Without the
-    // file, only the order changes.
-    fs::write(&record, failed_stages.join("\n")).log_error("recording the failed stages");
-    if results.len() < total {
-        return Err(Cancelled);
-    }
-
-    verdict.run += started.elapsed();
-    results.sort_by_key(|(index, _)| *index);
-    let results = results.into_iter().map(|(_, result)| result);
-    merge(verdict, stage, stages.iter().zip(results));
-    Ok(())
+    results
 }
 
 /// Adds the earlier stages' results to `verdict`. The first one that isn't a pass decides its kind.

@@ -14,7 +14,8 @@ use super::exercise::StageRequest;
 use super::{go, triage};
 use crate::needs::unsupported;
 use crate::{
-    Dependent, EnvironmentError, JudgeError, JudgeStep, Verdict, VerdictKind, project_config,
+    Dependent, EnvironmentError, JudgeError, JudgeStep, TestPlan, Verdict, VerdictKind,
+    project_config,
 };
 
 /// A project that has been built. Until it is dropped, nobody else can build the project.
@@ -125,12 +126,12 @@ impl Service {
     }
 
     /// Withdraws a pass if the learner edited the project while the tests were running, because
-    /// the tests may have seen parts of two revisions.
-    pub(super) fn check_for_edits(&mut self, verdict: &mut Verdict) {
+    /// the tests may have seen parts of two revisions. In the background, a failure is withdrawn too.
+    pub(super) fn check_for_edits(&mut self, plan: &TestPlan, verdict: &mut Verdict) {
         let Some(tracker) = &mut self.tracker else {
             return;
         };
-        let error = match tracker.finish_tests() {
+        let error = match tracker.finish_tests(plan) {
             Ok(None) => return verdict.update_sources(tracker.sources()),
             Ok(Some(name)) => EnvironmentError::new(
                 format!(
@@ -141,7 +142,7 @@ impl Service {
             ),
             Err(error) => error,
         };
-        if verdict.passed() && verdict.counts() {
+        if plan.is_background() || (verdict.passed() && verdict.counts()) {
             verdict.blame(error);
         }
     }

@@ -1,9 +1,23 @@
 //! Runs a stage's random tests again, for longer, once the learner has seen its own result.
 
 use super::exercise::StageRequest;
+use super::failed_stages::FailedStages;
 use super::service::Service;
 use super::stage_tests::{run, tests_for};
 use crate::{JudgeError, JudgeStep, TestFilter, Verdict, set_env};
+
+/// Returns the soak tests among those that have passed.
+pub(super) fn tests(request: &StageRequest<'_>, verdict: &Verdict) -> Vec<String> {
+    let project = request.course.project_of(&request.stage);
+    let Some(pattern) = project.and_then(|project| project.soak_tests.as_ref()) else {
+        return Vec::new();
+    };
+
+    // A name with `::` belongs to another stage or module.
+    let mut tests = verdict.passed.clone();
+    tests.retain(|test| test.contains(pattern) && !test.contains("::"));
+    tests
+}
 
 /// Runs the project's soak tests if they are part of a passing verdict, and replaces their results.
 pub(super) fn test(
@@ -11,29 +25,17 @@ pub(super) fn test(
     service: &Service,
     verdict: &mut Verdict,
 ) -> Result<(), JudgeError> {
-    if !verdict.passed() {
+    let soak_tests = tests(request, verdict);
+    if !verdict.passed() || soak_tests.is_empty() {
         return Ok(());
     }
 
     let course = request.course;
     let stage = request.stage;
-    let project = course.project_of(&stage);
-    let Some(soak_pattern) = project.and_then(|project| project.soak_tests.clone()) else {
-        return Ok(());
-    };
-
-    // A name with `::` belongs to another stage or module.
-    let is_soak_test = |test: &String| test.contains(&soak_pattern) && !test.contains("::");
-    let mut soak_tests = verdict.passed.clone();
-    soak_tests.retain(is_soak_test);
-    if soak_tests.is_empty() {
-        return Ok(());
-    }
-
     let passed = verdict.passed.len();
     request.report(JudgeStep::Soak { passed });
     let mut judge = request.judge.clone();
-    judge.plan.filter = Some(TestFilter::AnyOf(soak_tests));
+    judge.plan.filter = Some(TestFilter::AnyOf(soak_tests.clone()));
 
     // Unlike `request`, this one reports no progress.
     let quiet_request = judge.request(course, &stage, request.sources, request.cancel);
@@ -44,8 +46,9 @@ pub(super) fn test(
     let mut binary = tests_for(&soak_request, service, &mut result)?;
     set_env(&mut binary.env, "BACKLINGS_SOAK", "1");
     run(&soak_request, service, binary, &mut result)?;
+    FailedStages::load(request).record(&stage, &result);
 
-    verdict.passed.retain(|test| !is_soak_test(test));
+    verdict.passed.retain(|test| !soak_tests.contains(test));
     result.expected.clear();
     verdict.run += result.run;
     verdict.append(result);

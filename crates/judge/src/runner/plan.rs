@@ -1,5 +1,6 @@
 //! Describes which tests to run and how.
 
+use std::sync::Arc;
 use std::time::Duration;
 
 use backlings_course::Exercise;
@@ -86,6 +87,18 @@ pub(super) fn libtest_names(test: &str, prefix: &str) -> [String; 2] {
     [format!("{prefix}{test}"), test.to_string()]
 }
 
+/// How much of a stage's run takes place. Other exercises ignore this.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum StageScope {
+    /// Its own tests, the soak tests and the earlier stages' tests.
+    All,
+    /// Only its own tests, where that is possible. The pass is then provisional.
+    OwnTests,
+    /// Everything that this provisional pass doesn't cover. The run gives way to others, and ends at the
+    /// first stage that fails.
+    Background(Option<Arc<Verdict>>),
+}
+
 /// Which tests to run and how.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct TestPlan {
@@ -100,6 +113,7 @@ pub struct TestPlan {
     pub open_part: Option<usize>,
     /// Whether to collect the output of passing tests.
     pub show_output: bool,
+    pub stage_scope: StageScope,
 }
 
 /// Runs every test to completion, so that the results are reproducible.
@@ -109,6 +123,7 @@ pub(crate) static COMPLETE: TestPlan = TestPlan {
     first: Vec::new(),
     open_part: None,
     show_output: false,
+    stage_scope: StageScope::All,
 };
 
 impl TestPlan {
@@ -120,7 +135,12 @@ impl TestPlan {
             first: Vec::new(),
             open_part: None,
             show_output,
+            stage_scope: StageScope::All,
         }
+    }
+
+    pub(crate) fn is_background(&self) -> bool {
+        matches!(self.stage_scope, StageScope::Background(_))
     }
 
     /// Returns the tests that are worth starting first in the run after `previous`.

@@ -30,6 +30,9 @@ impl Progress {
             self.hints.insert(name.to_string(), hints_shown);
         }
 
+        if entry.affects_progress() || entry.is(Event::Reset) {
+            self.stop_waiting(name);
+        }
         self.set_all(&record.details.changes);
         self.drop_orphaned_part_counts();
     }

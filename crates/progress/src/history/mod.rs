@@ -73,6 +73,9 @@ impl Event {
 /// The name of a join. [`Event`] is public and exhaustive, so a new variant would break its users.
 const JOIN: &str = "join";
 
+/// The name of a stage's provisional pass. It isn't a verdict, so no release counts it as an attempt.
+const OWN_TESTS_PASSED: &str = "own_tests_passed";
+
 /// One line of the history. Absent string fields are empty.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 pub struct Entry<'a> {
@@ -144,6 +147,13 @@ impl<'a> Entry<'a> {
     pub fn joined(at: Timestamp, stage: &'a str) -> Self {
         Self {
             event: JOIN.into(),
+            ..Self::new(at, stage)
+        }
+    }
+
+    pub(crate) fn own_tests_passed(at: Timestamp, stage: &'a str) -> Self {
+        Self {
+            event: OWN_TESTS_PASSED.into(),
             ..Self::new(at, stage)
         }
     }

@@ -241,6 +241,12 @@ impl Parser {
                         parser.progress.review.insert(name, since);
                     }
                 }),
+                "waiting" => self.for_each_entry(&key, value, |parser, name, value| {
+                    // Release 0.15 preserves whatever lines Git has merged into this table.
+                    if let DeValue::String(hash) = value.as_ref() {
+                        parser.progress.waiting.insert(name, hash.to_string());
+                    }
+                }),
                 "hints" => self.for_each_entry(&key, value, |parser, name, value| {
                     if let Some(shown) = parser.parse_value(&name, value) {
                         parser.progress.hints.insert(name, shown);

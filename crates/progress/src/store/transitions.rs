@@ -6,7 +6,7 @@ use super::Store;
 use crate::done::Done;
 use crate::error::StateError;
 use crate::history::{self, Entry, Event};
-use crate::state::Names;
+use crate::state::{Names, Progress};
 
 /// An exercise whose code was reset.
 pub struct WasReset {
@@ -76,6 +76,29 @@ impl Store {
         at: Timestamp,
     ) -> Result<(), StateError> {
         self.record(&Entry::restored(at, exercise, done))
+    }
+
+    /// Makes a stage wait for the rest of its tests, because the code with this hash has passed its own.
+    /// `change` sees the stage as waiting.
+    ///
+    /// # Errors
+    /// See [`Self::update`].
+    pub fn pass_own_tests(
+        &mut self,
+        stage: &str,
+        hash: &str,
+        at: Timestamp,
+        change: impl FnOnce(&mut Progress),
+    ) -> Result<(), StateError> {
+        self.transact(|transaction, _| {
+            transaction.log(&Entry::own_tests_passed(at, stage));
+            transaction.change(|progress| {
+                progress.skipped.remove(stage);
+                progress.waiting.insert(stage.into(), hash.into());
+                change(progress);
+            });
+            Ok(())
+        })
     }
 
     /// Marks an exercise as done because its tests passed along with another exercise's. This

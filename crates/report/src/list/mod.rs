@@ -106,7 +106,7 @@ impl<'a> Listing<'a> {
             .unfinished
             .iter()
             .find(|it| it.name == exercise.name)
-            .filter(|it| portion.is_reached(it.parts_passed));
+            .filter(|it| it.is_waiting || portion.is_reached(it.parts_passed));
 
         // Of the current exercise's rows, only the first one that has work left is marked.
         let has_work_in_later_row = portion.is_done && !progress.is_done(&exercise.name);

@@ -14,6 +14,8 @@ pub(crate) struct Current {
     pub(crate) details: Details,
     /// Whether its files are the unmodified stub.
     pub(crate) untouched: bool,
+    /// Whether its run waits for a check that is using its project.
+    pub(crate) is_postponed: bool,
     pub(crate) read_error: Option<String>,
     pub(crate) verdict: Option<Arc<Judged>>,
     /// A passing verdict that arrived while the previous exercise's pass screen was still open.

@@ -14,7 +14,7 @@ use backlings_study::interview::ComplexityAnswers;
 use backlings_ui::Size;
 use backlings_workspace::judging::Occasion;
 
-use super::Notice;
+use super::{CheckEvent, Notice};
 use crate::keybindings::Key;
 
 /// The display data for a chapter.
@@ -220,6 +220,8 @@ pub enum Event {
     },
     /// The recheck finished. The results are `None` if it was canceled.
     Checked(u64, Option<Vec<(usize, Checked)>>),
+    /// The check of a waiting stage has news.
+    StageCheck(CheckEvent),
     /// A text to show in the pager, and its title.
     Show(super::Source, String),
     /// An item's check with the real tool started (`None`) or finished.
@@ -279,8 +281,13 @@ impl Event {
     pub(crate) fn milestone(&self) -> Option<Milestone> {
         match self {
             Self::Judged {
+                judged: Some(judged),
+                ..
+            } if judged.verdict.is_provisional() => Some(Milestone::OwnTestsPassed),
+            Self::Judged {
                 judged: Some(_), ..
-            } => Some(Milestone::Verdict),
+            }
+            | Self::StageCheck(CheckEvent::Ended(_)) => Some(Milestone::Verdict),
             Self::Step(_, JudgeStep::Regressions { done: 0, .. }) => {
                 Some(Milestone::OwnTestsPassed)
             }

@@ -11,6 +11,7 @@ impl Session {
         TestPlan {
             first: self.current.failed_first.clone(),
             open_part: self.part_to_test(),
+            stage_scope: self.stage_scope(),
             ..TestPlan::interactive(filter, self.show_output)
         }
     }

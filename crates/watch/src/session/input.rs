@@ -259,7 +259,7 @@ impl Session {
 
         if next < self.items.len() {
             let mut notice = None;
-            if !self.is_done(item) {
+            if !self.sequence.has_passed_own_tests(&item.name) {
                 let key = if resume_at.is_some() { 'l' } else { 'p' };
                 let text = format!("{} stays pending. Press {key} to go back to it.", item.name);
                 notice = Some(Notice::info(text));

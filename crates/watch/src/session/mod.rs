@@ -24,6 +24,7 @@ mod reset;
 mod search;
 mod solution;
 mod stage;
+mod stage_check;
 mod summary;
 #[cfg(test)]
 pub(crate) mod tests;
@@ -31,6 +32,7 @@ mod tips;
 mod verdicts;
 
 use std::path::PathBuf;
+use std::sync::Arc;
 use std::time::Duration;
 
 use backlings_base::text;
@@ -55,6 +57,8 @@ pub use reset::ResetSize;
 pub use search::Search;
 pub(crate) use search::unstyled;
 pub use stage::{CodeOffers, Stage};
+pub use stage_check::CheckEvent;
+use stage_check::RunningCheck;
 pub use summary::Summary;
 pub use tips::Tip;
 
@@ -161,6 +165,9 @@ pub struct Session {
     pub(super) now: Duration,
     pub(super) work: Work,
     pub(super) passed: Option<Pass>,
+    pub(super) running_check: Option<RunningCheck>,
+    /// The result of a stage's failed check, until the learner goes there.
+    failed_check: Option<Arc<Judged>>,
     /// The latest run of the learner's own `main`.
     pub(super) main: Option<own_main::MainState>,
     /// Whether every exercise is done and passed the final recheck.
@@ -238,6 +245,8 @@ impl Session {
             now: Duration::ZERO,
             work: Work::Idle,
             passed: None,
+            running_check: None,
+            failed_check: None,
             main: None,
             finished: false,
             show_output: false,
@@ -302,6 +311,7 @@ impl Session {
             } => return self.judged(id, judged, on_disk),
             Event::Checking { id, done, total } => self.checking(id, done, total),
             Event::Checked(id, results) => return self.checked(id, results),
+            Event::StageCheck(event) => return self.follow_check(event),
             Event::RealCheck(item, report) => self.show_real_check(item, report),
             Event::Inspected(item, result) => self.inspected(item, result),
             Event::Notice(notice) => self.notice = Some(notice),
@@ -422,10 +432,18 @@ impl Session {
 
     /// Switches to an item and judges its files.
     fn go(&mut self, item: usize) -> Vec<Effect> {
-        self.current = Current {
+        self.arrive(Current {
             item,
             ..Current::default()
-        };
+        })
+    }
+
+    fn arrive(&mut self, current: Current) -> Vec<Effect> {
+        let item = current.item;
+        let name = self.items[item].name.clone();
+        self.forget_failed_check(&name);
+
+        self.current = current;
         self.passed = None;
         self.finished = false;
         self.overlay = None;
@@ -463,6 +481,7 @@ impl Session {
             self.current.verdict = None;
         }
         self.current.passed_part = None;
+        self.current.is_postponed = false;
         self.forget_running_main();
 
         self.last_id += 1;

@@ -8,7 +8,7 @@ impl Session {
     /// Shows the solution to a completed exercise, or offers it once the hints have run out.
     pub(super) fn solution(&mut self) -> Vec<Effect> {
         let item = self.shown_item();
-        if self.is_done(&self.items[item]) {
+        if self.sequence.has_passed_own_tests(&self.items[item].name) {
             return vec![Effect::LoadSolution(item)];
         }
         if item == self.current.item && self.offers_solution() {

@@ -8,7 +8,9 @@ use backlings_judge::{JudgeStep, TestPlan, VerdictKind};
 use backlings_ui::verdict::{self, Viewport};
 use backlings_workspace::judging::Occasion;
 
-use super::{AgendaPanel, Checked, Effect, Judged, Notice, Overlay, Pass, Session, Source, Work};
+use super::{
+    AgendaPanel, Checked, Current, Effect, Judged, Notice, Overlay, Pass, Session, Source, Work,
+};
 
 /// The maximum number of rows for the verdict on the pass screen: the headline, notes and
 /// any output.
@@ -58,9 +60,11 @@ impl Session {
 
     /// Switches to an item that was just saved.
     pub(super) fn follow_save(&mut self, item: usize) -> Vec<Effect> {
-        let effects = self.go(item);
-        self.current.has_new_save = true;
-        effects
+        self.arrive(Current {
+            item,
+            has_new_save: true,
+            ..Current::default()
+        })
     }
 
     pub(super) fn offer_switch(&mut self, saved: String) {
@@ -71,9 +75,13 @@ impl Session {
         self.current.elsewhere = Some(saved);
     }
 
+    /// Switches to the exercise that was just saved, or else to the stage that failed its check.
     pub(super) fn go_to_saved(&mut self) -> Vec<Effect> {
         let saved = self.current.elsewhere.take();
-        saved.map_or_else(Vec::new, |name| self.open_exercise(name))
+        let failed = self.failed_check().map(|it| it.verdict.exercise.clone());
+        saved
+            .or(failed)
+            .map_or_else(Vec::new, |name| self.open_exercise(name))
     }
 
     pub(super) fn unreadable(&mut self, why: String) -> Vec<Effect> {
@@ -166,10 +174,13 @@ impl Session {
                 follows_save || !self.is_done(&self.items[item]) || self.current.details.in_review;
             if is_new_pass {
                 self.agenda = None;
+            }
+            if is_new_pass && !judged.verdict.is_provisional() {
                 self.credit_earlier_stages(item);
             }
             effects.extend(self.pass(item, Arc::clone(&judged)));
-            if is_new_pass {
+            // In a small panel, a tip and the check's status would leave no room for the explanation.
+            if is_new_pass && !judged.verdict.is_provisional() {
                 effects.extend(self.show_tip());
             }
         } else {
@@ -205,10 +216,17 @@ impl Session {
         Vec::from_iter(self.show_tip())
     }
 
-    /// Marks an item as done and opens its pass screen. A first pass may also advance to the next
-    /// exercise.
+    /// Marks an item as done or waiting, and opens its pass screen. A first pass may also advance to
+    /// the next exercise.
     fn pass(&mut self, item: usize, judged: Arc<Judged>) -> Vec<Effect> {
-        let is_first_pass = self.sequence.done.insert(self.items[item].name.clone());
+        let name = self.items[item].name.clone();
+        let is_provisional = judged.verdict.is_provisional();
+        let is_first_pass = if is_provisional {
+            self.sequence.waiting.insert(name)
+        } else {
+            self.sequence.done.insert(name)
+        };
+
         self.current.details.in_review = false;
         self.current.passed_part = None;
         if self.interview.is_some() {
@@ -227,7 +245,7 @@ impl Session {
                 pass.moved = true;
             }
             // That was the last pending exercise, so check that the others still pass.
-            None if is_first_pass => {
+            None if is_first_pass && !is_provisional => {
                 self.current.verdict = Some(Arc::clone(&judged));
                 effects.extend(self.check());
             }
@@ -235,12 +253,15 @@ impl Session {
         }
 
         self.passed = Some(pass);
-        // This comes last, because submitting a job discards any pending run of the linter.
-        effects.push(Effect::Advise(item, judged));
+        // This comes last, because submitting a job discards any pending run of the linter. After a
+        // provisional pass, the linter has to wait for the check, which is using the project.
+        if !is_provisional {
+            effects.push(Effect::Advise(item, judged));
+        }
         effects
     }
 
-    fn pass_screen(&self, item: usize, judged: &Judged, is_first_pass: bool) -> Pass {
+    pub(super) fn pass_screen(&self, item: usize, judged: &Judged, is_first_pass: bool) -> Pass {
         let viewport = Viewport {
             width: None,
             height: Some(PASS_ROWS + verdict::note_table_rows(&judged.verdict)),

@@ -11,7 +11,7 @@ use backlings_ui::verdict::{self, Viewport};
 use backlings_ui::{Mark, Style, Tone, agenda, invocation, markdown, sanitize};
 
 use super::status::status;
-use super::{own_main, part_pass, pass};
+use super::{own_main, part_pass, pass, stage_check};
 use crate::keybindings::{self, Action};
 use crate::session::{AgendaPanel, Chapter, Kind, Notice, Overlay, Question, Session, Work};
 
@@ -93,8 +93,8 @@ fn error_and_statement(session: &Session, rows: usize) -> Vec<String> {
     lines
 }
 
-/// Renders the bottom of the body: a confirmation prompt if there is one, and otherwise the hint
-/// and the notice.
+/// Renders the bottom of the body: a confirmation prompt if there is one, and otherwise the hint,
+/// the notice and the line about a stage's check.
 fn bottom(session: &Session, rows: usize) -> Vec<String> {
     let style = &session.style;
     let width = session.size.width;
@@ -111,6 +111,8 @@ fn bottom(session: &Session, rows: usize) -> Vec<String> {
         notice_lines.push(String::new());
         notice_lines.extend(notice.lines(width, style));
     }
+
+    notice_lines.extend(stage_check::line(session));
 
     // The hint gets at most half of the rows, and yields to the notice, because it can be read in
     // full elsewhere.
@@ -441,7 +443,11 @@ fn verdict_body(session: &Session, rows: usize) -> Vec<String> {
         return lines;
     }
 
-    if let Some(offer) = starting_code_offer(session) {
+    if let Some(remark) = stage_check::remark(session)
+        && remark.len() + session.failure_rows() <= rows
+    {
+        lines.extend(remark);
+    } else if let Some(offer) = starting_code_offer(session) {
         lines.extend(offer);
     } else if let Some(warning) = previous_stage_warning(session)
         && warning.len() + session.failure_rows() <= rows

@@ -139,6 +139,8 @@ impl<'a> Header<'a> {
             } else {
                 facts.push(format!("{} done", session.style.mark(Mark::Passed)));
             }
+        } else if session.sequence.is_waiting(&item.name) {
+            facts.push("waiting".to_string());
         }
         if let Some(language) = item.other_language {
             facts.push(format!("in {language}"));

@@ -10,6 +10,7 @@ mod overlays;
 mod own_main;
 mod part_pass;
 mod pass;
+mod stage_check;
 mod status;
 mod summary;
 mod transcript;
@@ -35,6 +36,15 @@ pub fn frame(session: &Session) -> Vec<String> {
         Some(Overlay::List(list)) => overlays::list(session, list),
         Some(Overlay::Confirm(_)) | None => main_frame(session),
     };
+
+    // A learner who is reading the next chapter hears of a failed check too, in place of the title.
+    if matches!(session.overlay, Some(Overlay::Pager(_)))
+        && let Some(failure) = stage_check::failure_line(session, "Press q and then g to go there")
+        && let Some(title) = lines.first_mut()
+    {
+        *title = failure;
+    }
+
     lines.truncate(session.size.height);
     for line in &mut lines {
         if let Cow::Owned(cut) = session.style.cut(line, session.size.width) {

@@ -146,6 +146,9 @@ fn next_up(session: &Session, pass: &Pass) -> Vec<String> {
                 next.title
             )
         }
+        None if session.sequence.is_waiting(&session.items[pass.item].name) => {
+            "Only this stage's check is left.".into()
+        }
         None => "All exercises are done.".into(),
     };
 

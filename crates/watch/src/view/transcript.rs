@@ -8,6 +8,7 @@ use backlings_study::note::{Audience, Note};
 use backlings_ui::verdict::{self, Viewport};
 use backlings_ui::{Style, markdown, note, output, own_main, sanitize};
 
+use super::stage_check::describe_failure;
 use crate::session::{Judged, Pass, Session, Work};
 
 /// Remembers what has been printed.
@@ -20,6 +21,8 @@ pub(crate) struct Transcript {
     read_error: Option<String>,
     /// The rules of the latest part.
     rules: String,
+    /// The latest line about a stage's check.
+    check: Option<String>,
     is_building: bool,
     is_finished: bool,
 }
@@ -62,6 +65,7 @@ impl Transcript {
         lines.extend(self.new_result(session));
         lines.extend(self.new_main_output(session));
         lines.extend(self.new_rules(session));
+        lines.extend(self.new_check(session));
         lines.extend(notice(session));
 
         if session.finished && !self.is_finished {
@@ -81,6 +85,23 @@ impl Transcript {
             return Vec::new();
         }
         result(session, judged)
+    }
+
+    fn new_check(&mut self, session: &Session) -> Vec<String> {
+        let text = if let Some(judged) = session.failed_check() {
+            let stage = &judged.verdict.exercise;
+            let instruction = format!("Run `backlings watch --plain {stage}` to go there");
+            Some(describe_failure(&judged.verdict, &instruction))
+        } else {
+            let check = session.running_check.as_ref();
+            check.map(|check| format!("Checking {} in the background.", check.stage))
+        };
+
+        let is_new = update(&mut self.check, text);
+        match &self.check {
+            Some(text) if is_new => message(text),
+            _ => Vec::new(),
+        }
     }
 
     fn new_main_output(&mut self, session: &Session) -> Vec<String> {

@@ -1,5 +1,7 @@
 //! Records verdicts in the progress store. This module decides which ones count, for every command.
 
+use std::time::Duration;
+
 use backlings_base::logging::LogError;
 use backlings_base::paths;
 use backlings_course::Exercise;
@@ -29,6 +31,8 @@ pub enum Occasion {
     Change,
     /// Watch mode arrived at the exercise, or ran its tests again.
     Looking,
+    /// Watch mode checked a waiting stage in the background.
+    Check,
 }
 
 /// The outcome of recording a verdict.
@@ -72,8 +76,9 @@ pub fn record(
 
     // A change to the history could keep Git from popping a stash or leaving an old commit.
     let dir = copy.workspace.project_dir(exercise);
+    let ends_wait = ends_wait(exercise, verdict, occasion, store.progress());
     if occasion != Occasion::Attempt && git::wrote_last(copy.workspace, &dir, &sources.files) {
-        if !is_news(exercise, verdict, store.progress()) {
+        if !ends_wait && !is_news(exercise, verdict, store.progress()) {
             return recorded;
         }
         if git::is_work_set_aside(copy.workspace) {
@@ -83,7 +88,7 @@ pub fn record(
         }
     }
 
-    match store_verdict(copy, verdict, sources, store) {
+    match store_verdict(copy, verdict, sources, occasion, store) {
         Ok(warning) => {
             recorded.is_stored = true;
             recorded.warnings.extend(warning);
@@ -96,7 +101,7 @@ pub fn record(
         }
     }
 
-    if verdict.passed() {
+    if verdict.passed() && !verdict.is_provisional() {
         recorded
             .warnings
             .extend(reveal_solution(copy, sources, store.progress()));
@@ -113,9 +118,31 @@ fn counts(
     occasion: Occasion,
     progress: &Progress,
 ) -> bool {
-    verdict.counts()
-        && (occasion != Occasion::Looking || is_news(copy.exercise, verdict, progress))
+    let exercise = copy.exercise;
+    if !verdict.counts() {
+        return false;
+    }
+    if occasion == Occasion::Check {
+        return progress.is_waiting(&exercise.name);
+    }
+    if verdict.is_provisional() {
+        return !progress.is_done(&exercise.name);
+    }
+    if ends_wait(exercise, verdict, occasion, progress) {
+        return true;
+    }
+
+    (occasion != Occasion::Looking || is_news(exercise, verdict, progress))
         && (verdict.passed() || !answers::is_untouched(copy, sources))
+}
+
+/// Returns whether a waiting stage has failed. Other code than the one that it waits with can't show
+/// that, because it may be the next stage's unfinished work.
+fn ends_wait(stage: &Exercise, verdict: &Verdict, occasion: Occasion, progress: &Progress) -> bool {
+    let Some(hash) = progress.waiting_hash(&stage.name) else {
+        return false;
+    };
+    !verdict.passed() && (occasion == Occasion::Check || hash == verdict.hash.to_string())
 }
 
 fn is_news(exercise: &Exercise, verdict: &Verdict, progress: &Progress) -> bool {
@@ -137,8 +164,10 @@ fn store_verdict(
     copy: WorkingCopy<'_>,
     verdict: &Verdict,
     sources: &Sources,
+    occasion: Occasion,
     store: &mut Store,
 ) -> Result<Option<String>, StateError> {
+    let name = &copy.exercise.name;
     let project = ProjectCode::edited_in(copy);
     let project_tree = project.map(|it| it.tested_tree(sources));
     let entries = files::snapshot_entries(&sources.files);
@@ -152,15 +181,67 @@ fn store_verdict(
         exercises: &copy.answered(),
     };
 
+    if ends_wait(copy.exercise, verdict, occasion, store.progress()) {
+        store.update(|progress| progress.stop_waiting(name))?;
+    }
     if !verdict.passed() {
         return record_failure(copy, verdict, &code, store);
     }
-    if let Some(project) = project
+
+    // The stages after a waiting one began when its own tests passed.
+    let begins_next_stage = verdict.is_provisional() || !store.progress().is_waiting(name);
+    if begins_next_stage
+        && let Some(project) = project
         && let Some(tree) = &project_tree
     {
         project.begin_following_stages(tree, store)?;
     }
+
+    if verdict.is_provisional() {
+        return record_provisional_pass(copy, verdict, &code, store);
+    }
     record_pass(copy, verdict, sources, &code, store)
+}
+
+/// Makes a stage wait for its check, and advances to the next exercise. Returns a warning if the code
+/// couldn't be kept.
+fn record_provisional_pass(
+    copy: WorkingCopy<'_>,
+    verdict: &Verdict,
+    code: &Code<'_>,
+    store: &mut Store,
+) -> Result<Option<String>, StateError> {
+    let name = &copy.exercise.name;
+    let advance = |progress: &mut Progress| {
+        if progress
+            .current
+            .as_ref()
+            .is_none_or(|current| current == name)
+        {
+            backlings_study::advance_sequence(copy.course, progress, name);
+        }
+    };
+
+    store.pass_own_tests(name, &verdict.hash.to_string(), Timestamp::now(), advance)?;
+    Ok(keep_revision(copy, verdict, code.contents, store))
+}
+
+/// Completes an earlier stage whose tests have passed as regression tests. One that was waiting is the
+/// learner's own work, so its pass counts for the statistics and for `export` like any other.
+fn credit(stage: &Exercise, hash: &str, store: &mut Store) -> Result<(), StateError> {
+    if !store.progress().is_waiting(&stage.name) {
+        return store.credit(&stage.name, hash, Timestamp::now());
+    }
+
+    let passed = Passed {
+        exercise: &stage.name,
+        folder: &stage.snapshot_dir(),
+        hash,
+        at: Timestamp::now(),
+        compile: Duration::ZERO,
+        run: Duration::ZERO,
+    };
+    store.pass_again(&passed, |_| ())
 }
 
 /// Returns whether a pass only changes an answer that is done, and whose pass has a recent snapshot.
@@ -286,7 +367,7 @@ fn record_pass(
     let mut passed_names = vec![&exercise.name];
     for earlier_stage in credited_stages(course, store.progress(), exercise) {
         if !store.progress().is_done(&earlier_stage.name) {
-            store.credit(&earlier_stage.name, &hash, Timestamp::now())?;
+            credit(earlier_stage, &hash, store)?;
             passed_names.push(&earlier_stage.name);
         }
     }

@@ -96,7 +96,9 @@ fn started_item(course: &Course, unfinished: &Unfinished) -> Option<String> {
     let title = link(&exercise.title, &exercise.main_path());
 
     let mut text = format!("{STARTED_ITEM}{title} (`{}`)", exercise.name);
-    if unfinished.parts > 0 {
+    if unfinished.is_waiting {
+        text += ", passed its own tests and is waiting for its check";
+    } else if unfinished.parts > 0 {
         let _ = write!(
             text,
             ", {} of {} parts passed",

@@ -215,7 +215,7 @@ impl<'a> ProjectCode<'a> {
             let name = &self.stage.name;
             let progress = store.progress();
             if store.operation_has_steps()
-                || progress.is_done(name)
+                || progress.has_passed_own_tests(name)
                 || progress.has_passed_parts(name)
             {
                 store.reset(&[was_reset], Timestamp::now())?;

@@ -16,7 +16,8 @@ impl ProjectCode<'_> {
     pub fn patch_offer(&self, progress: &Progress) -> Option<PatchOffer> {
         let stage = self.stage;
         stage.stage()?.shortcut.as_ref()?;
-        let is_under_way = progress.is_done(&stage.name) || progress.has_passed_parts(&stage.name);
+        let is_under_way =
+            progress.has_passed_own_tests(&stage.name) || progress.has_passed_parts(&stage.name);
         if is_under_way || self.starting_code(progress).is_some() {
             return None;
         }

@@ -58,6 +58,7 @@ fn log_resets(course: &Course, resets: &[WasReset], store: &mut Store) -> Result
         let efforts = activity(course, store)?.exercises;
         let has_status = |name: &String| {
             !progress.awaits_pass(name)
+                || progress.is_waiting(name)
                 || progress.has_passed_parts(name)
                 || efforts.get(name).is_some_and(|it| it.has_own_code)
         };
@@ -252,6 +253,7 @@ pub fn reset_part(copy: WorkingCopy<'_>, store: &mut Store) -> anyhow::Result<Sa
         if store.operation_has_steps() {
             // A reset in the history would remove the passed parts.
             store.restore(name, None, Timestamp::now())?;
+            store.update(|progress| progress.stop_waiting(name))?;
         }
         Ok(saved)
     })

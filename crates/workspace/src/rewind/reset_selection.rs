@@ -35,7 +35,7 @@ pub fn is_reset_filter(context: &Context, word: &str) -> bool {
 /// Returns whether a reset would change the exercise's code or results.
 fn has_anything_to_reset(context: &Context, exercise: &Exercise) -> bool {
     let progress = context.store.progress();
-    progress.is_done(&exercise.name)
+    progress.has_passed_own_tests(&exercise.name)
         || progress.has_passed_parts(&exercise.name)
         || answers::has_changes(context, &answers::working_version(context, exercise))
 }

@@ -108,7 +108,7 @@ fn worked_on(course: &Course, progress: &Progress, activity: &Activity) -> Vec<W
                     .open_round()
                     .is_some_and(|round| round.solution || !round.seen_parts.is_empty())
         });
-        if progress.is_done(name) || progress.has_passed_parts(name) || has_work {
+        if progress.has_passed_own_tests(name) || progress.has_passed_parts(name) || has_work {
             exercises.push(WasReset {
                 exercise: name.clone(),
                 hash: String::new(),

@@ -8,6 +8,7 @@ mod pager;
 mod parts;
 mod passes;
 mod saves;
+mod stage_check;
 mod tips;
 
 use std::sync::Arc;

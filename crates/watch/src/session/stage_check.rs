@@ -1,0 +1,155 @@
+//! Lets the learner go on once a stage's own tests pass, and follows the check of the other tests.
+
+use std::sync::Arc;
+
+use backlings_judge::StageScope;
+
+use super::{Effect, Judged, Notice, Session, Work};
+
+/// News about the check of a waiting stage.
+#[derive(Clone, Debug)]
+pub enum CheckEvent {
+    /// The check of the named stage has started.
+    Started(String),
+    /// This many of the earlier stages have passed.
+    Progress { done: usize, total: usize },
+    /// The current exercise wasn't judged, because the check is using its project.
+    Postponed,
+    /// The check has no result, so its stage keeps waiting.
+    Stopped,
+    /// Like [`Self::Stopped`], because the learner has edited the project.
+    Edited,
+    /// The check has a verdict, which the progress already reflects.
+    Ended(Arc<Judged>),
+}
+
+/// A check in progress.
+#[derive(Clone, Debug)]
+pub(crate) struct RunningCheck {
+    pub(crate) stage: String,
+    pub(crate) done: usize,
+    /// The number of earlier stages, or 0 until their tests begin.
+    pub(crate) total: usize,
+}
+
+impl Session {
+    /// Returns how much the next run tests. Merely looking at a waiting stage doesn't make its code the
+    /// one to check, because that may be the next stage's unfinished work.
+    pub(super) fn stage_scope(&self) -> StageScope {
+        let item = self.item();
+        let can_pass = item.stage().is_some_and(|it| !it.is_bypassed) && !self.is_done(item);
+        let is_looking_back = self.sequence.is_waiting(&item.name) && !self.current.has_new_save;
+
+        if can_pass && !is_looking_back {
+            StageScope::OwnTests
+        } else {
+            StageScope::All
+        }
+    }
+
+    pub(super) fn follow_check(&mut self, event: CheckEvent) -> Vec<Effect> {
+        match event {
+            CheckEvent::Started(stage) => {
+                self.forget_failed_check(&stage);
+                self.running_check = Some(RunningCheck {
+                    stage,
+                    done: 0,
+                    total: 0,
+                });
+            }
+            CheckEvent::Progress { done, total } => {
+                if let Some(check) = &mut self.running_check {
+                    check.done = done;
+                    check.total = total;
+                }
+            }
+            CheckEvent::Postponed => {
+                self.work = Work::Idle;
+                self.current.is_postponed = true;
+            }
+            CheckEvent::Stopped => {
+                self.running_check = None;
+                return self.judge_postponed();
+            }
+            CheckEvent::Edited => {
+                self.running_check = None;
+                // The check may notice a save before the file watcher does.
+                if self.current.is_postponed {
+                    return self.saved();
+                }
+            }
+            CheckEvent::Ended(judged) => {
+                self.running_check = None;
+                return self.check_ended(judged);
+            }
+        }
+        Vec::new()
+    }
+
+    fn check_ended(&mut self, judged: Arc<Judged>) -> Vec<Effect> {
+        let is_current = self.item().name == judged.verdict.exercise;
+        if is_current {
+            self.current.is_postponed = false;
+            self.current.verdict = Some(Arc::clone(&judged));
+        }
+
+        let mut effects = self.judge_postponed();
+        if judged.verdict.passed() {
+            effects.extend(self.confirm_pass(judged));
+        } else if is_current {
+            self.passed = None;
+            self.notice = None;
+        } else {
+            // From now on, g leads to the stage.
+            self.current.elsewhere = None;
+            self.notice = None;
+            self.failed_check = Some(judged);
+        }
+
+        self.refresh_pager();
+        effects
+    }
+
+    /// Updates the stage's pass screen or, if the learner has gone on, says that it is done.
+    fn confirm_pass(&mut self, judged: Arc<Judged>) -> Vec<Effect> {
+        let mut effects = Vec::new();
+        if self.sequence.next(None).is_none() {
+            effects.extend(self.check());
+        }
+
+        let stage = &judged.verdict.exercise;
+        let item = self.shown_item();
+        if self.items[item].name == *stage {
+            let mut pass = self.pass_screen(item, &judged, true);
+            if let Some(provisional) = self.passed.take() {
+                pass.moved = provisional.moved;
+                pass.how_to_try = provisional.how_to_try;
+            }
+            self.passed = Some(pass);
+            effects.push(Effect::Advise(item, judged));
+        } else {
+            let notice = Notice::good(format!("{stage} is done. All of its checks have passed."));
+            self.deferred_notice = Some(notice.followed_by(self.deferred_notice.as_ref()));
+        }
+        effects
+    }
+
+    fn judge_postponed(&mut self) -> Vec<Effect> {
+        if self.current.is_postponed {
+            self.judge()
+        } else {
+            Vec::new()
+        }
+    }
+
+    /// Returns the result of a check that failed, unless its stage has passed in another way since.
+    pub(crate) fn failed_check(&self) -> Option<&Arc<Judged>> {
+        let judged = self.failed_check.as_ref()?;
+        let is_open = !self.sequence.is_done(&judged.verdict.exercise);
+        (is_open && self.interview.is_none()).then_some(judged)
+    }
+
+    pub(super) fn forget_failed_check(&mut self, stage: &str) {
+        self.failed_check.take_if(|it| it.verdict.exercise == stage);
+    }
+}

@@ -1,0 +1,70 @@
+//! Renders the check of a waiting stage.
+
+use backlings_judge::Verdict;
+use backlings_ui::{Mark, Style, Tone, sanitize};
+
+use crate::session::{Notice, Session};
+
+/// Renders the one line about a check that has failed or is running.
+pub(super) fn line(session: &Session) -> Option<String> {
+    if let Some(line) = failure_line(session, "Press g to go there") {
+        return Some(line);
+    }
+
+    // The learner's own failure needs the row more.
+    let rows = session.failure_rows() + 1;
+    let (above, below) = session.margins(rows);
+    if above + rows + below > session.size.height {
+        return None;
+    }
+
+    let check = session.running_check.as_ref()?;
+    let mut text = format!("Checking {} in the background", check.stage);
+    if check.total > 0 {
+        text += &format!(": earlier stages {}/{}", check.done, check.total);
+    }
+    Some(session.style.paint(Tone::Dim, text))
+}
+
+pub(super) fn failure_line(session: &Session, instruction: &str) -> Option<String> {
+    let style = &session.style;
+    let text = describe_failure(&session.failed_check()?.verdict, instruction);
+    Some(format!(
+        "{} {}",
+        style.sign(Mark::Failed),
+        style.strong(Tone::Bad, text)
+    ))
+}
+
+/// The test's name comes last, because a narrow terminal cuts off the end.
+pub(super) fn describe_failure(verdict: &Verdict, instruction: &str) -> String {
+    let outcome = if verdict.counts() {
+        "failed its check"
+    } else {
+        "couldn't be checked"
+    };
+
+    let mut text = format!("{} {outcome}. {instruction}.", verdict.exercise);
+    if let Some(failure) = verdict.first_failure() {
+        text += &format!(
+            " Failed: {}",
+            sanitize::one_line(&failure.test, &Style::plain())
+        );
+    }
+    text
+}
+
+/// Explains why the current stage has no verdict, or why a failure may not be its own.
+pub(super) fn remark(session: &Session) -> Option<Vec<String>> {
+    let is_waiting = session.sequence.is_waiting(&session.item().name);
+    let text = if is_waiting && session.current.is_postponed {
+        "This stage has passed its own tests, and is waiting for its check. Press n to go on."
+    } else if session.current.is_postponed {
+        "This stage's tests run after the check below. Save or press r to run them now."
+    } else if is_waiting {
+        "This stage has passed its own tests before, and is waiting for its check."
+    } else {
+        return None;
+    };
+    Some(Notice::info(text).lines(session.size.width, &session.style))
+}
