@@ -6,66 +6,7 @@ from hash_ring_virtual_nodes import HashRing
 
 from practice import OverBudget, TestCase, cases, counted, fresh, random_calls, similar_names
 
-
-def sha256(text):
-    return int.from_bytes(hashlib.sha256(text.encode()).digest()[:8], "big")
-
-
-def sha256_mod_64(text):
-    return sha256(text) % 64
-
-
-def example_hash(text):
-    """Places the points as in the statement's example. A key is its own position."""
-    node, _, number = text.partition("#")
-    return (
-        {"a": [10, 30], "b": [20, 90], "c": [60, 60]}[node][int(number) % 2]
-        if number
-        else int(text)
-    )
-
-
-def example_hash_plus_2_to_the_63(text):
-    return example_hash(text) + 2**63
-
-
 KEYS = ["", " Key ", "clé", *(f"user:{i}" for i in range(12))]
-
-
-def check(steps, hash_fn=sha256, keys=KEYS, counts=()):
-    """Runs steps such as ("add", "a", 1), and compares lookups with a linear scan after each."""
-    ring, weights, log = HashRing(hash_fn), {}, [f"HashRing({hash_fn.__name__})"]
-    for method, node, *weight in steps:
-        getattr(ring, method)(fresh(node), *weight)
-        weights[node] = weight[0] if weight else int(method == "add")
-        log.append(f"{method}({', '.join(map(repr, [node, *weight]))})")
-        points = sorted((hash_fn(f"{n}#{i}"), n) for n in weights for i in range(100 * weights[n]))
-        for key in keys:
-            start = hash_fn(key)
-            order = [n for at, n in points if at >= start] + [n for _, n in points]
-            order = list(dict.fromkeys(order))
-            results = [(f"owner({key!r})", ring.owner(fresh(key)), order[0] if order else None)]
-            results += [
-                (f"replicas({key!r}, {n})", ring.replicas(fresh(key), n), order[:n]) for n in counts
-            ]
-            for call, actual, expected in results:
-                if actual != expected:
-                    raise AssertionError(
-                        f"{', '.join(log)}\n{call}, where the key's hash is {start}\n"
-                        f"expected: {expected!r}\nactual:   {actual!r}"
-                    )
-
-
-def adding(nodes):
-    return [("add", node, 1) for node in nodes]
-
-
-def limit_reads(ring, limit):
-    """Makes the ring's long lists count their reads, because a scan needn't compare anything."""
-    for name in [*getattr(ring, "__dict__", ()), *getattr(ring, "__slots__", ())]:
-        points = getattr(ring, name, None)
-        if type(points) in (list, tuple) and len(points) > limit:
-            setattr(ring, name, counted(points, limit, type(points)).build(points))
 
 
 class Tests(TestCase):
@@ -78,6 +19,7 @@ class Tests(TestCase):
 
     def test_node_name_can_be_empty(self):
         check([*adding(["", "a"]), ("remove", "")], counts=[2])
+        check(adding(["", "a"]), keys=[f"#{i}" for i in range(10)], counts=[2])
 
     def test_ring_without_points_has_no_owner(self):
         check([("remove", "a"), ("add", "a", 0), ("add", "a", 1), ("remove", "a")])
@@ -188,3 +130,61 @@ class Tests(TestCase):
                 "owner and replicas on 10,000 points: over 2,000 list items read per lookup\n"
                 "Access the points by index. Even `islice` reads every item that it skips."
             ) from None
+
+
+def sha256(text):
+    return int.from_bytes(hashlib.sha256(text.encode()).digest()[:8], "big")
+
+
+def sha256_mod_64(text):
+    return sha256(text) % 64
+
+
+def example_hash(text):
+    """Places the points as in the statement's example. A key is its own position."""
+    node, _, number = text.partition("#")
+    return (
+        {"a": [10, 30], "b": [20, 90], "c": [60, 60]}[node][int(number) % 2]
+        if number
+        else int(text)
+    )
+
+
+def example_hash_plus_2_to_the_63(text):
+    return example_hash(text) + 2**63
+
+
+def check(steps, hash_fn=sha256, keys=KEYS, counts=()):
+    """Runs steps such as ("add", "a", 1), and compares lookups with a linear scan after each."""
+    ring, weights, log = HashRing(hash_fn), {}, [f"HashRing({hash_fn.__name__})"]
+    for method, node, *weight in steps:
+        getattr(ring, method)(fresh(node), *weight)
+        weights[node] = weight[0] if weight else int(method == "add")
+        log.append(f"{method}({', '.join(map(repr, [node, *weight]))})")
+        points = sorted((hash_fn(f"{n}#{i}"), n) for n in weights for i in range(100 * weights[n]))
+        for key in keys:
+            start = hash_fn(key)
+            order = [n for at, n in points if at >= start] + [n for _, n in points]
+            order = list(dict.fromkeys(order))
+            results = [(f"owner({key!r})", ring.owner(fresh(key)), order[0] if order else None)]
+            results += [
+                (f"replicas({key!r}, {n})", ring.replicas(fresh(key), n), order[:n]) for n in counts
+            ]
+            for call, actual, expected in results:
+                if actual != expected:
+                    raise AssertionError(
+                        f"{', '.join(log)}\n{call}, where the key's hash is {start}\n"
+                        f"expected: {expected!r}\nactual:   {actual!r}"
+                    )
+
+
+def adding(nodes):
+    return [("add", node, 1) for node in nodes]
+
+
+def limit_reads(ring, limit):
+    """Makes the ring's long lists count their reads, because a scan needn't compare anything."""
+    for name in [*getattr(ring, "__dict__", ()), *getattr(ring, "__slots__", ())]:
+        points = getattr(ring, name, None)
+        if type(points) in (list, tuple) and len(points) > limit:
+            setattr(ring, name, counted(points, limit, type(points)).build(points))
