@@ -4,6 +4,35 @@ from slot_array import SlotArray
 
 from practice import Argument, Rejected, TestCase, TopLevel
 
+problem = TopLevel(__file__, "insert")
+
+
+class Tests(TestCase):
+    def test_insert_shifts_values_right(self):
+        check_inserts(full=False)
+
+    def test_insert_grows_a_full_array(self):
+        check_inserts(full=True)
+
+    def test_remove_shifts_values_left(self):
+        check_removals("remove")
+
+    def test_swap_remove_moves_the_last_value(self):
+        check_removals("swap_remove")
+
+    def test_rejects_an_index_out_of_range(self):
+        for values, spare in arrays():
+            for i in (-1, len(values) + 1, 100):
+                check("insert", values, spare, i, 99, returns=IndexError, leaves=values)
+            for name, i in product(["remove", "swap_remove"], [-1, len(values), 100]):
+                check(name, values, spare, i, returns=IndexError, leaves=values)
+
+    def test_moves_only_what_has_to_move(self):
+        check_inserts(full=False, count_writes=True)
+        check_inserts(full=True, count_writes=True)
+        check_removals("remove", count_writes=True)
+        check_removals("swap_remove", count_writes=True)
+
 
 def check(name, values, spare, *args, returns=None, leaves, writes=None):
     """Calls a function on an array of `values` that has `spare` unused slots."""
@@ -54,33 +83,3 @@ def check_removals(name, count_writes=False):
                 leaves, writes = [*values[:i], values[-1], *values[i + 1 :]][:-1], 2
             writes = writes if count_writes else None
             check(name, values, spare, i, returns=value, leaves=leaves, writes=writes)
-
-
-problem = TopLevel(__file__, "insert")
-
-
-class Tests(TestCase):
-    def test_insert_shifts_values_right(self):
-        check_inserts(full=False)
-
-    def test_insert_grows_a_full_array(self):
-        check_inserts(full=True)
-
-    def test_remove_shifts_values_left(self):
-        check_removals("remove")
-
-    def test_swap_remove_moves_the_last_value(self):
-        check_removals("swap_remove")
-
-    def test_rejects_an_index_out_of_range(self):
-        for values, spare in arrays():
-            for i in (-1, len(values) + 1, 100):
-                check("insert", values, spare, i, 99, returns=IndexError, leaves=values)
-            for name, i in product(["remove", "swap_remove"], [-1, len(values), 100]):
-                check(name, values, spare, i, returns=IndexError, leaves=values)
-
-    def test_moves_only_what_has_to_move(self):
-        check_inserts(full=False, count_writes=True)
-        check_inserts(full=True, count_writes=True)
-        check_removals("remove", count_writes=True)
-        check_removals("swap_remove", count_writes=True)

@@ -20,66 +20,10 @@ class Model:
         self.entries.pop(key, None)
 
 
-def reachable(root):
-    """Returns the objects that `root` refers to, directly or indirectly, apart from code."""
-    found, seen = [root], {id(root)}
-    for item in found:
-        for other in gc.get_referents(item):
-            if id(other) not in seen and not callable(other):
-                seen.add(id(other))
-                found.append(other)
-    return found
-
-
-def put_with_memory_limit(map_class):
-    tracemalloc.start()
-    try:
-        map_class().put(10**6, 1)
-        if tracemalloc.get_traced_memory()[1] > 4 * 1024 * 1024:
-            raise OverBudget("used more than 4 MiB for put(1000000, 1)")
-    finally:
-        tracemalloc.stop()
-
-
-def count_slots(table):
-    lists = [item for item in reachable(table) if isinstance(item, (list, array))]
-    return max(map(len, lists), default=0)
-
-
-def put_and_remove_8000_keys(map_class):
-    table = map_class()
-    table.put(0, 1)
-    before = count_slots(table)
-    for key in Random(3).sample(range(1, 10**6), 8000):
-        table.put(key, 1)
-        table.remove(key)
-    if (after := count_slots(table)) > max(1000, 2 * before):
-        raise Rejected(
-            "put(0, 1), then put(key, 1) and remove(key) for each of 8,000 other keys\n"
-            f"the table grew from {before:,} to {after:,} slots, but never held more than 2 keys"
-        )
-
-
-def put_without_a_dict(map_class):
-    table = map_class()
-    table.put(4321, 1)
-    for item in reachable(table):
-        if isinstance(item, (dict, set)) and (4321 in item or "4321" in item):
-            raise Rejected("put(4321, 1) stored the key in a dict or a set")
-
-
 check = Design(__file__, "MyHashMap", Model).check
 
 # These keys have the same home slot in a table of 8, 10, 16, 32, 64, 100 or 1,000 slots.
 A, B, C = 0, 8000, 16_000
-
-
-def puts(*keys):
-    return [("put", key, i) for i, key in enumerate(keys)]
-
-
-def gets(*keys):
-    return [("get", key) for key in keys]
 
 
 class Tests(TestCase):
@@ -149,3 +93,59 @@ class Tests(TestCase):
     def test_removed_keys_do_not_make_the_table_grow(self):
         problem = TopLevel(__file__, "MyHashMap", call=put_and_remove_8000_keys)
         problem.check(expected=None, seconds=1)
+
+
+def reachable(root):
+    """Returns the objects that `root` refers to, directly or indirectly, apart from code."""
+    found, seen = [root], {id(root)}
+    for item in found:
+        for other in gc.get_referents(item):
+            if id(other) not in seen and not callable(other):
+                seen.add(id(other))
+                found.append(other)
+    return found
+
+
+def put_with_memory_limit(map_class):
+    tracemalloc.start()
+    try:
+        map_class().put(10**6, 1)
+        if tracemalloc.get_traced_memory()[1] > 4 * 1024 * 1024:
+            raise OverBudget("used more than 4 MiB for put(1000000, 1)")
+    finally:
+        tracemalloc.stop()
+
+
+def count_slots(table):
+    lists = [item for item in reachable(table) if isinstance(item, (list, array))]
+    return max(map(len, lists), default=0)
+
+
+def put_and_remove_8000_keys(map_class):
+    table = map_class()
+    table.put(0, 1)
+    before = count_slots(table)
+    for key in Random(3).sample(range(1, 10**6), 8000):
+        table.put(key, 1)
+        table.remove(key)
+    if (after := count_slots(table)) > max(1000, 2 * before):
+        raise Rejected(
+            "put(0, 1), then put(key, 1) and remove(key) for each of 8,000 other keys\n"
+            f"the table grew from {before:,} to {after:,} slots, but never held more than 2 keys"
+        )
+
+
+def put_without_a_dict(map_class):
+    table = map_class()
+    table.put(4321, 1)
+    for item in reachable(table):
+        if isinstance(item, (dict, set)) and (4321 in item or "4321" in item):
+            raise Rejected("put(4321, 1) stored the key in a dict or a set")
+
+
+def puts(*keys):
+    return [("put", key, i) for i, key in enumerate(keys)]
+
+
+def gets(*keys):
+    return [("get", key) for key in keys]

@@ -13,43 +13,6 @@ from practice import (
 
 without_library = forbidding("sorted", "sort", "heapq", "_heapq")
 
-
-class Tagged(int):
-    """An integer with a letter that comparisons ignore."""
-
-    def __repr__(self):
-        return f"{int(self)}{self.letter}"
-
-
-def tagged(values, letters="abcde"):
-    items = list(map(Tagged, values))
-    for item, letter in zip(items, letters):
-        item.letter = letter
-    return items
-
-
-def exactly(expected):
-    return Valid(repr(expected), lambda actual: repr(actual) == repr(expected))
-
-
-def integers(result):
-    return list(map(int, result)) if isinstance(result, list) else result
-
-
-def leaving_arguments(function, *lists):
-    before = [xs.copy() for xs in lists]
-    result = function(*lists)
-    if list(lists) != before:
-        raise Rejected("changed its argument")
-    if len(lists) == 1 and result is lists[0]:
-        raise Rejected("returned its argument instead of a new list")
-    return result
-
-
-def check(name, *args, expected, **options):
-    TopLevel(__file__, name, **options).check(*args, expected=expected, seconds=1)
-
-
 merge = TopLevel(__file__, "merge").check
 merge_sort = TopLevel(__file__, "merge_sort").check
 
@@ -102,3 +65,39 @@ class Tests(TestCase):
     def test_does_not_use_a_library_sort(self):
         check("merge", [1, 4], [2, 3], expected=[1, 2, 3, 4], call=without_library)
         check("merge_sort", [5, 2, 8, 1], expected=[1, 2, 5, 8], call=without_library)
+
+
+class Tagged(int):
+    """An integer with a letter that comparisons ignore."""
+
+    def __repr__(self):
+        return f"{int(self)}{self.letter}"
+
+
+def tagged(values, letters="abcde"):
+    items = list(map(Tagged, values))
+    for item, letter in zip(items, letters):
+        item.letter = letter
+    return items
+
+
+def exactly(expected):
+    return Valid(repr(expected), lambda actual: repr(actual) == repr(expected))
+
+
+def integers(result):
+    return list(map(int, result)) if isinstance(result, list) else result
+
+
+def leaving_arguments(function, *lists):
+    before = [xs.copy() for xs in lists]
+    result = function(*lists)
+    if list(lists) != before:
+        raise Rejected("changed its argument")
+    if len(lists) == 1 and result is lists[0]:
+        raise Rejected("returned its argument instead of a new list")
+    return result
+
+
+def check(name, *args, expected, **options):
+    TopLevel(__file__, name, **options).check(*args, expected=expected, seconds=1)

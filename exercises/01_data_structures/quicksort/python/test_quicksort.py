@@ -33,47 +33,11 @@ def checked_partition(function, xs, start, end, pivot):
     return Valid(repr(result), lambda expected: tuple(result) == expected)
 
 
-def against_adversary(sign, function, xs):
-    """Fixes an element's value as late as possible, and makes each likely pivot the smallest.
-
-    A `sign` of -1 reverses the order, which makes each likely pivot the largest.
-    """
-    undecided, ranks, candidate = len(xs), count(), None
-    values, caller = [undecided] * len(xs), sys._getframe()
-
-    def compare(a, b):
-        nonlocal candidate
-        frame, depth = sys._getframe(1), 0
-        while frame is not caller:
-            frame, depth = frame.f_back, depth + 1
-        if depth > 25:
-            raise Rejected("with adversarial elements, the calls nested more than 25 deep")
-        if values[a] == values[b] == undecided:
-            values[a if a == candidate else b] = next(ranks)
-        if undecided in (values[a], values[b]):
-            candidate = a if values[a] == undecided else b
-        return sign * (values[a] - values[b])
-
-    items = list(map(cmp_to_key(compare), xs))
-    function(items)
-    order = [values[item.obj] for item in items]
-    return "sorted" if order == sorted(values)[::sign] else "not sorted"
-
-
 def checker(**options):
     return TopLevel(__file__, "quicksort", in_place=True, view=plain, **options).check
 
 
 quicksort, partition = checker(), TopLevel(__file__, "partition", call=checked_partition)
-
-
-def check_partition(xs, start, end, pivot, limit=None):
-    low = start + sum(x < xs[pivot] for x in xs[start:end])
-    expected = low, low + xs[start:end].count(xs[pivot])
-    partition.check(
-        counted_comparisons(xs, limit) if limit else xs, start, end, pivot, expected=expected
-    )
-
 
 LISTS = [list(xs) for n in range(6) for xs in product(range(3), repeat=n)]
 RISING, SHUFFLED = list(range(1000)), Random(1).sample(range(1000), 1000)
@@ -118,3 +82,38 @@ class Tests(TestCase):
 
     def test_does_not_use_a_library_sort(self):
         checker(call=without_library)([5, 2, 8, 1], expected=[1, 2, 5, 8])
+
+
+def against_adversary(sign, function, xs):
+    """Fixes an element's value as late as possible, and makes each likely pivot the smallest.
+
+    A `sign` of -1 reverses the order, which makes each likely pivot the largest.
+    """
+    undecided, ranks, candidate = len(xs), count(), None
+    values, caller = [undecided] * len(xs), sys._getframe()
+
+    def compare(a, b):
+        nonlocal candidate
+        frame, depth = sys._getframe(1), 0
+        while frame is not caller:
+            frame, depth = frame.f_back, depth + 1
+        if depth > 25:
+            raise Rejected("with adversarial elements, the calls nested more than 25 deep")
+        if values[a] == values[b] == undecided:
+            values[a if a == candidate else b] = next(ranks)
+        if undecided in (values[a], values[b]):
+            candidate = a if values[a] == undecided else b
+        return sign * (values[a] - values[b])
+
+    items = list(map(cmp_to_key(compare), xs))
+    function(items)
+    order = [values[item.obj] for item in items]
+    return "sorted" if order == sorted(values)[::sign] else "not sorted"
+
+
+def check_partition(xs, start, end, pivot, limit=None):
+    low = start + sum(x < xs[pivot] for x in xs[start:end])
+    expected = low, low + xs[start:end].count(xs[pivot])
+    partition.check(
+        counted_comparisons(xs, limit) if limit else xs, start, end, pivot, expected=expected
+    )

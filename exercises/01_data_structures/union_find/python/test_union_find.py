@@ -28,6 +28,52 @@ class Model:
         return self.count
 
 
+check = Design(__file__, "DisjointSet", Model).check
+
+
+class Tests(TestCase):
+    def test_each_element_starts_in_its_own_set(self):
+        check([3], [("find", 0), ("size_of", 2), ("sets",)])
+        check([0], [("sets",)])
+
+    def test_union_merges_whole_sets(self):
+        unions = [("union", 0, 1), ("union", 2, 3), ("union", 1, 3)]
+        check([5], [*unions, ("sets",), ("union", 0, 2), *[("size_of", x) for x in range(5)]])
+
+    def test_union_within_a_set_changes_nothing(self):
+        check([3], [("union", 0, 0), ("union", 0, 1), ("union", 1, 0), ("size_of", 0), ("sets",)])
+
+    def test_matches_the_model_on_random_operations(self):
+        check = Inspected(returns_the_root).check
+        for n, steps in random_steps():
+            check([n], steps)
+
+    def test_trees_stay_shallow(self):
+        check = Inspected(stays_shallow).check
+        check([8], [("union", x, x + 1) for x in range(7)])
+        check([8], [("union", x + 1, x) for x in range(7)])
+        # Builds sets of 2, 2, 3, 4 and 5 elements, and merges each with all the earlier ones.
+        starts, pairs = [0, 2, 4, 7, 11, 16], []
+        for start, end in zip(starts, starts[1:]):
+            pairs += [(start, x) for x in range(start + 1, end)]
+        pairs += zip(starts, starts[1:-1])
+        check([16], [("union", a, b) for a, b in pairs])
+        check([16], [("union", b, a) for a, b in pairs])
+        for n, steps in random_steps():
+            check([n], steps)
+
+    def test_lookups_compress_paths(self):
+        check = Inspected(compresses).check
+        for lookup in [("find", 5), ("find", 6), ("size_of", 5), ("size_of", 6), ("union", 5, 6)]:
+            check([16], [("union", 0, x) for x in range(1, 16)] + [lookup])
+
+    def test_large_sets_are_fast_enough(self):
+        steps = [
+            step for x in range(15_000) for step in [("union", x + 1, x), ("size_of", 0), ("sets",)]
+        ]
+        check([20_000], steps, seconds=1)
+
+
 class Inspected(Design):
     """Makes each call through `inspect(sets, method, *args)`, which can examine `sets.parent`."""
 
@@ -102,49 +148,3 @@ def random_steps():
             a, b = rng.choices(range(n), k=2)
             steps += [("union", a, b), rng.choice([("find", b), ("size_of", a), ("sets",)])]
         yield n, steps
-
-
-check = Design(__file__, "DisjointSet", Model).check
-
-
-class Tests(TestCase):
-    def test_each_element_starts_in_its_own_set(self):
-        check([3], [("find", 0), ("size_of", 2), ("sets",)])
-        check([0], [("sets",)])
-
-    def test_union_merges_whole_sets(self):
-        unions = [("union", 0, 1), ("union", 2, 3), ("union", 1, 3)]
-        check([5], [*unions, ("sets",), ("union", 0, 2), *[("size_of", x) for x in range(5)]])
-
-    def test_union_within_a_set_changes_nothing(self):
-        check([3], [("union", 0, 0), ("union", 0, 1), ("union", 1, 0), ("size_of", 0), ("sets",)])
-
-    def test_matches_the_model_on_random_operations(self):
-        check = Inspected(returns_the_root).check
-        for n, steps in random_steps():
-            check([n], steps)
-
-    def test_trees_stay_shallow(self):
-        check = Inspected(stays_shallow).check
-        check([8], [("union", x, x + 1) for x in range(7)])
-        check([8], [("union", x + 1, x) for x in range(7)])
-        # Builds sets of 2, 2, 3, 4 and 5 elements, and merges each with all the earlier ones.
-        starts, pairs = [0, 2, 4, 7, 11, 16], []
-        for start, end in zip(starts, starts[1:]):
-            pairs += [(start, x) for x in range(start + 1, end)]
-        pairs += zip(starts, starts[1:-1])
-        check([16], [("union", a, b) for a, b in pairs])
-        check([16], [("union", b, a) for a, b in pairs])
-        for n, steps in random_steps():
-            check([n], steps)
-
-    def test_lookups_compress_paths(self):
-        check = Inspected(compresses).check
-        for lookup in [("find", 5), ("find", 6), ("size_of", 5), ("size_of", 6), ("union", 5, 6)]:
-            check([16], [("union", 0, x) for x in range(1, 16)] + [lookup])
-
-    def test_large_sets_are_fast_enough(self):
-        steps = [
-            step for x in range(15_000) for step in [("union", x + 1, x), ("size_of", 0), ("sets",)]
-        ]
-        check([20_000], steps, seconds=1)

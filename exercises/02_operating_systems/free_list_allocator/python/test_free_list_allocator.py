@@ -8,6 +8,59 @@ from free_list_allocator import InvalidPointer, OutOfMemory, new_heap
 from practice import TestCase, cases, expect
 
 
+class Tests(TestCase):
+    def test_malloc_rounds_up_and_splits(self):
+        Checked(128, 5, 16, 1, 9)
+
+    def test_a_small_remainder_stays_in_the_payload(self):
+        for size in range(32, 57):
+            Checked(64, size, 1)
+
+    def test_a_request_that_is_too_large_fails(self):
+        Checked(64, 57, 2**32 + 8, 56, 1)
+
+    def test_malloc_uses_the_first_block_that_fits(self):
+        heap = Checked(256, 8, 8, 48, 8, 16, 8)
+        for pointer in (8, 40, 112):
+            heap.call("free", pointer)
+        for size in (16, 8, 16, 16):
+            heap.call("malloc", size)
+
+    def test_a_fragmented_heap_cannot_serve_a_large_request(self):
+        heap = Checked(64, 5, 16)
+        heap.call("free", 8)
+        heap.call("malloc", 24)
+
+    def test_free_coalesces_on_both_sides(self):
+        for order in permutations([8, 24, 40, 56]):
+            heap = Checked(64, 8, 8, 8, 8)
+            for pointer in order:
+                heap.call("free", pointer)
+
+    def test_realloc_moves_the_payload_only_if_it_has_to(self):
+        for size in (1, 24, 25, 72, 73):
+            Checked(128, 20, 8).call("realloc", 8, size)
+
+    def test_rejects_double_frees_and_forged_headers(self):
+        heap = Checked(128, 32, 8, 8, 8)
+        heap.heap[8:40] = heap.live[8] = struct.pack("<II", 8, 1) * 4
+        heap.call("free", 48)
+        heap.call("free", 64)
+        for pointer in (48, 64, 16, 32, 9, 0, -48, 128, 1000):
+            heap.call("free", pointer)
+            heap.call("realloc", pointer, 1)
+            heap.call("realloc", pointer, 500)
+
+    def test_random_calls_match_the_model(self):
+        for rng, size in cases(40, 60, min_size=2):
+            heap = Checked(8 * size)
+            for _ in range(50):
+                pointer, size = rng.choice([*heap.live, 8]), rng.randint(1, 70)
+                heap.call(
+                    *rng.choice([("malloc", size), ("free", pointer), ("realloc", pointer, size)])
+                )
+
+
 def layout(heap):
     blocks, pointer = [], 8
     while pointer <= len(heap):
@@ -74,56 +127,3 @@ class Checked:
                 True,
             )
             self.heap[pointer : pointer + len(data)] = data
-
-
-class Tests(TestCase):
-    def test_malloc_rounds_up_and_splits(self):
-        Checked(128, 5, 16, 1, 9)
-
-    def test_a_small_remainder_stays_in_the_payload(self):
-        for size in range(32, 57):
-            Checked(64, size, 1)
-
-    def test_a_request_that_is_too_large_fails(self):
-        Checked(64, 57, 2**32 + 8, 56, 1)
-
-    def test_malloc_uses_the_first_block_that_fits(self):
-        heap = Checked(256, 8, 8, 48, 8, 16, 8)
-        for pointer in (8, 40, 112):
-            heap.call("free", pointer)
-        for size in (16, 8, 16, 16):
-            heap.call("malloc", size)
-
-    def test_a_fragmented_heap_cannot_serve_a_large_request(self):
-        heap = Checked(64, 5, 16)
-        heap.call("free", 8)
-        heap.call("malloc", 24)
-
-    def test_free_coalesces_on_both_sides(self):
-        for order in permutations([8, 24, 40, 56]):
-            heap = Checked(64, 8, 8, 8, 8)
-            for pointer in order:
-                heap.call("free", pointer)
-
-    def test_realloc_moves_the_payload_only_if_it_has_to(self):
-        for size in (1, 24, 25, 72, 73):
-            Checked(128, 20, 8).call("realloc", 8, size)
-
-    def test_rejects_double_frees_and_forged_headers(self):
-        heap = Checked(128, 32, 8, 8, 8)
-        heap.heap[8:40] = heap.live[8] = struct.pack("<II", 8, 1) * 4
-        heap.call("free", 48)
-        heap.call("free", 64)
-        for pointer in (48, 64, 16, 32, 9, 0, -48, 128, 1000):
-            heap.call("free", pointer)
-            heap.call("realloc", pointer, 1)
-            heap.call("realloc", pointer, 500)
-
-    def test_random_calls_match_the_model(self):
-        for rng, size in cases(40, 60, min_size=2):
-            heap = Checked(8 * size)
-            for _ in range(50):
-                pointer, size = rng.choice([*heap.live, 8]), rng.randint(1, 70)
-                heap.call(
-                    *rng.choice([("malloc", size), ("free", pointer), ("realloc", pointer, size)])
-                )

@@ -8,66 +8,6 @@ from practice import TestCase, Valid, cases, expect, random_calls, show
 KEYS = [b"a", b"ab", b"A", b"", b"\xff\x00\n"]
 
 
-class Scenario:
-    """Checks the file and every key after each operation."""
-
-    def __init__(self):
-        self.values, self.records, self.what = {}, b"", "an empty log"
-        self.open(b"")
-
-    def expect(self, what, actual, expected):
-        expect(f"{self.what}\n{what}", actual, expected)
-
-    def calls(self, method):
-        return [length for name, length in self.log.calls if name == method]
-
-    def open(self, contents):
-        self.log = LogFile(contents)
-        self.store = Bitcask(self.log)
-        self.expect("the log's size after recovery", self.log.size(), len(self.records))
-        self.expect("bytes written during recovery", sum(self.calls("write")), 0)
-        return self.check_gets()
-
-    def check_gets(self):
-        for key in KEYS:
-            self.log.calls.clear()
-            value = self.values.get(key)
-            self.expect(f"get({key})", self.store.get(key), value)
-            reads, limit = self.calls("read_at"), len(encode(key, value))
-            if value != b"" or reads:  # An empty value needs no read.
-                one = Valid(
-                    f"one read of at most {limit} bytes",
-                    lambda it, limit=limit: len(it) == 1 and it[0] <= limit,
-                )
-                self.expect(f"the reads of get({key})", reads, [] if value is None else one)
-        self.log.calls.clear()
-        return self
-
-    def appended(self, record):
-        durable = self.log.disk[len(self.records) :] if record else b""
-        self.expect("the new bytes that would survive a power failure", durable, record)
-        self.expect("bytes written", sum(self.calls("write")), len(record))
-        self.expect("calls to fsync", len(self.calls("fsync")), 1 if record else 0)
-        self.records += record
-        return self.check_gets()
-
-    def put(self, key, value):
-        self.what += f", put({key}, {show(value)})"
-        self.store.put(key, value)
-        self.values[key] = value
-        return self.appended(encode(key, value))
-
-    def delete(self, key):
-        self.what += f", delete({key})"
-        existed = self.values.pop(key, None) is not None
-        self.expect("the result", self.store.delete(key), existed)
-        return self.appended(encode(key, None) if existed else b"")
-
-    def restart(self, torn=b""):
-        self.what += f", restart with a torn record of {len(torn)} bytes" if torn else ", restart"
-        return self.open(self.log.disk + torn)
-
-
 class Tests(TestCase):
     def test_a_new_store_is_empty(self):
         Scenario()
@@ -128,3 +68,63 @@ class Tests(TestCase):
                 rng, size, put, put, ("delete", KEYS), ("restart", [b"", b"torn"])
             ):
                 getattr(run, method)(*args)
+
+
+class Scenario:
+    """Checks the file and every key after each operation."""
+
+    def __init__(self):
+        self.values, self.records, self.what = {}, b"", "an empty log"
+        self.open(b"")
+
+    def expect(self, what, actual, expected):
+        expect(f"{self.what}\n{what}", actual, expected)
+
+    def calls(self, method):
+        return [length for name, length in self.log.calls if name == method]
+
+    def open(self, contents):
+        self.log = LogFile(contents)
+        self.store = Bitcask(self.log)
+        self.expect("the log's size after recovery", self.log.size(), len(self.records))
+        self.expect("bytes written during recovery", sum(self.calls("write")), 0)
+        return self.check_gets()
+
+    def check_gets(self):
+        for key in KEYS:
+            self.log.calls.clear()
+            value = self.values.get(key)
+            self.expect(f"get({key})", self.store.get(key), value)
+            reads, limit = self.calls("read_at"), len(encode(key, value))
+            if value != b"" or reads:  # An empty value needs no read.
+                one = Valid(
+                    f"one read of at most {limit} bytes",
+                    lambda it, limit=limit: len(it) == 1 and it[0] <= limit,
+                )
+                self.expect(f"the reads of get({key})", reads, [] if value is None else one)
+        self.log.calls.clear()
+        return self
+
+    def appended(self, record):
+        durable = self.log.disk[len(self.records) :] if record else b""
+        self.expect("the new bytes that would survive a power failure", durable, record)
+        self.expect("bytes written", sum(self.calls("write")), len(record))
+        self.expect("calls to fsync", len(self.calls("fsync")), 1 if record else 0)
+        self.records += record
+        return self.check_gets()
+
+    def put(self, key, value):
+        self.what += f", put({key}, {show(value)})"
+        self.store.put(key, value)
+        self.values[key] = value
+        return self.appended(encode(key, value))
+
+    def delete(self, key):
+        self.what += f", delete({key})"
+        existed = self.values.pop(key, None) is not None
+        self.expect("the result", self.store.delete(key), existed)
+        return self.appended(encode(key, None) if existed else b"")
+
+    def restart(self, torn=b""):
+        self.what += f", restart with a torn record of {len(torn)} bytes" if torn else ", restart"
+        return self.open(self.log.disk + torn)

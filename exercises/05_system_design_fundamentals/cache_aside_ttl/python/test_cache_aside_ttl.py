@@ -10,65 +10,6 @@ from practice import TestCase, Valid, cases, fresh, random_calls, similar_names
 MISS = ["cache.get", "source.read", "cache.set"]
 
 
-class World:
-    """A cache and a source that record their calls. The calls in `failing` raise an exception."""
-
-    def __init__(self, rows, entries=(), failing=(), now=50):
-        self.rows, self.entries, self.failing, self.now = dict(rows), dict(entries), failing, now
-        self.calls, self.before_write = [], lambda: None
-        self.log = [f"rows: {self.rows}", f"cache: {self.entries}", f"failing: {list(failing)}"]
-        self.cache = SimpleNamespace(
-            get=lambda key: self.call("cache.get").entries.get(key),
-            set=lambda key, entry: self.call("cache.set").entries.update({key: entry}),
-            delete=lambda key: self.call("cache.delete").entries.pop(key, None),
-        )
-        self.source = SimpleNamespace(
-            read=lambda key: self.call("source.read").rows.get(key), write=self.write
-        )
-        self.server = self.new_server()
-
-    def new_server(self):
-        return CacheAside(self.cache, self.source, lambda: self.now, Random(1))
-
-    def call(self, name):
-        self.calls.append(name)
-        if name in self.failing:
-            raise CacheError if name.startswith("cache") else SourceError
-        return self
-
-    def write(self, key, value):
-        self.before_write()
-        self.call("source.write").rows[key] = value
-
-    def expect(self, what, actual, expected):
-        if expected != actual:
-            lines = [*self.log, what, f"expected: {expected!r}", f"actual:   {actual!r}"]
-            raise AssertionError("\n".join(lines))
-
-    def run(self, method, *args):
-        self.log.append(f"at {self.now}: {method}({', '.join(map(repr, args))})")
-        self.calls.clear()
-        try:
-            return getattr(self.server, method)(*fresh(args))
-        except (CacheError, SourceError) as error:
-            return type(error)
-
-    def get(self, key, expected, calls):
-        self.expect("the result or exception:", self.run("get", key), expected)
-        self.expect("the calls:", self.calls, calls)
-        if calls == MISS and "cache.set" not in self.failing:
-            low, high = (5, 5) if expected is None else (60, 70)
-            entry = Valid(
-                f"{expected!r} with a TTL of {'5' if expected is None else '60 to 70'} s",
-                lambda e: e.value == expected and self.now + low <= e.expires <= self.now + high,
-            )
-            self.expect("the cache entry:", self.entries.get(key), entry)
-
-    def put(self, key, value, expected=None):
-        self.expect("the result or exception:", self.run("put", key, value), expected)
-        self.expect("the calls:", self.calls, ["source.write", "cache.delete"])
-
-
 class Tests(TestCase):
     def test_miss_fills_the_cache_and_hit_skips_the_source(self):
         for key, value in [("7", "tea"), (" Thé ", " Café "), ("", "")]:
@@ -161,3 +102,62 @@ class Tests(TestCase):
             share = sum(low <= ttl <= high for ttl in ttls) / len(ttls)
             about = Valid("about 0.2", lambda share: 0.12 < share < 0.36)
             world.expect(f"the share of TTLs from {low} to {high} s:", share, about)
+
+
+class World:
+    """A cache and a source that record their calls. The calls in `failing` raise an exception."""
+
+    def __init__(self, rows, entries=(), failing=(), now=50):
+        self.rows, self.entries, self.failing, self.now = dict(rows), dict(entries), failing, now
+        self.calls, self.before_write = [], lambda: None
+        self.log = [f"rows: {self.rows}", f"cache: {self.entries}", f"failing: {list(failing)}"]
+        self.cache = SimpleNamespace(
+            get=lambda key: self.call("cache.get").entries.get(key),
+            set=lambda key, entry: self.call("cache.set").entries.update({key: entry}),
+            delete=lambda key: self.call("cache.delete").entries.pop(key, None),
+        )
+        self.source = SimpleNamespace(
+            read=lambda key: self.call("source.read").rows.get(key), write=self.write
+        )
+        self.server = self.new_server()
+
+    def new_server(self):
+        return CacheAside(self.cache, self.source, lambda: self.now, Random(1))
+
+    def call(self, name):
+        self.calls.append(name)
+        if name in self.failing:
+            raise CacheError if name.startswith("cache") else SourceError
+        return self
+
+    def write(self, key, value):
+        self.before_write()
+        self.call("source.write").rows[key] = value
+
+    def expect(self, what, actual, expected):
+        if expected != actual:
+            lines = [*self.log, what, f"expected: {expected!r}", f"actual:   {actual!r}"]
+            raise AssertionError("\n".join(lines))
+
+    def run(self, method, *args):
+        self.log.append(f"at {self.now}: {method}({', '.join(map(repr, args))})")
+        self.calls.clear()
+        try:
+            return getattr(self.server, method)(*fresh(args))
+        except (CacheError, SourceError) as error:
+            return type(error)
+
+    def get(self, key, expected, calls):
+        self.expect("the result or exception:", self.run("get", key), expected)
+        self.expect("the calls:", self.calls, calls)
+        if calls == MISS and "cache.set" not in self.failing:
+            low, high = (5, 5) if expected is None else (60, 70)
+            entry = Valid(
+                f"{expected!r} with a TTL of {'5' if expected is None else '60 to 70'} s",
+                lambda e: e.value == expected and self.now + low <= e.expires <= self.now + high,
+            )
+            self.expect("the cache entry:", self.entries.get(key), entry)
+
+    def put(self, key, value, expected=None):
+        self.expect("the result or exception:", self.run("put", key, value), expected)
+        self.expect("the calls:", self.calls, ["source.write", "cache.delete"])

@@ -8,67 +8,6 @@ FULL_PATH = ["cache_get", "read_follower", "read_leader", "cache_set"]
 CACHE_CALLS = ["cache_get", "cache_set", "cache_delete"]
 
 
-class World(Services):
-    def __init__(self, tea_replicated_at=None):
-        super().__init__()
-        self.log, self.rival = [], None
-        if tea_replicated_at is not None:
-            self.links["tea"] = (URL, tea_replicated_at)
-            self.log.append(f"the link 'tea' reaches the follower at {tea_replicated_at} s")
-
-    def insert_record(self, shard, client, key, link):
-        if self.rival:
-            self.log.append(f"  just before insert_record, another server records {self.rival}")
-            self.records[client, key] = self.rival
-        return super().insert_record(shard, client, key, link)
-
-    def insert_link(self, shard, link):
-        if link.code not in self.links:
-            self.log.append("  just before insert_link, another server caches 'no such link'")
-            self.cache[link.code] = (Cached(None), self.now + 5)
-        super().insert_link(shard, link)
-
-    def expect(self, what, actual, expected):
-        if actual != expected:
-            lines = [*self.log[-12:], what, f"expected: {expected!r}", f"actual:   {actual!r}"]
-            raise AssertionError("\n".join(lines))
-
-    def run(self, function, args, expected):
-        failing = f", failing: {self.failing}" if self.failing else ""
-        nodes = "" if self.nodes else ", no cache nodes"
-        call = f"{function.__name__}({', '.join(map(repr, args))})"
-        self.log.append(f"at {self.now} s{failing}{nodes}: {call}")
-        self.calls.clear()
-        try:
-            actual = function(self, *fresh(args))
-        except (Down, KeyReused, RateLimited, Unavailable) as error:
-            actual = type(error).__name__
-        self.expect("the result or exception:", actual, expected)
-
-    def resolve(self, code, expected, calls=None):
-        self.run(resolve, [code], expected)
-        if calls:
-            self.expect("the calls:", self.calls, calls)
-
-    def create(self, key, url, expected, client="ann"):
-        is_retry = (client, key) in self.records
-        self.run(create, [client, key, url], expected)
-        self.expect("repeated calls:", [c for c in self.calls if self.calls.count(c) > 1], [])
-        is_new = not is_retry and "find_record" not in self.failing
-        self.expect("calls to take_token:", self.calls.count("take_token"), int(is_new))
-        self.expect("calls to cache_set:", self.calls.count("cache_set"), 0)
-        unrecorded = [
-            c for c in self.links if Link(c, self.links[c][0]) not in self.records.values()
-        ]
-        self.expect("links that match no record:", unrecorded, [])
-        if expected not in ("KeyReused", "RateLimited", "Unavailable"):
-            self.expect("the code's URL on the leader:", self.links.get(expected, [None])[0], url)
-            if self.nodes:
-                self.expect(
-                    "the last call, which must clear a cached miss:", self.calls[-1], "cache_delete"
-                )
-
-
 class Tests(TestCase):
     def test_encodes_numbers_in_base_62(self):
         codes = {100_000: "Q0u", 0: "0", 10: "A", 61: "z", 62: "10", 62**11 - 1: "z" * 11}
@@ -163,3 +102,64 @@ class Tests(TestCase):
                     world.failing = rng.sample([*CACHE_CALLS, "read_follower"], rng.randint(0, 2))
                     world.now += 5
                     world.resolve(codes[j], f"{URL}/{j}")
+
+
+class World(Services):
+    def __init__(self, tea_replicated_at=None):
+        super().__init__()
+        self.log, self.rival = [], None
+        if tea_replicated_at is not None:
+            self.links["tea"] = (URL, tea_replicated_at)
+            self.log.append(f"the link 'tea' reaches the follower at {tea_replicated_at} s")
+
+    def insert_record(self, shard, client, key, link):
+        if self.rival:
+            self.log.append(f"  just before insert_record, another server records {self.rival}")
+            self.records[client, key] = self.rival
+        return super().insert_record(shard, client, key, link)
+
+    def insert_link(self, shard, link):
+        if link.code not in self.links:
+            self.log.append("  just before insert_link, another server caches 'no such link'")
+            self.cache[link.code] = (Cached(None), self.now + 5)
+        super().insert_link(shard, link)
+
+    def expect(self, what, actual, expected):
+        if actual != expected:
+            lines = [*self.log[-12:], what, f"expected: {expected!r}", f"actual:   {actual!r}"]
+            raise AssertionError("\n".join(lines))
+
+    def run(self, function, args, expected):
+        failing = f", failing: {self.failing}" if self.failing else ""
+        nodes = "" if self.nodes else ", no cache nodes"
+        call = f"{function.__name__}({', '.join(map(repr, args))})"
+        self.log.append(f"at {self.now} s{failing}{nodes}: {call}")
+        self.calls.clear()
+        try:
+            actual = function(self, *fresh(args))
+        except (Down, KeyReused, RateLimited, Unavailable) as error:
+            actual = type(error).__name__
+        self.expect("the result or exception:", actual, expected)
+
+    def resolve(self, code, expected, calls=None):
+        self.run(resolve, [code], expected)
+        if calls:
+            self.expect("the calls:", self.calls, calls)
+
+    def create(self, key, url, expected, client="ann"):
+        is_retry = (client, key) in self.records
+        self.run(create, [client, key, url], expected)
+        self.expect("repeated calls:", [c for c in self.calls if self.calls.count(c) > 1], [])
+        is_new = not is_retry and "find_record" not in self.failing
+        self.expect("calls to take_token:", self.calls.count("take_token"), int(is_new))
+        self.expect("calls to cache_set:", self.calls.count("cache_set"), 0)
+        unrecorded = [
+            c for c in self.links if Link(c, self.links[c][0]) not in self.records.values()
+        ]
+        self.expect("links that match no record:", unrecorded, [])
+        if expected not in ("KeyReused", "RateLimited", "Unavailable"):
+            self.expect("the code's URL on the leader:", self.links.get(expected, [None])[0], url)
+            if self.nodes:
+                self.expect(
+                    "the last call, which must clear a cached miss:", self.calls[-1], "cache_delete"
+                )

@@ -7,77 +7,6 @@ from practice import LARGE_IDS, TestCase, cases, check_calls, fresh, random_call
 RESTART = "restart"
 
 
-def pack(ms, shard, sequence):
-    return (ms * 8192 + shard) * 1024 + sequence
-
-
-def expect(call, actual, expected):
-    if actual != expected:
-        raise AssertionError(f"{call}\nexpected: {expected}\nactual:   {actual}")
-
-
-def describe(photo_id):
-    if not isinstance(photo_id, int):
-        return repr(photo_id)
-    return f"timestamp {photo_id >> 23}, shard {photo_id >> 10 & 8191}, sequence {photo_id & 1023}"
-
-
-def check(steps, shard=5, last=None):
-    """Each step is a restart, or the time of a call to `next_id`."""
-    now, reads = 0, 0
-
-    def clock():
-        nonlocal reads
-        reads += 1
-        if reads > 100:
-            raise AssertionError("next_id keeps reading the clock, but it must not wait")
-        return fresh(now)
-
-    generator = IdGenerator(shard, clock, fresh(last))
-    start = f"shard {shard}, last ID: {describe(last)}"
-    for i, step in enumerate(steps):
-        reads = 0
-        if step == RESTART:
-            generator = IdGenerator(shard, clock, fresh(last))
-            continue
-        now = step
-        if last is None or now > last >> 23:
-            expected = last = pack(now, shard, 0)
-        elif last % 1024 < 1023:
-            expected = last = last + 1
-        else:
-            expected = f"SequenceExhausted(retry_at={(last >> 23) + 1})"
-        try:
-            actual = generator.next_id()
-        except SequenceExhausted as error:
-            actual = f"SequenceExhausted(retry_at={error.retry_at})"
-        if actual != expected:
-            runs = [(at, len(list(run))) for at, run in groupby(steps[: i + 1])]
-            log = [at if at == RESTART else f"{n} x next_id() at {at} ms" for at, n in runs]
-            call = f"{start}\n{', '.join(log)}"
-            raise AssertionError(
-                f"{call}\nexpected: {describe(expected)}\nactual:   {describe(actual)}"
-            )
-
-
-class ShardModel:
-    """Has 2,000 shards on 300 servers."""
-
-    def __init__(self):
-        self.moved = {}
-
-    def shard_of_user(self, user_id):
-        return user_id % 2000
-
-    def server_of(self, photo_id):
-        shard = photo_id >> 10 & 8191
-        return self.moved.get(shard, shard % 300)
-
-    def move_shard(self, shard, server):
-        self.moved[shard] = server
-        return ...
-
-
 class Tests(TestCase):
     def test_id_is_time_then_shard_then_sequence(self):
         for photo_id in [11637205501278089, 0, 2**64 - 1, *(1 << bit for bit in range(64))]:
@@ -156,3 +85,74 @@ class Tests(TestCase):
         for rng, size in cases(20, 30):
             calls = random_calls(rng, size, *methods)
             check_calls("ShardMap(2000, 300)", ShardMap(2000, 300), ShardModel(), calls)
+
+
+def pack(ms, shard, sequence):
+    return (ms * 8192 + shard) * 1024 + sequence
+
+
+def expect(call, actual, expected):
+    if actual != expected:
+        raise AssertionError(f"{call}\nexpected: {expected}\nactual:   {actual}")
+
+
+def describe(photo_id):
+    if not isinstance(photo_id, int):
+        return repr(photo_id)
+    return f"timestamp {photo_id >> 23}, shard {photo_id >> 10 & 8191}, sequence {photo_id & 1023}"
+
+
+def check(steps, shard=5, last=None):
+    """Each step is a restart, or the time of a call to `next_id`."""
+    now, reads = 0, 0
+
+    def clock():
+        nonlocal reads
+        reads += 1
+        if reads > 100:
+            raise AssertionError("next_id keeps reading the clock, but it must not wait")
+        return fresh(now)
+
+    generator = IdGenerator(shard, clock, fresh(last))
+    start = f"shard {shard}, last ID: {describe(last)}"
+    for i, step in enumerate(steps):
+        reads = 0
+        if step == RESTART:
+            generator = IdGenerator(shard, clock, fresh(last))
+            continue
+        now = step
+        if last is None or now > last >> 23:
+            expected = last = pack(now, shard, 0)
+        elif last % 1024 < 1023:
+            expected = last = last + 1
+        else:
+            expected = f"SequenceExhausted(retry_at={(last >> 23) + 1})"
+        try:
+            actual = generator.next_id()
+        except SequenceExhausted as error:
+            actual = f"SequenceExhausted(retry_at={error.retry_at})"
+        if actual != expected:
+            runs = [(at, len(list(run))) for at, run in groupby(steps[: i + 1])]
+            log = [at if at == RESTART else f"{n} x next_id() at {at} ms" for at, n in runs]
+            call = f"{start}\n{', '.join(log)}"
+            raise AssertionError(
+                f"{call}\nexpected: {describe(expected)}\nactual:   {describe(actual)}"
+            )
+
+
+class ShardModel:
+    """Has 2,000 shards on 300 servers."""
+
+    def __init__(self):
+        self.moved = {}
+
+    def shard_of_user(self, user_id):
+        return user_id % 2000
+
+    def server_of(self, photo_id):
+        shard = photo_id >> 10 & 8191
+        return self.moved.get(shard, shard % 300)
+
+    def move_shard(self, shard, server):
+        self.moved[shard] = server
+        return ...

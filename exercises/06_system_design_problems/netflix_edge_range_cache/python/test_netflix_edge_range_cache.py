@@ -14,97 +14,6 @@ from thread_scheduler import concurrently, pause, races, settle, uninterrupted
 VERSIONS = {"v1": b"ABCDEFGHIJ", "v2": b"klmnopqrstuvw", "v3": b"0123456"}
 
 
-def content(path, etag):
-    return VERSIONS[etag] if path == "/a" else VERSIONS[etag][::-1]
-
-
-def model(request, etag):
-    """Returns the response, and the offsets of the bytes in it."""
-    data = content(request.path, etag)
-    try:
-        part = parse_range(request.range if request.if_range in (None, etag) else None, len(data))
-    except RangeNotSatisfiable:
-        return Response(416, etag, f"bytes */{len(data)}"), []
-    if part is None:
-        return Response(200, etag, None, data), range(len(data))
-    first, last = part
-    header = f"bytes {first}-{last}/{len(data)}"
-    return Response(206, etag, header, data[first : last + 1]), range(first, last + 1)
-
-
-class World:
-    """The origin. `events` maps a fetch's number to "fail", or to a new version of the files."""
-
-    latest = None
-
-    def __init__(self, chunk_size=4, capacity=99, events=()):
-        self.etag, self.events, self.fetches, self.in_flight = "v1", dict(events), [], set()
-        self.chunk_size, self.responses, self.gate = chunk_size, {}, lambda path, start: True
-        self.log = [f"chunk_size={chunk_size}, capacity={capacity}, and /a is ABCDEFGHIJ (v1)"]
-        for number, event in self.events.items():
-            what = "fails" if event == "fail" else f"finds the files replaced with {event}"
-            self.log.append(f"fetch number {number} {what}")
-        World.latest = self
-        self.edge = Edge(self, chunk_size, capacity)
-
-    def head(self, path):
-        pause()
-        return fresh(self.etag), len(content(path, self.etag))
-
-    def fetch(self, path, start, length):
-        self.fetches.append((path, start))
-        if len(self.fetches) > 200:
-            self.fail("the origin has received more than 200 fetches")
-        if (path, start) in self.in_flight and self.etag == "v1":
-            self.fail("two threads are fetching the same chunk at the same time")
-        if length > self.chunk_size:
-            self.fail(f"a fetch asked for {length} bytes, which is more than one chunk")
-        event = self.events.get(len(self.fetches))
-        self.in_flight.add((path, start))
-        pause(lambda: self.gate(path, start))
-        self.in_flight.discard((path, start))
-        if event == "fail":
-            raise OriginError
-        self.etag = event or self.etag
-        return fresh(self.etag), content(path, self.etag)[start : start + length]
-
-    def fail(self, message):
-        raise Rejected(message)
-
-    def expect(self, what, actual, expected):
-        if actual != expected:
-            self.fail(f"{what}\nexpected: {expected}\nactual:   {actual}")
-
-    def run(self, requests, together):
-        """Handles the requests with `concurrently` or in a race, and returns the responses."""
-
-        def view(i):
-            self.responses[i] = self.edge.handle(fresh(requests[i]))
-            return self.responses[i]
-
-        self.responses.clear()
-        return together(*(partial(view, i) for i in range(len(requests))))
-
-    def get(self, request, fetches=None, expected=None):
-        self.log.append(repr(request))
-        before = len(self.fetches)
-        actual = uninterrupted(self.edge.handle, fresh(request))
-        self.expect("the response:", actual, expected or model(request, self.etag)[0])
-        if fetches is not None:
-            self.expect(
-                "the offsets fetched:", [start for _, start in self.fetches[before:]], fetches
-            )
-
-    def view_together(self, requests, together=concurrently, failures=0):
-        self.log += ["at the same time:", *(f"  {request}" for request in requests)]
-        responses = self.run(requests, together)
-        self.expect("the number of 502 responses:", responses.count(Response(502)), failures)
-        for request, response in zip(requests, responses):
-            if response != Response(502):
-                etag = response.etag if response.etag in VERSIONS else self.etag
-                self.expect("a response:", response, model(request, etag)[0])
-
-
 def part(spec, path="/a", if_range=None):
     return Request(path, f"bytes={spec}", if_range)
 
@@ -257,3 +166,94 @@ class Tests(TestCase):
                 responses = [world.edge.handle(part(each)) for each in (spec, "4-5")]
                 cached = 2 - responses.count(Response(502))
                 world.expect("how many of these two chunks are cached afterward:", cached, 1)
+
+
+def content(path, etag):
+    return VERSIONS[etag] if path == "/a" else VERSIONS[etag][::-1]
+
+
+def model(request, etag):
+    """Returns the response, and the offsets of the bytes in it."""
+    data = content(request.path, etag)
+    try:
+        part = parse_range(request.range if request.if_range in (None, etag) else None, len(data))
+    except RangeNotSatisfiable:
+        return Response(416, etag, f"bytes */{len(data)}"), []
+    if part is None:
+        return Response(200, etag, None, data), range(len(data))
+    first, last = part
+    header = f"bytes {first}-{last}/{len(data)}"
+    return Response(206, etag, header, data[first : last + 1]), range(first, last + 1)
+
+
+class World:
+    """The origin. `events` maps a fetch's number to "fail", or to a new version of the files."""
+
+    latest = None
+
+    def __init__(self, chunk_size=4, capacity=99, events=()):
+        self.etag, self.events, self.fetches, self.in_flight = "v1", dict(events), [], set()
+        self.chunk_size, self.responses, self.gate = chunk_size, {}, lambda path, start: True
+        self.log = [f"chunk_size={chunk_size}, capacity={capacity}, and /a is ABCDEFGHIJ (v1)"]
+        for number, event in self.events.items():
+            what = "fails" if event == "fail" else f"finds the files replaced with {event}"
+            self.log.append(f"fetch number {number} {what}")
+        World.latest = self
+        self.edge = Edge(self, chunk_size, capacity)
+
+    def head(self, path):
+        pause()
+        return fresh(self.etag), len(content(path, self.etag))
+
+    def fetch(self, path, start, length):
+        self.fetches.append((path, start))
+        if len(self.fetches) > 200:
+            self.fail("the origin has received more than 200 fetches")
+        if (path, start) in self.in_flight and self.etag == "v1":
+            self.fail("two threads are fetching the same chunk at the same time")
+        if length > self.chunk_size:
+            self.fail(f"a fetch asked for {length} bytes, which is more than one chunk")
+        event = self.events.get(len(self.fetches))
+        self.in_flight.add((path, start))
+        pause(lambda: self.gate(path, start))
+        self.in_flight.discard((path, start))
+        if event == "fail":
+            raise OriginError
+        self.etag = event or self.etag
+        return fresh(self.etag), content(path, self.etag)[start : start + length]
+
+    def fail(self, message):
+        raise Rejected(message)
+
+    def expect(self, what, actual, expected):
+        if actual != expected:
+            self.fail(f"{what}\nexpected: {expected}\nactual:   {actual}")
+
+    def run(self, requests, together):
+        """Handles the requests with `concurrently` or in a race, and returns the responses."""
+
+        def view(i):
+            self.responses[i] = self.edge.handle(fresh(requests[i]))
+            return self.responses[i]
+
+        self.responses.clear()
+        return together(*(partial(view, i) for i in range(len(requests))))
+
+    def get(self, request, fetches=None, expected=None):
+        self.log.append(repr(request))
+        before = len(self.fetches)
+        actual = uninterrupted(self.edge.handle, fresh(request))
+        self.expect("the response:", actual, expected or model(request, self.etag)[0])
+        if fetches is not None:
+            self.expect(
+                "the offsets fetched:", [start for _, start in self.fetches[before:]], fetches
+            )
+
+    def view_together(self, requests, together=concurrently, failures=0):
+        self.log += ["at the same time:", *(f"  {request}" for request in requests)]
+        responses = self.run(requests, together)
+        self.expect("the number of 502 responses:", responses.count(Response(502)), failures)
+        for request, response in zip(requests, responses):
+            if response != Response(502):
+                etag = response.etag if response.etag in VERSIONS else self.etag
+                self.expect("a response:", response, model(request, etag)[0])

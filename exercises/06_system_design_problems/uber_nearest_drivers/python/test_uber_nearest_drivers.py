@@ -7,87 +7,6 @@ from practice import LARGE_IDS, TestCase, cases, fresh, random_calls
 
 HERE, NEAR, FAR = Place(0.005, 0.005), Place(0.005, 0.006), Place(0.005, 0.025)
 
-
-def expect(log, actual, expected):
-    if actual != expected:
-        raise AssertionError(
-            "\n".join([*log[-16:], f"expected: {expected}", f"actual:   {actual}"])
-        )
-
-
-class Model:
-    def __init__(self):
-        self.now, self.reports, self.offers = 0, {}, {}  # Maps (trip, driver) to an expiration.
-        self.accepted, self.driving = set(), set()
-
-    def open_offers(self):
-        return [pair for pair, expires in self.offers.items() if self.now < expires]
-
-    def update(self, driver, place):
-        self.reports[driver] = (place, self.now)
-
-    def nearest(self, place, k):
-        busy = self.driving | {driver for _, driver in self.open_offers()}
-        fresh = [(meters(place, at), d) for d, (at, t) in self.reports.items() if self.now - t < 30]
-        return [(d, m) for m, d in sorted(fresh) if m <= 3000 and d not in busy][:k]
-
-    def offer(self, trip, place):
-        drivers = [d for d, _ in self.nearest(place, 99) if (trip, d) not in self.offers]
-        if drivers and trip not in self.accepted and trip not in dict(self.open_offers()):
-            self.offers[trip, drivers[0]] = self.now + 15
-            return drivers[0]
-
-    def accept(self, trip, driver):
-        if is_open := (trip, driver) in self.open_offers():
-            self.decline(trip, driver)
-            self.accepted.add(trip)
-            self.driving.add(driver)
-        return is_open
-
-    def decline(self, trip, driver):
-        if (trip, driver) in self.open_offers():
-            self.offers[trip, driver] = self.now
-
-    def finish(self, driver):
-        self.driving.discard(driver)
-
-
-def check(places, steps):
-    """Drivers 0, 1, ... report from `places`. A step is a call or a wait in seconds."""
-    model, grid, log = Model(), Grid(), []
-    dispatch = Dispatch(grid, lambda: model.now)
-    for step in [("update", *report) for report in enumerate(places)] + steps:
-        if not isinstance(step, tuple):
-            model.now += step
-            continue
-        name, *args = step
-        log.append(f"at {model.now}: {name}({', '.join(map(str, args))})")
-        old = model.reports.get(args[0]) if name == "update" else None
-        expected = getattr(model, name)(*args)
-        work.clear()
-        actual = getattr(dispatch, name)(*fresh(args))
-        if name in ("nearest", "offer", "accept"):
-            expect(log, actual, expected)
-        if name == "update":
-            for cell in [cell_of(args[1])] + ([cell_of(old[0])] if old else []):
-                question = f"is the driver in cell {cell}?"
-                expect(
-                    [*log[-15:], question],
-                    args[0] in grid.drivers_in(cell),
-                    cell == cell_of(args[1]),
-                )
-        if name == "nearest" and len(places) > 99:
-            to_beat = expected[-1][1] if len(expected) == args[1] else 3000
-            rings = sum(nearest_possible(args[0], r) <= to_beat for r in range(99))
-            for what, most in [("cells", (2 * rings + 1) ** 2), ("distances", 500)]:
-                least = 1 if expected else 0
-                if not least <= work[what] <= most:
-                    allowed = f"{least} to {most} {what}"
-                    expect([f"{log[-1]} among 1,000 drivers"], work[what], allowed)
-        if name == "update" and len(places) > 99:
-            log[:] = ["1,000 drivers report their locations"]
-
-
 ALL = ("nearest", HERE, 9)
 
 
@@ -187,3 +106,83 @@ class Tests(TestCase):
         for rng, size in cases(300, 36):
             steps = [5 if call == ("wait",) else call for call in random_calls(rng, size, *methods)]
             check(places, [*steps, ALL])
+
+
+def expect(log, actual, expected):
+    if actual != expected:
+        raise AssertionError(
+            "\n".join([*log[-16:], f"expected: {expected}", f"actual:   {actual}"])
+        )
+
+
+class Model:
+    def __init__(self):
+        self.now, self.reports, self.offers = 0, {}, {}  # Maps (trip, driver) to an expiration.
+        self.accepted, self.driving = set(), set()
+
+    def open_offers(self):
+        return [pair for pair, expires in self.offers.items() if self.now < expires]
+
+    def update(self, driver, place):
+        self.reports[driver] = (place, self.now)
+
+    def nearest(self, place, k):
+        busy = self.driving | {driver for _, driver in self.open_offers()}
+        fresh = [(meters(place, at), d) for d, (at, t) in self.reports.items() if self.now - t < 30]
+        return [(d, m) for m, d in sorted(fresh) if m <= 3000 and d not in busy][:k]
+
+    def offer(self, trip, place):
+        drivers = [d for d, _ in self.nearest(place, 99) if (trip, d) not in self.offers]
+        if drivers and trip not in self.accepted and trip not in dict(self.open_offers()):
+            self.offers[trip, drivers[0]] = self.now + 15
+            return drivers[0]
+
+    def accept(self, trip, driver):
+        if is_open := (trip, driver) in self.open_offers():
+            self.decline(trip, driver)
+            self.accepted.add(trip)
+            self.driving.add(driver)
+        return is_open
+
+    def decline(self, trip, driver):
+        if (trip, driver) in self.open_offers():
+            self.offers[trip, driver] = self.now
+
+    def finish(self, driver):
+        self.driving.discard(driver)
+
+
+def check(places, steps):
+    """Drivers 0, 1, ... report from `places`. A step is a call or a wait in seconds."""
+    model, grid, log = Model(), Grid(), []
+    dispatch = Dispatch(grid, lambda: model.now)
+    for step in [("update", *report) for report in enumerate(places)] + steps:
+        if not isinstance(step, tuple):
+            model.now += step
+            continue
+        name, *args = step
+        log.append(f"at {model.now}: {name}({', '.join(map(str, args))})")
+        old = model.reports.get(args[0]) if name == "update" else None
+        expected = getattr(model, name)(*args)
+        work.clear()
+        actual = getattr(dispatch, name)(*fresh(args))
+        if name in ("nearest", "offer", "accept"):
+            expect(log, actual, expected)
+        if name == "update":
+            for cell in [cell_of(args[1])] + ([cell_of(old[0])] if old else []):
+                question = f"is the driver in cell {cell}?"
+                expect(
+                    [*log[-15:], question],
+                    args[0] in grid.drivers_in(cell),
+                    cell == cell_of(args[1]),
+                )
+        if name == "nearest" and len(places) > 99:
+            to_beat = expected[-1][1] if len(expected) == args[1] else 3000
+            rings = sum(nearest_possible(args[0], r) <= to_beat for r in range(99))
+            for what, most in [("cells", (2 * rings + 1) ** 2), ("distances", 500)]:
+                least = 1 if expected else 0
+                if not least <= work[what] <= most:
+                    allowed = f"{least} to {most} {what}"
+                    expect([f"{log[-1]} among 1,000 drivers"], work[what], allowed)
+        if name == "update" and len(places) > 99:
+            log[:] = ["1,000 drivers report their locations"]

@@ -8,103 +8,6 @@ from practice import TestCase, cases, check_calls, fresh, random_calls
 RESTART = "the server restarts"
 
 
-def expect(log, actual, expected):
-    if actual != expected:
-        raise AssertionError(
-            "\n".join([*log[-14:], f"expected: {expected!r}", f"actual:   {actual!r}"])
-        )
-
-
-def check_server(members, steps):
-    """Each step is a restart or a (sender, frame) pair. The replies are compared with a model."""
-    disk, log, everyone = Disk(), [f"Server({members}, Disk())"], range(members)
-    server, history, delivered, read = Server(members, disk), {}, [0] * members, [0] * members
-    for step in steps:
-        if step == RESTART:
-            log.append(step)
-            disk = deepcopy(disk)
-            server = Server(members, disk)
-            continue
-        sender, frame = step
-        log.append(f"on_frame({sender}, {frame})")
-        if isinstance(frame, Send):
-            key, message = (sender, frame.local_id), Message(len(history) + 1, sender, frame.text)
-            expected = [] if key in history else [(to, message) for to in everyone]
-            expected.append((sender, Stored(frame.local_id, history.setdefault(key, message).seq)))
-        else:
-            delivered[sender] = max(delivered[sender], frame.delivered)
-            read[sender] = max(read[sender], frame.read)
-            lowest = [[min(m[:to] + m[to + 1 :]) for m in (delivered, read)] for to in everyone]
-            expected = [(to, Receipt(*lowest[to])) for to in everyone]
-            if isinstance(frame, Resume):
-                expected += [(sender, m) for m in history.values() if m.seq > delivered[sender]]
-        actual = server.on_frame(fresh(sender), fresh(frame))
-        frames = (
-            sorted(out, key=lambda p: (p[0], type(p[1]).__name__)) for out in (actual, expected)
-        )
-        expect(log, *frames)
-        expect([*log, "disk.queue:"], list(disk.queue), list(history.values())[min(delivered) :])
-
-
-def check_phone(steps):
-    """Each step is a method, its arguments and the expected result."""
-    phone, log = Phone(), []
-    for method, *args, expected in steps:
-        log.append(f"{method}({', '.join(map(repr, args))})")
-        expect(log, getattr(phone, method)(*fresh(args)), expected)
-    return phone, log
-
-
-def sends(count, sender=0):
-    return [(sender, Send(i, f"m{i}")) for i in range(count)]
-
-
-class PhoneModel:
-    def __init__(self):
-        self.shown, self.sent, self.seqs, self.receipts, self.seen = [], [], {}, [], 0
-
-    def send(self, text):
-        self.sent.append(Send(len(self.sent), text))
-        return self.sent[-1]
-
-    def on_connect(self):
-        pending = [frame for frame in self.sent if frame.local_id not in self.seqs]
-        return [Resume(len(self.shown), self.seen), *pending]
-
-    def on_frame(self, frame):
-        if isinstance(frame, Message):
-            self.shown += [] if frame in self.shown else [frame]
-            return Ack(len(self.shown), self.seen)
-        if isinstance(frame, Stored):
-            self.seqs[frame.local_id] = frame.seq
-        else:
-            self.receipts.append(frame)
-
-    def read(self):
-        self.seen = len(self.shown)
-        return Ack(self.seen, self.seen)
-
-    def status(self, local_id):
-        if (seq := self.seqs.get(local_id)) is None:
-            return Status.PENDING
-        if any(receipt.read >= seq for receipt in self.receipts):
-            return Status.READ
-        is_delivered = any(receipt.delivered >= seq for receipt in self.receipts)
-        return Status.DELIVERED if is_delivered else Status.SENT
-
-    def methods(self):
-        """Lists the possible calls. The server stores this phone's messages out of order."""
-        return [
-            ("send", ["", "ok"]),
-            ("on_connect",),
-            ("read",),
-            ("on_frame", lambda: [*self.shown[-2:], Message(len(self.shown) + 1, 1, "ok")]),
-            ("on_frame", lambda: [Stored(n, 1_000 + (n ^ 1)) for n in range(len(self.sent))]),
-            ("on_frame", [Receipt(1_000 + n, 1_000 + n - lag) for n in range(3) for lag in (0, 3)]),
-            *[("status", lambda: range(len(self.sent)))] * 2,
-        ]
-
-
 class Tests(TestCase):
     def test_new_message_is_numbered_and_sent_to_all_members(self):
         check_server(3, [(0, Send(0, "hi")), (2, Send(0, " Grüße ")), (0, Send(1, ""))])
@@ -234,3 +137,100 @@ class Tests(TestCase):
                 status = phones[member].status(frame.local_id)
                 expect([*log, f"the status of {frame} on phone {member}:"], status, Status.READ)
             expect([*log, "disk.queue:"], list(disk.queue), [])
+
+
+def expect(log, actual, expected):
+    if actual != expected:
+        raise AssertionError(
+            "\n".join([*log[-14:], f"expected: {expected!r}", f"actual:   {actual!r}"])
+        )
+
+
+def check_server(members, steps):
+    """Each step is a restart or a (sender, frame) pair. The replies are compared with a model."""
+    disk, log, everyone = Disk(), [f"Server({members}, Disk())"], range(members)
+    server, history, delivered, read = Server(members, disk), {}, [0] * members, [0] * members
+    for step in steps:
+        if step == RESTART:
+            log.append(step)
+            disk = deepcopy(disk)
+            server = Server(members, disk)
+            continue
+        sender, frame = step
+        log.append(f"on_frame({sender}, {frame})")
+        if isinstance(frame, Send):
+            key, message = (sender, frame.local_id), Message(len(history) + 1, sender, frame.text)
+            expected = [] if key in history else [(to, message) for to in everyone]
+            expected.append((sender, Stored(frame.local_id, history.setdefault(key, message).seq)))
+        else:
+            delivered[sender] = max(delivered[sender], frame.delivered)
+            read[sender] = max(read[sender], frame.read)
+            lowest = [[min(m[:to] + m[to + 1 :]) for m in (delivered, read)] for to in everyone]
+            expected = [(to, Receipt(*lowest[to])) for to in everyone]
+            if isinstance(frame, Resume):
+                expected += [(sender, m) for m in history.values() if m.seq > delivered[sender]]
+        actual = server.on_frame(fresh(sender), fresh(frame))
+        frames = (
+            sorted(out, key=lambda p: (p[0], type(p[1]).__name__)) for out in (actual, expected)
+        )
+        expect(log, *frames)
+        expect([*log, "disk.queue:"], list(disk.queue), list(history.values())[min(delivered) :])
+
+
+def check_phone(steps):
+    """Each step is a method, its arguments and the expected result."""
+    phone, log = Phone(), []
+    for method, *args, expected in steps:
+        log.append(f"{method}({', '.join(map(repr, args))})")
+        expect(log, getattr(phone, method)(*fresh(args)), expected)
+    return phone, log
+
+
+def sends(count, sender=0):
+    return [(sender, Send(i, f"m{i}")) for i in range(count)]
+
+
+class PhoneModel:
+    def __init__(self):
+        self.shown, self.sent, self.seqs, self.receipts, self.seen = [], [], {}, [], 0
+
+    def send(self, text):
+        self.sent.append(Send(len(self.sent), text))
+        return self.sent[-1]
+
+    def on_connect(self):
+        pending = [frame for frame in self.sent if frame.local_id not in self.seqs]
+        return [Resume(len(self.shown), self.seen), *pending]
+
+    def on_frame(self, frame):
+        if isinstance(frame, Message):
+            self.shown += [] if frame in self.shown else [frame]
+            return Ack(len(self.shown), self.seen)
+        if isinstance(frame, Stored):
+            self.seqs[frame.local_id] = frame.seq
+        else:
+            self.receipts.append(frame)
+
+    def read(self):
+        self.seen = len(self.shown)
+        return Ack(self.seen, self.seen)
+
+    def status(self, local_id):
+        if (seq := self.seqs.get(local_id)) is None:
+            return Status.PENDING
+        if any(receipt.read >= seq for receipt in self.receipts):
+            return Status.READ
+        is_delivered = any(receipt.delivered >= seq for receipt in self.receipts)
+        return Status.DELIVERED if is_delivered else Status.SENT
+
+    def methods(self):
+        """Lists the possible calls. The server stores this phone's messages out of order."""
+        return [
+            ("send", ["", "ok"]),
+            ("on_connect",),
+            ("read",),
+            ("on_frame", lambda: [*self.shown[-2:], Message(len(self.shown) + 1, 1, "ok")]),
+            ("on_frame", lambda: [Stored(n, 1_000 + (n ^ 1)) for n in range(len(self.sent))]),
+            ("on_frame", [Receipt(1_000 + n, 1_000 + n - lag) for n in range(3) for lag in (0, 3)]),
+            *[("status", lambda: range(len(self.sent)))] * 2,
+        ]

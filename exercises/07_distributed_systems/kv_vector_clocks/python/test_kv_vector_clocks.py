@@ -11,51 +11,6 @@ Knowledge = namedtuple("Knowledge", "writes replaced")
 NOTHING = Knowledge(frozenset(), frozenset())
 
 
-def context_of(knowledge):
-    return dict(sorted(knowledge.writes))
-
-
-def contents(entry):
-    """Returns a sorted copy, so that failures are easy to compare."""
-    return dict(sorted(entry.siblings.items())), dict(sorted(entry.context.items()))
-
-
-class Cluster:
-    """Each operation checks the replica's entry, and returns what a reader would know."""
-
-    def __init__(self, names="ABC"):
-        self.replicas = {name: Replica(fresh(name)) for name in names}
-        self.known, self.values, self.steps = defaultdict(lambda: NOTHING), {}, []
-
-    def entry(self, key, knowledge):
-        live = sorted(knowledge.writes - knowledge.replaced)
-        return Entry(
-            fresh({dot: self.values[key, dot] for dot in live}), fresh(context_of(knowledge))
-        )
-
-    def call(self, name, method, key, args, writes, replaced):
-        old = self.known[name, key]
-        new = self.known[name, key] = Knowledge(old.writes | writes, old.replaced | replaced)
-        self.steps.append(f"{name}.{method}{(key, *args)}")
-        getattr(self.replicas[name], method)(fresh(key), *args)
-        what = "\n".join([*self.steps, f"the siblings and context of {name}.get({key!r})"])
-        expect(what, contents(self.replicas[name].get(key)), contents(self.entry(key, new)))
-        return new
-
-    def put(self, name, value, seen=NOTHING, key="cart"):
-        dot = name, 1 + sum(writer == name for writer, _ in self.known[name, key].writes)
-        self.values[key, dot] = value
-        return self.call(
-            name, "put", key, (value, context_of(seen)), seen.writes | {dot}, seen.writes
-        )
-
-    def delete(self, name, seen, key="cart"):
-        return self.call(name, "delete", key, (context_of(seen),), seen.writes, seen.writes)
-
-    def merge(self, name, other, key="cart"):
-        return self.call(name, "merge", key, (self.entry(key, other),), *other)
-
-
 class Tests(TestCase):
     def test_an_unknown_key_has_an_empty_entry(self):
         expect("Replica('A').get('cart')", Replica("A").get("cart"), Entry())
@@ -137,3 +92,48 @@ class Tests(TestCase):
                         name, seen, key
                     )
                 reads[key].append(read)
+
+
+def context_of(knowledge):
+    return dict(sorted(knowledge.writes))
+
+
+def contents(entry):
+    """Returns a sorted copy, so that failures are easy to compare."""
+    return dict(sorted(entry.siblings.items())), dict(sorted(entry.context.items()))
+
+
+class Cluster:
+    """Each operation checks the replica's entry, and returns what a reader would know."""
+
+    def __init__(self, names="ABC"):
+        self.replicas = {name: Replica(fresh(name)) for name in names}
+        self.known, self.values, self.steps = defaultdict(lambda: NOTHING), {}, []
+
+    def entry(self, key, knowledge):
+        live = sorted(knowledge.writes - knowledge.replaced)
+        return Entry(
+            fresh({dot: self.values[key, dot] for dot in live}), fresh(context_of(knowledge))
+        )
+
+    def call(self, name, method, key, args, writes, replaced):
+        old = self.known[name, key]
+        new = self.known[name, key] = Knowledge(old.writes | writes, old.replaced | replaced)
+        self.steps.append(f"{name}.{method}{(key, *args)}")
+        getattr(self.replicas[name], method)(fresh(key), *args)
+        what = "\n".join([*self.steps, f"the siblings and context of {name}.get({key!r})"])
+        expect(what, contents(self.replicas[name].get(key)), contents(self.entry(key, new)))
+        return new
+
+    def put(self, name, value, seen=NOTHING, key="cart"):
+        dot = name, 1 + sum(writer == name for writer, _ in self.known[name, key].writes)
+        self.values[key, dot] = value
+        return self.call(
+            name, "put", key, (value, context_of(seen)), seen.writes | {dot}, seen.writes
+        )
+
+    def delete(self, name, seen, key="cart"):
+        return self.call(name, "delete", key, (context_of(seen),), seen.writes, seen.writes)
+
+    def merge(self, name, other, key="cart"):
+        return self.call(name, "merge", key, (self.entry(key, other),), *other)

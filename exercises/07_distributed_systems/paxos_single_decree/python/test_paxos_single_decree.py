@@ -8,93 +8,6 @@ from practice import TestCase, expect, fresh
 LOW, MIDDLE, HIGH = Ballot(1, 0), Ballot(1, 2), Ballot(2, 0)
 
 
-def send(acceptor, request):
-    if isinstance(request, Proposal):
-        return acceptor.on_accept(Proposal(Ballot(*request.ballot), fresh(request.value)))
-    return acceptor.on_prepare(Ballot(*request))
-
-
-def check_acceptor(*requests, on_disk=False):
-    """A ballot stands for a prepare request, and a proposal for an accept request."""
-    disk, ballots, accepted, what = [State()], [], None, "a new acceptor"
-    acceptor = Acceptor(State(), disk.append)
-    for request in requests:
-        is_accept = isinstance(request, Proposal)
-        what += f"\n{'on_accept' if is_accept else 'on_prepare'}({request})"
-        ballots.append(request.ballot if is_accept else request)
-        if ballots[-1] != max(ballots):
-            expected = Nack(max(ballots))
-        elif is_accept:
-            expected, accepted = Accepted(request.ballot), request
-        else:
-            expected = Promise(request, accepted)
-        saves = len(disk)
-        expect(what, send(acceptor, request), expected)
-        if on_disk:
-            expect(f"{what}\nthe saved state", disk[-1], State(max(ballots), accepted))
-            expect(f"{what}\nstates saved after the first one", disk[saves + 1 :], [])
-
-
-class Scenario:
-    """Drives proposer 1. Responses are for its latest ballot, unless `ballot` is given."""
-
-    def __init__(self, acceptors=3, value="milk"):
-        self.proposer, self.what = (
-            Proposer(1, acceptors, value),
-            f"Proposer(1, {acceptors}, {value!r})",
-        )
-
-    def call(self, method, *args, expected):
-        self.what += f"\n{method}({', '.join(map(repr, args))})"
-        expect(self.what, getattr(self.proposer, method)(*args), expected)
-        return self
-
-    def start(self, round=1):
-        self.ballot = Ballot(round, 1)
-        return self.call("start", expected=self.ballot)
-
-    def nack(self, round, proposer=2):
-        return self.call("on_nack", Nack(Ballot(round, proposer)), expected=None)
-
-    def promise(self, acceptor, reports=None, proposes=None, ballot=None):
-        expected = None if proposes is None else Proposal(self.ballot, proposes)
-        return self.call(
-            "on_promise", acceptor, Promise(ballot or self.ballot, reports), expected=expected
-        )
-
-    def accepted(self, acceptor, chosen=None, ballot=None):
-        return self.call("on_accepted", acceptor, Accepted(ballot or self.ballot), expected=chosen)
-
-
-class Network:
-    """Five acceptors and three proposers. A message is (proposer, acceptor, content)."""
-
-    def __init__(self):
-        self.disks = [[State()] for _ in range(5)]
-        self.proposers = [Proposer(i, 5, value) for i, value in enumerate(["tea", "milk", "juice"])]
-        self.messages, self.chosen = [], set()
-
-    def broadcast(self, proposer, request):
-        if request is not None:
-            self.messages += [(proposer, acceptor, request) for acceptor in range(5)]
-
-    def start(self, proposer):
-        self.broadcast(proposer, self.proposers[proposer].start())
-
-    def deliver(self, proposer, acceptor, content):
-        if isinstance(content, Nack):
-            self.proposers[proposer].on_nack(content)
-        elif isinstance(content, Promise):
-            self.broadcast(proposer, self.proposers[proposer].on_promise(acceptor, content))
-        elif isinstance(content, Accepted):
-            self.chosen |= {self.proposers[proposer].on_accepted(acceptor, content)} - {None}
-        else:  # The acceptor restarts before every request.
-            disk = self.disks[acceptor]
-            self.messages.append(
-                (proposer, acceptor, send(Acceptor(disk[-1], disk.append), content))
-            )
-
-
 class Tests(TestCase):
     def test_an_acceptor_rejects_only_lower_ballots(self):
         check_acceptor(MIDDLE, LOW, MIDDLE, HIGH)
@@ -195,3 +108,90 @@ class Tests(TestCase):
                         network.deliver(*network.messages.pop(0))
             what = f"with seed {seed}, the proposers learn {sorted(network.chosen)}"
             expect(f"{what}\nthe number of chosen values", len(network.chosen), 1)
+
+
+def send(acceptor, request):
+    if isinstance(request, Proposal):
+        return acceptor.on_accept(Proposal(Ballot(*request.ballot), fresh(request.value)))
+    return acceptor.on_prepare(Ballot(*request))
+
+
+def check_acceptor(*requests, on_disk=False):
+    """A ballot stands for a prepare request, and a proposal for an accept request."""
+    disk, ballots, accepted, what = [State()], [], None, "a new acceptor"
+    acceptor = Acceptor(State(), disk.append)
+    for request in requests:
+        is_accept = isinstance(request, Proposal)
+        what += f"\n{'on_accept' if is_accept else 'on_prepare'}({request})"
+        ballots.append(request.ballot if is_accept else request)
+        if ballots[-1] != max(ballots):
+            expected = Nack(max(ballots))
+        elif is_accept:
+            expected, accepted = Accepted(request.ballot), request
+        else:
+            expected = Promise(request, accepted)
+        saves = len(disk)
+        expect(what, send(acceptor, request), expected)
+        if on_disk:
+            expect(f"{what}\nthe saved state", disk[-1], State(max(ballots), accepted))
+            expect(f"{what}\nstates saved after the first one", disk[saves + 1 :], [])
+
+
+class Scenario:
+    """Drives proposer 1. Responses are for its latest ballot, unless `ballot` is given."""
+
+    def __init__(self, acceptors=3, value="milk"):
+        self.proposer, self.what = (
+            Proposer(1, acceptors, value),
+            f"Proposer(1, {acceptors}, {value!r})",
+        )
+
+    def call(self, method, *args, expected):
+        self.what += f"\n{method}({', '.join(map(repr, args))})"
+        expect(self.what, getattr(self.proposer, method)(*args), expected)
+        return self
+
+    def start(self, round=1):
+        self.ballot = Ballot(round, 1)
+        return self.call("start", expected=self.ballot)
+
+    def nack(self, round, proposer=2):
+        return self.call("on_nack", Nack(Ballot(round, proposer)), expected=None)
+
+    def promise(self, acceptor, reports=None, proposes=None, ballot=None):
+        expected = None if proposes is None else Proposal(self.ballot, proposes)
+        return self.call(
+            "on_promise", acceptor, Promise(ballot or self.ballot, reports), expected=expected
+        )
+
+    def accepted(self, acceptor, chosen=None, ballot=None):
+        return self.call("on_accepted", acceptor, Accepted(ballot or self.ballot), expected=chosen)
+
+
+class Network:
+    """Five acceptors and three proposers. A message is (proposer, acceptor, content)."""
+
+    def __init__(self):
+        self.disks = [[State()] for _ in range(5)]
+        self.proposers = [Proposer(i, 5, value) for i, value in enumerate(["tea", "milk", "juice"])]
+        self.messages, self.chosen = [], set()
+
+    def broadcast(self, proposer, request):
+        if request is not None:
+            self.messages += [(proposer, acceptor, request) for acceptor in range(5)]
+
+    def start(self, proposer):
+        self.broadcast(proposer, self.proposers[proposer].start())
+
+    def deliver(self, proposer, acceptor, content):
+        if isinstance(content, Nack):
+            self.proposers[proposer].on_nack(content)
+        elif isinstance(content, Promise):
+            self.broadcast(proposer, self.proposers[proposer].on_promise(acceptor, content))
+        elif isinstance(content, Accepted):
+            self.chosen |= {self.proposers[proposer].on_accepted(acceptor, content)} - {None}
+        else:  # The acceptor restarts before every request.
+            disk = self.disks[acceptor]
+            self.messages.append(
+                (proposer, acceptor, send(Acceptor(disk[-1], disk.append), content))
+            )

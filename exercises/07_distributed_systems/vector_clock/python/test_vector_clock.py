@@ -12,56 +12,6 @@ SMALL += [{"b": 1, "a": 3}, {"eu-1": 999, "a": 10}, {"a": 9, "eu-1": 1000}]
 SMALL += [{"eu-10": 1000}, {"eu-1": 1000, "EU-1": 2**53}, {"eu-1": 1000, "EU-1": 2**53 + 1}]
 
 
-def clock(counters):
-    return VectorClock(fresh(counters))
-
-
-def nonzero(counters):
-    return {node: count for node, count in sorted(counters.items()) if count}
-
-
-def merged(a, b):
-    return {node: max(a.get(node, 0), b.get(node, 0)) for node in {**a, **b}}
-
-
-def incremented(a, node):
-    return {**a, node: a.get(node, 0) + 1}
-
-
-def covers(a, b):
-    return all(a.get(node, 0) >= count for node, count in b.items())
-
-
-def same(what, expected, actual):
-    if expected != actual:
-        raise AssertionError(f"{what}\nexpected: {expected}\nactual:   {actual}")
-
-
-def check_update(method, a, b, expected, *node):
-    ours, theirs = clock(a), clock(b)
-    getattr(ours, method)(*node, theirs)
-    call = f"{a}.{method}({', '.join(map(repr, [*node, b]))})"
-    same(f"the counters after {call}", nonzero(expected), nonzero(ours.counters))
-    same(f"the clocks share a dictionary after {call}", False, ours.counters is theirs.counters)
-    ours.increment("a")
-    same(f"the argument after {call} and increment('a')", b, theirs.counters)
-
-
-def check_maximal(clocks, values=None):
-    values = values or [f"v{(i * 5 + 3) % 11}" for i in range(len(clocks))]
-    versions = [(clock(counters), value) for counters, value in zip(clocks, values)]
-    before = [(nonzero(counters), value) for counters, value in zip(clocks, values)]
-    expected = [
-        before[i]
-        for i, a in enumerate(clocks)
-        if not any(covers(b, a) and (j < i or not covers(a, b)) for j, b in enumerate(clocks))
-    ]
-    call = f"maximal({list(zip(clocks, values))})"
-    same(call, expected, [(nonzero(c.counters), value) for c, value in maximal(versions)])
-    after = [(c.counters, value) for c, value in versions]
-    same(f"the list after {call}", list(zip(clocks, values)), after)
-
-
 class Tests(TestCase):
     def test_increment_changes_one_counter(self):
         for a, node in product(SMALL, ["a", "c", "eu-1"]):
@@ -127,3 +77,53 @@ class Tests(TestCase):
                     expected = Causality.BEFORE if j in known[node] else Causality.CONCURRENT
                     what = f"{', '.join(log)}\nevent {j} compared with event {i}"
                     same(what, expected, earlier.compare(clocks[node]))
+
+
+def clock(counters):
+    return VectorClock(fresh(counters))
+
+
+def nonzero(counters):
+    return {node: count for node, count in sorted(counters.items()) if count}
+
+
+def merged(a, b):
+    return {node: max(a.get(node, 0), b.get(node, 0)) for node in {**a, **b}}
+
+
+def incremented(a, node):
+    return {**a, node: a.get(node, 0) + 1}
+
+
+def covers(a, b):
+    return all(a.get(node, 0) >= count for node, count in b.items())
+
+
+def same(what, expected, actual):
+    if expected != actual:
+        raise AssertionError(f"{what}\nexpected: {expected}\nactual:   {actual}")
+
+
+def check_update(method, a, b, expected, *node):
+    ours, theirs = clock(a), clock(b)
+    getattr(ours, method)(*node, theirs)
+    call = f"{a}.{method}({', '.join(map(repr, [*node, b]))})"
+    same(f"the counters after {call}", nonzero(expected), nonzero(ours.counters))
+    same(f"the clocks share a dictionary after {call}", False, ours.counters is theirs.counters)
+    ours.increment("a")
+    same(f"the argument after {call} and increment('a')", b, theirs.counters)
+
+
+def check_maximal(clocks, values=None):
+    values = values or [f"v{(i * 5 + 3) % 11}" for i in range(len(clocks))]
+    versions = [(clock(counters), value) for counters, value in zip(clocks, values)]
+    before = [(nonzero(counters), value) for counters, value in zip(clocks, values)]
+    expected = [
+        before[i]
+        for i, a in enumerate(clocks)
+        if not any(covers(b, a) and (j < i or not covers(a, b)) for j, b in enumerate(clocks))
+    ]
+    call = f"maximal({list(zip(clocks, values))})"
+    same(call, expected, [(nonzero(c.counters), value) for c, value in maximal(versions)])
+    after = [(c.counters, value) for c, value in versions]
+    same(f"the list after {call}", list(zip(clocks, values)), after)

@@ -22,55 +22,6 @@ ERRORS = (WrongStatus, BadAmount, InsufficientFunds, BalanceNotZero, Conflict, C
 HISTORY = [(1, Event("opened")), (2, Event("deposited", 50)), (3, Event("withdrew", 20))]
 
 
-def outcome(function, *args):
-    try:
-        return function(*fresh(args))
-    except ERRORS as error:
-        return f"raises {type(error).__name__}"
-
-
-def check(function, *args, expected):
-    call = f"{function.__name__}({', '.join(map(show, args))})"
-    expect(call, outcome(function, *args), expected)
-
-
-class Stream:
-    """Before each append, the next rival gets in. `fault` names a step that fails."""
-
-    def __init__(self, history=HISTORY, rivals=(), fault=None):
-        self.records, self.rivals, self.fault = list(history), list(rivals), fault
-        self.calls = []
-
-    def step(self, name):
-        self.calls.append(name)
-        if len(self.calls) > 50:
-            raise Rejected("handle keeps calling the stream and never gives up")
-        if name == self.fault:
-            raise ConnectionError
-
-    def load(self):
-        self.step("load")
-        return fresh(self.records)
-
-    def append(self, expected_version, command_id, events):
-        self.step("append")
-        self.records += self.rivals[:1]
-        del self.rivals[:1]
-        if expected_version != len(self.records):
-            raise Conflict
-        self.records += [(command_id, event) for event in events]
-
-
-def check_handle(what, stream, command_id, command, result, appended, attempts=None):
-    what, before = f"{what}: handle(stream, {command_id}, {command})", stream.records[:]
-    expect(what, outcome(handle, stream, command_id, command), result)
-    expect(f"{what}\nthe new records", stream.records[len(before) :], appended)
-    if attempts is not None:
-        expect(f"{what}\nthe calls to append", stream.calls.count("append"), attempts)
-    if attempts and isinstance(result, Account):
-        expect(f"{what}\nthe last call to the stream", stream.calls[-1], "append")
-
-
 class Tests(TestCase):
     def test_apply_does_no_validation(self):
         signs = {"deposited": 1, "received": 1, "withdrew": -1, "sent": -1, "fee_charged": -1}
@@ -184,3 +135,52 @@ class Tests(TestCase):
                     new = [(command_id, event) for event in result]
                     result = account = reduce(apply, result, account)
                 check_handle(f"after {stream.records}", stream, command_id, command, result, new)
+
+
+def outcome(function, *args):
+    try:
+        return function(*fresh(args))
+    except ERRORS as error:
+        return f"raises {type(error).__name__}"
+
+
+def check(function, *args, expected):
+    call = f"{function.__name__}({', '.join(map(show, args))})"
+    expect(call, outcome(function, *args), expected)
+
+
+class Stream:
+    """Before each append, the next rival gets in. `fault` names a step that fails."""
+
+    def __init__(self, history=HISTORY, rivals=(), fault=None):
+        self.records, self.rivals, self.fault = list(history), list(rivals), fault
+        self.calls = []
+
+    def step(self, name):
+        self.calls.append(name)
+        if len(self.calls) > 50:
+            raise Rejected("handle keeps calling the stream and never gives up")
+        if name == self.fault:
+            raise ConnectionError
+
+    def load(self):
+        self.step("load")
+        return fresh(self.records)
+
+    def append(self, expected_version, command_id, events):
+        self.step("append")
+        self.records += self.rivals[:1]
+        del self.rivals[:1]
+        if expected_version != len(self.records):
+            raise Conflict
+        self.records += [(command_id, event) for event in events]
+
+
+def check_handle(what, stream, command_id, command, result, appended, attempts=None):
+    what, before = f"{what}: handle(stream, {command_id}, {command})", stream.records[:]
+    expect(what, outcome(handle, stream, command_id, command), result)
+    expect(f"{what}\nthe new records", stream.records[len(before) :], appended)
+    if attempts is not None:
+        expect(f"{what}\nthe calls to append", stream.calls.count("append"), attempts)
+    if attempts and isinstance(result, Account):
+        expect(f"{what}\nthe last call to the stream", stream.calls[-1], "append")

@@ -16,94 +16,6 @@ PAIR = [("join", "b", T, 0), ("join", "a", T, 0), ("join", "b", T, 0)]  # Genera
 STABLE = [*PAIR, ("sync", "a", 2, PLAN, 0)]
 
 
-def show(value):
-    """Like `repr`, but with sets and dicts in sorted order."""
-    if isinstance(value, dict):
-        return "{" + ", ".join(sorted(f"{key!r}: {show(value[key])}" for key in value)) + "}"
-    if isinstance(value, (set, frozenset)):
-        return "{" + ", ".join(sorted(map(repr, value))) + "}" if value else "set()"
-    return repr(value)
-
-
-class Model:
-    def __init__(self, session, rebalance):
-        self.state, self.generation, self.offsets, self.timeouts = (
-            "empty",
-            0,
-            {},
-            (session, rebalance),
-        )
-        self.topics, self.seen, self.joined, self.plan, self.since = {}, {}, set(), {}, 0
-
-    def call(self, method, *args):
-        *args, now = args
-        name, before = args[0] if args else None, dict(self.topics)
-        if method == "join":
-            self.topics[name], self.seen[name] = args[1], now
-        elif method == "tick":
-            for member in before:
-                silent = now - self.seen[member] >= self.timeouts[0]
-                blocks = {"preparing": True, "completing": member == min(before)}.get(self.state)
-                late = blocks and now - self.since >= self.timeouts[1]
-                if (silent or late) and not (self.state == "preparing" and member in self.joined):
-                    del self.topics[member]
-        elif name not in before:
-            return "raises UnknownMember"
-        elif method == "leave":
-            del self.topics[name]
-        else:
-            return self.request(method, now, *args)
-        if self.topics != before or (method == "join" and name == min(before)):
-            if self.state != "preparing":
-                self.state, self.since, self.joined = "preparing", now, set()
-        self.joined |= {name} if method == "join" else set()
-        if not self.topics:
-            self.state = "empty"
-        elif self.state == "preparing" and self.joined >= set(self.topics):
-            self.state, self.since, self.generation = "completing", now, self.generation + 1
-            self.seen = dict.fromkeys(self.topics, now)
-
-    def request(self, method, now, name, generation, *rest):
-        if generation != self.generation:
-            return "raises IllegalGeneration"
-        self.seen[name] = now
-        if self.state == ("completing" if method == "commit" else "preparing"):
-            return "raises RebalanceInProgress"
-        if method == "commit":
-            self.offsets[rest[0]] = rest[1]
-        if method == "sync" and self.state == "completing" and name == min(self.topics):
-            self.state, self.plan = "stable", rest[0]
-        if method == "sync" and self.state == "stable":
-            return self.plan.get(name, set())
-
-
-def check(*steps, model=None):
-    """Runs the steps on a new coordinator. A step may be a function that returns one."""
-    model = model or Model(10, 25)
-    group, history = Coordinator(*model.timeouts), []
-    for step in steps:
-        method, *args = step() if callable(step) else step
-        history.append((method, args))
-        wanted = model.call(method, *args)
-        try:
-            result = getattr(group, method)(*fresh(args))
-        except (UnknownMember, IllegalGeneration, RebalanceInProgress) as error:
-            result = f"raises {type(error).__name__}"
-        pairs = [("the result", result, wanted), ("members()", group.members(), model.topics)]
-        pairs += [
-            (n, getattr(group, n), getattr(model, n)) for n in ("state", "generation", "offsets")
-        ]
-        for what, actual, expected in pairs:
-            if actual != expected:
-                calls = "\n".join(
-                    f"at {now}: {m}({', '.join(map(show, a))})" for m, (*a, now) in history[-40:]
-                )
-                calls = f"...\n{calls}" if len(history) > 40 else calls
-                session, rebalance = model.timeouts
-                what = f"session timeout {session}, rebalance timeout {rebalance}\n{calls}\n{what}"
-                raise Rejected(f"{what}\nexpected: {show(expected)}\nactual:   {show(actual)}")
-
-
 class Tests(TestCase):
     def test_a_generation_starts_when_all_members_have_joined(self):
         check(
@@ -195,3 +107,91 @@ class Tests(TestCase):
             if plan != wanted:
                 call = f"range_assign({show(members)}, {show(counts)}) (in the order {names})"
                 raise Rejected(f"{call}\nexpected: {show(wanted)}\nactual:   {show(plan)}")
+
+
+def show(value):
+    """Like `repr`, but with sets and dicts in sorted order."""
+    if isinstance(value, dict):
+        return "{" + ", ".join(sorted(f"{key!r}: {show(value[key])}" for key in value)) + "}"
+    if isinstance(value, (set, frozenset)):
+        return "{" + ", ".join(sorted(map(repr, value))) + "}" if value else "set()"
+    return repr(value)
+
+
+class Model:
+    def __init__(self, session, rebalance):
+        self.state, self.generation, self.offsets, self.timeouts = (
+            "empty",
+            0,
+            {},
+            (session, rebalance),
+        )
+        self.topics, self.seen, self.joined, self.plan, self.since = {}, {}, set(), {}, 0
+
+    def call(self, method, *args):
+        *args, now = args
+        name, before = args[0] if args else None, dict(self.topics)
+        if method == "join":
+            self.topics[name], self.seen[name] = args[1], now
+        elif method == "tick":
+            for member in before:
+                silent = now - self.seen[member] >= self.timeouts[0]
+                blocks = {"preparing": True, "completing": member == min(before)}.get(self.state)
+                late = blocks and now - self.since >= self.timeouts[1]
+                if (silent or late) and not (self.state == "preparing" and member in self.joined):
+                    del self.topics[member]
+        elif name not in before:
+            return "raises UnknownMember"
+        elif method == "leave":
+            del self.topics[name]
+        else:
+            return self.request(method, now, *args)
+        if self.topics != before or (method == "join" and name == min(before)):
+            if self.state != "preparing":
+                self.state, self.since, self.joined = "preparing", now, set()
+        self.joined |= {name} if method == "join" else set()
+        if not self.topics:
+            self.state = "empty"
+        elif self.state == "preparing" and self.joined >= set(self.topics):
+            self.state, self.since, self.generation = "completing", now, self.generation + 1
+            self.seen = dict.fromkeys(self.topics, now)
+
+    def request(self, method, now, name, generation, *rest):
+        if generation != self.generation:
+            return "raises IllegalGeneration"
+        self.seen[name] = now
+        if self.state == ("completing" if method == "commit" else "preparing"):
+            return "raises RebalanceInProgress"
+        if method == "commit":
+            self.offsets[rest[0]] = rest[1]
+        if method == "sync" and self.state == "completing" and name == min(self.topics):
+            self.state, self.plan = "stable", rest[0]
+        if method == "sync" and self.state == "stable":
+            return self.plan.get(name, set())
+
+
+def check(*steps, model=None):
+    """Runs the steps on a new coordinator. A step may be a function that returns one."""
+    model = model or Model(10, 25)
+    group, history = Coordinator(*model.timeouts), []
+    for step in steps:
+        method, *args = step() if callable(step) else step
+        history.append((method, args))
+        wanted = model.call(method, *args)
+        try:
+            result = getattr(group, method)(*fresh(args))
+        except (UnknownMember, IllegalGeneration, RebalanceInProgress) as error:
+            result = f"raises {type(error).__name__}"
+        pairs = [("the result", result, wanted), ("members()", group.members(), model.topics)]
+        pairs += [
+            (n, getattr(group, n), getattr(model, n)) for n in ("state", "generation", "offsets")
+        ]
+        for what, actual, expected in pairs:
+            if actual != expected:
+                calls = "\n".join(
+                    f"at {now}: {m}({', '.join(map(show, a))})" for m, (*a, now) in history[-40:]
+                )
+                calls = f"...\n{calls}" if len(history) > 40 else calls
+                session, rebalance = model.timeouts
+                what = f"session timeout {session}, rebalance timeout {rebalance}\n{calls}\n{what}"
+                raise Rejected(f"{what}\nexpected: {show(expected)}\nactual:   {show(actual)}")

@@ -10,6 +10,72 @@ from practice import Rejected, TestCase, cases, expect, fresh
 FAULTS = ["aborted", "fenced before the commit", "fenced after the commit"]
 
 
+class Tests(TestCase):
+    def test_topics_have_valid_settings(self):
+        configs = {topic: topic_config(fresh(topic)) for topic in TOPICS}
+        for topic, config in configs.items():
+            valid = 4 <= config.partitions <= 16 and config.cleanup in ("delete", "compact")
+            expect(f"{config} is valid for {topic}", valid, True)
+        for stage, topic in INPUTS.items():
+            count = configs[f"{stage}-changelog"].partitions
+            expect(f"the partitions of {stage}-changelog", count, configs[topic].partitions)
+
+    def test_no_partition_is_hot(self):
+        pipeline, rng = Pipeline(), Random(1)
+        for order in range(1_000):
+            seller = 0 if order % 5 < 3 else order
+            event = Event(order, rng.randrange(500), seller, rng.randrange(500), 1, 30)
+            for topic in INPUTS.values():
+                pipeline.produce(topic, event)
+                pipeline.produce(topic, replace(event, cancelled=True))
+        for topic in INPUTS.values():
+            sizes = [len(log) for log in pipeline.logs[topic]]
+            balanced = max(sizes) * len(sizes) <= 2 * sum(sizes)
+            expect(f'"{topic}" is balanced with the partition sizes {sizes}', balanced, True)
+            homes = [{record.value.order for record in log} for log in pipeline.logs[topic]]
+            expect(
+                f'each order stays in one partition of "{topic}"',
+                sum(map(len, homes)) == 1_000,
+                True,
+            )
+
+    def test_an_order_is_paid_once_until_it_is_canceled(self):
+        for story in ("+4", "+4 +4", "+1 +1 -1", "-4 +4 -4 -4 +4"):
+            check(story)
+
+    def test_a_free_order_with_id_0_is_like_any_other(self):
+        check("+0 +0 -0 -0 +0")
+
+    def test_an_empty_poll_keeps_the_committed_offset(self):
+        pipeline = Pipeline()
+        pipeline.produce("orders", *events_of("+4"))
+        for stage, topic in INPUTS.items():
+            for number in range(len(pipeline.logs[topic])):
+                pipeline.poll(stage, number, [])
+                pipeline.poll(stage, number, [])
+                what = f"one order: the unread events after a {stage} worker polls twice"
+                expect(what, len(pipeline.unread(stage, number)), 0)
+
+    def test_an_order_that_is_declined_three_times_is_a_dead_letter(self):
+        for story in ("+1 +2", "+3 +4", "+3 -3 +3 +7 +8"):
+            check(story)
+
+    def test_results_are_correct_without_faults(self):
+        check_random()
+
+    def test_an_aborted_transaction_leaves_no_trace(self):
+        check_random(faults=["aborted"])
+
+    def test_a_new_worker_restores_the_state(self):
+        check_random(crashes=True)
+
+    def test_a_worker_can_be_fenced_at_any_commit(self):
+        check_random(faults=FAULTS)
+
+    def test_log_cleanup_loses_no_data(self):
+        check_random(faults=FAULTS, crashes=True, cleanup=True)
+
+
 def events_of(story):
     """Converts "+1 -1" to the events that place and cancel order 1."""
     numbers = [(abs(int(word)), word[0] == "-") for word in story.split()]
@@ -125,69 +191,3 @@ def check_random(**options):
     for rng, size in cases(12, 30, 3):
         story = " ".join(f"{rng.choice('++-')}{rng.choice(orders)}" for _ in range(size))
         check(story, rng=rng, **options)
-
-
-class Tests(TestCase):
-    def test_topics_have_valid_settings(self):
-        configs = {topic: topic_config(fresh(topic)) for topic in TOPICS}
-        for topic, config in configs.items():
-            valid = 4 <= config.partitions <= 16 and config.cleanup in ("delete", "compact")
-            expect(f"{config} is valid for {topic}", valid, True)
-        for stage, topic in INPUTS.items():
-            count = configs[f"{stage}-changelog"].partitions
-            expect(f"the partitions of {stage}-changelog", count, configs[topic].partitions)
-
-    def test_no_partition_is_hot(self):
-        pipeline, rng = Pipeline(), Random(1)
-        for order in range(1_000):
-            seller = 0 if order % 5 < 3 else order
-            event = Event(order, rng.randrange(500), seller, rng.randrange(500), 1, 30)
-            for topic in INPUTS.values():
-                pipeline.produce(topic, event)
-                pipeline.produce(topic, replace(event, cancelled=True))
-        for topic in INPUTS.values():
-            sizes = [len(log) for log in pipeline.logs[topic]]
-            balanced = max(sizes) * len(sizes) <= 2 * sum(sizes)
-            expect(f'"{topic}" is balanced with the partition sizes {sizes}', balanced, True)
-            homes = [{record.value.order for record in log} for log in pipeline.logs[topic]]
-            expect(
-                f'each order stays in one partition of "{topic}"',
-                sum(map(len, homes)) == 1_000,
-                True,
-            )
-
-    def test_an_order_is_paid_once_until_it_is_canceled(self):
-        for story in ("+4", "+4 +4", "+1 +1 -1", "-4 +4 -4 -4 +4"):
-            check(story)
-
-    def test_a_free_order_with_id_0_is_like_any_other(self):
-        check("+0 +0 -0 -0 +0")
-
-    def test_an_empty_poll_keeps_the_committed_offset(self):
-        pipeline = Pipeline()
-        pipeline.produce("orders", *events_of("+4"))
-        for stage, topic in INPUTS.items():
-            for number in range(len(pipeline.logs[topic])):
-                pipeline.poll(stage, number, [])
-                pipeline.poll(stage, number, [])
-                what = f"one order: the unread events after a {stage} worker polls twice"
-                expect(what, len(pipeline.unread(stage, number)), 0)
-
-    def test_an_order_that_is_declined_three_times_is_a_dead_letter(self):
-        for story in ("+1 +2", "+3 +4", "+3 -3 +3 +7 +8"):
-            check(story)
-
-    def test_results_are_correct_without_faults(self):
-        check_random()
-
-    def test_an_aborted_transaction_leaves_no_trace(self):
-        check_random(faults=["aborted"])
-
-    def test_a_new_worker_restores_the_state(self):
-        check_random(crashes=True)
-
-    def test_a_worker_can_be_fenced_at_any_commit(self):
-        check_random(faults=FAULTS)
-
-    def test_log_cleanup_loses_no_data(self):
-        check_random(faults=FAULTS, crashes=True, cleanup=True)

@@ -22,4 +22,5 @@ from __future__ import annotations
 
 
 def shares(members: list[str], partitions: int) -> dict[str, list[int]]:
+    """Returns the partition assignment, as Kafka's range assignor does for one topic."""
     raise NotImplementedError("step 1: assign each member a range")

@@ -9,54 +9,8 @@ from loop_poller import Poller
 from practice import Rejected, TestCase, cases, expect, fresh
 
 
-class FakePoller(Poller):
-    def __init__(self):
-        self.time, self.calls = 0, 0
-        self.ready_at = {}  # When each (fd, direction) becomes ready.
-        self.drift = []  # How late each of the next blocking waits returns.
-        self.waits = []  # The arguments of each call whose timeout isn't 0.
-        self.problem = None
-
-    def reject(self, problem):
-        self.problem = self.problem or Rejected(problem)
-        raise self.problem
-
-    def now(self):
-        return self.time
-
-    def wait(self, readers, writers, timeout):
-        keys = [(fd, "read") for fd in readers] + [(fd, "write") for fd in writers]
-        times = [self.ready_at[key] for key in keys if key in self.ready_at]
-        times += [] if timeout is None else [self.time + timeout]
-        self.calls += 1
-        if self.calls > 1_000:
-            self.reject("the loop is spinning: it has called poller.wait 1,000 times")
-        if not times or (timeout or 0) < 0:
-            self.reject(f"poller.wait with {timeout=} would {'fail' if times else 'block forever'}")
-        if timeout != 0:
-            self.waits.append((sorted(readers), sorted(writers), timeout))
-            self.time = max(self.time, min(times) + (self.drift.pop(0) if self.drift else 0))
-        ready = [fresh(key) for key in keys if self.ready_at.get(key, self.time + 1) <= self.time]
-        return [fd for fd, d in ready if d == "read"], [fd for fd, d in ready if d == "write"]
-
-
 class Expected(Exception):
     pass
-
-
-async def outcome(awaitable):
-    try:
-        return await awaitable
-    except (Cancelled, Expected, ConnectionResetError) as error:
-        return type(error).__name__
-
-
-def reset():
-    raise ConnectionResetError
-
-
-async def fail():
-    raise Expected
 
 
 class Harness(TestCase):
@@ -345,3 +299,49 @@ class Tests(Harness):
             for sock in sum(pairs, ()):
                 stack.enter_context(sock).setblocking(False)
             expect("the replies to five clients", self.run_loop(main()), b"01234")
+
+
+class FakePoller(Poller):
+    def __init__(self):
+        self.time, self.calls = 0, 0
+        self.ready_at = {}  # When each (fd, direction) becomes ready.
+        self.drift = []  # How late each of the next blocking waits returns.
+        self.waits = []  # The arguments of each call whose timeout isn't 0.
+        self.problem = None
+
+    def reject(self, problem):
+        self.problem = self.problem or Rejected(problem)
+        raise self.problem
+
+    def now(self):
+        return self.time
+
+    def wait(self, readers, writers, timeout):
+        keys = [(fd, "read") for fd in readers] + [(fd, "write") for fd in writers]
+        times = [self.ready_at[key] for key in keys if key in self.ready_at]
+        times += [] if timeout is None else [self.time + timeout]
+        self.calls += 1
+        if self.calls > 1_000:
+            self.reject("the loop is spinning: it has called poller.wait 1,000 times")
+        if not times or (timeout or 0) < 0:
+            self.reject(f"poller.wait with {timeout=} would {'fail' if times else 'block forever'}")
+        if timeout != 0:
+            self.waits.append((sorted(readers), sorted(writers), timeout))
+            self.time = max(self.time, min(times) + (self.drift.pop(0) if self.drift else 0))
+        ready = [fresh(key) for key in keys if self.ready_at.get(key, self.time + 1) <= self.time]
+        return [fd for fd, d in ready if d == "read"], [fd for fd, d in ready if d == "write"]
+
+
+async def outcome(awaitable):
+    try:
+        return await awaitable
+    except (Cancelled, Expected, ConnectionResetError) as error:
+        return type(error).__name__
+
+
+def reset():
+    raise ConnectionResetError
+
+
+async def fail():
+    raise Expected

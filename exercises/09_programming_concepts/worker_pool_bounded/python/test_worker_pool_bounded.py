@@ -17,49 +17,6 @@ schedules = partial(thread_scheduler.explored, worker_pool_bounded)
 with_stalls = thread_scheduler.with_stalls(worker_pool_bounded)
 
 
-class Canceled(BaseException):
-    """Like `asyncio.CancelledError`, this is not an `Exception`."""
-
-
-def outcome(function, *args):
-    try:
-        return function(*args)
-    except (PoolFull, PoolShutDown, Discarded, ZeroDivisionError, SystemExit, Canceled) as error:
-        return f"raises {type(error).__name__}"
-
-
-class Call:
-    """Calls a function on another thread."""
-
-    def __init__(self, function, *args):
-        self.result = "blocked"
-        Thread(target=lambda: setattr(self, "result", outcome(function, *args))).start()
-
-    def state(self):
-        settle()
-        return "a ticket" if hasattr(self.result, "wait") else self.result
-
-
-def submit_states(calls):
-    states = [call.state() for call in calls]
-    if "raises PoolFull" in states:
-        raise Rejected(f"a blocked submit raised PoolFull instead of waiting for room\n{RECHECK}")
-    return states
-
-
-def busy_pool(workers, capacity):
-    """Returns a pool whose workers are all busy and whose queue is full, until `gate` is set."""
-    pool, gate, started = Pool(workers, capacity), Event(), []
-    jobs = [lambda n=n: started.append(n) or gate.wait() for n in range(workers + capacity)]
-    tickets = [pool.submit(job) for job in jobs]
-    settle()
-    return pool, gate, started, tickets
-
-
-def fail(error):
-    raise error
-
-
 class Tests(TestCase):
     @schedules(4)
     def test_tickets_return_the_values(self):
@@ -269,3 +226,46 @@ class Tests(TestCase):
                     expect(what, result, "raises PoolShutDown")
                 gate.set()
                 expect(f"{what}: the report", shutdown.state(), Report(done=2))
+
+
+class Canceled(BaseException):
+    """Like `asyncio.CancelledError`, this is not an `Exception`."""
+
+
+def outcome(function, *args):
+    try:
+        return function(*args)
+    except (PoolFull, PoolShutDown, Discarded, ZeroDivisionError, SystemExit, Canceled) as error:
+        return f"raises {type(error).__name__}"
+
+
+class Call:
+    """Calls a function on another thread."""
+
+    def __init__(self, function, *args):
+        self.result = "blocked"
+        Thread(target=lambda: setattr(self, "result", outcome(function, *args))).start()
+
+    def state(self):
+        settle()
+        return "a ticket" if hasattr(self.result, "wait") else self.result
+
+
+def submit_states(calls):
+    states = [call.state() for call in calls]
+    if "raises PoolFull" in states:
+        raise Rejected(f"a blocked submit raised PoolFull instead of waiting for room\n{RECHECK}")
+    return states
+
+
+def busy_pool(workers, capacity):
+    """Returns a pool whose workers are all busy and whose queue is full, until `gate` is set."""
+    pool, gate, started = Pool(workers, capacity), Event(), []
+    jobs = [lambda n=n: started.append(n) or gate.wait() for n in range(workers + capacity)]
+    tickets = [pool.submit(job) for job in jobs]
+    settle()
+    return pool, gate, started, tickets
+
+
+def fail(error):
+    raise error

@@ -22,42 +22,6 @@ SAMPLES = [
 ]
 
 
-def encode(data):
-    return base64.urlsafe_b64encode(data).decode().rstrip("=")
-
-
-def decode(text):
-    return base64.urlsafe_b64decode(text + "==")
-
-
-def signed(text, key=KEY):
-    return f"{text}.{encode(hmac.digest(key, text.encode(), 'sha256'))}"
-
-
-def token(header=HEADER, claims=ANN, key=KEY):
-    return signed(f"{encode(header)}.{encode(claims)}", key)
-
-
-def same(what, expected, actual):
-    if expected != actual:
-        raise AssertionError(f"{what}\nexpected: {expected}\nactual:   {actual}")
-
-
-def outcome(what, text, key=KEY):
-    try:
-        return verify(text, key)
-    except InvalidToken as error:
-        return type(error).__name__
-    except NotImplementedError:
-        raise
-    except Exception as error:
-        raise AssertionError(f"{what}\nverify({text!r})\nraised an unexpected exception") from error
-
-
-def check(what, text, expected, key=KEY):
-    same(f"{what}\nverify({text!r})", expected, outcome(what, text, key))
-
-
 class Tests(TestCase):
     def test_sign_encodes_the_header_claims_and_signature(self):
         for claims, key, kid in zip(SAMPLES, [KEY, b"k1", KEY * 3], ["k1", "", 'a"\\é']):
@@ -158,3 +122,39 @@ class Tests(TestCase):
                     for name in [name for name, value in vars(module).items() if value is real]:
                         stack.enter_context(patch.object(module, name, return_value=result))
                 check(f"hmac.compare_digest always returns {result}", token(key=key), expected)
+
+
+def encode(data):
+    return base64.urlsafe_b64encode(data).decode().rstrip("=")
+
+
+def decode(text):
+    return base64.urlsafe_b64decode(text + "==")
+
+
+def signed(text, key=KEY):
+    return f"{text}.{encode(hmac.digest(key, text.encode(), 'sha256'))}"
+
+
+def token(header=HEADER, claims=ANN, key=KEY):
+    return signed(f"{encode(header)}.{encode(claims)}", key)
+
+
+def same(what, expected, actual):
+    if expected != actual:
+        raise AssertionError(f"{what}\nexpected: {expected}\nactual:   {actual}")
+
+
+def outcome(what, text, key=KEY):
+    try:
+        return verify(text, key)
+    except InvalidToken as error:
+        return type(error).__name__
+    except NotImplementedError:
+        raise
+    except Exception as error:
+        raise AssertionError(f"{what}\nverify({text!r})\nraised an unexpected exception") from error
+
+
+def check(what, text, expected, key=KEY):
+    same(f"{what}\nverify({text!r})", expected, outcome(what, text, key))

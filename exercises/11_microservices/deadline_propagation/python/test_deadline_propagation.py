@@ -9,6 +9,47 @@ START = 1000
 HANG = (500, "late")
 
 
+class Tests(TestCase):
+    def test_the_deadline_is_capped_at_the_limit(self):
+        async def arrive(timeout):
+            return deadline_for(timeout, 30)
+
+        for timeout, seconds in [(10, 10), (0.5, 0.5), (31, 30), (None, 30), (0, 0)]:
+            expect(f"deadline_for({timeout}, 30) at {START}", run(arrive(timeout)), START + seconds)
+
+    def test_returns_the_first_response(self):
+        check([(1, "ok")], [(0, 1, 4)], "returns ok at 1 s")
+        for error in [ConnectionError(), DeadlineExceeded()]:
+            check([(1, error), (2, "ok")], [(0, 1, 4), (1, 3, 4)], "returns ok at 3 s")
+
+    def test_cancels_a_slow_attempt(self):
+        check([HANG, (1, "ok")], [(0, 4, 4), (4, 5, 4)], "returns ok at 5 s")
+
+    def test_all_attempts_share_the_deadline(self):
+        outcome = "raises DeadlineExceeded at 10 s"
+        check([HANG] * 3, [(0, 4, 4), (4, 8, 4), (8, 10, 2)], outcome)
+        check([(3, ConnectionError()), HANG, HANG], [(0, 3, 4), (3, 7, 4), (7, 10, 3)], outcome)
+
+    def test_raises_the_error_of_the_last_attempt(self):
+        refused = (1, ConnectionError())
+        check([HANG, refused], [(0, 4, 4), (4, 5, 4)], "raises ConnectionError at 5 s", tries=2)
+        check([refused, HANG], [(0, 1, 4), (1, 5, 4)], "raises DeadlineExceeded at 5 s", tries=2)
+
+    def test_does_not_retry_other_errors(self):
+        check([(1, PermissionError())], [(0, 1, 4)], "raises PermissionError at 1 s")
+
+    def test_sends_nothing_after_the_deadline(self):
+        def send(timeout):
+            raise Rejected(f"no time remains, but send({timeout:g}) was called")
+
+        for deadline in [START, START - 1]:
+            with self.assertRaises(DeadlineExceeded):
+                run(call(send, deadline, 4, 5))
+
+    def test_canceling_the_call_cancels_its_attempt(self):
+        check([HANG], [(0, 3, 4)], "raises CancelledError at 3 s", cancel_at=3)
+
+
 class Clock(selectors.SelectSelector):
     """Skips ahead to the event loop's next timer instead of waiting for it."""
 
@@ -73,44 +114,3 @@ def check(replies, attempts, outcome, remaining=10, tries=5, cancel_at=None):
         lines.append(f"the call is canceled at {cancel_at} s")
     expect("\n".join([*lines, "the attempts:"]), describe(sorted(seen)), describe(attempts))
     expect("\n".join([*lines, "the call:"]), result, outcome)
-
-
-class Tests(TestCase):
-    def test_the_deadline_is_capped_at_the_limit(self):
-        async def arrive(timeout):
-            return deadline_for(timeout, 30)
-
-        for timeout, seconds in [(10, 10), (0.5, 0.5), (31, 30), (None, 30), (0, 0)]:
-            expect(f"deadline_for({timeout}, 30) at {START}", run(arrive(timeout)), START + seconds)
-
-    def test_returns_the_first_response(self):
-        check([(1, "ok")], [(0, 1, 4)], "returns ok at 1 s")
-        for error in [ConnectionError(), DeadlineExceeded()]:
-            check([(1, error), (2, "ok")], [(0, 1, 4), (1, 3, 4)], "returns ok at 3 s")
-
-    def test_cancels_a_slow_attempt(self):
-        check([HANG, (1, "ok")], [(0, 4, 4), (4, 5, 4)], "returns ok at 5 s")
-
-    def test_all_attempts_share_the_deadline(self):
-        outcome = "raises DeadlineExceeded at 10 s"
-        check([HANG] * 3, [(0, 4, 4), (4, 8, 4), (8, 10, 2)], outcome)
-        check([(3, ConnectionError()), HANG, HANG], [(0, 3, 4), (3, 7, 4), (7, 10, 3)], outcome)
-
-    def test_raises_the_error_of_the_last_attempt(self):
-        refused = (1, ConnectionError())
-        check([HANG, refused], [(0, 4, 4), (4, 5, 4)], "raises ConnectionError at 5 s", tries=2)
-        check([refused, HANG], [(0, 1, 4), (1, 5, 4)], "raises DeadlineExceeded at 5 s", tries=2)
-
-    def test_does_not_retry_other_errors(self):
-        check([(1, PermissionError())], [(0, 1, 4)], "raises PermissionError at 1 s")
-
-    def test_sends_nothing_after_the_deadline(self):
-        def send(timeout):
-            raise Rejected(f"no time remains, but send({timeout:g}) was called")
-
-        for deadline in [START, START - 1]:
-            with self.assertRaises(DeadlineExceeded):
-                run(call(send, deadline, 4, 5))
-
-    def test_canceling_the_call_cancels_its_attempt(self):
-        check([HANG], [(0, 3, 4)], "raises CancelledError at 3 s", cancel_at=3)

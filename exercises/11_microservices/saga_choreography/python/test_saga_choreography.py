@@ -12,58 +12,6 @@ EVENTS = [m.Placed(30, 2), m.Tipped(5), m.Paid(2), m.CancelRequested(), m.Declin
 EVENTS += [m.Reserved(), m.OutOfStock(), m.Released(), m.Confirmed(), m.Cancelled(), m.Shipped()]
 
 
-def check(service, attribute, *steps):
-    """Each step has an order, an event, the event to publish and the attribute's new value."""
-    what = type(service).__name__
-    for order, event, published, *value in steps:
-        what += f"\nhandle({order}, {event})"
-        expect(what, service.handle(fresh(order), fresh(event)), published)
-        if attribute:
-            expect(f"{what}\n{attribute}", getattr(service, attribute), *value)
-
-
-class Database:
-    def __init__(self, service, processed=()):
-        self.service, self.processed, self.outbox = service, set(processed), []
-        self.crash = None  # Whether the next commit crashes "before" or "after" it takes effect.
-
-    def load(self):
-        return deepcopy(self.service), set(self.processed)
-
-    def commit(self, service, processed, outgoing):
-        crash, self.crash = self.crash, None
-        if crash != "before":
-            self.service, self.processed = deepcopy(service), set(processed)
-            self.outbox += [] if outgoing is None else [outgoing]
-        if crash:
-            raise m.Crash
-
-
-class Model:
-    """Models `Payments` if `trigger` is `Placed`, and `Inventory(1_000)` if it is `Paid`."""
-
-    def __init__(self, trigger):
-        self.trigger, self.balance, self.stock = trigger, 0, 1_000
-        self.taken, self.canceled = {}, set()
-
-    def handle(self, order, event):
-        is_payment, result = self.trigger is m.Placed, None
-        if isinstance(event, m.Cancelled):
-            self.canceled.add(order)
-            if self.taken.pop(order, None):
-                result = m.Refunded() if is_payment else m.Released()
-        elif isinstance(event, self.trigger) and order not in self.canceled:
-            if is_payment:
-                self.taken[order], result = event.cents, m.Paid(event.quantity)
-            elif event.quantity <= self.stock:
-                self.taken[order], result = event.quantity, m.Reserved()
-            else:
-                result = m.OutOfStock()
-        self.balance = sum(self.taken.values())
-        self.stock = 1_000 - self.balance
-        return result
-
-
 class Tests(TestCase):
     def test_payments_charges_up_to_the_limit_and_refunds(self):
         steps = [(1, m.Placed(30, 2), m.Paid(2), 30), (1, m.Tipped(5), None, 35)]
@@ -193,3 +141,55 @@ class Tests(TestCase):
             state = dbs[0].service.balance, dbs[1].service.stock, sorted(dbs[3].service.parcels)
             wanted = sum(orders[n].cents for n in shipped), 6 - sum(shipped), shipped
             expect(f"{what}: the balance, stock and parcels", state, wanted)
+
+
+def check(service, attribute, *steps):
+    """Each step has an order, an event, the event to publish and the attribute's new value."""
+    what = type(service).__name__
+    for order, event, published, *value in steps:
+        what += f"\nhandle({order}, {event})"
+        expect(what, service.handle(fresh(order), fresh(event)), published)
+        if attribute:
+            expect(f"{what}\n{attribute}", getattr(service, attribute), *value)
+
+
+class Database:
+    def __init__(self, service, processed=()):
+        self.service, self.processed, self.outbox = service, set(processed), []
+        self.crash = None  # Whether the next commit crashes "before" or "after" it takes effect.
+
+    def load(self):
+        return deepcopy(self.service), set(self.processed)
+
+    def commit(self, service, processed, outgoing):
+        crash, self.crash = self.crash, None
+        if crash != "before":
+            self.service, self.processed = deepcopy(service), set(processed)
+            self.outbox += [] if outgoing is None else [outgoing]
+        if crash:
+            raise m.Crash
+
+
+class Model:
+    """Models `Payments` if `trigger` is `Placed`, and `Inventory(1_000)` if it is `Paid`."""
+
+    def __init__(self, trigger):
+        self.trigger, self.balance, self.stock = trigger, 0, 1_000
+        self.taken, self.canceled = {}, set()
+
+    def handle(self, order, event):
+        is_payment, result = self.trigger is m.Placed, None
+        if isinstance(event, m.Cancelled):
+            self.canceled.add(order)
+            if self.taken.pop(order, None):
+                result = m.Refunded() if is_payment else m.Released()
+        elif isinstance(event, self.trigger) and order not in self.canceled:
+            if is_payment:
+                self.taken[order], result = event.cents, m.Paid(event.quantity)
+            elif event.quantity <= self.stock:
+                self.taken[order], result = event.quantity, m.Reserved()
+            else:
+                result = m.OutOfStock()
+        self.balance = sum(self.taken.values())
+        self.stock = 1_000 - self.balance
+        return result

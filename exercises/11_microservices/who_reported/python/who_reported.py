@@ -25,7 +25,9 @@ class Instances:
         self.last_report: dict[str, int] = {}
 
     def report(self, name: str, now: int) -> None:
+        """Records a heartbeat."""
         raise NotImplementedError("step 1: record the time of this instance's heartbeat")
 
     def present(self, now: int) -> list[str]:
+        """Returns the live instances."""
         raise NotImplementedError("step 2: list the instances with a recent heartbeat")

@@ -23,4 +23,5 @@ from __future__ import annotations
 
 
 def growth(samples: list[float]) -> float | None:
+    """Returns the counter's increase, like PromQL's `increase` without the extrapolation."""
     raise NotImplementedError("step 1: find the increase that the samples prove")

@@ -15,39 +15,6 @@ from practice import Rejected, TestCase, expect
 TRACE, SPAN = "4bf92f3577b34da6a3ce929d0e0e4736", "00f067aa0ba902b7"
 
 
-class ExportQueue(Queue):
-    def put(self, item, block=True, timeout=None):
-        if block and timeout != 0 and self.full():
-            raise Rejected("put() would block the request, because the queue is full")
-        super().put(item, block, timeout)
-
-
-class Service:
-    """A tracer and its host. Span IDs count from 1, and trace IDs from 1001."""
-
-    def __init__(self, sampled=True, capacity=0):
-        self.time, self.sampled, self.samples = 0.0, sampled, 0
-        self.new_span_id, self.new_trace_id = count(1).__next__, count(1001).__next__
-        self.queue = ExportQueue(capacity)
-        self.tracer = Tracer(self, self.queue)
-        self.span = self.tracer.span
-
-    def now(self):
-        return self.time
-
-    def sample(self):
-        self.samples += 1
-        return self.sampled
-
-    def export(self):
-        return [self.queue.get() for _ in range(self.queue.qsize())]
-
-    def parents(self):
-        spans = self.export()
-        names = {span.context.span_id: span.name for span in spans}
-        return {span.name: names.get(span.parent_id, span.parent_id) for span in spans}
-
-
 class Tests(TestCase):
     def test_a_span_is_queued_when_it_ends(self):
         service = Service()
@@ -236,3 +203,36 @@ class Tests(TestCase):
         with Service().span("request"):
             for headers in {}, *({"traceparent": value} for value in values):
                 expect(f"extract({headers})", extract(headers), None)
+
+
+class ExportQueue(Queue):
+    def put(self, item, block=True, timeout=None):
+        if block and timeout != 0 and self.full():
+            raise Rejected("put() would block the request, because the queue is full")
+        super().put(item, block, timeout)
+
+
+class Service:
+    """A tracer and its host. Span IDs count from 1, and trace IDs from 1001."""
+
+    def __init__(self, sampled=True, capacity=0):
+        self.time, self.sampled, self.samples = 0.0, sampled, 0
+        self.new_span_id, self.new_trace_id = count(1).__next__, count(1001).__next__
+        self.queue = ExportQueue(capacity)
+        self.tracer = Tracer(self, self.queue)
+        self.span = self.tracer.span
+
+    def now(self):
+        return self.time
+
+    def sample(self):
+        self.samples += 1
+        return self.sampled
+
+    def export(self):
+        return [self.queue.get() for _ in range(self.queue.qsize())]
+
+    def parents(self):
+        spans = self.export()
+        names = {span.context.span_id: span.name for span in spans}
+        return {span.name: names.get(span.parent_id, span.parent_id) for span in spans}

@@ -17,6 +17,46 @@ NEITHER_HAS_IT = [(NEW, OLD), (OLD, NEW), (NEW, LIVE)]
 LIVE_HAS_IT = [(LIVE, OLD), (LIVE, NEW), (LIVE, LIVE)]
 
 
+class Tests(TestCase):
+    def test_the_wanted_version_is_deployed_to_the_idle_set(self):
+        check(Deploy, NEITHER_HAS_IT, NO_PODS + RUNNING, in_flight=[0])
+
+    def test_nothing_happens_until_all_pods_are_ready(self):
+        check(None, IDLE_HAS_IT, STARTING, smoke=[None, True])
+
+    def test_ready_pods_get_a_smoke_test(self):
+        check(SmokeTest, IDLE_HAS_IT, READY, smoke=[None])
+
+    def test_traffic_switches_after_the_smoke_test_passes(self):
+        check(Switch, IDLE_HAS_IT, READY, smoke=[True])
+
+    def test_the_idle_set_is_kept_for_the_window(self):
+        check(None, LIVE_HAS_IT, RUNNING, smoke=[True, None], times=WITHIN)
+        check(ScaleDown, LIVE_HAS_IT, RUNNING, in_flight=[0], times=EXPIRED)
+        check(None, LIVE_HAS_IT, NO_PODS)
+
+    def test_a_failed_set_is_scaled_down_and_not_retried(self):
+        check(ScaleDown, IDLE_HAS_IT + LIVE_HAS_IT, RUNNING, smoke=[False], in_flight=[0])
+        check(None, IDLE_HAS_IT, NO_PODS, smoke=[False])
+
+    def test_a_scaled_down_set_needs_new_pods(self):
+        check(Deploy, IDLE_HAS_IT, NO_PODS, smoke=[True, None], in_flight=[0])
+
+    def test_requests_in_flight_are_never_interrupted(self):
+        check(None, NEITHER_HAS_IT + LIVE_HAS_IT, RUNNING, in_flight=[1, 9])
+        check(None, IDLE_HAS_IT, RUNNING, smoke=[False], in_flight=[1, 9])
+        check(None, IDLE_HAS_IT + NEITHER_HAS_IT, NO_PODS, in_flight=[1])
+
+    def test_releases_and_rollbacks(self):
+        cluster = FakeCluster()
+        cluster.want(
+            2, 90, Deploy("green", 2), SmokeTest("green"), Switch("green"), ScaleDown("blue")
+        )
+        cluster.want(13, 20, Deploy("blue", 13), SmokeTest("blue"), ScaleDown("blue"))
+        cluster.want(14, 20, Deploy("blue", 14), SmokeTest("blue"), Switch("blue"))
+        cluster.want(2, 90, Switch("green"), ScaleDown("blue"))
+
+
 def check(
     action, versions, pods, smoke=(None, True, False), in_flight=(0, 1), times=WITHIN + EXPIRED
 ):
@@ -75,43 +115,3 @@ class FakeCluster:
                 self.update(color, ready=min(it.pods, it.ready + 1), in_flight=in_flight)
         self.what += f"\nthen version {version} is wanted for {seconds} s"
         expect(self.what, actions, list(expected))
-
-
-class Tests(TestCase):
-    def test_the_wanted_version_is_deployed_to_the_idle_set(self):
-        check(Deploy, NEITHER_HAS_IT, NO_PODS + RUNNING, in_flight=[0])
-
-    def test_nothing_happens_until_all_pods_are_ready(self):
-        check(None, IDLE_HAS_IT, STARTING, smoke=[None, True])
-
-    def test_ready_pods_get_a_smoke_test(self):
-        check(SmokeTest, IDLE_HAS_IT, READY, smoke=[None])
-
-    def test_traffic_switches_after_the_smoke_test_passes(self):
-        check(Switch, IDLE_HAS_IT, READY, smoke=[True])
-
-    def test_the_idle_set_is_kept_for_the_window(self):
-        check(None, LIVE_HAS_IT, RUNNING, smoke=[True, None], times=WITHIN)
-        check(ScaleDown, LIVE_HAS_IT, RUNNING, in_flight=[0], times=EXPIRED)
-        check(None, LIVE_HAS_IT, NO_PODS)
-
-    def test_a_failed_set_is_scaled_down_and_not_retried(self):
-        check(ScaleDown, IDLE_HAS_IT + LIVE_HAS_IT, RUNNING, smoke=[False], in_flight=[0])
-        check(None, IDLE_HAS_IT, NO_PODS, smoke=[False])
-
-    def test_a_scaled_down_set_needs_new_pods(self):
-        check(Deploy, IDLE_HAS_IT, NO_PODS, smoke=[True, None], in_flight=[0])
-
-    def test_requests_in_flight_are_never_interrupted(self):
-        check(None, NEITHER_HAS_IT + LIVE_HAS_IT, RUNNING, in_flight=[1, 9])
-        check(None, IDLE_HAS_IT, RUNNING, smoke=[False], in_flight=[1, 9])
-        check(None, IDLE_HAS_IT + NEITHER_HAS_IT, NO_PODS, in_flight=[1])
-
-    def test_releases_and_rollbacks(self):
-        cluster = FakeCluster()
-        cluster.want(
-            2, 90, Deploy("green", 2), SmokeTest("green"), Switch("green"), ScaleDown("blue")
-        )
-        cluster.want(13, 20, Deploy("blue", 13), SmokeTest("blue"), ScaleDown("blue"))
-        cluster.want(14, 20, Deploy("blue", 14), SmokeTest("blue"), Switch("blue"))
-        cluster.want(2, 90, Switch("green"), ScaleDown("blue"))

@@ -31,4 +31,5 @@ class CycleError(Exception):
 
 
 def steps(needs: dict[str, list[str]]) -> dict[str, int]:
+    """Returns each resource's level in a topological order of the dependency graph."""
     raise NotImplementedError("step 1: assign each resource its step, or find a cycle")

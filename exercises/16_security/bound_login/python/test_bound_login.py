@@ -14,39 +14,6 @@ USERS = [
 ]
 
 
-class RecordingCursor(sqlite3.Cursor):
-    def execute(self, sql, parameters=()):
-        self.connection.statements.add(sql)
-        return super().execute(sql, parameters)
-
-
-class Database(sqlite3.Connection):
-    def __init__(self):
-        super().__init__(":memory:")
-        self.statements = set()
-        self.executescript("CREATE TABLE users (id INTEGER, name TEXT UNIQUE, password TEXT)")
-        self.executemany("INSERT INTO users VALUES (?, ?, ?)", USERS)
-        self.commit()
-
-    def cursor(self):
-        return super().cursor(RecordingCursor)
-
-    def execute(self, sql, parameters=()):
-        return self.cursor().execute(sql, parameters)
-
-
-def check(name, password, expected):
-    """Checks one login, and returns the statements that it ran."""
-    call = f"login(db, {name!r}, {password!r})"
-    with closing(Database()) as db:
-        try:
-            expect(call, login(db, name, password), expected)
-        except (sqlite3.Error, sqlite3.Warning, TypeError, IndexError) as error:
-            message = f"{call}\nexpected: {expected}\nactual:   raised {type(error).__name__}"
-            raise AssertionError(message) from error
-        return sorted(db.statements)
-
-
 class Tests(TestCase):
     def test_correct_password_returns_the_id(self):
         for user_id, name, password in USERS[:3]:
@@ -78,3 +45,36 @@ class Tests(TestCase):
             except sqlite3.Error:
                 return
         expect("login(db, 'ann', 'x1') without a users table", actual, "raises sqlite3.Error")
+
+
+class RecordingCursor(sqlite3.Cursor):
+    def execute(self, sql, parameters=()):
+        self.connection.statements.add(sql)
+        return super().execute(sql, parameters)
+
+
+class Database(sqlite3.Connection):
+    def __init__(self):
+        super().__init__(":memory:")
+        self.statements = set()
+        self.executescript("CREATE TABLE users (id INTEGER, name TEXT UNIQUE, password TEXT)")
+        self.executemany("INSERT INTO users VALUES (?, ?, ?)", USERS)
+        self.commit()
+
+    def cursor(self):
+        return super().cursor(RecordingCursor)
+
+    def execute(self, sql, parameters=()):
+        return self.cursor().execute(sql, parameters)
+
+
+def check(name, password, expected):
+    """Checks one login, and returns the statements that it ran."""
+    call = f"login(db, {name!r}, {password!r})"
+    with closing(Database()) as db:
+        try:
+            expect(call, login(db, name, password), expected)
+        except (sqlite3.Error, sqlite3.Warning, TypeError, IndexError) as error:
+            message = f"{call}\nexpected: {expected}\nactual:   raised {type(error).__name__}"
+            raise AssertionError(message) from error
+        return sorted(db.statements)

@@ -15,47 +15,6 @@ OUTSIDE = ["/keys/app", "/files/8/a.txt", "/files/70/a.txt", "/old/files/7/a.txt
 FILES = [f"/files/7/{name}" for name in NAMES] + OUTSIDE
 
 
-def read_file(path):
-    path = posixpath.normpath("/" + str(path).lstrip("/"))
-    if path not in FILES:
-        raise FileNotFoundError(path)
-    return path.encode()
-
-
-def document(owner=ME, editors=(), readers=(), text="plan"):
-    return Document("north", owner, list(editors), list(readers), "Q3", text)
-
-
-def check(user, documents, name, args, wanted, after=None):
-    """Calls an endpoint. If it is allowed to succeed, the documents must end up as `after`."""
-    api = DocumentApi(deepcopy(documents), read_file)
-    try:
-        result = getattr(api, name)(fresh(user), *deepcopy(args))
-    except (NotFound, Forbidden) as error:
-        result = f"raises {type(error).__name__}"
-    what = f"{name}({', '.join(map(repr, args))}) by {user}"
-    what += "".join(f"\n{key}: {value}" for key, value in documents.items())
-    expect(what, result, wanted)
-    unchanged = after is None or wanted in (MISSING, DENIED)
-    expect(f"the documents after {what}", api.documents, documents if unchanged else after)
-
-
-def situations():
-    """Yields a user, a document and the error for each action, which is `None` if it is allowed."""
-    for suspended, foreign, admin, owner, editor, reader in product([False, True], repeat=6):
-        user = User(ME, "northwest" if foreign else "north", admin, suspended)
-        hidden = suspended or foreign or not (admin or owner or editor or reader)
-        may = {"read": True, "change": owner or editor, "delete": owner or admin, "share": owner}
-        errors = {
-            action: MISSING if hidden else None if ok else DENIED for action, ok in may.items()
-        }
-        yield (
-            user,
-            document(ME if owner else OTHER, [5] + [ME] * editor, [6] + [ME] * reader),
-            errors,
-        )
-
-
 class Tests(TestCase):
     def test_a_missing_document_is_not_found(self):
         for name, *args in (
@@ -153,3 +112,44 @@ class Tests(TestCase):
     def test_unusual_but_harmless_file_names_work(self):
         for name in NAMES:
             check(ANN, {7: document()}, "attachment", [7, name], f"/files/7/{name}".encode())
+
+
+def read_file(path):
+    path = posixpath.normpath("/" + str(path).lstrip("/"))
+    if path not in FILES:
+        raise FileNotFoundError(path)
+    return path.encode()
+
+
+def document(owner=ME, editors=(), readers=(), text="plan"):
+    return Document("north", owner, list(editors), list(readers), "Q3", text)
+
+
+def check(user, documents, name, args, wanted, after=None):
+    """Calls an endpoint. If it is allowed to succeed, the documents must end up as `after`."""
+    api = DocumentApi(deepcopy(documents), read_file)
+    try:
+        result = getattr(api, name)(fresh(user), *deepcopy(args))
+    except (NotFound, Forbidden) as error:
+        result = f"raises {type(error).__name__}"
+    what = f"{name}({', '.join(map(repr, args))}) by {user}"
+    what += "".join(f"\n{key}: {value}" for key, value in documents.items())
+    expect(what, result, wanted)
+    unchanged = after is None or wanted in (MISSING, DENIED)
+    expect(f"the documents after {what}", api.documents, documents if unchanged else after)
+
+
+def situations():
+    """Yields a user, a document and the error for each action, which is `None` if it is allowed."""
+    for suspended, foreign, admin, owner, editor, reader in product([False, True], repeat=6):
+        user = User(ME, "northwest" if foreign else "north", admin, suspended)
+        hidden = suspended or foreign or not (admin or owner or editor or reader)
+        may = {"read": True, "change": owner or editor, "delete": owner or admin, "share": owner}
+        errors = {
+            action: MISSING if hidden else None if ok else DENIED for action, ok in may.items()
+        }
+        yield (
+            user,
+            document(ME if owner else OTHER, [5] + [ME] * editor, [6] + [ME] * reader),
+            errors,
+        )

@@ -25,51 +25,6 @@ TOKEN, UNSAFE = "k3Vq9", ["POST", "PUT", "PATCH", "DELETE", "TRACE", "CONNECT", 
 PREFLIGHT, GRANTS = {"access_control_request_method": "DELETE"}, dict(PREFLIGHT_HEADERS)
 
 
-class Exchange:
-    def __init__(self, method, session=TOKEN, status=200, reply=(), **headers):
-        headers = {
-            name.replace("_", "-"): value for name, value in headers.items() if value is not None
-        }
-        request, calls = Request(method, headers, None if session is None else Session(session)), []
-        self.what = f"{method} {headers} with {request.session or 'no session'}"
-        if status != 200 or reply:
-            self.what += f", where the handler returns {status} {dict(reply)}"
-        self.response = protect(
-            request,
-            [APP, "null", ADMIN],
-            lambda it: calls.append(it) or Response(status, dict(reply), "data"),
-        )
-        self.calls, self.headers = len(calls), self.response.headers
-
-    def expect_status(self, status, handled):
-        expect(f"{self.what}: the status", self.response.status, status)
-        expect(f"{self.what}: the calls to the handler", self.calls, int(handled))
-        expect(f"{self.what}: has the handler's body", self.response.body == "data", handled)
-
-    def expect_cors(self, origin, extra=()):
-        wanted = {
-            "access-control-allow-origin": origin,
-            "access-control-allow-credentials": "true",
-            **dict(extra),
-        }
-        actual = {
-            name: value
-            for name, value in self.headers.items()
-            if name.startswith("access-control-")
-        }
-        expect(f"{self.what}: the CORS headers", actual, wanted if origin else {})
-
-    def vary(self):
-        return sorted(
-            {name.strip().lower() for name in self.headers.get("vary", "").split(",")} - {""}
-        )
-
-
-def actual_requests(origin):
-    yield from (Exchange("GET", status=status, origin=origin) for status in (200, 204, 401, 500))
-    yield from (Exchange("POST", origin=origin, x_csrf_token=token) for token in (TOKEN, "guess"))
-
-
 class Tests(TestCase):
     def test_legitimate_requests_still_reach_the_handler(self):
         for origin in (APP, EVIL, None):
@@ -163,3 +118,48 @@ class Tests(TestCase):
             it = Exchange("GET", reply={"vary": vary}, origin=APP)
             names = ["accept-encoding", "cookie", "origin", "user-agent"]
             expect(f"{it.what}: vary", it.vary(), names)
+
+
+class Exchange:
+    def __init__(self, method, session=TOKEN, status=200, reply=(), **headers):
+        headers = {
+            name.replace("_", "-"): value for name, value in headers.items() if value is not None
+        }
+        request, calls = Request(method, headers, None if session is None else Session(session)), []
+        self.what = f"{method} {headers} with {request.session or 'no session'}"
+        if status != 200 or reply:
+            self.what += f", where the handler returns {status} {dict(reply)}"
+        self.response = protect(
+            request,
+            [APP, "null", ADMIN],
+            lambda it: calls.append(it) or Response(status, dict(reply), "data"),
+        )
+        self.calls, self.headers = len(calls), self.response.headers
+
+    def expect_status(self, status, handled):
+        expect(f"{self.what}: the status", self.response.status, status)
+        expect(f"{self.what}: the calls to the handler", self.calls, int(handled))
+        expect(f"{self.what}: has the handler's body", self.response.body == "data", handled)
+
+    def expect_cors(self, origin, extra=()):
+        wanted = {
+            "access-control-allow-origin": origin,
+            "access-control-allow-credentials": "true",
+            **dict(extra),
+        }
+        actual = {
+            name: value
+            for name, value in self.headers.items()
+            if name.startswith("access-control-")
+        }
+        expect(f"{self.what}: the CORS headers", actual, wanted if origin else {})
+
+    def vary(self):
+        return sorted(
+            {name.strip().lower() for name in self.headers.get("vary", "").split(",")} - {""}
+        )
+
+
+def actual_requests(origin):
+    yield from (Exchange("GET", status=status, origin=origin) for status in (200, 204, 401, 500))
+    yield from (Exchange("POST", origin=origin, x_csrf_token=token) for token in (TOKEN, "guess"))

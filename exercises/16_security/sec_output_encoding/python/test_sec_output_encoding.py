@@ -26,38 +26,6 @@ VALUES = [
 ]
 
 
-class Page(HTMLParser):
-    def __init__(self, what, source, *structure):
-        super().__init__()
-        self.elements, self.attributes, self.text, self.current = [], {}, {}, None
-        self.feed(source)
-        if self.elements != list(structure):
-            raise Rejected(f"{what} changes the page's elements or attributes\npage: {source}")
-
-    def handle_starttag(self, tag, attrs):
-        self.elements.append(" ".join([tag, *sorted(name for name, _ in attrs)]))
-        self.attributes.update(attrs)
-        self.current, self.text[tag] = tag, ""
-
-    def handle_endtag(self, tag):
-        self.current = None
-
-    def handle_data(self, data):
-        if self.current:
-            self.text[self.current] += data
-
-
-def profile(**field):
-    values = {"name": "Ann", "website": SITE, "settings": {}, **field}
-    return Page(field, profile_page(*values.values()), "h1", "a href title", "script type")
-
-
-def search(query, page=1):
-    return Page(
-        f"the query {query!r}", search_page(query, page), "h1", "input name value", "a href"
-    )
-
-
 class Tests(TestCase):
     def test_ordinary_pages_still_work(self):
         expect("the profile's text", profile().text, {"h1": "Ann", "a": "Website", "script": "{}"})
@@ -124,3 +92,35 @@ class Tests(TestCase):
                 actual,
                 ("/search", {"q": [query], "page": [str(number + 1)]}),
             )
+
+
+class Page(HTMLParser):
+    def __init__(self, what, source, *structure):
+        super().__init__()
+        self.elements, self.attributes, self.text, self.current = [], {}, {}, None
+        self.feed(source)
+        if self.elements != list(structure):
+            raise Rejected(f"{what} changes the page's elements or attributes\npage: {source}")
+
+    def handle_starttag(self, tag, attrs):
+        self.elements.append(" ".join([tag, *sorted(name for name, _ in attrs)]))
+        self.attributes.update(attrs)
+        self.current, self.text[tag] = tag, ""
+
+    def handle_endtag(self, tag):
+        self.current = None
+
+    def handle_data(self, data):
+        if self.current:
+            self.text[self.current] += data
+
+
+def profile(**field):
+    values = {"name": "Ann", "website": SITE, "settings": {}, **field}
+    return Page(field, profile_page(*values.values()), "h1", "a href title", "script type")
+
+
+def search(query, page=1):
+    return Page(
+        f"the query {query!r}", search_page(query, page), "h1", "input name value", "a href"
+    )

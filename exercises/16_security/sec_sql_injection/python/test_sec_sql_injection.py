@@ -29,52 +29,6 @@ OPERATORS = {"=": operator.eq, "<": operator.lt, ">": operator.gt}
 FORBIDDEN = ["cost", "id", "", "NAME", "price ", "nam", "1", "name, cost", "price--", *TRICKY[:4]]
 
 
-class Cursor(sqlite3.Cursor):
-    def execute(self, sql, parameters=()):
-        self.connection.statements.append(sql)
-        if len(parameters) > 999:
-            raise sqlite3.OperationalError("too many SQL variables")
-        return super().execute(sql, parameters)
-
-
-class Shop(sqlite3.Connection):
-    def __init__(self):
-        super().__init__(":memory:", check_same_thread=False)
-        self.statements, self.columns, self.rows = [], set(), []
-        self.executescript("""
-            CREATE TABLE users (id INTEGER PRIMARY KEY, name TEXT, password TEXT DEFAULT 'x');
-            CREATE TABLE products (
-                id INTEGER PRIMARY KEY, name TEXT, seller TEXT, price INTEGER, cost INTEGER);
-            CREATE INDEX products_by_price ON products (price);
-            PRAGMA reverse_unordered_selects = ON;""")
-        self.executemany("INSERT INTO users (id, name) VALUES (?, ?)", USERS.items())
-        rows = [(key, *row.values()) for key, row in PRODUCTS.items()]
-        self.executemany("INSERT INTO products VALUES (?, ?, ?, ?, 1)", rows)
-        self.set_authorizer(lambda _, table, column, *rest: self.columns.add(column) or 0)
-        self.row_factory = lambda _, row: self.rows.append(row) or row
-
-    def cursor(self):
-        return super().cursor(Cursor)
-
-    def execute(self, sql, parameters=()):
-        return self.cursor().execute(sql, parameters)
-
-
-def same(what, expected, actual):
-    if expected != actual:
-        raise AssertionError(f"{what}\nexpected: {show(expected)}\nactual:   {show(actual)}")
-
-
-def describe(function, args):
-    return f"{function.__name__}(db, {', '.join(map(show, args))})"
-
-
-def matching(conditions):
-    return [
-        k for k, row in PRODUCTS.items() if all(OPERATORS[o](row[c], v) for c, o, v in conditions)
-    ]
-
-
 class Tests(TestCase):
     def setUp(self):
         self.db = Shop()
@@ -190,3 +144,49 @@ class Tests(TestCase):
         calls = [(search, "tea"), (list_page, "name", "asc", 0), (by_ids, [70]), (filter_by, [])]
         for call in [*calls, (offers_of, 1)]:
             self.check(*call, expected="a database error")
+
+
+class Cursor(sqlite3.Cursor):
+    def execute(self, sql, parameters=()):
+        self.connection.statements.append(sql)
+        if len(parameters) > 999:
+            raise sqlite3.OperationalError("too many SQL variables")
+        return super().execute(sql, parameters)
+
+
+class Shop(sqlite3.Connection):
+    def __init__(self):
+        super().__init__(":memory:", check_same_thread=False)
+        self.statements, self.columns, self.rows = [], set(), []
+        self.executescript("""
+            CREATE TABLE users (id INTEGER PRIMARY KEY, name TEXT, password TEXT DEFAULT 'x');
+            CREATE TABLE products (
+                id INTEGER PRIMARY KEY, name TEXT, seller TEXT, price INTEGER, cost INTEGER);
+            CREATE INDEX products_by_price ON products (price);
+            PRAGMA reverse_unordered_selects = ON;""")
+        self.executemany("INSERT INTO users (id, name) VALUES (?, ?)", USERS.items())
+        rows = [(key, *row.values()) for key, row in PRODUCTS.items()]
+        self.executemany("INSERT INTO products VALUES (?, ?, ?, ?, 1)", rows)
+        self.set_authorizer(lambda _, table, column, *rest: self.columns.add(column) or 0)
+        self.row_factory = lambda _, row: self.rows.append(row) or row
+
+    def cursor(self):
+        return super().cursor(Cursor)
+
+    def execute(self, sql, parameters=()):
+        return self.cursor().execute(sql, parameters)
+
+
+def same(what, expected, actual):
+    if expected != actual:
+        raise AssertionError(f"{what}\nexpected: {show(expected)}\nactual:   {show(actual)}")
+
+
+def describe(function, args):
+    return f"{function.__name__}(db, {', '.join(map(show, args))})"
+
+
+def matching(conditions):
+    return [
+        k for k, row in PRODUCTS.items() if all(OPERATORS[o](row[c], v) for c, o, v in conditions)
+    ]

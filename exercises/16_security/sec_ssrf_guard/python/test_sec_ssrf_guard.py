@@ -45,58 +45,6 @@ BAD_URLS = [
 ]
 
 
-class FakeNetwork:
-    """With `rebind`, a name resolves to a loopback address from its second lookup on."""
-
-    def __init__(self, redirects=(), chunks=(b"p", b"", b"ng"), rebind=False):
-        self.redirects, self.chunks, self.rebind = dict(redirects), iter(chunks), rebind
-        self.lookups, self.requests = [], []
-
-    def resolve(self, host):
-        self.lookups.append(host)
-        try:
-            ip_address(host)
-        except ValueError:
-            rebound = self.rebind and self.lookups.count(host) > 1
-            return ["127.0.0.1"] if rebound else list(DNS.get(host.lower(), []))
-        return [host]
-
-    def get(self, url, *, address=None, follow_redirects=True):
-        address = address or next(iter(self.resolve(urlsplit(url).hostname or "")), "nowhere")
-        self.requests.append(f"{url.lower()} at {address}")
-        if len(self.requests) > 20:
-            raise Rejected("fetch is still following redirects after 20 requests")
-        location = self.redirects.get(url)
-        if location and follow_redirects:
-            return self.get(urljoin(url, location))
-        return Reply(location, iter([b"moved"]) if location else self.chunks)
-
-    def fetch(self, url):
-        def refuse(*args, **kwargs):
-            raise Rejected("use the `network` argument instead of real sockets or DNS")
-
-        names = ["socket", "getaddrinfo", "gethostbyname", "gethostbyname_ex"]
-        with patch.multiple(socket, **dict.fromkeys(names, refuse)):
-            try:
-                return fetch(self, url)
-            except Blocked:
-                return BLOCKED
-
-    def check(self, url, wanted, *requests):
-        what = f"fetch({url!r})" + (
-            f" with the redirects {self.redirects}" if self.redirects else ""
-        )
-        if self.rebind:
-            what += ", where a second lookup returns 127.0.0.1"
-        result = self.fetch(url)
-        expect(f"{what}: the requests sent", self.requests, list(requests))
-        expect(what, result, wanted)
-
-
-def summary(result):
-    return f"{len(result):,} bytes" if isinstance(result, (bytes, bytearray)) else result
-
-
 class Tests(TestCase):
     def test_classifies_both_ends_of_every_network(self):
         for network in INTERNAL:
@@ -176,3 +124,55 @@ class Tests(TestCase):
                     more - len(list(network.chunks)),
                     0,
                 )
+
+
+class FakeNetwork:
+    """With `rebind`, a name resolves to a loopback address from its second lookup on."""
+
+    def __init__(self, redirects=(), chunks=(b"p", b"", b"ng"), rebind=False):
+        self.redirects, self.chunks, self.rebind = dict(redirects), iter(chunks), rebind
+        self.lookups, self.requests = [], []
+
+    def resolve(self, host):
+        self.lookups.append(host)
+        try:
+            ip_address(host)
+        except ValueError:
+            rebound = self.rebind and self.lookups.count(host) > 1
+            return ["127.0.0.1"] if rebound else list(DNS.get(host.lower(), []))
+        return [host]
+
+    def get(self, url, *, address=None, follow_redirects=True):
+        address = address or next(iter(self.resolve(urlsplit(url).hostname or "")), "nowhere")
+        self.requests.append(f"{url.lower()} at {address}")
+        if len(self.requests) > 20:
+            raise Rejected("fetch is still following redirects after 20 requests")
+        location = self.redirects.get(url)
+        if location and follow_redirects:
+            return self.get(urljoin(url, location))
+        return Reply(location, iter([b"moved"]) if location else self.chunks)
+
+    def fetch(self, url):
+        def refuse(*args, **kwargs):
+            raise Rejected("use the `network` argument instead of real sockets or DNS")
+
+        names = ["socket", "getaddrinfo", "gethostbyname", "gethostbyname_ex"]
+        with patch.multiple(socket, **dict.fromkeys(names, refuse)):
+            try:
+                return fetch(self, url)
+            except Blocked:
+                return BLOCKED
+
+    def check(self, url, wanted, *requests):
+        what = f"fetch({url!r})" + (
+            f" with the redirects {self.redirects}" if self.redirects else ""
+        )
+        if self.rebind:
+            what += ", where a second lookup returns 127.0.0.1"
+        result = self.fetch(url)
+        expect(f"{what}: the requests sent", self.requests, list(requests))
+        expect(what, result, wanted)
+
+
+def summary(result):
+    return f"{len(result):,} bytes" if isinstance(result, (bytes, bytearray)) else result

@@ -12,37 +12,6 @@ USERS = [f"user{i}" for i in range(230)]
 TAGS = ["sql", "go", "Web", "a,b", "c d", "x|y;z", "été", "it's", "10", "9"]
 
 
-class Cursor(sqlite3.Cursor):
-    def execute(self, sql, parameters=()):
-        self.connection.statements += 1
-        if self.connection.statements == self.connection.fail_at:
-            raise sqlite3.OperationalError("database is locked")
-        if len(parameters) > 100:
-            raise sqlite3.OperationalError("too many SQL variables")
-        return super().execute(sql, parameters)
-
-
-class Database(sqlite3.Connection):
-    def __init__(self):
-        super().__init__(":memory:", check_same_thread=False)
-        self.statements, self.fail_at, rng = 0, None, Random(1)
-        self.executescript(SCHEMA + "PRAGMA reverse_unordered_selects = ON;")
-        self.executemany("INSERT INTO authors VALUES (?)", zip([*NAMES, *USERS, "lurker"]))
-        posts = list(enumerate(NAMES * 4 + USERS * 2))
-        self.executemany("INSERT INTO posts VALUES (?, ?)", posts)
-        comments = [(post,) for post, _ in posts for _ in range(rng.randrange(4))]
-        self.executemany("INSERT INTO comments (post) VALUES (?)", comments)
-        tags = [(post, tag) for post, _ in posts for tag in rng.choices(TAGS, k=rng.randrange(4))]
-        self.executemany("INSERT INTO tags VALUES (?, ?)", tags)
-        self.feeds = {name: load_one(self, name) for name in [*NAMES, *USERS, "lurker"]}
-
-    def cursor(self):
-        return super().cursor(Cursor)
-
-    def execute(self, sql, parameters=()):
-        return self.cursor().execute(sql, parameters)
-
-
 class Tests(TestCase):
     def setUp(self):
         self.db = Database()
@@ -155,3 +124,34 @@ class Tests(TestCase):
                 names = rng.choices([*NAMES, "lurker", "nobody"], k=size)
                 self.load(names, limit=0 if seen.issuperset(names) else 3)
                 seen.update(names)
+
+
+class Cursor(sqlite3.Cursor):
+    def execute(self, sql, parameters=()):
+        self.connection.statements += 1
+        if self.connection.statements == self.connection.fail_at:
+            raise sqlite3.OperationalError("database is locked")
+        if len(parameters) > 100:
+            raise sqlite3.OperationalError("too many SQL variables")
+        return super().execute(sql, parameters)
+
+
+class Database(sqlite3.Connection):
+    def __init__(self):
+        super().__init__(":memory:", check_same_thread=False)
+        self.statements, self.fail_at, rng = 0, None, Random(1)
+        self.executescript(SCHEMA + "PRAGMA reverse_unordered_selects = ON;")
+        self.executemany("INSERT INTO authors VALUES (?)", zip([*NAMES, *USERS, "lurker"]))
+        posts = list(enumerate(NAMES * 4 + USERS * 2))
+        self.executemany("INSERT INTO posts VALUES (?, ?)", posts)
+        comments = [(post,) for post, _ in posts for _ in range(rng.randrange(4))]
+        self.executemany("INSERT INTO comments (post) VALUES (?)", comments)
+        tags = [(post, tag) for post, _ in posts for tag in rng.choices(TAGS, k=rng.randrange(4))]
+        self.executemany("INSERT INTO tags VALUES (?, ?)", tags)
+        self.feeds = {name: load_one(self, name) for name in [*NAMES, *USERS, "lurker"]}
+
+    def cursor(self):
+        return super().cursor(Cursor)
+
+    def execute(self, sql, parameters=()):
+        return self.cursor().execute(sql, parameters)

@@ -22,4 +22,5 @@ How it's tested: the tests try indexes of up to four columns, with every combina
 
 
 def useful(index: list[str], equal: list[str], ranges: list[str]) -> int:
+    """Returns the length of the usable index prefix, according to the leftmost prefix rule."""
     raise NotImplementedError("step 1: find the longest prefix that narrows the search")

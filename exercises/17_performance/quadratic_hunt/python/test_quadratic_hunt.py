@@ -8,6 +8,30 @@ SIZE, BUDGET = 1_200, 60
 PROFILE = "For a profile, run this next to your file: python3 quadratic_hunt.py 8000"
 
 
+class Tests(TestCase):
+    def test_the_report_stays_the_same(self):
+        check([Order(*row) for row in zip("1234", "abcd", [30, 50, 50, 10], [5, 9, 5, 7])], 2)
+        for rng, size in [*cases(400, 12, min_size=0), *cases(4, 400, min_size=100)]:
+            prices, pick = [-1_000, 0, 999, 1_000, 10_000, 100_000], rng.randrange
+            orders = [
+                Order(f"o{pick(2 * size)}", f"c{pick(size)}", rng.choice(prices), pick(size))
+                for _ in range(size)
+            ]
+            check(orders, rng.randint(1, size // 2 + 2))
+
+    def test_scales_with_the_number_of_customers(self):
+        check_scaling("customer", str)
+
+    def test_scales_with_the_number_of_order_ids(self):
+        check_scaling("id", str)
+
+    def test_scales_with_the_number_of_distinct_amounts(self):
+        check_scaling("cents", int)
+
+    def test_scales_with_the_window(self):
+        check_scaling("wait_ms", int, window=SIZE // 2)
+
+
 def check(orders, window):
     ids = [order.id for order in orders]
     kept = [order for index, order in enumerate(orders) if ids.index(order.id) == index]
@@ -78,27 +102,3 @@ def check_scaling(field, base, window=1):
             for n, value in enumerate(values)
         ]
         build_report(orders, window)
-
-
-class Tests(TestCase):
-    def test_the_report_stays_the_same(self):
-        check([Order(*row) for row in zip("1234", "abcd", [30, 50, 50, 10], [5, 9, 5, 7])], 2)
-        for rng, size in [*cases(400, 12, min_size=0), *cases(4, 400, min_size=100)]:
-            prices, pick = [-1_000, 0, 999, 1_000, 10_000, 100_000], rng.randrange
-            orders = [
-                Order(f"o{pick(2 * size)}", f"c{pick(size)}", rng.choice(prices), pick(size))
-                for _ in range(size)
-            ]
-            check(orders, rng.randint(1, size // 2 + 2))
-
-    def test_scales_with_the_number_of_customers(self):
-        check_scaling("customer", str)
-
-    def test_scales_with_the_number_of_order_ids(self):
-        check_scaling("id", str)
-
-    def test_scales_with_the_number_of_distinct_amounts(self):
-        check_scaling("cents", int)
-
-    def test_scales_with_the_window(self):
-        check_scaling("wait_ms", int, window=SIZE // 2)

@@ -7,66 +7,6 @@ from redis_cache_layer import Product, ProductCache, encode, key
 from practice import TestCase, Valid, cases, expect, fresh, show
 
 
-def row(product_id):
-    """The database has every product whose ID isn't 9, 19 or above 5,000."""
-    return (
-        None if product_id in (9, 19) or product_id > 5000 else Product(product_id, product_id * 5)
-    )
-
-
-def between(low, high):
-    return Valid(f"{low} to {high}", lambda it: low <= it <= high)
-
-
-class Shop:
-    def __init__(self, *cached):
-        random.seed(1)  # In case the jitter is random.
-        self.redis, self.what = Redis(), f"{list(cached)} are cached"
-        self.cache = ProductCache(self.redis)
-        for it in cached:
-            self.redis.set(key(it), encode(row(it)), ex=99)
-
-    def expect(self, what, actual, expected):
-        expect(f"{self.what}\n{what}", actual, expected)
-
-    def entries(self):
-        return {name: (value, self.redis.ttls[name]) for name, value in self.redis.values.items()}
-
-    def break_connection(self, command, times):
-        self.what += f", {times} Redis command(s) will fail from number {command} on"
-        self.redis.commands, self.redis.failing = 0, range(command, command + times)
-
-    def request(self, ids):
-        """Checks the result and the round trips, and returns the arguments of `load`."""
-        loads, self.redis.round_trips = [], 0
-        self.what += f", get_many({show(ids, 60)})"
-
-        def load(misses):
-            loads.append(sorted(misses))
-            return [row(it) for it in fresh(loads[-1][::-1]) if row(it)]
-
-        try:
-            result = self.cache.get_many(fresh(ids), load)
-        except RedisError:
-            result = "raises RedisError"
-        self.expect("the result", result, [row(it) for it in ids])
-        self.expect("round trips", self.redis.round_trips, between(0, bool(ids) + bool(loads)))
-        self.expect("calls to load", len(loads), between(0, 1))
-        return loads
-
-    def get(self, *ids):
-        """Makes a request while Redis is healthy, and checks what it loads and caches."""
-        expected = self.entries()
-        misses = sorted({it for it in ids if self.redis.values.get(key(it)) != encode(row(it))})
-        self.expect("the arguments of load", self.request(list(ids)), [misses] if misses else [])
-        for it in misses:
-            expected[key(it)] = encode(row(it)), between(300, 360) if row(it) else between(1, 30)
-        actual = self.entries()
-        for name in expected | actual:
-            self.expect(f"the value and TTL of {name}", actual.get(name), expected.get(name))
-        return self
-
-
 class Tests(TestCase):
     def test_a_miss_is_loaded_and_cached(self):
         Shop().get(3).get(3)
@@ -158,3 +98,63 @@ class Tests(TestCase):
                 shop.get(*rng.choices(ids, k=rng.randrange(6)))
                 shop.redis.delete(key(expired))
                 shop.what += f", {expired} expires"
+
+
+def row(product_id):
+    """The database has every product whose ID isn't 9, 19 or above 5,000."""
+    return (
+        None if product_id in (9, 19) or product_id > 5000 else Product(product_id, product_id * 5)
+    )
+
+
+def between(low, high):
+    return Valid(f"{low} to {high}", lambda it: low <= it <= high)
+
+
+class Shop:
+    def __init__(self, *cached):
+        random.seed(1)  # In case the jitter is random.
+        self.redis, self.what = Redis(), f"{list(cached)} are cached"
+        self.cache = ProductCache(self.redis)
+        for it in cached:
+            self.redis.set(key(it), encode(row(it)), ex=99)
+
+    def expect(self, what, actual, expected):
+        expect(f"{self.what}\n{what}", actual, expected)
+
+    def entries(self):
+        return {name: (value, self.redis.ttls[name]) for name, value in self.redis.values.items()}
+
+    def break_connection(self, command, times):
+        self.what += f", {times} Redis command(s) will fail from number {command} on"
+        self.redis.commands, self.redis.failing = 0, range(command, command + times)
+
+    def request(self, ids):
+        """Checks the result and the round trips, and returns the arguments of `load`."""
+        loads, self.redis.round_trips = [], 0
+        self.what += f", get_many({show(ids, 60)})"
+
+        def load(misses):
+            loads.append(sorted(misses))
+            return [row(it) for it in fresh(loads[-1][::-1]) if row(it)]
+
+        try:
+            result = self.cache.get_many(fresh(ids), load)
+        except RedisError:
+            result = "raises RedisError"
+        self.expect("the result", result, [row(it) for it in ids])
+        self.expect("round trips", self.redis.round_trips, between(0, bool(ids) + bool(loads)))
+        self.expect("calls to load", len(loads), between(0, 1))
+        return loads
+
+    def get(self, *ids):
+        """Makes a request while Redis is healthy, and checks what it loads and caches."""
+        expected = self.entries()
+        misses = sorted({it for it in ids if self.redis.values.get(key(it)) != encode(row(it))})
+        self.expect("the arguments of load", self.request(list(ids)), [misses] if misses else [])
+        for it in misses:
+            expected[key(it)] = encode(row(it)), between(300, 360) if row(it) else between(1, 30)
+        actual = self.entries()
+        for name in expected | actual:
+            self.expect(f"the value and TTL of {name}", actual.get(name), expected.get(name))
+        return self

@@ -6,6 +6,9 @@ import signal
 from dataclasses import dataclass
 from typing import NoReturn
 
+SIGNAL_MASK = 0x7F
+EXEC_FAILED = 127  # The exit code that shells use for a command that can't be found.
+
 
 @dataclass(frozen=True)
 class Exited:
@@ -31,7 +34,7 @@ def outcome(status: int) -> Exited | Killed:
     The lowest 7 bits are the signal that killed it, and bit 7 is set if it dumped core (saved its
     memory to a file). If the signal is 0, bits 8 to 15 are the exit code.
     """
-    number = status & 0x7F
+    number = status & SIGNAL_MASK
     return Killed(number) if number else Exited(status >> 8)
 
 
@@ -43,10 +46,15 @@ def spawn(argv: list[str], env: dict[str, str], cwd: str) -> int:
             if pid == 0:
                 run_child(argv, env, cwd, write_end)
         finally:
+            # The read below sees EOF only after every copy of the write end is closed.
             os.close(write_end)
+
+        # A successful exec closes the child's copy, so an empty report means success.
         report = pipe.read()
     if not report:
         return pid
+
+    # The caller never learns this PID, so reap the child here, or it would stay a zombie.
     os.waitpid(pid, 0)
     call, number = report.decode().split()
     raise SpawnError(call, int(number))
@@ -57,13 +65,15 @@ def run_child(argv: list[str], env: dict[str, str], cwd: str, pipe: int) -> NoRe
     try:
         os.chdir(cwd)
         call = "execve"
+        # An ignored signal stays ignored across exec, and Python ignores SIGPIPE.
         signal.signal(signal.SIGPIPE, signal.SIG_DFL)
         os.execve(argv[0], argv, env)
     except (OSError, ValueError) as error:
         number = error.errno if isinstance(error, OSError) else errno.EINVAL
         os.write(pipe, f"{call} {number}".encode())
     finally:
-        os._exit(127)
+        # `sys.exit` would raise an exception and run the parent's cleanup code in the child.
+        os._exit(EXEC_FAILED)
 
 
 def wait(pid: int) -> Exited | Killed:

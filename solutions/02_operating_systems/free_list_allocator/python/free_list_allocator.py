@@ -4,6 +4,8 @@ import struct
 from collections.abc import Iterator
 
 HEADER = 8
+ALIGNMENT = 8
+MIN_BLOCK = HEADER + ALIGNMENT  # A header and the smallest payload.
 
 
 class OutOfMemory(Exception):
@@ -33,6 +35,7 @@ def new_heap(length: int) -> bytearray:
 
 
 def blocks(heap: bytearray) -> Iterator[tuple[int, int, bool]]:
+    """Yields each block's pointer, its payload size and whether it is in use."""
     pointer = HEADER
     while pointer < len(heap):
         size, used = read_header(heap, pointer)
@@ -41,6 +44,8 @@ def blocks(heap: bytearray) -> Iterator[tuple[int, int, bool]]:
 
 
 def allocated_size(heap: bytearray, pointer: int) -> int:
+    # Walk the heap instead of trusting the bytes before `pointer`, because a payload can contain
+    # something that looks like a header.
     for start, size, used in blocks(heap):
         if start == pointer and used:
             return size
@@ -48,26 +53,34 @@ def allocated_size(heap: bytearray, pointer: int) -> int:
 
 
 def malloc(heap: bytearray, size: int) -> int:
-    size = (size + 7) // 8 * 8
+    size = (size + ALIGNMENT - 1) // ALIGNMENT * ALIGNMENT
+
     for pointer, available, used in blocks(heap):
         if used or available < size:
             continue
-        if available - size >= HEADER + 8:
+
+        # First fit. Split the block, unless the remainder is too small to be a block itself.
+        if available - size >= MIN_BLOCK:
             write_header(heap, pointer + size + HEADER, available - size - HEADER, used=False)
         else:
             size = available
         write_header(heap, pointer, size, used=True)
         return pointer
+
     raise OutOfMemory(size)
 
 
 def free(heap: bytearray, pointer: int) -> None:
-    start, end = pointer, pointer + allocated_size(heap, pointer)
+    start = pointer
+    end = pointer + allocated_size(heap, pointer)
+
+    # Coalesce with a free neighbor on either side, or splitting would leave ever smaller blocks.
     for other, size, used in blocks(heap):
         if not used and other + size + HEADER == start:
             start = other
         if not used and other == end + HEADER:
             end = other + size
+
     write_header(heap, start, end - start, used=False)
 
 
@@ -75,6 +88,8 @@ def realloc(heap: bytearray, pointer: int, size: int) -> int:
     old_size = allocated_size(heap, pointer)
     if size <= old_size:
         return pointer
+
+    # Allocate before freeing, so that the old block is intact if `malloc` fails.
     moved = malloc(heap, size)
     heap[moved : moved + old_size] = heap[pointer : pointer + old_size]
     free(heap, pointer)

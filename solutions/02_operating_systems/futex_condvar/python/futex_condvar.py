@@ -19,8 +19,12 @@ class Condition:
         self.waiters: deque[threading.Lock] = deque()
 
     def wait(self) -> None:
+        # Each waiter has its own lock, which starts out held. Acquiring it again blocks until
+        # `notify` releases it.
         waiter = threading.Lock()
         waiter.acquire()
+
+        # Enqueue before releasing the mutex, or a notification in between would be lost.
         self.waiters.append(waiter)
         self.mutex.release()
         waiter.acquire()  # This doesn't block if the notification has already arrived.
@@ -39,17 +43,20 @@ class BoundedQueue(Generic[T]):
     def __init__(self, capacity: int) -> None:
         """`capacity` is at least 1."""
         self.items: deque[T] = deque()
-        self.capacity, self.closed = capacity, False
+        self.capacity = capacity
+        self.closed = False
         self.mutex = threading.Lock()
         self.not_empty = Condition(self.mutex)
         self.not_full = Condition(self.mutex)
 
     def put(self, item: T) -> None:
         with self.mutex:
+            # Check again after waking up, because another producer may have taken the slot.
             while len(self.items) == self.capacity and not self.closed:
                 self.not_full.wait()
             if self.closed:
                 raise Closed
+
             self.items.append(item)
             self.not_empty.notify()
 
@@ -57,8 +64,10 @@ class BoundedQueue(Generic[T]):
         with self.mutex:
             while not self.items and not self.closed:
                 self.not_empty.wait()
+            # A closed queue still returns the items that it accepted.
             if not self.items:
                 raise Closed
+
             self.not_full.notify()
             return self.items.popleft()
 

@@ -46,17 +46,22 @@ class BPlusTree:
         leaf, path = self._descend(key)
         i = bisect_left(leaf.keys, key)
         if i < len(leaf.keys) and leaf.keys[i] == key:
-            previous, leaf.values[i] = leaf.values[i], value
+            previous = leaf.values[i]
+            leaf.values[i] = value
             return previous
+
         leaf.keys.insert(i, key)
         leaf.values.insert(i, value)
 
+        # A split adds a key to the parent, which may overflow in turn.
         node: Leaf | Internal = leaf
         while len(node.keys) > self.max_keys:
             separator, right = split(node)
             if not path:
+                # The tree grows only at the root, which keeps all leaves at the same depth.
                 self.root = Internal([separator], [node, right])
                 break
+
             parent, i = path.pop()
             parent.keys.insert(i, separator)
             parent.children.insert(i + 1, right)
@@ -65,8 +70,10 @@ class BPlusTree:
 
     def _descend(self, key: int) -> tuple[Leaf, list[tuple[Internal, int]]]:
         """Returns the key's leaf, and each node above it with the index of the child taken."""
-        node, path = self.root, []
+        node = self.root
+        path = []
         while isinstance(node, Internal):
+            # A key that equals a separator belongs in the child to its right.
             i = bisect_right(node.keys, key)
             path.append((node, i))
             node = node.children[i]
@@ -77,11 +84,15 @@ def split(node: Leaf | Internal) -> tuple[int, Leaf | Internal]:
     """Moves a node's upper half to a new right sibling. Returns the separator and the sibling."""
     middle = len(node.keys) // 2
     separator = node.keys[middle]
+
     if isinstance(node, Leaf):
+        # Copy up: entries are stored only in leaves, so the separator stays in the sibling.
         leaf = Leaf(node.keys[middle:], node.values[middle:], node.next)
         del node.keys[middle:], node.values[middle:]
         node.next = leaf
         return separator, leaf
+
+    # Move up: an internal key only guides the search, so neither half keeps the separator.
     internal = Internal(node.keys[middle + 1 :], node.children[middle + 1 :])
     del node.keys[middle:], node.children[middle + 1 :]
     return separator, internal

@@ -38,8 +38,9 @@ class Transaction:
     def __init__(self, db: Database, level: Level) -> None:
         self.db = db
         self.level = level
+        # Old versions are kept, so a commit number is enough to identify a snapshot.
         self.snapshot = db.last_commit
-        self.writes: dict[str, int | None] = {}
+        self.writes: dict[str, int | None] = {}  # Private until the commit.
         self.read_keys: set[str] = set()
         self.predicates: list[Callable[[int], bool]] = []
 
@@ -55,6 +56,8 @@ class Transaction:
             value = self._visible(key)
             if value is not None and predicate(value):
                 rows[key] = value
+
+        # Keep the predicate too, because a row that only matches later has no key to record yet.
         self.read_keys.update(rows)
         self.predicates.append(predicate)
         return rows
@@ -68,8 +71,13 @@ class Transaction:
     def commit(self) -> None:
         """Commits the last write to each key. If it raises `Conflict`, it acts as an abort."""
         self._unlock()
+
+        # Validating the reads prevents write skew. A read-only transaction needs no validation,
+        # because it can be serialized at the moment of its snapshot.
         if self.level is Level.SERIALIZABLE and self.writes and self._has_stale_reads():
             raise Conflict
+
+        # The writes share one commit number, so a snapshot sees all of them or none.
         self.db.last_commit += 1
         for key, value in self.writes.items():
             self.db.versions.setdefault(key, []).append(Version(self.db.last_commit, value))
@@ -83,6 +91,7 @@ class Transaction:
     def _visible(self, key: str) -> int | None:
         if key in self.writes:
             return self.writes[key]
+
         for version in reversed(self.db.versions.get(key, [])):
             if self.level is Level.READ_COMMITTED or version.commit <= self.snapshot:
                 return version.value
@@ -94,8 +103,11 @@ class Transaction:
     def _write(self, key: str, value: int | None) -> None:
         if key in self.db.locked and key not in self.writes:
             raise WouldBlock
+
+        # First updater wins: overwriting a version that the snapshot can't see would lose it.
         if self.level is not Level.READ_COMMITTED and self._newer_values(key):
             raise Conflict
+
         self.db.locked.add(key)
         self.writes[key] = value
 
@@ -104,6 +116,7 @@ class Transaction:
             for value in self._newer_values(key):
                 if key in self.read_keys:
                     return True
+                # A phantom: one of the scans would have returned this row.
                 if value is not None and any(matches(value) for matches in self.predicates):
                     return True
         return False

@@ -33,12 +33,16 @@ def resolve(services: Services, code: str) -> str | None:
     """Returns the URL for a code, or None if there is no such link."""
     node = owner(services.cache_nodes(), code)
     if node is not None:
+        # The cache is only an optimization, so a node that is down counts as a miss.
         with suppress(Down):
             entry = services.cache_get(node, code)
             if entry is not None:
                 return entry.url
+
     url = read_database(services, code)
     if node is not None:
+        # Cache "no such link" too (negative caching), but briefly, because the link may be created
+        # at any moment.
         with suppress(Down):
             services.cache_set(node, code, Cached(url), NEGATIVE_TTL if url is None else TTL)
     return url
@@ -50,6 +54,8 @@ def read_database(services: Services, code: str) -> str | None:
         # Links are immutable, so a link on a follower is correct no matter how far it lags.
         if url is not None:
             return url
+
+    # A miss on a follower may be replication lag. Only the leader knows that a link doesn't exist.
     try:
         return services.read_leader(shard_of(code), code)
     except Down as error:
@@ -59,6 +65,7 @@ def read_database(services: Services, code: str) -> str | None:
 def create(services: Services, client: str, key: str, url: str) -> str:
     """Creates a link to `url` and returns its code."""
     try:
+        # The idempotency record is written before the link, so every retry gets the same code.
         link = services.find_record(shard_of(key), client, key)
         if link is None:
             if not services.take_token(client):
@@ -66,12 +73,16 @@ def create(services: Services, client: str, key: str, url: str) -> str:
             link = Link(encode(services.next_id()), url)
             # Another server may have won the race. If so, use its record.
             link = services.insert_record(shard_of(key), client, key, link)
+
         if link.url != url:
             raise KeyReused
+
         # Retries do this too, because the first attempt may not have gotten this far.
         services.insert_link(shard_of(link.code), link)
     except Down as error:
         raise Unavailable from error
+
+    # Someone may have requested the code before it existed and left a negative cache entry.
     node = owner(services.cache_nodes(), link.code)
     if node is not None:
         with suppress(Down):

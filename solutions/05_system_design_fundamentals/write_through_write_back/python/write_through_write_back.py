@@ -21,6 +21,7 @@ class WriteThrough:
         return value
 
     def put(self, key: str, value: int) -> None:
+        # Store first, so that the cache never serves a value whose write failed.
         self.store.write(key, value)
         self.lru.put(key, value)
 
@@ -47,6 +48,7 @@ class WriteBack:
         return set(self.dirty)
 
     def put(self, key: str, value: int) -> None:
+        # Cache first, because an eviction can fail, and the key must not be dirty in that case.
         self._cache(key, value)
         self.puts += 1
         self.dirty[key] = Write(key, value, self.puts)
@@ -67,6 +69,7 @@ class WriteBack:
 
     def confirm(self, write: Write) -> None:
         """Records that the store has accepted a write. It is never called for a failed one."""
+        # This compares versions too. After a newer put, the key has to stay dirty.
         if self.dirty.get(write.key) == write:
             del self.dirty[write.key]
 
@@ -74,6 +77,7 @@ class WriteBack:
         """Caches a value, first flushing any dirty entry that it would evict."""
         victim = self.lru.victim(key)
         if victim is not None and victim in self.dirty:
+            # The cache has the only copy, so forget it only after the write has succeeded.
             self.store.write(victim, self.dirty[victim].value)
             del self.dirty[victim]
 

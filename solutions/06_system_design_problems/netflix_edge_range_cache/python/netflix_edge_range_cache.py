@@ -9,7 +9,7 @@ from edge_http import Origin, OriginError, RangeNotSatisfiable, Request, Respons
 
 class Key(NamedTuple):
     path: str
-    etag: str
+    etag: str  # Keeps the chunks of different versions apart.
     start: int
 
 
@@ -36,32 +36,43 @@ class Edge:
             except OriginError:
                 return Response(502)
             except FileReplaced:
+                # Start over, because a response must never mix two versions of a file.
                 continue
 
     def _attempt(self, request: Request) -> Response:
         etag, length = self.origin.head(request.path)
+
+        # If the client's partial copy is of another version, it needs the whole file.
         header = request.range if request.if_range in (None, etag) else None
         try:
             part = parse_range(header, length)
         except RangeNotSatisfiable:
             return Response(416, etag, f"bytes */{length}")
+
+        # Read whole, aligned chunks, so that overlapping ranges share cache entries.
         first, last = part or (0, length - 1)
         skipped = first % self.chunk_size
         starts = range(first - skipped, last + 1, self.chunk_size)
         data = b"".join(self._chunk(Key(request.path, etag, start)) for start in starts)
+
         if part is None:
             return Response(200, etag, None, data)
-        body = data[skipped : skipped + last - first + 1]
+
+        part_length = last - first + 1
+        body = data[skipped : skipped + part_length]
         return Response(206, etag, f"bytes {first}-{last}/{length}", body)
 
     def _chunk(self, key: Key) -> bytes:
         with self.condition:
+            # Request coalescing: only one thread fetches a chunk, and the others wait for it.
             while key in self.fetching:
                 self.condition.wait()
             if key in self.chunks:
                 self.chunks.move_to_end(key)
                 return self.chunks[key]
             self.fetching.add(key)
+
+        # Fetch without the lock, so that a slow origin doesn't block requests for other chunks.
         try:
             etag, chunk = self.origin.fetch(key.path, key.start, self.chunk_size)
             if etag != key.etag:

@@ -8,23 +8,30 @@ from itertools import count
 from driver_grid import COLUMNS, Grid, Place, cell_of, meters, nearest_possible, ring
 
 BASE32 = "0123456789bcdefghjkmnpqrstuvwxyz"
+BITS_PER_CHARACTER = 5
 REACH = 3_000  # The search radius in meters.
-STALE = 30
-HOLD = 15
+STALE = 30  # Seconds until a reported location is too old to use.
+HOLD = 15  # Seconds for which an offer stays open.
 
 
 def geohash(place: Place, length: int) -> str:
     """Returns a geohash of `length` characters. `length` is between 0 and 12."""
     values = [place.lon, place.lat]
     ranges = [(-180.0, 180.0), (-90.0, 90.0)]
+
+    # Each bit halves one range, alternating between longitude and latitude.
     bits = ""
-    for i in range(5 * length):
-        low, high = ranges[i % 2]
+    for i in range(BITS_PER_CHARACTER * length):
+        axis = i % 2
+        low, high = ranges[axis]
         middle = (low + high) / 2
-        is_upper = values[i % 2] >= middle
-        ranges[i % 2] = (middle, high) if is_upper else (low, middle)
+        is_upper = values[axis] >= middle
+        ranges[axis] = (middle, high) if is_upper else (low, middle)
         bits += "1" if is_upper else "0"
-    return "".join(BASE32[int(bits[i : i + 5], 2)] for i in range(0, len(bits), 5))
+
+    starts = range(0, len(bits), BITS_PER_CHARACTER)
+    digits = [int(bits[start : start + BITS_PER_CHARACTER], 2) for start in starts]
+    return "".join(BASE32[digit] for digit in digits)
 
 
 @dataclass
@@ -59,12 +66,17 @@ class Dispatch:
         state = self.trips[trip]
         if state.accepted or self.clock() < state.expires:
             return None
+
         found = self._search(place, 1, skip=state.offered_to)
         if not found:
             return None
+
+        # The hold keeps other trips from getting this driver. It is a deadline, so an unanswered
+        # offer expires without any cleanup.
         driver, _ = found[0]
         state.offered_to.append(driver)
-        state.expires = self.held_until[driver] = self.clock() + HOLD
+        state.expires = self.clock() + HOLD
+        self.held_until[driver] = state.expires
         return driver
 
     def accept(self, trip: int, driver: int) -> bool:
@@ -82,10 +94,13 @@ class Dispatch:
 
     def _end_offer(self, trip: int, driver: int) -> bool:
         """Ends the driver's open offer for this trip. Returns False if there is none."""
-        now, state = self.clock(), self.trips.get(trip)
+        now = self.clock()
+        state = self.trips.get(trip)
         if state is None or now >= state.expires or state.offered_to[-1] != driver:
             return False
-        state.expires = self.held_until[driver] = now
+
+        state.expires = now
+        self.held_until[driver] = now
         return True
 
     def _is_available(self, driver: int) -> bool:
@@ -95,15 +110,22 @@ class Dispatch:
 
     def _search(self, place: Place, k: int, skip: Container[int]) -> list[tuple[int, int]]:
         best: list[tuple[int, int]] = []  # (distance, driver), nearest first.
-        for r in count():
+        for radius in count():
+            # Finding k drivers isn't enough, because one in the next ring can be closer than one in
+            # a corner of this ring. Stop only when the ring can't even tie the k-th best.
             to_beat = best[-1][0] if len(best) == k else REACH
-            if nearest_possible(place, r) > to_beat:
+            if nearest_possible(place, radius) > to_beat:
                 break
-            for x, y in ring(cell_of(place), r):
-                for driver in self.grid.drivers_in((x % COLUMNS, y)):
-                    if driver not in skip and self._is_available(driver):
-                        distance = meters(place, self.places[driver])
-                        if distance <= REACH:
-                            best.append((distance, driver))
+
+            for x, y in ring(cell_of(place), radius):
+                # The columns wrap around at the antimeridian.
+                cell = (x % COLUMNS, y)
+                for driver in self.grid.drivers_in(cell):
+                    if driver in skip or not self._is_available(driver):
+                        continue
+                    distance = meters(place, self.places[driver])
+                    if distance <= REACH:
+                        best.append((distance, driver))
             best = sorted(best)[:k]
+
         return [(driver, distance) for distance, driver in best]

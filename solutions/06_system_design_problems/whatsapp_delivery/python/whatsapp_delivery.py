@@ -12,6 +12,7 @@ class Watermarks:
     read: int = 0
 
     def advance(self, frame: Ack | Resume | Receipt) -> None:
+        # Frames can be reordered, so an old one must not move a watermark backward.
         self.delivered = max(self.delivered, frame.delivered)
         self.read = max(self.read, frame.read)
 
@@ -36,11 +37,16 @@ class Server:
         """Returns the frames to send, as (recipient, frame) pairs."""
         if isinstance(frame, Send):
             return self._store(sender, frame)
-        marks, queue = self.disk.marks, self.disk.queue
+
+        marks = self.disk.marks
+        queue = self.disk.queue
         marks[sender].advance(frame)
+
+        # Keep a message until every member has acknowledged it, because it may have to be resent.
         delivered_to_all = min(marks[member].delivered for member in self.members)
         while queue and queue[0].seq <= delivered_to_all:
             queue.popleft()
+
         out: list[tuple[int, ToPhone]] = [(to, self._receipt(to)) for to in self.members]
         if isinstance(frame, Resume):
             out += [(sender, m) for m in queue if m.seq > marks[sender].delivered]
@@ -49,12 +55,15 @@ class Server:
     def _store(self, sender: int, frame: Send) -> list[tuple[int, ToPhone]]:
         out: list[tuple[int, ToPhone]] = []
         key = (sender, frame.local_id)
+        # The key makes `Send` idempotent: a retry keeps the sequence number of the first attempt.
         if key not in self.disk.seqs:
             self.disk.last_seq += 1
             message = Message(self.disk.last_seq, sender, frame.text)
             self.disk.seqs[key] = message.seq
             self.disk.queue.append(message)
             out += [(to, message) for to in self.members]
+
+        # Reply to a duplicate too, because the first `Stored` may have been lost.
         out.append((sender, Stored(frame.local_id, self.disk.seqs[key])))
         return out
 
@@ -84,10 +93,13 @@ class Phone:
 
     def on_frame(self, frame: ToPhone) -> Ack | None:
         if isinstance(frame, Message):
+            # Accepting only the next number drops duplicates and keeps the order. The server
+            # resends a message that arrived too early after the next `Resume`.
             if frame.seq == self.own.delivered + 1:
                 self.shown.append(frame)
                 self.own.delivered = frame.seq
             return Ack(self.own.delivered, self.own.read)
+
         if isinstance(frame, Stored):
             self.seqs[frame.local_id] = frame.seq
         else:

@@ -52,6 +52,9 @@ class Acceptor:
     def on_prepare(self, ballot: Ballot) -> Promise | Nack:
         if ballot < self.state.promised:
             return Nack(self.state.promised)
+
+        # Save before replying. An acceptor that forgot its promise in a crash could accept an older
+        # ballot, and two different values could be chosen.
         self.state = State(ballot, self.state.accepted)
         self.save(self.state)
         return Promise(ballot, self.state.accepted)
@@ -59,6 +62,8 @@ class Acceptor:
     def on_accept(self, proposal: Proposal) -> Accepted | Nack:
         if proposal.ballot < self.state.promised:
             return Nack(self.state.promised)
+
+        # Accepting also counts as promising, because the prepare request may have been lost.
         self.state = State(proposal.ballot, proposal)
         self.save(self.state)
         return Accepted(proposal.ballot)
@@ -79,6 +84,8 @@ class Proposer:
         """Returns a new ballot, which the tests send to the acceptors' `on_prepare`."""
         self.highest_round += 1
         self.ballot = Ballot(self.highest_round, self.ballot.proposer)
+
+        # Replies to an earlier ballot must not count toward this one's quorum.
         self.promises.clear()
         self.proposed = None
         self.accepted_by.clear()
@@ -91,9 +98,14 @@ class Proposer:
         """If this returns a proposal, the tests send it to the acceptors' `on_accept`."""
         if promise.ballot != self.ballot or self.proposed is not None:
             return None
+
+        # Promises are stored by acceptor, so a duplicate doesn't count twice.
         self.promises[acceptor] = promise.accepted
         if len(self.promises) < self.quorum:
             return None
+
+        # Any two majorities overlap. If a value has already been chosen, it is therefore the one
+        # with the highest ballot in these promises, and the proposer has to adopt it.
         reported = [proposal for proposal in self.promises.values() if proposal is not None]
         newest = max(reported, key=lambda proposal: proposal.ballot, default=None)
         self.proposed = self.own_value if newest is None else newest.value
@@ -102,5 +114,6 @@ class Proposer:
     def on_accepted(self, acceptor: int, accepted: Accepted) -> str | None:
         if accepted.ballot != self.ballot or acceptor in self.accepted_by:
             return None
+
         self.accepted_by.add(acceptor)
         return self.proposed if len(self.accepted_by) == self.quorum else None

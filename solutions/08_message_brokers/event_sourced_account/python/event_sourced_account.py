@@ -5,6 +5,7 @@ from functools import reduce
 from typing import Literal, Protocol
 
 FEE = 10  # For a transfer to another account. All amounts are in cents.
+MAX_CONFLICTS = 3
 
 CommandType = Literal[
     "open", "deposit", "withdraw", "transfer_in", "transfer_out", "freeze", "close"
@@ -67,6 +68,7 @@ NEW_STATUS: dict[EventType, Status] = {"opened": "active", "froze": "frozen", "c
 
 
 def apply(account: Account, event: Event) -> Account:
+    # An event has already happened, perhaps under older rules, so there is nothing to validate.
     if event.type in NEW_STATUS:
         return replace(account, status=NEW_STATUS[event.type])
     if event.type in ("deposited", "received"):
@@ -77,8 +79,10 @@ def apply(account: Account, event: Event) -> Account:
 def decide(account: Account, command: Command) -> list[Event]:
     incoming = command.type in ("deposit", "transfer_in")
     required = "new" if command.type == "open" else "active"
+    # A frozen account can still receive money.
     if account.status != required and not (incoming and account.status == "frozen"):
         raise WrongStatus
+
     if command.type == "open":
         return [Event("opened")]
     if command.type == "freeze":
@@ -92,6 +96,7 @@ def decide(account: Account, command: Command) -> list[Event]:
         raise BadAmount
     if incoming:
         return [Event("deposited" if command.type == "deposit" else "received", command.amount)]
+
     if command.type == "withdraw":
         events = [Event("withdrew", command.amount)]
     else:
@@ -106,13 +111,18 @@ def handle(stream: Stream, command_id: int, command: Command) -> Account:
     while True:
         history = stream.load()
         account = reduce(apply, (event for _, event in history), Account())
+
+        # Check on every attempt, because the conflicting writer may have handled this command.
         if any(stored_id == command_id for stored_id, _ in history):
             return account
+
         events = decide(account, command)
         try:
+            # Optimistic concurrency control: the append fails if the stream has grown since it was
+            # loaded, so a decision that was based on a stale balance is never stored.
             stream.append(len(history), command_id, events)
             return reduce(apply, events, account)
         except Conflict:
             conflicts += 1
-            if conflicts == 3:
+            if conflicts == MAX_CONFLICTS:
                 raise

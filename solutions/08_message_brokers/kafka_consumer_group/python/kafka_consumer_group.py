@@ -32,18 +32,21 @@ class Coordinator:
         self.state: State = "empty"
         self.generation = 0
         self.offsets: dict[Partition, int] = {}
-        self.session_timeout, self.rebalance_timeout = session_timeout, rebalance_timeout
+        self.session_timeout = session_timeout
+        self.rebalance_timeout = rebalance_timeout
         self.group: dict[str, Member] = {}
         self.plan: Plan = {}
-        self.since = 0  # When "preparing" or "completing" began.
+        self.phase_started_at = 0  # When "preparing" or "completing" began.
 
     def members(self) -> dict[str, set[str]]:
         return {name: member.topics for name, member in self.group.items()}
 
     def join(self, name: str, topics: set[str], now: int) -> None:
+        # The leader computes the assignment, so it can ask for a new one by joining again.
         unchanged = name in self.group and self.group[name].topics == topics
         if not unchanged or name == self._leader():
             self._start_rebalance(now)
+
         self.group[name] = Member(set(topics), now)
         self._advance(now)
 
@@ -54,13 +57,16 @@ class Coordinator:
         self._check(name, generation, now, rejected_in="preparing")
         if self.state == "completing":
             if name != self._leader():
-                return None
-            self.state, self.plan = "stable", plan
+                return None  # A follower has to wait for the leader's plan.
+            self.state = "stable"
+            self.plan = plan
         return set(self.plan.get(name, ()))
 
     def commit(
         self, name: str, generation: int, partition: Partition, offset: int, now: int
     ) -> None:
+        # Commits are allowed during "preparing", so that members can save their progress before
+        # they give up their partitions.
         self._check(name, generation, now, rejected_in="completing")
         self.offsets[partition] = offset
 
@@ -79,18 +85,25 @@ class Coordinator:
     def _check(self, name: str, generation: int, now: int, rejected_in: State) -> None:
         if name not in self.group:
             raise UnknownMember
+        # The generation is a fencing token. A request from before a rebalance must not overwrite
+        # the offsets of a partition's new owner.
         if generation != self.generation:
             raise IllegalGeneration
+
         self.group[name].last_seen = now
         if self.state == rejected_in:
             raise RebalanceInProgress
 
     def _has_timed_out(self, name: str, now: int) -> bool:
         silent = now - self.group[name].last_seen >= self.session_timeout
-        overdue = now - self.since >= self.rebalance_timeout
+        overdue = now - self.phase_started_at >= self.rebalance_timeout
+
         if self.state == "preparing":
+            # A member that has joined is waiting for the others, so its silence is expected.
             return not self.group[name].joined and (silent or overdue)
-        return silent or (overdue and self.state == "completing" and name == self._leader())
+
+        blocks_sync = self.state == "completing" and name == self._leader()
+        return silent or (overdue and blocks_sync)
 
     def _remove(self, names: list[str], now: int) -> None:
         for name in names:
@@ -99,8 +112,10 @@ class Coordinator:
         self._advance(now)
 
     def _start_rebalance(self, now: int) -> None:
+        # A rebalance that is in progress keeps its deadline and the joins that it has received.
         if self.state != "preparing":
-            self.state, self.since = "preparing", now
+            self.state = "preparing"
+            self.phase_started_at = now
             for member in self.group.values():
                 member.joined = False
 
@@ -109,8 +124,10 @@ class Coordinator:
         if not self.group:
             self.state = "empty"
         elif self.state == "preparing" and all(member.joined for member in self.group.values()):
-            self.state, self.since = "completing", now
+            self.state = "completing"
+            self.phase_started_at = now
             self.generation += 1
+            # The time spent waiting for the others doesn't count against a member's session.
             for member in self.group.values():
                 member.last_seen = now
 
@@ -119,10 +136,12 @@ def range_assign(members: dict[str, set[str]], partition_counts: dict[str, int])
     plan: Plan = {name: set() for name in members}
     for topic, count in partition_counts.items():
         subscribers = sorted(name for name, topics in members.items() if topic in topics)
+
         start = 0
         for index, name in enumerate(subscribers):
+            # The first `extra` subscribers get one more partition each.
             size, extra = divmod(count, len(subscribers))
-            end = start + size + (index < extra)
+            end = start + size + (1 if index < extra else 0)
             plan[name].update((topic, number) for number in range(start, end))
             start = end
     return plan

@@ -2,6 +2,7 @@ from __future__ import annotations
 
 
 def shares(members: list[str], partitions: int) -> dict[str, list[int]]:
+    """Returns the partition assignment, as Kafka's range assignor does for one topic."""
     if not members:
         return {}
     each, extra = divmod(partitions, len(members))

@@ -25,9 +25,12 @@ class Task(Generic[T]):
     value: T
 
     def __init__(self, loop: Loop, coroutine: Coroutine[Any, Any, T]) -> None:
-        self.loop, self.coroutine = loop, coroutine
-        self.done = self.cancel_requested = False
+        self.loop = loop
+        self.coroutine = coroutine
+        self.done = False
+        self.cancel_requested = False
         self.error: BaseException | None = None
+        # The tasks that await this one. Each is its own key, because `suspend` needs a dict.
         self.waiters: dict[Task[Any], Task[Any]] = {}
         self.stop_waiting: Callable[[], object] | None = None  # Set while the task is waiting.
 
@@ -53,16 +56,19 @@ class Task(Generic[T]):
         """Runs the coroutine until it suspends or ends."""
         try:
             if self.cancel_requested:
+                # Deliver the cancellation only once, so that the task can still await its cleanup.
                 self.cancel_requested = False
                 self.coroutine.throw(Cancelled())
             else:
                 self.coroutine.send(None)
-            return
+            return  # The coroutine has suspended.
         except StopIteration as stop:
             self.value = stop.value
         except (Exception, Cancelled) as error:
             self.error = error
+
         self.done = True
+        # Iterate over a copy, because waking a task removes it from `waiters`.
         for waiter in list(self.waiters):
             waiter.wake()
 
@@ -96,6 +102,9 @@ class Loop:
         task = self.spawn(main)
         while True:
             self._poll()
+
+            # Tasks that become ready during this turn run in the next one, so they can't starve I/O
+            # and timers.
             for _ in range(len(self.ready)):
                 self.current = self.ready.popleft()
                 self.current.step()
@@ -105,21 +114,27 @@ class Loop:
                     return task.value
 
     async def sleep(self, seconds: float) -> None:
+        # IDs increase, so timers with the same deadline fire in the order they were set.
         timer = next(self.timer_ids)
         heapq.heappush(self.timers, (self.poller.now() + seconds, timer))
         await suspend(self.current, self.sleepers, timer)
 
     async def io(self, fd: int, direction: Direction, operation: Callable[[], T]) -> T:
+        # Readiness is only a hint, so the operation may block again after a wakeup.
         while True:
             try:
                 return operation()
             except BlockingIOError:
                 pass
+
             await suspend(self.current, self.readers if direction == "read" else self.writers, fd)
 
     def _timeout(self) -> float | None:
-        while self.timers and self.timers[0][1] not in self.sleepers:  # Drop canceled timers.
+        """Returns how long the poller may block, or `None` if there is no limit."""
+        # A heap can't cheaply remove an entry, so a canceled timer stays until it is at the top.
+        while self.timers and self.timers[0][1] not in self.sleepers:
             heapq.heappop(self.timers)
+
         if self.ready:
             return 0
         if self.timers:
@@ -134,6 +149,7 @@ class Loop:
             self.readers[fd].wake()
         for fd in writable:
             self.writers[fd].wake()
+
         now = self.poller.now()
         while self.timers and self.timers[0][0] <= now:
             _, timer = heapq.heappop(self.timers)

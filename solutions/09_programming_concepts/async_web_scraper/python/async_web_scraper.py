@@ -35,6 +35,8 @@ async def read_page(response: Response, max_bytes: int) -> tuple[Page, list[str]
         return Page("redirect"), [response.location]
     if response.status != 200:
         return Page("status", status=response.status), []
+
+    # Check the size while reading, because a body can be arbitrarily large.
     body = bytearray()
     while chunk := await response.read():
         body += chunk
@@ -45,7 +47,8 @@ async def read_page(response: Response, max_bytes: int) -> tuple[Page, list[str]
 
 class Crawler:
     def __init__(self, web: Web, config: Config) -> None:
-        self.web, self.config = web, config
+        self.web = web
+        self.config = config
         self.total = asyncio.Semaphore(config.total)
         self.per_host = {host: asyncio.Semaphore(config.per_host) for host in config.hosts}
         self.tasks: dict[str, asyncio.Task[Page]] = {}  # Also serves as the set of seen URLs.
@@ -55,24 +58,34 @@ class Crawler:
             url = urldefrag(urljoin(base, link)).url
             parts = urlsplit(url)
         except ValueError:
-            return
+            return  # A malformed link must not end the crawl.
+
         host = parts.hostname or ""
         if parts.scheme not in ("http", "https") or host not in self.per_host:
             return
+
+        # There is no `await` between the check and the insertion, so no URL is visited twice.
         if url not in self.tasks and len(self.tasks) < self.config.max_pages:
             self.tasks[url] = asyncio.create_task(self.visit(url, host))
 
     async def visit(self, url: str, host: str) -> Page:
         for attempt in range(self.config.attempts):
             try:
+                # Take the host's slot first. Otherwise, requests that wait for one busy host would
+                # hold the global slots and block all other hosts.
                 async with self.per_host[host], self.total, self.web.get(url) as response:
                     page, found = await read_page(response, self.config.max_bytes)
             except ConnectionError:
                 return Page("broken")
-            if page.status != 503 or attempt + 1 == self.config.attempts:
+
+            is_last_attempt = attempt + 1 == self.config.attempts
+            if page.status != 503 or is_last_attempt:
                 break
+
+            # Back off outside the semaphores, so that a waiting URL holds no slot.
             delay = response.retry_after
             await asyncio.sleep(self.config.backoff * 2**attempt if delay is None else delay)
+
         for link in found:
             self.discover(url, link)
         return page
@@ -86,6 +99,8 @@ async def scrape(web: Web, seed: str, config: Config) -> dict[str, Page]:
         while running := [task for task in crawler.tasks.values() if not task.done()]:
             await asyncio.wait(running)
     finally:
+        # Canceling `asyncio.wait` doesn't cancel the tasks that it was waiting for.
         for task in crawler.tasks.values():
             task.cancel()
+
     return {url: task.result() for url, task in crawler.tasks.items()}

@@ -56,6 +56,8 @@ class Breaker:
             if self.retry_at is not None:
                 if self.clock() < self.retry_at:
                     raise BreakerOpen(self.retry_at)
+
+                # Half-open: only a few trial calls may test whether the provider has recovered.
                 if self.trials_in_flight >= self.config.trials:
                     raise BreakerBusy
                 self.trials_in_flight += 1
@@ -63,8 +65,11 @@ class Breaker:
 
     def report(self, permit: int, outcome: Outcome) -> None:
         with self.lock:
+            # A slow call from before the last transition says nothing about the current state.
             if permit != self.generation:
                 return
+
+            # If the breaker isn't closed, a current permit can only belong to a trial call.
             if self.retry_at is None:
                 if outcome is not Outcome.IGNORED:
                     self._record(outcome is Outcome.FAILURE)
@@ -80,18 +85,26 @@ class Breaker:
         try:
             result = function()
         except BaseException as error:
+            # Report even a `KeyboardInterrupt`, or its trial slot would never be released.
             failed = isinstance(error, Exception) and not isinstance(error, ignore)
             self.report(permit, Outcome.FAILURE if failed else Outcome.IGNORED)
             raise
+
         self.report(permit, Outcome.SUCCESS)
         return result
 
     def _record(self, failed: bool) -> None:
         now = self.clock()
         while self.outcomes and now - self.outcomes[0][0] >= self.config.window:
-            self.failures -= self.outcomes.popleft()[1]
+            _, expired_failed = self.outcomes.popleft()
+            if expired_failed:
+                self.failures -= 1
+
         self.outcomes.append((now, failed))
-        self.failures += failed
+        if failed:
+            self.failures += 1
+
+        # Without a minimum number of calls, a single failure could be a rate of 100%.
         calls = len(self.outcomes)
         if calls >= self.config.min_calls and self.failures * 100 >= calls * self.config.percent:
             self._open(self.config.pause)

@@ -37,7 +37,10 @@ def fan_out(source: Channel[T], workers: int, f: Callable[[T], R]) -> list[Chann
         output.close()
 
     outputs: list[Channel[R]] = [Channel() for _ in range(workers)]
-    after_all([start(work, output) for output in outputs], source.cancel)
+    threads = [start(work, output) for output in outputs]
+
+    # The workers share the source, so it is canceled only after the last one has exited.
+    after_all(threads, source.cancel)
     return outputs
 
 
@@ -48,7 +51,10 @@ def merge(sources: Sequence[Channel[T]], output: Channel[T]) -> Channel[T]:
                 output.send(value)
         source.cancel()
 
-    after_all([start(forward, source) for source in sources], output.close)
+    threads = [start(forward, source) for source in sources]
+
+    # Closing the output any earlier would cut off the sources that are still sending.
+    after_all(threads, output.close)
     return output
 
 
@@ -60,20 +66,27 @@ def ordered_map(source: Channel[T], workers: int, window: int, f: Callable[[T], 
     slots: Channel[None] = Channel(window)  # Holds one token for each value in flight.
     numbered: Channel[tuple[int, T]] = Channel()
     output: Channel[R] = Channel()
-    streams = fan_out(numbered, workers, lambda item: (item[0], f(item[1])))
+
+    def process(item: tuple[int, T]) -> tuple[int, R]:
+        number, value = item
+        return number, f(value)
+
+    streams = fan_out(numbered, workers, process)
     # This buffer keeps the workers busy while `reorder` is blocked on the consumer.
     results = merge(streams, Channel(window))
 
     def feed() -> None:
         with suppress(Cancelled, Closed):
             for number in count():
+                # Take a slot before taking a value. This bounds the reorder buffer when one slow
+                # value holds up all the later ones.
                 slots.send(None)
                 numbered.send((number, source.receive()))
         numbered.close()
         source.cancel()
 
     def reorder() -> None:
-        early: dict[int, R] = {}
+        early: dict[int, R] = {}  # The reorder buffer: results that wait for an earlier one.
         expected = 0
         with suppress(Cancelled):
             for number, result in results:
@@ -82,7 +95,9 @@ def ordered_map(source: Channel[T], workers: int, window: int, f: Callable[[T], 
                     output.send(early.pop(expected))
                     slots.receive()
                     expected += 1
+
         output.close()
+        # Propagate the cancellation upstream. `feed` may be blocked on a slot.
         results.cancel()
         slots.cancel()
 
@@ -99,10 +114,13 @@ def run_all(jobs: Sequence[Callable[[threading.Event], object]]) -> None:
         try:
             job(stop)
         except BaseException as error:
+            # Record the error first, so that it precedes any error that stopping causes.
             errors.append(error)
             stop.set()
 
-    for thread in [start(run, job) for job in jobs]:
+    threads = [start(run, job) for job in jobs]
+    for thread in threads:
         thread.join()
+
     if errors:
         raise errors[0]

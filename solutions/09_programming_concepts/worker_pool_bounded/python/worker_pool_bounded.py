@@ -42,6 +42,7 @@ class Ticket(Generic[T]):
         try:
             self.value = self.job()
         except BaseException as error:
+            # Even `SystemExit` belongs to the job's caller, and must not end the worker.
             self.error = error
         self.finished.set()
 
@@ -65,12 +66,14 @@ class Pool:
         self.queue: deque[Ticket[Any]] = deque()
         self.stopping = False
         self.report = Report()
+
         self.threads = [threading.Thread(target=self._work) for _ in range(workers)]
         for thread in self.threads:
             thread.start()
 
     def submit(self, job: Callable[[], T]) -> Ticket[T]:
         with self.lock:
+            # Backpressure: a full queue slows the caller down instead of growing.
             while len(self.queue) >= self.capacity and not self.stopping:
                 self.has_room.wait()
             return self._enqueue(job)
@@ -87,8 +90,12 @@ class Pool:
             while self.queue and not drain:
                 self.queue.popleft().discard()
                 self.report.discarded += 1
+
+            # Both idle workers and blocked submitters have to notice the shutdown.
             self.has_work.notify_all()
             self.has_room.notify_all()
+
+        # Join without the lock, because the workers need it to finish.
         for thread in self.threads:
             thread.join()
         return self.report
@@ -97,6 +104,7 @@ class Pool:
         """The caller holds the lock."""
         if self.stopping:
             raise PoolShutDown
+
         ticket = Ticket(job)
         self.queue.append(ticket)
         self.has_work.notify()
@@ -107,11 +115,15 @@ class Pool:
             with self.lock:
                 while not self.queue and not self.stopping:
                     self.has_work.wait()
+                # Exit only once the queue is empty, which is what drains it during a shutdown.
                 if not self.queue:
                     return
                 ticket = self.queue.popleft()
                 self.has_room.notify()
+
+            # Run the job without the lock, so that jobs can overlap and submit other jobs.
             ticket.run()
+
             with self.lock:
                 if ticket.error is None:
                     self.report.done += 1

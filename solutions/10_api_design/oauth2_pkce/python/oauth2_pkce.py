@@ -39,6 +39,7 @@ def s256(verifier: str) -> str:
 
 
 def single(params: dict[str, list[str]], name: str) -> str | None:
+    """Returns a parameter's value. A repeated one is ambiguous, so it counts as missing."""
     values = params.get(name, [])
     return values[0] if len(values) == 1 else None
 
@@ -79,6 +80,8 @@ class AuthorizationServer:
         params = parse_qs(query)  # This drops empty values.
         client_id = single(params, "client_id")
         uri = single(params, "redirect_uri")
+
+        # Never redirect to an unregistered URI, even with an error: that is an open redirect.
         if client_id is None or uri is None or uri not in self.clients.get(client_id, ()):
             return Response(400, body="unknown client or redirect URI")
 
@@ -115,6 +118,7 @@ class AuthorizationServer:
     def _issue_code(self, client_id: str, uri: str, params: dict[str, list[str]]) -> str:
         if required(params, "response_type") != "code":
             raise OAuthError("unsupported_response_type")
+        # With the "plain" method, anyone who saw this request would know the verifier.
         if required(params, "code_challenge_method") != "S256" or len(params.get("state", [])) > 1:
             raise OAuthError("invalid_request")
         challenge = required(params, "code_challenge")
@@ -132,11 +136,13 @@ class AuthorizationServer:
         uri = required(params, "redirect_uri")
         verifier = required(params, "code_verifier")
 
+        # Use up the code before checking it, so that an attacker gets only one guess.
         grant = self._use(code)
         if (
             self.clock() - grant.issued_at >= CODE_LIFETIME
             or grant.client_id != client_id
             or grant.redirect_uri != uri
+            # PKCE: an intercepted code is useless without the verifier that the client kept.
             or grant.challenge != s256(verifier)
         ):
             raise OAuthError("invalid_grant")
@@ -149,6 +155,8 @@ class AuthorizationServer:
             if grant is None:
                 raise OAuthError("invalid_grant")
             if grant.used:
+                # A reused code may have been stolen. Marking the grant also revokes a token that
+                # another thread is still about to issue.
                 grant.revoked = True
                 raise OAuthError("invalid_grant")
 

@@ -34,11 +34,15 @@ class Payments:
             self.balance += event.cents
             self.charged[order] = event.cents
             return Paid(event.quantity)
+
         if isinstance(event, Tipped):
             self.balance += event.cents
+
         if isinstance(event, Cancelled):
+            # `Cancelled` can overtake `Placed`, so remember it even if there is nothing to refund.
             self.cancelled.add(order)
             if order in self.charged:
+                # The compensating action for the charge.
                 self.balance -= self.charged.pop(order)
                 return Refunded()
         return None
@@ -57,7 +61,9 @@ class Inventory:
             self.stock -= event.quantity
             self.reserved[order] = event.quantity
             return Reserved()
+
         if isinstance(event, Cancelled):
+            # `Cancelled` can overtake `Paid` too, and a later reservation would never be released.
             self.cancelled.add(order)
             if order in self.reserved:
                 self.stock += self.reserved.pop(order)
@@ -70,9 +76,11 @@ class Orders:
         self.decided: set[int] = set()
 
     def handle(self, order: int, event: Event) -> Event | None:
+        # The first of these events decides, so an order is never both confirmed and canceled.
         decisive = isinstance(event, (Reserved, Declined, OutOfStock, CancelRequested))
         if not decisive or order in self.decided:
             return None
+
         self.decided.add(order)
         return Confirmed() if isinstance(event, Reserved) else Cancelled()
 
@@ -84,16 +92,22 @@ class Shipping:
     def handle(self, order: int, event: Event) -> Event | None:
         if not isinstance(event, Confirmed):
             return None
+
         self.parcels.append(order)
         return Shipped()
 
 
 def consume(message_id: int, message: Message, db: Database) -> None:
     service, processed = db.load()
+    # Delivery is at least once, so the message may be a duplicate.
     if message_id in processed:
         return
+
     event = service.handle(message.order, message.event)
     outgoing = None
     if event is not None:
         outgoing = Message(message.order, event, message.correlation, causation=message_id)
+
+    # One commit stores the state, the ID (inbox) and the outgoing message (outbox). With separate
+    # commits, a crash in between would repeat the effect or lose the message.
     db.commit(service, processed | {message_id}, outgoing)

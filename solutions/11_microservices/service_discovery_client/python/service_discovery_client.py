@@ -22,8 +22,11 @@ class Instance:
     ejected_until: float = float("-inf")
 
     def record(self, success: bool, now: float) -> None:
+        """Ejects the instance after too many consecutive failures (outlier detection)."""
+        # Calls that were already in flight must not extend the ejection.
         if now < self.ejected_until:
             return
+
         self.failures = 0 if success else self.failures + 1
         if self.failures == MAX_FAILURES:
             self.failures = 0
@@ -39,9 +42,12 @@ class Resolver:
         self.instances: list[Instance] = []
 
     def on_update(self, index: int, addresses: list[str]) -> None:
+        # An empty list is more likely to be a registry failure than the loss of every instance.
         if not addresses or index <= self.index:
             return
         self.index = index
+
+        # Reuse the existing objects, or each update would reset ejections and in-flight counts.
         known = {instance.address: instance for instance in self.instances}
         self.instances = [known.get(address) or Instance(address) for address in addresses]
 
@@ -63,10 +69,14 @@ class Resolver:
     def _choose(self) -> Instance:
         if not self.instances:
             raise NoInstances
+
         now = self.clock()
         candidates = [instance for instance in self.instances if instance.ejected_until <= now]
         if len(candidates) * 2 < len(self.instances):
+            # Panic mode: sending all the traffic to the few remaining instances would overload
+            # them.
             candidates = self.instances
-        # The sample is in random order, so a tie favors neither instance.
+
+        # The power of two choices. The sample is in random order, so a tie favors neither instance.
         choices = self.rng.sample(candidates, min(2, len(candidates)))
         return min(choices, key=lambda instance: instance.in_flight)

@@ -38,12 +38,15 @@ class Registry:
 
     def register(self, service: str, address: str, ttl: float) -> int:
         self._expire()
-        for old_id, old in self.leases.items():
-            if (old.service, old.address) == (service, address):
-                del self.leases[old_id]
-                break
-        else:
+
+        old_id = self._find_lease(service, address)
+        if old_id is None:
             self._record(service, Change("up", address))
+        else:
+            # A restart doesn't change the list. The old ID becomes invalid, so a late call from
+            # the old process can't affect the new one.
+            del self.leases[old_id]
+
         lease_id = next(self.lease_ids)
         self.leases[lease_id] = Lease(service, address, ttl, self.clock() + ttl)
         return lease_id
@@ -58,6 +61,7 @@ class Registry:
         lease = self.leases.get(lease_id)
         if lease is None:
             return False
+
         lease.expires_at = self.clock() + lease.ttl
         return True
 
@@ -65,20 +69,34 @@ class Registry:
         self._expire()
         if lease_id not in self.leases:
             return False
+
         self._remove(lease_id)
         return True
 
     def changes_since(self, service: str, index: int) -> tuple[list[Change], int]:
         self._expire()
+
+        # If the log doesn't reach back to `index`, a partial result would leave the caller's list
+        # wrong without any sign of it.
         discarded = self.index - len(self.log)
         if not discarded <= index <= self.index:
             raise ResyncRequired
+
         missed = islice(self.log, index - discarded, None)
         return [change for owner, change in missed if owner == service], self.index
 
+    def _find_lease(self, service: str, address: str) -> int | None:
+        for lease_id, lease in self.leases.items():
+            if (lease.service, lease.address) == (service, address):
+                return lease_id
+        return None
+
     def _expire(self) -> None:
+        """Removes expired leases. Every public method calls this first, so no timer is needed."""
         now = self.clock()
         expired = [key for key, lease in self.leases.items() if lease.expires_at <= now]
+
+        # Log the expirations in the order they happened, however late they are noticed.
         for lease_id in sorted(expired, key=lambda key: (self.leases[key].expires_at, key)):
             self._remove(lease_id)
 

@@ -33,8 +33,10 @@ class Span:
     error: str | None
 
 
+# A thread-local variable wouldn't work, because asyncio tasks share a thread.
 ACTIVE: ContextVar[SpanContext | None] = ContextVar("active_span", default=None)
 TRACEPARENT = re.compile("00-([0-9a-f]{32})-([0-9a-f]{16})-([0-9a-f]{2})")
+SAMPLED_FLAG = 0x01
 
 
 def active_span() -> SpanContext | None:
@@ -54,9 +56,12 @@ class Tracer:
         context = SpanContext(
             trace_id=parent.trace_id if parent else self.host.new_trace_id(),
             span_id=self.host.new_span_id(),
+            # Head-based sampling: only the root decides, so a trace is kept or dropped as a whole.
             sampled=parent.sampled if parent else self.host.sample(),
         )
-        start, error = self.host.now(), None
+
+        start = self.host.now()
+        error = None
         token = ACTIVE.set(context)
         try:
             yield context
@@ -64,12 +69,14 @@ class Tracer:
             error = type(exception).__name__
             raise
         finally:
+            # Restore the previously active span, which isn't necessarily the parent.
             ACTIVE.reset(token)
             if context.sampled:
                 parent_id = parent.span_id if parent else None
                 self._report(Span(name, context, parent_id, start, self.host.now(), error))
 
     def _report(self, span: Span) -> None:
+        # Losing a span is better than making a request wait for a slow exporter.
         try:
             self.finished.put_nowait(span)
         except Full:
@@ -96,5 +103,8 @@ def extract(headers: dict[str, str]) -> SpanContext | None:
     match = TRACEPARENT.fullmatch(headers.get("traceparent", ""))
     if match is None:
         return None
+
     trace_id, span_id, flags = (int(field, 16) for field in match.groups())
-    return SpanContext(trace_id, span_id, bool(flags & 1)) if trace_id and span_id else None
+    if trace_id == 0 or span_id == 0:
+        return None
+    return SpanContext(trace_id, span_id, sampled=bool(flags & SAMPLED_FLAG))

@@ -8,6 +8,7 @@ class CycleError(Exception):
 
 
 def steps(needs: dict[str, list[str]]) -> dict[str, int]:
+    """Returns each resource's level in a topological order of the dependency graph."""
     known: dict[str, int] = {}
     path: set[str] = set()
 

@@ -37,6 +37,7 @@ def build_report(orders: list[Order], window: int) -> Report:
 
 def without_retries(orders: list[Order]) -> list[Order]:
     """Keeps the first order with each ID."""
+    # A dict finds an ID in O(1) time, whereas searching a list takes O(n) for every order.
     first: dict[str, Order] = {}
     for order in orders:
         first.setdefault(order.id, order)
@@ -46,6 +47,7 @@ def without_retries(orders: list[Order]) -> list[Order]:
 def band_counts(orders: list[Order]) -> list[int]:
     """Counts the orders below each price."""
     counts = [0] * len(PRICE_BANDS)
+    # These nested loops take linear time, because the number of bands is constant.
     for order in orders:
         for index, limit in enumerate(PRICE_BANDS):
             if order.cents < limit:
@@ -64,12 +66,14 @@ def customer_totals(orders: list[Order]) -> dict[str, int]:
 def largest_orders(orders: list[Order]) -> list[Order]:
     largest: list[Order] = []
     for order in orders:
+        # Sorting in a loop is harmless here, because the list never has more than four items.
         largest = sorted([*largest, order], key=lambda it: it.cents, reverse=True)[:3]
     return largest
 
 
 def customer_ranks(totals: dict[str, int]) -> dict[str, int]:
     """Gives rank 1 to the highest total. Equal totals share a rank."""
+    # A rank is 1 plus the number of higher totals, which a binary search counts in O(log n).
     ascending = sorted(totals.values())
     return {
         name: len(totals) - bisect_right(ascending, total) + 1 for name, total in totals.items()
@@ -80,10 +84,13 @@ def peak_waits(waits: list[int], window: int) -> list[int]:
     """Returns the longest wait in each run of `window` consecutive orders."""
     peaks = []
     candidates: deque[int] = deque()  # Indexes whose waits are in descending order.
+    # A monotonic deque: each index enters and leaves at most once, so this is O(n) for any window.
     for index, wait in enumerate(waits):
+        # This wait stays in the window longer, so older ones that don't exceed it can be dropped.
         while candidates and waits[candidates[-1]] <= wait:
             candidates.pop()
         candidates.append(index)
+
         if candidates[0] <= index - window:
             candidates.popleft()
         if index >= window - 1:

@@ -7,7 +7,8 @@ from typing import Any
 Setting = tuple[str, str]
 Values = dict[Setting, Any]
 
-DEFAULT, RULES = ("default", ""), ("rules", "")
+DEFAULT: Setting = ("default", "")
+RULES: Setting = ("rules", "")
 
 
 def override(user: str) -> Setting:
@@ -20,6 +21,7 @@ class Flag:
         self.log: list[Values] = [{DEFAULT: default, RULES: []}]
 
     def at(self, version: int) -> Values:
+        """Replays the log to get the settings as they were at a version."""
         values: Values = {}
         for changes in self.log[:version]:
             values.update(changes)
@@ -61,7 +63,10 @@ class Flags:
         return self._set(flag, override(user), None)
 
     def is_on(self, flag: str, user: str) -> bool:
-        return flag in self.flags and self._decide(self.flags[flag], user)[1]
+        if flag not in self.flags:
+            return False
+        _, on = self._decide(self.flags[flag], user)
+        return on
 
     def set_rules(self, flag: str, rules: list[tuple[str, bool]]) -> bool:
         return self._set(flag, RULES, list(rules))
@@ -73,6 +78,7 @@ class Flags:
         self.members[segment].discard(user)
 
     def include(self, segment: str, other: str) -> bool:
+        # Reject an edge that would create a cycle.
         if segment in self._reachable(other):
             return False
         self.includes[segment].add(other)
@@ -92,12 +98,20 @@ class Flags:
         found = self.flags.get(flag)
         if found is None or not 1 <= base <= len(found.log):
             return False
+
         form: Values = {DEFAULT: default, RULES: list(rules)}
         form.update((override(user), on) for user, on in overrides)
-        old, current = found.at(base), found.current()
+
+        # A three-way merge: only the differences between the form and its base are edits, so other
+        # people's changes to the remaining settings survive.
+        old = found.at(base)
+        current = found.current()
         edits = {key: form.get(key) for key in old | form if form.get(key) != old.get(key)}
+
+        # An edit conflicts if someone else has changed the same setting to a different value.
         if any(current.get(key) not in (old.get(key), value) for key, value in edits.items()):
             return False
+
         found.commit(edits)
         return True
 
@@ -105,6 +119,7 @@ class Flags:
         found = self.flags.get(flag)
         if found is None:
             return None
+
         setting, _ = self._decide(found, user)
         return found.last_change(setting)
 
@@ -112,6 +127,8 @@ class Flags:
         found = self.flags.get(flag)
         if found is None or not 2 <= version <= len(found.log):
             return 0
+
+        # A revert is a new version, and it skips the settings that have changed again since.
         before = found.at(version - 1)
         settings = [key for key in found.log[version - 1] if found.last_change(key) == version]
         found.commit({key: before.get(key) for key in settings})
@@ -128,6 +145,7 @@ class Flags:
         values = flag.current()
         if values.get(override(user)) is not None:
             return override(user), values[override(user)]
+
         for segment, on in values[RULES]:
             if any(user in self.members[each] for each in self._reachable(segment)):
                 return RULES, on
@@ -135,7 +153,8 @@ class Flags:
 
     def _reachable(self, segment: str) -> set[str]:
         """Returns a segment and all the segments that it includes, directly or indirectly."""
-        seen, stack = {segment}, [segment]
+        seen = {segment}
+        stack = [segment]
         while stack:
             new = self.includes[stack.pop()] - seen
             seen |= new

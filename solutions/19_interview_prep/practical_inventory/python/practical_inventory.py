@@ -8,7 +8,7 @@ from dataclasses import dataclass
 class Order:
     items: Counter[str]
     units: Counter[tuple[str, str]]  # By warehouse and SKU.
-    deadline: int | None = None
+    deadline: int | None = None  # Set only while the order is an unconfirmed hold.
 
 
 class Inventory:
@@ -28,18 +28,23 @@ class Inventory:
         wanted: Counter[str] = Counter()
         for sku, quantity in items:
             wanted[sku] += quantity
+
+        # Plan the whole order before storing anything, so that a failure needs no rollback.
         units = self._allocate(wanted)
         if order in self.orders or units is None:
             return False
+
         self.orders[order] = Order(wanted, units)
         return True
 
     def cancel(self, order: str) -> bool:
+        # Reservations are derived from the open orders, so this also releases the units.
         return self.orders.pop(order, None) is not None
 
     def ship(self, order: str) -> bool:
         if order not in self.orders or self.orders[order].deadline is not None:
             return False
+
         for (warehouse, sku), quantity in self.orders.pop(order).units.items():
             self.on_hand[warehouse][sku] -= quantity
         return True
@@ -83,14 +88,19 @@ class Inventory:
 
     def recount(self, warehouse: str, sku: str, count: int) -> list[str]:
         self.on_hand[warehouse][sku] = count
+
         affected = [name for name, order in self.orders.items() if order.units[warehouse, sku]]
-        # The sort is stable, so the newest hold ends up last.
+        # Holds are displaced before confirmed orders, and newer ones before older ones. The sort
+        # is stable, so the newest hold ends up last.
         affected.sort(key=lambda name: self.orders[name].deadline is not None)
+
         displaced = []
         while self._reserved(warehouse, sku) > count:
             name = affected.pop()
             self.orders[name].units.clear()
             displaced.append(name)
+
+        # Reallocate in reverse, so that the order with the strongest claim chooses first.
         canceled = []
         for name in reversed(displaced):
             units = self._allocate(self.orders[name].items)
@@ -107,6 +117,7 @@ class Inventory:
     def _allocate(self, items: Counter[str]) -> Counter[tuple[str, str]] | None:
         """Chooses the units for an order without changing anything."""
         warehouses = sorted(self.on_hand)
+        # Split the order only if no single warehouse can fill it.
         for warehouse in warehouses:
             if units := self._allocate_from([warehouse], items):
                 return units

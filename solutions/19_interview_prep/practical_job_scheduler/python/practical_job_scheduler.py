@@ -1,6 +1,9 @@
 from __future__ import annotations
 
 from dataclasses import dataclass
+from typing import Literal
+
+State = Literal["waiting", "running", "done", "canceled", "failed"]
 
 TIMEOUT = 60
 RETRY_DELAYS = [10, 20]
@@ -10,8 +13,7 @@ RETRY_DELAYS = [10, 20]
 class Job:
     priority: int
     needs: set[str]  # Direct and indirect. They never change, so they are collected once.
-    # "waiting", "running", "done", "canceled" or "failed". `status` derives why a job is waiting.
-    state: str = "waiting"
+    state: State = "waiting"  # `status` derives why a job is waiting.
     started_at: int = 0
     retry_at: int = 0
     failures: int = 0
@@ -33,6 +35,7 @@ class Scheduler:
         queued = [job for job in self.jobs if self.status(job) == "queued"]
         if not queued:
             return None
+
         job = max(queued, key=self._priority)  # `max` returns the first of a tie.
         self.jobs[job].state = "running"
         self.jobs[job].started_at = self.now
@@ -56,6 +59,9 @@ class Scheduler:
             return None
         if found.state != "waiting":
             return found.state
+
+        # These statuses are computed on demand, so nothing has to be updated when a dependency
+        # finishes or a delay ends.
         if self.blockers(job):
             return "blocked"
         return "delayed" if self.now < found.retry_at else "queued"
@@ -63,11 +69,14 @@ class Scheduler:
     def submit_after(self, job: str, priority: int, needs: list[str]) -> bool:
         if job in self.jobs:
             return False
+
+        # A job can only depend on jobs that already exist, so there can be no cycle.
         all_needs = set(needs)
         for need in needs:
             if self.status(need) in (None, "canceled", "failed"):
                 return False
             all_needs |= self.jobs[need].needs
+
         self.jobs[job] = Job(priority, all_needs)
         return True
 
@@ -87,6 +96,7 @@ class Scheduler:
         for name, job in self.jobs.items():
             deadline = job.started_at + TIMEOUT
             if job.state == "running" and deadline <= now:
+                # The retry delay starts at the deadline, however far the clock has moved past it.
                 self._fail_at(name, deadline)
 
     def boost(self, job: str, priority: int) -> bool:
@@ -101,6 +111,7 @@ class Scheduler:
         return self._priority(job)
 
     def _priority(self, job: str) -> int:
+        # Priority inheritance: a boost also applies to every job that the boosted one needs.
         priority = self.jobs[job].priority
         for other in [self.jobs[job], *self._dependents(job)]:
             if other.boost is not None and not other.is_finished():
@@ -119,7 +130,7 @@ class Scheduler:
             job.retry_at = time + RETRY_DELAYS[job.failures]
             job.failures += 1
 
-    def _abandon(self, job: str, state: str) -> None:
+    def _abandon(self, job: str, state: State) -> None:
         """Ends a job that will never be done, and cancels the jobs that need it."""
         self.jobs[job].state = state
         for dependent in self._dependents(job):

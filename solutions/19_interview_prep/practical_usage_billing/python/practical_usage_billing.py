@@ -3,7 +3,7 @@ from __future__ import annotations
 from collections import Counter
 from dataclasses import dataclass, field
 
-DAYS = 30
+PERIOD_DAYS = 30
 
 
 @dataclass
@@ -42,12 +42,12 @@ class Customer:
         return self.changes[max(start for start in self.changes if start <= day)]
 
     def days_by_plan(self, period: int) -> Counter[str]:
-        return Counter(self.plan_on(period * DAYS + day) for day in range(DAYS))
+        return Counter(self.plan_on(period * PERIOD_DAYS + day) for day in range(PERIOD_DAYS))
 
     def units_by_plan(self, period: int) -> Counter[str]:
         units: Counter[str] = Counter()
         for event in self.events.values():
-            if event.day // DAYS == period and not event.is_void:
+            if event.day // PERIOD_DAYS == period and not event.is_void:
                 units[self.plan_on(event.day)] += event.units
         return units
 
@@ -72,6 +72,7 @@ class Billing:
 
     def record(self, customer: str, event: str, day: int, units: int) -> bool:
         account = self.customers.get(customer)
+        # Events can arrive more than once, so the ID serves as an idempotency key.
         if account is None or event in account.events:
             return False
         account.events[event] = Event(day, units)
@@ -109,10 +110,14 @@ class Billing:
         account = self.customers.get(customer)
         if account is None:
             return None
+
+        # An issued invoice never changes. Billing the total owed minus the total billed picks up
+        # corrections to earlier periods, and carries a credit forward until it is used up.
         period = len(account.invoices)
         owed = sum(self._amount(account, each) for each in range(period + 1))
         billed = sum(invoice.due for invoice in account.invoices)
         due = max(0, owed - billed)
+
         account.invoices.append(Invoice(due, len(self.tiers)))
         return period, due
 
@@ -120,27 +125,35 @@ class Billing:
         account = self.customers.get(customer)
         if account is None or event not in account.events or account.events[event].is_void:
             return False
+        # Keep the event, so that a duplicate of it is still rejected.
         account.events[event].is_void = True
         return True
 
     def _amount(self, account: Customer, period: int) -> int:
         days = account.days_by_plan(period)
-        fees = sum(self.plans[plan].fee * days[plan] // DAYS for plan in days)
+        # Prorate each fee by its days. Multiplying first means that it is rounded only once.
+        fees = sum(self.plans[plan].fee * days[plan] // PERIOD_DAYS for plan in days)
         return fees + sum(price * units for price, units in self._breakdown(account, period))
 
     def _breakdown(self, account: Customer, period: int) -> list[tuple[int, int]]:
+        # A period that has been invoiced keeps the tiers that existed at that time.
         tiers = self.tiers
         if period < len(account.invoices):
             tiers = tiers[: account.invoices[period].tier_count]
+
         highest_first = sorted(tiers, key=lambda tier: tier.above, reverse=True)
         days = account.days_by_plan(period)
         by_price: Counter[int] = Counter()
+
+        # Graduated pricing: each tier takes the units above its prorated threshold, and leaves the
+        # rest to the lower tiers.
         for plan, units in account.units_by_plan(period).items():
             for tier in highest_first:
-                threshold = tier.above * days[plan] // DAYS
+                threshold = tier.above * days[plan] // PERIOD_DAYS
                 if tier.plan == plan and units > threshold:
                     by_price[tier.unit_price] += units - threshold
                     units = threshold
             if units:
                 by_price[self.plans[plan].unit_price] += units
+
         return sorted(by_price.items())
