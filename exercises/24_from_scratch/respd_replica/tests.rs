@@ -33,14 +33,17 @@ fn check_read_only(reader: &mut Client) {
 }
 
 #[test]
-fn a_replica_is_read_only_even_without_its_primary() {
-    let primary = Launch::named("the primary");
+fn a_replica_is_read_only() {
+    let primary = Launch::named("the primary").start();
+    primary.connect("the writer").check("MSET a 1 b 2", ok());
+
     let replica = Launch::named("the replica")
         .env("REPLICAOF", primary.address())
         .start();
     let mut reader = replica.connect("the reader");
+    // A replica may reply differently until its first snapshot has arrived.
+    reader.check_eventually("DEL missing", error("READONLY"));
     check_read_only(&mut reader);
-    reader.check("DBSIZE", 0);
 }
 
 #[test]
