@@ -5,6 +5,7 @@ mod notation;
 
 use std::collections::{HashMap, HashSet};
 
+use borsh::{BorshDeserialize, BorshSerialize};
 use serde::Deserialize;
 
 pub use notation::{MAX_LENGTH as MAX_COMPLEXITY_LENGTH, NotationError};
@@ -35,7 +36,7 @@ impl Resource {
 }
 
 /// The `[complexity]` table of `exercise.toml`, which describes the reference solution.
-#[derive(Clone, Debug, PartialEq, Eq, Deserialize)]
+#[derive(Clone, Debug, PartialEq, Eq, Deserialize, BorshSerialize, BorshDeserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Complexity {
     pub time: String,

@@ -3,6 +3,8 @@
 //! The seed is one of the learner's files, so the judge, `grade`, cargo and snapshots all see the
 //! same one. It isn't stored in the course. Each cause has a solution directory of its own.
 
+use borsh::{BorshDeserialize, BorshSerialize};
+
 use super::{Exercise, ExerciseKind};
 use crate::{Course, CourseError, File, is_name};
 
@@ -13,11 +15,11 @@ pub const SEED: &str = "seed.txt";
 pub const OTHER_FIX: &str = "fix-for-";
 
 /// An incident's possible causes. The list is empty if it always has the same one.
-#[derive(Clone, Debug)]
+#[derive(Clone, Debug, BorshSerialize, BorshDeserialize)]
 pub struct Causes {
-    pub(super) names: Vec<String>,
+    names: Vec<String>,
     /// An index into `names`, if the exercise is one of its [`Exercise::variants`].
-    pub(super) selected: Option<usize>,
+    selected: Option<usize>,
 }
 
 impl Causes {

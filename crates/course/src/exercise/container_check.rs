@@ -2,10 +2,11 @@
 
 use std::collections::BTreeMap;
 
+use borsh::{BorshDeserialize, BorshSerialize};
 use serde::Deserialize;
 
 /// How to start a project's container, and which requests to send it.
-#[derive(Clone, Debug, PartialEq, Eq, Deserialize)]
+#[derive(Clone, Debug, PartialEq, Eq, Deserialize, BorshSerialize, BorshDeserialize)]
 #[serde(deny_unknown_fields)]
 pub struct ContainerCheck {
     /// The project's Kubernetes manifest, which is checked too.
@@ -28,7 +29,7 @@ pub struct ContainerCheck {
 }
 
 /// A request and its expected response. `{NAME}` in the path or a header is a saved value.
-#[derive(Clone, Debug, PartialEq, Eq, Deserialize)]
+#[derive(Clone, Debug, PartialEq, Eq, Deserialize, BorshSerialize, BorshDeserialize)]
 #[serde(deny_unknown_fields)]
 pub struct HttpCheck {
     pub method: String,

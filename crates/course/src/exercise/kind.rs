@@ -3,13 +3,15 @@
 //! Code that only needs a yes or a no calls one of these methods. Code that does something
 //! different for each kind matches on [`ExerciseKind`] without a wildcard.
 
+use borsh::{BorshDeserialize, BorshSerialize};
+
 use super::causes::Causes;
 use super::{Exercise, Runner};
 use crate::Language;
 use crate::project::Shortcut;
 
 /// What the learner works on.
-#[derive(Clone, Debug)]
+#[derive(Clone, Debug, BorshSerialize, BorshDeserialize)]
 pub enum ExerciseKind {
     /// A stub to fill in, such as `NAME.rs`, in the language of its runner.
     Code(Runner),
@@ -24,7 +26,7 @@ pub enum ExerciseKind {
 }
 
 /// What is specific to a stage.
-#[derive(Clone, Debug)]
+#[derive(Clone, Debug, BorshSerialize, BorshDeserialize)]
 pub struct Stage {
     pub tests: ProjectTests,
     /// Whether this is a side stage, which has no number and which no other stage builds on.
@@ -36,7 +38,7 @@ pub struct Stage {
 }
 
 /// What is specific to a ticket.
-#[derive(Clone, Debug)]
+#[derive(Clone, Debug, BorshSerialize, BorshDeserialize)]
 pub struct Ticket {
     pub tests: ProjectTests,
     /// The name of the stage whose reference the ticket is based on.
@@ -46,7 +48,7 @@ pub struct Ticket {
 }
 
 /// The settings of tests that start a project's service and check it from outside.
-#[derive(Clone, Debug)]
+#[derive(Clone, Debug, BorshSerialize, BorshDeserialize)]
 pub struct ProjectTests {
     /// The name of the project.
     pub project: String,

@@ -1,9 +1,10 @@
 //! Labs are optional exercises whose tests need a real server, which backlings starts.
 
+use borsh::{BorshDeserialize, BorshSerialize};
 use serde::Deserialize;
 
 /// The server that a lab's tests connect to.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Deserialize)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Deserialize, BorshSerialize, BorshDeserialize)]
 #[serde(rename_all = "kebab-case")]
 pub enum LabServer {
     /// A PostgreSQL server.

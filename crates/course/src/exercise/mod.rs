@@ -41,6 +41,7 @@ pub(super) mod wrong_answer;
 
 use std::collections::BTreeMap;
 
+use borsh::{BorshDeserialize, BorshSerialize};
 use serde::Deserialize;
 
 pub use difficulty::Difficulty;
@@ -55,7 +56,7 @@ pub use runner::Runner;
 use super::{Complexity, LabServer, Language, RealCheck};
 
 /// A mutant that behaves exactly like the solution, so no test can catch it.
-#[derive(Clone, Debug, PartialEq, Eq, Deserialize)]
+#[derive(Clone, Debug, PartialEq, Eq, Deserialize, BorshSerialize, BorshDeserialize)]
 #[serde(deny_unknown_fields)]
 pub struct EquivalentMutant {
     /// The mutant's name in cargo-mutants.
@@ -65,7 +66,7 @@ pub struct EquivalentMutant {
 }
 
 /// An exercise in a course, in one of its languages.
-#[derive(Clone, Debug)]
+#[derive(Clone, Debug, BorshSerialize, BorshDeserialize)]
 pub struct Exercise {
     /// The name, which is unique in the course and matches `[a-z][a-z0-9_]*`.
     pub name: String,

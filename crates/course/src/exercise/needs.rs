@@ -1,13 +1,25 @@
 //! Derives what an exercise needs from the learner and from their machine. `judge::needs` finds out
 //! whether the machine has it.
 
+use borsh::{BorshDeserialize, BorshSerialize};
 use serde::Deserialize;
 
 use super::{Exercise, ExerciseKind, Runner};
 use crate::{LabServer, Language};
 
 /// A command-line program that an exercise's tests run from the `PATH`.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Deserialize)]
+#[derive(
+    Clone,
+    Copy,
+    Debug,
+    PartialEq,
+    Eq,
+    PartialOrd,
+    Ord,
+    Deserialize,
+    BorshSerialize,
+    BorshDeserialize,
+)]
 #[serde(rename_all = "lowercase")]
 pub enum Utility {
     Bash,

@@ -3,12 +3,13 @@
 
 use std::collections::BTreeMap;
 
+use borsh::{BorshDeserialize, BorshSerialize};
 use serde::Deserialize;
 
 use crate::{ContainerCheck, names};
 
 /// The check that `backlings run --real` performs.
-#[derive(Clone, Debug, PartialEq, Eq, Deserialize)]
+#[derive(Clone, Debug, PartialEq, Eq, Deserialize, BorshSerialize, BorshDeserialize)]
 #[serde(tag = "check", rename_all = "kebab-case", deny_unknown_fields)]
 pub enum RealCheck {
     /// Every editable file is a GitHub Actions workflow.
@@ -53,7 +54,7 @@ pub enum RealCheck {
 }
 
 /// The inputs of one `terraform plan`.
-#[derive(Clone, Debug, PartialEq, Eq, Deserialize)]
+#[derive(Clone, Debug, PartialEq, Eq, Deserialize, BorshSerialize, BorshDeserialize)]
 #[serde(deny_unknown_fields)]
 pub struct TerraformPlan {
     /// The Terraform workspace, if it isn't the default one.

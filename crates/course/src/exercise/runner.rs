@@ -1,10 +1,14 @@
 //! The toolchains that can run an exercise's tests, and each one's conventions.
 
+use borsh::{BorshDeserialize, BorshSerialize};
+
 use crate::Language;
 
 /// The toolchain that runs an exercise's tests. That isn't always the language that the learner
 /// writes: the tests of SQL queries and of a project in Go are Rust programs.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
+#[derive(
+    Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, BorshSerialize, BorshDeserialize,
+)]
 pub enum Runner {
     /// rustc and libtest.
     #[default]

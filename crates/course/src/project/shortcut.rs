@@ -1,11 +1,12 @@
 //! A stage's optional patch, which does routine work on the starting code for the learner.
 
+use borsh::{BorshDeserialize, BorshSerialize};
 use serde::Deserialize;
 
 use crate::{Exercise, Language};
 
 /// The `patch` table in a stage's `exercise.toml`.
-#[derive(Clone, Debug, PartialEq, Eq, Deserialize)]
+#[derive(Clone, Debug, PartialEq, Eq, Deserialize, BorshSerialize, BorshDeserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Shortcut {
     /// The diffs are the provided files `NAME_LANGUAGE.diff`.

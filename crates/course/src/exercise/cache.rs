@@ -1,21 +1,19 @@
 //! Keeps the embedded course's exercises in a file, so that a command doesn't have to parse and validate
 //! more than a thousand `exercise.toml` files again.
 //!
-//! Only the executable that wrote the file uses it, so the format needs no version.
+//! Only the executable that wrote the file uses it, so the format needs no version. It is Borsh,
+//! because these types' serde implementations describe `exercise.toml`.
 
-mod encoding;
-mod fields;
-
-use std::io::{self, Write};
+use std::io::{self, Read, Write};
 use std::path::Path;
 use std::{env, fs};
 
 use backlings_base::fs_util;
 use backlings_base::logging::LogError;
+use borsh::{BorshDeserialize, BorshSerialize};
 use tempfile::NamedTempFile;
 
-use crate::{Bundle, Exercise};
-use encoding::Encoding;
+use crate::{Bundle, Exercise, Language};
 
 const FILE: &str = "exercises.bin";
 
@@ -47,21 +45,23 @@ impl<'a> ExerciseCache<'a> {
     pub(crate) fn read(&self) -> Option<Vec<Exercise>> {
         let bytes = fs::read(self.dir.join(FILE)).ok()?;
         let (stored_checksum, mut contents) = bytes.split_first_chunk()?;
-        if *stored_checksum != checksum(contents) || String::decode(&mut contents)? != self.key {
+        if *stored_checksum != checksum(contents) {
             return None;
         }
-        Vec::decode(&mut contents)
+
+        let key = String::deserialize(&mut contents).ok()?;
+        if key != self.key {
+            return None;
+        }
+        borsh::from_slice(contents).ok()
     }
 
     /// Replaces the file atomically.
-    pub(crate) fn write(&self, exercises: &Vec<Exercise>) -> io::Result<()> {
+    pub(crate) fn write(&self, exercises: &[Exercise]) -> io::Result<()> {
         fs_util::create_dir_all(self.dir)?;
         let mut file = NamedTempFile::new_in(self.dir)?;
 
-        let mut contents = Vec::new();
-        self.key.encode(&mut contents);
-        exercises.encode(&mut contents);
-
+        let contents = borsh::to_vec(&(&self.key, exercises))?;
         file.write_all(&checksum(&contents))?;
         file.write_all(&contents)?;
         file.persist(self.dir.join(FILE))?;
@@ -69,15 +69,21 @@ impl<'a> ExerciseCache<'a> {
     }
 }
 
-/// Adds up the bytes, 16 at a time. An unoptimized hash function would take longer than decoding them.
-fn checksum(bytes: &[u8]) -> [u8; 16] {
-    let (words, rest) = bytes.as_chunks();
+fn checksum(bytes: &[u8]) -> [u8; 4] {
+    crc32fast::hash(bytes).to_le_bytes()
+}
 
-    let mut sum: u128 = rest.iter().copied().map(u128::from).sum();
-    for word in words {
-        sum = sum.wrapping_add(u128::from_le_bytes(*word));
+impl BorshSerialize for Language {
+    fn serialize<W: Write>(&self, writer: &mut W) -> io::Result<()> {
+        self.name().serialize(writer)
     }
-    sum.to_le_bytes()
+}
+
+impl BorshDeserialize for Language {
+    fn deserialize_reader<R: Read>(reader: &mut R) -> io::Result<Self> {
+        let name = String::deserialize_reader(reader)?;
+        Ok(Self::from_name(&name))
+    }
 }
 
 #[cfg(test)]
@@ -109,8 +115,7 @@ mod tests {
     fn a_file_that_is_damaged_or_has_another_key_is_ignored() {
         let dir = tempfile::tempdir().unwrap();
         let own = cache(dir.path(), "this build");
-        own.write(&Course::in_repository().exercises[..1].to_vec())
-            .unwrap();
+        own.write(&Course::in_repository().exercises[..1]).unwrap();
         assert!(cache(dir.path(), "another build").read().is_none());
 
         let path = dir.path().join(FILE);
