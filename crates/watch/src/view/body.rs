@@ -115,10 +115,13 @@ fn bottom(session: &Session, rows: usize) -> Vec<String> {
     notice_lines.extend(stage_check::line(session));
 
     // The hint gets at most half of the rows, and yields to the notice, because it can be read in
-    // full elsewhere.
-    let hint_rows = rows
-        .div_ceil(2)
-        .min(rows.saturating_sub(notice_lines.len()));
+    // full elsewhere. After a part's pass, there is no failure to leave room for.
+    let hint_share = if session.is_part_pass_shown() {
+        rows
+    } else {
+        rows.div_ceil(2)
+    };
+    let hint_rows = hint_share.min(rows.saturating_sub(notice_lines.len()));
     let mut lines = Vec::new();
     if hint_rows > 0
         && session.is_hint_shown()

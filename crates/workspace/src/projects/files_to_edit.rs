@@ -84,15 +84,14 @@ fn files_by_part(copy: WorkingCopy<'_>) -> Option<Vec<Vec<PartFile>>> {
     Some(files.map(|files| in_project(files, exists)).collect())
 }
 
-/// Adapts the reference's files to the project. If the project lacks the one that changes the most, the
+/// Adapts the reference's files to the project. If the project lacks one that the part changes, the
 /// learner keeps that code elsewhere, and the rest would mislead them.
 fn in_project(mut files: Vec<PartFile>, exists: impl Fn(&str) -> bool) -> Vec<PartFile> {
     let applies = |file: &PartFile| file.is_new || exists(&file.name);
-    if !files.first().is_some_and(applies) {
+    if !files.iter().all(applies) {
         return Vec::new();
     }
 
-    files.retain(applies);
     for file in &mut files {
         file.is_new = !exists(&file.name);
     }
@@ -123,9 +122,10 @@ mod tests {
             "Edit `a.go`, `b.go` (new) and `c.go` in `shop`."
         );
         assert_eq!(
-            describe(&["a.go", "b.go"]).unwrap(),
-            "Edit `a.go` and `b.go` in `shop`."
+            describe(&["a.go", "b.go", "c.go"]).unwrap(),
+            "Edit `a.go`, `b.go` and `c.go` in `shop`."
         );
+        assert_eq!(describe(&["a.go"]), None);
         assert_eq!(describe(&["c.go"]), None);
     }
 }

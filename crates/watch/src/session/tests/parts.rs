@@ -160,3 +160,18 @@ fn hints_and_the_solution_follow_the_open_part() {
     assert_eq!(play.keys("nh"), ["ShowHint(0, 1)"]);
     assert!(!play.screen().contains("Use a map."));
 }
+
+#[test]
+fn after_a_parts_pass_a_hint_may_fill_a_small_screen() {
+    let (mut play, verdict) = halfway();
+    play.session.size.height = 14;
+    let hint = "Call these:\n\n```\nopen()\nread()\nwrite()\nclose()\n```";
+    play.session.items[0].hints = vec![hint.into()];
+
+    play.event(Event::Saved);
+    play.judgement(Some(verdict), None);
+    play.keys("h");
+
+    assert!(play.session.is_part_pass_shown());
+    assert!(play.screen().contains("close()"), "{}", play.screen());
+}
