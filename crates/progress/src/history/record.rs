@@ -32,6 +32,8 @@ pub(crate) struct Record {
 pub(crate) struct Details {
     /// The ID of the record that this one builds on, which is empty for the first. It is `None` in a
     /// line of an earlier release, which builds on the line before it.
+    ///
+    /// It must stay the first field, because a line that ends with it is taken to have no others.
     pub(crate) after: Option<String>,
     /// The hash of the previous line, if that has no ID and the clock has been set back since.
     #[serde(skip_serializing_if = "String::is_empty")]

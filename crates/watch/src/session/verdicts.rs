@@ -273,9 +273,11 @@ impl Session {
         let warnings = std::mem::take(&mut verdict.diagnostics);
 
         let last_part = self.current.details.parts.len();
-        let how_to_try = self
-            .how_to_try(last_part)
-            .filter(|_| item == self.current.item);
+        let how_to_try = if item == self.current.item {
+            self.how_to_try(last_part)
+        } else {
+            None
+        };
 
         Pass {
             item,

@@ -153,7 +153,7 @@ fn hints_and_the_solution_follow_the_open_part() {
     assert_eq!(play.keys("h"), ["ShowHint(0, 2)"]);
     assert!(play.screen().contains("Hint 1 of 1 for part 1"));
     assert!(play.keys("h").is_empty());
-    assert!(play.screen().contains("Show the solution"));
+    assert!(play.screen().contains("Part 1 has no solution of its own"));
     play.keys("n");
 
     play.judgement(Some(verdict), None);
