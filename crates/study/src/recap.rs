@@ -179,7 +179,8 @@ fn built(entries: &[&Entry<'_>], mut exercises: Vec<&Exercise>) -> Vec<String> {
     names
 }
 
-#[cfg(all(test, unix))]
+#[cfg(test)]
+#[cfg(unix)]
 mod tests {
     use backlings_course::Language::Rust;
     use jiff::Timestamp;
