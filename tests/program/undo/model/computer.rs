@@ -424,8 +424,23 @@ impl Computer {
         );
         let index = fs::read_to_string(workspace.root().join("ROADMAP.md")).unwrap();
         let steps_done = Sequence::of(course, progress).completion().done;
-        assert_eq!(index.matches("- [x]").count(), steps_done, "{index}");
+        assert_eq!(checked_steps(&index), steps_done, "{index}");
     }
+}
+
+/// Counts the steps that `ROADMAP.md` checks off. A stage's item stands for all of its parts, unless
+/// they are listed below it.
+fn checked_steps(index: &str) -> usize {
+    let mut steps = 0;
+    for item in index.split("\n- ") {
+        if item.contains("\n  - ") {
+            steps += item.matches("\n  - [x]").count();
+        } else if item.starts_with("[x]") {
+            let parts = item.split(", ").find_map(|it| it.strip_suffix(" parts"));
+            steps += parts.map_or(1, |count| count.parse().unwrap());
+        }
+    }
+    steps
 }
 
 fn open_store(workspace: &Workspace) -> Store {
