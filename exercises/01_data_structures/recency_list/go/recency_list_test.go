@@ -11,50 +11,6 @@ import (
 	"kit/check"
 )
 
-// play compares a list with a model. In a script, "+a" pushes "a", "^0" touches the first node that was
-// pushed, "-0" removes it, and "pop" pops.
-func play(t *testing.T, script string) {
-	var history check.History
-	defer history.ReportPanic(t)
-	list := New[string]()
-	var nodes []*Node[string]
-	var pushed []string
-	var order []int // From oldest to newest.
-	for word := range strings.FieldsSeq(script) {
-		var what string
-		n, _ := strconv.Atoi(word[1:])
-		at := slices.Index(order, n)
-		switch word[0] {
-		case '+':
-			what = history.Add("n%d = Push(%q)", len(nodes), word[1:])
-			order = append(order, len(nodes))
-			nodes, pushed = append(nodes, list.Push(word[1:])), append(pushed, word[1:])
-		case '^':
-			if what = history.Add("Touch(n%d)", n); at >= 0 {
-				order = append(slices.Delete(order, at, at+1), n)
-			}
-			check.Equal(t, what, list.Touch(nodes[n]), at >= 0)
-		case '-':
-			if what = history.Add("Remove(n%d)", n); at >= 0 {
-				order = slices.Delete(order, at, at+1)
-			}
-			check.Equal(t, what, list.Remove(nodes[n]), at >= 0)
-		default:
-			expected := []any{"", false}
-			if what = history.Add("PopOldest()"); len(order) > 0 {
-				expected, order = []any{pushed[order[0]], true}, order[1:]
-			}
-			value, ok := list.PopOldest()
-			check.Equal(t, what, []any{value, ok}, expected)
-		}
-		var expected []string
-		for _, n := range slices.Backward(order) {
-			expected = append(expected, pushed[n])
-		}
-		check.Equal(t, "Values() after "+what, list.Values(), expected)
-	}
-}
-
 func TestValuesGoFromNewestToOldest(t *testing.T) { play(t, "+a +b + +a") }
 
 func TestRemoveWorksAtEveryPosition(t *testing.T) { play(t, "+a +b +c +d -1 -0 -3 -2 +e") }
@@ -135,4 +91,48 @@ func TestALargeListTakesConstantTime(t *testing.T) {
 		list.PopOldest()
 	}
 	check.Equal(t, "the number of values after removing all but one of 200,000", len(list.Values()), 1)
+}
+
+// play compares a list with a model. In a script, "+a" pushes "a", "^0" touches the first node that was
+// pushed, "-0" removes it, and "pop" pops.
+func play(t *testing.T, script string) {
+	var history check.History
+	defer history.ReportPanic(t)
+	list := New[string]()
+	var nodes []*Node[string]
+	var pushed []string
+	var order []int // From oldest to newest.
+	for word := range strings.FieldsSeq(script) {
+		var what string
+		n, _ := strconv.Atoi(word[1:])
+		at := slices.Index(order, n)
+		switch word[0] {
+		case '+':
+			what = history.Add("n%d = Push(%q)", len(nodes), word[1:])
+			order = append(order, len(nodes))
+			nodes, pushed = append(nodes, list.Push(word[1:])), append(pushed, word[1:])
+		case '^':
+			if what = history.Add("Touch(n%d)", n); at >= 0 {
+				order = append(slices.Delete(order, at, at+1), n)
+			}
+			check.Equal(t, what, list.Touch(nodes[n]), at >= 0)
+		case '-':
+			if what = history.Add("Remove(n%d)", n); at >= 0 {
+				order = slices.Delete(order, at, at+1)
+			}
+			check.Equal(t, what, list.Remove(nodes[n]), at >= 0)
+		default:
+			expected := []any{"", false}
+			if what = history.Add("PopOldest()"); len(order) > 0 {
+				expected, order = []any{pushed[order[0]], true}, order[1:]
+			}
+			value, ok := list.PopOldest()
+			check.Equal(t, what, []any{value, ok}, expected)
+		}
+		var expected []string
+		for _, n := range slices.Backward(order) {
+			expected = append(expected, pushed[n])
+		}
+		check.Equal(t, "Values() after "+what, list.Values(), expected)
+	}
 }

@@ -12,6 +12,64 @@ import (
 	"kit/check"
 )
 
+func TestMallocRoundsUpAndSplitsTheBlock(t *testing.T) {
+	for size := 1; size <= 56; size++ {
+		newProgram(t, 64, size)
+	}
+	newProgram(t, 200_000, 70_001, 1)
+}
+
+func TestMallocFailsIfNoBlockIsLargeEnough(t *testing.T) {
+	newProgram(t, 64, 57, 1<<32+8, math.MaxInt, math.MaxInt-7, 56, 1)
+	newProgram(t, 16, 9, 8, 1)
+}
+
+func TestMallocTakesTheFirstBlockThatFits(t *testing.T) {
+	newProgram(t, 64, 5, 16).free(8).malloc(24).malloc(16).malloc(8)
+	newProgram(t, 160, 32, 8, 8, 8).free(8).free(64).malloc(8)
+}
+
+func TestFreeCoalescesWithBothNeighbors(t *testing.T) {
+	newProgram(t, 48, 8, 8, 8).free(40).free(24).free(8)
+	newProgram(t, 48, 8, 8, 8).free(8).free(24).free(40)
+	newProgram(t, 48, 8, 8, 8).free(8).free(40).free(24).malloc(40)
+}
+
+func TestReallocMovesOnlyAPayloadThatIsTooSmall(t *testing.T) {
+	newProgram(t, 128, 27).realloc(8, 32).realloc(8, 1).realloc(8, 33)
+	newProgram(t, 96, 40, 8, 8).free(8).realloc(56, 16)
+}
+
+func TestAFailedReallocKeepsThePayload(t *testing.T) {
+	newProgram(t, 64, 24).realloc(8, 32).realloc(8, math.MaxInt).free(8)
+}
+
+func TestInvalidPointersAreRejected(t *testing.T) {
+	p := newProgram(t, 128, 32, 8, 8, 8).free(48).free(64)
+	// The first payload holds a convincing header for the pointer 24.
+	p.heap.SetHeader(24, 16, true)
+	copy(p.payloads[8], p.heap[8:])
+	for _, pointer := range []int{48, 64, 24, 9, 0, -8, 128, 136, 1<<32 + 8, math.MaxInt, math.MinInt} {
+		p.free(pointer).realloc(pointer, 1).realloc(pointer, 24)
+	}
+}
+
+func TestMatchesTheModelOnRandomCalls(t *testing.T) {
+	for rng, size := range check.Cases(200, 50) {
+		p := newProgram(t, 64+8*rng.IntN(size))
+		for range size {
+			switch pointer := check.Pick(rng, p.blocks()...).pointer; rng.IntN(5) {
+			case 0, 1:
+				p.malloc(1 + rng.IntN(40))
+			case 2, 3:
+				p.free(pointer)
+			case 4:
+				p.realloc(pointer, 1+rng.IntN(64))
+			}
+		}
+	}
+}
+
 type block struct {
 	pointer, size int
 	used          bool
@@ -141,62 +199,4 @@ func (p *program) realloc(pointer, size int) *program {
 		}
 		return moved, err
 	}, func() (int, error) { return p.heap.Realloc(pointer, size) })
-}
-
-func TestMallocRoundsUpAndSplitsTheBlock(t *testing.T) {
-	for size := 1; size <= 56; size++ {
-		newProgram(t, 64, size)
-	}
-	newProgram(t, 200_000, 70_001, 1)
-}
-
-func TestMallocFailsIfNoBlockIsLargeEnough(t *testing.T) {
-	newProgram(t, 64, 57, 1<<32+8, math.MaxInt, math.MaxInt-7, 56, 1)
-	newProgram(t, 16, 9, 8, 1)
-}
-
-func TestMallocTakesTheFirstBlockThatFits(t *testing.T) {
-	newProgram(t, 64, 5, 16).free(8).malloc(24).malloc(16).malloc(8)
-	newProgram(t, 160, 32, 8, 8, 8).free(8).free(64).malloc(8)
-}
-
-func TestFreeCoalescesWithBothNeighbors(t *testing.T) {
-	newProgram(t, 48, 8, 8, 8).free(40).free(24).free(8)
-	newProgram(t, 48, 8, 8, 8).free(8).free(24).free(40)
-	newProgram(t, 48, 8, 8, 8).free(8).free(40).free(24).malloc(40)
-}
-
-func TestReallocMovesOnlyAPayloadThatIsTooSmall(t *testing.T) {
-	newProgram(t, 128, 27).realloc(8, 32).realloc(8, 1).realloc(8, 33)
-	newProgram(t, 96, 40, 8, 8).free(8).realloc(56, 16)
-}
-
-func TestAFailedReallocKeepsThePayload(t *testing.T) {
-	newProgram(t, 64, 24).realloc(8, 32).realloc(8, math.MaxInt).free(8)
-}
-
-func TestInvalidPointersAreRejected(t *testing.T) {
-	p := newProgram(t, 128, 32, 8, 8, 8).free(48).free(64)
-	// The first payload holds a convincing header for the pointer 24.
-	p.heap.SetHeader(24, 16, true)
-	copy(p.payloads[8], p.heap[8:])
-	for _, pointer := range []int{48, 64, 24, 9, 0, -8, 128, 136, 1<<32 + 8, math.MaxInt, math.MinInt} {
-		p.free(pointer).realloc(pointer, 1).realloc(pointer, 24)
-	}
-}
-
-func TestMatchesTheModelOnRandomCalls(t *testing.T) {
-	for rng, size := range check.Cases(200, 50) {
-		p := newProgram(t, 64+8*rng.IntN(size))
-		for range size {
-			switch pointer := check.Pick(rng, p.blocks()...).pointer; rng.IntN(5) {
-			case 0, 1:
-				p.malloc(1 + rng.IntN(40))
-			case 2, 3:
-				p.free(pointer)
-			case 4:
-				p.realloc(pointer, 1+rng.IntN(64))
-			}
-		}
-	}
 }

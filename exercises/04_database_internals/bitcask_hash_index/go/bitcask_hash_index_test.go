@@ -17,128 +17,6 @@ import (
 
 var errDisk = errors.New("input/output error")
 
-// A fakeFile can fail and lose power.
-type fakeFile struct {
-	contents      []byte
-	durable       []byte // The contents at the last Sync.
-	calls         []string
-	bytesRead     int
-	failing       string // The method that fails.
-	readableBytes int64  // If ReadAt is failing, it can still read this many bytes from the start.
-}
-
-func fileWith(contents []byte) *fakeFile {
-	return &fakeFile{contents: slices.Clone(contents), durable: slices.Clone(contents)}
-}
-
-func (f *fakeFile) fails(method string) bool {
-	f.calls = append(f.calls, method)
-	return f.failing == method
-}
-
-func (f *fakeFile) ReadAt(p []byte, offset int64) (int, error) {
-	f.bytesRead += len(p)
-	if f.fails("ReadAt") && offset+int64(len(p)) > f.readableBytes {
-		n, _ := bytes.NewReader(f.contents[:f.readableBytes]).ReadAt(p, offset)
-		return n, errDisk
-	}
-	if len(p) == 0 {
-		return 0, nil
-	}
-	return bytes.NewReader(f.contents).ReadAt(p, offset)
-}
-
-func (f *fakeFile) WriteAt(p []byte, offset int64) (int, error) {
-	var err error
-	if f.fails("WriteAt") {
-		p = p[:len(p)/2]
-		err = errDisk
-	}
-	f.resize(max(len(f.contents), int(offset)+len(p)))
-	return copy(f.contents[offset:], p), err
-}
-
-func (f *fakeFile) Sync() error {
-	if f.fails("Sync") {
-		return errDisk
-	}
-	f.durable = slices.Clone(f.contents)
-	return nil
-}
-
-func (f *fakeFile) Truncate(size int64) error {
-	if f.fails("Truncate") {
-		return errDisk
-	}
-	f.resize(int(size))
-	return nil
-}
-
-func (f *fakeFile) resize(size int) {
-	padding := make([]byte, max(0, size-len(f.contents)))
-	f.contents = append(f.contents, padding...)[:size]
-}
-
-func (f *fakeFile) count(method string) int {
-	return strings.Count(strings.Join(f.calls, " "), method)
-}
-
-func set(key, value string) Record { return Record{Key: key, Value: []byte(value)} }
-
-func tombstone(key string) Record { return Record{Key: key, Tombstone: true} }
-
-func logOf(records ...Record) []byte {
-	var log []byte
-	for _, record := range records {
-		log = append(log, record.Encode()...)
-	}
-	return log
-}
-
-// showLog lists the records in a log.
-func showLog(log []byte) string {
-	var records []string
-	for len(log) > 0 {
-		record, err := ReadRecord(bytes.NewReader(log))
-		if err != nil {
-			records = append(records, fmt.Sprintf("%d bytes that aren't a record", len(log)))
-			break
-		}
-		if record.Tombstone {
-			records = append(records, "tombstone for "+record.Key)
-		} else {
-			records = append(records, record.Key+"="+string(record.Value))
-		}
-		log = log[record.Size():]
-	}
-	return "[" + strings.Join(records, ", ") + "]"
-}
-
-func open(t *testing.T, file File) *Store {
-	t.Helper()
-	store, err := Open(file)
-	check.NoError(t, "Open", err)
-	return store
-}
-
-func expectValue(t *testing.T, when string, store *Store, key, expected string) {
-	t.Helper()
-	what := fmt.Sprintf("Get(%q) %s", key, when)
-	defer check.ReportPanic(t, what)
-	value, err := store.Get(key)
-	check.NoError(t, what, err)
-	check.Equal(t, what, string(value), expected)
-}
-
-func expectMissing(t *testing.T, when string, store *Store, key string) {
-	t.Helper()
-	value, err := store.Get(key)
-	if !errors.Is(err, ErrNotFound) {
-		check.Fail(t, fmt.Sprintf("Get(%q) %s", key, when), "ErrNotFound",
-			fmt.Sprintf("(%q, %v)", value, err))
-	}
-}
-
 func TestOpenReplaysTheLog(t *testing.T) {
 	log := logOf(set("a", "1"), set("b", "2"), set("a", "33"), tombstone("b"), set("c", ""))
 	file := fileWith(log)
@@ -339,4 +217,126 @@ func TestTheStoreWorksOnARealFile(t *testing.T) {
 	store = open(t, file)
 	expectValue(t, "after a restart", store, "large", large)
 	expectValue(t, "after a restart", store, "empty", "")
+}
+
+// A fakeFile can fail and lose power.
+type fakeFile struct {
+	contents      []byte
+	durable       []byte // The contents at the last Sync.
+	calls         []string
+	bytesRead     int
+	failing       string // The method that fails.
+	readableBytes int64  // If ReadAt is failing, it can still read this many bytes from the start.
+}
+
+func fileWith(contents []byte) *fakeFile {
+	return &fakeFile{contents: slices.Clone(contents), durable: slices.Clone(contents)}
+}
+
+func (f *fakeFile) fails(method string) bool {
+	f.calls = append(f.calls, method)
+	return f.failing == method
+}
+
+func (f *fakeFile) ReadAt(p []byte, offset int64) (int, error) {
+	f.bytesRead += len(p)
+	if f.fails("ReadAt") && offset+int64(len(p)) > f.readableBytes {
+		n, _ := bytes.NewReader(f.contents[:f.readableBytes]).ReadAt(p, offset)
+		return n, errDisk
+	}
+	if len(p) == 0 {
+		return 0, nil
+	}
+	return bytes.NewReader(f.contents).ReadAt(p, offset)
+}
+
+func (f *fakeFile) WriteAt(p []byte, offset int64) (int, error) {
+	var err error
+	if f.fails("WriteAt") {
+		p = p[:len(p)/2]
+		err = errDisk
+	}
+	f.resize(max(len(f.contents), int(offset)+len(p)))
+	return copy(f.contents[offset:], p), err
+}
+
+func (f *fakeFile) Sync() error {
+	if f.fails("Sync") {
+		return errDisk
+	}
+	f.durable = slices.Clone(f.contents)
+	return nil
+}
+
+func (f *fakeFile) Truncate(size int64) error {
+	if f.fails("Truncate") {
+		return errDisk
+	}
+	f.resize(int(size))
+	return nil
+}
+
+func (f *fakeFile) resize(size int) {
+	padding := make([]byte, max(0, size-len(f.contents)))
+	f.contents = append(f.contents, padding...)[:size]
+}
+
+func (f *fakeFile) count(method string) int {
+	return strings.Count(strings.Join(f.calls, " "), method)
+}
+
+func set(key, value string) Record { return Record{Key: key, Value: []byte(value)} }
+
+func tombstone(key string) Record { return Record{Key: key, Tombstone: true} }
+
+func logOf(records ...Record) []byte {
+	var log []byte
+	for _, record := range records {
+		log = append(log, record.Encode()...)
+	}
+	return log
+}
+
+// showLog lists the records in a log.
+func showLog(log []byte) string {
+	var records []string
+	for len(log) > 0 {
+		record, err := ReadRecord(bytes.NewReader(log))
+		if err != nil {
+			records = append(records, fmt.Sprintf("%d bytes that aren't a record", len(log)))
+			break
+		}
+		if record.Tombstone {
+			records = append(records, "tombstone for "+record.Key)
+		} else {
+			records = append(records, record.Key+"="+string(record.Value))
+		}
+		log = log[record.Size():]
+	}
+	return "[" + strings.Join(records, ", ") + "]"
+}
+
+func open(t *testing.T, file File) *Store {
+	t.Helper()
+	store, err := Open(file)
+	check.NoError(t, "Open", err)
+	return store
+}
+
+func expectValue(t *testing.T, when string, store *Store, key, expected string) {
+	t.Helper()
+	what := fmt.Sprintf("Get(%q) %s", key, when)
+	defer check.ReportPanic(t, what)
+	value, err := store.Get(key)
+	check.NoError(t, what, err)
+	check.Equal(t, what, string(value), expected)
+}
+
+func expectMissing(t *testing.T, when string, store *Store, key string) {
+	t.Helper()
+	value, err := store.Get(key)
+	if !errors.Is(err, ErrNotFound) {
+		check.Fail(t, fmt.Sprintf("Get(%q) %s", key, when), "ErrNotFound",
+			fmt.Sprintf("(%q, %v)", value, err))
+	}
 }

@@ -21,6 +21,97 @@ const (
 	noCache = "the whole cache ring"
 )
 
+func TestEncodeWritesBase62(t *testing.T) {
+	codes := map[uint64]string{0: "0", 10: "A", 61: "z", 62: "10", 3844: "100", 100_000: "Q0u",
+		math.MaxUint64: "LygHa16AHYF"}
+	for _, id := range slices.Sorted(maps.Keys(codes)) {
+		what := fmt.Sprintf("Encode(%d)", id)
+		defer check.ReportPanic(t, what)
+		check.Equal(t, what, Encode(id), codes[id])
+	}
+}
+
+func TestResolveCachesLinksAndMissingLinks(t *testing.T) {
+	c := withLink(t).replicate()
+	for _, code := range []string{"abc", "abc", "ABC", "ABC"} {
+		c.resolve(code)
+	}
+}
+
+func TestResolveFallsBackToTheLeader(t *testing.T) {
+	withLink(t).resolve("abc")
+	withLink(t).replicate().resolve("abc", "ReadFollower")
+	withLink(t).resolve("abc", "ReadLeader")
+}
+
+func TestResolveSurvivesCacheFailures(t *testing.T) {
+	for _, failure := range []string{"Get", "Set", noCache} {
+		withLink(t).replicate().resolve("abc", failure)
+		withLink(t).resolve("xyz", failure)
+	}
+}
+
+func TestCreateReplacesACachedMiss(t *testing.T) {
+	c := newCluster(t)
+	c.resolve("Q0u")
+	c.create("ann", "k1", page)
+	c.resolve("Q0u")
+}
+
+func TestOnlyANewKeyTakesAToken(t *testing.T) {
+	c := newCluster(t)
+	for _, key := range []string{"k1", "k1", "k2", "k3", "k4", "k1"} {
+		c.create("ann", key, page)
+	}
+	c.create("ann", "k1", page+"other")
+	c.create("bob", "k1", page)
+}
+
+var createFailures = []string{"InsertLink", "InsertLink's response", "FindRecord", "InsertRecord",
+	"InsertRecord's response", "Delete", noCache}
+
+func TestARetryFinishesTheSameLink(t *testing.T) {
+	for _, failure := range createFailures {
+		c := newCluster(t)
+		c.create("ann", "k1", page, failure)
+		c.create("ann", "k1", page)
+	}
+}
+
+func TestTheFirstRecordWinsARace(t *testing.T) {
+	for _, url := range []string{page, page + "other"} {
+		c := newCluster(t)
+		c.rival = &Link{Code: "zz", URL: url}
+		c.history.Add("another server is about to insert the record %s", check.Show(c.rival))
+		c.cache["zz"] = Entry{Missing: true}
+		c.create("ann", "k1", page)
+	}
+}
+
+func TestRandomRequestsAndFailures(t *testing.T) {
+	for rng, size := range check.Cases(300, 30) {
+		c := newCluster(t)
+		some := func(names ...string) []string {
+			return slices.DeleteFunc(slices.Clone(names), func(string) bool { return rng.IntN(6) > 0 })
+		}
+		for range size {
+			switch rng.IntN(8) {
+			case 0:
+				c.replicate()
+			case 1:
+				c.history.Add("the cache entries expire")
+				clear(c.cache)
+			case 2, 3, 4:
+				c.resolve(check.Pick(rng, "Q0u", "Q0v"), some("Get", "Set", "ReadFollower", "ReadLeader", noCache)...)
+			default:
+				url := page + check.Pick(rng, "a", "a", "a", "A", "a/", "a ")
+				key := check.Pick(rng, "k", "K", "k ", "")
+				c.create(check.Pick(rng, "ann", "bob"), key, url, some(createFailures...)...)
+			}
+		}
+	}
+}
+
 // A cluster is the state of all the machines.
 type cluster struct {
 	t                *testing.T
@@ -226,95 +317,4 @@ func withLink(t *testing.T) *cluster {
 	c.history.Add(`the leader stores "abc"`)
 	c.leader["abc"] = page
 	return c
-}
-
-func TestEncodeWritesBase62(t *testing.T) {
-	codes := map[uint64]string{0: "0", 10: "A", 61: "z", 62: "10", 3844: "100", 100_000: "Q0u",
-		math.MaxUint64: "LygHa16AHYF"}
-	for _, id := range slices.Sorted(maps.Keys(codes)) {
-		what := fmt.Sprintf("Encode(%d)", id)
-		defer check.ReportPanic(t, what)
-		check.Equal(t, what, Encode(id), codes[id])
-	}
-}
-
-func TestResolveCachesLinksAndMissingLinks(t *testing.T) {
-	c := withLink(t).replicate()
-	for _, code := range []string{"abc", "abc", "ABC", "ABC"} {
-		c.resolve(code)
-	}
-}
-
-func TestResolveFallsBackToTheLeader(t *testing.T) {
-	withLink(t).resolve("abc")
-	withLink(t).replicate().resolve("abc", "ReadFollower")
-	withLink(t).resolve("abc", "ReadLeader")
-}
-
-func TestResolveSurvivesCacheFailures(t *testing.T) {
-	for _, failure := range []string{"Get", "Set", noCache} {
-		withLink(t).replicate().resolve("abc", failure)
-		withLink(t).resolve("xyz", failure)
-	}
-}
-
-func TestCreateReplacesACachedMiss(t *testing.T) {
-	c := newCluster(t)
-	c.resolve("Q0u")
-	c.create("ann", "k1", page)
-	c.resolve("Q0u")
-}
-
-func TestOnlyANewKeyTakesAToken(t *testing.T) {
-	c := newCluster(t)
-	for _, key := range []string{"k1", "k1", "k2", "k3", "k4", "k1"} {
-		c.create("ann", key, page)
-	}
-	c.create("ann", "k1", page+"other")
-	c.create("bob", "k1", page)
-}
-
-var createFailures = []string{"InsertLink", "InsertLink's response", "FindRecord", "InsertRecord",
-	"InsertRecord's response", "Delete", noCache}
-
-func TestARetryFinishesTheSameLink(t *testing.T) {
-	for _, failure := range createFailures {
-		c := newCluster(t)
-		c.create("ann", "k1", page, failure)
-		c.create("ann", "k1", page)
-	}
-}
-
-func TestTheFirstRecordWinsARace(t *testing.T) {
-	for _, url := range []string{page, page + "other"} {
-		c := newCluster(t)
-		c.rival = &Link{Code: "zz", URL: url}
-		c.history.Add("another server is about to insert the record %s", check.Show(c.rival))
-		c.cache["zz"] = Entry{Missing: true}
-		c.create("ann", "k1", page)
-	}
-}
-
-func TestRandomRequestsAndFailures(t *testing.T) {
-	for rng, size := range check.Cases(300, 30) {
-		c := newCluster(t)
-		some := func(names ...string) []string {
-			return slices.DeleteFunc(slices.Clone(names), func(string) bool { return rng.IntN(6) > 0 })
-		}
-		for range size {
-			switch rng.IntN(8) {
-			case 0:
-				c.replicate()
-			case 1:
-				c.history.Add("the cache entries expire")
-				clear(c.cache)
-			case 2, 3, 4:
-				c.resolve(check.Pick(rng, "Q0u", "Q0v"), some("Get", "Set", "ReadFollower", "ReadLeader", noCache)...)
-			default:
-				url := page + check.Pick(rng, "a", "a", "a", "A", "a/", "a ")
-				key := check.Pick(rng, "k", "K", "k ", "")
-				c.create(check.Pick(rng, "ann", "bob"), key, url, some(createFailures...)...)
-			}
-		}
-	}
 }

@@ -18,146 +18,6 @@ import (
 
 var errDown = errors.New("connection reset")
 
-type file struct{ etag, content string }
-
-// A world is a fake origin, with the edge server in front of it.
-type world struct {
-	t         *testing.T
-	edge      *Edge
-	chunkSize int
-	capacity  int
-	history   check.History
-	cached    []string // The model's chunks, least recently used first.
-	sizes     map[string]int
-
-	// before runs at the start of each call, which is "Head /a" or a fetch such as "/a 4-7".
-	before  func(ctx context.Context, call string) error
-	fetches turns.Log[string]
-	heads   atomic.Int64
-	a       atomic.Value // The current version of /a.
-}
-
-func newWorld(t *testing.T, chunkSize, capacity int) *world {
-	w := &world{t: t, chunkSize: chunkSize, capacity: capacity, sizes: map[string]int{}}
-	w.a.Store(file{"v1", "ABCDEFGHIJ"})
-	w.before = func(context.Context, string) error { return nil }
-	w.history.Add("New(chunkSize %d, capacity %d) where /a has 10 bytes, /b has 8 and /c has 1",
-		chunkSize, capacity)
-	w.edge = New(w, chunkSize, capacity)
-	return w
-}
-
-func (w *world) file(path string) file {
-	switch path {
-	case "/b":
-		return file{"v1", "klé\x00\xffqr"}
-	case "/c":
-		return file{"v1", "z"}
-	}
-	return w.a.Load().(file)
-}
-
-func (w *world) Head(ctx context.Context, path string) (string, int, error) {
-	if w.heads.Add(1) > 1000 {
-		panic("a request starts over again and again")
-	}
-	if err := cmp.Or(ctx.Err(), w.before(ctx, "Head "+path)); err != nil {
-		return "", 0, err
-	}
-	f := w.file(path)
-	return f.etag, len(f.content), nil
-}
-
-func (w *world) Fetch(ctx context.Context, path string, start, length int) (string, []byte, error) {
-	call := fmt.Sprintf("%s %d-%d", path, start, max(start, min(start+length, len(w.file(path).content))-1))
-	w.fetches.Add(call)
-	turns.Yield()
-	if err := cmp.Or(ctx.Err(), w.before(ctx, call)); err != nil {
-		return "", nil, fmt.Errorf("fetching %s: %w", call, err)
-	}
-	f := w.file(path)
-	return f.etag, []byte(f.content[min(start, len(f.content)):min(start+length, len(f.content))]), nil
-}
-
-// respond returns the right response, and the offset of its body in the file.
-func (f file) respond(request Request) (Response, int) {
-	first, last, status := ParseRange(request.Range, len(f.content))
-	if status == 200 || cmp.Or(request.IfRange, f.etag) != f.etag {
-		return Response{Status: 200, ETag: f.etag, Body: []byte(f.content)}, 0
-	}
-	if status == 416 {
-		return Response{Status: 416, ETag: f.etag, ContentRange: fmt.Sprint("bytes */", len(f.content))}, 0
-	}
-	part := fmt.Sprintf("bytes %d-%d/%d", first, last, len(f.content))
-	body := []byte(f.content[first : last+1])
-	return Response{Status: 206, ETag: f.etag, ContentRange: part, Body: body}, first
-}
-
-// parse reads a request in the form "PATH [RANGE [IF-RANGE]]".
-func parse(line string) Request {
-	fields := append(strings.Fields(line), "", "")
-	return Request{Path: fields[0], Range: fields[1], IfRange: fields[2]}
-}
-
-func describe(line string) string {
-	if r := parse(line); r.IfRange != "" {
-		line = fmt.Sprintf("%s %s, IfRange %s", r.Path, r.Range, r.IfRange)
-	}
-	return "Handle(" + line + ")"
-}
-
-func (w *world) checkResponse(what, line string, actual Response, err error) {
-	expected, _ := w.file(parse(line).Path).respond(parse(line))
-	check.NoError(w.t, what, err)
-	check.Equal(w.t, what, actual, expected)
-}
-
-// get checks only the response.
-func (w *world) get(line string) (response Response, what string) {
-	defer w.history.ReportPanic(w.t)
-	what = w.history.Add("%s", describe(line))
-	response, err := w.edge.Handle(context.Background(), parse(line))
-	w.checkResponse(what, line, response, err)
-	return response, what
-}
-
-// access updates the model's cache, and reports whether it had the chunk.
-func (w *world) access(chunk string, size int) (hit bool) {
-	hit, w.sizes[chunk] = slices.Contains(w.cached, chunk), size
-	w.cached = append(slices.DeleteFunc(w.cached, func(c string) bool { return c == chunk }), chunk)
-	total := 0
-	for i, c := range slices.Backward(w.cached) {
-		if total += w.sizes[c]; total > w.capacity {
-			w.cached = w.cached[i+1:]
-			break
-		}
-	}
-	return hit
-}
-
-// play also compares the fetches of each request with the model.
-func (w *world) play(lines ...string) {
-	for _, line := range lines {
-		request, before := parse(line), len(w.fetches.Events())
-		f := w.file(request.Path)
-		response, first := f.respond(request)
-		var expected []string
-		for start := first - first%w.chunkSize; start < first+len(response.Body); start += w.chunkSize {
-			end := min(start+w.chunkSize, len(f.content))
-			if chunk := fmt.Sprintf("%s %d-%d", request.Path, start, end-1); !w.access(chunk, end-start) {
-				expected = append(expected, chunk)
-			}
-		}
-		_, what := w.get(line)
-		check.Equal(w.t, "the bytes fetched by "+what, w.fetches.Events()[before:], expected)
-	}
-}
-
-// scenario runs f with chunks of 4 bytes.
-func scenario(t *testing.T, schedules, capacity int, f func(t *testing.T, w *world)) {
-	turns.Explore(t, schedules, func(t *testing.T) { f(t, newWorld(t, 4, capacity)) })
-}
-
 func TestRespondsWith200Or206Or416(t *testing.T) {
 	scenario(t, 1, 100, func(t *testing.T, w *world) {
 		for _, spec := range []string{"2-5", "0-0", "0-", "9-", "-3", "7-99", "10-", "-0", "5-2", "0-1,4-5"} {
@@ -459,4 +319,144 @@ func TestConcurrentViewersCauseOneFetchPerChunk(t *testing.T) {
 
 func TestConcurrentViewersCanEvictEachOthersChunks(t *testing.T) {
 	scenario(t, 60, 4, func(t *testing.T, w *world) { w.race("/a", "/a", "/b") })
+}
+
+type file struct{ etag, content string }
+
+// A world is a fake origin, with the edge server in front of it.
+type world struct {
+	t         *testing.T
+	edge      *Edge
+	chunkSize int
+	capacity  int
+	history   check.History
+	cached    []string // The model's chunks, least recently used first.
+	sizes     map[string]int
+
+	// before runs at the start of each call, which is "Head /a" or a fetch such as "/a 4-7".
+	before  func(ctx context.Context, call string) error
+	fetches turns.Log[string]
+	heads   atomic.Int64
+	a       atomic.Value // The current version of /a.
+}
+
+func newWorld(t *testing.T, chunkSize, capacity int) *world {
+	w := &world{t: t, chunkSize: chunkSize, capacity: capacity, sizes: map[string]int{}}
+	w.a.Store(file{"v1", "ABCDEFGHIJ"})
+	w.before = func(context.Context, string) error { return nil }
+	w.history.Add("New(chunkSize %d, capacity %d) where /a has 10 bytes, /b has 8 and /c has 1",
+		chunkSize, capacity)
+	w.edge = New(w, chunkSize, capacity)
+	return w
+}
+
+func (w *world) file(path string) file {
+	switch path {
+	case "/b":
+		return file{"v1", "klé\x00\xffqr"}
+	case "/c":
+		return file{"v1", "z"}
+	}
+	return w.a.Load().(file)
+}
+
+func (w *world) Head(ctx context.Context, path string) (string, int, error) {
+	if w.heads.Add(1) > 1000 {
+		panic("a request starts over again and again")
+	}
+	if err := cmp.Or(ctx.Err(), w.before(ctx, "Head "+path)); err != nil {
+		return "", 0, err
+	}
+	f := w.file(path)
+	return f.etag, len(f.content), nil
+}
+
+func (w *world) Fetch(ctx context.Context, path string, start, length int) (string, []byte, error) {
+	call := fmt.Sprintf("%s %d-%d", path, start, max(start, min(start+length, len(w.file(path).content))-1))
+	w.fetches.Add(call)
+	turns.Yield()
+	if err := cmp.Or(ctx.Err(), w.before(ctx, call)); err != nil {
+		return "", nil, fmt.Errorf("fetching %s: %w", call, err)
+	}
+	f := w.file(path)
+	return f.etag, []byte(f.content[min(start, len(f.content)):min(start+length, len(f.content))]), nil
+}
+
+// respond returns the right response, and the offset of its body in the file.
+func (f file) respond(request Request) (Response, int) {
+	first, last, status := ParseRange(request.Range, len(f.content))
+	if status == 200 || cmp.Or(request.IfRange, f.etag) != f.etag {
+		return Response{Status: 200, ETag: f.etag, Body: []byte(f.content)}, 0
+	}
+	if status == 416 {
+		return Response{Status: 416, ETag: f.etag, ContentRange: fmt.Sprint("bytes */", len(f.content))}, 0
+	}
+	part := fmt.Sprintf("bytes %d-%d/%d", first, last, len(f.content))
+	body := []byte(f.content[first : last+1])
+	return Response{Status: 206, ETag: f.etag, ContentRange: part, Body: body}, first
+}
+
+// parse reads a request in the form "PATH [RANGE [IF-RANGE]]".
+func parse(line string) Request {
+	fields := append(strings.Fields(line), "", "")
+	return Request{Path: fields[0], Range: fields[1], IfRange: fields[2]}
+}
+
+func describe(line string) string {
+	if r := parse(line); r.IfRange != "" {
+		line = fmt.Sprintf("%s %s, IfRange %s", r.Path, r.Range, r.IfRange)
+	}
+	return "Handle(" + line + ")"
+}
+
+func (w *world) checkResponse(what, line string, actual Response, err error) {
+	expected, _ := w.file(parse(line).Path).respond(parse(line))
+	check.NoError(w.t, what, err)
+	check.Equal(w.t, what, actual, expected)
+}
+
+// get checks only the response.
+func (w *world) get(line string) (response Response, what string) {
+	defer w.history.ReportPanic(w.t)
+	what = w.history.Add("%s", describe(line))
+	response, err := w.edge.Handle(context.Background(), parse(line))
+	w.checkResponse(what, line, response, err)
+	return response, what
+}
+
+// access updates the model's cache, and reports whether it had the chunk.
+func (w *world) access(chunk string, size int) (hit bool) {
+	hit, w.sizes[chunk] = slices.Contains(w.cached, chunk), size
+	w.cached = append(slices.DeleteFunc(w.cached, func(c string) bool { return c == chunk }), chunk)
+	total := 0
+	for i, c := range slices.Backward(w.cached) {
+		if total += w.sizes[c]; total > w.capacity {
+			w.cached = w.cached[i+1:]
+			break
+		}
+	}
+	return hit
+}
+
+// play also compares the fetches of each request with the model.
+func (w *world) play(lines ...string) {
+	for _, line := range lines {
+		request, before := parse(line), len(w.fetches.Events())
+		f := w.file(request.Path)
+		response, first := f.respond(request)
+		var expected []string
+		for start := first - first%w.chunkSize; start < first+len(response.Body); start += w.chunkSize {
+			end := min(start+w.chunkSize, len(f.content))
+			if chunk := fmt.Sprintf("%s %d-%d", request.Path, start, end-1); !w.access(chunk, end-start) {
+				expected = append(expected, chunk)
+			}
+		}
+		_, what := w.get(line)
+		check.Equal(w.t, "the bytes fetched by "+what, w.fetches.Events()[before:], expected)
+	}
+}
+
+// scenario runs f with chunks of 4 bytes.
+func scenario(t *testing.T, schedules, capacity int, f func(t *testing.T, w *world)) {
+	turns.Explore(t, schedules, func(t *testing.T) { f(t, newWorld(t, 4, capacity)) })
 }

@@ -9,6 +9,85 @@ import (
 	"kit/check"
 )
 
+func TestHomeMergesTweetsFromFollowedAuthors(t *testing.T) {
+	newWorld(t, 9).post("ann").allPages()
+	newWorld(t, 9).follow("zed", "ann bob").follow("yan", "ann").post("ann bob cy zed ann").allPages()
+	w := newWorld(t, 2)
+	w.lastID = 1 << 62
+	w.follow("zed", "ann star zed").post("star ann zed star ann").allPages()
+}
+
+func TestANewFollowerSeesOldTweets(t *testing.T) {
+	for _, cap := range []int{9, 3, 2, 1} {
+		newWorld(t, cap).post("ann ann ann").follow("zed", "ann").allPages().follow("zed", "ann").allPages()
+	}
+}
+
+func TestANewCelebrityHasNoMissingOrDuplicateTweets(t *testing.T) {
+	w := newWorld(t, 9).follow("zed", "ann").post("ann ann").follow("cy", "ann").follow("yan", "ann")
+	w.post("ann").unfollow("cy", "ann").post("ann").allPages()
+}
+
+func TestDeletesAndUnfollowsLeaveNoGapsInAPage(t *testing.T) {
+	for _, cap := range []int{9, 3} {
+		w := newWorld(t, cap).follow("zed", "ann bob").post("ann ann bob ann ann")
+		w.delete(4).unfollow("zed", "bob").allPages().post("bob").follow("zed", "bob").allPages()
+	}
+}
+
+func TestTheFeedContinuesPastTheEndOfTheTimeline(t *testing.T) {
+	newWorld(t, 2).follow("zed", "ann star").post("star ann cy ann star ann").allPages()
+	newWorld(t, 2).follow("zed", "ann star").post("star star star ann ann ann").allPages()
+}
+
+func TestABackfillDoesNotHideTrimmedTweets(t *testing.T) {
+	w := newWorld(t, 2).follow("zed", "ann star").post("bob bob bob star star ann ann ann")
+	w.follow("zed", "bob").allPages()
+}
+
+func TestACoveredPageReadsOnlyTheTimelineAndCelebrities(t *testing.T) {
+	for _, build := range []func(cap int, followed, posts string) *world{
+		func(cap int, f, p string) *world { return newWorld(t, cap).follow("zed", f).post(p) },
+		func(cap int, f, p string) *world { return newWorld(t, cap).post(p).follow("zed", f) },
+		func(cap int, f, p string) *world { return newWorld(t, cap).follow("zed", f).post(p).follow("zed", f) },
+	} {
+		w := build(2, "ann bob star", "star ann cy ann star ann")
+		check.AnyOrder(t, w.history.Add("zed's timeline"), w.timelines["zed"].IDs, []int64{4, 6})
+		w.coveredPage(Newest, 2)
+		build(3, "ann bob star", "star ann cy ann star ann").coveredPage(Newest, 100)
+		build(2, "ann bob", "ann ann ann").coveredPage(Newest, 1)
+		build(2, "ann bob star", "ann ann ann star star star").coveredPage(Newest, 4)
+		w = build(9, "ann bob cy star", strings.Repeat("ann bob cy star ", 4)).delete(15).unfollow("zed", "bob")
+		for _, before := range []int64{Newest, 14, 11} {
+			w.coveredPage(before, 2)
+		}
+	}
+}
+
+func TestMatchesTheModelOnRandomHistories(t *testing.T) {
+	for rng, size := range check.Cases(400, 40) {
+		w := newWorld(t, 1+rng.IntN(5))
+		for range size {
+			reader, author := check.Pick(rng, "zed", "zed", "yan", "cy"), check.Pick(rng, "ann", "anna", "bob", "star")
+			switch n := rng.IntN(13); {
+			case n < 6:
+				w.post(author)
+			case n < 10:
+				w.follow(reader, author)
+			case n == 10:
+				w.unfollow(reader, author)
+			case n == 11:
+				w.delete(rng.Int64N(w.lastID + 1))
+			case len(w.posted) <= w.cap:
+				w.coveredPage(Newest, 2)
+			default:
+				w.page(reader, Newest, 2)
+			}
+		}
+		w.allPages()
+	}
+}
+
 type world struct {
 	*fakeStore
 	t       *testing.T
@@ -118,83 +197,4 @@ func (w *world) allPages() *world {
 	}
 	w.checkTimelines(w.history.Add("calls to Home"))
 	return w
-}
-
-func TestHomeMergesTweetsFromFollowedAuthors(t *testing.T) {
-	newWorld(t, 9).post("ann").allPages()
-	newWorld(t, 9).follow("zed", "ann bob").follow("yan", "ann").post("ann bob cy zed ann").allPages()
-	w := newWorld(t, 2)
-	w.lastID = 1 << 62
-	w.follow("zed", "ann star zed").post("star ann zed star ann").allPages()
-}
-
-func TestANewFollowerSeesOldTweets(t *testing.T) {
-	for _, cap := range []int{9, 3, 2, 1} {
-		newWorld(t, cap).post("ann ann ann").follow("zed", "ann").allPages().follow("zed", "ann").allPages()
-	}
-}
-
-func TestANewCelebrityHasNoMissingOrDuplicateTweets(t *testing.T) {
-	w := newWorld(t, 9).follow("zed", "ann").post("ann ann").follow("cy", "ann").follow("yan", "ann")
-	w.post("ann").unfollow("cy", "ann").post("ann").allPages()
-}
-
-func TestDeletesAndUnfollowsLeaveNoGapsInAPage(t *testing.T) {
-	for _, cap := range []int{9, 3} {
-		w := newWorld(t, cap).follow("zed", "ann bob").post("ann ann bob ann ann")
-		w.delete(4).unfollow("zed", "bob").allPages().post("bob").follow("zed", "bob").allPages()
-	}
-}
-
-func TestTheFeedContinuesPastTheEndOfTheTimeline(t *testing.T) {
-	newWorld(t, 2).follow("zed", "ann star").post("star ann cy ann star ann").allPages()
-	newWorld(t, 2).follow("zed", "ann star").post("star star star ann ann ann").allPages()
-}
-
-func TestABackfillDoesNotHideTrimmedTweets(t *testing.T) {
-	w := newWorld(t, 2).follow("zed", "ann star").post("bob bob bob star star ann ann ann")
-	w.follow("zed", "bob").allPages()
-}
-
-func TestACoveredPageReadsOnlyTheTimelineAndCelebrities(t *testing.T) {
-	for _, build := range []func(cap int, followed, posts string) *world{
-		func(cap int, f, p string) *world { return newWorld(t, cap).follow("zed", f).post(p) },
-		func(cap int, f, p string) *world { return newWorld(t, cap).post(p).follow("zed", f) },
-		func(cap int, f, p string) *world { return newWorld(t, cap).follow("zed", f).post(p).follow("zed", f) },
-	} {
-		w := build(2, "ann bob star", "star ann cy ann star ann")
-		check.AnyOrder(t, w.history.Add("zed's timeline"), w.timelines["zed"].IDs, []int64{4, 6})
-		w.coveredPage(Newest, 2)
-		build(3, "ann bob star", "star ann cy ann star ann").coveredPage(Newest, 100)
-		build(2, "ann bob", "ann ann ann").coveredPage(Newest, 1)
-		build(2, "ann bob star", "ann ann ann star star star").coveredPage(Newest, 4)
-		w = build(9, "ann bob cy star", strings.Repeat("ann bob cy star ", 4)).delete(15).unfollow("zed", "bob")
-		for _, before := range []int64{Newest, 14, 11} {
-			w.coveredPage(before, 2)
-		}
-	}
-}
-
-func TestMatchesTheModelOnRandomHistories(t *testing.T) {
-	for rng, size := range check.Cases(400, 40) {
-		w := newWorld(t, 1+rng.IntN(5))
-		for range size {
-			reader, author := check.Pick(rng, "zed", "zed", "yan", "cy"), check.Pick(rng, "ann", "anna", "bob", "star")
-			switch n := rng.IntN(13); {
-			case n < 6:
-				w.post(author)
-			case n < 10:
-				w.follow(reader, author)
-			case n == 10:
-				w.unfollow(reader, author)
-			case n == 11:
-				w.delete(rng.Int64N(w.lastID + 1))
-			case len(w.posted) <= w.cap:
-				w.coveredPage(Newest, 2)
-			default:
-				w.page(reader, Newest, 2)
-			}
-		}
-		w.allPages()
-	}
 }

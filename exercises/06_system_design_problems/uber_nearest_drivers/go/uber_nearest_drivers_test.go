@@ -12,6 +12,121 @@ import (
 	"kit/check"
 )
 
+func TestGeohashMatchesKnownValues(t *testing.T) {
+	checkHash := func(place Place, hash string) {
+		what := fmt.Sprintf("Geohash(%+v, %d)", place, len(hash))
+		defer check.ReportPanic(t, what)
+		check.Equal(t, what, Geohash(place, len(hash)), hash)
+	}
+	for _, known := range []struct {
+		lat, lon float64
+		hash     string
+	}{
+		{42.6, -5.6, "ezs42"}, {57.64911, 10.40744, "u4pruydqqvj"}, {-25.382708, -49.265506, "6gkzwgjzn820"},
+		{0, 0, "s00000000000"}, {-90, -180, "000000000000"}, {90, 180, "zzzzzzzzzzzz"},
+	} {
+		for length := range len(known.hash) + 1 {
+			checkHash(Place{Lat: known.lat, Lon: known.lon}, known.hash[:length])
+		}
+	}
+}
+
+func TestUpdateKeepsADriverInOneCell(t *testing.T) {
+	twoDrivers(t).update(1, 210, 0).update(1, 2000, 0).update(1, 2000, 2000).update(1, 200, 0)
+	newCity(t, 0.005, 0.005).update(0, 0, 0).update(0, 0, 2000)
+}
+
+func TestSearchFindsANearerDriverInTheNextCell(t *testing.T) {
+	newCity(t, 10.009, 20.005).nearest(1).update(1, -800, 0).update(2, 200, 0).nearest(1).nearest(5)
+}
+
+func TestSearchIncludesTheReachAndBreaksTiesByID(t *testing.T) {
+	twoDrivers(t).update(3, 3000, 0).update(4, 3001, 0).update(0, -100, 0).nearest(9).nearest(1)
+	// Both drivers are 0 meters away, on different sides of a cell's edge.
+	newCity(t, 10.005, 20.000001).update(2, 0, 0).update(1, 0, -0.3).nearest(1)
+}
+
+func TestSearchSkipsStaleDrivers(t *testing.T) {
+	c := twoDrivers(t).wait(30*time.Second-1).nearest(2).update(1, 200, 0).wait(1).nearest(1)
+	c.update(2, 100, 0).nearest(2)
+}
+
+func TestSearchCrossesThe180thMeridianBothWays(t *testing.T) {
+	for _, lon := range []float64{179.999, -179.999, 180} {
+		c := newCity(t, 0, lon).update(1, 90, 500).update(2, 90, -600)
+		c.update(3, 90, 2500).update(4, 90, -2600).nearest(4)
+	}
+}
+
+func TestSearchFindsDriversOnlyThroughTheGrid(t *testing.T) {
+	twoDrivers(t).hide(2).nearest(2)
+}
+
+func TestSearchMatchesAFullScan(t *testing.T) {
+	for rng, size := range check.Cases(60, 10) {
+		c := newCity(t, check.Pick(rng, 0.003, 70.008, -79.001), check.Pick(rng, 0.002, 179.996, -179.993))
+		for _, driver := range rng.Perm(size * size * size) {
+			c.update(driver, float64(rng.IntN(8000)-4000), float64(rng.IntN(8000)-4000))
+		}
+		c.nearest(1).nearest(3).nearest(20).nearest(1000)
+	}
+}
+
+func TestAnOfferHoldsTheDriverFor15Seconds(t *testing.T) {
+	twoDrivers(t).offer(1).offer(1).wait(3*time.Second).offer(2).wait(12*time.Second).nearest(2).accept(1, 2)
+	twoDrivers(t).offer(1).update(2, 900, 0).finish(2).wait(15*time.Second-1).nearest(2).accept(1, 2)
+}
+
+func TestATripIsOfferedToEachDriverOnce(t *testing.T) {
+	c := newCity(t, 70.005, 20.005)
+	for _, drivers := range []int{3, 120} {
+		for driver := range drivers {
+			c.update(driver, float64(20*driver), 0)
+		}
+		for driver := range drivers + 1 {
+			c.offer(drivers).decline(drivers, driver)
+		}
+	}
+	twoDrivers(t).offer(1).wait(15*time.Second).offer(1).offer(2).decline(1, 2).nearest(2)
+}
+
+func TestAnOfferFindsDriversOnlyThroughTheGrid(t *testing.T) {
+	twoDrivers(t).hide(2).offer(1)
+}
+
+func TestADriverIsOnTheTripUntilFinish(t *testing.T) {
+	c := twoDrivers(t).offer(1).accept(1, 1).accept(1, 2).accept(1, 2).decline(1, 2).wait(48 * time.Hour)
+	c.update(1, 200, 0).update(2, 2000, 0).nearest(2).finish(2).nearest(2).offer(1)
+	twoDrivers(t).accept(0, 0).decline(0, 0).finish(0).offer(0).accept(0, 2).finish(2).nearest(3)
+}
+
+func TestDispatchMatchesTheModel(t *testing.T) {
+	for rng, size := range check.Cases(500, 60) {
+		c := twoDrivers(t)
+		for range size {
+			trip, driver := rng.IntN(4), rng.IntN(4)
+			if len(c.offers) > 0 && rng.IntN(2) == 0 {
+				o := check.Pick(rng, c.offers...)
+				trip, driver = o.trip, o.driver
+			}
+			switch rng.IntN(9) {
+			case 0, 1:
+				c.update(driver, check.Pick[float64](rng, 100, -100, 1500, 3000, 3001), 0)
+			case 2, 3:
+				c.offer(trip)
+			case 4, 5:
+				check.Pick(rng, c.accept, c.decline)(trip, driver)
+			case 6:
+				c.finish(driver)
+			case 7:
+				c.wait(check.Pick(rng, 7500*time.Millisecond, 15*time.Second))
+			case 8:
+				c.nearest(1 + rng.IntN(4))
+			}
+		}
+	}
+}
+
 type fakeGrid struct {
 	cells            map[Cell][]int
 	entries, lookups int
@@ -185,119 +300,4 @@ func (c *city) hide(driver int) *city {
 
 func twoDrivers(t *testing.T) *city {
 	return newCity(t, 10.005, 20.005).update(1, 200, 0).update(2, 100, 0)
-}
-
-func TestGeohashMatchesKnownValues(t *testing.T) {
-	checkHash := func(place Place, hash string) {
-		what := fmt.Sprintf("Geohash(%+v, %d)", place, len(hash))
-		defer check.ReportPanic(t, what)
-		check.Equal(t, what, Geohash(place, len(hash)), hash)
-	}
-	for _, known := range []struct {
-		lat, lon float64
-		hash     string
-	}{
-		{42.6, -5.6, "ezs42"}, {57.64911, 10.40744, "u4pruydqqvj"}, {-25.382708, -49.265506, "6gkzwgjzn820"},
-		{0, 0, "s00000000000"}, {-90, -180, "000000000000"}, {90, 180, "zzzzzzzzzzzz"},
-	} {
-		for length := range len(known.hash) + 1 {
-			checkHash(Place{Lat: known.lat, Lon: known.lon}, known.hash[:length])
-		}
-	}
-}
-
-func TestUpdateKeepsADriverInOneCell(t *testing.T) {
-	twoDrivers(t).update(1, 210, 0).update(1, 2000, 0).update(1, 2000, 2000).update(1, 200, 0)
-	newCity(t, 0.005, 0.005).update(0, 0, 0).update(0, 0, 2000)
-}
-
-func TestSearchFindsANearerDriverInTheNextCell(t *testing.T) {
-	newCity(t, 10.009, 20.005).nearest(1).update(1, -800, 0).update(2, 200, 0).nearest(1).nearest(5)
-}
-
-func TestSearchIncludesTheReachAndBreaksTiesByID(t *testing.T) {
-	twoDrivers(t).update(3, 3000, 0).update(4, 3001, 0).update(0, -100, 0).nearest(9).nearest(1)
-	// Both drivers are 0 meters away, on different sides of a cell's edge.
-	newCity(t, 10.005, 20.000001).update(2, 0, 0).update(1, 0, -0.3).nearest(1)
-}
-
-func TestSearchSkipsStaleDrivers(t *testing.T) {
-	c := twoDrivers(t).wait(30*time.Second-1).nearest(2).update(1, 200, 0).wait(1).nearest(1)
-	c.update(2, 100, 0).nearest(2)
-}
-
-func TestSearchCrossesThe180thMeridianBothWays(t *testing.T) {
-	for _, lon := range []float64{179.999, -179.999, 180} {
-		c := newCity(t, 0, lon).update(1, 90, 500).update(2, 90, -600)
-		c.update(3, 90, 2500).update(4, 90, -2600).nearest(4)
-	}
-}
-
-func TestSearchFindsDriversOnlyThroughTheGrid(t *testing.T) {
-	twoDrivers(t).hide(2).nearest(2)
-}
-
-func TestSearchMatchesAFullScan(t *testing.T) {
-	for rng, size := range check.Cases(60, 10) {
-		c := newCity(t, check.Pick(rng, 0.003, 70.008, -79.001), check.Pick(rng, 0.002, 179.996, -179.993))
-		for _, driver := range rng.Perm(size * size * size) {
-			c.update(driver, float64(rng.IntN(8000)-4000), float64(rng.IntN(8000)-4000))
-		}
-		c.nearest(1).nearest(3).nearest(20).nearest(1000)
-	}
-}
-
-func TestAnOfferHoldsTheDriverFor15Seconds(t *testing.T) {
-	twoDrivers(t).offer(1).offer(1).wait(3*time.Second).offer(2).wait(12*time.Second).nearest(2).accept(1, 2)
-	twoDrivers(t).offer(1).update(2, 900, 0).finish(2).wait(15*time.Second-1).nearest(2).accept(1, 2)
-}
-
-func TestATripIsOfferedToEachDriverOnce(t *testing.T) {
-	c := newCity(t, 70.005, 20.005)
-	for _, drivers := range []int{3, 120} {
-		for driver := range drivers {
-			c.update(driver, float64(20*driver), 0)
-		}
-		for driver := range drivers + 1 {
-			c.offer(drivers).decline(drivers, driver)
-		}
-	}
-	twoDrivers(t).offer(1).wait(15*time.Second).offer(1).offer(2).decline(1, 2).nearest(2)
-}
-
-func TestAnOfferFindsDriversOnlyThroughTheGrid(t *testing.T) {
-	twoDrivers(t).hide(2).offer(1)
-}
-
-func TestADriverIsOnTheTripUntilFinish(t *testing.T) {
-	c := twoDrivers(t).offer(1).accept(1, 1).accept(1, 2).accept(1, 2).decline(1, 2).wait(48 * time.Hour)
-	c.update(1, 200, 0).update(2, 2000, 0).nearest(2).finish(2).nearest(2).offer(1)
-	twoDrivers(t).accept(0, 0).decline(0, 0).finish(0).offer(0).accept(0, 2).finish(2).nearest(3)
-}
-
-func TestDispatchMatchesTheModel(t *testing.T) {
-	for rng, size := range check.Cases(500, 60) {
-		c := twoDrivers(t)
-		for range size {
-			trip, driver := rng.IntN(4), rng.IntN(4)
-			if len(c.offers) > 0 && rng.IntN(2) == 0 {
-				o := check.Pick(rng, c.offers...)
-				trip, driver = o.trip, o.driver
-			}
-			switch rng.IntN(9) {
-			case 0, 1:
-				c.update(driver, check.Pick[float64](rng, 100, -100, 1500, 3000, 3001), 0)
-			case 2, 3:
-				c.offer(trip)
-			case 4, 5:
-				check.Pick(rng, c.accept, c.decline)(trip, driver)
-			case 6:
-				c.finish(driver)
-			case 7:
-				c.wait(check.Pick(rng, 7500*time.Millisecond, 15*time.Second))
-			case 8:
-				c.nearest(1 + rng.IntN(4))
-			}
-		}
-	}
 }

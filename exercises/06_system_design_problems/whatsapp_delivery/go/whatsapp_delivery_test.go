@@ -13,111 +13,6 @@ import (
 	"kit/check"
 )
 
-// show formats frames with the names of their types.
-func show[T any](frames ...T) string {
-	var shown []string
-	for _, frame := range frames {
-		shown = append(shown, strings.ReplaceAll(fmt.Sprintf("%#v", frame), "chat.", ""))
-	}
-	return cmp.Or(strings.Join(shown, ", "), "nothing")
-}
-
-func checkFrames[T comparable](t *testing.T, what string, actual, expected []T) {
-	if slices.Equal(actual, expected) {
-		return
-	}
-	if max(len(actual), len(expected)) > 6 {
-		check.Equal(t, what, actual, expected) // It shows only the first difference.
-	}
-	check.Fail(t, what, show(expected...), show(actual...))
-}
-
-// A group compares a server with a model that never forgets a message.
-type group struct {
-	t               *testing.T
-	server          *Server
-	disk            *Disk
-	log             []Message
-	ids             [][2]int // The sender and local ID of each message in the log.
-	delivered, read []int
-	history         check.History
-}
-
-func newGroup(t *testing.T, members int) *group {
-	g := &group{t: t, disk: &Disk{}, delivered: make([]int, members), read: make([]int, members)}
-	g.history.Add("NewServer(%d members)", members)
-	g.server = NewServer(members, g.disk)
-	return g
-}
-
-func (g *group) restart() *group {
-	defer g.history.ReportPanic(g.t)
-	g.history.Add("a restart")
-	g.server = NewServer(len(g.read), g.disk)
-	return g
-}
-
-// handle checks what each member receives. The expected frames start with the messages.
-func (g *group) handle(from int, frame ToServer, expected func(member int) []ToPhone) string {
-	defer g.history.ReportPanic(g.t)
-	what := g.history.Add("Handle(%d, %s)", from, show(frame))
-	messages, others := map[int][]ToPhone{}, map[int][]ToPhone{}
-	for _, e := range g.server.Handle(from, frame) {
-		if e.To < 0 || e.To >= len(g.read) {
-			check.Fail(g.t, "a recipient in "+what, "a member of the group", fmt.Sprint(e.To))
-		}
-		if _, ok := e.Frame.(Message); ok {
-			messages[e.To] = append(messages[e.To], e.Frame)
-		} else {
-			others[e.To] = append(others[e.To], e.Frame)
-		}
-	}
-	for member := range g.read {
-		actual := append(messages[member], others[member]...)
-		checkFrames(g.t, fmt.Sprintf("the frames for member %d from %s", member, what), actual, expected(member))
-	}
-	return what
-}
-
-func (g *group) send(from, localID int, text string) *group {
-	var broadcast []ToPhone
-	id := [2]int{from, localID}
-	if !slices.Contains(g.ids, id) {
-		message := Message{Seq: len(g.log) + 1, Sender: from, Text: text}
-		g.log, g.ids, broadcast = append(g.log, message), append(g.ids, id), []ToPhone{message}
-	}
-	g.handle(from, Send{LocalID: localID, Text: text}, func(member int) []ToPhone {
-		if member == from {
-			return append(broadcast, Stored{LocalID: localID, Seq: slices.Index(g.ids, id) + 1})
-		}
-		return broadcast
-	})
-	return g
-}
-
-func (g *group) ack(from, delivered, read int) *group {
-	return g.report(from, delivered, read, Ack{Delivered: delivered, Read: read})
-}
-
-func (g *group) resume(from, delivered, read int) *group {
-	return g.report(from, delivered, read, Resume{Delivered: delivered, Read: read})
-}
-
-func (g *group) report(from, delivered, read int, frame ToServer) *group {
-	g.delivered[from], g.read[from] = max(g.delivered[from], delivered), max(g.read[from], read)
-	what := g.handle(from, frame, func(member int) (frames []ToPhone) {
-		if _, ok := frame.(Resume); ok && member == from {
-			for _, message := range g.log[g.delivered[from]:] {
-				frames = append(frames, message)
-			}
-		}
-		others := func(marks []int) int { return slices.Min(slices.Concat(marks[:member], marks[member+1:])) }
-		return append(frames, Receipt{Delivered: others(g.delivered), Read: others(g.read)})
-	})
-	checkFrames(g.t, "Disk.Queue after "+what, g.disk.Queue, g.log[slices.Min(g.delivered):])
-	return g
-}
-
 func TestANewMessageIsNumberedAndSentToAllMembers(t *testing.T) {
 	newGroup(t, 3).send(0, 0, "hi").send(0, 1, "").send(2, 2, " Café ")
 }
@@ -349,4 +244,109 @@ func checkConvergence(t *testing.T, rng *rand.Rand, messages int) {
 		check.Equal(t, what+"\nthe status of "+text, phones[i%3].Status(i/3), StatusRead)
 	}
 	checkFrames(t, what+"\nDisk.Queue", disk.Queue, nil)
+}
+
+// show formats frames with the names of their types.
+func show[T any](frames ...T) string {
+	var shown []string
+	for _, frame := range frames {
+		shown = append(shown, strings.ReplaceAll(fmt.Sprintf("%#v", frame), "chat.", ""))
+	}
+	return cmp.Or(strings.Join(shown, ", "), "nothing")
+}
+
+func checkFrames[T comparable](t *testing.T, what string, actual, expected []T) {
+	if slices.Equal(actual, expected) {
+		return
+	}
+	if max(len(actual), len(expected)) > 6 {
+		check.Equal(t, what, actual, expected) // It shows only the first difference.
+	}
+	check.Fail(t, what, show(expected...), show(actual...))
+}
+
+// A group compares a server with a model that never forgets a message.
+type group struct {
+	t               *testing.T
+	server          *Server
+	disk            *Disk
+	log             []Message
+	ids             [][2]int // The sender and local ID of each message in the log.
+	delivered, read []int
+	history         check.History
+}
+
+func newGroup(t *testing.T, members int) *group {
+	g := &group{t: t, disk: &Disk{}, delivered: make([]int, members), read: make([]int, members)}
+	g.history.Add("NewServer(%d members)", members)
+	g.server = NewServer(members, g.disk)
+	return g
+}
+
+func (g *group) restart() *group {
+	defer g.history.ReportPanic(g.t)
+	g.history.Add("a restart")
+	g.server = NewServer(len(g.read), g.disk)
+	return g
+}
+
+// handle checks what each member receives. The expected frames start with the messages.
+func (g *group) handle(from int, frame ToServer, expected func(member int) []ToPhone) string {
+	defer g.history.ReportPanic(g.t)
+	what := g.history.Add("Handle(%d, %s)", from, show(frame))
+	messages, others := map[int][]ToPhone{}, map[int][]ToPhone{}
+	for _, e := range g.server.Handle(from, frame) {
+		if e.To < 0 || e.To >= len(g.read) {
+			check.Fail(g.t, "a recipient in "+what, "a member of the group", fmt.Sprint(e.To))
+		}
+		if _, ok := e.Frame.(Message); ok {
+			messages[e.To] = append(messages[e.To], e.Frame)
+		} else {
+			others[e.To] = append(others[e.To], e.Frame)
+		}
+	}
+	for member := range g.read {
+		actual := append(messages[member], others[member]...)
+		checkFrames(g.t, fmt.Sprintf("the frames for member %d from %s", member, what), actual, expected(member))
+	}
+	return what
+}
+
+func (g *group) send(from, localID int, text string) *group {
+	var broadcast []ToPhone
+	id := [2]int{from, localID}
+	if !slices.Contains(g.ids, id) {
+		message := Message{Seq: len(g.log) + 1, Sender: from, Text: text}
+		g.log, g.ids, broadcast = append(g.log, message), append(g.ids, id), []ToPhone{message}
+	}
+	g.handle(from, Send{LocalID: localID, Text: text}, func(member int) []ToPhone {
+		if member == from {
+			return append(broadcast, Stored{LocalID: localID, Seq: slices.Index(g.ids, id) + 1})
+		}
+		return broadcast
+	})
+	return g
+}
+
+func (g *group) ack(from, delivered, read int) *group {
+	return g.report(from, delivered, read, Ack{Delivered: delivered, Read: read})
+}
+
+func (g *group) resume(from, delivered, read int) *group {
+	return g.report(from, delivered, read, Resume{Delivered: delivered, Read: read})
+}
+
+func (g *group) report(from, delivered, read int, frame ToServer) *group {
+	g.delivered[from], g.read[from] = max(g.delivered[from], delivered), max(g.read[from], read)
+	what := g.handle(from, frame, func(member int) (frames []ToPhone) {
+		if _, ok := frame.(Resume); ok && member == from {
+			for _, message := range g.log[g.delivered[from]:] {
+				frames = append(frames, message)
+			}
+		}
+		others := func(marks []int) int { return slices.Min(slices.Concat(marks[:member], marks[member+1:])) }
+		return append(frames, Receipt{Delivered: others(g.delivered), Read: others(g.read)})
+	})
+	checkFrames(g.t, "Disk.Queue after "+what, g.disk.Queue, g.log[slices.Min(g.delivered):])
+	return g
 }

@@ -24,6 +24,74 @@ var (
 	errAborted    = fmt.Errorf("committing: %w", ErrAborted)
 )
 
+func TestCleanupPoliciesLoseNoData(t *testing.T) {
+	for _, topic := range []Topic{Orders, Sales, Charges, Dead} {
+		partitionCount(t, topic)
+		if Configure(topic).Compact {
+			check.Fail(t, fmt.Sprintf("two unread events with one key in %q", topic), "both are kept", "one is lost")
+		}
+	}
+	for _, stage := range stages {
+		topic := Topic(stage + "-changelog")
+		check.Equal(t, fmt.Sprintf("the partitions of %q", topic), partitionCount(t, topic),
+			partitionCount(t, inputs[stage]))
+		if !Configure(topic).Compact {
+			check.Fail(t, fmt.Sprintf("old state in %q", topic), "it is kept", "it expires")
+		}
+	}
+}
+
+func TestKeysSpreadTheLoadAndKeepOrdersTogether(t *testing.T) {
+	const orders = 2000
+	c := newCluster(t, rand.New(rand.NewPCG(1, 0)))
+	for _, topic := range []Topic{Orders, Sales, Charges} {
+		for id := range int64(orders) {
+			event := Event{Order: id, Customer: c.rng.Int64N(900), Item: c.rng.Int64N(900), Quantity: 1, Cents: 30}
+			if id%5 < 2 {
+				event.Seller = id
+			}
+			check.Equal(t, fmt.Sprintf("the key of a cancellation in %q, compared with its order's", topic),
+				Key(topic, canceled(event)), Key(topic, event))
+			c.produce(topic, event)
+		}
+		for _, p := range c.topics[topic] {
+			check.AtMost(t, fmt.Sprintf("one partition's share of 2,000 events in %q", topic),
+				len(p.records), 2*orders/len(c.topics[topic]))
+		}
+	}
+}
+
+func TestAnOrderIsPaidOnceUntilItIsCanceled(t *testing.T) {
+	for _, order := range []Event{{Order: 1, Customer: 2, Item: 3, Quantity: 4, Cents: 30}, {Quantity: 1}} {
+		runInManyBatchSizes(t, order)
+		runInManyBatchSizes(t, order, order, canceled(order))
+		runInManyBatchSizes(t, canceled(order), order, canceled(order), canceled(order), order)
+	}
+}
+
+func TestThreeDeclinesMakeADeadLetter(t *testing.T) {
+	for _, declines := range []int64{1, 2, 3, 9} {
+		order := Event{Order: 1, Quantity: 1, Cents: 30 + declines}
+		runInManyBatchSizes(t, order, canceled(order), order)
+	}
+}
+
+func TestResultsAreCorrectWithoutFaults(t *testing.T) {
+	runRandomOrders(t, false)
+	order := Event{Quantity: 1, Cents: 30}
+	runInManyBatchSizes(t, slices.Repeat([]Event{order, canceled(order)}, 150)...)
+}
+
+func TestSurvivesAbortsAndFailedFetches(t *testing.T) {
+	runRandomOrders(t, false, errAborted, errFetch)
+}
+
+func TestSurvivesFencing(t *testing.T) { runRandomOrders(t, false, ErrFenced, errFencedLate) }
+
+func TestSurvivesCompactionAndEveryFault(t *testing.T) {
+	runRandomOrders(t, true, ErrAborted, errFetch, ErrFenced, errFencedLate)
+}
+
 // A cluster is an in-memory Kafka, along with the bank.
 type cluster struct {
 	t       *testing.T
@@ -272,72 +340,4 @@ func runRandomOrders(t *testing.T, compact bool, faults ...error) {
 		c.compact, c.faults = compact, faults
 		c.run(events...)
 	}
-}
-
-func TestCleanupPoliciesLoseNoData(t *testing.T) {
-	for _, topic := range []Topic{Orders, Sales, Charges, Dead} {
-		partitionCount(t, topic)
-		if Configure(topic).Compact {
-			check.Fail(t, fmt.Sprintf("two unread events with one key in %q", topic), "both are kept", "one is lost")
-		}
-	}
-	for _, stage := range stages {
-		topic := Topic(stage + "-changelog")
-		check.Equal(t, fmt.Sprintf("the partitions of %q", topic), partitionCount(t, topic),
-			partitionCount(t, inputs[stage]))
-		if !Configure(topic).Compact {
-			check.Fail(t, fmt.Sprintf("old state in %q", topic), "it is kept", "it expires")
-		}
-	}
-}
-
-func TestKeysSpreadTheLoadAndKeepOrdersTogether(t *testing.T) {
-	const orders = 2000
-	c := newCluster(t, rand.New(rand.NewPCG(1, 0)))
-	for _, topic := range []Topic{Orders, Sales, Charges} {
-		for id := range int64(orders) {
-			event := Event{Order: id, Customer: c.rng.Int64N(900), Item: c.rng.Int64N(900), Quantity: 1, Cents: 30}
-			if id%5 < 2 {
-				event.Seller = id
-			}
-			check.Equal(t, fmt.Sprintf("the key of a cancellation in %q, compared with its order's", topic),
-				Key(topic, canceled(event)), Key(topic, event))
-			c.produce(topic, event)
-		}
-		for _, p := range c.topics[topic] {
-			check.AtMost(t, fmt.Sprintf("one partition's share of 2,000 events in %q", topic),
-				len(p.records), 2*orders/len(c.topics[topic]))
-		}
-	}
-}
-
-func TestAnOrderIsPaidOnceUntilItIsCanceled(t *testing.T) {
-	for _, order := range []Event{{Order: 1, Customer: 2, Item: 3, Quantity: 4, Cents: 30}, {Quantity: 1}} {
-		runInManyBatchSizes(t, order)
-		runInManyBatchSizes(t, order, order, canceled(order))
-		runInManyBatchSizes(t, canceled(order), order, canceled(order), canceled(order), order)
-	}
-}
-
-func TestThreeDeclinesMakeADeadLetter(t *testing.T) {
-	for _, declines := range []int64{1, 2, 3, 9} {
-		order := Event{Order: 1, Quantity: 1, Cents: 30 + declines}
-		runInManyBatchSizes(t, order, canceled(order), order)
-	}
-}
-
-func TestResultsAreCorrectWithoutFaults(t *testing.T) {
-	runRandomOrders(t, false)
-	order := Event{Quantity: 1, Cents: 30}
-	runInManyBatchSizes(t, slices.Repeat([]Event{order, canceled(order)}, 150)...)
-}
-
-func TestSurvivesAbortsAndFailedFetches(t *testing.T) {
-	runRandomOrders(t, false, errAborted, errFetch)
-}
-
-func TestSurvivesFencing(t *testing.T) { runRandomOrders(t, false, ErrFenced, errFencedLate) }
-
-func TestSurvivesCompactionAndEveryFault(t *testing.T) {
-	runRandomOrders(t, true, ErrAborted, errFetch, ErrFenced, errFencedLate)
 }

@@ -41,8 +41,12 @@ func (l *List[T]) Remove(node *Node[T]) bool {
 	if node.newer == nil {
 		return false
 	}
+
+	// Thanks to the sentinel, every node has two neighbors, so the ends need no special case.
 	node.newer.older = node.older
 	node.older.newer = node.newer
+
+	// Mark the node as removed. This also stops the caller's handle from keeping other nodes alive.
 	node.newer, node.older = nil, nil
 	return true
 }
@@ -53,6 +57,7 @@ func (l *List[T]) PopOldest() (value T, ok bool) {
 	if oldest == l.sentinel {
 		return value, false
 	}
+
 	l.Remove(oldest)
 	return oldest.value, true
 }
@@ -62,6 +67,8 @@ func (l *List[T]) Touch(node *Node[T]) bool {
 	if !l.Remove(node) {
 		return false
 	}
+
+	// Relink the same node instead of pushing a copy, so that the caller's handle stays valid.
 	l.linkAsNewest(node)
 	return true
 }

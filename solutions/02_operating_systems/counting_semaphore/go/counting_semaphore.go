@@ -19,7 +19,7 @@ type Semaphore struct {
 
 	mu      sync.Mutex
 	free    int
-	waiters []*waiter
+	waiters []*waiter // Oldest first.
 	closed  bool
 }
 
@@ -32,9 +32,12 @@ func New(size int) *Semaphore {
 func (s *Semaphore) TryAcquire(n int) bool {
 	s.mu.Lock()
 	defer s.mu.Unlock()
+
+	// Taking free permits ahead of a waiter could starve a large request.
 	if s.closed || len(s.waiters) > 0 || n > s.free {
 		return false
 	}
+
 	s.free -= n
 	return true
 }
@@ -43,9 +46,11 @@ func (s *Semaphore) TryAcquire(n int) bool {
 func (s *Semaphore) Release(n int) error {
 	s.mu.Lock()
 	defer s.mu.Unlock()
+
 	if n > s.size-s.free {
 		return ErrNotHeld
 	}
+
 	s.free += n
 	s.serve()
 	return nil
@@ -59,7 +64,10 @@ func (s *Semaphore) Acquire(ctx context.Context, n int) error {
 	if err := ctx.Err(); err != nil {
 		return err
 	}
-	w := &waiter{n, make(chan error, 1)}
+
+	// Every caller joins the queue, so none can overtake another. If nobody is ahead of it and there are
+	// enough permits, it is served right away.
+	w := &waiter{n: n, result: make(chan error, 1)}
 	s.mu.Lock()
 	s.waiters = append(s.waiters, w)
 	s.serve()
@@ -70,13 +78,18 @@ func (s *Semaphore) Acquire(ctx context.Context, n int) error {
 		return err
 	case <-ctx.Done():
 	}
+
 	s.mu.Lock()
 	defer s.mu.Unlock()
+
 	i := slices.Index(s.waiters, w)
 	if i < 0 {
-		// The waiter was served before it could leave the queue.
+		// The waiter was served before it could leave the queue. Returning ctx.Err() now would leak
+		// any permits that it was given.
 		return <-w.result
 	}
+
+	// This waiter may have been holding up smaller requests, which can now proceed.
 	s.waiters = slices.Delete(s.waiters, i, i+1)
 	s.serve()
 	return ctx.Err()
@@ -86,13 +99,14 @@ func (s *Semaphore) Acquire(ctx context.Context, n int) error {
 func (s *Semaphore) Close() {
 	s.mu.Lock()
 	defer s.mu.Unlock()
+
 	s.closed = true
 	s.serve()
 }
 
 type waiter struct {
 	n      int
-	result chan error
+	result chan error // Buffered, so that serve never blocks while it holds the lock.
 }
 
 // serve wakes every waiter that can proceed. The caller holds the lock.
@@ -102,9 +116,11 @@ func (s *Semaphore) serve() {
 		case s.closed:
 			w.result <- ErrClosed
 		case w.n <= s.free:
+			// Take the permits on the waiter's behalf, so that nobody else gets them before it wakes up.
 			s.free -= w.n
 			w.result <- nil
 		default:
+			// Everyone else has to wait too, even if their requests would fit.
 			return
 		}
 		s.waiters = s.waiters[1:]

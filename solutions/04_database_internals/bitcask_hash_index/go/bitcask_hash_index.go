@@ -27,6 +27,8 @@ type location struct {
 // Open returns the store whose log is in file, which may be empty.
 func Open(file File) (*Store, error) {
 	s := &Store{file: file, index: map[string]location{}}
+
+	// Rebuild the index by replaying the log. A key's later records override its earlier ones.
 	log := bufio.NewReader(io.NewSectionReader(file, 0, math.MaxInt64))
 	for {
 		record, err := ReadRecord(log)
@@ -36,11 +38,14 @@ func Open(file File) (*Store, error) {
 		case errors.Is(err, io.EOF):
 			return s, nil
 		case errors.Is(err, ErrTorn):
+			// This write was never acknowledged, so it is safe to drop. If it stayed, a shorter record
+			// would overwrite only part of it, and leave garbage for the next recovery.
 			if err := file.Truncate(s.size); err != nil {
 				return nil, fmt.Errorf("truncating a torn record: %w", err)
 			}
 			return s, nil
 		default:
+			// A failed read doesn't mean that the data is damaged, so don't truncate anything.
 			return nil, fmt.Errorf("replaying the log: %w", err)
 		}
 	}
@@ -53,6 +58,7 @@ func (s *Store) Get(key string) ([]byte, error) {
 		return nil, ErrNotFound
 	}
 
+	// Check the count instead of the error, because a complete read may also return io.EOF.
 	value := make([]byte, at.length)
 	if n, err := s.file.ReadAt(value, at.offset); n < len(value) {
 		return nil, fmt.Errorf("reading the value of %q: %w", key, err)
@@ -70,6 +76,8 @@ func (s *Store) Delete(key string) error {
 	if _, ok := s.index[key]; !ok {
 		return ErrNotFound
 	}
+
+	// Without a tombstone, the next recovery would bring the old value back.
 	return s.commit(Record{Key: key, Tombstone: true})
 }
 
@@ -94,6 +102,7 @@ func (s *Store) apply(record Record) {
 		return
 	}
 
+	// The value is the last part of its record.
 	length := len(record.Value)
 	s.index[record.Key] = location{offset: s.size - int64(length), length: length}
 }

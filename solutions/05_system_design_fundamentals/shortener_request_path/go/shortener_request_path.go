@@ -21,17 +21,20 @@ var (
 
 // Encode writes a number in base 62, using Digits and no padding.
 func Encode(id uint64) string {
-	last := string(Digits[id%62])
-	if id < 62 {
+	const base = uint64(len(Digits))
+
+	last := string(Digits[id%base])
+	if id < base {
 		return last
 	}
-	return Encode(id/62) + last
+	return Encode(id/base) + last
 }
 
 // Resolve returns a code's URL, or ErrNotFound if there is no such link. A cache hit isn't written back.
 func Resolve(ctx context.Context, cluster Cluster, code string) (string, error) {
 	cache, hasCache := cluster.Cache(code)
 	if hasCache {
+		// A cache failure counts as a miss, because the database can still serve the request.
 		if entry, err := cache.Get(ctx, code); err == nil {
 			if entry.Missing {
 				return "", ErrNotFound
@@ -39,17 +42,22 @@ func Resolve(ctx context.Context, cluster Cluster, code string) (string, error) 
 			return entry.URL, nil
 		}
 	}
+
 	shard := cluster.Shard(code)
 	url, err := shard.ReadFollower(ctx, code)
 	if err != nil {
+		// Ask the leader even after ErrNotFound, because a lagging follower may not have the link yet.
 		url, err = shard.ReadLeader(ctx, code)
 	}
+
 	entry, ttl := Entry{URL: url}, TTL
 	if errors.Is(err, ErrNotFound) {
+		// Negative caching keeps repeated requests for an unknown code away from the leader.
 		entry, ttl = Entry{Missing: true}, NegativeTTL
 	} else if err != nil {
 		return "", unavailable(err)
 	}
+
 	if hasCache {
 		_ = cache.Set(ctx, code, entry, ttl) // A failure only costs another miss.
 	}
@@ -64,12 +72,15 @@ func Resolve(ctx context.Context, cluster Cluster, code string) (string, error) 
 // A request that finds a record takes no token and returns the record's code. If the record has a
 // different URL, it returns ErrKeyReused and stores nothing.
 func Create(ctx context.Context, cluster Cluster, client, key, url string) (string, error) {
+	// The record and the link may be on different shards, so they can't be stored atomically. The record
+	// comes first because it determines the code, which every retry then reuses.
 	records := cluster.Shard(key)
 	link, err := records.FindRecord(ctx, client, key)
 	if errors.Is(err, ErrNotFound) {
 		if !cluster.TakeToken(client) {
 			return "", ErrRateLimited
 		}
+
 		link = Link{Code: Encode(cluster.NextID()), URL: url}
 		// If another server got there first, continue with its link.
 		link, err = records.InsertRecord(ctx, client, key, link)
@@ -80,10 +91,13 @@ func Create(ctx context.Context, cluster Cluster, client, key, url string) (stri
 	if link.URL != url {
 		return "", ErrKeyReused
 	}
+
 	// An earlier attempt may have stopped after the record, so a retry repeats these steps.
 	if err := cluster.Shard(link.Code).InsertLink(ctx, link); err != nil {
 		return "", unavailable(err)
 	}
+
+	// Someone may have requested the code before it existed.
 	if cache, ok := cluster.Cache(link.Code); ok {
 		_ = cache.Delete(ctx, link.Code) // A negative entry expires soon anyway.
 	}

@@ -11,6 +11,11 @@ const (
 	SequenceBits = 10
 )
 
+const (
+	maxShard    = 1<<ShardBits - 1
+	maxSequence = 1<<SequenceBits - 1
+)
+
 var ErrOutOfRange = errors.New("the value doesn't fit in its field")
 
 type ExhaustedError struct {
@@ -25,18 +30,21 @@ type ID uint64
 
 // Compose returns ErrOutOfRange if a value is negative or too large for its field.
 func Compose(ms int64, shard, sequence int) (ID, error) {
-	// Shifting a negative number to the right never makes it 0.
+	// A value fits if nothing is left after shifting out its field's bits. That also rejects a negative
+	// number, which no right shift makes 0.
 	if ms>>TimeBits != 0 || shard>>ShardBits != 0 || sequence>>SequenceBits != 0 {
 		return 0, ErrOutOfRange
 	}
+
+	// The timestamp takes the most significant bits, so IDs sort by time.
 	return ID(ms)<<(ShardBits+SequenceBits) | ID(shard)<<SequenceBits | ID(sequence), nil
 }
 
 // Split is the inverse of Compose.
 func (id ID) Split() (ms int64, shard, sequence int) {
 	ms = int64(id >> (ShardBits + SequenceBits))
-	shard = int((id >> SequenceBits) & (1<<ShardBits - 1))
-	sequence = int(id & (1<<SequenceBits - 1))
+	shard = int((id >> SequenceBits) & maxShard)
+	sequence = int(id & maxSequence)
 	return ms, shard, sequence
 }
 
@@ -64,17 +72,21 @@ func Resume(last ID, clock Clock) *Generator {
 
 // Next returns ErrOutOfRange if the clock's time doesn't fit in an ID. A call that fails changes nothing.
 func (g *Generator) Next() (ID, error) {
+	// Only follow the clock forward. If it stalls or jumps back, keep counting under the last timestamp,
+	// because an earlier one could repeat an ID.
 	ms, sequence := g.ms, g.sequence
 	if now := g.clock(); now > ms {
 		ms, sequence = now, 0
 	}
-	if sequence == 1<<SequenceBits {
+	if sequence > maxSequence {
 		return 0, &ExhaustedError{RetryAt: ms + 1}
 	}
+
 	id, err := Compose(ms, g.shard, sequence)
 	if err != nil {
 		return 0, err
 	}
+
 	g.ms, g.sequence = ms, sequence+1
 	return id, nil
 }
@@ -104,5 +116,6 @@ func (m *ShardMap) ServerOf(photo ID) int {
 
 // Move moves one shard, possibly to a new server.
 func (m *ShardMap) Move(shard, server int) {
+	// IDs contain the logical shard instead of the server, so none of them has to change.
 	m.serverByShard[shard] = server
 }

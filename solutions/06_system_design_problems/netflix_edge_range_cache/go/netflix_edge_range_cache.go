@@ -5,6 +5,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"net/http"
 	"sync"
 )
 
@@ -50,28 +51,36 @@ func (e *Edge) Handle(ctx context.Context, request Request) (Response, error) {
 	}
 }
 
+// attempt builds a response from a single version of the file, or fails with errReplaced.
 func (e *Edge) attempt(ctx context.Context, request Request) (Response, error) {
 	etag, length, err := e.origin.Head(ctx, request.Path)
 	if err != nil {
 		return Response{}, err
 	}
+
+	// A viewer that has part of another version needs the whole file.
 	if request.IfRange != "" && request.IfRange != etag {
 		request.Range = ""
 	}
+
 	first, last, status := ParseRange(request.Range, length)
 	response := Response{Status: status, ETag: etag}
 	switch status {
-	case 416:
+	case http.StatusRequestedRangeNotSatisfiable:
 		response.ContentRange = fmt.Sprintf("bytes */%d", length)
 		return response, nil
-	case 206:
+	case http.StatusPartialContent:
 		response.ContentRange = fmt.Sprintf("bytes %d-%d/%d", first, last, length)
 	}
-	for start := first - first%e.chunkSize; start <= last; start += e.chunkSize {
-		data, err := e.chunk(ctx, chunkKey{request.Path, etag, start})
+
+	firstChunkStart := first - first%e.chunkSize
+	for start := firstChunkStart; start <= last; start += e.chunkSize {
+		data, err := e.chunk(ctx, chunkKey{path: request.Path, etag: etag, start: start})
 		if err != nil {
 			return Response{}, err
 		}
+
+		// Trim the chunk to the range. Appending copies the bytes, so the caller can't modify the cache.
 		part := data[max(0, first-start):min(len(data), last-start+1)]
 		response.Body = append(response.Body, part...)
 	}
@@ -86,6 +95,8 @@ func (e *Edge) chunk(ctx context.Context, key chunkKey) ([]byte, error) {
 			e.mu.Unlock()
 			return data, nil
 		}
+
+		// Request coalescing: the first request to miss fetches the chunk, and the others wait for it.
 		done, inFlight := e.fetching[key]
 		if !inFlight {
 			e.fetching[key] = make(chan struct{})
@@ -102,20 +113,26 @@ func (e *Edge) chunk(ctx context.Context, key chunkKey) ([]byte, error) {
 	}
 }
 
-// fetch makes the fetch that the caller has registered, and wakes its waiters whether or not it succeeds.
+// fetch downloads a chunk that the caller has registered in e.fetching.
 func (e *Edge) fetch(ctx context.Context, key chunkKey) ([]byte, error) {
+	// The lock isn't held here, so a slow origin doesn't delay requests for other chunks.
 	etag, data, err := e.origin.Fetch(ctx, key.path, key.start, e.chunkSize)
 
 	e.mu.Lock()
 	defer e.mu.Unlock()
+
+	// Wake the waiters even after a failure. They need the lock to check the cache, so they can't get
+	// there before the chunk does.
 	close(e.fetching[key])
 	delete(e.fetching, key)
+
 	if err != nil {
 		return nil, err
 	}
 	if etag != key.etag {
 		return nil, errReplaced
 	}
+
 	e.cache.add(key, data)
 	return data, nil
 }
@@ -145,6 +162,7 @@ func (c *lru) get(key chunkKey) ([]byte, bool) {
 func (c *lru) add(key chunkKey, data []byte) {
 	c.elements[key] = c.order.PushFront(entry{key, data})
 	c.size += len(data)
+
 	for c.size > c.capacity {
 		evicted := c.order.Remove(c.order.Back()).(entry)
 		delete(c.elements, evicted.key)

@@ -15,9 +15,13 @@ type Page struct {
 // Post publishes a new tweet.
 func (s *Service) Post(author string, id int64) {
 	s.Store.AddTweet(author, id)
+
+	// A celebrity has too many followers to write to, so Home merges these tweets in instead.
 	if s.Store.IsCelebrity(author) {
 		return
 	}
+
+	// Fan-out on write.
 	for _, reader := range s.Store.Followers(author) {
 		s.addToTimeline(reader, id)
 	}
@@ -27,7 +31,7 @@ func (s *Service) Post(author string, id int64) {
 func (s *Service) Follow(reader, author string) {
 	s.Store.AddFollow(reader, author)
 	if !s.Store.IsCelebrity(author) {
-		// The extra tweet, if there is one, is trimmed and raises the floor.
+		// Backfill the timeline. The extra tweet, if there is one, is trimmed and raises the floor.
 		s.addToTimeline(reader, s.Store.TweetsBy(author, Newest, s.Cap+1)...)
 	}
 }
@@ -35,15 +39,21 @@ func (s *Service) Follow(reader, author string) {
 // Home returns the feed's newest limit tweets with an ID less than before, which is Newest for the first
 // page. limit is from 1 to 100.
 func (s *Service) Home(reader string, before int64, limit int) Page {
+	// One extra tweet reveals whether there is a next page.
+	needed := limit + 1
+
+	// Fan-out on read, for celebrities only.
 	var ids []int64
 	regular := map[string]bool{}
 	for _, author := range s.Store.Followed(reader) {
 		if s.Store.IsCelebrity(author) {
-			ids = append(ids, s.Store.TweetsBy(author, before, limit+1)...)
+			ids = append(ids, s.Store.TweetsBy(author, before, needed)...)
 		} else {
 			regular[author] = true
 		}
 	}
+
+	// Deleting and unfollowing don't update timelines, so skip the stale entries.
 	timeline := s.Store.Timeline(reader)
 	for _, id := range timeline.IDs {
 		if author, ok := s.Store.AuthorOf(id); ok && regular[author] && id < before {
@@ -52,14 +62,18 @@ func (s *Service) Home(reader string, before int64, limit int) Page {
 	}
 	ids = newestFirst(ids)
 
-	// Below the floor, tweets from regular authors may be missing.
-	covered := timeline.Floor == 0 || len(ids) > limit && ids[limit] >= timeline.Floor
+	// Below the floor, tweets from regular authors may be missing. If the page reaches that far back,
+	// fall back to the authors' own lists.
+	neverTrimmed := timeline.Floor == 0
+	filledAboveFloor := len(ids) >= needed && ids[needed-1] >= timeline.Floor
+	covered := neverTrimmed || filledAboveFloor
 	if !covered {
 		for author := range regular {
-			ids = append(ids, s.Store.TweetsBy(author, before, limit+1)...)
+			ids = append(ids, s.Store.TweetsBy(author, before, needed)...)
 		}
 		ids = newestFirst(ids)
 	}
+
 	if len(ids) <= limit {
 		return Page{Tweets: ids}
 	}
@@ -69,10 +83,13 @@ func (s *Service) Home(reader string, before int64, limit int) Page {
 func (s *Service) addToTimeline(reader string, ids ...int64) {
 	timeline := s.Store.Timeline(reader)
 	timeline.IDs = newestFirst(append(timeline.IDs, ids...))
+
 	if len(timeline.IDs) > s.Cap {
+		// A backfill can trim very old IDs, which must not lower the floor.
 		timeline.Floor = max(timeline.Floor, timeline.IDs[s.Cap]+1)
 		timeline.IDs = timeline.IDs[:s.Cap]
 	}
+
 	s.Store.SaveTimeline(reader, timeline)
 }
 

@@ -19,23 +19,36 @@ const (
 // longitude. The upper half, which includes the midpoint, is a 1 bit. Each group of five bits, most
 // significant bit first, selects a character from Base32.
 func Geohash(place Place, length int) string {
-	axes := [2]struct{ value, low, high float64 }{{place.Lon, -180, 180}, {place.Lat, -90, 90}}
+	const bitsPerCharacter = 5
+
+	current := axis{value: place.Lon, low: -180, high: 180}
+	next := axis{value: place.Lat, low: -90, high: 90}
+
 	hash := make([]byte, length)
 	for i := range hash {
 		digit := 0
-		for bit := range 5 {
-			axis := &axes[(5*i+bit)%2]
-			digit <<= 1
-			if middle := (axis.low + axis.high) / 2; axis.value >= middle {
-				axis.low = middle
-				digit |= 1
-			} else {
-				axis.high = middle
-			}
+		for range bitsPerCharacter {
+			digit = digit<<1 | current.bisect()
+			current, next = next, current
 		}
 		hash[i] = Base32[digit]
 	}
 	return string(hash)
+}
+
+// An axis is a coordinate and the range that it has been narrowed down to.
+type axis struct{ value, low, high float64 }
+
+// bisect keeps the half that contains the value. It returns 1 for the upper half and 0 for the lower.
+func (a *axis) bisect() int {
+	middle := (a.low + a.high) / 2
+	if a.value >= middle {
+		a.low = middle
+		return 1
+	}
+
+	a.high = middle
+	return 0
 }
 
 // A Match is a driver and their distance from the rider.
@@ -79,6 +92,7 @@ func (d *Dispatcher) Update(driver int, place Place) {
 		state = &driverState{}
 		d.drivers[driver] = state
 	}
+
 	state.place, state.reportedAt = place, d.now()
 	d.grid.Insert(CellOf(place), driver)
 }
@@ -98,13 +112,17 @@ func (d *Dispatcher) Offer(trip int, place Place) (driver int, ok bool) {
 	if state.accepted || d.now().Before(state.expires) {
 		return 0, false
 	}
+
 	found := d.search(place, 1, state.offeredTo)
 	if len(found) == 0 {
 		return 0, false
 	}
+
 	driver = found[0].Driver
 	state.offeredTo = append(state.offeredTo, driver)
 	state.expires = d.now().Add(Hold)
+
+	// Hold the driver, so that no other trip gets them. The hold expires without any cleanup.
 	d.drivers[driver].heldUntil = state.expires
 	return driver, true
 }
@@ -115,6 +133,7 @@ func (d *Dispatcher) Accept(trip, driver int) bool {
 	if !d.endOffer(trip, driver) {
 		return false
 	}
+
 	d.trips[trip].accepted = true
 	d.drivers[driver].driving = true
 	return true
@@ -134,19 +153,27 @@ func (d *Dispatcher) Finish(driver int) {
 
 // endOffer reports whether the driver had an open offer for this trip.
 func (d *Dispatcher) endOffer(trip, driver int) bool {
-	now, state := d.now(), d.trips[trip]
-	if state == nil || !now.Before(state.expires) || state.offeredTo[len(state.offeredTo)-1] != driver {
+	now := d.now()
+	state := d.trips[trip]
+	hasOpenOffer := state != nil && now.Before(state.expires)
+	if !hasOpenOffer || state.offeredTo[len(state.offeredTo)-1] != driver {
 		return false
 	}
-	state.expires, d.drivers[driver].heldUntil = now, now
+
+	state.expires = now
+	d.drivers[driver].heldUntil = now
 	return true
 }
 
+// search returns the k nearest available drivers who aren't in skip, scanning outward ring by ring.
 func (d *Dispatcher) search(place Place, k int, skip []int) []Match {
 	var best []Match
-	now, radius := d.now(), Reach
+	now := d.now()
+	radius := Reach
+
 	for r := 0; NearestPossible(place, r) <= radius; r++ {
 		for _, cell := range Ring(CellOf(place), r) {
+			// Wrap around at the 180th meridian. Adding Columns keeps the remainder from being negative.
 			cell.Column = (cell.Column + Columns) % Columns
 			for _, driver := range d.grid.DriversIn(cell) {
 				state := d.drivers[driver]
@@ -154,15 +181,19 @@ func (d *Dispatcher) search(place Place, k int, skip []int) []Match {
 					continue
 				}
 				if distance := Meters(place, state.place); distance <= radius {
-					best = append(best, Match{driver, distance})
+					best = append(best, Match{Driver: driver, Meters: distance})
 				}
 			}
 		}
+
 		slices.SortFunc(best, func(a, b Match) int {
 			return cmp.Or(cmp.Compare(a.Meters, b.Meters), cmp.Compare(a.Driver, b.Driver))
 		})
 		if len(best) >= k {
-			best, radius = best[:k], best[k-1].Meters
+			// Having k drivers doesn't end the search, because the next ring may hold a closer one. It
+			// only shrinks the radius.
+			best = best[:k]
+			radius = best[k-1].Meters
 		}
 	}
 	return best

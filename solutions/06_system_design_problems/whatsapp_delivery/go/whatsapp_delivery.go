@@ -6,13 +6,14 @@ import "slices"
 type Disk struct {
 	Queue   []Message // Oldest first.
 	lastSeq int
-	seqs    map[sendID]int
-	marks   []Watermarks // By member.
+	seqs    map[sendID]int // Outlives the queue's entries, so that a late retry is still recognized.
+	marks   []Watermarks   // By member.
 }
 
+// A sendID is a message's idempotency key, which stays the same when the phone sends it again.
 type sendID struct{ sender, localID int }
 
-// advance ignores whatever is stale in the report.
+// advance never moves a watermark backward, so duplicated and reordered reports are harmless.
 func (w *Watermarks) advance(report Watermarks) {
 	w.Delivered = max(w.Delivered, report.Delivered)
 	w.Read = max(w.Read, report.Read)
@@ -45,38 +46,45 @@ func (s *Server) Handle(from int, frame ToServer) []Envelope {
 		out = s.acknowledge(from, Watermarks(frame))
 		for _, message := range s.disk.Queue {
 			if message.Seq > s.disk.marks[from].Delivered {
-				out = append(out, Envelope{from, message})
+				out = append(out, Envelope{To: from, Frame: message})
 			}
 		}
 	}
 	return out
 }
 
+// store numbers a message and fans it out, unless it is a duplicate.
 func (s *Server) store(from int, send Send) []Envelope {
 	var out []Envelope
-	id := sendID{from, send.LocalID}
+	id := sendID{sender: from, localID: send.LocalID}
 	if _, duplicate := s.disk.seqs[id]; !duplicate {
 		s.disk.lastSeq++
 		message := Message{Seq: s.disk.lastSeq, Sender: from, Text: send.Text}
 		s.disk.seqs[id] = message.Seq
 		s.disk.Queue = append(s.disk.Queue, message)
+
 		for member := range s.members {
-			out = append(out, Envelope{member, message})
+			out = append(out, Envelope{To: member, Frame: message})
 		}
 	}
-	return append(out, Envelope{from, Stored{LocalID: send.LocalID, Seq: s.disk.seqs[id]}})
+
+	// Reply to a duplicate too, because the first Stored may have been lost.
+	return append(out, Envelope{To: from, Frame: Stored{LocalID: send.LocalID, Seq: s.disk.seqs[id]}})
 }
 
+// acknowledge records a member's progress, and returns a receipt for every member.
 func (s *Server) acknowledge(from int, report Watermarks) []Envelope {
 	marks := s.disk.marks
 	marks[from].advance(report)
+
+	// A message can only be dropped once the slowest member has it.
 	everyone := lowest(marks)
 	s.disk.Queue = slices.DeleteFunc(s.disk.Queue, func(m Message) bool { return m.Seq <= everyone.Delivered })
 
 	var out []Envelope
 	for member := range s.members {
 		others := slices.Concat(marks[:member], marks[member+1:])
-		out = append(out, Envelope{member, Receipt(lowest(others))})
+		out = append(out, Envelope{To: member, Frame: Receipt(lowest(others))})
 	}
 	return out
 }
@@ -84,7 +92,8 @@ func (s *Server) acknowledge(from int, report Watermarks) []Envelope {
 func lowest(marks []Watermarks) Watermarks {
 	low := marks[0]
 	for _, mark := range marks[1:] {
-		low = Watermarks{min(low.Delivered, mark.Delivered), min(low.Read, mark.Read)}
+		low.Delivered = min(low.Delivered, mark.Delivered)
+		low.Read = min(low.Read, mark.Read)
 	}
 	return low
 }
@@ -127,6 +136,8 @@ func (p *Phone) Connect() []ToServer {
 func (p *Phone) Handle(frame ToPhone) (ack Ack, reply bool) {
 	switch frame := frame.(type) {
 	case Message:
+		// Accepting only the next number removes duplicates and keeps the order. A message that arrives
+		// early is sent again after the next Resume.
 		if frame.Seq == p.own.Delivered+1 {
 			p.Shown = append(p.Shown, frame)
 			p.own.Delivered = frame.Seq

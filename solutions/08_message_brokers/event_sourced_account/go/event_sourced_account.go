@@ -5,6 +5,19 @@ import (
 	"errors"
 )
 
+const maxAttempts = 3
+
+// eventKinds maps each action to the event that records it.
+var eventKinds = map[Action]Kind{
+	Open:        Opened,
+	Deposit:     Deposited,
+	Withdraw:    Withdrew,
+	TransferIn:  Received,
+	TransferOut: Sent,
+	Freeze:      Froze,
+	Close:       Closed,
+}
+
 // Apply returns the account after one event.
 //
 //   - Deposited and Received add their amount to the balance.
@@ -33,42 +46,54 @@ func (a Account) Apply(event Event) Account {
 //   - Deposit and TransferIn require StatusActive or StatusFrozen.
 //   - All other actions require StatusActive.
 func (a Account) Decide(command Command) ([]Event, error) {
-	action, amount := command.Action, command.Amount
+	action := command.Action
+	amount := command.Amount
+	if !a.statusAllows(action) {
+		return nil, ErrWrongStatus
+	}
+
 	incoming := action == Deposit || action == TransferIn
 	outgoing := action == Withdraw || action == TransferOut
-	allowed := a.Status == StatusActive || incoming && a.Status == StatusFrozen
-	if action == Open {
-		allowed = a.Status == StatusNew
-	}
 	switch {
-	case !allowed:
-		return nil, ErrWrongStatus
 	case (incoming || outgoing) && amount <= 0:
 		return nil, ErrBadAmount
-	case outgoing && amount > a.Balance, action == TransferOut && a.Balance-amount < Fee:
+	case outgoing && amount > a.Balance:
+		return nil, ErrInsufficientFunds
+	case action == TransferOut && a.Balance-amount < Fee: // amount+Fee could overflow.
 		return nil, ErrInsufficientFunds
 	case action == Close && a.Balance != 0:
 		return nil, ErrBalanceNotZero
-	case action == TransferOut:
-		return []Event{{Sent, amount}, {FeeCharged, Fee}}, nil
+	}
+
+	events := []Event{{Kind: eventKinds[action], Amount: amount}}
+	if action == TransferOut {
+		events = append(events, Event{Kind: FeeCharged, Amount: Fee})
+	}
+	return events, nil
+}
+
+func (a Account) statusAllows(action Action) bool {
+	switch action {
+	case Open:
+		return a.Status == StatusNew
+	case Deposit, TransferIn:
+		return a.Status == StatusActive || a.Status == StatusFrozen
 	default:
-		return []Event{{kinds[action], amount}}, nil
+		return a.Status == StatusActive
 	}
 }
 
 // Handle loads the stream and handles the command, passing ctx to every call. It returns the account
 // with all the loaded events and any new ones applied, without loading the stream again.
 func Handle(ctx context.Context, stream Stream, commandID string, command Command) (Account, error) {
+	// After a conflict, decide again, because the other writer may have spent the money or handled this
+	// same command.
 	for attempt := 1; ; attempt++ {
 		account, err := handleOnce(ctx, stream, commandID, command)
-		if !errors.Is(err, ErrConflict) || attempt == 3 {
+		if !errors.Is(err, ErrConflict) || attempt == maxAttempts {
 			return account, err
 		}
 	}
-}
-
-var kinds = map[Action]Kind{
-	Open: Opened, Deposit: Deposited, Withdraw: Withdrew, TransferIn: Received, Freeze: Froze, Close: Closed,
 }
 
 func handleOnce(ctx context.Context, stream Stream, commandID string, command Command) (Account, error) {
@@ -76,6 +101,8 @@ func handleOnce(ctx context.Context, stream Stream, commandID string, command Co
 	if err != nil {
 		return Account{}, err
 	}
+
+	// Replay the stream. If the command's ID is already in it, this request is a retry.
 	var account Account
 	handled := false
 	for _, record := range records {
@@ -85,13 +112,18 @@ func handleOnce(ctx context.Context, stream Stream, commandID string, command Co
 	if handled {
 		return account, nil
 	}
+
 	events, err := account.Decide(command)
 	if err != nil {
 		return Account{}, err
 	}
+
+	// Optimistic concurrency control: the append fails if the stream has grown since it was loaded, so a
+	// decision based on a stale balance is never stored.
 	if err := stream.Append(ctx, len(records), commandID, events); err != nil {
 		return Account{}, err
 	}
+
 	for _, event := range events {
 		account = account.Apply(event)
 	}

@@ -5,13 +5,27 @@ import (
 	"strings"
 )
 
+const (
+	partitions           = 8
+	maxAuthorizeAttempts = 3
+)
+
+// The payment stage's states. An order that it has never seen is unpaid.
+const (
+	orderUnpaid = 0
+	orderPaid   = 1
+)
+
 // Configure gives each topic 4 to 16 partitions. A changelog has as many as its stage's input.
 func Configure(topic Topic) TopicConfig {
-	return TopicConfig{Partitions: 8, Compact: strings.HasSuffix(string(topic), "-changelog")}
+	// State must outlive any retention period, but compacting other topics would drop unread events.
+	isChangelog := strings.HasSuffix(string(topic), "-changelog")
+	return TopicConfig{Partitions: partitions, Compact: isChangelog}
 }
 
 // Key returns an event's partition key, for any topic other than a changelog.
 func Key(topic Topic, event Event) int64 {
+	// Partition by the key of the consuming stage's state, so that a single worker owns each entry.
 	switch topic {
 	case Sales:
 		return event.Item
@@ -26,12 +40,12 @@ func Key(topic Topic, event Event) int64 {
 type Worker struct {
 	stage     Stage
 	authorize Authorizer
-	state     map[int64]int64 // A sum, or 1 for a paid order.
+	state     map[int64]int64 // The committed sum of each item or customer, or the state of each order.
 }
 
 // NewWorker takes over a partition. changelog has its remaining records, oldest first.
 func NewWorker(stage Stage, changelog []Change, authorize Authorizer) *Worker {
-	w := &Worker{stage, authorize, map[int64]int64{}}
+	w := &Worker{stage: stage, authorize: authorize, state: map[int64]int64{}}
 	w.apply(changelog)
 	return w
 }
@@ -47,14 +61,19 @@ func (w *Worker) Poll(ctx context.Context, client Client) error {
 	if err != nil || len(records) == 0 {
 		return err
 	}
-	b := batch{committed: w.state, deltas: map[int64]int64{}}
+
+	b := batch{committed: w.state, pending: map[int64]int64{}}
 	for _, record := range records {
 		w.process(&b, record.Event)
 		b.tx.Offset = record.Offset + 1
 	}
+
+	// The outputs, the state changes and the offset commit atomically, so each event takes effect once.
 	if err := client.Commit(ctx, b.tx); err != nil {
 		return err
 	}
+
+	// Update memory only now. After an abort, the same records are fetched again and would count twice.
 	w.apply(b.tx.Changes)
 	return nil
 }
@@ -70,26 +89,38 @@ func (w *Worker) process(b *batch, event Event) {
 	if event.Canceled {
 		sign = -1
 	}
+
 	switch w.stage {
 	case Stock:
 		b.add(event.Item, sign*event.Quantity)
 	case Totals:
 		b.add(event.Customer, sign*event.Cents)
 	case Payment:
-		if paid := b.get(event.Order) == 1; paid != event.Canceled {
+		w.processPayment(b, event)
+	}
+}
+
+// processPayment ignores a repeated placement of a paid order, and the cancellation of an unpaid one.
+func (w *Worker) processPayment(b *batch, event Event) {
+	paid := b.get(event.Order) == orderPaid
+	switch {
+	case event.Canceled && paid:
+		b.set(event.Order, orderUnpaid)
+		b.produce(event, Sales, Charges)
+	case !event.Canceled && !paid:
+		if !w.approved(event) {
+			// Dead-letter the event, so that it doesn't block the rest of the partition.
+			b.produce(event, Dead)
 			return
 		}
-		if event.Canceled || w.approved(event) {
-			b.add(event.Order, sign)
-			b.tx.Outputs = append(b.tx.Outputs, Output{Sales, event}, Output{Charges, event})
-		} else {
-			b.tx.Outputs = append(b.tx.Outputs, Output{Dead, event})
-		}
+
+		b.set(event.Order, orderPaid)
+		b.produce(event, Sales, Charges)
 	}
 }
 
 func (w *Worker) approved(event Event) bool {
-	for range 3 {
+	for range maxAuthorizeAttempts {
 		if w.authorize(event) {
 			return true
 		}
@@ -99,13 +130,30 @@ func (w *Worker) approved(event Event) bool {
 
 // A batch keeps uncommitted changes separate from the worker's state.
 type batch struct {
-	committed, deltas map[int64]int64
-	tx                Transaction
+	committed, pending map[int64]int64
+	tx                 Transaction
 }
 
-func (b *batch) get(key int64) int64 { return b.committed[key] + b.deltas[key] }
+// get also sees the changes of earlier events in the same batch.
+func (b *batch) get(key int64) int64 {
+	if value, ok := b.pending[key]; ok {
+		return value
+	}
+	return b.committed[key]
+}
+
+// set logs the whole value instead of a delta, because compaction keeps only a key's latest record.
+func (b *batch) set(key, value int64) {
+	b.pending[key] = value
+	b.tx.Changes = append(b.tx.Changes, Change{Key: key, Value: value})
+}
 
 func (b *batch) add(key, delta int64) {
-	b.deltas[key] += delta
-	b.tx.Changes = append(b.tx.Changes, Change{key, b.get(key)})
+	b.set(key, b.get(key)+delta)
+}
+
+func (b *batch) produce(event Event, topics ...Topic) {
+	for _, topic := range topics {
+		b.tx.Outputs = append(b.tx.Outputs, Output{Topic: topic, Event: event})
+	}
 }
