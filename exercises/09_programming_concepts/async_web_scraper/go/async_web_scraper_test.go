@@ -17,46 +17,6 @@ import (
 
 const home = "http://a/"
 
-func defaults() Config {
-	return Config{Hosts: []string{"a", "b", "c"}, MaxPages: 100, Total: 20, PerHost: 20,
-		MaxBytes: 500, Attempts: 5, Backoff: 10 * time.Second}
-}
-
-type report struct {
-	pages     map[string]Page
-	requests  map[string][]float64
-	seconds   float64
-	bytesRead int
-}
-
-// crawl runs a crawl, and checks the rules that hold for every site.
-func crawl(t *testing.T, s site, seed string, config Config) report {
-	t.Helper()
-	web := newWeb(s)
-	pages, err := Crawl(context.Background(), web, seed, config)
-	check.NoError(t, "Crawl", err)
-	turns.NoLeaks(t, "after Crawl returned")
-	web.mu.Lock()
-	defer web.mu.Unlock()
-	check.Equal(t, "the number of bodies that were never closed", web.inFlight[""], 0)
-	check.AtMost(t, "the requests in flight", web.peak[""], config.Total)
-	for _, host := range config.Hosts {
-		check.AtMost(t, "the requests in flight to one host", web.peak[host], config.PerHost)
-	}
-	check.Equal(t, "the URLs in the result, compared with those requested",
-		slices.Sorted(maps.Keys(pages)), slices.Sorted(maps.Keys(web.requests)))
-	return report{pages, web.requests, time.Since(web.start).Seconds(), web.bytesRead}
-}
-
-func (r report) expectRequests(t *testing.T, situation string, expected ...string) {
-	t.Helper()
-	var actual []string
-	for address, times := range r.requests {
-		actual = append(actual, slices.Repeat([]string{address}, len(times))...)
-	}
-	check.AnyOrder(t, "the requests if "+situation, actual, expected)
-}
-
 func TestEachPageIsVisitedOnce(t *testing.T) {
 	s := site{home: {linksTo("1", "2", "3")},
 		home + "1": {linksTo("4", "/")}, home + "2": {linksTo("4", "2")}, home + "3": {linksTo("4", "4")}}
@@ -313,4 +273,44 @@ func TestCancellationRacesWithResponses(t *testing.T) {
 		defer web.mu.Unlock()
 		check.Equal(t, "the bodies that are still open, "+when, web.inFlight[""], 0)
 	})
+}
+
+func defaults() Config {
+	return Config{Hosts: []string{"a", "b", "c"}, MaxPages: 100, Total: 20, PerHost: 20,
+		MaxBytes: 500, Attempts: 5, Backoff: 10 * time.Second}
+}
+
+type report struct {
+	pages     map[string]Page
+	requests  map[string][]float64
+	seconds   float64
+	bytesRead int
+}
+
+// crawl runs a crawl, and checks the rules that hold for every site.
+func crawl(t *testing.T, s site, seed string, config Config) report {
+	t.Helper()
+	web := newWeb(s)
+	pages, err := Crawl(context.Background(), web, seed, config)
+	check.NoError(t, "Crawl", err)
+	turns.NoLeaks(t, "after Crawl returned")
+	web.mu.Lock()
+	defer web.mu.Unlock()
+	check.Equal(t, "the number of bodies that were never closed", web.inFlight[""], 0)
+	check.AtMost(t, "the requests in flight", web.peak[""], config.Total)
+	for _, host := range config.Hosts {
+		check.AtMost(t, "the requests in flight to one host", web.peak[host], config.PerHost)
+	}
+	check.Equal(t, "the URLs in the result, compared with those requested",
+		slices.Sorted(maps.Keys(pages)), slices.Sorted(maps.Keys(web.requests)))
+	return report{pages, web.requests, time.Since(web.start).Seconds(), web.bytesRead}
+}
+
+func (r report) expectRequests(t *testing.T, situation string, expected ...string) {
+	t.Helper()
+	var actual []string
+	for address, times := range r.requests {
+		actual = append(actual, slices.Repeat([]string{address}, len(times))...)
+	}
+	check.AnyOrder(t, "the requests if "+situation, actual, expected)
 }

@@ -15,74 +15,6 @@ import (
 
 var background = context.Background()
 
-func timesTen(n int) int { return 10 * n }
-
-func gated(gates *turns.Gates[int]) func(int) int {
-	return func(n int) int {
-		gates.Pass(n)
-		return timesTen(n)
-	}
-}
-
-// taken returns how many values are missing from a channel that was full, after a long wait.
-func taken(in chan int) int {
-	turns.Stall()
-	return cap(in) - len(in)
-}
-
-// expectCleanExit checks rules 1, 5 and 6 for one stage.
-func expectCleanExit(t *testing.T, name string, start func(context.Context, <-chan int) []<-chan int) {
-	turns.Explore(t, 10, func(t *testing.T) {
-		for _, count := range []int{0, 1, 2, 3, 9} {
-			ctx, cancel := context.WithCancel(background)
-			in := make(chan int, count)
-			for n := range count {
-				in <- n
-			}
-			outputs := start(ctx, in)
-			turns.Settle()
-			cancel()
-			when := fmt.Sprintf("after canceling %s, with no reader and an open input of length %d", name, count)
-			turns.NoLeaks(t, when)
-			for _, out := range outputs {
-				check.Equal(t, "the capacity of "+name+"'s output", cap(out), 0)
-				turns.Closed(t, "the output "+when, out)
-			}
-		}
-		for _, out := range start(background, turns.Filled[int]()) {
-			turns.Closed(t, name+"'s output for an empty, closed input", out)
-		}
-	})
-	turns.Explore(t, 100, func(t *testing.T) {
-		in := make(chan int, 4)
-		for n := range cap(in) {
-			in <- n
-		}
-		turns.CancelDuring(t, "reading "+name+"'s output to its end", func(ctx context.Context) error {
-			for _, out := range start(ctx, in) {
-				for range out {
-					turns.Yield()
-				}
-			}
-			return ctx.Err()
-		}, context.Canceled)
-	})
-}
-
-// expectExitAfterSlowCalls checks rule 6 for a stage that is canceled while f is running.
-func expectExitAfterSlowCalls(t *testing.T, name string, start func(context.Context, <-chan int, func(int) int)) {
-	turns.Explore(t, 20, func(t *testing.T) {
-		ctx, cancel := context.WithCancel(background)
-		var gates turns.Gates[int]
-		start(ctx, turns.Filled(0, 0, 0, 0), gated(&gates))
-		turns.Settle()
-		cancel()
-		turns.Settle()
-		gates.Open(0)
-		turns.NoLeaks(t, "after "+name+" was canceled during slow calls of f, which have now returned")
-	})
-}
-
 func TestFanOutGivesEachValueToAnIdleWorker(t *testing.T) {
 	turns.Explore(t, 10, func(t *testing.T) {
 		in := turns.Filled(0, 1, 2, 3, 4, 5)
@@ -282,5 +214,73 @@ func TestRunAllPassesOnCancellation(t *testing.T) {
 		check.ErrorIs(t, "RunAll of a job that returns ctx.Err()", RunAll(ctx, context.Context.Err), context.Canceled)
 		check.NoError(t, "RunAll of a job that succeeds, with a canceled ctx",
 			RunAll(ctx, func(context.Context) error { return nil }))
+	})
+}
+
+func timesTen(n int) int { return 10 * n }
+
+func gated(gates *turns.Gates[int]) func(int) int {
+	return func(n int) int {
+		gates.Pass(n)
+		return timesTen(n)
+	}
+}
+
+// taken returns how many values are missing from a channel that was full, after a long wait.
+func taken(in chan int) int {
+	turns.Stall()
+	return cap(in) - len(in)
+}
+
+// expectCleanExit checks rules 1, 5 and 6 for one stage.
+func expectCleanExit(t *testing.T, name string, start func(context.Context, <-chan int) []<-chan int) {
+	turns.Explore(t, 10, func(t *testing.T) {
+		for _, count := range []int{0, 1, 2, 3, 9} {
+			ctx, cancel := context.WithCancel(background)
+			in := make(chan int, count)
+			for n := range count {
+				in <- n
+			}
+			outputs := start(ctx, in)
+			turns.Settle()
+			cancel()
+			when := fmt.Sprintf("after canceling %s, with no reader and an open input of length %d", name, count)
+			turns.NoLeaks(t, when)
+			for _, out := range outputs {
+				check.Equal(t, "the capacity of "+name+"'s output", cap(out), 0)
+				turns.Closed(t, "the output "+when, out)
+			}
+		}
+		for _, out := range start(background, turns.Filled[int]()) {
+			turns.Closed(t, name+"'s output for an empty, closed input", out)
+		}
+	})
+	turns.Explore(t, 100, func(t *testing.T) {
+		in := make(chan int, 4)
+		for n := range cap(in) {
+			in <- n
+		}
+		turns.CancelDuring(t, "reading "+name+"'s output to its end", func(ctx context.Context) error {
+			for _, out := range start(ctx, in) {
+				for range out {
+					turns.Yield()
+				}
+			}
+			return ctx.Err()
+		}, context.Canceled)
+	})
+}
+
+// expectExitAfterSlowCalls checks rule 6 for a stage that is canceled while f is running.
+func expectExitAfterSlowCalls(t *testing.T, name string, start func(context.Context, <-chan int, func(int) int)) {
+	turns.Explore(t, 20, func(t *testing.T) {
+		ctx, cancel := context.WithCancel(background)
+		var gates turns.Gates[int]
+		start(ctx, turns.Filled(0, 0, 0, 0), gated(&gates))
+		turns.Settle()
+		cancel()
+		turns.Settle()
+		gates.Open(0)
+		turns.NoLeaks(t, "after "+name+" was canceled during slow calls of f, which have now returned")
 	})
 }

@@ -24,104 +24,7 @@ var (
 	hangs  = responds(time.Hour, "too late", nil)
 )
 
-func responds(latency time.Duration, response string, err error) Call {
-	return func(ctx context.Context) (string, error) {
-		if turns.Sleep(ctx, latency) != nil {
-			return "", errAborted
-		}
-		return response, err
-	}
-}
-
-func ignoresCancellation(context.Context) (string, error) {
-	time.Sleep(time.Minute)
-	return "too late", nil
-}
-
-// A request describes when the caller's context ends.
-type request struct {
-	after time.Duration
-	err   error
-}
-
 var patient = request{24 * time.Hour, context.Canceled}
-
-func canceledAt(d time.Duration) request { return request{d, context.Canceled} }
-func expiresAt(d time.Duration) request  { return request{d, context.DeadlineExceeded} }
-
-type requestID struct{}
-
-func (r request) context() (context.Context, context.CancelFunc) {
-	ctx := context.WithValue(context.Background(), requestID{}, "req-7")
-	if r.err == context.DeadlineExceeded {
-		return turns.WithTimeout(ctx, r.after)
-	}
-	ctx, cancel := turns.WithCancel(ctx)
-	if r.after == 0 {
-		cancel()
-	}
-	time.AfterFunc(r.after, cancel)
-	return ctx, cancel
-}
-
-type outcome struct {
-	Response  string
-	Err       error
-	ReturnsAt time.Duration
-	CallsAt   []time.Duration
-}
-
-func at(times ...time.Duration) []time.Duration { return times }
-
-// A helper runs the function under test with some backend calls.
-type helper func(ctx context.Context, calls ...Call) (string, error)
-
-// expect checks a helper's outcome, and rules 9 and 10 for every call that it makes.
-func expect(t *testing.T, what string, run helper, r request, expected outcome, calls ...Call) {
-	if r != patient {
-		what += fmt.Sprintf(" (%v at %v)", r.err, r.after)
-	}
-	turns.Explore(t, 20, func(t *testing.T) {
-		ctx, cancel := r.context()
-		defer cancel()
-		start := time.Now()
-		var times turns.Log[time.Duration]
-		var contexts turns.Log[context.Context]
-		var recorded []Call
-		for _, call := range calls {
-			recorded = append(recorded, func(ctx context.Context) (string, error) {
-				times.Add(time.Since(start))
-				contexts.Add(ctx)
-				return call(ctx)
-			})
-		}
-		response, err := run(ctx, recorded...)
-		turns.Settle()
-		check.Equal(t, what, outcome{response, err, time.Since(start), times.Events()}, expected)
-		for _, ctx := range contexts.Events() {
-			check.Equal(t, "the request ID in a call's context", ctx.Value(requestID{}), "req-7")
-			if ctx.Err() == nil {
-				check.Fail(t, "a call's context after "+what, "it is canceled", "it is still active")
-			}
-		}
-		time.Sleep(2 * time.Minute)
-		turns.NoLeaks(t, "after "+what)
-	})
-}
-
-func sleep(d time.Duration) helper {
-	return func(ctx context.Context, _ ...Call) (string, error) { return "", Sleep(ctx, d) }
-}
-
-// retry uses the next call for each attempt, and repeats the last one.
-func retry(policy Policy) helper {
-	return func(ctx context.Context, calls ...Call) (string, error) {
-		var attempts atomic.Int32
-		return Retry(ctx, policy, func(ctx context.Context) (string, error) {
-			return calls[min(int(attempts.Add(1)), len(calls))-1](ctx)
-		})
-	}
-}
 
 func TestSleepEndsWithItsContext(t *testing.T) {
 	expect(t, "Sleep for 5s", sleep(5*s), patient, outcome{ReturnsAt: 5 * s})
@@ -268,4 +171,101 @@ func TestDetachedOutlivesItsRequest(t *testing.T) {
 	}
 	expect(t, "Detached with a timeout of 5s, if the call hangs", detached, canceledAt(s),
 		outcome{"", errAborted, 5 * s, at(0)}, hangs)
+}
+
+func responds(latency time.Duration, response string, err error) Call {
+	return func(ctx context.Context) (string, error) {
+		if turns.Sleep(ctx, latency) != nil {
+			return "", errAborted
+		}
+		return response, err
+	}
+}
+
+func ignoresCancellation(context.Context) (string, error) {
+	time.Sleep(time.Minute)
+	return "too late", nil
+}
+
+// A request describes when the caller's context ends.
+type request struct {
+	after time.Duration
+	err   error
+}
+
+func canceledAt(d time.Duration) request { return request{d, context.Canceled} }
+func expiresAt(d time.Duration) request  { return request{d, context.DeadlineExceeded} }
+
+type requestID struct{}
+
+func (r request) context() (context.Context, context.CancelFunc) {
+	ctx := context.WithValue(context.Background(), requestID{}, "req-7")
+	if r.err == context.DeadlineExceeded {
+		return turns.WithTimeout(ctx, r.after)
+	}
+	ctx, cancel := turns.WithCancel(ctx)
+	if r.after == 0 {
+		cancel()
+	}
+	time.AfterFunc(r.after, cancel)
+	return ctx, cancel
+}
+
+type outcome struct {
+	Response  string
+	Err       error
+	ReturnsAt time.Duration
+	CallsAt   []time.Duration
+}
+
+func at(times ...time.Duration) []time.Duration { return times }
+
+// A helper runs the function under test with some backend calls.
+type helper func(ctx context.Context, calls ...Call) (string, error)
+
+// expect checks a helper's outcome, and rules 9 and 10 for every call that it makes.
+func expect(t *testing.T, what string, run helper, r request, expected outcome, calls ...Call) {
+	if r != patient {
+		what += fmt.Sprintf(" (%v at %v)", r.err, r.after)
+	}
+	turns.Explore(t, 20, func(t *testing.T) {
+		ctx, cancel := r.context()
+		defer cancel()
+		start := time.Now()
+		var times turns.Log[time.Duration]
+		var contexts turns.Log[context.Context]
+		var recorded []Call
+		for _, call := range calls {
+			recorded = append(recorded, func(ctx context.Context) (string, error) {
+				times.Add(time.Since(start))
+				contexts.Add(ctx)
+				return call(ctx)
+			})
+		}
+		response, err := run(ctx, recorded...)
+		turns.Settle()
+		check.Equal(t, what, outcome{response, err, time.Since(start), times.Events()}, expected)
+		for _, ctx := range contexts.Events() {
+			check.Equal(t, "the request ID in a call's context", ctx.Value(requestID{}), "req-7")
+			if ctx.Err() == nil {
+				check.Fail(t, "a call's context after "+what, "it is canceled", "it is still active")
+			}
+		}
+		time.Sleep(2 * time.Minute)
+		turns.NoLeaks(t, "after "+what)
+	})
+}
+
+func sleep(d time.Duration) helper {
+	return func(ctx context.Context, _ ...Call) (string, error) { return "", Sleep(ctx, d) }
+}
+
+// retry uses the next call for each attempt, and repeats the last one.
+func retry(policy Policy) helper {
+	return func(ctx context.Context, calls ...Call) (string, error) {
+		var attempts atomic.Int32
+		return Retry(ctx, policy, func(ctx context.Context) (string, error) {
+			return calls[min(int(attempts.Add(1)), len(calls))-1](ctx)
+		})
+	}
 }

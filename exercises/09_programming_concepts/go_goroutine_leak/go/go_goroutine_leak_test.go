@@ -18,75 +18,6 @@ import (
 
 var errUnavailable = errors.New("service unavailable")
 
-// respond simulates a backend call that behaves as its name says.
-func respond(ctx context.Context, name string) error {
-	switch name {
-	case "hangs":
-		return turns.Sleep(ctx, time.Hour)
-	case "ignores ctx":
-		time.Sleep(time.Minute)
-		return nil
-	case "slow":
-		return turns.Sleep(ctx, 10*time.Minute)
-	case "fails":
-		return cmp.Or(turns.Sleep(ctx, time.Second), errUnavailable)
-	default:
-		return turns.Sleep(ctx, time.Second)
-	}
-}
-
-type outcome struct {
-	Result  any
-	Err     error
-	Seconds float64
-}
-
-// expect checks a call's outcome and looks for leaks. If it expects a cancellation, it causes one.
-func expect(t *testing.T, what string, expected outcome, call func(context.Context) (any, error)) {
-	if expected.Err == context.Canceled {
-		what += fmt.Sprintf(", canceled after %v s", expected.Seconds)
-	}
-	turns.Explore(t, 10, func(t *testing.T) {
-		ctx, cancel := turns.WithCancel(context.Background())
-		defer cancel()
-		if expected.Err == context.Canceled {
-			time.AfterFunc(time.Duration(expected.Seconds)*time.Second, cancel)
-		}
-		start := time.Now()
-		result, err := call(ctx)
-		check.Equal(t, what, outcome{result, err, time.Since(start).Seconds()}, expected)
-		if strings.Contains(what, "ignores ctx") {
-			time.Sleep(time.Minute)
-		}
-		turns.NoLeaks(t, "after "+what)
-	})
-}
-
-func expectTotal(t *testing.T, expected outcome, cart ...string) {
-	what := "Total of " + check.Show(cart)
-	if len(cart) > 3 {
-		what = fmt.Sprintf("Total of %s and %d more products", check.Show(cart[:3]), len(cart)-3)
-	}
-	expect(t, what, expected, func(ctx context.Context) (any, error) {
-		return Total(ctx, cart, func(ctx context.Context, product string) (int, error) {
-			return 100 * len(product), respond(ctx, product)
-		})
-	})
-}
-
-func isTea(product string) bool { return strings.HasSuffix(product, "tea") }
-
-func expectFind(t *testing.T, expected outcome, pages ...string) {
-	expect(t, "Find of tea in the pages "+check.Show(pages), expected, func(ctx context.Context) (any, error) {
-		return Find(ctx, func(ctx context.Context, number int) ([]string, error) {
-			if number >= len(pages) {
-				return nil, nil
-			}
-			return strings.Split(pages[number], ", "), respond(ctx, pages[number])
-		}, isTea)
-	})
-}
-
 func TestTotalLooksUpPricesConcurrently(t *testing.T) {
 	expectTotal(t, outcome{1000, nil, 1}, "tea", "milk", "tea")
 	expectTotal(t, outcome{700, nil, 600}, "tea", "slow")
@@ -243,5 +174,74 @@ func TestStopCanRaceWithItselfAndWithATick(t *testing.T) {
 		stop()
 		turns.NoLeaks(t, "after three calls to stop")
 		check.Equal(t, "whether refresh ran after stop had returned", late.Load(), false)
+	})
+}
+
+// respond simulates a backend call that behaves as its name says.
+func respond(ctx context.Context, name string) error {
+	switch name {
+	case "hangs":
+		return turns.Sleep(ctx, time.Hour)
+	case "ignores ctx":
+		time.Sleep(time.Minute)
+		return nil
+	case "slow":
+		return turns.Sleep(ctx, 10*time.Minute)
+	case "fails":
+		return cmp.Or(turns.Sleep(ctx, time.Second), errUnavailable)
+	default:
+		return turns.Sleep(ctx, time.Second)
+	}
+}
+
+type outcome struct {
+	Result  any
+	Err     error
+	Seconds float64
+}
+
+// expect checks a call's outcome and looks for leaks. If it expects a cancellation, it causes one.
+func expect(t *testing.T, what string, expected outcome, call func(context.Context) (any, error)) {
+	if expected.Err == context.Canceled {
+		what += fmt.Sprintf(", canceled after %v s", expected.Seconds)
+	}
+	turns.Explore(t, 10, func(t *testing.T) {
+		ctx, cancel := turns.WithCancel(context.Background())
+		defer cancel()
+		if expected.Err == context.Canceled {
+			time.AfterFunc(time.Duration(expected.Seconds)*time.Second, cancel)
+		}
+		start := time.Now()
+		result, err := call(ctx)
+		check.Equal(t, what, outcome{result, err, time.Since(start).Seconds()}, expected)
+		if strings.Contains(what, "ignores ctx") {
+			time.Sleep(time.Minute)
+		}
+		turns.NoLeaks(t, "after "+what)
+	})
+}
+
+func expectTotal(t *testing.T, expected outcome, cart ...string) {
+	what := "Total of " + check.Show(cart)
+	if len(cart) > 3 {
+		what = fmt.Sprintf("Total of %s and %d more products", check.Show(cart[:3]), len(cart)-3)
+	}
+	expect(t, what, expected, func(ctx context.Context) (any, error) {
+		return Total(ctx, cart, func(ctx context.Context, product string) (int, error) {
+			return 100 * len(product), respond(ctx, product)
+		})
+	})
+}
+
+func isTea(product string) bool { return strings.HasSuffix(product, "tea") }
+
+func expectFind(t *testing.T, expected outcome, pages ...string) {
+	expect(t, "Find of tea in the pages "+check.Show(pages), expected, func(ctx context.Context) (any, error) {
+		return Find(ctx, func(ctx context.Context, number int) ([]string, error) {
+			if number >= len(pages) {
+				return nil, nil
+			}
+			return strings.Split(pages[number], ", "), respond(ctx, pages[number])
+		}, isTea)
 	})
 }

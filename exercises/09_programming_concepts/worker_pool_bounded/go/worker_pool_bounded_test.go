@@ -16,74 +16,6 @@ import (
 
 var background = context.Background()
 
-func canceled() context.Context {
-	ctx, cancel := turns.WithCancel(background)
-	cancel()
-	return ctx
-}
-
-func succeed() error { return nil }
-
-func errorOf(_ <-chan error, err error) error { return err }
-
-// A fixture is a pool with numbered jobs, each of which runs until the test opens its gate.
-type fixture struct {
-	t       *testing.T
-	pool    *Pool
-	gates   turns.Gates[int]
-	results []<-chan error
-}
-
-// withJobs returns a pool that has accepted the jobs 0 to count-1.
-func withJobs(t *testing.T, workers, capacity, count int) *fixture {
-	f := &fixture{t: t, pool: New(workers, capacity)}
-	for n := range count {
-		what := fmt.Sprintf("submitting job %d of %d to New(%d, %d)", n+1, count, workers, capacity)
-		accepted := turns.Start2(func() (<-chan error, error) {
-			if n%2 == 0 {
-				return f.pool.TrySubmit(f.job(n))
-			}
-			ctx, cancel := turns.WithCancel(background)
-			defer cancel()
-			return f.pool.Submit(ctx, f.job(n))
-		}).Returns(t, what)
-		check.NoError(t, what, accepted.Err)
-		f.results = append(f.results, accepted.Value)
-	}
-	return f
-}
-
-func (f *fixture) job(n int) Job {
-	return func() error {
-		f.gates.Pass(n)
-		return nil
-	}
-}
-
-func (f *fixture) submit(ctx context.Context, n int) *turns.Call[error] {
-	return turns.Start(func() error { return errorOf(f.pool.Submit(ctx, f.job(n))) })
-}
-
-func (f *fixture) trySubmit(n int) *turns.Call[error] {
-	return turns.Start(func() error { return errorOf(f.pool.TrySubmit(f.job(n))) })
-}
-
-func (f *fixture) shutdown(ctx context.Context) *turns.Call[Report] {
-	return turns.Start(func() Report { return f.pool.Shutdown(ctx) })
-}
-
-// finish lets jobs end, and then shuts down the idle pool.
-func (f *fixture) finish(jobs ...int) Report {
-	f.gates.Open(jobs...)
-	turns.Settle()
-	return f.shutdown(background).Finishes(f.t, "Shutdown after all jobs have returned")
-}
-
-func expect[T any](t *testing.T, what string, call *turns.Call[T], expected T) {
-	t.Helper()
-	check.Equal(t, what, call.Returns(t, what), expected)
-}
-
 func TestEachJobDeliversItsResult(t *testing.T) {
 	turns.Explore(t, 5, func(t *testing.T) {
 		f := withJobs(t, 1, 1, 0)
@@ -356,4 +288,72 @@ func TestShutdownRacesWithBlockedCallers(t *testing.T) {
 		check.Equal(t, "the accepted jobs missing from the report, if Shutdown races with blocked Submit calls and a cancellation",
 			accepted-report.Done-report.Failed-report.Discarded, 0)
 	})
+}
+
+func canceled() context.Context {
+	ctx, cancel := turns.WithCancel(background)
+	cancel()
+	return ctx
+}
+
+func succeed() error { return nil }
+
+func errorOf(_ <-chan error, err error) error { return err }
+
+// A fixture is a pool with numbered jobs, each of which runs until the test opens its gate.
+type fixture struct {
+	t       *testing.T
+	pool    *Pool
+	gates   turns.Gates[int]
+	results []<-chan error
+}
+
+// withJobs returns a pool that has accepted the jobs 0 to count-1.
+func withJobs(t *testing.T, workers, capacity, count int) *fixture {
+	f := &fixture{t: t, pool: New(workers, capacity)}
+	for n := range count {
+		what := fmt.Sprintf("submitting job %d of %d to New(%d, %d)", n+1, count, workers, capacity)
+		accepted := turns.Start2(func() (<-chan error, error) {
+			if n%2 == 0 {
+				return f.pool.TrySubmit(f.job(n))
+			}
+			ctx, cancel := turns.WithCancel(background)
+			defer cancel()
+			return f.pool.Submit(ctx, f.job(n))
+		}).Returns(t, what)
+		check.NoError(t, what, accepted.Err)
+		f.results = append(f.results, accepted.Value)
+	}
+	return f
+}
+
+func (f *fixture) job(n int) Job {
+	return func() error {
+		f.gates.Pass(n)
+		return nil
+	}
+}
+
+func (f *fixture) submit(ctx context.Context, n int) *turns.Call[error] {
+	return turns.Start(func() error { return errorOf(f.pool.Submit(ctx, f.job(n))) })
+}
+
+func (f *fixture) trySubmit(n int) *turns.Call[error] {
+	return turns.Start(func() error { return errorOf(f.pool.TrySubmit(f.job(n))) })
+}
+
+func (f *fixture) shutdown(ctx context.Context) *turns.Call[Report] {
+	return turns.Start(func() Report { return f.pool.Shutdown(ctx) })
+}
+
+// finish lets jobs end, and then shuts down the idle pool.
+func (f *fixture) finish(jobs ...int) Report {
+	f.gates.Open(jobs...)
+	turns.Settle()
+	return f.shutdown(background).Finishes(f.t, "Shutdown after all jobs have returned")
+}
+
+func expect[T any](t *testing.T, what string, call *turns.Call[T], expected T) {
+	t.Helper()
+	check.Equal(t, what, call.Returns(t, what), expected)
 }

@@ -31,39 +31,6 @@ var (
 	}
 )
 
-func mac(signed string, key []byte) []byte {
-	h := hmac.New(sha256.New, key)
-	h.Write([]byte(signed))
-	return h.Sum(nil)
-}
-
-func join(header, claims string) string {
-	return b64.EncodeToString([]byte(header)) + "." + b64.EncodeToString([]byte(claims))
-}
-
-func seal(signed string, key []byte) string {
-	return signed + "." + b64.EncodeToString(mac(signed, key))
-}
-
-func accepts(t *testing.T, what, token string, key []byte, expected Claims) {
-	t.Helper()
-	defer check.ReportPanic(t, "Verify of "+what)
-	claims, err := Verify(token, key)
-	check.NoError(t, "Verify of "+what, err)
-	check.Equal(t, "Verify of "+what, claims, expected)
-	clear(claims)
-}
-
-func rejects(t *testing.T, what, token string, expected error) {
-	t.Helper()
-	defer check.ReportPanic(t, "Verify of "+what)
-	claims, err := Verify(token, key)
-	check.ErrorIs(t, "Verify of "+what, err, expected)
-	if claims != nil {
-		check.Fail(t, "the claims from Verify of "+what, "nil", fmt.Sprintf("%#v", claims))
-	}
-}
-
 func TestSignEncodesThreeParts(t *testing.T) {
 	for _, key := range [][]byte{key, bytes.Repeat([]byte(" \xff\x00\n"), 40)} {
 		for _, claims := range []Claims{{"sub": "ann"}, {"é": "???~~~\"\x00", "roles": []any{true, nil}}, {}, nil} {
@@ -211,4 +178,37 @@ func TestComparesSignaturesInConstantTime(t *testing.T) {
 		}
 	}
 	check.Fail(t, "your source code", "it uses hmac.Equal or subtle.ConstantTimeCompare", "it uses neither")
+}
+
+func mac(signed string, key []byte) []byte {
+	h := hmac.New(sha256.New, key)
+	h.Write([]byte(signed))
+	return h.Sum(nil)
+}
+
+func join(header, claims string) string {
+	return b64.EncodeToString([]byte(header)) + "." + b64.EncodeToString([]byte(claims))
+}
+
+func seal(signed string, key []byte) string {
+	return signed + "." + b64.EncodeToString(mac(signed, key))
+}
+
+func accepts(t *testing.T, what, token string, key []byte, expected Claims) {
+	t.Helper()
+	defer check.ReportPanic(t, "Verify of "+what)
+	claims, err := Verify(token, key)
+	check.NoError(t, "Verify of "+what, err)
+	check.Equal(t, "Verify of "+what, claims, expected)
+	clear(claims)
+}
+
+func rejects(t *testing.T, what, token string, expected error) {
+	t.Helper()
+	defer check.ReportPanic(t, "Verify of "+what)
+	claims, err := Verify(token, key)
+	check.ErrorIs(t, "Verify of "+what, err, expected)
+	if claims != nil {
+		check.Fail(t, "the claims from Verify of "+what, "nil", fmt.Sprintf("%#v", claims))
+	}
 }

@@ -20,95 +20,6 @@ var (
 	operations = []string{"Begin", "MarkProcessed", "Load", "Save", "Publish", "Commit", "the response to Commit"}
 )
 
-func newService(name string) Service {
-	switch name {
-	case "Payments":
-		return NewPayments()
-	case "Inventory":
-		return NewInventory(stock)
-	case "Orders":
-		return NewOrders()
-	default:
-		return &Shipping{}
-	}
-}
-
-func plain(order int64, kind Kind) Message { return Message{Order: order, Event: Event{Kind: kind}} }
-
-func placed(order, cents, quantity int64) Message {
-	return Message{Order: order, Event: Event{Kind: Placed, Cents: cents, Quantity: quantity}}
-}
-
-func tipped(order, cents int64) Message {
-	return Message{Order: order, Event: Event{Kind: Tipped, Cents: cents}}
-}
-
-func paid(order, quantity int64) Message {
-	return Message{Order: order, Event: Event{Kind: Paid, Quantity: quantity}}
-}
-
-func published(event Event, ok bool) string {
-	if !ok {
-		return "publishes nothing"
-	}
-	return fmt.Sprintf("publishes %s with %d cents and a quantity of %d", event.Kind, event.Cents, event.Quantity)
-}
-
-// play compares one service with a model.
-func play(t *testing.T, name string, messages ...Message) {
-	service, held, over := newService(name), map[int64]int64{}, map[int64]bool{}
-	var total int64
-	var parcels []int64
-	var history check.History
-	history.Add("a new %s %s", name, check.Show(service))
-	defer history.ReportPanic(t)
-	for _, message := range messages {
-		order, event := message.Order, message.Event
-		var expected Event
-		switch name + " " + string(event.Kind) {
-		case "Payments Placed":
-			if !over[order] && event.Cents > Limit {
-				expected.Kind = Declined
-			} else if !over[order] {
-				expected, held[order], total = paid(order, event.Quantity).Event, event.Cents, total+event.Cents
-			}
-		case "Payments Tipped":
-			total += event.Cents
-		case "Inventory Paid":
-			if !over[order] && event.Quantity > stock-total {
-				expected.Kind = OutOfStock
-			} else if !over[order] {
-				expected.Kind, held[order], total = Reserved, event.Quantity, total+event.Quantity
-			}
-		case "Payments Canceled", "Inventory Canceled":
-			if held[order] > 0 {
-				expected.Kind = map[string]Kind{"Payments": Refunded, "Inventory": Released}[name]
-			}
-			total, held[order], over[order] = total-held[order], 0, true
-		case "Orders Reserved":
-			if !over[order] {
-				expected.Kind, over[order] = Confirmed, true
-			}
-		case "Orders Declined", "Orders OutOfStock", "Orders CancelRequested":
-			if !over[order] {
-				expected.Kind, over[order] = Canceled, true
-			}
-		case "Shipping Confirmed":
-			expected.Kind, parcels = Shipped, append(parcels, order)
-		}
-		what := history.Add("Handle(%d, %v)", order, event)
-		check.Equal(t, what, published(service.Handle(order, event)), published(expected, expected.Kind != ""))
-		switch s := service.(type) {
-		case *Payments:
-			check.Equal(t, "Balance after "+what, s.Balance, total)
-		case *Inventory:
-			check.Equal(t, "Stock after "+what, s.Stock, stock-total)
-		case *Shipping:
-			check.Equal(t, "Parcels after "+what, s.Parcels, parcels)
-		}
-	}
-}
-
 func TestPaymentsChargesAndRefunds(t *testing.T) {
 	play(t, "Payments", placed(1, Limit, 2), placed(2, Limit+1, 1), tipped(1, Limit+1),
 		plain(2, Canceled), plain(1, Canceled), plain(1, Canceled), tipped(1, 5))
@@ -372,5 +283,94 @@ func TestConsumersAgreeOnceTheBusIsIdle(t *testing.T) {
 			service(0).(*Payments).Balance, balance)
 		check.Equal(t, "Stock, compared with the confirmed orders", service(1).(*Inventory).Stock, left)
 		check.AnyOrder(t, "Parcels, compared with the confirmed orders", service(3).(*Shipping).Parcels, parcels)
+	}
+}
+
+func newService(name string) Service {
+	switch name {
+	case "Payments":
+		return NewPayments()
+	case "Inventory":
+		return NewInventory(stock)
+	case "Orders":
+		return NewOrders()
+	default:
+		return &Shipping{}
+	}
+}
+
+func plain(order int64, kind Kind) Message { return Message{Order: order, Event: Event{Kind: kind}} }
+
+func placed(order, cents, quantity int64) Message {
+	return Message{Order: order, Event: Event{Kind: Placed, Cents: cents, Quantity: quantity}}
+}
+
+func tipped(order, cents int64) Message {
+	return Message{Order: order, Event: Event{Kind: Tipped, Cents: cents}}
+}
+
+func paid(order, quantity int64) Message {
+	return Message{Order: order, Event: Event{Kind: Paid, Quantity: quantity}}
+}
+
+func published(event Event, ok bool) string {
+	if !ok {
+		return "publishes nothing"
+	}
+	return fmt.Sprintf("publishes %s with %d cents and a quantity of %d", event.Kind, event.Cents, event.Quantity)
+}
+
+// play compares one service with a model.
+func play(t *testing.T, name string, messages ...Message) {
+	service, held, over := newService(name), map[int64]int64{}, map[int64]bool{}
+	var total int64
+	var parcels []int64
+	var history check.History
+	history.Add("a new %s %s", name, check.Show(service))
+	defer history.ReportPanic(t)
+	for _, message := range messages {
+		order, event := message.Order, message.Event
+		var expected Event
+		switch name + " " + string(event.Kind) {
+		case "Payments Placed":
+			if !over[order] && event.Cents > Limit {
+				expected.Kind = Declined
+			} else if !over[order] {
+				expected, held[order], total = paid(order, event.Quantity).Event, event.Cents, total+event.Cents
+			}
+		case "Payments Tipped":
+			total += event.Cents
+		case "Inventory Paid":
+			if !over[order] && event.Quantity > stock-total {
+				expected.Kind = OutOfStock
+			} else if !over[order] {
+				expected.Kind, held[order], total = Reserved, event.Quantity, total+event.Quantity
+			}
+		case "Payments Canceled", "Inventory Canceled":
+			if held[order] > 0 {
+				expected.Kind = map[string]Kind{"Payments": Refunded, "Inventory": Released}[name]
+			}
+			total, held[order], over[order] = total-held[order], 0, true
+		case "Orders Reserved":
+			if !over[order] {
+				expected.Kind, over[order] = Confirmed, true
+			}
+		case "Orders Declined", "Orders OutOfStock", "Orders CancelRequested":
+			if !over[order] {
+				expected.Kind, over[order] = Canceled, true
+			}
+		case "Shipping Confirmed":
+			expected.Kind, parcels = Shipped, append(parcels, order)
+		}
+		what := history.Add("Handle(%d, %v)", order, event)
+		check.Equal(t, what, published(service.Handle(order, event)), published(expected, expected.Kind != ""))
+		switch s := service.(type) {
+		case *Payments:
+			check.Equal(t, "Balance after "+what, s.Balance, total)
+		case *Inventory:
+			check.Equal(t, "Stock after "+what, s.Stock, stock-total)
+		case *Shipping:
+			check.Equal(t, "Parcels after "+what, s.Parcels, parcels)
+		}
 	}
 }

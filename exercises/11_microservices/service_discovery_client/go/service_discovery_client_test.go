@@ -19,6 +19,108 @@ import (
 
 var errRefused = errors.New("connection refused")
 
+func TestPickFailsWithoutAList(t *testing.T) {
+	defer check.ReportPanic(t, "Pick without a list")
+	for _, c := range []*client{newClient(t), newClient(t).update(1, "")} {
+		_, _, err := c.resolver.Pick()
+		check.ErrorIs(t, c.history.Add("Pick without a list"), err, ErrNoInstances)
+	}
+}
+
+func TestEmptyAndStaleListsAreIgnored(t *testing.T) {
+	newClient(t).update(0, "a").probe().update(0, "b").probe().update(9, "").probe().update(5, "c").probe()
+	newClient(t).update(5, "a").update(3, "b").update(4, "c").update(5, "d").probe()
+	newClient(t).update(1, "a").update(5, "a").update(4, "b").probe().update(1<<63, "c").probe()
+}
+
+func TestPickTakesTheLessBusyOfTwoRandomChoices(t *testing.T) {
+	for _, list := range []string{"a b", "a b c", "c a b d e"} {
+		c := newClient(t).update(1, list)
+		c.picks = 10_000
+		calls := c.probe().start(3, "a")
+		c.probe().start(2, "b")
+		c.probe().end(calls[:1], nil).probe().end(calls[1:], errRefused).probe()
+	}
+}
+
+func TestFiveConsecutiveFailuresEjectAnInstance(t *testing.T) {
+	c := newClient(t).update(1, "a b").fail(4, "a")
+	c.end(c.start(1, "a"), nil).fail(4, "a").probe().end(c.start(1, "b"), nil).fail(1, "a").probe()
+}
+
+func TestATimeoutIsAFailureButACancellationIsNot(t *testing.T) {
+	c := newClient(t).update(1, "a b")
+	c.end(c.start(5, "a"), fmt.Errorf("send: %w", context.Canceled)).probe()
+	c.end(c.start(5, "a"), context.DeadlineExceeded).probe()
+}
+
+func TestEachEjectionLasts30SecondsLonger(t *testing.T) {
+	c := newClient(t).update(1, "a b")
+	for n := range time.Duration(25) {
+		calls := c.start(5, "a")
+		c.wait(time.Second).end(calls, errRefused).wait((n+1)*30*time.Second - 1).probe().wait(1).probe()
+		c.end(c.start(1, "a"), nil)
+	}
+}
+
+func TestOutcomesDuringAnEjectionAreIgnored(t *testing.T) {
+	c := newClient(t).update(1, "a b")
+	calls := c.start(13, "a")
+	c.end(calls[:5], errRefused).wait(10*time.Second).end(calls[5:6], nil).end(calls[6:12], errRefused).probe()
+	c.wait(20*time.Second).probe().end(calls[12:], errRefused).fail(3, "a").probe().fail(1, "a").probe()
+}
+
+func TestACallThatStartsDuringAnEjectionCountsIfItEndsAfterIt(t *testing.T) {
+	c := newClient(t).update(1, "a b").fail(5, "a").fail(5, "b")
+	calls := c.start(5, "a")
+	c.wait(30*time.Second).end(calls, errRefused).probe()
+}
+
+func TestPanicModeStartsWhenMoreThanHalfAreEjected(t *testing.T) {
+	newClient(t).update(1, "a").fail(5, "a").probe()
+	newClient(t).update(1, "a b").fail(5, "a").probe().fail(5, "b").probe()
+	for _, list := range []string{"a b c", "a b c d", "a b c d e"} {
+		c := newClient(t).update(1, list).fail(5, "a").wait(10*time.Second).fail(5, "b").probe()
+		c.fail(5, "c").probe().fail(5, "a").wait(20 * time.Second).probe()
+	}
+}
+
+func TestAnAddressThatStaysKeepsItsState(t *testing.T) {
+	c := newClient(t).update(1, "a b").fail(4, "a")
+	calls := c.start(1, "a")
+	c.update(2, "c b a").probe().end(calls, errRefused).update(3, "b a").probe()
+	c.wait(30*time.Second).fail(5, "a").wait(30 * time.Second).probe()
+}
+
+func TestARemovedAddressIsForgotten(t *testing.T) {
+	c := newClient(t).update(1, "a b")
+	calls := c.start(6, "a")
+	c.update(2, "b").end(calls[:1], nil).update(3, "a b").probe().end(calls[1:], errRefused).probe()
+	c.fail(5, "a").update(4, "b").update(5, "a b").probe().fail(5, "a").wait(30 * time.Second).probe()
+}
+
+func TestMatchesTheModelOnRandomCalls(t *testing.T) {
+	for rng, size := range check.Cases(60, 50) {
+		c := newClient(t).update(1, "a b c")
+		var open [][]call
+		for range size {
+			switch n := rng.IntN(8); {
+			case n == 0:
+				c.update(c.index+rng.Uint64N(2), check.Pick(rng, "", "b a", "a b c", "d c b", "a b c d"))
+			case n == 1:
+				c.wait(check.Pick(rng, 15*time.Second, 30*time.Second))
+			case n == 2:
+				c.probe()
+			case n < 5 || len(open) == 0:
+				open = append(open, c.start(2+rng.IntN(4), check.Pick(rng, c.candidates()...)))
+			default:
+				c.end(open[0], check.Pick(rng, nil, errRefused, errRefused, errRefused))
+				open = open[1:]
+			}
+		}
+	}
+}
+
 type backend struct {
 	inFlight, failures, ejections int
 	until                         time.Duration
@@ -162,106 +264,4 @@ func (c *client) probe() *client {
 		}
 	}
 	return c
-}
-
-func TestPickFailsWithoutAList(t *testing.T) {
-	defer check.ReportPanic(t, "Pick without a list")
-	for _, c := range []*client{newClient(t), newClient(t).update(1, "")} {
-		_, _, err := c.resolver.Pick()
-		check.ErrorIs(t, c.history.Add("Pick without a list"), err, ErrNoInstances)
-	}
-}
-
-func TestEmptyAndStaleListsAreIgnored(t *testing.T) {
-	newClient(t).update(0, "a").probe().update(0, "b").probe().update(9, "").probe().update(5, "c").probe()
-	newClient(t).update(5, "a").update(3, "b").update(4, "c").update(5, "d").probe()
-	newClient(t).update(1, "a").update(5, "a").update(4, "b").probe().update(1<<63, "c").probe()
-}
-
-func TestPickTakesTheLessBusyOfTwoRandomChoices(t *testing.T) {
-	for _, list := range []string{"a b", "a b c", "c a b d e"} {
-		c := newClient(t).update(1, list)
-		c.picks = 10_000
-		calls := c.probe().start(3, "a")
-		c.probe().start(2, "b")
-		c.probe().end(calls[:1], nil).probe().end(calls[1:], errRefused).probe()
-	}
-}
-
-func TestFiveConsecutiveFailuresEjectAnInstance(t *testing.T) {
-	c := newClient(t).update(1, "a b").fail(4, "a")
-	c.end(c.start(1, "a"), nil).fail(4, "a").probe().end(c.start(1, "b"), nil).fail(1, "a").probe()
-}
-
-func TestATimeoutIsAFailureButACancellationIsNot(t *testing.T) {
-	c := newClient(t).update(1, "a b")
-	c.end(c.start(5, "a"), fmt.Errorf("send: %w", context.Canceled)).probe()
-	c.end(c.start(5, "a"), context.DeadlineExceeded).probe()
-}
-
-func TestEachEjectionLasts30SecondsLonger(t *testing.T) {
-	c := newClient(t).update(1, "a b")
-	for n := range time.Duration(25) {
-		calls := c.start(5, "a")
-		c.wait(time.Second).end(calls, errRefused).wait((n+1)*30*time.Second - 1).probe().wait(1).probe()
-		c.end(c.start(1, "a"), nil)
-	}
-}
-
-func TestOutcomesDuringAnEjectionAreIgnored(t *testing.T) {
-	c := newClient(t).update(1, "a b")
-	calls := c.start(13, "a")
-	c.end(calls[:5], errRefused).wait(10*time.Second).end(calls[5:6], nil).end(calls[6:12], errRefused).probe()
-	c.wait(20*time.Second).probe().end(calls[12:], errRefused).fail(3, "a").probe().fail(1, "a").probe()
-}
-
-func TestACallThatStartsDuringAnEjectionCountsIfItEndsAfterIt(t *testing.T) {
-	c := newClient(t).update(1, "a b").fail(5, "a").fail(5, "b")
-	calls := c.start(5, "a")
-	c.wait(30*time.Second).end(calls, errRefused).probe()
-}
-
-func TestPanicModeStartsWhenMoreThanHalfAreEjected(t *testing.T) {
-	newClient(t).update(1, "a").fail(5, "a").probe()
-	newClient(t).update(1, "a b").fail(5, "a").probe().fail(5, "b").probe()
-	for _, list := range []string{"a b c", "a b c d", "a b c d e"} {
-		c := newClient(t).update(1, list).fail(5, "a").wait(10*time.Second).fail(5, "b").probe()
-		c.fail(5, "c").probe().fail(5, "a").wait(20 * time.Second).probe()
-	}
-}
-
-func TestAnAddressThatStaysKeepsItsState(t *testing.T) {
-	c := newClient(t).update(1, "a b").fail(4, "a")
-	calls := c.start(1, "a")
-	c.update(2, "c b a").probe().end(calls, errRefused).update(3, "b a").probe()
-	c.wait(30*time.Second).fail(5, "a").wait(30 * time.Second).probe()
-}
-
-func TestARemovedAddressIsForgotten(t *testing.T) {
-	c := newClient(t).update(1, "a b")
-	calls := c.start(6, "a")
-	c.update(2, "b").end(calls[:1], nil).update(3, "a b").probe().end(calls[1:], errRefused).probe()
-	c.fail(5, "a").update(4, "b").update(5, "a b").probe().fail(5, "a").wait(30 * time.Second).probe()
-}
-
-func TestMatchesTheModelOnRandomCalls(t *testing.T) {
-	for rng, size := range check.Cases(60, 50) {
-		c := newClient(t).update(1, "a b c")
-		var open [][]call
-		for range size {
-			switch n := rng.IntN(8); {
-			case n == 0:
-				c.update(c.index+rng.Uint64N(2), check.Pick(rng, "", "b a", "a b c", "d c b", "a b c d"))
-			case n == 1:
-				c.wait(check.Pick(rng, 15*time.Second, 30*time.Second))
-			case n == 2:
-				c.probe()
-			case n < 5 || len(open) == 0:
-				open = append(open, c.start(2+rng.IntN(4), check.Pick(rng, c.candidates()...)))
-			default:
-				c.end(open[0], check.Pick(rng, nil, errRefused, errRefused, errRefused))
-				open = open[1:]
-			}
-		}
-	}
 }

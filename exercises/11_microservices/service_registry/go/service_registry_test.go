@@ -17,122 +17,6 @@ import (
 
 const ttl = 2500 * time.Millisecond
 
-type lease struct {
-	id            LeaseID
-	service, addr string
-	expires       time.Time
-	active        bool
-}
-
-// A model drives a registry, and predicts its results. It numbers the leases from 0.
-type model struct {
-	t        *testing.T
-	registry *Registry
-	keep     uint64
-	ttl      time.Duration
-	leases   []*lease
-	log      []lease
-	history  check.History
-}
-
-func play(t *testing.T, ttl time.Duration, keep int, script func(m *model)) {
-	turns.Explore(t, 1, func(t *testing.T) {
-		m := &model{t: t, registry: New(ttl, keep), keep: uint64(keep), ttl: ttl}
-		m.history.Add("New(%v, %d)", ttl, keep)
-		defer m.history.ReportPanic(t)
-		script(m)
-	})
-}
-
-func (m *model) end(l *lease) {
-	l.active = false
-	m.log = append(m.log, *l)
-}
-
-func (m *model) wait(d time.Duration) {
-	m.history.Add("wait %v", d)
-	time.Sleep(d)
-	byExpiry := func(a, b *lease) int { return a.expires.Compare(b.expires) }
-	for _, l := range slices.SortedStableFunc(slices.Values(m.leases), byExpiry) {
-		if l.active && time.Until(l.expires) <= 0 {
-			m.end(l)
-		}
-	}
-}
-
-func (m *model) register(service string, addrs ...string) {
-	for _, addr := range addrs {
-		what := m.history.Add("lease%d = Register(%q, %q)", len(m.leases), service, addr)
-		l, restart := &lease{m.registry.Register(service, addr), service, addr, time.Now().Add(m.ttl), true}, false
-		for i, old := range m.leases {
-			if old.id == l.id {
-				check.Fail(m.t, what, "a new ID", fmt.Sprint("the ID of lease", i))
-			}
-			if old.active && old.service == service && old.addr == addr {
-				old.active, restart = false, true
-			}
-		}
-		if m.leases = append(m.leases, l); !restart {
-			m.log = append(m.log, *l)
-		}
-	}
-}
-
-func (l *lease) err() error {
-	if l.active {
-		return nil
-	}
-	return ErrNoLease
-}
-
-func (m *model) heartbeat(i int) {
-	l := m.leases[i]
-	check.ErrorIs(m.t, m.history.Add("Heartbeat(lease%d)", i), m.registry.Heartbeat(l.id), l.err())
-	l.expires = time.Now().Add(m.ttl)
-}
-
-func (m *model) deregister(i int) {
-	l := m.leases[i]
-	check.ErrorIs(m.t, m.history.Add("Deregister(lease%d)", i), m.registry.Deregister(l.id), l.err())
-	if l.active {
-		m.end(l)
-	}
-}
-
-func (m *model) lookup(service string) {
-	var expected []string
-	for _, l := range m.leases {
-		if l.active && l.service == service {
-			expected = append(expected, l.addr)
-		}
-	}
-	slices.Sort(expected)
-	what := m.history.Add("Lookup(%q)", service)
-	addrs, index := m.registry.Lookup(service)
-	check.Equal(m.t, "the addresses from "+what, addrs, expected)
-	check.Equal(m.t, "the index from "+what, index, uint64(len(m.log)))
-	clear(addrs)
-}
-
-func (m *model) changesSince(service string, index uint64) {
-	what, end := m.history.Add("ChangesSince(%q, %d)", service, index), uint64(len(m.log))
-	changes, current, err := m.registry.ChangesSince(service, index)
-	if index > end || end-index > m.keep {
-		check.ErrorIs(m.t, what, err, ErrResync)
-		return
-	}
-	var expected []Change
-	for _, l := range m.log[index:] {
-		if l.service == service {
-			expected = append(expected, Change{Addr: l.addr, Up: l.active})
-		}
-	}
-	check.NoError(m.t, what, err)
-	check.Equal(m.t, "the changes from "+what, changes, expected)
-	check.Equal(m.t, "the index from "+what, current, end)
-	clear(changes)
-}
-
 func TestLeasesAreListedByService(t *testing.T) {
 	play(t, ttl, 9, func(m *model) {
 		m.register("pay", "b", "a:9", "a:10", "B", "")
@@ -398,4 +282,120 @@ func replay(changes []Change) []string {
 		}
 	}
 	return slices.Sorted(maps.Keys(listed))
+}
+
+type lease struct {
+	id            LeaseID
+	service, addr string
+	expires       time.Time
+	active        bool
+}
+
+// A model drives a registry, and predicts its results. It numbers the leases from 0.
+type model struct {
+	t        *testing.T
+	registry *Registry
+	keep     uint64
+	ttl      time.Duration
+	leases   []*lease
+	log      []lease
+	history  check.History
+}
+
+func play(t *testing.T, ttl time.Duration, keep int, script func(m *model)) {
+	turns.Explore(t, 1, func(t *testing.T) {
+		m := &model{t: t, registry: New(ttl, keep), keep: uint64(keep), ttl: ttl}
+		m.history.Add("New(%v, %d)", ttl, keep)
+		defer m.history.ReportPanic(t)
+		script(m)
+	})
+}
+
+func (m *model) end(l *lease) {
+	l.active = false
+	m.log = append(m.log, *l)
+}
+
+func (m *model) wait(d time.Duration) {
+	m.history.Add("wait %v", d)
+	time.Sleep(d)
+	byExpiry := func(a, b *lease) int { return a.expires.Compare(b.expires) }
+	for _, l := range slices.SortedStableFunc(slices.Values(m.leases), byExpiry) {
+		if l.active && time.Until(l.expires) <= 0 {
+			m.end(l)
+		}
+	}
+}
+
+func (m *model) register(service string, addrs ...string) {
+	for _, addr := range addrs {
+		what := m.history.Add("lease%d = Register(%q, %q)", len(m.leases), service, addr)
+		l, restart := &lease{m.registry.Register(service, addr), service, addr, time.Now().Add(m.ttl), true}, false
+		for i, old := range m.leases {
+			if old.id == l.id {
+				check.Fail(m.t, what, "a new ID", fmt.Sprint("the ID of lease", i))
+			}
+			if old.active && old.service == service && old.addr == addr {
+				old.active, restart = false, true
+			}
+		}
+		if m.leases = append(m.leases, l); !restart {
+			m.log = append(m.log, *l)
+		}
+	}
+}
+
+func (l *lease) err() error {
+	if l.active {
+		return nil
+	}
+	return ErrNoLease
+}
+
+func (m *model) heartbeat(i int) {
+	l := m.leases[i]
+	check.ErrorIs(m.t, m.history.Add("Heartbeat(lease%d)", i), m.registry.Heartbeat(l.id), l.err())
+	l.expires = time.Now().Add(m.ttl)
+}
+
+func (m *model) deregister(i int) {
+	l := m.leases[i]
+	check.ErrorIs(m.t, m.history.Add("Deregister(lease%d)", i), m.registry.Deregister(l.id), l.err())
+	if l.active {
+		m.end(l)
+	}
+}
+
+func (m *model) lookup(service string) {
+	var expected []string
+	for _, l := range m.leases {
+		if l.active && l.service == service {
+			expected = append(expected, l.addr)
+		}
+	}
+	slices.Sort(expected)
+	what := m.history.Add("Lookup(%q)", service)
+	addrs, index := m.registry.Lookup(service)
+	check.Equal(m.t, "the addresses from "+what, addrs, expected)
+	check.Equal(m.t, "the index from "+what, index, uint64(len(m.log)))
+	clear(addrs)
+}
+
+func (m *model) changesSince(service string, index uint64) {
+	what, end := m.history.Add("ChangesSince(%q, %d)", service, index), uint64(len(m.log))
+	changes, current, err := m.registry.ChangesSince(service, index)
+	if index > end || end-index > m.keep {
+		check.ErrorIs(m.t, what, err, ErrResync)
+		return
+	}
+	var expected []Change
+	for _, l := range m.log[index:] {
+		if l.service == service {
+			expected = append(expected, Change{Addr: l.addr, Up: l.active})
+		}
+	}
+	check.NoError(m.t, what, err)
+	check.Equal(m.t, "the changes from "+what, changes, expected)
+	check.Equal(m.t, "the index from "+what, current, end)
+	clear(changes)
 }

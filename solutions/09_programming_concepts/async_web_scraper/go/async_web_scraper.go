@@ -5,6 +5,7 @@ import (
 	"context"
 	"errors"
 	"io"
+	"net/http"
 	"net/url"
 	"sync"
 	"time"
@@ -49,9 +50,12 @@ func Crawl(ctx context.Context, client Client, seed string, config Config) (map[
 	for _, host := range config.Hosts {
 		c.perHost[host] = make(semaphore, config.PerHost)
 	}
+
 	if target, err := url.Parse(seed); err == nil {
 		c.follow(ctx, target)
 	}
+
+	// Each goroutine starts the ones for its links before it exits, so this waits for the whole crawl.
 	c.visits.Wait()
 	if err := ctx.Err(); err != nil {
 		return nil, err
@@ -59,6 +63,7 @@ func Crawl(ctx context.Context, client Client, seed string, config Config) (map[
 	return c.pages, nil
 }
 
+// A semaphore is acquired by sending to it, and released by receiving.
 type semaphore chan struct{}
 
 type crawl struct {
@@ -76,14 +81,18 @@ type crawl struct {
 func (c *crawl) follow(ctx context.Context, target *url.URL) {
 	target.Fragment = ""
 	isWeb := target.Scheme == "http" || target.Scheme == "https"
-	if !isWeb || c.perHost[target.Hostname()] == nil || !c.claim(target.String()) {
+	_, isAllowedHost := c.perHost[target.Hostname()]
+	if !isWeb || !isAllowedHost || !c.claim(target.String()) {
 		return
 	}
+
 	c.visits.Go(func() {
 		result := c.visit(ctx, target)
+
 		c.mu.Lock()
 		c.pages[target.String()] = result.Page
 		c.mu.Unlock()
+
 		for _, link := range result.links {
 			if next, err := target.Parse(link); err == nil {
 				c.follow(ctx, next)
@@ -92,9 +101,11 @@ func (c *crawl) follow(ctx context.Context, target *url.URL) {
 	})
 }
 
+// claim checks and marks a URL in one critical section, so that only one goroutine visits it.
 func (c *crawl) claim(address string) bool {
 	c.mu.Lock()
 	defer c.mu.Unlock()
+
 	if _, seen := c.pages[address]; seen || len(c.pages) >= c.config.MaxPages {
 		return false
 	}
@@ -108,13 +119,16 @@ type fetched struct {
 	retryAfter time.Duration
 }
 
+// visit fetches a URL, with retries and exponential backoff.
 func (c *crawl) visit(ctx context.Context, target *url.URL) fetched {
 	backoff := c.config.Backoff
 	for attempt := 1; ; attempt++ {
 		result := c.fetch(ctx, target)
-		if result.Status != 503 || attempt == c.config.Attempts {
+		if result.Status != http.StatusServiceUnavailable || attempt == c.config.Attempts {
 			return result
 		}
+
+		// fetch has released its slots, so other URLs can use them during the wait.
 		select {
 		case <-time.After(cmp.Or(result.retryAfter, backoff)):
 		case <-ctx.Done():
@@ -124,34 +138,41 @@ func (c *crawl) visit(ctx context.Context, target *url.URL) fetched {
 	}
 }
 
+// fetch makes one request, within both concurrency limits.
 func (c *crawl) fetch(ctx context.Context, target *url.URL) (result fetched) {
 	// The host comes first, so that a URL doesn't hold a global slot while it waits for a busy host.
 	for _, limit := range []semaphore{c.perHost[target.Hostname()], c.total} {
 		select {
 		case limit <- struct{}{}:
-			defer func() { <-limit }()
+			defer func() { <-limit }() // Runs when fetch returns, after the body is closed.
 		case <-ctx.Done():
 			return fetched{Page: Page{Err: ctx.Err()}}
 		}
 	}
+
 	response, err := c.client.Get(ctx, target.String())
 	if err != nil {
 		return fetched{Page: Page{Err: err}}
 	}
 	defer response.Body.Close()
 
-	result.Status, result.retryAfter = response.Status, response.RetryAfter
+	result.Status = response.Status
+	result.retryAfter = response.RetryAfter
+
 	switch response.Status {
-	case 200:
+	case http.StatusOK:
+		// One extra byte reveals a body that is too large, without reading the rest of it.
 		body, err := io.ReadAll(io.LimitReader(response.Body, int64(c.config.MaxBytes)+1))
 		if len(body) > c.config.MaxBytes {
 			result.Err = ErrTooLarge
 		} else if err != nil {
 			result.Err = err
 		} else {
-			result.Size, result.links = len(body), Links(body)
+			result.Size = len(body)
+			result.links = Links(body)
 		}
-	case 301, 302, 303, 307, 308:
+	case http.StatusMovedPermanently, http.StatusFound, http.StatusSeeOther,
+		http.StatusTemporaryRedirect, http.StatusPermanentRedirect:
 		result.links = []string{response.Location}
 	}
 	return result

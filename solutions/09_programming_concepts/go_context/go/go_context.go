@@ -32,20 +32,25 @@ func Retry(ctx context.Context, policy Policy, call Call) (string, error) {
 	if err := ctx.Err(); err != nil {
 		return "", err
 	}
+
 	for attempt := 1; ; attempt++ {
 		response, err := callWithTimeout(ctx, policy.Timeout, call)
 		if err == nil {
 			return response, nil
 		}
 		if attempt == policy.Attempts {
+			// If ctx has ended, report that instead of the failure that it caused.
 			return "", cmp.Or(ctx.Err(), err)
 		}
+
 		if err := Sleep(ctx, policy.Delay); err != nil {
 			return "", err
 		}
 	}
 }
 
+// callWithTimeout cancels its context as soon as the call is over. A defer in Retry's loop wouldn't run
+// until Retry returned.
 func callWithTimeout(ctx context.Context, timeout time.Duration, call Call) (string, error) {
 	ctx, cancel := context.WithTimeout(ctx, timeout)
 	defer cancel()
@@ -57,6 +62,8 @@ func First(ctx context.Context, replicas ...Call) (string, error) {
 	if err := ctx.Err(); err != nil {
 		return "", err
 	}
+
+	// Returning cancels the calls that are still running.
 	ctx, cancel := context.WithCancel(ctx)
 	defer cancel()
 
@@ -64,6 +71,7 @@ func First(ctx context.Context, replicas ...Call) (string, error) {
 		response string
 		err      error
 	}
+
 	// With room for every result, the losers can exit although nobody receives from them.
 	results := make(chan result, len(replicas))
 	for _, call := range replicas {
@@ -72,6 +80,7 @@ func First(ctx context.Context, replicas ...Call) (string, error) {
 			results <- result{response, err}
 		}()
 	}
+
 	var failures []error
 	for range replicas {
 		select {
@@ -84,10 +93,13 @@ func First(ctx context.Context, replicas ...Call) (string, error) {
 			return "", ctx.Err()
 		}
 	}
+
+	// The calls may all have failed because ctx ended.
 	return "", cmp.Or(ctx.Err(), errors.Join(failures...))
 }
 
 // Detached makes a call that must outlive its request, such as a refund, and returns its result.
 func Detached(ctx context.Context, timeout time.Duration, call Call) (string, error) {
+	// WithoutCancel drops the cancellation and the deadline. Unlike Background, it keeps the values.
 	return callWithTimeout(context.WithoutCancel(ctx), timeout, call)
 }

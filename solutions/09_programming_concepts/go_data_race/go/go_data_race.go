@@ -48,8 +48,11 @@ func (m *Meter) Usage(key string) Usage {
 	if a == nil {
 		return Usage{ByEndpoint: map[string]int{}}
 	}
+
 	a.mu.Lock()
 	defer a.mu.Unlock()
+
+	// Copying the struct would share its map, so clone the map while the lock is held.
 	return Usage{Total: a.usage.Total, ByEndpoint: maps.Clone(a.usage.ByEndpoint)}
 }
 
@@ -67,6 +70,7 @@ func (m *Meter) find(key string) *account {
 }
 
 func (m *Meter) reject() {
+	// An increment is a write, so a read lock isn't enough.
 	m.mu.Lock()
 	defer m.mu.Unlock()
 	m.rejected++
@@ -77,9 +81,13 @@ func (m *Meter) open(key string) *account {
 	if a := m.find(key); a != nil {
 		return a
 	}
+
+	// Query before locking, so that a slow database doesn't delay other keys.
 	a := &account{quota: m.quotaOf(key), usage: Usage{ByEndpoint: map[string]int{}}}
+
 	m.mu.Lock()
 	defer m.mu.Unlock()
+
 	// Another goroutine may have created the account during the query.
 	if existing := m.accounts[key]; existing != nil {
 		return existing
@@ -88,13 +96,16 @@ func (m *Meter) open(key string) *account {
 	return a
 }
 
-// spend checks the quota and records the charge in a single critical section.
+// spend checks the quota and records the charge in a single critical section. Otherwise, two charges
+// could both pass the check. The race detector can't find such a check-then-act race.
 func (a *account) spend(endpoint string, cost int) bool {
 	a.mu.Lock()
 	defer a.mu.Unlock()
+
 	if cost > a.quota-a.usage.Total {
 		return false
 	}
+
 	a.usage.Total += cost
 	a.usage.ByEndpoint[endpoint] += cost
 	return true

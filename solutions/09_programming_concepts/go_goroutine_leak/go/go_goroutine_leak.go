@@ -24,8 +24,11 @@ type result[T any] struct {
 
 // Total adds up the prices of the products in a cart.
 func Total(ctx context.Context, cart []string, price PriceFunc) (int, error) {
+	// Returning cancels the lookups that are still in flight.
 	ctx, cancel := context.WithCancel(ctx)
 	defer cancel()
+
+	// With room for every result, no sender blocks after an early return.
 	prices := make(chan result[int], len(cart))
 	for _, product := range cart {
 		go func() {
@@ -33,6 +36,7 @@ func Total(ctx context.Context, cart []string, price PriceFunc) (int, error) {
 			prices <- result[int]{cents, err}
 		}()
 	}
+
 	total := 0
 	for range cart {
 		cents, err := receive(ctx, prices)
@@ -46,8 +50,10 @@ func Total(ctx context.Context, cart []string, price PriceFunc) (int, error) {
 
 // Find returns the first product in the catalog that matches.
 func Find(ctx context.Context, fetch PageFunc, matches func(product string) bool) (string, error) {
+	// Returning stops the prefetching goroutine.
 	ctx, cancel := context.WithCancel(ctx)
 	defer cancel()
+
 	pages := prefetch(ctx, fetch)
 	for {
 		products, err := receive(ctx, pages)
@@ -64,15 +70,19 @@ func Find(ctx context.Context, fetch PageFunc, matches func(product string) bool
 }
 
 func prefetch(ctx context.Context, fetch PageFunc) <-chan result[[]string] {
+	// Without a buffer, the goroutine stays at most one page ahead.
 	pages := make(chan result[[]string])
 	go func() {
 		for number := 0; ctx.Err() == nil; number++ {
 			products, err := fetch(ctx, number)
+
+			// Find may have returned already, and then a plain send would block forever.
 			select {
 			case pages <- result[[]string]{products, err}:
 			case <-ctx.Done():
 				return
 			}
+
 			if err != nil || len(products) == 0 {
 				return
 			}
@@ -81,6 +91,7 @@ func prefetch(ctx context.Context, fetch PageFunc) <-chan result[[]string] {
 	return pages
 }
 
+// receive waits for the next result. Once ctx is done, its error takes precedence.
 func receive[T any](ctx context.Context, results <-chan result[T]) (T, error) {
 	select {
 	case r := <-results:
@@ -96,6 +107,7 @@ func KeepFresh(interval time.Duration, refresh func()) (stop func()) {
 	ticker := time.NewTicker(interval)
 	ctx, cancel := context.WithCancel(context.Background())
 	exited := make(chan struct{})
+
 	go func() {
 		defer close(exited)
 		// Stop doesn't close the ticker's channel, so the loop needs a signal of its own.
@@ -109,7 +121,9 @@ func KeepFresh(interval time.Duration, refresh func()) (stop func()) {
 			}
 		}
 	}()
+
 	return func() {
+		// Both steps are safe to repeat. The second waits for any refresh that is in progress.
 		cancel()
 		<-exited
 	}

@@ -12,6 +12,7 @@ var (
 
 // TrySend reports whether it sent value. The channel is never closed.
 func TrySend[T any](ch chan<- T, value T) bool {
+	// Checking len(ch) first wouldn't work, because another sender could take the free slot.
 	select {
 	case ch <- value:
 		return true
@@ -36,20 +37,31 @@ func ReceiveWithin[T any](ch <-chan T, timeout time.Duration) (T, error) {
 
 // Next receives one value, preferably from high. Neither channel is nil.
 func Next[T any](high, low <-chan T) (value T, ok bool) {
+	// select chooses randomly among ready cases, so high needs a check of its own first.
 	select {
 	case value, ok = <-high:
+		if ok {
+			return value, true
+		}
 	default:
 	}
+
 	// A closed channel is always ready. Setting it to nil disables its case.
-	for !ok && (high != nil || low != nil) {
+	for high != nil || low != nil {
 		select {
 		case value, ok = <-high:
+			if ok {
+				return value, true
+			}
 			high = nil
 		case value, ok = <-low:
+			if ok {
+				return value, true
+			}
 			low = nil
 		}
 	}
-	return value, ok
+	return value, false
 }
 
 // Batch passes the values from in to flush, in order. It waits for flush before it receives more.
@@ -60,8 +72,10 @@ func Batch[T any](in <-chan T, size int, linger time.Duration, flush func([]T)) 
 		if len(batch) > 0 {
 			flush(batch)
 		}
+		// Start a new slice, because flush may keep the old one.
 		batch, due = nil, nil
 	}
+
 	for {
 		select {
 		case value, ok := <-in:
@@ -69,10 +83,12 @@ func Batch[T any](in <-chan T, size int, linger time.Duration, flush func([]T)) 
 				emit()
 				return
 			}
+
 			batch = append(batch, value)
 			if len(batch) == size {
 				emit()
 			} else if len(batch) == 1 {
+				// Only the first value starts the timer, or a trickle of values would keep delaying it.
 				due = time.After(linger)
 			}
 		case <-due:

@@ -29,7 +29,7 @@ type Pool struct {
 	// A caller reserves a slot first, so that it can send on queue under the lock without blocking.
 	slots    chan struct{}
 	queue    chan task
-	stopping chan struct{}
+	stopping chan struct{} // Closed by Shutdown, to wake the callers that are waiting for a slot.
 	workers  sync.WaitGroup
 
 	mu      sync.Mutex
@@ -57,7 +57,9 @@ func New(workers, capacity int) *Pool {
 
 func (p *Pool) work() {
 	for t := range p.queue {
+		// The job has left the queue, which makes room for another.
 		<-p.slots
+
 		if err := run(t.job); err != nil {
 			p.finish(t, err, &p.report.Failed)
 		} else {
@@ -66,6 +68,7 @@ func (p *Pool) work() {
 	}
 }
 
+// run turns a panic into an error, because a panic in a worker would crash the whole process.
 func run(job Job) (err error) {
 	defer func() {
 		if cause := recover(); cause != nil {
@@ -75,6 +78,7 @@ func run(job Job) (err error) {
 	return job()
 }
 
+// finish delivers a task's result and increments counter, which is a field of p.report.
 func (p *Pool) finish(t task, err error, counter *int) {
 	p.mu.Lock()
 	*counter++
@@ -84,9 +88,12 @@ func (p *Pool) finish(t task, err error, counter *int) {
 
 // Submit queues a job. If it returns an error, the job never runs. ctx only limits the wait for room.
 func (p *Pool) Submit(ctx context.Context, job Job) (<-chan error, error) {
+	// select chooses randomly among ready cases, so it could accept a job whose ctx is already done.
 	if err := ctx.Err(); err != nil {
 		return nil, err
 	}
+
+	// Backpressure: while the queue is full, the caller waits here.
 	select {
 	case p.slots <- struct{}{}:
 		return p.enqueue(job)
@@ -109,14 +116,19 @@ func (p *Pool) TrySubmit(job Job) (<-chan error, error) {
 	}
 }
 
+// enqueue queues a job for a caller that has reserved a slot.
 func (p *Pool) enqueue(job Job) (<-chan error, error) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
+
+	// Shutdown closes the queue under the same lock, so the send below can't hit a closed channel.
 	if p.stopped {
 		return nil, ErrShutDown
 	}
+
+	// The buffer keeps a worker from blocking on a result that nobody reads.
 	result := make(chan error, 1)
-	p.queue <- task{job, result}
+	p.queue <- task{job: job, result: result}
 	return result, nil
 }
 
@@ -129,18 +141,23 @@ func (p *Pool) Shutdown(ctx context.Context) Report {
 	close(p.queue)
 	p.mu.Unlock()
 
+	// The workers exit once they have drained the queue. A channel lets select wait for that.
 	exited := make(chan struct{})
 	go func() {
 		p.workers.Wait()
 		close(exited)
 	}()
+
 	select {
 	case <-exited:
 	case <-ctx.Done():
+		// Time is up, so discard the queued jobs. The running ones can't be interrupted.
 		for t := range p.queue {
 			p.finish(t, ErrDiscarded, &p.report.Discarded)
 		}
 		<-exited
 	}
+
+	// Every worker has exited, so the report needs no lock.
 	return p.report
 }

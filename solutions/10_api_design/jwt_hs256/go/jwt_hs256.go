@@ -31,34 +31,45 @@ func Sign(claims Claims, key []byte) (string, error) {
 	if err != nil {
 		return "", fmt.Errorf("encoding claims: %w", err)
 	}
+
 	signed := encode([]byte(`{"alg":"HS256","typ":"JWT"}`)) + "." + encode(payload)
 	return signed + "." + encode(signature(signed, key)), nil
 }
 
 // Verify returns the claims of an authentic token. It doesn't interpret them, not even "exp".
 func Verify(token string, key []byte) (Claims, error) {
+	// A fourth part is enough to reject the token, however many dots it has.
 	parts := strings.SplitN(token, ".", 4)
 	if len(parts) != 3 {
 		return nil, ErrMalformed
 	}
-	var decoded [3][]byte
-	for i, part := range parts {
-		var ok bool
-		if decoded[i], ok = decode(part); !ok {
-			return nil, ErrMalformed
-		}
+
+	headerJSON, headerOK := decode(parts[0])
+	claimsJSON, claimsOK := decode(parts[1])
+	received, signatureOK := decode(parts[2])
+	if !headerOK || !claimsOK || !signatureOK {
+		return nil, ErrMalformed
 	}
-	header, err := parseObject(decoded[0])
+
+	header, err := parseObject(headerJSON)
 	if err != nil {
 		return nil, err
 	}
+
+	// The client controls the header, so never let it choose the algorithm, which could be "none".
 	if header["alg"] != "HS256" {
 		return nil, ErrAlgorithm
 	}
-	if !hmac.Equal(decoded[2], signature(parts[0]+"."+parts[1], key)) {
+
+	// Sign the parts as they were received, because encoding the JSON again could change its bytes.
+	// Compare in constant time, so that timing doesn't reveal how much of a forgery is right.
+	expected := signature(parts[0]+"."+parts[1], key)
+	if !hmac.Equal(received, expected) {
 		return nil, ErrSignature
 	}
-	return parseObject(decoded[1])
+
+	// The claims are only parsed once they are known to be authentic.
+	return parseObject(claimsJSON)
 }
 
 // encode returns base64url without padding.
@@ -77,11 +88,17 @@ func signature(signed string, key []byte) []byte {
 }
 
 func parseObject(data []byte) (map[string]any, error) {
-	// A Decoder replaces invalid UTF-8, ignores trailing data and decodes null as a nil map.
+	// A Decoder alone would replace invalid UTF-8 and ignore trailing data.
+	if !utf8.Valid(data) || !json.Valid(data) {
+		return nil, ErrMalformed
+	}
+
 	decoder := json.NewDecoder(bytes.NewReader(data))
-	decoder.UseNumber()
+	decoder.UseNumber() // A float64 would round large integers.
+
+	// JSON's null decodes without an error, and leaves the map nil.
 	var object map[string]any
-	if !utf8.Valid(data) || !json.Valid(data) || decoder.Decode(&object) != nil || object == nil {
+	if err := decoder.Decode(&object); err != nil || object == nil {
 		return nil, ErrMalformed
 	}
 	return object, nil

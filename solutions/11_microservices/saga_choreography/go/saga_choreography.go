@@ -28,12 +28,14 @@ func (p *Payments) Handle(order int64, event Event) (Event, bool) {
 		if event.Cents > Limit {
 			return Event{Kind: Declined}, true
 		}
+
 		p.Balance += event.Cents
 		p.charges[order] = holding{amount: event.Cents}
 		return Event{Kind: Paid, Quantity: event.Quantity}, true
 	case event.Kind == Tipped:
 		p.Balance += event.Cents
 	case event.Kind == Canceled:
+		// The compensating transaction: the charge is already committed, so a refund has to undo it.
 		if cents := p.charges.cancel(order); cents > 0 {
 			p.Balance -= cents
 			return Event{Kind: Refunded}, true
@@ -64,6 +66,7 @@ func (inv *Inventory) Handle(order int64, event Event) (Event, bool) {
 		if event.Quantity > inv.Stock {
 			return Event{Kind: OutOfStock}, true
 		}
+
 		inv.Stock -= event.Quantity
 		inv.reservations[order] = holding{amount: event.Quantity}
 		return Event{Kind: Reserved}, true
@@ -91,15 +94,18 @@ func NewOrders() *Orders {
 //   - Reserved: publishes Confirmed.
 //   - Declined, OutOfStock or CancelRequested: publishes Canceled.
 func (o *Orders) Handle(order int64, event Event) (Event, bool) {
-	if !o.decided[order] {
-		switch event.Kind {
-		case Reserved:
-			o.decided[order] = true
-			return Event{Kind: Confirmed}, true
-		case Declined, OutOfStock, CancelRequested:
-			o.decided[order] = true
-			return Event{Kind: Canceled}, true
-		}
+	// The first decision is final, or a late cancellation could refund an order that has shipped.
+	if o.decided[order] {
+		return Event{}, false
+	}
+
+	switch event.Kind {
+	case Reserved:
+		o.decided[order] = true
+		return Event{Kind: Confirmed}, true
+	case Declined, OutOfStock, CancelRequested:
+		o.decided[order] = true
+		return Event{Kind: Canceled}, true
 	}
 	return Event{}, false
 }
@@ -125,19 +131,30 @@ func Consume(ctx context.Context, db DB, id int64, message Message) error {
 		return err
 	}
 	defer tx.Rollback()
-	if isNew, err := tx.MarkProcessed(id); err != nil || !isNew {
+
+	// An idempotent consumer: the ID commits together with the effects, so a redelivered message is
+	// skipped exactly when it has already been applied.
+	isNew, err := tx.MarkProcessed(id)
+	if err != nil {
 		return err
 	}
+	if !isNew {
+		return nil
+	}
+
 	service, err := tx.Load()
 	if err != nil {
 		return err
 	}
+
 	if event, ok := service.Handle(message.Order, message.Event); ok {
+		// A transactional outbox: the message is only sent if the new state is committed too.
 		outgoing := Message{Order: message.Order, Event: event, Correlation: message.Correlation, Causation: id}
 		if err := tx.Publish(outgoing); err != nil {
 			return err
 		}
 	}
+
 	if err := tx.Save(service); err != nil {
 		return err
 	}
@@ -152,7 +169,8 @@ type holding struct {
 	canceled bool
 }
 
-// cancel returns the amount to give back.
+// cancel returns the amount to give back. It leaves a tombstone, because Canceled can overtake the
+// event that it undoes, and that event must then be ignored.
 func (l ledger) cancel(order int64) int64 {
 	amount := l[order].amount
 	l[order] = holding{canceled: true}

@@ -30,8 +30,10 @@ type instance struct {
 	ejectedUntil time.Time
 }
 
+// finish records a call's result, and ejects an instance that keeps failing (outlier detection).
 func (in *instance) finish(err error, now time.Time) {
 	in.inFlight--
+
 	if errors.Is(err, context.Canceled) || now.Before(in.ejectedUntil) {
 		return
 	}
@@ -39,7 +41,9 @@ func (in *instance) finish(err error, now time.Time) {
 		in.failures = 0
 		return
 	}
-	if in.failures++; in.failures == MaxFailures {
+
+	in.failures++
+	if in.failures == MaxFailures {
 		in.failures = 0
 		in.ejections++
 		in.ejectedUntil = now.Add(time.Duration(in.ejections) * BaseEjection)
@@ -54,14 +58,24 @@ func New(now func() time.Time, rng *rand.Rand) *Resolver {
 // Update replaces the list of addresses, which never contains duplicates. Indexes start at 0. The caller
 // may reuse the slice afterward.
 func (r *Resolver) Update(index uint64, addresses []string) {
-	if len(addresses) == 0 || len(r.instances) > 0 && index <= r.index {
+	stale := len(r.instances) > 0 && index <= r.index
+	if stale {
 		return
 	}
+
+	// An empty list more likely means a broken registry than no instances, so keep the last good one.
+	if len(addresses) == 0 {
+		return
+	}
+
+	// Keep the same pointers, because calls in flight will still report to them.
 	known := map[string]*instance{}
 	for _, in := range r.instances {
 		known[in.address] = in
 	}
-	r.index, r.instances = index, nil
+
+	r.index = index
+	r.instances = nil
 	for _, address := range addresses {
 		in, ok := known[address]
 		if !ok {
@@ -81,16 +95,21 @@ func (r *Resolver) Pick() (address string, done func(error), err error) {
 	if len(r.instances) == 0 {
 		return "", nil, ErrNoInstances
 	}
+
+	// The power of two choices. Calls pile up on a slow instance, so it loses most comparisons.
 	candidates := r.candidates()
 	first := r.rng.IntN(len(candidates))
 	chosen := candidates[first]
 	if n := len(candidates); n > 1 {
 		// A nonzero offset makes the second choice differ from the first.
-		if other := candidates[(first+1+r.rng.IntN(n-1))%n]; other.inFlight < chosen.inFlight {
+		offset := 1 + r.rng.IntN(n-1)
+		other := candidates[(first+offset)%n]
+		if other.inFlight < chosen.inFlight {
 			chosen = other
 		}
 	}
 	chosen.inFlight++
+
 	// The closure holds the pointer, so it can't affect a new instance at the same address.
 	return chosen.address, func(err error) { chosen.finish(err, r.now()) }, nil
 }
@@ -100,6 +119,8 @@ func (r *Resolver) candidates() []*instance {
 	healthy := slices.DeleteFunc(slices.Clone(r.instances), func(in *instance) bool {
 		return now.Before(in.ejectedUntil)
 	})
+
+	// Panic mode: with most instances ejected, the full load would overwhelm the remaining ones.
 	if 2*len(healthy) < len(r.instances) {
 		return r.instances
 	}

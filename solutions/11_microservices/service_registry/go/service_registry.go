@@ -31,8 +31,8 @@ type Registry struct {
 	mu     sync.Mutex
 	leases map[LeaseID]*lease
 	lastID LeaseID
-	log    []record
-	index  uint64
+	log    []record // The latest changes, oldest first.
+	index  uint64   // The number of changes so far, including discarded ones.
 }
 
 // New returns an empty registry. ttl and history are positive.
@@ -44,14 +44,19 @@ func New(ttl time.Duration, history int) *Registry {
 func (r *Registry) Register(service, addr string) LeaseID {
 	r.mu.Lock()
 	defer r.mu.Unlock()
+
 	r.expire()
+
+	// Replace any earlier lease. A restart leaves the list the same, so watchers aren't told.
 	before := len(r.leases)
 	maps.DeleteFunc(r.leases, func(_ LeaseID, l *lease) bool { return l.service == service && l.addr == addr })
-	if len(r.leases) == before {
-		r.publish(service, Change{addr, true})
+	restarted := len(r.leases) < before
+	if !restarted {
+		r.publish(service, Change{Addr: addr, Up: true})
 	}
+
 	r.lastID++
-	r.leases[r.lastID] = &lease{r.lastID, service, addr, time.Now().Add(r.ttl)}
+	r.leases[r.lastID] = &lease{id: r.lastID, service: service, addr: addr, expires: time.Now().Add(r.ttl)}
 	return r.lastID
 }
 
@@ -59,7 +64,9 @@ func (r *Registry) Register(service, addr string) LeaseID {
 func (r *Registry) Lookup(service string) (addrs []string, current uint64) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
+
 	r.expire()
+
 	for _, l := range r.leases {
 		if l.service == service {
 			addrs = append(addrs, l.addr)
@@ -83,11 +90,15 @@ func (r *Registry) Deregister(id LeaseID) error {
 func (r *Registry) ChangesSince(service string, index uint64) (changes []Change, current uint64, err error) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
+
 	r.expire()
+
+	// A client that has missed a discarded change can't catch up, and has to fetch the whole list.
 	discarded := r.index - uint64(len(r.log))
 	if index < discarded || index > r.index {
 		return nil, 0, ErrResync
 	}
+
 	for _, entry := range r.log[index-discarded:] {
 		if entry.service == service {
 			changes = append(changes, entry.change)
@@ -107,10 +118,14 @@ type record struct {
 	change  Change
 }
 
+// withLease calls update under the lock, if the lease is active.
 func (r *Registry) withLease(id LeaseID, update func(*lease)) error {
 	r.mu.Lock()
 	defer r.mu.Unlock()
+
+	// Expire first, so that a late heartbeat can't revive a lease.
 	r.expire()
+
 	l, ok := r.leases[id]
 	if !ok {
 		return ErrNoLease
@@ -119,6 +134,8 @@ func (r *Registry) withLease(id LeaseID, update func(*lease)) error {
 	return nil
 }
 
+// expire removes the leases that have run out. There is no timer, so every operation calls it first (lazy
+// expiration), and even a lookup needs an exclusive lock.
 func (r *Registry) expire() {
 	now := time.Now()
 	var expired []*lease
@@ -127,6 +144,8 @@ func (r *Registry) expire() {
 			expired = append(expired, l)
 		}
 	}
+
+	// Map order is random, but watchers must see the changes in the order in which they happened.
 	slices.SortFunc(expired, func(a, b *lease) int {
 		return cmp.Or(a.expires.Compare(b.expires), cmp.Compare(a.id, b.id))
 	})
@@ -137,11 +156,13 @@ func (r *Registry) expire() {
 
 func (r *Registry) remove(l *lease) {
 	delete(r.leases, l.id)
-	r.publish(l.service, Change{l.addr, false})
+	r.publish(l.service, Change{Addr: l.addr, Up: false})
 }
 
 func (r *Registry) publish(service string, change Change) {
 	r.index++
-	r.log = append(r.log, record{service, change})
-	r.log = r.log[max(0, len(r.log)-r.history):]
+	r.log = append(r.log, record{service: service, change: change})
+	if len(r.log) > r.history {
+		r.log = r.log[1:]
+	}
 }
