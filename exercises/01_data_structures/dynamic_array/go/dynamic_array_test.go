@@ -13,51 +13,6 @@ import (
 	"kit/check"
 )
 
-// play compares an array with a model. In a script, "+5" pushes 5, "-" pops, "?2" gets index 2, and "=2"
-// sets it.
-func play(t *testing.T, capacity int, script string) {
-	var history check.History
-	defer history.ReportPanic(t)
-	what := history.Add("New(%d)", capacity)
-	array, model := New[int](capacity), []int{}
-	compareSizes := func() {
-		check.Equal(t, "Len() after "+what, array.Len(), len(model))
-		check.Equal(t, "Cap() after "+what, array.Cap(), capacity)
-	}
-	compareSizes()
-	for step, word := range strings.Fields(script) {
-		n, _ := strconv.Atoi(word[1:])
-		expected, inRange := []any{0, false}, n >= 0 && n < len(model)
-		switch word[0] {
-		case '+':
-			what = history.Add("Push(%d)", n)
-			array.Push(n)
-			if model = append(model, n); len(model) > capacity {
-				capacity = max(1, 2*capacity)
-			}
-		case '-':
-			what = history.Add("Pop()")
-			if last := len(model) - 1; last >= 0 {
-				expected, model = []any{model[last], true}, model[:last]
-			}
-			value, ok := array.Pop()
-			check.Equal(t, what, []any{value, ok}, expected)
-		case '?':
-			if what = history.Add("Get(%d)", n); inRange {
-				expected = []any{model[n], true}
-			}
-			value, ok := array.Get(n)
-			check.Equal(t, what, []any{value, ok}, expected)
-		case '=':
-			if what = history.Add("Set(%d, %d)", n, 100+step); inRange {
-				model[n] = 100 + step
-			}
-			check.Equal(t, what, array.Set(n, 100+step), inRange)
-		}
-		compareSizes()
-	}
-}
-
 func TestANewArrayIsEmpty(t *testing.T) { play(t, 3, "") }
 
 func TestAFullBufferDoubles(t *testing.T) {
@@ -129,4 +84,49 @@ func TestOnlyAPushToAFullBufferAllocates(t *testing.T) {
 	}
 	check.Equal(t, "Len() after a million pushes and as many pops", array.Len(), 0)
 	check.Equal(t, "Cap() after a million pushes and as many pops", array.Cap(), 2*size)
+}
+
+// play compares an array with a model. In a script, "+5" pushes 5, "-" pops, "?2" gets index 2, and "=2"
+// sets it.
+func play(t *testing.T, capacity int, script string) {
+	var history check.History
+	defer history.ReportPanic(t)
+	what := history.Add("New(%d)", capacity)
+	array, model := New[int](capacity), []int{}
+	compareSizes := func() {
+		check.Equal(t, "Len() after "+what, array.Len(), len(model))
+		check.Equal(t, "Cap() after "+what, array.Cap(), capacity)
+	}
+	compareSizes()
+	for step, word := range strings.Fields(script) {
+		n, _ := strconv.Atoi(word[1:])
+		expected, inRange := []any{0, false}, n >= 0 && n < len(model)
+		switch word[0] {
+		case '+':
+			what = history.Add("Push(%d)", n)
+			array.Push(n)
+			if model = append(model, n); len(model) > capacity {
+				capacity = max(1, 2*capacity)
+			}
+		case '-':
+			what = history.Add("Pop()")
+			if last := len(model) - 1; last >= 0 {
+				expected, model = []any{model[last], true}, model[:last]
+			}
+			value, ok := array.Pop()
+			check.Equal(t, what, []any{value, ok}, expected)
+		case '?':
+			if what = history.Add("Get(%d)", n); inRange {
+				expected = []any{model[n], true}
+			}
+			value, ok := array.Get(n)
+			check.Equal(t, what, []any{value, ok}, expected)
+		case '=':
+			if what = history.Add("Set(%d, %d)", n, 100+step); inRange {
+				model[n] = 100 + step
+			}
+			check.Equal(t, what, array.Set(n, 100+step), inRange)
+		}
+		compareSizes()
+	}
 }

@@ -10,52 +10,6 @@ import (
 	"kit/check"
 )
 
-type lookup struct {
-	Value any
-	Found bool
-}
-
-// play compares a cache with a model. In a script, "+a" puts a key, "?a" gets it and "-a" removes it.
-func play(t *testing.T, capacity int, script string, nextValue func() any) {
-	cache, values := New[string, any](capacity), map[string]any{}
-	var order []string
-	var history check.History
-	history.Add("New(%d)", capacity)
-	defer history.ReportPanic(t)
-	for word := range strings.FieldsSeq(script) {
-		key, what := word[1:], ""
-		value, present := values[key]
-		switch word[0] {
-		case '+':
-			values[key] = nextValue()
-			what = history.Add("Put(%q, %s)", key, check.Show(values[key]))
-			cache.Put(key, values[key])
-		case '?':
-			what = history.Add("Get(%q)", key)
-			actual, ok := cache.Get(key)
-			check.Equal(t, what, lookup{actual, ok}, lookup{value, present})
-		case '-':
-			what = history.Add("Remove(%q)", key)
-			check.Equal(t, what, cache.Remove(key), present)
-			delete(values, key)
-		}
-		order = slices.DeleteFunc(order, func(other string) bool { return other == key })
-		if _, ok := values[key]; ok {
-			order = append(order, key)
-		}
-		if len(order) > capacity {
-			delete(values, order[0])
-			order = order[1:]
-		}
-		check.Equal(t, "Len() after "+what, cache.Len(), len(order))
-	}
-}
-
-func counter() func() any {
-	n := 0
-	return func() any { n++; return n }
-}
-
 func TestReturnsStoredValues(t *testing.T) {
 	play(t, 3, "+a +b ?a ?b ?c +a ?a", counter())
 }
@@ -140,4 +94,50 @@ func TestALargeCacheTakesConstantTime(t *testing.T) {
 		cache.Remove(keys[size+i*3001%size])
 	}
 	check.Equal(t, "Len() after removing every key", cache.Len(), 0)
+}
+
+type lookup struct {
+	Value any
+	Found bool
+}
+
+// play compares a cache with a model. In a script, "+a" puts a key, "?a" gets it and "-a" removes it.
+func play(t *testing.T, capacity int, script string, nextValue func() any) {
+	cache, values := New[string, any](capacity), map[string]any{}
+	var order []string
+	var history check.History
+	history.Add("New(%d)", capacity)
+	defer history.ReportPanic(t)
+	for word := range strings.FieldsSeq(script) {
+		key, what := word[1:], ""
+		value, present := values[key]
+		switch word[0] {
+		case '+':
+			values[key] = nextValue()
+			what = history.Add("Put(%q, %s)", key, check.Show(values[key]))
+			cache.Put(key, values[key])
+		case '?':
+			what = history.Add("Get(%q)", key)
+			actual, ok := cache.Get(key)
+			check.Equal(t, what, lookup{actual, ok}, lookup{value, present})
+		case '-':
+			what = history.Add("Remove(%q)", key)
+			check.Equal(t, what, cache.Remove(key), present)
+			delete(values, key)
+		}
+		order = slices.DeleteFunc(order, func(other string) bool { return other == key })
+		if _, ok := values[key]; ok {
+			order = append(order, key)
+		}
+		if len(order) > capacity {
+			delete(values, order[0])
+			order = order[1:]
+		}
+		check.Equal(t, "Len() after "+what, cache.Len(), len(order))
+	}
+}
+
+func counter() func() any {
+	n := 0
+	return func() any { n++; return n }
 }

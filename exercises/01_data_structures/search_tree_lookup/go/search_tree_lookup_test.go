@@ -11,6 +11,50 @@ import (
 	"kit/check"
 )
 
+func TestSearchFindsKeysAndGaps(t *testing.T) {
+	queryAll(t, "Search", 40, 20, 60, 10, 30)
+	what := "Search for 0 in an empty tree"
+	defer check.ReportPanic(t, what)
+	expectNode(t, what, Search(nil, 0), nil)
+}
+
+func TestSuccessorFindsTheNextKey(t *testing.T) {
+	queryAll(t, "Successor", 40, 20, 60, 10, 30)
+}
+
+func TestRandomTrees(t *testing.T) {
+	pool := []int{0, 10, 20, -10, 30, 31, 40, -20, 50, 60, 70, math.MaxInt, math.MinInt}
+	for rng, size := range check.Cases(200, len(pool)+1) {
+		keys := slices.Clone(pool[:min(size, len(pool))])
+		rng.Shuffle(len(keys), reflect.Swapper(keys))
+		queryAll(t, "Search", keys...)
+		queryAll(t, "Successor", keys...)
+	}
+}
+
+func link(nodes []TreeNode) *TreeNode {
+	if len(nodes) == 0 {
+		return nil
+	}
+	mid := len(nodes) / 2
+	nodes[mid].Left, nodes[mid].Right = link(nodes[:mid]), link(nodes[mid+1:])
+	return &nodes[mid]
+}
+
+func TestEachCallFollowsOnePath(t *testing.T) {
+	nodes := make([]TreeNode, 200_000)
+	for i := range nodes {
+		nodes[i].Val = 2 * i
+	}
+	root := link(nodes)
+	const tree = " in a balanced tree of 200,000 even keys"
+	for i := range len(nodes) - 1 {
+		expectNode(t, "Search for an even key"+tree, Search(root, 2*i), &nodes[i])
+		expectNode(t, "Search for an odd key"+tree, Search(root, 2*i+1), nil)
+		expectNode(t, "Successor"+tree, Successor(root, &nodes[i]), &nodes[i+1])
+	}
+}
+
 func build(keys []int) (root *TreeNode, nodes map[int]*TreeNode) {
 	nodes = map[int]*TreeNode{}
 	for _, key := range keys {
@@ -69,49 +113,5 @@ func queryAll(t *testing.T, function string, keys ...int) {
 			expectNode(t, what, Successor(root, nodes[key]), next)
 		}
 		check.Equal(t, "the tree after "+what, root, original)
-	}
-}
-
-func TestSearchFindsKeysAndGaps(t *testing.T) {
-	queryAll(t, "Search", 40, 20, 60, 10, 30)
-	what := "Search for 0 in an empty tree"
-	defer check.ReportPanic(t, what)
-	expectNode(t, what, Search(nil, 0), nil)
-}
-
-func TestSuccessorFindsTheNextKey(t *testing.T) {
-	queryAll(t, "Successor", 40, 20, 60, 10, 30)
-}
-
-func TestRandomTrees(t *testing.T) {
-	pool := []int{0, 10, 20, -10, 30, 31, 40, -20, 50, 60, 70, math.MaxInt, math.MinInt}
-	for rng, size := range check.Cases(200, len(pool)+1) {
-		keys := slices.Clone(pool[:min(size, len(pool))])
-		rng.Shuffle(len(keys), reflect.Swapper(keys))
-		queryAll(t, "Search", keys...)
-		queryAll(t, "Successor", keys...)
-	}
-}
-
-func link(nodes []TreeNode) *TreeNode {
-	if len(nodes) == 0 {
-		return nil
-	}
-	mid := len(nodes) / 2
-	nodes[mid].Left, nodes[mid].Right = link(nodes[:mid]), link(nodes[mid+1:])
-	return &nodes[mid]
-}
-
-func TestEachCallFollowsOnePath(t *testing.T) {
-	nodes := make([]TreeNode, 200_000)
-	for i := range nodes {
-		nodes[i].Val = 2 * i
-	}
-	root := link(nodes)
-	const tree = " in a balanced tree of 200,000 even keys"
-	for i := range len(nodes) - 1 {
-		expectNode(t, "Search for an even key"+tree, Search(root, 2*i), &nodes[i])
-		expectNode(t, "Search for an odd key"+tree, Search(root, 2*i+1), nil)
-		expectNode(t, "Successor"+tree, Successor(root, &nodes[i]), &nodes[i+1])
 	}
 }

@@ -12,90 +12,6 @@ import (
 	"kit/turns"
 )
 
-type futexState struct {
-	value                       uint32
-	sleepers                    []chan struct{}
-	changes, systemCalls, woken int
-}
-
-type fakeFutex struct {
-	mu sync.Mutex
-	futexState
-}
-
-// atomically runs one operation, and lets the scheduler switch goroutines before it.
-func (f *fakeFutex) atomically(operation func()) (old uint32) {
-	turns.Yield()
-	f.mu.Lock()
-	defer f.mu.Unlock()
-	old = f.value
-	if operation(); f.value != old {
-		f.changes++
-	}
-	return old
-}
-
-func (f *fakeFutex) Load() uint32             { return f.atomically(func() {}) }
-func (f *fakeFutex) Store(value uint32)       { f.Swap(value) }
-func (f *fakeFutex) Swap(value uint32) uint32 { return f.atomically(func() { f.value = value }) }
-
-func (f *fakeFutex) CompareAndSwap(old, value uint32) bool {
-	return old == f.atomically(func() {
-		if f.value == old {
-			f.value = value
-		}
-	})
-}
-
-func (f *fakeFutex) Wait(expected uint32) {
-	woken := make(chan struct{})
-	f.atomically(func() {
-		if f.systemCalls++; f.value == expected {
-			f.sleepers = append(f.sleepers, woken)
-		} else {
-			close(woken)
-		}
-	})
-	<-woken
-}
-
-func (f *fakeFutex) Wake(count int) {
-	f.atomically(func() {
-		f.systemCalls++
-		for range min(count, len(f.sleepers)) {
-			close(f.sleepers[0])
-			f.sleepers = f.sleepers[1:]
-			f.woken++
-		}
-	})
-}
-
-// settled returns the state once every other goroutine has finished or is blocked.
-func (f *fakeFutex) settled() (state futexState) {
-	turns.Settle()
-	f.atomically(func() { state = f.futexState })
-	return state
-}
-
-func (f *fakeFutex) tryLock() bool { return (&Mutex{Futex: f}).TryLock() }
-func (f *fakeFutex) lock()         { (&Mutex{Futex: f}).Lock() }
-func (f *fakeFutex) unlock()       { (&Mutex{Futex: f}).Unlock() }
-
-// contended returns a held lock that others wait for, and counts those that have returned from Lock.
-func contended(t *testing.T, waiters int) (f *fakeFutex, acquired *atomic.Int64) {
-	f, acquired = &fakeFutex{}, &atomic.Int64{}
-	f.lock()
-	for range waiters {
-		turns.Go(func() {
-			f.lock()
-			acquired.Add(1)
-		}).Blocks(t, "Lock while another goroutine owns the lock")
-	}
-	what := fmt.Sprintf("goroutines asleep in Wait after %d called Lock on a held lock", waiters)
-	check.Equal(t, what, len(f.settled().sleepers), waiters)
-	return f, acquired
-}
-
 func TestTryLockTakesOnlyAFreeLock(t *testing.T) {
 	turns.Explore(t, 1, func(t *testing.T) {
 		var f, other fakeFutex
@@ -196,4 +112,88 @@ func TestRacingGoroutinesTakeTurnsAndAllFinish(t *testing.T) {
 			check.Equal(t, "TryLock after "+what, f.tryLock(), true)
 		})
 	}
+}
+
+type futexState struct {
+	value                       uint32
+	sleepers                    []chan struct{}
+	changes, systemCalls, woken int
+}
+
+type fakeFutex struct {
+	mu sync.Mutex
+	futexState
+}
+
+// atomically runs one operation, and lets the scheduler switch goroutines before it.
+func (f *fakeFutex) atomically(operation func()) (old uint32) {
+	turns.Yield()
+	f.mu.Lock()
+	defer f.mu.Unlock()
+	old = f.value
+	if operation(); f.value != old {
+		f.changes++
+	}
+	return old
+}
+
+func (f *fakeFutex) Load() uint32             { return f.atomically(func() {}) }
+func (f *fakeFutex) Store(value uint32)       { f.Swap(value) }
+func (f *fakeFutex) Swap(value uint32) uint32 { return f.atomically(func() { f.value = value }) }
+
+func (f *fakeFutex) CompareAndSwap(old, value uint32) bool {
+	return old == f.atomically(func() {
+		if f.value == old {
+			f.value = value
+		}
+	})
+}
+
+func (f *fakeFutex) Wait(expected uint32) {
+	woken := make(chan struct{})
+	f.atomically(func() {
+		if f.systemCalls++; f.value == expected {
+			f.sleepers = append(f.sleepers, woken)
+		} else {
+			close(woken)
+		}
+	})
+	<-woken
+}
+
+func (f *fakeFutex) Wake(count int) {
+	f.atomically(func() {
+		f.systemCalls++
+		for range min(count, len(f.sleepers)) {
+			close(f.sleepers[0])
+			f.sleepers = f.sleepers[1:]
+			f.woken++
+		}
+	})
+}
+
+// settled returns the state once every other goroutine has finished or is blocked.
+func (f *fakeFutex) settled() (state futexState) {
+	turns.Settle()
+	f.atomically(func() { state = f.futexState })
+	return state
+}
+
+func (f *fakeFutex) tryLock() bool { return (&Mutex{Futex: f}).TryLock() }
+func (f *fakeFutex) lock()         { (&Mutex{Futex: f}).Lock() }
+func (f *fakeFutex) unlock()       { (&Mutex{Futex: f}).Unlock() }
+
+// contended returns a held lock that others wait for, and counts those that have returned from Lock.
+func contended(t *testing.T, waiters int) (f *fakeFutex, acquired *atomic.Int64) {
+	f, acquired = &fakeFutex{}, &atomic.Int64{}
+	f.lock()
+	for range waiters {
+		turns.Go(func() {
+			f.lock()
+			acquired.Add(1)
+		}).Blocks(t, "Lock while another goroutine owns the lock")
+	}
+	what := fmt.Sprintf("goroutines asleep in Wait after %d called Lock on a held lock", waiters)
+	check.Equal(t, what, len(f.settled().sleepers), waiters)
+	return f, acquired
 }

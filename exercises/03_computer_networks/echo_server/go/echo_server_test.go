@@ -17,6 +17,36 @@ import (
 	"kit/check"
 )
 
+func TestEchoesEachMessageRightAway(t *testing.T) {
+	serve(t, net.ErrClosed, says("hel", "lo"))
+}
+
+func TestEchoesAnyBytes(t *testing.T) {
+	serve(t, net.ErrClosed, says("\x00\xff\r\n\x00", "\xc3", "\xa9", strings.Repeat("0123456789", 30_000)))
+}
+
+func TestServesOneClientAfterAnother(t *testing.T) {
+	serve(t, net.ErrClosed, says("Ann"), says(), says("Bob"))
+}
+
+func TestSurvivesABrokenConnection(t *testing.T) {
+	serve(t, net.ErrClosed, func(t *testing.T, c *connection) {
+		c.readErr = errors.New("connection reset by peer")
+		c.client.Close()
+		c.expectClosed(t, "a read has failed")
+	}, func(t *testing.T, c *connection) {
+		c.writeErr = errors.New("broken pipe")
+		c.send("hello")
+		c.expectClosed(t, "a write has failed")
+	}, says("Bob"))
+}
+
+func TestReturnsTheErrorFromAccept(t *testing.T) {
+	for _, err := range []error{net.ErrClosed, errors.New("too many open files")} {
+		check.ErrorIs(t, "Serve's result after Accept has failed", serve(t, err), err)
+	}
+}
+
 func TestMain(m *testing.M) {
 	serve := flag.Bool("serve", false, "run the server instead of the tests")
 	if flag.Parse(); *serve {
@@ -129,34 +159,4 @@ func serve(t *testing.T, acceptErr error, clients ...func(*testing.T, *connectio
 
 func says(messages ...string) func(*testing.T, *connection) {
 	return func(t *testing.T, c *connection) { c.expectEcho(t, messages...) }
-}
-
-func TestEchoesEachMessageRightAway(t *testing.T) {
-	serve(t, net.ErrClosed, says("hel", "lo"))
-}
-
-func TestEchoesAnyBytes(t *testing.T) {
-	serve(t, net.ErrClosed, says("\x00\xff\r\n\x00", "\xc3", "\xa9", strings.Repeat("0123456789", 30_000)))
-}
-
-func TestServesOneClientAfterAnother(t *testing.T) {
-	serve(t, net.ErrClosed, says("Ann"), says(), says("Bob"))
-}
-
-func TestSurvivesABrokenConnection(t *testing.T) {
-	serve(t, net.ErrClosed, func(t *testing.T, c *connection) {
-		c.readErr = errors.New("connection reset by peer")
-		c.client.Close()
-		c.expectClosed(t, "a read has failed")
-	}, func(t *testing.T, c *connection) {
-		c.writeErr = errors.New("broken pipe")
-		c.send("hello")
-		c.expectClosed(t, "a write has failed")
-	}, says("Bob"))
-}
-
-func TestReturnsTheErrorFromAccept(t *testing.T) {
-	for _, err := range []error{net.ErrClosed, errors.New("too many open files")} {
-		check.ErrorIs(t, "Serve's result after Accept has failed", serve(t, err), err)
-	}
 }

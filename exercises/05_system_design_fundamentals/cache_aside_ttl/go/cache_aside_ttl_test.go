@@ -16,6 +16,113 @@ import (
 
 var errDown = errors.New("connection reset")
 
+func TestAMissFillsTheCacheAndAHitSkipsTheSource(t *testing.T) {
+	b := newBackends()
+	b.rows = map[string]string{"7": "tea", "empty": ""}
+	for _, key := range []string{"7", "7", "empty", "empty"} {
+		b.checkGet(t, key)
+	}
+}
+
+func TestAMissingRowIsCachedBriefly(t *testing.T) {
+	b := newBackends()
+	b.checkGet(t, "8")
+	b.checkGet(t, "8")
+}
+
+func TestPutWritesAndThenDeletes(t *testing.T) {
+	b := newBackends()
+	b.entries["8"] = Entry{Missing: true}
+	for _, value := range []string{"cake", "cake", "pie"} {
+		b.checkPut(t, "8", value)
+		b.checkGet(t, "8")
+	}
+}
+
+func TestPutDeletesDespiteErrorsAndCancellation(t *testing.T) {
+	b := newBackends()
+	for _, b.cancelIn = range []string{"", "Source.Write", "Cache.Delete"} {
+		for _, b.failures = range []map[string]error{nil, {"Source.Write": errDown}} {
+			b.checkPut(t, "8", "cake")
+		}
+	}
+	check.Equal(t, "whether Cache.Delete outlives a cancellation during that call", b.detached, true)
+	b.cancelIn = "advance"
+	ctx, what := b.begin(`Put("8", "pie")`)
+	check.ErrorIs(t, what, b.store.Put(ctx, "8", "pie"), context.Canceled)
+	check.Equal(t, "the calls that reached a server in "+what, b.calls, []string{"Cache.Delete"})
+
+	b.calls = nil
+	expired, cancel := context.WithTimeout(context.Background(), 0)
+	defer cancel()
+	b.store.Put(expired, "8", "pie")
+	check.Equal(t, "the calls that reached a server in a Put past its deadline", b.calls,
+		[]string{"Cache.Delete"})
+}
+
+func TestPutDeletesAfterASlowWrite(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		b := newBackends()
+		b.writeTime = 2 * time.Hour
+		for _, b.cancelIn = range []string{"", "Source.Write"} {
+			for _, b.failures = range []map[string]error{nil, {"Source.Write": errDown}} {
+				b.checkPut(t, "8", "cake")
+			}
+		}
+	})
+}
+
+func TestGetPassesItsContextOn(t *testing.T) {
+	for _, name := range []string{"Cache.Get", "Source.Read", "Cache.Set"} {
+		for _, key := range []string{"7", "8"} {
+			b := newBackends()
+			b.rows["7"], b.cancelIn = "tea", name
+			ctx, _ := b.begin("Get")
+			b.store.Get(ctx, key)
+			check.Equal(t, "whether "+name+" is canceled along with Get's context", !b.detached, true)
+		}
+	}
+}
+
+func TestMatchesTheModelWithRandomFailures(t *testing.T) {
+	for rng, size := range check.Cases(300, 30) {
+		b := newBackends()
+		keys := []string{"tea", "", check.Pick(rng, check.SimilarNames("tea")...)}
+		for range size {
+			clear(b.failures)
+			for _, name := range []string{"Cache.Get", "Cache.Set", "Cache.Delete", "Source.Read", "Source.Write"} {
+				if rng.IntN(4) == 0 {
+					b.failures[name] = check.Pick(rng, errDown, context.DeadlineExceeded, context.Canceled)
+				}
+			}
+			switch key := check.Pick(rng, keys...); rng.IntN(6) {
+			case 0:
+				b.history.Add("%q expires", key)
+				delete(b.entries, key)
+			case 1, 2:
+				b.checkPut(t, key, check.Pick(rng, "", "cake", " Café "))
+			default:
+				b.checkGet(t, key)
+			}
+		}
+	}
+}
+
+func TestJitterIsUniformAndNewEveryTime(t *testing.T) {
+	b := newBackends()
+	b.rows["7"] = "tea"
+	var fifths [5]int
+	for range 2000 {
+		clear(b.entries)
+		b.checkGet(t, "7")
+		fifths[min(4, (b.ttl-TTL)*5/Jitter)]++
+	}
+	// Chance can't reach these bounds, even with jitter in whole seconds.
+	if slices.Min(fifths[:]) < 240 || slices.Max(fifths[:]) > 700 {
+		check.Fail(t, "2,000 TTLs for one key", "about 400 in each fifth of the range", "an uneven distribution")
+	}
+}
+
 // backends is both the cache and the source.
 type backends struct {
 	store     *Store
@@ -166,112 +273,5 @@ func (b *backends) checkError(t *testing.T, what string, actual, expected error)
 		if other != expected && errors.Is(actual, other) {
 			check.Fail(t, what, "only "+check.Show(expected), check.Show(actual))
 		}
-	}
-}
-
-func TestAMissFillsTheCacheAndAHitSkipsTheSource(t *testing.T) {
-	b := newBackends()
-	b.rows = map[string]string{"7": "tea", "empty": ""}
-	for _, key := range []string{"7", "7", "empty", "empty"} {
-		b.checkGet(t, key)
-	}
-}
-
-func TestAMissingRowIsCachedBriefly(t *testing.T) {
-	b := newBackends()
-	b.checkGet(t, "8")
-	b.checkGet(t, "8")
-}
-
-func TestPutWritesAndThenDeletes(t *testing.T) {
-	b := newBackends()
-	b.entries["8"] = Entry{Missing: true}
-	for _, value := range []string{"cake", "cake", "pie"} {
-		b.checkPut(t, "8", value)
-		b.checkGet(t, "8")
-	}
-}
-
-func TestPutDeletesDespiteErrorsAndCancellation(t *testing.T) {
-	b := newBackends()
-	for _, b.cancelIn = range []string{"", "Source.Write", "Cache.Delete"} {
-		for _, b.failures = range []map[string]error{nil, {"Source.Write": errDown}} {
-			b.checkPut(t, "8", "cake")
-		}
-	}
-	check.Equal(t, "whether Cache.Delete outlives a cancellation during that call", b.detached, true)
-	b.cancelIn = "advance"
-	ctx, what := b.begin(`Put("8", "pie")`)
-	check.ErrorIs(t, what, b.store.Put(ctx, "8", "pie"), context.Canceled)
-	check.Equal(t, "the calls that reached a server in "+what, b.calls, []string{"Cache.Delete"})
-
-	b.calls = nil
-	expired, cancel := context.WithTimeout(context.Background(), 0)
-	defer cancel()
-	b.store.Put(expired, "8", "pie")
-	check.Equal(t, "the calls that reached a server in a Put past its deadline", b.calls,
-		[]string{"Cache.Delete"})
-}
-
-func TestPutDeletesAfterASlowWrite(t *testing.T) {
-	synctest.Test(t, func(t *testing.T) {
-		b := newBackends()
-		b.writeTime = 2 * time.Hour
-		for _, b.cancelIn = range []string{"", "Source.Write"} {
-			for _, b.failures = range []map[string]error{nil, {"Source.Write": errDown}} {
-				b.checkPut(t, "8", "cake")
-			}
-		}
-	})
-}
-
-func TestGetPassesItsContextOn(t *testing.T) {
-	for _, name := range []string{"Cache.Get", "Source.Read", "Cache.Set"} {
-		for _, key := range []string{"7", "8"} {
-			b := newBackends()
-			b.rows["7"], b.cancelIn = "tea", name
-			ctx, _ := b.begin("Get")
-			b.store.Get(ctx, key)
-			check.Equal(t, "whether "+name+" is canceled along with Get's context", !b.detached, true)
-		}
-	}
-}
-
-func TestMatchesTheModelWithRandomFailures(t *testing.T) {
-	for rng, size := range check.Cases(300, 30) {
-		b := newBackends()
-		keys := []string{"tea", "", check.Pick(rng, check.SimilarNames("tea")...)}
-		for range size {
-			clear(b.failures)
-			for _, name := range []string{"Cache.Get", "Cache.Set", "Cache.Delete", "Source.Read", "Source.Write"} {
-				if rng.IntN(4) == 0 {
-					b.failures[name] = check.Pick(rng, errDown, context.DeadlineExceeded, context.Canceled)
-				}
-			}
-			switch key := check.Pick(rng, keys...); rng.IntN(6) {
-			case 0:
-				b.history.Add("%q expires", key)
-				delete(b.entries, key)
-			case 1, 2:
-				b.checkPut(t, key, check.Pick(rng, "", "cake", " Café "))
-			default:
-				b.checkGet(t, key)
-			}
-		}
-	}
-}
-
-func TestJitterIsUniformAndNewEveryTime(t *testing.T) {
-	b := newBackends()
-	b.rows["7"] = "tea"
-	var fifths [5]int
-	for range 2000 {
-		clear(b.entries)
-		b.checkGet(t, "7")
-		fifths[min(4, (b.ttl-TTL)*5/Jitter)]++
-	}
-	// Chance can't reach these bounds, even with jitter in whole seconds.
-	if slices.Min(fifths[:]) < 240 || slices.Max(fifths[:]) > 700 {
-		check.Fail(t, "2,000 TTLs for one key", "about 400 in each fifth of the range", "an uneven distribution")
 	}
 }

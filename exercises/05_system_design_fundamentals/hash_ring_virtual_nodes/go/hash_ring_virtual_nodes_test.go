@@ -16,6 +16,91 @@ import (
 	"kit/check"
 )
 
+func TestAKeyBelongsToTheNextPoint(t *testing.T) {
+	for _, hash := range []func(string) uint64{spread, clustered} {
+		m := newModel(t, hash, "a", "c", "")
+		m.add("b", 2)
+		m.lookUp(2000)
+	}
+}
+
+func TestAddingANodeAgainReplacesItsWeight(t *testing.T) {
+	m := newModel(t, spread, "a")
+	for _, weight := range []int{3, 1, 0, 12} {
+		m.add("b", weight)
+		m.lookUp(100)
+	}
+}
+
+func TestCollidingPointsAreOrderedByName(t *testing.T) {
+	newModel(t, colliding, "a", "a!", "B").lookUp(200)
+	newModel(t, colliding, "B", "a!", "a").lookUp(200)
+}
+
+func TestRemoveKeepsTheOtherNodes(t *testing.T) {
+	m := newModel(t, colliding, "a", "a#1", "ab", "A")
+	for _, node := range []string{"unknown", "a", "a", "A", "ab", "a#1"} {
+		m.remove(node)
+		m.lookUp(100)
+	}
+}
+
+func TestReplicasAreDistinctNodesInRingOrder(t *testing.T) {
+	for _, hash := range []func(string) uint64{spread, clustered} {
+		m := newModel(t, hash, "a", "c", "")
+		m.add("b", 15)
+		m.add("d", 0)
+		m.lookUp(50, 0, 1, 2, 3, 4, 5, math.MaxInt)
+		first := m.ring.Replicas("a#0", 2)
+		expected := slices.Clone(first)
+		m.ring.Replicas("b#0", 2)
+		check.Equal(t, "a result of Replicas after another call", first, expected)
+	}
+	newModel(t, spread).lookUp(1, 0, 1)
+}
+
+func TestMatchesTheModelOnRandomChanges(t *testing.T) {
+	for rng, size := range check.Cases(60, 20) {
+		m := newModel(t, check.Pick(rng, spread, colliding, crowded, clustered))
+		for range size {
+			if node := check.Pick(rng, "a", "b", "", "a#1", "A", "é%d "); rng.IntN(3) == 0 {
+				m.remove(node)
+			} else {
+				m.add(node, rng.IntN(4))
+			}
+			if rng.IntN(3) > 0 {
+				m.lookUp(10, rng.IntN(7))
+			}
+		}
+	}
+}
+
+func TestLookupsDoNotScanOrCopyTheRing(t *testing.T) {
+	r := New(func(s string) uint64 {
+		number, isPoint := strings.CutPrefix(s, "a#")
+		n, _ := strconv.ParseUint(number, 10, 64)
+		if isPoint {
+			return 2 * n
+		}
+		return n
+	})
+	r.Add("a", 2000)
+	lookUp := func(key string) {
+		r.Owner(key)
+		r.Replicas(key, 1)
+	}
+	lookUp("0")
+	if check.Allocated(func() { lookUp("200000") }) > 20_000 {
+		check.Fail(t, "the memory that Owner and Replicas allocate", "at most 10 kB each", "more")
+	}
+	// The points are at the even positions below 400,000.
+	for i := range 100_000 {
+		lookUp(strconv.Itoa(100_000 + 2*i))
+		lookUp(strconv.Itoa(100_001 + 2*i))
+		lookUp(strconv.Itoa(400_000 + i))
+	}
+}
+
 func spread(s string) uint64 {
 	sum := sha256.Sum256([]byte(s))
 	return binary.BigEndian.Uint64(sum[:])
@@ -112,90 +197,5 @@ func (m *model) lookUp(keys int, counts ...int) {
 		}
 		others := slices.DeleteFunc(m.hashed, func(s string) bool { return s == key })
 		check.Equal(m.t, "the other strings that a lookup hashes", others, nil)
-	}
-}
-
-func TestAKeyBelongsToTheNextPoint(t *testing.T) {
-	for _, hash := range []func(string) uint64{spread, clustered} {
-		m := newModel(t, hash, "a", "c", "")
-		m.add("b", 2)
-		m.lookUp(2000)
-	}
-}
-
-func TestAddingANodeAgainReplacesItsWeight(t *testing.T) {
-	m := newModel(t, spread, "a")
-	for _, weight := range []int{3, 1, 0, 12} {
-		m.add("b", weight)
-		m.lookUp(100)
-	}
-}
-
-func TestCollidingPointsAreOrderedByName(t *testing.T) {
-	newModel(t, colliding, "a", "a!", "B").lookUp(200)
-	newModel(t, colliding, "B", "a!", "a").lookUp(200)
-}
-
-func TestRemoveKeepsTheOtherNodes(t *testing.T) {
-	m := newModel(t, colliding, "a", "a#1", "ab", "A")
-	for _, node := range []string{"unknown", "a", "a", "A", "ab", "a#1"} {
-		m.remove(node)
-		m.lookUp(100)
-	}
-}
-
-func TestReplicasAreDistinctNodesInRingOrder(t *testing.T) {
-	for _, hash := range []func(string) uint64{spread, clustered} {
-		m := newModel(t, hash, "a", "c", "")
-		m.add("b", 15)
-		m.add("d", 0)
-		m.lookUp(50, 0, 1, 2, 3, 4, 5, math.MaxInt)
-		first := m.ring.Replicas("a#0", 2)
-		expected := slices.Clone(first)
-		m.ring.Replicas("b#0", 2)
-		check.Equal(t, "a result of Replicas after another call", first, expected)
-	}
-	newModel(t, spread).lookUp(1, 0, 1)
-}
-
-func TestMatchesTheModelOnRandomChanges(t *testing.T) {
-	for rng, size := range check.Cases(60, 20) {
-		m := newModel(t, check.Pick(rng, spread, colliding, crowded, clustered))
-		for range size {
-			if node := check.Pick(rng, "a", "b", "", "a#1", "A", "é%d "); rng.IntN(3) == 0 {
-				m.remove(node)
-			} else {
-				m.add(node, rng.IntN(4))
-			}
-			if rng.IntN(3) > 0 {
-				m.lookUp(10, rng.IntN(7))
-			}
-		}
-	}
-}
-
-func TestLookupsDoNotScanOrCopyTheRing(t *testing.T) {
-	r := New(func(s string) uint64 {
-		number, isPoint := strings.CutPrefix(s, "a#")
-		n, _ := strconv.ParseUint(number, 10, 64)
-		if isPoint {
-			return 2 * n
-		}
-		return n
-	})
-	r.Add("a", 2000)
-	lookUp := func(key string) {
-		r.Owner(key)
-		r.Replicas(key, 1)
-	}
-	lookUp("0")
-	if check.Allocated(func() { lookUp("200000") }) > 20_000 {
-		check.Fail(t, "the memory that Owner and Replicas allocate", "at most 10 kB each", "more")
-	}
-	// The points are at the even positions below 400,000.
-	for i := range 100_000 {
-		lookUp(strconv.Itoa(100_000 + 2*i))
-		lookUp(strconv.Itoa(100_001 + 2*i))
-		lookUp(strconv.Itoa(400_000 + i))
 	}
 }

@@ -32,6 +32,7 @@ type Versioned struct {
 	Writer  string // The replica that accepted the write, from "A" to "Z".
 }
 
+// Read resolves a quorum read from the replicas' responses.
 func Read(responses []*Versioned) (Versioned, error) {
 	panic("step 1: decide what you can safely return")
 }

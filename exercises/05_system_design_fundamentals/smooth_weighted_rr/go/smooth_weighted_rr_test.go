@@ -9,6 +9,55 @@ import (
 	"kit/check"
 )
 
+func TestInterleavesServersByWeight(t *testing.T) {
+	start(t, 2, 1).pick(3)
+	start(t, 5, 1, 1).pick(14)
+	start(t, 999_999, 1_000_000, 70_000).pick(5000)
+}
+
+func TestTiesGoToTheLowestNumber(t *testing.T) { start(t, 1, 1, 1).pick(30) }
+
+func TestWithoutAnEligibleServerPickFails(t *testing.T) {
+	start(t).pick(1)
+	start(t, 0, 0).pick(1)
+}
+
+func TestAServerThatIsDownHasNoShare(t *testing.T) {
+	start(t, 5, 3, 1).setUp(0, false).pick(7).setUp(0, true).pick(9)
+}
+
+func TestAChangeTakesEffectImmediately(t *testing.T) {
+	start(t, 1, 1, 1).pick(1).setWeight(2, 2).pick(5).setUp(1, false).pick(1).setWeight(1, 4).pick(3)
+}
+
+func TestAnUnchangedValueIsANoOp(t *testing.T) {
+	start(t, 1, 1, 1).pick(1).setUp(0, true).pick(1).setWeight(0, 1).pick(1)
+}
+
+func TestBalancersAreIndependent(t *testing.T) {
+	weights := []int{2, 1}
+	first, second := start(t, weights...), start(t, weights...)
+	first.setWeight(0, 0).pick(1)
+	second.history.Add("SetWeight(0, 0) on another balancer from the same slice")
+	second.pick(3)
+}
+
+func TestMatchesTheModelOnRandomCalls(t *testing.T) {
+	for rng, size := range check.Cases(300, 30) {
+		p := start(t, rng.Perm(8)[:1+rng.IntN(5)]...)
+		for range size {
+			switch server := rng.IntN(len(p.weights)); rng.IntN(4) {
+			case 0:
+				p.setUp(server, rng.IntN(3) > 0)
+			case 1:
+				p.setWeight(server, rng.IntN(5))
+			default:
+				p.pick(1 + rng.IntN(9))
+			}
+		}
+	}
+}
+
 // A pair applies each call to a balancer and to a model that counts requests.
 type pair struct {
 	t        *testing.T
@@ -73,53 +122,4 @@ func (p *pair) setWeight(server, weight int) *pair {
 		clear(p.received)
 	}
 	return p
-}
-
-func TestInterleavesServersByWeight(t *testing.T) {
-	start(t, 2, 1).pick(3)
-	start(t, 5, 1, 1).pick(14)
-	start(t, 999_999, 1_000_000, 70_000).pick(5000)
-}
-
-func TestTiesGoToTheLowestNumber(t *testing.T) { start(t, 1, 1, 1).pick(30) }
-
-func TestWithoutAnEligibleServerPickFails(t *testing.T) {
-	start(t).pick(1)
-	start(t, 0, 0).pick(1)
-}
-
-func TestAServerThatIsDownHasNoShare(t *testing.T) {
-	start(t, 5, 3, 1).setUp(0, false).pick(7).setUp(0, true).pick(9)
-}
-
-func TestAChangeTakesEffectImmediately(t *testing.T) {
-	start(t, 1, 1, 1).pick(1).setWeight(2, 2).pick(5).setUp(1, false).pick(1).setWeight(1, 4).pick(3)
-}
-
-func TestAnUnchangedValueIsANoOp(t *testing.T) {
-	start(t, 1, 1, 1).pick(1).setUp(0, true).pick(1).setWeight(0, 1).pick(1)
-}
-
-func TestBalancersAreIndependent(t *testing.T) {
-	weights := []int{2, 1}
-	first, second := start(t, weights...), start(t, weights...)
-	first.setWeight(0, 0).pick(1)
-	second.history.Add("SetWeight(0, 0) on another balancer from the same slice")
-	second.pick(3)
-}
-
-func TestMatchesTheModelOnRandomCalls(t *testing.T) {
-	for rng, size := range check.Cases(300, 30) {
-		p := start(t, rng.Perm(8)[:1+rng.IntN(5)]...)
-		for range size {
-			switch server := rng.IntN(len(p.weights)); rng.IntN(4) {
-			case 0:
-				p.setUp(server, rng.IntN(3) > 0)
-			case 1:
-				p.setWeight(server, rng.IntN(5))
-			default:
-				p.pick(1 + rng.IntN(9))
-			}
-		}
-	}
 }

@@ -16,50 +16,6 @@ const year = 365 * 24 * time.Hour
 
 var epoch = time.Date(2030, 1, 1, 0, 0, 0, 123, time.UTC)
 
-// A model drives a bucket, and predicts its results with arbitrary-precision arithmetic.
-type model struct {
-	t                       *testing.T
-	bucket                  *Bucket
-	history                 check.History
-	capacity, perSec, level int64
-	now, latest             time.Duration
-}
-
-func newModel(t *testing.T, capacity, perSec int64) *model {
-	m := &model{t: t, capacity: capacity, perSec: perSec, level: capacity * 1e9}
-	m.history.Add("New(%d, %d) at 0s", capacity, perSec)
-	m.bucket = New(capacity, perSec, func() time.Time { return epoch.Add(m.now) })
-	return m
-}
-
-func describe(retryAfter time.Duration, ok bool) string {
-	if retryAfter == Never {
-		return fmt.Sprint("Never, ", ok)
-	}
-	return fmt.Sprint(retryAfter, ", ", ok)
-}
-
-func (m *model) take(n int64, at time.Duration) (wait time.Duration) {
-	defer m.history.ReportPanic(m.t)
-	level := big.NewInt(int64(max(0, at-m.latest)))
-	level.Mul(level, big.NewInt(m.perSec)).Add(level, big.NewInt(m.level))
-	m.now, m.latest, m.level = at, max(m.latest, at), m.capacity*1e9
-	if level.IsInt64() {
-		m.level = min(m.level, level.Int64())
-	}
-	switch missing := n*1e9 - m.level; {
-	case missing <= 0:
-		m.level = -missing
-	case n > m.capacity || m.perSec == 0:
-		wait = Never
-	default:
-		wait = m.latest - at + time.Duration((missing-1)/m.perSec+1)
-	}
-	check.Equal(m.t, m.history.Add("Take(%d) at %v", n, at), describe(m.bucket.Take(n)),
-		describe(wait, wait == 0))
-	return wait
-}
-
 func TestStartsFullAndTakesAllOrNothing(t *testing.T) {
 	m := newModel(t, 5, 1)
 	for _, n := range []int64{3, 3, 2, 0, 1} {
@@ -213,4 +169,48 @@ func TestAnOvertakenCallerGetsAnExactWait(t *testing.T) {
 		const what = "2 racing Take(1) calls on an empty New(1, 1), while the clock moves forward by 10s"
 		check.AnyOrder(t, what, results.Events(), []string{"0s, true", "1s, false"})
 	})
+}
+
+// A model drives a bucket, and predicts its results with arbitrary-precision arithmetic.
+type model struct {
+	t                       *testing.T
+	bucket                  *Bucket
+	history                 check.History
+	capacity, perSec, level int64
+	now, latest             time.Duration
+}
+
+func newModel(t *testing.T, capacity, perSec int64) *model {
+	m := &model{t: t, capacity: capacity, perSec: perSec, level: capacity * 1e9}
+	m.history.Add("New(%d, %d) at 0s", capacity, perSec)
+	m.bucket = New(capacity, perSec, func() time.Time { return epoch.Add(m.now) })
+	return m
+}
+
+func describe(retryAfter time.Duration, ok bool) string {
+	if retryAfter == Never {
+		return fmt.Sprint("Never, ", ok)
+	}
+	return fmt.Sprint(retryAfter, ", ", ok)
+}
+
+func (m *model) take(n int64, at time.Duration) (wait time.Duration) {
+	defer m.history.ReportPanic(m.t)
+	level := big.NewInt(int64(max(0, at-m.latest)))
+	level.Mul(level, big.NewInt(m.perSec)).Add(level, big.NewInt(m.level))
+	m.now, m.latest, m.level = at, max(m.latest, at), m.capacity*1e9
+	if level.IsInt64() {
+		m.level = min(m.level, level.Int64())
+	}
+	switch missing := n*1e9 - m.level; {
+	case missing <= 0:
+		m.level = -missing
+	case n > m.capacity || m.perSec == 0:
+		wait = Never
+	default:
+		wait = m.latest - at + time.Duration((missing-1)/m.perSec+1)
+	}
+	check.Equal(m.t, m.history.Add("Take(%d) at %v", n, at), describe(m.bucket.Take(n)),
+		describe(wait, wait == 0))
+	return wait
 }

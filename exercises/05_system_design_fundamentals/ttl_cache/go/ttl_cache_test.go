@@ -9,34 +9,6 @@ import (
 	"kit/check"
 )
 
-// play compares a cache with a model. In a script, "a=1" is a Put, "a" is a Get, and "5s" lets time pass.
-func play(t *testing.T, ttl time.Duration, script string) {
-	t.Helper()
-	var history check.History
-	history.Add("New(%v)", ttl)
-	defer history.ReportPanic(t)
-	cache, values, written := New(ttl), map[string]string{}, map[string]time.Time{}
-	now := time.Date(2024, 5, 1, 12, 0, 0, 0, time.UTC)
-	for word := range strings.FieldsSeq(script) {
-		clock := now.Format("15:04:05.999999999")
-		if wait, err := time.ParseDuration(word); err == nil {
-			now = now.Add(wait)
-		} else if key, value, isPut := strings.Cut(word, "="); isPut {
-			history.Add("Put(%q, %q, %s)", key, value, clock)
-			cache.Put(key, value, now)
-			values[key], written[key] = value, now
-		} else {
-			expected := []any{"", false}
-			if now.Sub(written[key]) < ttl {
-				expected = []any{values[key], true}
-			}
-			what := history.Add("Get(%q, %s)", key, clock)
-			actual, ok := cache.Get(key, now)
-			check.Equal(t, what, []any{actual, ok}, expected)
-		}
-	}
-}
-
 func TestReturnsTheLatestValue(t *testing.T) {
 	play(t, time.Minute, "eur=1.08 eur gbp eur=1.09 eur eur= eur")
 }
@@ -62,5 +34,33 @@ func TestRandomCalls(t *testing.T) {
 			script += check.Pick(rng, "", "", "", "=", "=1", "=2")
 		}
 		play(t, time.Duration(rng.IntN(6))*time.Second/2, script)
+	}
+}
+
+// play compares a cache with a model. In a script, "a=1" is a Put, "a" is a Get, and "5s" lets time pass.
+func play(t *testing.T, ttl time.Duration, script string) {
+	t.Helper()
+	var history check.History
+	history.Add("New(%v)", ttl)
+	defer history.ReportPanic(t)
+	cache, values, written := New(ttl), map[string]string{}, map[string]time.Time{}
+	now := time.Date(2024, 5, 1, 12, 0, 0, 0, time.UTC)
+	for word := range strings.FieldsSeq(script) {
+		clock := now.Format("15:04:05.999999999")
+		if wait, err := time.ParseDuration(word); err == nil {
+			now = now.Add(wait)
+		} else if key, value, isPut := strings.Cut(word, "="); isPut {
+			history.Add("Put(%q, %q, %s)", key, value, clock)
+			cache.Put(key, value, now)
+			values[key], written[key] = value, now
+		} else {
+			expected := []any{"", false}
+			if now.Sub(written[key]) < ttl {
+				expected = []any{values[key], true}
+			}
+			what := history.Add("Get(%q, %s)", key, clock)
+			actual, ok := cache.Get(key, now)
+			check.Equal(t, what, []any{actual, ok}, expected)
+		}
 	}
 }

@@ -10,35 +10,6 @@ import (
 	"kit/check"
 )
 
-type (
-	push  string
-	after uint64
-	ack   uint64
-)
-
-func checkCalls(t *testing.T, calls ...any) {
-	var history check.History
-	defer history.ReportPanic(t)
-	var box Outbox
-	var pushed []Message
-	var removed uint64
-	for _, call := range calls {
-		count := uint64(len(pushed))
-		switch arg := call.(type) {
-		case push:
-			pushed = append(pushed, Message{Seq: count + 1, Text: string(arg)})
-			check.Equal(t, history.Add("Push(%q)", arg), box.Push(string(arg)), count+1)
-		case after:
-			expected := pushed[max(removed, min(uint64(arg), count)):]
-			check.Equal(t, history.Add("After(%d)", arg), box.After(uint64(arg)), expected)
-		case ack:
-			history.Add("Ack(%d)", arg)
-			box.Ack(uint64(arg))
-			removed = max(removed, min(uint64(arg), count))
-		}
-	}
-}
-
 func TestAfterReturnsMessagesWithoutRemovingThem(t *testing.T) {
 	checkCalls(t, push("a"), push("b"), after(0), after(1), after(2), after(9), after(0))
 }
@@ -75,4 +46,33 @@ func TestMatchesTheModel(t *testing.T) {
 		checkCalls(t, calls...)
 	}
 	checkCalls(t, append(slices.Repeat([]any{push("a")}, 2000), after(0), ack(1500), after(0))...)
+}
+
+type (
+	push  string
+	after uint64
+	ack   uint64
+)
+
+func checkCalls(t *testing.T, calls ...any) {
+	var history check.History
+	defer history.ReportPanic(t)
+	var box Outbox
+	var pushed []Message
+	var removed uint64
+	for _, call := range calls {
+		count := uint64(len(pushed))
+		switch arg := call.(type) {
+		case push:
+			pushed = append(pushed, Message{Seq: count + 1, Text: string(arg)})
+			check.Equal(t, history.Add("Push(%q)", arg), box.Push(string(arg)), count+1)
+		case after:
+			expected := pushed[max(removed, min(uint64(arg), count)):]
+			check.Equal(t, history.Add("After(%d)", arg), box.After(uint64(arg)), expected)
+		case ack:
+			history.Add("Ack(%d)", arg)
+			box.Ack(uint64(arg))
+			removed = max(removed, min(uint64(arg), count))
+		}
+	}
 }

@@ -13,11 +13,76 @@ const a, b, c = 0, 1, 2
 
 var names = [3]string{"A", "B", "C"}
 
+var nothing knowledge
+
+func TestAnUnknownKeyIsEmpty(t *testing.T) {
+	defer check.ReportPanic(t, "Get on a new replica")
+	newKey(t).same("Get on a new replica", New("A").Get("cart"), nothing)
+}
+
+func TestAPutReplacesOnlyWhatItsClientHasSeen(t *testing.T) {
+	k := newKey(t).put(a, "milk", nothing)
+	seen := k.at[a]
+	k.put(a, "tea", seen).put(a, "tea", seen).put(a, "rice", nothing)
+	k.put(a, "all", k.at[a])
+}
+
+func TestADeleteKeepsTheContext(t *testing.T) {
+	k := newKey(t).put(a, "milk", nothing)
+	seen := k.at[a]
+	k.delete(a, nothing).delete(a, seen).put(a, "tea", nothing).delete(a, seen).delete(b, seen)
+}
+
+func TestMergeKeepsConcurrentWrites(t *testing.T) {
+	k := newKey(t).put(a, "milk", nothing).put(b, "", nothing).put(c, "milk", nothing)
+	k.merge(a, k.at[b]).merge(a, k.at[c]).merge(a, k.at[b]).merge(a, nothing)
+}
+
+func TestASupersededWriteNeverReappears(t *testing.T) {
+	k := newKey(t).put(a, "milk", nothing)
+	old := k.at[a]
+	k.put(b, "tea", old).merge(b, old).delete(c, old).merge(c, old)
+	k.merge(a, k.at[b]).merge(a, old)
+}
+
+func TestAReplicaSharesNoMapsWithItsCaller(t *testing.T) {
+	k := newKey(t)
+	k.reuse = true
+	k.put(a, "milk", nothing)
+	k.merge(b, k.at[a]).delete(c, k.at[a])
+	k.put(b, "tea", k.at[b])
+	k.merge(a, k.at[b]).merge(c, k.at[b])
+}
+
+func TestMatchesTheModelOnRandomScripts(t *testing.T) {
+	for rng, size := range check.Cases(200, 40) {
+		cart := newKey(t)
+		cart.reuse = size > 30
+		other := *cart
+		other.name = check.Pick(rng, "", "CART", "cart2")
+		reads := map[*key][]knowledge{cart: {nothing}, &other: {nothing}}
+		for range size {
+			k, r := check.Pick(rng, cart, cart, cart, &other), rng.IntN(3)
+			switch read := check.Pick(rng, check.Pick(rng, reads[k]...), k.at[rng.IntN(3)]); rng.IntN(5) {
+			case 0, 1:
+				k.put(r, check.Pick(rng, "milk", "tea", ""), read)
+			case 2:
+				k.delete(r, read)
+			default:
+				k.merge(r, read)
+			}
+			reads[k] = append(reads[k], k.at[r])
+		}
+	}
+	k := newKey(t)
+	for range 120 {
+		k.put(a, "", nothing)
+	}
+}
+
 // knowledge is the model of an entry: how many of each replica's writes it has heard of, and how many of
 // those are superseded.
 type knowledge struct{ heard, superseded [3]uint64 }
-
-var nothing knowledge
 
 // A key compares one key on three replicas with the model.
 type key struct {
@@ -116,69 +181,4 @@ func (k *key) delete(r int, seen knowledge) *key {
 
 func (k *key) merge(r int, other knowledge) *key {
 	return k.send(r, other, fmt.Sprintf("Merge(%q", k.name), func(e Entry) { k.replicas[r].Merge(k.name, e) })
-}
-
-func TestAnUnknownKeyIsEmpty(t *testing.T) {
-	defer check.ReportPanic(t, "Get on a new replica")
-	newKey(t).same("Get on a new replica", New("A").Get("cart"), nothing)
-}
-
-func TestAPutReplacesOnlyWhatItsClientHasSeen(t *testing.T) {
-	k := newKey(t).put(a, "milk", nothing)
-	seen := k.at[a]
-	k.put(a, "tea", seen).put(a, "tea", seen).put(a, "rice", nothing)
-	k.put(a, "all", k.at[a])
-}
-
-func TestADeleteKeepsTheContext(t *testing.T) {
-	k := newKey(t).put(a, "milk", nothing)
-	seen := k.at[a]
-	k.delete(a, nothing).delete(a, seen).put(a, "tea", nothing).delete(a, seen).delete(b, seen)
-}
-
-func TestMergeKeepsConcurrentWrites(t *testing.T) {
-	k := newKey(t).put(a, "milk", nothing).put(b, "", nothing).put(c, "milk", nothing)
-	k.merge(a, k.at[b]).merge(a, k.at[c]).merge(a, k.at[b]).merge(a, nothing)
-}
-
-func TestASupersededWriteNeverReappears(t *testing.T) {
-	k := newKey(t).put(a, "milk", nothing)
-	old := k.at[a]
-	k.put(b, "tea", old).merge(b, old).delete(c, old).merge(c, old)
-	k.merge(a, k.at[b]).merge(a, old)
-}
-
-func TestAReplicaSharesNoMapsWithItsCaller(t *testing.T) {
-	k := newKey(t)
-	k.reuse = true
-	k.put(a, "milk", nothing)
-	k.merge(b, k.at[a]).delete(c, k.at[a])
-	k.put(b, "tea", k.at[b])
-	k.merge(a, k.at[b]).merge(c, k.at[b])
-}
-
-func TestMatchesTheModelOnRandomScripts(t *testing.T) {
-	for rng, size := range check.Cases(200, 40) {
-		cart := newKey(t)
-		cart.reuse = size > 30
-		other := *cart
-		other.name = check.Pick(rng, "", "CART", "cart2")
-		reads := map[*key][]knowledge{cart: {nothing}, &other: {nothing}}
-		for range size {
-			k, r := check.Pick(rng, cart, cart, cart, &other), rng.IntN(3)
-			switch read := check.Pick(rng, check.Pick(rng, reads[k]...), k.at[rng.IntN(3)]); rng.IntN(5) {
-			case 0, 1:
-				k.put(r, check.Pick(rng, "milk", "tea", ""), read)
-			case 2:
-				k.delete(r, read)
-			default:
-				k.merge(r, read)
-			}
-			reads[k] = append(reads[k], k.at[r])
-		}
-	}
-	k := newKey(t)
-	for range 120 {
-		k.put(a, "", nothing)
-	}
 }

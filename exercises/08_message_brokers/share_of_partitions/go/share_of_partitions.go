@@ -19,6 +19,7 @@
 
 package assignor
 
+// Shares computes a consumer group's partition assignment.
 func Shares(members []string, partitions int) map[string][]int {
 	panic("step 1: assign each member a range")
 }

@@ -15,51 +15,6 @@ import (
 var errRefused = errors.New("connection refused")
 var errDiskFull = errors.New("disk full")
 
-func probe(host string) error {
-	switch host {
-	case "db":
-		time.Sleep(3 * time.Second)
-	case "cache":
-		time.Sleep(time.Second)
-		return errRefused
-	case "queue":
-		return errDiskFull
-	case "panics":
-		panic("unexpected response")
-	case "panics later":
-		time.Sleep(2 * time.Second)
-		panic(errDiskFull)
-	}
-	return nil
-}
-
-func expectResults(t *testing.T, hosts []string, expected ...error) {
-	t.Helper()
-	check.Equal(t, "CheckAll("+check.Show(hosts)+")", CheckAll(hosts, probe), expected)
-}
-
-// expectConcurrentCalls checks rules 1 to 3 for a function that calls visit for each host.
-func expectConcurrentCalls(t *testing.T, name string, run func(hosts []string, visit func(string))) {
-	for _, count := range []int{1, 3, 130} {
-		turns.Explore(t, 2, func(t *testing.T) {
-			var hosts []string
-			for i := range count {
-				hosts = append(hosts, fmt.Sprint("web", i%100))
-			}
-			const latency = time.Hour + 7*time.Millisecond
-			var visited turns.Log[string]
-			start := time.Now()
-			run(slices.Clone(hosts), func(host string) {
-				visited.Add(host)
-				time.Sleep(latency)
-			})
-			what := fmt.Sprintf("the duration of %s, if len(hosts) is %d and each takes %v", name, count, latency)
-			check.Equal(t, what, time.Since(start), latency)
-			check.AnyOrder(t, "the hosts that were called", visited.Events(), hosts)
-		})
-	}
-}
-
 func TestCheckAllKeepsTheOrderOfTheHosts(t *testing.T) {
 	turns.Explore(t, 20, func(t *testing.T) {
 		expectResults(t, []string{"db", "cache"}, nil, errRefused)
@@ -108,4 +63,49 @@ func TestCountVersionsAsksConcurrently(t *testing.T) {
 			return "1.4"
 		})
 	})
+}
+
+func probe(host string) error {
+	switch host {
+	case "db":
+		time.Sleep(3 * time.Second)
+	case "cache":
+		time.Sleep(time.Second)
+		return errRefused
+	case "queue":
+		return errDiskFull
+	case "panics":
+		panic("unexpected response")
+	case "panics later":
+		time.Sleep(2 * time.Second)
+		panic(errDiskFull)
+	}
+	return nil
+}
+
+func expectResults(t *testing.T, hosts []string, expected ...error) {
+	t.Helper()
+	check.Equal(t, "CheckAll("+check.Show(hosts)+")", CheckAll(hosts, probe), expected)
+}
+
+// expectConcurrentCalls checks rules 1 to 3 for a function that calls visit for each host.
+func expectConcurrentCalls(t *testing.T, name string, run func(hosts []string, visit func(string))) {
+	for _, count := range []int{1, 3, 130} {
+		turns.Explore(t, 2, func(t *testing.T) {
+			var hosts []string
+			for i := range count {
+				hosts = append(hosts, fmt.Sprint("web", i%100))
+			}
+			const latency = time.Hour + 7*time.Millisecond
+			var visited turns.Log[string]
+			start := time.Now()
+			run(slices.Clone(hosts), func(host string) {
+				visited.Add(host)
+				time.Sleep(latency)
+			})
+			what := fmt.Sprintf("the duration of %s, if len(hosts) is %d and each takes %v", name, count, latency)
+			check.Equal(t, what, time.Since(start), latency)
+			check.AnyOrder(t, "the hosts that were called", visited.Events(), hosts)
+		})
+	}
 }

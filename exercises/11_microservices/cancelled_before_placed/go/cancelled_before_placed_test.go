@@ -9,6 +9,36 @@ import (
 	"kit/check"
 )
 
+func TestAnOrderIsChargedOnce(t *testing.T) {
+	checkEvents(t, placed{7, 30}, placed{7, 30}, placed{8, 30}, placed{7, 30})
+}
+
+func TestAChargeIsRefundedOnce(t *testing.T) {
+	checkEvents(t, placed{7, 30}, canceled(7), canceled(7))
+	checkEvents(t, placed{7, 0}, placed{7, 0}, canceled(7), canceled(7))
+}
+
+func TestACanceledOrderIsNeverCharged(t *testing.T) {
+	checkEvents(t, canceled(8), placed{8, 30}, placed{8, 30}, canceled(8))
+	checkEvents(t, placed{7, 30}, canceled(7), placed{7, 30})
+}
+
+func TestMatchesTheModelOnRandomEvents(t *testing.T) {
+	for rng, size := range check.Cases(300, 20) {
+		var events []any
+		for range size {
+			order, cents := check.Pick[int64](rng, 0, 1, 2, 1<<32+1), check.Pick[int64](rng, 0, 30, 1<<53+1)
+			events = append(events, check.Pick[any](rng, placed{order, cents}, canceled(order)))
+		}
+		checkEvents(t, events...)
+	}
+	var events []any
+	for order := range int64(2000) {
+		events = append(events, canceled(order))
+	}
+	checkEvents(t, append(events, placed{0, 30})...)
+}
+
 type (
 	placed   struct{ order, cents int64 }
 	canceled int64
@@ -38,34 +68,4 @@ func checkEvents(t *testing.T, events ...any) {
 			check.Fail(t, what, expected, actual)
 		}
 	}
-}
-
-func TestAnOrderIsChargedOnce(t *testing.T) {
-	checkEvents(t, placed{7, 30}, placed{7, 30}, placed{8, 30}, placed{7, 30})
-}
-
-func TestAChargeIsRefundedOnce(t *testing.T) {
-	checkEvents(t, placed{7, 30}, canceled(7), canceled(7))
-	checkEvents(t, placed{7, 0}, placed{7, 0}, canceled(7), canceled(7))
-}
-
-func TestACanceledOrderIsNeverCharged(t *testing.T) {
-	checkEvents(t, canceled(8), placed{8, 30}, placed{8, 30}, canceled(8))
-	checkEvents(t, placed{7, 30}, canceled(7), placed{7, 30})
-}
-
-func TestMatchesTheModelOnRandomEvents(t *testing.T) {
-	for rng, size := range check.Cases(300, 20) {
-		var events []any
-		for range size {
-			order, cents := check.Pick[int64](rng, 0, 1, 2, 1<<32+1), check.Pick[int64](rng, 0, 30, 1<<53+1)
-			events = append(events, check.Pick[any](rng, placed{order, cents}, canceled(order)))
-		}
-		checkEvents(t, events...)
-	}
-	var events []any
-	for order := range int64(2000) {
-		events = append(events, canceled(order))
-	}
-	checkEvents(t, append(events, placed{0, 30})...)
 }

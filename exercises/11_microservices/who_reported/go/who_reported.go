@@ -35,6 +35,7 @@ func (r *Registry) Report(name string, now time.Time) {
 	panic("step 1: record the time of this instance's heartbeat")
 }
 
+// Present returns the live instances, whose last heartbeat hasn't expired.
 func (r *Registry) Present(now time.Time) []string {
 	panic("step 2: list the instances with a recent heartbeat")
 }

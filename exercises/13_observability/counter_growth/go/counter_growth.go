@@ -19,6 +19,7 @@
 
 package counter
 
+// Growth returns a counter's increase, allowing for counter resets.
 func Growth(samples []float64) (increase float64, ok bool) {
 	panic("step 1: find the increase that the samples prove")
 }

@@ -19,134 +19,7 @@ const header = "00-4bf92f3577b34da6a3ce929d0e0e4736-00f067aa0ba902b7-01"
 
 var errDeclined = errors.New("card declined")
 
-type fakeHost struct {
-	now          time.Time
-	sample       bool
-	ids, samples atomic.Uint32
-}
-
-func (h *fakeHost) Now() time.Time      { return h.now }
-func (h *fakeHost) NewTraceID() TraceID { return TraceID{1: 0xab, 15: byte(h.ids.Add(1))} }
-func (h *fakeHost) NewSpanID() SpanID   { return SpanID{1: 0xcd, 7: byte(h.ids.Add(1))} }
-
-func (h *fakeHost) Sample() bool {
-	h.samples.Add(1)
-	return h.sample
-}
-
-type headers map[string]string
-
-func (h headers) Get(name string) string { return h[strings.ToLower(name)] }
-func (h headers) Set(name, value string) { h[strings.ToLower(name)] = value }
-
-func setUp(capacity int) (*Tracer, *fakeHost, chan Record) {
-	host, queue := &fakeHost{now: time.Unix(1_750_000_000, 0).UTC(), sample: true}, make(chan Record, capacity)
-	return NewTracer(host, queue), host, queue
-}
-
-func drain(queue chan Record) (records []Record) {
-	for len(queue) > 0 {
-		records = append(records, <-queue)
-	}
-	return records
-}
-
-// A node is a context, with the span that should be active in it.
-type node struct {
-	ctx    context.Context
-	span   *Span
-	record Record
-	ended  bool
-}
-
 var background = &node{ctx: context.Background(), record: Record{Name: "no span"}}
-
-// A program compares the tracers of two services with a model.
-type program struct {
-	t              *testing.T
-	tracer, remote *Tracer
-	host           *fakeHost
-	queue          chan Record
-	used           map[any]bool
-	roots          uint32
-	history        check.History
-}
-
-func newProgram(t *testing.T) *program {
-	p := &program{t: t, used: map[any]bool{}}
-	p.tracer, p.host, p.queue = setUp(100)
-	p.remote = NewTracer(p.host, p.queue)
-	return p
-}
-
-func (p *program) setSample(sample bool) {
-	p.history.Add("Sample now returns %t", sample)
-	p.host.sample = sample
-}
-
-func (p *program) checkActive(what string, n *node) {
-	active, ok := Active(n.ctx)
-	what = "Active for the context of " + n.record.Name + " after " + what
-	if check.Equal(p.t, "ok from "+what, ok, n != background); ok {
-		check.Equal(p.t, what, active, n.record.Context)
-	}
-}
-
-func (p *program) start(parent *node, name string) *node {
-	defer p.history.ReportPanic(p.t)
-	what := p.history.Add("Start(%s under %s)", name, parent.record.Name)
-	p.host.now = p.host.now.Add(time.Millisecond)
-	ctx, span := p.tracer.Start(parent.ctx, name)
-	active, ok := Active(ctx)
-	check.Equal(p.t, "whether a span is active in the context from "+what, ok, true)
-	requireNew := func(kind string, id any, fromHost bool) {
-		if p.used[id] || !fromHost {
-			check.Fail(p.t, "the active "+kind+" after "+what, "a new ID from the host", fmt.Sprint(id))
-		}
-		p.used[id] = true
-	}
-	requireNew("span ID", active.SpanID, active.SpanID[1] == 0xcd)
-	expected := parent.record.Context
-	if parent == background {
-		requireNew("trace ID", active.TraceID, active.TraceID[1] == 0xab)
-		expected = SpanContext{TraceID: active.TraceID, Sampled: p.host.sample}
-		p.roots++
-	}
-	expected.SpanID = active.SpanID
-	record := Record{Name: name, Context: expected, Parent: parent.record.Context.SpanID, Start: p.host.now}
-	n := &node{ctx: ctx, span: span, record: record}
-	p.checkActive(what, n)
-	p.checkActive(what, parent)
-	check.Equal(p.t, "calls to Sample (one per trace) after "+what, p.host.samples.Load(), p.roots)
-	return n
-}
-
-func (p *program) end(n *node, err error) {
-	defer p.history.ReportPanic(p.t)
-	what := p.history.Add("%s.End(%v)", n.record.Name, err)
-	p.host.now = p.host.now.Add(time.Millisecond)
-	n.span.End(err)
-	var expected []Record
-	if n.record.End, n.record.Err = p.host.now, err; n.record.Context.Sampled && !n.ended {
-		expected = []Record{n.record}
-	}
-	n.ended = true
-	check.Equal(p.t, "the records queued by "+what, drain(p.queue), expected)
-	p.checkActive(what, n)
-}
-
-// call starts a span in the other service.
-func (p *program) call(parent *node, name string) *node {
-	defer p.history.ReportPanic(p.t)
-	what := p.history.Add("Inject(%s) and Extract in another service", parent.record.Name)
-	sent, active := headers{"accept": "*/*", "traceparent": header}, parent.record.Context
-	Inject(parent.ctx, sent)
-	flags := map[bool]string{false: "00", true: "01"}[active.Sampled]
-	value := fmt.Sprintf("00-%s-%s-%s", active.TraceID, active.SpanID, flags)
-	check.Equal(p.t, "the headers from "+what, sent, headers{"accept": "*/*", "traceparent": value})
-	p.tracer, p.remote = p.remote, p.tracer
-	return p.start(&node{ctx: Extract(context.Background(), sent), record: parent.record}, name)
-}
 
 func TestASpanIsReportedOnceWithItsTimesAndError(t *testing.T) {
 	p := newProgram(t)
@@ -315,4 +188,131 @@ func TestRandomProgramsBuildTheRightTrees(t *testing.T) {
 			}
 		}
 	}
+}
+
+type fakeHost struct {
+	now          time.Time
+	sample       bool
+	ids, samples atomic.Uint32
+}
+
+func (h *fakeHost) Now() time.Time      { return h.now }
+func (h *fakeHost) NewTraceID() TraceID { return TraceID{1: 0xab, 15: byte(h.ids.Add(1))} }
+func (h *fakeHost) NewSpanID() SpanID   { return SpanID{1: 0xcd, 7: byte(h.ids.Add(1))} }
+
+func (h *fakeHost) Sample() bool {
+	h.samples.Add(1)
+	return h.sample
+}
+
+type headers map[string]string
+
+func (h headers) Get(name string) string { return h[strings.ToLower(name)] }
+func (h headers) Set(name, value string) { h[strings.ToLower(name)] = value }
+
+func setUp(capacity int) (*Tracer, *fakeHost, chan Record) {
+	host, queue := &fakeHost{now: time.Unix(1_750_000_000, 0).UTC(), sample: true}, make(chan Record, capacity)
+	return NewTracer(host, queue), host, queue
+}
+
+func drain(queue chan Record) (records []Record) {
+	for len(queue) > 0 {
+		records = append(records, <-queue)
+	}
+	return records
+}
+
+// A node is a context, with the span that should be active in it.
+type node struct {
+	ctx    context.Context
+	span   *Span
+	record Record
+	ended  bool
+}
+
+// A program compares the tracers of two services with a model.
+type program struct {
+	t              *testing.T
+	tracer, remote *Tracer
+	host           *fakeHost
+	queue          chan Record
+	used           map[any]bool
+	roots          uint32
+	history        check.History
+}
+
+func newProgram(t *testing.T) *program {
+	p := &program{t: t, used: map[any]bool{}}
+	p.tracer, p.host, p.queue = setUp(100)
+	p.remote = NewTracer(p.host, p.queue)
+	return p
+}
+
+func (p *program) setSample(sample bool) {
+	p.history.Add("Sample now returns %t", sample)
+	p.host.sample = sample
+}
+
+func (p *program) checkActive(what string, n *node) {
+	active, ok := Active(n.ctx)
+	what = "Active for the context of " + n.record.Name + " after " + what
+	if check.Equal(p.t, "ok from "+what, ok, n != background); ok {
+		check.Equal(p.t, what, active, n.record.Context)
+	}
+}
+
+func (p *program) start(parent *node, name string) *node {
+	defer p.history.ReportPanic(p.t)
+	what := p.history.Add("Start(%s under %s)", name, parent.record.Name)
+	p.host.now = p.host.now.Add(time.Millisecond)
+	ctx, span := p.tracer.Start(parent.ctx, name)
+	active, ok := Active(ctx)
+	check.Equal(p.t, "whether a span is active in the context from "+what, ok, true)
+	requireNew := func(kind string, id any, fromHost bool) {
+		if p.used[id] || !fromHost {
+			check.Fail(p.t, "the active "+kind+" after "+what, "a new ID from the host", fmt.Sprint(id))
+		}
+		p.used[id] = true
+	}
+	requireNew("span ID", active.SpanID, active.SpanID[1] == 0xcd)
+	expected := parent.record.Context
+	if parent == background {
+		requireNew("trace ID", active.TraceID, active.TraceID[1] == 0xab)
+		expected = SpanContext{TraceID: active.TraceID, Sampled: p.host.sample}
+		p.roots++
+	}
+	expected.SpanID = active.SpanID
+	record := Record{Name: name, Context: expected, Parent: parent.record.Context.SpanID, Start: p.host.now}
+	n := &node{ctx: ctx, span: span, record: record}
+	p.checkActive(what, n)
+	p.checkActive(what, parent)
+	check.Equal(p.t, "calls to Sample (one per trace) after "+what, p.host.samples.Load(), p.roots)
+	return n
+}
+
+func (p *program) end(n *node, err error) {
+	defer p.history.ReportPanic(p.t)
+	what := p.history.Add("%s.End(%v)", n.record.Name, err)
+	p.host.now = p.host.now.Add(time.Millisecond)
+	n.span.End(err)
+	var expected []Record
+	if n.record.End, n.record.Err = p.host.now, err; n.record.Context.Sampled && !n.ended {
+		expected = []Record{n.record}
+	}
+	n.ended = true
+	check.Equal(p.t, "the records queued by "+what, drain(p.queue), expected)
+	p.checkActive(what, n)
+}
+
+// call starts a span in the other service.
+func (p *program) call(parent *node, name string) *node {
+	defer p.history.ReportPanic(p.t)
+	what := p.history.Add("Inject(%s) and Extract in another service", parent.record.Name)
+	sent, active := headers{"accept": "*/*", "traceparent": header}, parent.record.Context
+	Inject(parent.ctx, sent)
+	flags := map[bool]string{false: "00", true: "01"}[active.Sampled]
+	value := fmt.Sprintf("00-%s-%s-%s", active.TraceID, active.SpanID, flags)
+	check.Equal(p.t, "the headers from "+what, sent, headers{"accept": "*/*", "traceparent": value})
+	p.tracer, p.remote = p.remote, p.tracer
+	return p.start(&node{ctx: Extract(context.Background(), sent), record: parent.record}, name)
 }

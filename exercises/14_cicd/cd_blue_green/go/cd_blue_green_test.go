@@ -17,18 +17,6 @@ const (
 
 var switchedAt = time.Date(2025, time.March, 3, 9, 0, 0, 500, time.UTC)
 
-// states describes every combination of its fields' values. A nil field stands for all usual values.
-type states struct {
-	liveVersion []int
-	version     []int // This field and the next three belong to the idle set.
-	pods        []pods
-	inFlight    []int
-	smoke       []SmokeResult
-	elapsed     []time.Duration
-}
-
-type pods struct{ total, ready int }
-
 var (
 	isWanted     = []int{wanted}
 	notWanted    = []int{wanted - 1, wanted + 1}
@@ -43,6 +31,85 @@ var (
 	insideWindow = []time.Duration{0, window - time.Nanosecond}
 	afterWindow  = []time.Duration{window, 48 * time.Hour}
 )
+
+func TestAReleaseReplacesAnyOtherVersion(t *testing.T) {
+	states{liveVersion: notWanted, version: notWanted, inFlight: drained}.expect(t, Deploy)
+}
+
+func TestAScaledDownSetIsDeployedAgain(t *testing.T) {
+	states{liveVersion: notWanted, version: isWanted, pods: scaledDown, smoke: notFailed}.expect(t, Deploy)
+}
+
+func TestAReleaseWaitsUntilAllPodsAreReady(t *testing.T) {
+	states{liveVersion: notWanted, version: isWanted, pods: starting, smoke: notFailed}.expect(t, nothing)
+}
+
+func TestReadyPodsAreTestedAndThenMadeLive(t *testing.T) {
+	ready := states{liveVersion: notWanted, version: isWanted, pods: allReady}
+	ready.smoke = []SmokeResult{Untested}
+	ready.expect(t, SmokeTest)
+	ready.smoke = []SmokeResult{Passed}
+	ready.expect(t, Switch)
+}
+
+func TestAFailedSmokeTestAbandonsTheRelease(t *testing.T) {
+	abandoned := states{liveVersion: notWanted, version: isWanted, inFlight: drained, smoke: failed}
+	abandoned.pods = running
+	abandoned.expect(t, ScaleDown)
+	abandoned.pods = scaledDown
+	abandoned.expect(t, nothing)
+}
+
+func TestIdlePodsAreKeptUntilTheWindowEnds(t *testing.T) {
+	states{liveVersion: isWanted, smoke: notFailed, elapsed: insideWindow}.expect(t, nothing)
+	states{liveVersion: isWanted, pods: running, inFlight: drained, elapsed: afterWindow}.expect(t, ScaleDown)
+	states{liveVersion: isWanted, pods: scaledDown}.expect(t, nothing)
+}
+
+func TestFailedPodsAreNotKeptForARollback(t *testing.T) {
+	states{liveVersion: isWanted, pods: running, inFlight: drained, smoke: failed}.expect(t, ScaleDown)
+}
+
+func TestNoRequestIsInterrupted(t *testing.T) {
+	states{liveVersion: notWanted, version: notWanted, inFlight: busy}.expect(t, nothing)
+	states{liveVersion: notWanted, version: isWanted, inFlight: busy, smoke: failed}.expect(t, nothing)
+	states{liveVersion: isWanted, inFlight: busy}.expect(t, nothing)
+}
+
+func TestAReleaseAndARollbackFromStartToFinish(t *testing.T) {
+	c := Cluster{Wanted: 2, Live: Blue, Now: switchedAt, Window: time.Minute, Sets: map[Color]PodSet{
+		Blue:  {Version: 1, Pods: 2, Ready: 2, Smoke: Passed},
+		Green: {Smoke: Untested},
+	}}
+	expectAction(t, c, Action{Kind: Deploy, Color: Green, Version: 2})
+	c.Sets[Green] = PodSet{Version: 2, Pods: 2, Ready: 2, Smoke: Untested}
+	expectAction(t, c, Action{Kind: SmokeTest, Color: Green})
+	c.Sets[Green] = PodSet{Version: 2, Pods: 2, Ready: 2, Smoke: Passed}
+	expectAction(t, c, Action{Kind: Switch, Color: Green})
+
+	c.Live = Green
+	c.SwitchedAt = c.Now
+	expectAction(t, c, Action{})
+
+	rollback := c
+	rollback.Wanted = 1
+	expectAction(t, rollback, Action{Kind: Switch, Color: Blue})
+
+	c.Now = c.Now.Add(time.Minute)
+	expectAction(t, c, Action{Kind: ScaleDown, Color: Blue})
+}
+
+// states describes every combination of its fields' values. A nil field stands for all usual values.
+type states struct {
+	liveVersion []int
+	version     []int // This field and the next three belong to the idle set.
+	pods        []pods
+	inFlight    []int
+	smoke       []SmokeResult
+	elapsed     []time.Duration
+}
+
+type pods struct{ total, ready int }
 
 func orAll[T any](values []T, groups ...[]T) []T {
 	if values != nil {
@@ -119,71 +186,4 @@ func expectAction(t *testing.T, c Cluster, expected Action) {
 	what += fmt.Sprintf("\nblue:  %+v\ngreen: %+v", c.Sets[Blue], c.Sets[Green])
 	defer check.ReportPanic(t, what)
 	check.Equal(t, what, NextAction(c), expected)
-}
-
-func TestAReleaseReplacesAnyOtherVersion(t *testing.T) {
-	states{liveVersion: notWanted, version: notWanted, inFlight: drained}.expect(t, Deploy)
-}
-
-func TestAScaledDownSetIsDeployedAgain(t *testing.T) {
-	states{liveVersion: notWanted, version: isWanted, pods: scaledDown, smoke: notFailed}.expect(t, Deploy)
-}
-
-func TestAReleaseWaitsUntilAllPodsAreReady(t *testing.T) {
-	states{liveVersion: notWanted, version: isWanted, pods: starting, smoke: notFailed}.expect(t, nothing)
-}
-
-func TestReadyPodsAreTestedAndThenMadeLive(t *testing.T) {
-	ready := states{liveVersion: notWanted, version: isWanted, pods: allReady}
-	ready.smoke = []SmokeResult{Untested}
-	ready.expect(t, SmokeTest)
-	ready.smoke = []SmokeResult{Passed}
-	ready.expect(t, Switch)
-}
-
-func TestAFailedSmokeTestAbandonsTheRelease(t *testing.T) {
-	abandoned := states{liveVersion: notWanted, version: isWanted, inFlight: drained, smoke: failed}
-	abandoned.pods = running
-	abandoned.expect(t, ScaleDown)
-	abandoned.pods = scaledDown
-	abandoned.expect(t, nothing)
-}
-
-func TestIdlePodsAreKeptUntilTheWindowEnds(t *testing.T) {
-	states{liveVersion: isWanted, smoke: notFailed, elapsed: insideWindow}.expect(t, nothing)
-	states{liveVersion: isWanted, pods: running, inFlight: drained, elapsed: afterWindow}.expect(t, ScaleDown)
-	states{liveVersion: isWanted, pods: scaledDown}.expect(t, nothing)
-}
-
-func TestFailedPodsAreNotKeptForARollback(t *testing.T) {
-	states{liveVersion: isWanted, pods: running, inFlight: drained, smoke: failed}.expect(t, ScaleDown)
-}
-
-func TestNoRequestIsInterrupted(t *testing.T) {
-	states{liveVersion: notWanted, version: notWanted, inFlight: busy}.expect(t, nothing)
-	states{liveVersion: notWanted, version: isWanted, inFlight: busy, smoke: failed}.expect(t, nothing)
-	states{liveVersion: isWanted, inFlight: busy}.expect(t, nothing)
-}
-
-func TestAReleaseAndARollbackFromStartToFinish(t *testing.T) {
-	c := Cluster{Wanted: 2, Live: Blue, Now: switchedAt, Window: time.Minute, Sets: map[Color]PodSet{
-		Blue:  {Version: 1, Pods: 2, Ready: 2, Smoke: Passed},
-		Green: {Smoke: Untested},
-	}}
-	expectAction(t, c, Action{Kind: Deploy, Color: Green, Version: 2})
-	c.Sets[Green] = PodSet{Version: 2, Pods: 2, Ready: 2, Smoke: Untested}
-	expectAction(t, c, Action{Kind: SmokeTest, Color: Green})
-	c.Sets[Green] = PodSet{Version: 2, Pods: 2, Ready: 2, Smoke: Passed}
-	expectAction(t, c, Action{Kind: Switch, Color: Green})
-
-	c.Live = Green
-	c.SwitchedAt = c.Now
-	expectAction(t, c, Action{})
-
-	rollback := c
-	rollback.Wanted = 1
-	expectAction(t, rollback, Action{Kind: Switch, Color: Blue})
-
-	c.Now = c.Now.Add(time.Minute)
-	expectAction(t, c, Action{Kind: ScaleDown, Color: Blue})
 }

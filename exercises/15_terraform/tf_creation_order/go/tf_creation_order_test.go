@@ -10,47 +10,6 @@ import (
 	"kit/check"
 )
 
-type graph = map[string][]string
-
-// model follows all paths from each resource at once, one edge at a time.
-func model(needs graph) (steps map[string]int, onCycle []string) {
-	steps = map[string]int{}
-	for resource := range needs {
-		for reached := []string{resource}; len(reached) > 0 && steps[resource] < len(needs); steps[resource]++ {
-			var next []string
-			for _, name := range reached {
-				next = append(next, needs[name]...)
-			}
-			if slices.Contains(next, resource) {
-				onCycle = append(onCycle, resource)
-				break
-			}
-			slices.Sort(next)
-			reached = slices.Compact(next)
-		}
-	}
-	slices.Sort(onCycle)
-	return steps, onCycle
-}
-
-func expect(t *testing.T, needs graph) {
-	t.Helper()
-	what := "Steps(" + check.Show(needs) + ")"
-	defer check.ReportPanic(t, what)
-	expected, onCycle := model(needs)
-	steps, err := Steps(needs)
-	var cycle *CycleError
-	switch isCycle := errors.As(err, &cycle); {
-	case isCycle && cycle == nil:
-		check.Fail(t, what, "a nil error, or a cycle", "a non-nil error that holds a nil *CycleError")
-	case onCycle == nil:
-		check.NoError(t, what, err)
-		check.Equal(t, what, steps, expected)
-	case !isCycle || !slices.Contains(onCycle, cycle.Resource):
-		check.Fail(t, "the error from "+what, "a *CycleError with one of "+check.Show(onCycle), check.Show(err))
-	}
-}
-
 func TestIndependentResourcesAreInStepOne(t *testing.T) {
 	expect(t, graph{"disk": nil, "room": {}})
 	expect(t, nil)
@@ -95,4 +54,45 @@ func TestDoesNotExploreEveryPath(t *testing.T) {
 		needs[a], needs[b], below = below, slices.Clone(below), []string{a, b}
 	}
 	expect(t, needs)
+}
+
+type graph = map[string][]string
+
+// model follows all paths from each resource at once, one edge at a time.
+func model(needs graph) (steps map[string]int, onCycle []string) {
+	steps = map[string]int{}
+	for resource := range needs {
+		for reached := []string{resource}; len(reached) > 0 && steps[resource] < len(needs); steps[resource]++ {
+			var next []string
+			for _, name := range reached {
+				next = append(next, needs[name]...)
+			}
+			if slices.Contains(next, resource) {
+				onCycle = append(onCycle, resource)
+				break
+			}
+			slices.Sort(next)
+			reached = slices.Compact(next)
+		}
+	}
+	slices.Sort(onCycle)
+	return steps, onCycle
+}
+
+func expect(t *testing.T, needs graph) {
+	t.Helper()
+	what := "Steps(" + check.Show(needs) + ")"
+	defer check.ReportPanic(t, what)
+	expected, onCycle := model(needs)
+	steps, err := Steps(needs)
+	var cycle *CycleError
+	switch isCycle := errors.As(err, &cycle); {
+	case isCycle && cycle == nil:
+		check.Fail(t, what, "a nil error, or a cycle", "a non-nil error that holds a nil *CycleError")
+	case onCycle == nil:
+		check.NoError(t, what, err)
+		check.Equal(t, what, steps, expected)
+	case !isCycle || !slices.Contains(onCycle, cycle.Resource):
+		check.Fail(t, "the error from "+what, "a *CycleError with one of "+check.Show(onCycle), check.Show(err))
+	}
 }

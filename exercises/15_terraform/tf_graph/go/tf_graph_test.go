@@ -11,50 +11,6 @@ import (
 	"kit/check"
 )
 
-type (
-	attributes = map[string]Expr
-	graph      = map[string][]string
-)
-
-func ref(names string) Ref { return strings.Split(names, ".") }
-
-func loop(vars string, collection, value, condition Expr) For {
-	return For{Vars: strings.Fields(vars), Collection: collection, Value: value, If: condition}
-}
-
-func block(header string, body attributes, nested ...Block) Block {
-	words := strings.Fields(header)
-	return Block{Type: words[0], Labels: words[1:], Attributes: body, Blocks: nested}
-}
-
-func hcl(b Block) string {
-	var body []string
-	for _, name := range slices.Sorted(maps.Keys(b.Attributes)) {
-		body = append(body, fmt.Sprint(name, " = ", b.Attributes[name]))
-	}
-	for _, nested := range b.Blocks {
-		body = append(body, hcl(nested))
-	}
-	return strings.Join(append([]string{b.Type}, b.Labels...), " ") + " {" + strings.Join(body, ", ") + "}"
-}
-
-func expect(t *testing.T, expr Expr, expected ...string) {
-	t.Helper()
-	what := "References of " + expr.String()
-	defer check.ReportPanic(t, what)
-	check.Equal(t, what, References(expr), expected)
-}
-
-func expectGraph(t *testing.T, expected graph, config ...Block) {
-	t.Helper()
-	what := "Graph of"
-	for _, b := range config {
-		what += "\n  " + hcl(b)
-	}
-	defer check.ReportPanic(t, what)
-	check.Equal(t, what, Graph(config), expected)
-}
-
 func TestAnAddressIsTheStartOfAReference(t *testing.T) {
 	for _, address := range []string{"aws_vpc.main", "local.x", "data.image.a", "database.data"} {
 		expect(t, ref(address+".id"), address)
@@ -160,4 +116,48 @@ func TestRandomLocalValuesWithCycles(t *testing.T) {
 		}
 		expectGraph(t, expected, config...)
 	}
+}
+
+type (
+	attributes = map[string]Expr
+	graph      = map[string][]string
+)
+
+func ref(names string) Ref { return strings.Split(names, ".") }
+
+func loop(vars string, collection, value, condition Expr) For {
+	return For{Vars: strings.Fields(vars), Collection: collection, Value: value, If: condition}
+}
+
+func block(header string, body attributes, nested ...Block) Block {
+	words := strings.Fields(header)
+	return Block{Type: words[0], Labels: words[1:], Attributes: body, Blocks: nested}
+}
+
+func hcl(b Block) string {
+	var body []string
+	for _, name := range slices.Sorted(maps.Keys(b.Attributes)) {
+		body = append(body, fmt.Sprint(name, " = ", b.Attributes[name]))
+	}
+	for _, nested := range b.Blocks {
+		body = append(body, hcl(nested))
+	}
+	return strings.Join(append([]string{b.Type}, b.Labels...), " ") + " {" + strings.Join(body, ", ") + "}"
+}
+
+func expect(t *testing.T, expr Expr, expected ...string) {
+	t.Helper()
+	what := "References of " + expr.String()
+	defer check.ReportPanic(t, what)
+	check.Equal(t, what, References(expr), expected)
+}
+
+func expectGraph(t *testing.T, expected graph, config ...Block) {
+	t.Helper()
+	what := "Graph of"
+	for _, b := range config {
+		what += "\n  " + hcl(b)
+	}
+	defer check.ReportPanic(t, what)
+	check.Equal(t, what, Graph(config), expected)
 }

@@ -15,69 +15,11 @@ import (
 	"kit/check"
 )
 
-// A person's permissions apply to documents 7 and 20.
-type person struct {
-	User
-	name, may string
-}
-
 var (
 	owner  = person{User{ID: 1, Tenant: "acme"}, "the owner", "read change delete share"}
 	editor = person{User{ID: 2, Tenant: "acme"}, "an editor", "read change"}
 	inside = []string{"a.txt", "scans/1.png", "notes..txt", "v1../a.txt", "..a", "%2e%2e"}
 )
-
-func everyone() []person {
-	people := []person{owner, editor,
-		{User{ID: 3, Tenant: "acme"}, "a reader", "read"},
-		{User{ID: 4, Tenant: "acme"}, "a user in both Editors and Readers", "read change"},
-		{User{ID: 0, Tenant: "acme"}, "an unrelated user", ""}}
-	for _, p := range people {
-		p.Admin = true
-		people = append(people, person{p.User, p.name + " who is an admin", p.may + " read delete"})
-	}
-	for _, p := range people {
-		for _, p.Tenant = range []string{"acme2", "ACME", ""} {
-			name := fmt.Sprintf("a user of tenant %q with the same ID as %s at acme", p.Tenant, p.name)
-			people = append(people, person{p.User, name, ""})
-		}
-		p.Tenant, p.Suspended = "acme", true
-		people = append(people, person{p.User, p.name + ", but suspended", ""})
-	}
-	return people
-}
-
-// needs returns the error that the person should get for an action.
-func (p person) needs(permission string) error {
-	if p.may == "" {
-		return ErrNotFound
-	}
-	if !strings.Contains(p.may, permission) {
-		return ErrForbidden
-	}
-	return nil
-}
-
-func newAPI() *API {
-	files := fstest.MapFS{}
-	for _, name := range inside {
-		files["files/7/"+name] = &fstest.MapFile{Data: []byte(name)}
-	}
-	for _, name := range []string{"files/5/b.txt", "files/70/b.txt", "files/b.txt", "b.txt"} {
-		files[name] = &fstest.MapFile{Data: []byte("the private file " + name)}
-	}
-	shared := func() *Document {
-		return &Document{Tenant: "acme", Owner: 1, Editors: []int{4, 2}, Readers: []int{4, 3},
-			Title: "Q1", Text: "a plan"}
-	}
-	return &API{Files: files, Documents: map[int]*Document{
-		5: {Tenant: "globex", Owner: 1, Text: "a plan"}, 6: {Tenant: "acme", Owner: 9, Text: "a plan"},
-		7: shared(), 8: {Tenant: "acme", Owner: 9, Editors: []int{1}, Text: "a memo"}, 20: shared()}}
-}
-
-func expectError(t *testing.T, what string, actual, expected error) {
-	check.ErrorIs(t, "the error from "+what, actual, expected)
-}
 
 func TestGetNeedsRead(t *testing.T) {
 	for _, p := range everyone() {
@@ -222,4 +164,62 @@ func TestAnAttachmentStaysInItsDirectory(t *testing.T) {
 	for _, name := range inside {
 		expectAttachment(t, owner, name, nil)
 	}
+}
+
+// A person's permissions apply to documents 7 and 20.
+type person struct {
+	User
+	name, may string
+}
+
+func everyone() []person {
+	people := []person{owner, editor,
+		{User{ID: 3, Tenant: "acme"}, "a reader", "read"},
+		{User{ID: 4, Tenant: "acme"}, "a user in both Editors and Readers", "read change"},
+		{User{ID: 0, Tenant: "acme"}, "an unrelated user", ""}}
+	for _, p := range people {
+		p.Admin = true
+		people = append(people, person{p.User, p.name + " who is an admin", p.may + " read delete"})
+	}
+	for _, p := range people {
+		for _, p.Tenant = range []string{"acme2", "ACME", ""} {
+			name := fmt.Sprintf("a user of tenant %q with the same ID as %s at acme", p.Tenant, p.name)
+			people = append(people, person{p.User, name, ""})
+		}
+		p.Tenant, p.Suspended = "acme", true
+		people = append(people, person{p.User, p.name + ", but suspended", ""})
+	}
+	return people
+}
+
+// needs returns the error that the person should get for an action.
+func (p person) needs(permission string) error {
+	if p.may == "" {
+		return ErrNotFound
+	}
+	if !strings.Contains(p.may, permission) {
+		return ErrForbidden
+	}
+	return nil
+}
+
+func newAPI() *API {
+	files := fstest.MapFS{}
+	for _, name := range inside {
+		files["files/7/"+name] = &fstest.MapFile{Data: []byte(name)}
+	}
+	for _, name := range []string{"files/5/b.txt", "files/70/b.txt", "files/b.txt", "b.txt"} {
+		files[name] = &fstest.MapFile{Data: []byte("the private file " + name)}
+	}
+	shared := func() *Document {
+		return &Document{Tenant: "acme", Owner: 1, Editors: []int{4, 2}, Readers: []int{4, 3},
+			Title: "Q1", Text: "a plan"}
+	}
+	return &API{Files: files, Documents: map[int]*Document{
+		5: {Tenant: "globex", Owner: 1, Text: "a plan"}, 6: {Tenant: "acme", Owner: 9, Text: "a plan"},
+		7: shared(), 8: {Tenant: "acme", Owner: 9, Editors: []int{1}, Text: "a memo"}, 20: shared()}}
+}
+
+func expectError(t *testing.T, what string, actual, expected error) {
+	check.ErrorIs(t, "the error from "+what, actual, expected)
 }

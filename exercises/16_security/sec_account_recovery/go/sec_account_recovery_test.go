@@ -23,55 +23,6 @@ const (
 	password                 = " A long passphrase "
 )
 
-// A shop records the emails and password changes that its backend was asked for.
-type shop struct {
-	*Backend
-	t                 *testing.T
-	recipients, links []string
-	passwords         map[int64]string
-}
-
-func newShop(t *testing.T) *shop {
-	s := &shop{t: t, passwords: map[int64]string{}}
-	s.Backend = &Backend{
-		Now:         time.Date(2024, 3, 1, 12, 50, 0, 0, time.UTC),
-		Emails:      map[int64]string{ann: address, eve: "eve@mail.example"},
-		Resets:      map[string]Reset{},
-		Sessions:    map[string]int64{"Ann's laptop": ann, "Eve's phone": eve, "stolen from Ann": ann},
-		SendLink:    func(to, link string) { s.recipients, s.links = append(s.recipients, to), append(s.links, link) },
-		SetPassword: func(account int64, password string) { s.passwords[account] = password },
-	}
-	return s
-}
-
-func (s *shop) request(email string) string {
-	defer check.ReportPanic(s.t, "RequestReset for "+email)
-	next := *s.Backend // Any server can handle the next request.
-	s.Backend, s.recipients, s.links = &next, nil, nil
-	return RequestReset(s.Backend, email, "shop.example")
-}
-
-func (s *shop) token(account int64) string {
-	s.request(s.Emails[account])
-	check.Equal(s.t, "the emails sent for a legitimate request by "+s.Emails[account], len(s.links), 1)
-	_, token, _ := strings.Cut(s.links[0], "token=")
-	return token
-}
-
-func (s *shop) redeem(what string, account int64, token string, expected error) {
-	what = "ResetPassword with " + what
-	defer check.ReportPanic(s.t, what)
-	clear(s.passwords)
-	sessions, changes := maps.Clone(s.Sessions), map[int64]string{}
-	check.ErrorIs(s.t, what, ResetPassword(s.Backend, account, token, password), expected)
-	if expected == nil {
-		changes[account] = password
-	} else {
-		check.Equal(s.t, "the sessions after "+what, s.Sessions, sessions)
-	}
-	check.Equal(s.t, "the passwords set by "+what, s.passwords, changes)
-}
-
 func TestTheOwnerCanStillResetAPassword(t *testing.T) {
 	s := newShop(t)
 	token := s.token(ann)
@@ -223,4 +174,53 @@ func TestChangingTheAddressInvalidatesOldLinks(t *testing.T) {
 	s.token(ann)
 	s.request("ann@new.example")
 	check.Equal(t, "the emails sent after Ann has had 1 at her old address and 2 at her new one", len(s.links), 0)
+}
+
+// A shop records the emails and password changes that its backend was asked for.
+type shop struct {
+	*Backend
+	t                 *testing.T
+	recipients, links []string
+	passwords         map[int64]string
+}
+
+func newShop(t *testing.T) *shop {
+	s := &shop{t: t, passwords: map[int64]string{}}
+	s.Backend = &Backend{
+		Now:         time.Date(2024, 3, 1, 12, 50, 0, 0, time.UTC),
+		Emails:      map[int64]string{ann: address, eve: "eve@mail.example"},
+		Resets:      map[string]Reset{},
+		Sessions:    map[string]int64{"Ann's laptop": ann, "Eve's phone": eve, "stolen from Ann": ann},
+		SendLink:    func(to, link string) { s.recipients, s.links = append(s.recipients, to), append(s.links, link) },
+		SetPassword: func(account int64, password string) { s.passwords[account] = password },
+	}
+	return s
+}
+
+func (s *shop) request(email string) string {
+	defer check.ReportPanic(s.t, "RequestReset for "+email)
+	next := *s.Backend // Any server can handle the next request.
+	s.Backend, s.recipients, s.links = &next, nil, nil
+	return RequestReset(s.Backend, email, "shop.example")
+}
+
+func (s *shop) token(account int64) string {
+	s.request(s.Emails[account])
+	check.Equal(s.t, "the emails sent for a legitimate request by "+s.Emails[account], len(s.links), 1)
+	_, token, _ := strings.Cut(s.links[0], "token=")
+	return token
+}
+
+func (s *shop) redeem(what string, account int64, token string, expected error) {
+	what = "ResetPassword with " + what
+	defer check.ReportPanic(s.t, what)
+	clear(s.passwords)
+	sessions, changes := maps.Clone(s.Sessions), map[int64]string{}
+	check.ErrorIs(s.t, what, ResetPassword(s.Backend, account, token, password), expected)
+	if expected == nil {
+		changes[account] = password
+	} else {
+		check.Equal(s.t, "the sessions after "+what, s.Sessions, sessions)
+	}
+	check.Equal(s.t, "the passwords set by "+what, s.passwords, changes)
 }

@@ -25,6 +25,65 @@ var (
 	sessions = []*Session{{CSRFToken: token}, {}, nil}
 )
 
+func TestOnlyListedOriginsMayRead(t *testing.T) {
+	for _, origin := range origins {
+		newServer(t)(exchange{method: "GET", origin: origin, status: 200}).checkCORS(t)
+	}
+}
+
+func TestUnsafeMethodsNeedTheSessionsToken(t *testing.T) {
+	send := newServer(t)
+	for _, method := range methods[:len(methods)-1] {
+		for _, session := range sessions {
+			for _, token := range tokens {
+				for _, contentType := range []string{"", "text/plain; json", "application/json"} {
+					send(exchange{method: method, session: session, token: token, contentType: contentType}).checkStatus(t)
+				}
+			}
+		}
+	}
+}
+
+func TestAForgedRequestDoesNotReachTheHandler(t *testing.T) {
+	for _, origin := range origins {
+		e := newServer(t)(exchange{method: "POST", origin: origin, session: sessions[0]})
+		e.checkHandler(t)
+		e.checkCORS(t)
+	}
+}
+
+func TestAPreflightNeedsBothHeaders(t *testing.T) {
+	for _, origin := range origins {
+		for _, asksFor := range []string{"PUT", ""} {
+			e := newServer(t)(exchange{method: "OPTIONS", origin: origin, asksFor: asksFor})
+			e.checkHandler(t)
+			e.checkCORS(t)
+		}
+	}
+}
+
+func TestEveryResponseHasVaryAndTheSecurityHeaders(t *testing.T) {
+	for _, e := range []exchange{{method: "GET", origin: app, status: 200}, {method: "GET", status: 500},
+		{method: "PUT", session: sessions[0]}, {method: "OPTIONS", origin: "null", asksFor: "PUT"}} {
+		newServer(t)(e).checkCommonHeaders(t)
+	}
+}
+
+func TestRandomRequests(t *testing.T) {
+	send := newServer(t)
+	for rng := range check.Cases(3000, 1) {
+		e := send(exchange{
+			method: check.Pick(rng, methods...), origin: check.Pick(rng, app, check.Pick(rng, origins...)),
+			asksFor: check.Pick(rng, "", "PUT", "PURGE"), token: check.Pick(rng, tokens...),
+			contentType: check.Pick(rng, "", "application/json", "application/x-www-form-urlencoded"),
+			session:     check.Pick(rng, sessions...), status: check.Pick(rng, 0, 201, 404, 500),
+		})
+		e.checkHandler(t)
+		e.checkCORS(t)
+		e.checkCommonHeaders(t)
+	}
+}
+
 // An exchange is a request and, once it has been sent, its outcome. Empty headers are left out.
 type exchange struct {
 	method, origin, asksFor, token, contentType string
@@ -143,64 +202,5 @@ func (e *exchange) checkCommonHeaders(t *testing.T) {
 	}
 	if e.calls > 0 {
 		require("Cookie", ", which the handler added")
-	}
-}
-
-func TestOnlyListedOriginsMayRead(t *testing.T) {
-	for _, origin := range origins {
-		newServer(t)(exchange{method: "GET", origin: origin, status: 200}).checkCORS(t)
-	}
-}
-
-func TestUnsafeMethodsNeedTheSessionsToken(t *testing.T) {
-	send := newServer(t)
-	for _, method := range methods[:len(methods)-1] {
-		for _, session := range sessions {
-			for _, token := range tokens {
-				for _, contentType := range []string{"", "text/plain; json", "application/json"} {
-					send(exchange{method: method, session: session, token: token, contentType: contentType}).checkStatus(t)
-				}
-			}
-		}
-	}
-}
-
-func TestAForgedRequestDoesNotReachTheHandler(t *testing.T) {
-	for _, origin := range origins {
-		e := newServer(t)(exchange{method: "POST", origin: origin, session: sessions[0]})
-		e.checkHandler(t)
-		e.checkCORS(t)
-	}
-}
-
-func TestAPreflightNeedsBothHeaders(t *testing.T) {
-	for _, origin := range origins {
-		for _, asksFor := range []string{"PUT", ""} {
-			e := newServer(t)(exchange{method: "OPTIONS", origin: origin, asksFor: asksFor})
-			e.checkHandler(t)
-			e.checkCORS(t)
-		}
-	}
-}
-
-func TestEveryResponseHasVaryAndTheSecurityHeaders(t *testing.T) {
-	for _, e := range []exchange{{method: "GET", origin: app, status: 200}, {method: "GET", status: 500},
-		{method: "PUT", session: sessions[0]}, {method: "OPTIONS", origin: "null", asksFor: "PUT"}} {
-		newServer(t)(e).checkCommonHeaders(t)
-	}
-}
-
-func TestRandomRequests(t *testing.T) {
-	send := newServer(t)
-	for rng := range check.Cases(3000, 1) {
-		e := send(exchange{
-			method: check.Pick(rng, methods...), origin: check.Pick(rng, app, check.Pick(rng, origins...)),
-			asksFor: check.Pick(rng, "", "PUT", "PURGE"), token: check.Pick(rng, tokens...),
-			contentType: check.Pick(rng, "", "application/json", "application/x-www-form-urlencoded"),
-			session:     check.Pick(rng, sessions...), status: check.Pick(rng, 0, 201, 404, 500),
-		})
-		e.checkHandler(t)
-		e.checkCORS(t)
-		e.checkCommonHeaders(t)
 	}
 }

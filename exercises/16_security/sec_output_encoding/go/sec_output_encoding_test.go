@@ -29,54 +29,6 @@ var (
 		"a&page=9#top", "1+1=2; 100% %41 %s", " Zoë\t😀\n", "`\\u003c\\\a\u2028", "{{.}}", strings.Repeat("<é", 600)}
 )
 
-// A document has the decoded text of each element, under "h1", and its attributes, under "a href".
-type document struct {
-	what  string
-	parts map[string]string
-}
-
-// render tokenizes a page, and checks that it has the expected tags and attribute names.
-func render(t *testing.T, what, expected string, write func(io.Writer) error) document {
-	defer check.ReportPanic(t, what)
-	var page strings.Builder
-	check.NoError(t, what, write(&page))
-	rest, outline, current := page.String(), "", ""
-	d := document{what, map[string]string{}}
-	for at := tag.FindStringSubmatchIndex(rest); at != nil; at = tag.FindStringSubmatchIndex(rest) {
-		d.parts[current] += html.UnescapeString(rest[:at[0]])
-		current = strings.ToLower(rest[at[2]:at[3]])
-		var names []string
-		for _, match := range attribute.FindAllStringSubmatch(rest[at[4]:at[5]], -1) {
-			names = append(names, " "+match[1])
-			d.parts[current+" "+match[1]] = html.UnescapeString(match[2] + match[3] + match[4])
-		}
-		slices.Sort(names)
-		outline += "<" + current + strings.Join(names, "") + ">"
-		if rest = rest[at[1]:]; current == "script" {
-			end := scriptEnd.FindStringIndex(rest)[0]
-			d.parts[current], rest = rest[:end], rest[end:]
-		}
-	}
-	check.Equal(t, "the tags and attributes (rule 1) of "+what, outline, expected)
-	return d
-}
-
-func (d document) expect(t *testing.T, part, expected string) {
-	check.Equal(t, "the decoded <"+part+"> of "+d.what, d.parts[part], expected)
-}
-
-func profile(t *testing.T, name, website string, settings map[string]string) document {
-	what := fmt.Sprintf("ProfilePage(%s, %s, %s)", check.Show(name), check.Show(website), check.Show(settings))
-	return render(t, what, "<h1></h1><a href title></a><script type></script>",
-		func(w io.Writer) error { return ProfilePage(w, name, website, maps.Clone(settings)) })
-}
-
-func search(t *testing.T, query string, page int) document {
-	what := fmt.Sprintf("SearchPage(%s, %d)", check.Show(query), page)
-	return render(t, what, "<h1></h1><input name value><a href></a>",
-		func(w io.Writer) error { return SearchPage(w, query, page) })
-}
-
 func TestANameIsOnlyText(t *testing.T) {
 	for _, name := range values {
 		d := profile(t, name, "", map[string]string{})
@@ -160,4 +112,52 @@ func TestAFailedWriteIsReported(t *testing.T) {
 		check.ErrorIs(t, "ProfilePage"+what, err, io.ErrClosedPipe)
 		check.ErrorIs(t, "SearchPage"+what, SearchPage(&shortWriter{room}, "tea", 1), io.ErrClosedPipe)
 	}
+}
+
+// A document has the decoded text of each element, under "h1", and its attributes, under "a href".
+type document struct {
+	what  string
+	parts map[string]string
+}
+
+// render tokenizes a page, and checks that it has the expected tags and attribute names.
+func render(t *testing.T, what, expected string, write func(io.Writer) error) document {
+	defer check.ReportPanic(t, what)
+	var page strings.Builder
+	check.NoError(t, what, write(&page))
+	rest, outline, current := page.String(), "", ""
+	d := document{what, map[string]string{}}
+	for at := tag.FindStringSubmatchIndex(rest); at != nil; at = tag.FindStringSubmatchIndex(rest) {
+		d.parts[current] += html.UnescapeString(rest[:at[0]])
+		current = strings.ToLower(rest[at[2]:at[3]])
+		var names []string
+		for _, match := range attribute.FindAllStringSubmatch(rest[at[4]:at[5]], -1) {
+			names = append(names, " "+match[1])
+			d.parts[current+" "+match[1]] = html.UnescapeString(match[2] + match[3] + match[4])
+		}
+		slices.Sort(names)
+		outline += "<" + current + strings.Join(names, "") + ">"
+		if rest = rest[at[1]:]; current == "script" {
+			end := scriptEnd.FindStringIndex(rest)[0]
+			d.parts[current], rest = rest[:end], rest[end:]
+		}
+	}
+	check.Equal(t, "the tags and attributes (rule 1) of "+what, outline, expected)
+	return d
+}
+
+func (d document) expect(t *testing.T, part, expected string) {
+	check.Equal(t, "the decoded <"+part+"> of "+d.what, d.parts[part], expected)
+}
+
+func profile(t *testing.T, name, website string, settings map[string]string) document {
+	what := fmt.Sprintf("ProfilePage(%s, %s, %s)", check.Show(name), check.Show(website), check.Show(settings))
+	return render(t, what, "<h1></h1><a href title></a><script type></script>",
+		func(w io.Writer) error { return ProfilePage(w, name, website, maps.Clone(settings)) })
+}
+
+func search(t *testing.T, query string, page int) document {
+	what := fmt.Sprintf("SearchPage(%s, %d)", check.Show(query), page)
+	return render(t, what, "<h1></h1><input name value><a href></a>",
+		func(w io.Writer) error { return SearchPage(w, query, page) })
 }

@@ -29,94 +29,6 @@ var (
 	errKDF  = errors.New("the KDF failed")
 )
 
-func hashOf(password string, salt, pepper []byte, cost int) []byte {
-	mac := hmac.New(sha256.New, pepper)
-	mac.Write([]byte(password))
-	hash, _ := pbkdf2.Key(sha256.New, string(mac.Sum(nil)), salt, cost, 32)
-	return hash
-}
-
-func encode(cost any, salt, hash []byte) string {
-	return fmt.Sprintf("$pbkdf2-sha256$i=%v$%s$%s", cost, b64(salt), b64(hash))
-}
-
-func recordOf(password string, cost int) string {
-	return encode(cost, salt, hashOf(password, salt, pepper, cost))
-}
-
-func malformed() []string {
-	good, hash := recordOf(password, 8), hashOf(password, salt, pepper, 8)
-	records := []string{"", password, "$pbkdf2-sha256$i=8", good + "$", good + "=", good + " x", "x" + good,
-		good[:strings.LastIndex(good, "$")], strings.TrimPrefix(good, "$pbkdf2-sha256$i="),
-		strings.Replace(good, "sha256", "sha512", 1), strings.Replace(good, "i=", "", 1), strings.Replace(good, "+", "!", 1),
-		encode(8, salt, nil), encode(8, salt, hash[:31]), encode(8, salt, slices.Concat(hash, salt)),
-		encode(8, nil, hash), encode(8, salt[:15], hash), encode(8, hash[:17], hash)}
-	for _, cost := range []string{"0", "-8", "", "8x", "0x8", "10000001", "4294967304"} {
-		records = append(records, encode(cost, salt, hash))
-	}
-	return records
-}
-
-// A service checks the calls to one Hasher.
-type service struct {
-	t      *testing.T
-	hasher *Hasher
-	failAt int    // The number of the KDF call that fails in each operation, or 0.
-	costs  []int  // The cost of each KDF call in the latest operation.
-	salt   []byte // The salt of the latest KDF call.
-}
-
-func newService(t *testing.T) *service {
-	s := &service{t: t, hasher: &Hasher{Pepper: slices.Clone(pepper), Iterations: current}}
-	s.hasher.KDF = func(password string, salt, pepper []byte, cost int) ([]byte, error) {
-		s.costs, s.salt = append(s.costs, cost), slices.Clone(salt)
-		if len(s.costs) == s.failAt {
-			return nil, errKDF
-		}
-		return hashOf(password, salt, pepper, min(cost, 100)), nil
-	}
-	return s
-}
-
-func (s *service) run(what, password string, call func() (string, error), expected error, costs []int, isNew bool) {
-	what += fmt.Sprintf("\n  the password has %d bytes, and the current cost is %d", len(password), current)
-	if s.failAt != 0 {
-		what += fmt.Sprintf("\n  call %d to KDF fails", s.failAt)
-	}
-	defer check.ReportPanic(s.t, what)
-	s.costs = nil
-	record, err := call()
-	check.ErrorIs(s.t, what, err, expected)
-	check.Equal(s.t, "the cost of each call to KDF in "+what, s.costs, costs)
-	if record != "" && !isNew {
-		fmt.Printf("The record was %q.\n", record)
-	}
-	check.Equal(s.t, "whether a record is returned by "+what, record != "", isNew)
-	if isNew {
-		check.Equal(s.t, "the length of the new salt in "+what, len(s.salt), 16)
-		if expected := encode(current, s.salt, hashOf(password, s.salt, pepper, current)); record != expected {
-			// The salt is random, so the records stay out of the failure message.
-			fmt.Printf("The record was %q instead of %q.\n", record, expected)
-			check.Fail(s.t, what, "a record of exactly this password, with the new salt, the pepper and the current cost", "a different record")
-		}
-	}
-}
-
-func (s *service) hash(password string, expected error, costs ...int) {
-	call := func() (string, error) { return s.hasher.Hash(password) }
-	s.run("Hash("+check.Show(password)+")", password, call, expected, costs, expected == nil)
-}
-
-func (s *service) verify(record, password string, expected error, costs ...int) {
-	call := func() (string, error) { return s.hasher.Verify(record, password) }
-	which := "the password"
-	if expected == nil {
-		which = "the correct password"
-	}
-	what := fmt.Sprintf("Verify with %s %s\n  stored: %q", which, check.Show(password), record)
-	s.run(what, password, call, expected, costs, len(costs) == 2 && s.failAt == 0)
-}
-
 func TestDeriveCombinesHMACAndPBKDF2(t *testing.T) {
 	for i, password := range []string{password, "", " Zoë\x00", longest} {
 		salt, pepper, cost := fmt.Appendf(nil, "salt of record %d", i), pepper[i:], 1+7*i
@@ -234,4 +146,92 @@ func TestOnlyARehashMayFailSilently(t *testing.T) {
 	s.verify("", password, errKDF, current)
 	s.failAt = 2
 	s.verify(recordOf(password, 8), password, nil, 8, current)
+}
+
+func hashOf(password string, salt, pepper []byte, cost int) []byte {
+	mac := hmac.New(sha256.New, pepper)
+	mac.Write([]byte(password))
+	hash, _ := pbkdf2.Key(sha256.New, string(mac.Sum(nil)), salt, cost, 32)
+	return hash
+}
+
+func encode(cost any, salt, hash []byte) string {
+	return fmt.Sprintf("$pbkdf2-sha256$i=%v$%s$%s", cost, b64(salt), b64(hash))
+}
+
+func recordOf(password string, cost int) string {
+	return encode(cost, salt, hashOf(password, salt, pepper, cost))
+}
+
+func malformed() []string {
+	good, hash := recordOf(password, 8), hashOf(password, salt, pepper, 8)
+	records := []string{"", password, "$pbkdf2-sha256$i=8", good + "$", good + "=", good + " x", "x" + good,
+		good[:strings.LastIndex(good, "$")], strings.TrimPrefix(good, "$pbkdf2-sha256$i="),
+		strings.Replace(good, "sha256", "sha512", 1), strings.Replace(good, "i=", "", 1), strings.Replace(good, "+", "!", 1),
+		encode(8, salt, nil), encode(8, salt, hash[:31]), encode(8, salt, slices.Concat(hash, salt)),
+		encode(8, nil, hash), encode(8, salt[:15], hash), encode(8, hash[:17], hash)}
+	for _, cost := range []string{"0", "-8", "", "8x", "0x8", "10000001", "4294967304"} {
+		records = append(records, encode(cost, salt, hash))
+	}
+	return records
+}
+
+// A service checks the calls to one Hasher.
+type service struct {
+	t      *testing.T
+	hasher *Hasher
+	failAt int    // The number of the KDF call that fails in each operation, or 0.
+	costs  []int  // The cost of each KDF call in the latest operation.
+	salt   []byte // The salt of the latest KDF call.
+}
+
+func newService(t *testing.T) *service {
+	s := &service{t: t, hasher: &Hasher{Pepper: slices.Clone(pepper), Iterations: current}}
+	s.hasher.KDF = func(password string, salt, pepper []byte, cost int) ([]byte, error) {
+		s.costs, s.salt = append(s.costs, cost), slices.Clone(salt)
+		if len(s.costs) == s.failAt {
+			return nil, errKDF
+		}
+		return hashOf(password, salt, pepper, min(cost, 100)), nil
+	}
+	return s
+}
+
+func (s *service) run(what, password string, call func() (string, error), expected error, costs []int, isNew bool) {
+	what += fmt.Sprintf("\n  the password has %d bytes, and the current cost is %d", len(password), current)
+	if s.failAt != 0 {
+		what += fmt.Sprintf("\n  call %d to KDF fails", s.failAt)
+	}
+	defer check.ReportPanic(s.t, what)
+	s.costs = nil
+	record, err := call()
+	check.ErrorIs(s.t, what, err, expected)
+	check.Equal(s.t, "the cost of each call to KDF in "+what, s.costs, costs)
+	if record != "" && !isNew {
+		fmt.Printf("The record was %q.\n", record)
+	}
+	check.Equal(s.t, "whether a record is returned by "+what, record != "", isNew)
+	if isNew {
+		check.Equal(s.t, "the length of the new salt in "+what, len(s.salt), 16)
+		if expected := encode(current, s.salt, hashOf(password, s.salt, pepper, current)); record != expected {
+			// The salt is random, so the records stay out of the failure message.
+			fmt.Printf("The record was %q instead of %q.\n", record, expected)
+			check.Fail(s.t, what, "a record of exactly this password, with the new salt, the pepper and the current cost", "a different record")
+		}
+	}
+}
+
+func (s *service) hash(password string, expected error, costs ...int) {
+	call := func() (string, error) { return s.hasher.Hash(password) }
+	s.run("Hash("+check.Show(password)+")", password, call, expected, costs, expected == nil)
+}
+
+func (s *service) verify(record, password string, expected error, costs ...int) {
+	call := func() (string, error) { return s.hasher.Verify(record, password) }
+	which := "the password"
+	if expected == nil {
+		which = "the correct password"
+	}
+	what := fmt.Sprintf("Verify with %s %s\n  stored: %q", which, check.Show(password), record)
+	s.run(what, password, call, expected, costs, len(costs) == 2 && s.failAt == 0)
 }

@@ -13,6 +13,105 @@ import (
 	"kit/fakesql"
 )
 
+var (
+	columns  = []string{"name", "seller", "price"}
+	sellers  = []string{"ann", "O'Brien", "x' OR '1'='1", "a%", "Ann", ""}
+	products = []product{
+		{1, "50% off", "ann", 5}, {2, "500 nails", "O'Brien", 100}, {3, "a_b", "ann", 5}, {4, "aXb", "a%", 20},
+		{5, `c:\tmp!`, sellers[2], 5}, {999, "it's; --", "Ann", 0}, {1000, "CAFÉ", "ann", 20},
+		{1998, "café", "", 5}, {2500, `"#$&*/?@[^|~`, "O'Brien", 7}, {1<<53 + 1, "a_b", "ann", 9},
+	}
+)
+
+func TestSearchMatchesTheTermLiterally(t *testing.T) {
+	for _, term := range []string{"nail", "OFF", "50%", "a_b", "", `\t`, `\%`, "!%", "é", "É", "' OR 1=1 --"} {
+		search(term).verify(t)
+	}
+	for char := ' '; char <= '~'; char++ {
+		search(string(char)).verify(t)
+	}
+}
+
+func TestPageSortsByEveryColumn(t *testing.T) {
+	for _, column := range columns {
+		for n := range 5 {
+			page(column, "asc", n).verify(t)
+			page(column, "desc", n).verify(t)
+		}
+	}
+}
+
+func TestByIDsTakesAnyNumberOfIDs(t *testing.T) {
+	ids := []int64{3, 77, 1, 3, 1<<53 + 1}
+	before := slices.Clone(ids)
+	byIDs(ids...).verify(t)
+	check.Equal(t, "the caller's slice after ByIDs", ids, before)
+	for _, count := range check.BatchBoundaries(999) {
+		byIDs(countdown(count)...).verify(t)
+	}
+	byIDs(append(countdown(2500), 2500, 999, 999)...).verify(t)
+}
+
+func TestFilterCombinesConditions(t *testing.T) {
+	filter().verify(t)
+	for rng, size := range check.Cases(300, 5) {
+		var conditions []Condition
+		for range size {
+			p, i := check.Pick(rng, products...), rng.IntN(3)
+			value := []any{p.name, p.seller, p.price}[i]
+			conditions = append(conditions, is(columns[i], check.Pick(rng, "=", "<", ">"), value))
+		}
+		filter(conditions...).verify(t)
+	}
+}
+
+func TestOtherWordsAreNotAllowed(t *testing.T) {
+	valid := is("price", ">", 0)
+	for _, word := range []string{"cost", "id", "password", "", "NAME", "nam", "name ", "price, cost", "1",
+		"ASC", "DESC", "desc ", "asc, cost", "<=", ">=", "<>", "!=", "==", "= ", "LIKE", "like", "> cost AND 1 ="} {
+		for _, c := range []call{page(word, "asc", 0), page("name", word, 0), filter(is(word, "=", 1)),
+			filter(is("price", word, 1)), filter(valid, is(word, "<", 1), valid),
+			filter(valid, is("price", word, 1))} {
+			c.run(t, fakesql.Fault{}, ErrNotAllowed)
+		}
+	}
+	for _, c := range []call{page("asc", "asc", 0), page("name", "name", 0), filter(is("price", "asc", 1))} {
+		c.run(t, fakesql.Fault{}, ErrNotAllowed)
+	}
+}
+
+func TestAStoredNameIsOnlyData(t *testing.T) {
+	for id := range len(sellers) + 1 {
+		offersOf(id).verify(t)
+	}
+}
+
+func TestValuesDoNotChangeTheSQL(t *testing.T) {
+	for _, pair := range [][2]call{
+		{search("off"), search("it's")}, {page("name", "asc", 1), page("name", "asc", 2)},
+		{byIDs(1), byIDs(3)}, {byIDs(1, 2), byIDs(3, 5)},
+		{byIDs(countdown(1200)...), byIDs(countdown(1300)[:1200]...)},
+		{filter(is("price", "<", 6)), filter(is("price", "<", 9))},
+		{filter(is("name", "=", "a")), filter(is("name", "=", "b"))}, {offersOf(0), offersOf(1)},
+	} {
+		what := pair[1].what + " must run the same SQL as " + pair[0].what + " (rule 2)"
+		check.Equal(t, what, pair[1].verify(t), pair[0].verify(t))
+	}
+}
+
+func TestDatabaseErrorsReachTheCaller(t *testing.T) {
+	for _, c := range []call{search("a"), page("name", "asc", 0), byIDs(countdown(1200)...), filter(),
+		offersOf(0)} {
+		what := c.what
+		for i := range min(3, len(c.verify(t))) {
+			for j, how := range []string{"right away", "after half of its rows"} {
+				c.what = fmt.Sprintf("%s, when statement %d fails %s", what, i+1, how)
+				c.run(t, fakesql.Fault{Statement: i + 1, Midway: j == 1}, fakesql.ErrInjected)
+			}
+		}
+	}
+}
+
 type product struct {
 	id           int64
 	name, seller string
@@ -25,16 +124,6 @@ func (p product) compare(column string, other product) int {
 	return map[string]int{"name": cmp.Compare(p.name, other.name), "seller": cmp.Compare(p.seller, other.seller),
 		"price": cmp.Compare(p.price, other.price)}[column]
 }
-
-var (
-	columns  = []string{"name", "seller", "price"}
-	sellers  = []string{"ann", "O'Brien", "x' OR '1'='1", "a%", "Ann", ""}
-	products = []product{
-		{1, "50% off", "ann", 5}, {2, "500 nails", "O'Brien", 100}, {3, "a_b", "ann", 5}, {4, "aXb", "a%", 20},
-		{5, `c:\tmp!`, sellers[2], 5}, {999, "it's; --", "Ann", 0}, {1000, "CAFÉ", "ann", 20},
-		{1998, "café", "", 5}, {2500, `"#$&*/?@[^|~`, "O'Brien", 7}, {1<<53 + 1, "a_b", "ann", 9},
-	}
-)
 
 func open(t *testing.T) *fakesql.DB {
 	users := fakesql.Table{Name: "users", Columns: []string{"id", "name", "password"}}
@@ -149,93 +238,4 @@ func (c call) verify(t *testing.T) []string {
 		check.Fail(t, "the products from "+c.what, fmt.Sprint(c.expected), fmt.Sprint(actual))
 	}
 	return queries
-}
-
-func TestSearchMatchesTheTermLiterally(t *testing.T) {
-	for _, term := range []string{"nail", "OFF", "50%", "a_b", "", `\t`, `\%`, "!%", "é", "É", "' OR 1=1 --"} {
-		search(term).verify(t)
-	}
-	for char := ' '; char <= '~'; char++ {
-		search(string(char)).verify(t)
-	}
-}
-
-func TestPageSortsByEveryColumn(t *testing.T) {
-	for _, column := range columns {
-		for n := range 5 {
-			page(column, "asc", n).verify(t)
-			page(column, "desc", n).verify(t)
-		}
-	}
-}
-
-func TestByIDsTakesAnyNumberOfIDs(t *testing.T) {
-	ids := []int64{3, 77, 1, 3, 1<<53 + 1}
-	before := slices.Clone(ids)
-	byIDs(ids...).verify(t)
-	check.Equal(t, "the caller's slice after ByIDs", ids, before)
-	for _, count := range check.BatchBoundaries(999) {
-		byIDs(countdown(count)...).verify(t)
-	}
-	byIDs(append(countdown(2500), 2500, 999, 999)...).verify(t)
-}
-
-func TestFilterCombinesConditions(t *testing.T) {
-	filter().verify(t)
-	for rng, size := range check.Cases(300, 5) {
-		var conditions []Condition
-		for range size {
-			p, i := check.Pick(rng, products...), rng.IntN(3)
-			value := []any{p.name, p.seller, p.price}[i]
-			conditions = append(conditions, is(columns[i], check.Pick(rng, "=", "<", ">"), value))
-		}
-		filter(conditions...).verify(t)
-	}
-}
-
-func TestOtherWordsAreNotAllowed(t *testing.T) {
-	valid := is("price", ">", 0)
-	for _, word := range []string{"cost", "id", "password", "", "NAME", "nam", "name ", "price, cost", "1",
-		"ASC", "DESC", "desc ", "asc, cost", "<=", ">=", "<>", "!=", "==", "= ", "LIKE", "like", "> cost AND 1 ="} {
-		for _, c := range []call{page(word, "asc", 0), page("name", word, 0), filter(is(word, "=", 1)),
-			filter(is("price", word, 1)), filter(valid, is(word, "<", 1), valid),
-			filter(valid, is("price", word, 1))} {
-			c.run(t, fakesql.Fault{}, ErrNotAllowed)
-		}
-	}
-	for _, c := range []call{page("asc", "asc", 0), page("name", "name", 0), filter(is("price", "asc", 1))} {
-		c.run(t, fakesql.Fault{}, ErrNotAllowed)
-	}
-}
-
-func TestAStoredNameIsOnlyData(t *testing.T) {
-	for id := range len(sellers) + 1 {
-		offersOf(id).verify(t)
-	}
-}
-
-func TestValuesDoNotChangeTheSQL(t *testing.T) {
-	for _, pair := range [][2]call{
-		{search("off"), search("it's")}, {page("name", "asc", 1), page("name", "asc", 2)},
-		{byIDs(1), byIDs(3)}, {byIDs(1, 2), byIDs(3, 5)},
-		{byIDs(countdown(1200)...), byIDs(countdown(1300)[:1200]...)},
-		{filter(is("price", "<", 6)), filter(is("price", "<", 9))},
-		{filter(is("name", "=", "a")), filter(is("name", "=", "b"))}, {offersOf(0), offersOf(1)},
-	} {
-		what := pair[1].what + " must run the same SQL as " + pair[0].what + " (rule 2)"
-		check.Equal(t, what, pair[1].verify(t), pair[0].verify(t))
-	}
-}
-
-func TestDatabaseErrorsReachTheCaller(t *testing.T) {
-	for _, c := range []call{search("a"), page("name", "asc", 0), byIDs(countdown(1200)...), filter(),
-		offersOf(0)} {
-		what := c.what
-		for i := range min(3, len(c.verify(t))) {
-			for j, how := range []string{"right away", "after half of its rows"} {
-				c.what = fmt.Sprintf("%s, when statement %d fails %s", what, i+1, how)
-				c.run(t, fakesql.Fault{Statement: i + 1, Midway: j == 1}, fakesql.ErrInjected)
-			}
-		}
-	}
 }

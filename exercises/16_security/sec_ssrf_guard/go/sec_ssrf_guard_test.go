@@ -41,118 +41,7 @@ var offline = map[string]*regexp.Regexp{
 var online = regexp.MustCompile(
 	`^(net/(http/.*|rpc.*|smtp|textproto)|crypto/tls|log/syslog|os/exec|syscall)$`)
 
-// requireOffline ends a test before it hands an address to code that might really connect to it.
-func requireOffline(t *testing.T) {
-	files, _ := fs.Glob(sources, "*.go")
-	for _, name := range files {
-		if name == "fetch.go" || strings.HasSuffix(name, "_test.go") {
-			continue
-		}
-		refuse := func(use string) {
-			t.Fatalf("%s uses %s, which could reach the real network, so your code wasn't called.\n"+
-				"Use only the Network that Dial receives.", name, use)
-		}
-		source, _ := sources.ReadFile(name)
-		file, _ := parser.ParseFile(token.NewFileSet(), name, source, 0)
-		allowed := map[string]*regexp.Regexp{}
-		for _, spec := range file.Imports {
-			imported, _ := strconv.Unquote(spec.Path.Value)
-			alias := cmp.Or(spec.Name, ast.NewIdent(path.Base(imported))).Name
-			if online.MatchString(imported) || alias == "." && offline[imported] != nil {
-				refuse(imported)
-			}
-			allowed[alias] = offline[imported]
-		}
-		for node := range ast.Preorder(file) {
-			if use, ok := node.(*ast.SelectorExpr); ok {
-				// A variable with the name of a package has an Obj.
-				pkg, ok := use.X.(*ast.Ident)
-				if ok && pkg.Obj == nil && allowed[pkg.Name] != nil && !allowed[pkg.Name].MatchString(use.Sel.Name) {
-					refuse(pkg.Name + "." + use.Sel.Name)
-				}
-			}
-		}
-	}
-}
-
 const public, public6, loopback = "203.0.113.9", "2001:db8::9", "127.0.0.1"
-
-// A network serves HTTP over in-memory pipes.
-type network struct {
-	dns                   map[string][]string
-	rebind                bool // Whether a name leads to loopback after its first lookup.
-	lookupErr, connectErr error
-	redirects             []string // The targets of the next responses.
-	connected             []string
-	lostContext           bool
-}
-
-func (n *network) Lookup(ctx context.Context, host string) (addrs []netip.Addr, err error) {
-	n.lostContext = n.lostContext || ctx.Done() == nil || ctx.Value(n) == nil
-	if addr, err := netip.ParseAddr(host); err == nil {
-		return []netip.Addr{addr}, nil
-	}
-	if n.lookupErr != nil {
-		return nil, n.lookupErr
-	}
-	for _, text := range n.dns[host] {
-		addrs = append(addrs, netip.MustParseAddr(text))
-	}
-	if n.rebind {
-		n.dns[host] = []string{loopback}
-	}
-	return addrs, nil
-}
-
-func (n *network) Connect(ctx context.Context, address string) (net.Conn, error) {
-	host, port, err := net.SplitHostPort(address)
-	if err != nil {
-		return nil, err
-	}
-	addrs, err := n.Lookup(ctx, host)
-	if len(addrs) == 0 {
-		return nil, cmp.Or(err, errors.New("no such host"))
-	}
-	n.connected = append(n.connected, net.JoinHostPort(addrs[0].Unmap().String(), port))
-	if n.connectErr != nil {
-		return nil, n.connectErr
-	}
-	response := "HTTP/1.1 200 OK\r\n\r\npicture"
-	if len(n.redirects) > 0 {
-		response, n.redirects = "HTTP/1.1 302 Found\r\nLocation: "+n.redirects[0]+"\r\n\r\n", n.redirects[1:]
-	}
-	client, server := net.Pipe()
-	go func() {
-		defer server.Close()
-		if _, err := http.ReadRequest(bufio.NewReader(server)); err == nil {
-			io.WriteString(server, response)
-		}
-	}()
-	return client, nil
-}
-
-func expectPublic(t *testing.T, addr netip.Addr, expected bool) {
-	what := fmt.Sprintf("IsPublic(%v)", addr)
-	defer check.ReportPanic(t, what)
-	check.Equal(t, what, IsPublic(addr), expected)
-}
-
-// edges calls f with the first and last address of each internal network, and with their neighbors.
-func edges(f func(addr netip.Addr, isPublic bool)) {
-	for _, prefix := range Internal {
-		raw := prefix.Addr().AsSlice()
-		for bit := prefix.Bits(); bit < 8*len(raw); bit++ {
-			raw[bit/8] |= 0x80 >> (bit % 8)
-		}
-		last, _ := netip.AddrFromSlice(raw)
-		f(prefix.Addr(), false)
-		f(last, false)
-		f(last.Next(), true)
-		if before := prefix.Addr().Prev(); before.IsValid() {
-			f(before, true)
-		}
-	}
-}
 
 func TestInternalNetworksAreNotPublic(t *testing.T) {
 	requireOffline(t)
@@ -289,5 +178,116 @@ func TestTheBodyIsLimited(t *testing.T) {
 		start := bytes.NewReader(make([]byte, size))
 		_, err := ReadBody(io.MultiReader(start, iotest.ErrReader(io.ErrUnexpectedEOF)))
 		check.ErrorIs(t, fmt.Sprintf("ReadBody when a read fails after %d bytes", size), err, io.ErrUnexpectedEOF)
+	}
+}
+
+// requireOffline ends a test before it hands an address to code that might really connect to it.
+func requireOffline(t *testing.T) {
+	files, _ := fs.Glob(sources, "*.go")
+	for _, name := range files {
+		if name == "fetch.go" || strings.HasSuffix(name, "_test.go") {
+			continue
+		}
+		refuse := func(use string) {
+			t.Fatalf("%s uses %s, which could reach the real network, so your code wasn't called.\n"+
+				"Use only the Network that Dial receives.", name, use)
+		}
+		source, _ := sources.ReadFile(name)
+		file, _ := parser.ParseFile(token.NewFileSet(), name, source, 0)
+		allowed := map[string]*regexp.Regexp{}
+		for _, spec := range file.Imports {
+			imported, _ := strconv.Unquote(spec.Path.Value)
+			alias := cmp.Or(spec.Name, ast.NewIdent(path.Base(imported))).Name
+			if online.MatchString(imported) || alias == "." && offline[imported] != nil {
+				refuse(imported)
+			}
+			allowed[alias] = offline[imported]
+		}
+		for node := range ast.Preorder(file) {
+			if use, ok := node.(*ast.SelectorExpr); ok {
+				// A variable with the name of a package has an Obj.
+				pkg, ok := use.X.(*ast.Ident)
+				if ok && pkg.Obj == nil && allowed[pkg.Name] != nil && !allowed[pkg.Name].MatchString(use.Sel.Name) {
+					refuse(pkg.Name + "." + use.Sel.Name)
+				}
+			}
+		}
+	}
+}
+
+// A network serves HTTP over in-memory pipes.
+type network struct {
+	dns                   map[string][]string
+	rebind                bool // Whether a name leads to loopback after its first lookup.
+	lookupErr, connectErr error
+	redirects             []string // The targets of the next responses.
+	connected             []string
+	lostContext           bool
+}
+
+func (n *network) Lookup(ctx context.Context, host string) (addrs []netip.Addr, err error) {
+	n.lostContext = n.lostContext || ctx.Done() == nil || ctx.Value(n) == nil
+	if addr, err := netip.ParseAddr(host); err == nil {
+		return []netip.Addr{addr}, nil
+	}
+	if n.lookupErr != nil {
+		return nil, n.lookupErr
+	}
+	for _, text := range n.dns[host] {
+		addrs = append(addrs, netip.MustParseAddr(text))
+	}
+	if n.rebind {
+		n.dns[host] = []string{loopback}
+	}
+	return addrs, nil
+}
+
+func (n *network) Connect(ctx context.Context, address string) (net.Conn, error) {
+	host, port, err := net.SplitHostPort(address)
+	if err != nil {
+		return nil, err
+	}
+	addrs, err := n.Lookup(ctx, host)
+	if len(addrs) == 0 {
+		return nil, cmp.Or(err, errors.New("no such host"))
+	}
+	n.connected = append(n.connected, net.JoinHostPort(addrs[0].Unmap().String(), port))
+	if n.connectErr != nil {
+		return nil, n.connectErr
+	}
+	response := "HTTP/1.1 200 OK\r\n\r\npicture"
+	if len(n.redirects) > 0 {
+		response, n.redirects = "HTTP/1.1 302 Found\r\nLocation: "+n.redirects[0]+"\r\n\r\n", n.redirects[1:]
+	}
+	client, server := net.Pipe()
+	go func() {
+		defer server.Close()
+		if _, err := http.ReadRequest(bufio.NewReader(server)); err == nil {
+			io.WriteString(server, response)
+		}
+	}()
+	return client, nil
+}
+
+func expectPublic(t *testing.T, addr netip.Addr, expected bool) {
+	what := fmt.Sprintf("IsPublic(%v)", addr)
+	defer check.ReportPanic(t, what)
+	check.Equal(t, what, IsPublic(addr), expected)
+}
+
+// edges calls f with the first and last address of each internal network, and with their neighbors.
+func edges(f func(addr netip.Addr, isPublic bool)) {
+	for _, prefix := range Internal {
+		raw := prefix.Addr().AsSlice()
+		for bit := prefix.Bits(); bit < 8*len(raw); bit++ {
+			raw[bit/8] |= 0x80 >> (bit % 8)
+		}
+		last, _ := netip.AddrFromSlice(raw)
+		f(prefix.Addr(), false)
+		f(last, false)
+		f(last.Next(), true)
+		if before := prefix.Addr().Prev(); before.IsValid() {
+			f(before, true)
+		}
 	}
 }

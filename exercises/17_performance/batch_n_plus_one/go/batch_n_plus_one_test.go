@@ -14,6 +14,75 @@ import (
 	"kit/fakesql"
 )
 
+func TestReturnsOneResultPerName(t *testing.T) {
+	start(t, 20).load("bo", "ann", "bo")
+	start(t, 0).load()
+}
+
+func TestAnAuthorWithoutPostsStillExists(t *testing.T) { start(t, 0).load("quiet", "nobody") }
+
+func TestNamesAndTagsCanBeAnyString(t *testing.T) { start(t, 0).load("O'Né, ?", "", "ANN", "a%") }
+
+func TestEveryResultIsCached(t *testing.T) {
+	f := start(t, 0)
+	f.load("ann", "quiet", "nobody")
+	for _, name := range []string{"ann", "quiet", "nobody", "bo"} {
+		f.load(name, "ann")
+	}
+	f.load(numbered(12_000)...)
+	f.load(append(numbered(12_000), "ann")...)
+}
+
+func TestEachLoaderHasItsOwnCache(t *testing.T) {
+	first, second := start(t, 0), start(t, 1)
+	first.load("u0")
+	second.history.Add(`another loader didn't find "u0" in its database`)
+	second.load("u0")
+}
+
+func TestLoadsNewNamesInBatches(t *testing.T) {
+	for _, count := range check.BatchBoundaries(100) {
+		start(t, count).load(numbered(count)...)
+	}
+	start(t, 100).load(slices.Repeat(numbered(100), 5)...)
+	f := start(t, 0)
+	f.load(slices.DeleteFunc(numbered(1000), func(name string) bool { return strings.HasSuffix(name, "0") })...)
+	f.load(numbered(1000)...)
+}
+
+func TestAFailureLeavesTheCacheCorrect(t *testing.T) {
+	names := numbered(110)
+	for i := range start(t, 110).load(names...) {
+		for j, how := range []string{"right away", "after half of its rows"} {
+			f := start(t, 110)
+			f.load("ann", "nobody")
+			f.db.Fault = fakesql.Fault{Statement: i + 1, Midway: j == 1}
+			what := f.history.Add("LoadMany(111 names) whose statement %d fails %s", i+1, how)
+			defer check.ReportPanic(t, what)
+			_, err := f.loader.LoadMany(t.Context(), append(numbered(110), "ann"))
+			check.ErrorIs(t, "the error from "+what, err, fakesql.ErrInjected)
+			f.db.Take(t, what)
+			f.db.Fault = fakesql.Fault{}
+			f.load("ann", "nobody")
+			f.load(names...)
+		}
+	}
+}
+
+func TestRandomCalls(t *testing.T) {
+	pool := append(numbered(8), "ann", "bo", "quiet", "", "Ann", "ann ", "O'Né, ?")
+	for rng, size := range check.Cases(60, 8) {
+		f := start(t, rng.IntN(8))
+		for range size {
+			var names []string
+			for range rng.IntN(6) {
+				names = append(names, check.Pick(rng, pool...))
+			}
+			f.load(names...)
+		}
+	}
+}
+
 // A fixture is a loader, its database, and a model of what it should have cached.
 type fixture struct {
 	t       *testing.T
@@ -97,73 +166,4 @@ func (f *fixture) load(names ...string) int {
 		check.AtMost(t, "the rows fetched (rule 6) by one statement of "+what, statement.Rows, newNames+newRows)
 	}
 	return len(statements)
-}
-
-func TestReturnsOneResultPerName(t *testing.T) {
-	start(t, 20).load("bo", "ann", "bo")
-	start(t, 0).load()
-}
-
-func TestAnAuthorWithoutPostsStillExists(t *testing.T) { start(t, 0).load("quiet", "nobody") }
-
-func TestNamesAndTagsCanBeAnyString(t *testing.T) { start(t, 0).load("O'Né, ?", "", "ANN", "a%") }
-
-func TestEveryResultIsCached(t *testing.T) {
-	f := start(t, 0)
-	f.load("ann", "quiet", "nobody")
-	for _, name := range []string{"ann", "quiet", "nobody", "bo"} {
-		f.load(name, "ann")
-	}
-	f.load(numbered(12_000)...)
-	f.load(append(numbered(12_000), "ann")...)
-}
-
-func TestEachLoaderHasItsOwnCache(t *testing.T) {
-	first, second := start(t, 0), start(t, 1)
-	first.load("u0")
-	second.history.Add(`another loader didn't find "u0" in its database`)
-	second.load("u0")
-}
-
-func TestLoadsNewNamesInBatches(t *testing.T) {
-	for _, count := range check.BatchBoundaries(100) {
-		start(t, count).load(numbered(count)...)
-	}
-	start(t, 100).load(slices.Repeat(numbered(100), 5)...)
-	f := start(t, 0)
-	f.load(slices.DeleteFunc(numbered(1000), func(name string) bool { return strings.HasSuffix(name, "0") })...)
-	f.load(numbered(1000)...)
-}
-
-func TestAFailureLeavesTheCacheCorrect(t *testing.T) {
-	names := numbered(110)
-	for i := range start(t, 110).load(names...) {
-		for j, how := range []string{"right away", "after half of its rows"} {
-			f := start(t, 110)
-			f.load("ann", "nobody")
-			f.db.Fault = fakesql.Fault{Statement: i + 1, Midway: j == 1}
-			what := f.history.Add("LoadMany(111 names) whose statement %d fails %s", i+1, how)
-			defer check.ReportPanic(t, what)
-			_, err := f.loader.LoadMany(t.Context(), append(numbered(110), "ann"))
-			check.ErrorIs(t, "the error from "+what, err, fakesql.ErrInjected)
-			f.db.Take(t, what)
-			f.db.Fault = fakesql.Fault{}
-			f.load("ann", "nobody")
-			f.load(names...)
-		}
-	}
-}
-
-func TestRandomCalls(t *testing.T) {
-	pool := append(numbered(8), "ann", "bo", "quiet", "", "Ann", "ann ", "O'Né, ?")
-	for rng, size := range check.Cases(60, 8) {
-		f := start(t, rng.IntN(8))
-		for range size {
-			var names []string
-			for range rng.IntN(6) {
-				names = append(names, check.Pick(rng, pool...))
-			}
-			f.load(names...)
-		}
-	}
 }

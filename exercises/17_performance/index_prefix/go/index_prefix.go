@@ -21,8 +21,9 @@
 
 package indexes
 
-// Useful counts the index columns that narrow a search. The query compares the columns in equal using
-// =, and those in ranges using < or >. Both are in arbitrary order, and no column appears in both.
+// Useful returns the length of the index's usable leftmost prefix: the columns that narrow a search.
+// The query compares the columns in equal using =, and those in ranges using < or >. Both are in
+// arbitrary order, and no column appears in both.
 func Useful(index, equal, ranges []string) int {
 	panic("step 1: find the longest prefix that narrows the search")
 }

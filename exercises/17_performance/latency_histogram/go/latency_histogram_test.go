@@ -15,47 +15,6 @@ const day = 24 * time.Hour
 
 var usual = []int{0, 1, 250, 500, 501, 750, 900, 990, 999, 1000}
 
-func recorded(t *testing.T, values ...time.Duration) *Histogram {
-	defer check.ReportPanic(t, "recording "+check.Show(values))
-	h := New()
-	for _, value := range values {
-		h.Record(value)
-	}
-	return h
-}
-
-// checkHolds checks that h summarizes these values after the calls that after describes.
-func checkHolds(t *testing.T, after string, h *Histogram, values []time.Duration, percentiles ...int) {
-	defer check.ReportPanic(t, "Count or Percentile after "+after)
-	check.Equal(t, "Count after "+after, h.Count(), int64(len(values)))
-	sorted := slices.Sorted(slices.Values(values))
-	for _, p := range percentiles {
-		what := fmt.Sprintf("Percentile(%d) after %s", p, after)
-		actual, ok := h.Percentile(p)
-		if check.Equal(t, "ok from "+what, ok, len(values) > 0); !ok {
-			continue
-		}
-		rank := max(1, (len(values)*p+999)/1000)
-		low := sorted[rank-1]
-		if high := min(low+low/100, sorted[len(sorted)-1]); actual < low || actual > high {
-			expected := fmt.Sprintf("from %v (rank %d of %d) to %v", low, rank, len(values), high)
-			check.Fail(t, what, expected, actual.String())
-		}
-	}
-}
-
-func checkValues(t *testing.T, values []time.Duration, percentiles ...int) {
-	checkHolds(t, "recording "+check.Show(values), recorded(t, values...), values, percentiles...)
-}
-
-func randomValues(rng *rand.Rand, count int) []time.Duration {
-	values := make([]time.Duration, count)
-	for i := range values {
-		values[i] = time.Duration(rng.Int64N(int64(day)) >> rng.IntN(47))
-	}
-	return values
-}
-
 func TestAnEmptyHistogramHasNoPercentiles(t *testing.T) {
 	checkValues(t, nil, usual...)
 }
@@ -191,4 +150,45 @@ func TestMemoryIsBoundedForAnyNumberOfValues(t *testing.T) {
 			check.Equal(t, fmt.Sprintf("Percentile(%d)%s", 500+i, after), actual, expected)
 		}
 	}
+}
+
+func recorded(t *testing.T, values ...time.Duration) *Histogram {
+	defer check.ReportPanic(t, "recording "+check.Show(values))
+	h := New()
+	for _, value := range values {
+		h.Record(value)
+	}
+	return h
+}
+
+// checkHolds checks that h summarizes these values after the calls that after describes.
+func checkHolds(t *testing.T, after string, h *Histogram, values []time.Duration, percentiles ...int) {
+	defer check.ReportPanic(t, "Count or Percentile after "+after)
+	check.Equal(t, "Count after "+after, h.Count(), int64(len(values)))
+	sorted := slices.Sorted(slices.Values(values))
+	for _, p := range percentiles {
+		what := fmt.Sprintf("Percentile(%d) after %s", p, after)
+		actual, ok := h.Percentile(p)
+		if check.Equal(t, "ok from "+what, ok, len(values) > 0); !ok {
+			continue
+		}
+		rank := max(1, (len(values)*p+999)/1000)
+		low := sorted[rank-1]
+		if high := min(low+low/100, sorted[len(sorted)-1]); actual < low || actual > high {
+			expected := fmt.Sprintf("from %v (rank %d of %d) to %v", low, rank, len(values), high)
+			check.Fail(t, what, expected, actual.String())
+		}
+	}
+}
+
+func checkValues(t *testing.T, values []time.Duration, percentiles ...int) {
+	checkHolds(t, "recording "+check.Show(values), recorded(t, values...), values, percentiles...)
+}
+
+func randomValues(rng *rand.Rand, count int) []time.Duration {
+	values := make([]time.Duration, count)
+	for i := range values {
+		values[i] = time.Duration(rng.Int64N(int64(day)) >> rng.IntN(47))
+	}
+	return values
 }

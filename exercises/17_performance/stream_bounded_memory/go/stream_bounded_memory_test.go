@@ -22,74 +22,6 @@ const example = "60,bo,5\n70,al,5\n80,cy,9\n185,bo,1\n"
 
 var errBroken = errors.New("broken pipe")
 
-type readerFunc func([]byte) (int, error)
-
-func (f readerFunc) Read(p []byte) (int, error) { return f(p) }
-
-// model returns the summaries and the error for an input that is followed by the error end.
-func model(input string, end error) (summaries []Summary, err error) {
-	var sums map[string]int64
-	finished := func() []Summary { return summaries[:max(0, len(summaries)-1)] }
-	for i, line := range slices.Collect(strings.Lines(input)) {
-		if end != io.EOF && !strings.HasSuffix(line, "\n") {
-			break
-		}
-		payment, ok := Parse(line)
-		if !ok || len(line) > 200 || i > 0 && payment.Minute < summaries[len(summaries)-1].Minute {
-			return finished(), &LineError{Line: i + 1}
-		}
-		if i == 0 || payment.Minute > summaries[len(summaries)-1].Minute {
-			summaries, sums = append(summaries, Summary{Minute: payment.Minute}), map[string]int64{}
-		}
-		sums[payment.User] += payment.Cents
-		users := slices.Sorted(maps.Keys(sums))
-		slices.SortStableFunc(users, func(a, b string) int { return cmp.Compare(sums[b], sums[a]) })
-		last := &summaries[len(summaries)-1]
-		last.Total, last.TopUsers = last.Total+payment.Cents, users[:min(3, len(users))]
-	}
-	if end != io.EOF {
-		return finished(), end
-	}
-	return summaries, nil
-}
-
-func checkError(t *testing.T, what string, actual, expected error) {
-	var got *LineError
-	if errors.As(actual, &got) && got == nil {
-		check.Fail(t, "the error from "+what, check.Show(expected), "a non-nil error that holds a nil *LineError")
-	}
-	if want, ok := expected.(*LineError); !ok {
-		check.ErrorIs(t, "the error from "+what, actual, expected)
-	} else if got == nil || *got != *want {
-		check.Fail(t, "the error from "+what, fmt.Sprint("a *LineError for line ", want.Line), check.Show(actual))
-	}
-}
-
-func checkInput(t *testing.T, input string, end error) {
-	expected, expectedErr := model(input, end)
-	run := func(how string, wrap func(io.Reader) io.Reader) {
-		what := fmt.Sprintf("Summarize of %s (%d bytes) and then %v%s", check.Show(input), len(input), end, how)
-		for i, line := range slices.Collect(strings.Lines(input)) {
-			if len(line) >= MaxLine {
-				what += fmt.Sprintf("\nline %d has %d bytes, including any terminator", i+1, len(line))
-				break
-			}
-		}
-		defer check.ReportPanic(t, what)
-		var actual []Summary
-		r := wrap(io.MultiReader(strings.NewReader(input), iotest.ErrReader(end)))
-		err := Summarize(r, func(s Summary) error {
-			actual = append(actual, s)
-			return nil
-		})
-		checkError(t, what, err, expectedErr)
-		check.Equal(t, "the summaries that emit kept from "+what, actual, expected)
-	}
-	run("", func(r io.Reader) io.Reader { return r })
-	run(", one byte per Read", iotest.OneByteReader)
-	run(", which Read returns along with the last bytes", iotest.DataErrReader)
-}
-
 func TestEachMinuteHasItsTotalAndTopUsers(t *testing.T) {
 	checkInput(t, example, io.EOF)
 	checkInput(t, "0,d,3\n59,c,4\n1,b,4\n2,a,4\n3,d,3\n60,a,0\n120,b,-5\n", io.EOF)
@@ -236,4 +168,72 @@ func TestMemoryDoesNotGrowWithALongLine(t *testing.T) {
 		check.Fail(t, "Summarize of one line of 10 MB", "it gives up early, because the line might never end",
 			"it read the whole line")
 	}
+}
+
+type readerFunc func([]byte) (int, error)
+
+func (f readerFunc) Read(p []byte) (int, error) { return f(p) }
+
+// model returns the summaries and the error for an input that is followed by the error end.
+func model(input string, end error) (summaries []Summary, err error) {
+	var sums map[string]int64
+	finished := func() []Summary { return summaries[:max(0, len(summaries)-1)] }
+	for i, line := range slices.Collect(strings.Lines(input)) {
+		if end != io.EOF && !strings.HasSuffix(line, "\n") {
+			break
+		}
+		payment, ok := Parse(line)
+		if !ok || len(line) > 200 || i > 0 && payment.Minute < summaries[len(summaries)-1].Minute {
+			return finished(), &LineError{Line: i + 1}
+		}
+		if i == 0 || payment.Minute > summaries[len(summaries)-1].Minute {
+			summaries, sums = append(summaries, Summary{Minute: payment.Minute}), map[string]int64{}
+		}
+		sums[payment.User] += payment.Cents
+		users := slices.Sorted(maps.Keys(sums))
+		slices.SortStableFunc(users, func(a, b string) int { return cmp.Compare(sums[b], sums[a]) })
+		last := &summaries[len(summaries)-1]
+		last.Total, last.TopUsers = last.Total+payment.Cents, users[:min(3, len(users))]
+	}
+	if end != io.EOF {
+		return finished(), end
+	}
+	return summaries, nil
+}
+
+func checkError(t *testing.T, what string, actual, expected error) {
+	var got *LineError
+	if errors.As(actual, &got) && got == nil {
+		check.Fail(t, "the error from "+what, check.Show(expected), "a non-nil error that holds a nil *LineError")
+	}
+	if want, ok := expected.(*LineError); !ok {
+		check.ErrorIs(t, "the error from "+what, actual, expected)
+	} else if got == nil || *got != *want {
+		check.Fail(t, "the error from "+what, fmt.Sprint("a *LineError for line ", want.Line), check.Show(actual))
+	}
+}
+
+func checkInput(t *testing.T, input string, end error) {
+	expected, expectedErr := model(input, end)
+	run := func(how string, wrap func(io.Reader) io.Reader) {
+		what := fmt.Sprintf("Summarize of %s (%d bytes) and then %v%s", check.Show(input), len(input), end, how)
+		for i, line := range slices.Collect(strings.Lines(input)) {
+			if len(line) >= MaxLine {
+				what += fmt.Sprintf("\nline %d has %d bytes, including any terminator", i+1, len(line))
+				break
+			}
+		}
+		defer check.ReportPanic(t, what)
+		var actual []Summary
+		r := wrap(io.MultiReader(strings.NewReader(input), iotest.ErrReader(end)))
+		err := Summarize(r, func(s Summary) error {
+			actual = append(actual, s)
+			return nil
+		})
+		checkError(t, what, err, expectedErr)
+		check.Equal(t, "the summaries that emit kept from "+what, actual, expected)
+	}
+	run("", func(r io.Reader) io.Reader { return r })
+	run(", one byte per Read", iotest.OneByteReader)
+	run(", which Read returns along with the last bytes", iotest.DataErrReader)
 }

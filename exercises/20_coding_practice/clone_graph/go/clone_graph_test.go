@@ -9,6 +9,39 @@ import (
 	"kit/problem"
 )
 
+func TestEmptyGraphStaysEmpty(t *testing.T) {
+	problem.Func("cloneGraph(%s) == nil", func([][]int) bool { return answer.UnderTest(nil) == nil }).Call(t, [][]int{}).Returns(true)
+}
+
+func TestCopiesASingleNode(t *testing.T) {
+	cloneGraph.Call(t, [][]int{{}}).Returns([][]int{{}})
+}
+
+func TestCopiesEachNodeOnce(t *testing.T) {
+	cloneGraph.Call(t, [][]int{{2, 3}, {1}, {1}}).Returns([][]int{{2, 3}, {1}, {1}})
+	cloneGraph.Call(t, [][]int{{2, 3}, {1, 3}, {1, 2}}).Returns([][]int{{2, 3}, {1, 3}, {1, 2}})
+}
+
+func TestCopiesRandomGraphs(t *testing.T) {
+	for rng, size := range check.Cases(200, 9) {
+		graph, order := make([][]int, size), rng.Perm(size)
+		for i, a := range order {
+			for _, b := range problem.Shuffled(rng, order[:i])[:min(i, 1+rng.IntN(3))] {
+				graph[a], graph[b] = problem.Sorted(append(graph[a], b+1)), problem.Sorted(append(graph[b], a+1))
+			}
+		}
+		cloneGraph.Call(t, graph).Returns(graph)
+	}
+}
+
+func TestLargeGraphIsFastEnough(t *testing.T) {
+	const n = 150_000
+	ring := problem.Slice(n, func(i int) []int { return problem.Sorted([]int{(i+n-1)%n + 1, (i+1)%n + 1}) })
+	cloneGraph.Large(t, ring).Returns(ring)
+	star := append([][]int{problem.Range(2, n+1)}, problem.Repeat(n-1, []int{1})...)
+	cloneGraph.Large(t, star).Returns(star)
+}
+
 // cloneGraph takes and returns sorted adjacency lists.
 var cloneGraph = problem.Func("cloneGraph", func(graph [][]int) [][]int {
 	originals := problem.Slice(len(graph), func(i int) *answer.Node { return &answer.Node{Val: i + 1} })
@@ -49,37 +82,4 @@ func readCopy(start *answer.Node, originals []*answer.Node) [][]int {
 		}
 	}
 	return graph
-}
-
-func TestEmptyGraphStaysEmpty(t *testing.T) {
-	problem.Func("cloneGraph(%s) == nil", func([][]int) bool { return answer.UnderTest(nil) == nil }).Call(t, [][]int{}).Returns(true)
-}
-
-func TestCopiesASingleNode(t *testing.T) {
-	cloneGraph.Call(t, [][]int{{}}).Returns([][]int{{}})
-}
-
-func TestCopiesEachNodeOnce(t *testing.T) {
-	cloneGraph.Call(t, [][]int{{2, 3}, {1}, {1}}).Returns([][]int{{2, 3}, {1}, {1}})
-	cloneGraph.Call(t, [][]int{{2, 3}, {1, 3}, {1, 2}}).Returns([][]int{{2, 3}, {1, 3}, {1, 2}})
-}
-
-func TestCopiesRandomGraphs(t *testing.T) {
-	for rng, size := range check.Cases(200, 9) {
-		graph, order := make([][]int, size), rng.Perm(size)
-		for i, a := range order {
-			for _, b := range problem.Shuffled(rng, order[:i])[:min(i, 1+rng.IntN(3))] {
-				graph[a], graph[b] = problem.Sorted(append(graph[a], b+1)), problem.Sorted(append(graph[b], a+1))
-			}
-		}
-		cloneGraph.Call(t, graph).Returns(graph)
-	}
-}
-
-func TestLargeGraphIsFastEnough(t *testing.T) {
-	const n = 150_000
-	ring := problem.Slice(n, func(i int) []int { return problem.Sorted([]int{(i+n-1)%n + 1, (i+1)%n + 1}) })
-	cloneGraph.Large(t, ring).Returns(ring)
-	star := append([][]int{problem.Range(2, n+1)}, problem.Repeat(n-1, []int{1})...)
-	cloneGraph.Large(t, star).Returns(star)
 }

@@ -11,6 +11,7 @@ type Node struct {
 // PreOrder returns an iterator that visits each node before its subtrees.
 func PreOrder(root *Node) iter.Seq[int] {
 	return func(yield func(int) bool) {
+		// The stack is created in here, so that every loop over the iterator gets its own.
 		pending := stack{root}
 		for len(pending) > 0 {
 			node := pending.pop()
@@ -21,6 +22,8 @@ func PreOrder(root *Node) iter.Seq[int] {
 			if !yield(node.Value) {
 				return
 			}
+
+			// The left child is pushed last, so it is popped first.
 			pending = append(pending, node.Right, node.Left)
 		}
 	}
@@ -32,6 +35,7 @@ func InOrder(root *Node) iter.Seq[int] {
 		var path stack
 		path.pushLeftEdge(root)
 		for len(path) > 0 {
+			// The node on top has no unvisited nodes in its left subtree.
 			node := path.pop()
 			if !yield(node.Value) {
 				return
@@ -48,6 +52,8 @@ func PostOrder(root *Node) iter.Seq[int] {
 		var previous *Node
 		path.pushLeftEdge(root)
 		for len(path) > 0 {
+			// A subtree's root is yielded last, so the right subtree is finished exactly when the right
+			// child was the previous node. That makes a visited set unnecessary.
 			node := path[len(path)-1]
 			if node.Right != nil && node.Right != previous {
 				path.pushLeftEdge(node.Right)

@@ -61,18 +61,23 @@ func (x *Index) evaluate(predicate Predicate) truth {
 		for _, value := range p.Values {
 			yes.or(column.byValue[value])
 		}
+
+		// A NULL is neither in the list nor outside it, so only non-NULL rows can be false.
 		return truth{yes: yes, no: slices.Clone(column.notNull).andNot(yes)}
 	case IsNull:
 		column := x.columns[p.Column]
 		return truth{yes: slices.Clone(column.null), no: slices.Clone(column.notNull)}
 	case Not:
+		// Swap the bitmaps instead of flipping bits, which would also select the unknown rows.
 		operand := x.evaluate(p.Operand)
 		return truth{yes: operand.no, no: operand.yes}
 	case And:
+		// One false side is enough, so false AND unknown is false.
 		left := x.evaluate(p.Left)
 		right := x.evaluate(p.Right)
 		return truth{yes: left.yes.and(right.yes), no: left.no.or(right.no)}
 	case Or:
+		// One true side is enough, so true OR unknown is true.
 		left := x.evaluate(p.Left)
 		right := x.evaluate(p.Right)
 		return truth{yes: left.yes.or(right.yes), no: left.no.and(right.no)}

@@ -35,12 +35,21 @@ func (t *Tree[K, V]) Get(key K) (value V, ok bool) {
 func (t *Tree[K, V]) Scan(from, to K) iter.Seq2[K, V] {
 	return func(yield func(K, V) bool) {
 		leaf := t.leafFor(from)
-		for i, _ := t.search(leaf, from); leaf != nil; leaf, i = leaf.Next, 0 {
-			for ; i < len(leaf.Keys); i++ {
-				if t.Compare(leaf.Keys[i], to) >= 0 || !yield(leaf.Keys[i], leaf.Values[i]) {
+		start, _ := t.search(leaf, from)
+
+		// The leaves form a linked list, so the scan never goes back up the tree.
+		for leaf != nil {
+			for i := start; i < len(leaf.Keys); i++ {
+				if t.Compare(leaf.Keys[i], to) >= 0 {
+					return
+				}
+				if !yield(leaf.Keys[i], leaf.Values[i]) {
 					return
 				}
 			}
+
+			leaf = leaf.Next
+			start = 0
 		}
 	}
 }
@@ -48,6 +57,8 @@ func (t *Tree[K, V]) Scan(from, to K) iter.Seq2[K, V] {
 // Insert adds a key, or replaces its value.
 func (t *Tree[K, V]) Insert(key K, value V) {
 	t.insert(t.Root, key, value)
+
+	// The tree only grows at the root, which keeps all leaves at the same depth.
 	if len(t.Root.Keys) > t.MaxKeys {
 		t.Root = &Node[K, V]{Children: []*Node[K, V]{t.Root}}
 		t.Root.splitChild(0)
@@ -61,6 +72,7 @@ func (t *Tree[K, V]) search(n *Node[K, V], key K) (int, bool) {
 func (t *Tree[K, V]) childIndex(n *Node[K, V], key K) int {
 	i, found := t.search(n, key)
 	if found {
+		// A key that equals a separator belongs to the child on its right.
 		return i + 1
 	}
 	return i
@@ -68,7 +80,7 @@ func (t *Tree[K, V]) childIndex(n *Node[K, V], key K) int {
 
 func (t *Tree[K, V]) leafFor(key K) *Node[K, V] {
 	n := t.Root
-	for len(n.Children) > 0 {
+	for !n.isLeaf() {
 		n = n.Children[t.childIndex(n, key)]
 	}
 	return n
@@ -76,13 +88,16 @@ func (t *Tree[K, V]) leafFor(key K) *Node[K, V] {
 
 // insert may leave n overfull, for its parent to split.
 func (t *Tree[K, V]) insert(n *Node[K, V], key K, value V) {
-	if len(n.Children) > 0 {
+	if !n.isLeaf() {
 		i := t.childIndex(n, key)
 		t.insert(n.Children[i], key, value)
 		if len(n.Children[i].Keys) > t.MaxKeys {
 			n.splitChild(i)
 		}
-	} else if i, found := t.search(n, key); found {
+		return
+	}
+
+	if i, found := t.search(n, key); found {
 		n.Values[i] = value
 	} else {
 		n.Keys = slices.Insert(n.Keys, i, key)
@@ -90,16 +105,27 @@ func (t *Tree[K, V]) insert(n *Node[K, V], key K, value V) {
 	}
 }
 
+func (n *Node[K, V]) isLeaf() bool {
+	return len(n.Children) == 0
+}
+
+// splitChild moves the upper half of child i into a new sibling.
 func (n *Node[K, V]) splitChild(i int) {
-	left, right := n.Children[i], &Node[K, V]{}
+	left := n.Children[i]
+	right := &Node[K, V]{}
 	middle := len(left.Keys) / 2
+
+	// The middle key becomes the separator between the two halves.
 	n.Keys = slices.Insert(n.Keys, i, left.Keys[middle])
 	n.Children = slices.Insert(n.Children, i+1, right)
+
 	left.Keys, right.Keys = cut(left.Keys, middle)
-	if len(left.Children) > 0 {
+	if !left.isLeaf() {
+		// An internal node's keys only guide the search, so the separator moves up.
 		right.Keys = right.Keys[1:]
 		left.Children, right.Children = cut(left.Children, middle+1)
 	} else {
+		// A leaf keeps its copy of the separator, because that key has a value.
 		left.Values, right.Values = cut(left.Values, middle)
 		left.Next, right.Next = right, left.Next
 	}

@@ -14,6 +14,7 @@ type Versioned struct {
 	Writer  string // The replica that accepted the write, from "A" to "Z".
 }
 
+// Read resolves a quorum read from the replicas' responses.
 func Read(responses []*Versioned) (Versioned, error) {
 	var received []Versioned
 	for _, response := range responses {

@@ -34,6 +34,7 @@ func (c *WriteThrough) Get(ctx context.Context, key string) (int64, error) {
 
 // Put sets the key's value.
 func (c *WriteThrough) Put(ctx context.Context, key string, value int64) error {
+	// The store comes first, so that the cache never serves a value that failed to save.
 	if err := c.store.Write(ctx, key, value); err != nil {
 		return fmt.Errorf("write %q: %w", key, err)
 	}
@@ -54,7 +55,7 @@ type WriteBack struct {
 	store Store
 	cache *lru
 	dirty []Write // One for each dirty key, starting with the key that has been dirty the longest.
-	puts  uint64
+	puts  uint64  // The number of writes so far, which gives each one a unique version.
 }
 
 // NewWriteBack returns an empty cache. capacity is at least 1.
@@ -71,6 +72,7 @@ func (c *WriteBack) Put(ctx context.Context, key string, value int64) error {
 	c.puts++
 	write := Write{Key: key, Value: value, Version: c.puts}
 	if i := c.dirtyIndex(key); i >= 0 {
+		// Keep the key's position, or a frequently written key might never be flushed.
 		c.dirty[i] = write
 	} else {
 		c.dirty = append(c.dirty, write)
@@ -89,6 +91,7 @@ func (c *WriteBack) Get(ctx context.Context, key string) (int64, error) {
 		return 0, fmt.Errorf("read %q: %w", key, err)
 	}
 
+	// Even a read can evict a dirty key.
 	if err := c.insert(ctx, key, value); err != nil {
 		return 0, err
 	}
@@ -114,6 +117,7 @@ func (c *WriteBack) NextWrite() (Write, bool) {
 
 // Confirm records that the store has accepted a write. It is never called for a failed one.
 func (c *WriteBack) Confirm(write Write) {
+	// Match the version instead of the key. After a newer Put, the key has to stay dirty.
 	c.dirty = slices.DeleteFunc(c.dirty, func(pending Write) bool { return pending.Version == write.Version })
 }
 

@@ -2,6 +2,7 @@ package assignor
 
 import "slices"
 
+// Shares computes a consumer group's partition assignment.
 func Shares(members []string, partitions int) map[string][]int {
 	assignment := map[string][]int{}
 	next := 0

@@ -27,12 +27,12 @@ type Breaker struct {
 	config Config
 
 	mu         sync.Mutex
-	generation int
-	outcomes   []outcome
-	failures   int
+	generation int           // Incremented whenever the breaker opens, reopens or closes.
+	outcomes   []outcome     // The sliding window, oldest first.
+	failures   int           // How many of the outcomes are failures.
 	pause      time.Duration // Zero while the breaker is closed.
 	retryAt    time.Time
-	trials     int
+	trials     int // The trial calls in flight.
 }
 
 // New returns a closed breaker.
@@ -51,8 +51,11 @@ func (b *Breaker) Do(call func() error) error {
 	if err != nil {
 		return err
 	}
+
+	// If call panics, err keeps this value, so the deferred function records a failure.
 	err = errPanicked
 	defer func() { b.record(generation, err) }()
+
 	err = call()
 	return err
 }
@@ -64,13 +67,21 @@ type outcome struct {
 	failed bool
 }
 
+func (b *Breaker) isClosed() bool {
+	return b.pause == 0
+}
+
+// admit decides whether a call may run, and returns the generation that it belongs to.
 func (b *Breaker) admit() (generation int, err error) {
 	b.mu.Lock()
 	defer b.mu.Unlock()
-	if b.pause > 0 {
+
+	if !b.isClosed() {
 		if time.Now().Before(b.retryAt) {
-			return 0, &OpenError{b.retryAt}
+			return 0, &OpenError{RetryAt: b.retryAt}
 		}
+
+		// The pause is over, so the breaker is half-open.
 		if b.trials == b.config.Trials {
 			return 0, ErrBusy
 		}
@@ -82,23 +93,28 @@ func (b *Breaker) admit() (generation int, err error) {
 func (b *Breaker) record(generation int, err error) {
 	b.mu.Lock()
 	defer b.mu.Unlock()
+
+	// Ignore a stale call. Otherwise, a slow success from before the outage could close the breaker.
 	if generation != b.generation {
 		return
 	}
+
 	switch {
 	case errors.Is(err, context.Canceled):
-		if b.pause > 0 {
+		// The caller gave up, which says nothing about the dependency. A trial only frees its slot.
+		if !b.isClosed() {
 			b.trials--
 		}
-	case b.pause == 0:
+	case b.isClosed():
 		b.count(err != nil)
-	case err == nil:
+	case err == nil: // A successful trial closes the breaker.
 		b.transition(0)
-	default:
+	default: // A failed trial reopens it, with exponential backoff.
 		b.transition(min(2*b.pause, b.config.MaxPause))
 	}
 }
 
+// count adds an outcome to the sliding window, and opens the breaker if too many calls have failed.
 func (b *Breaker) count(failed bool) {
 	for len(b.outcomes) > 0 && time.Since(b.outcomes[0].at) >= b.config.Window {
 		if b.outcomes[0].failed {
@@ -106,11 +122,15 @@ func (b *Breaker) count(failed bool) {
 		}
 		b.outcomes = b.outcomes[1:]
 	}
-	b.outcomes = append(b.outcomes, outcome{time.Now(), failed})
+
+	b.outcomes = append(b.outcomes, outcome{at: time.Now(), failed: failed})
 	if failed {
 		b.failures++
 	}
-	if calls := len(b.outcomes); calls >= b.config.MinCalls && 100*b.failures >= b.config.Percent*calls {
+
+	calls := len(b.outcomes)
+	tooManyFailures := 100*b.failures >= b.config.Percent*calls
+	if calls >= b.config.MinCalls && tooManyFailures {
 		b.transition(b.config.Pause)
 	}
 }
@@ -118,6 +138,10 @@ func (b *Breaker) count(failed bool) {
 // transition opens the breaker, or closes it if pause is zero.
 func (b *Breaker) transition(pause time.Duration) {
 	b.generation++
-	b.pause, b.retryAt = pause, time.Now().Add(pause)
-	b.outcomes, b.failures, b.trials = nil, 0, 0
+	b.pause = pause
+	b.retryAt = time.Now().Add(pause)
+
+	b.outcomes = nil
+	b.failures = 0
+	b.trials = 0
 }

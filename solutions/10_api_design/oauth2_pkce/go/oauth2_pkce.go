@@ -64,6 +64,8 @@ func (s *Server) Authorize(w http.ResponseWriter, r *http.Request) {
 	params := r.URL.Query()
 	clientID := single(params, "client_id")
 	uri := single(params, "redirect_uri")
+
+	// Never redirect to an unregistered URI, not even with an error. It could belong to an attacker.
 	if !slices.Contains(s.config.Clients[clientID], uri) {
 		http.Error(w, "unknown client or redirect URI", http.StatusBadRequest)
 		return
@@ -94,6 +96,7 @@ func (s *Server) Token(w http.ResponseWriter, r *http.Request) {
 		return
 	}
 
+	// The token points to its grant, so even a revocation that has just happened applies to it.
 	token := s.config.NewSecret()
 	s.mu.Lock()
 	s.tokens[token] = granted
@@ -131,6 +134,7 @@ func (s *Server) issueCode(clientID, uri string, params url.Values) (string, err
 	return code, nil
 }
 
+// redeem validates a token request, and returns the grant of its code.
 func (s *Server) redeem(r *http.Request) (*grant, error) {
 	if err := r.ParseForm(); err != nil {
 		return nil, errInvalidRequest
@@ -149,18 +153,25 @@ func (s *Server) redeem(r *http.Request) (*grant, error) {
 		return nil, errInvalidRequest
 	}
 
-	granted, ok := s.use(code)
+	// Consume the code before checking it, so that a wrong guess gets no second attempt.
+	granted, ok := s.consume(code)
 	if !ok || s.config.Now().Sub(granted.issuedAt) >= codeLifetime {
 		return nil, errInvalidGrant
 	}
-	if granted.clientID != clientID || granted.redirectURI != uri || granted.challenge != S256(verifier) {
+	if granted.clientID != clientID || granted.redirectURI != uri {
+		return nil, errInvalidGrant
+	}
+
+	// The PKCE check. Only the verifier's hash went through the browser, so an attacker who intercepted
+	// the code doesn't know the verifier.
+	if granted.challenge != S256(verifier) {
 		return nil, errInvalidGrant
 	}
 	return granted, nil
 }
 
-// use uses up the code's only attempt.
-func (s *Server) use(code string) (*grant, bool) {
+// consume uses up the code's only attempt. It does so atomically, so only one concurrent request wins.
+func (s *Server) consume(code string) (*grant, bool) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 
@@ -169,6 +180,7 @@ func (s *Server) use(code string) (*grant, bool) {
 		return nil, false
 	}
 	if granted.used {
+		// A replay suggests that the code has leaked, and the first request may have been the attacker's.
 		granted.revoked = true
 		return nil, false
 	}

@@ -20,6 +20,7 @@ func (r *Registry) Report(name string, now time.Time) {
 	r.lastReport[name] = now
 }
 
+// Present returns the live instances, whose last heartbeat hasn't expired.
 func (r *Registry) Present(now time.Time) []string {
 	var names []string
 	for name, at := range r.lastReport {

@@ -1,5 +1,6 @@
 package counter
 
+// Growth returns a counter's increase, allowing for counter resets.
 func Growth(samples []float64) (increase float64, ok bool) {
 	for i := 1; i < len(samples); i++ {
 		previous := samples[i-1]

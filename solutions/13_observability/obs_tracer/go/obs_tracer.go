@@ -38,8 +38,11 @@ type Span struct {
 func (t *Tracer) Start(ctx context.Context, name string) (context.Context, *Span) {
 	parent, ok := Active(ctx)
 	if !ok {
+		// Head-based sampling: the root decides and every other span inherits the decision, so a trace is
+		// kept or discarded as a whole.
 		parent = SpanContext{TraceID: t.host.NewTraceID(), Sampled: t.host.Sample()}
 	}
+
 	own := SpanContext{TraceID: parent.TraceID, SpanID: t.host.NewSpanID(), Sampled: parent.Sampled}
 	record := Record{Name: name, Context: own, Parent: parent.SpanID, Start: t.host.Now()}
 	return context.WithValue(ctx, activeKey{}, own), &Span{tracer: t, record: record}
@@ -47,11 +50,17 @@ func (t *Tracer) Start(ctx context.Context, name string) (context.Context, *Span
 
 // End ends the span. err is the result of its operation, and becomes the record's Err.
 func (s *Span) End(err error) {
-	if s.ended.Swap(true) || !s.record.Context.Sampled {
+	// Swap is atomic, so only one of several concurrent calls exports the span.
+	alreadyEnded := s.ended.Swap(true)
+	if alreadyEnded || !s.record.Context.Sampled {
 		return
 	}
+
 	record := s.record
-	record.End, record.Err = s.tracer.host.Now(), err
+	record.End = s.tracer.host.Now()
+	record.Err = err
+
+	// If the queue is full, losing a span is better than delaying the request.
 	select {
 	case s.tracer.queue <- record:
 	default:
@@ -73,6 +82,7 @@ func Inject(ctx context.Context, headers Carrier) {
 	if !ok {
 		return
 	}
+
 	flags := 0
 	if span.Sampled {
 		flags = sampledFlag
@@ -89,8 +99,17 @@ func Extract(ctx context.Context, headers Carrier) context.Context {
 	if fields == nil {
 		return ctx
 	}
-	raw, _ := hex.DecodeString(fields[1] + fields[2] + fields[3]) // The pattern allows only hex digits.
-	span := SpanContext{TraceID(raw[:16]), SpanID(raw[16:24]), raw[24]&sampledFlag != 0}
+
+	// The pattern guarantees hex digits and the right lengths, so decoding can't fail.
+	traceID, _ := hex.DecodeString(fields[1])
+	spanID, _ := hex.DecodeString(fields[2])
+	flags, _ := hex.DecodeString(fields[3])
+
+	span := SpanContext{
+		TraceID: TraceID(traceID),
+		SpanID:  SpanID(spanID),
+		Sampled: flags[0]&sampledFlag != 0,
+	}
 	if span.TraceID == (TraceID{}) || span.SpanID == (SpanID{}) {
 		return ctx
 	}

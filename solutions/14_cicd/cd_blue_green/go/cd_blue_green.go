@@ -61,12 +61,14 @@ type Action struct {
 
 // NextAction returns the action that brings the cluster closer to the wanted state.
 func NextAction(cluster Cluster) Action {
+	// Every action applies to the idle set.
 	color := Blue
 	if cluster.Live == Blue {
 		color = Green
 	}
 	idle := cluster.Sets[color]
 
+	// The release is complete. Keep the idle pods for as long as a rollback could use them.
 	if cluster.Sets[cluster.Live].Version == cluster.Wanted {
 		expired := cluster.Now.Sub(cluster.SwitchedAt) >= cluster.Window
 		if expired || idle.Smoke == Failed {
@@ -75,6 +77,8 @@ func NextAction(cluster Cluster) Action {
 		return Action{}
 	}
 
+	// The release is abandoned. Scaling down keeps Version and Smoke, so even a restarted controller
+	// won't try it again.
 	if idle.Version == cluster.Wanted && idle.Smoke == Failed {
 		return scaleDown(color, idle)
 	}
@@ -83,7 +87,9 @@ func NextAction(cluster Cluster) Action {
 
 // release returns the next step toward making version live on the idle set.
 func release(color Color, idle PodSet, version int) Action {
+	// Only deploy if no pods run this version yet. Reusing them is what makes a rollback fast.
 	if idle.Version != version || idle.Pods == 0 {
+		// Requests from before the last switch have to drain first.
 		if idle.InFlight > 0 {
 			return Action{}
 		}

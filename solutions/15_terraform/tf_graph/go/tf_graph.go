@@ -23,6 +23,8 @@ func collect(found map[string]bool, bound []string, exprs ...Expr) {
 			if slices.Contains(bound, e[0]) {
 				continue
 			}
+
+			// An address is TYPE.NAME or data.TYPE.NAME. Any further names are attributes.
 			length := 2
 			if e[0] == "data" {
 				length = 3
@@ -39,6 +41,7 @@ func collect(found map[string]bool, bound []string, exprs ...Expr) {
 		case Call:
 			collect(found, bound, e.Args...)
 		case For:
+			// The loop's variables shadow other names in its body, but not in its collection.
 			collect(found, bound, e.Collection)
 			collect(found, slices.Concat(bound, e.Vars), e.Value, e.If)
 		}
@@ -47,9 +50,11 @@ func collect(found map[string]bool, bound []string, exprs ...Expr) {
 
 // Graph maps each resource and data source to its dependencies.
 func Graph(config []Block) map[string][]string {
-	graph, locals := map[string][]string{}, map[string][]string{}
+	graph := map[string][]string{}
+	locals := map[string][]string{}
 	for _, block := range config {
-		switch labels := strings.Join(block.Labels, "."); block.Type {
+		labels := strings.Join(block.Labels, ".")
+		switch block.Type {
 		case "resource":
 			graph[labels] = blockReferences(block)
 		case "data":
@@ -60,6 +65,8 @@ func Graph(config []Block) map[string][]string {
 			}
 		}
 	}
+
+	// Blocks come in any order, so local values can only be expanded once all of them are known.
 	for address, references := range graph {
 		graph[address] = expand(references, locals)
 	}
@@ -77,21 +84,28 @@ func blockReferences(block Block) []string {
 	return references
 }
 
-// expand replaces each local value in the queue with the addresses that it leads to.
+// expand replaces each local value in the queue with the addresses that it leads to, using
+// breadth-first search (BFS).
 func expand(queue []string, locals map[string][]string) []string {
 	var dependencies []string
-	for seen := map[string]bool{}; len(queue) > 0; queue = queue[1:] {
+	seen := map[string]bool{}
+	for len(queue) > 0 {
 		address := queue[0]
+		queue = queue[1:]
+
+		// This removes duplicates, and ends the search even if local values form a cycle.
 		if seen[address] {
 			continue
 		}
 		seen[address] = true
+
 		if references, isLocal := locals[address]; isLocal {
 			queue = append(queue, references...)
 		} else {
 			dependencies = append(dependencies, address)
 		}
 	}
+
 	slices.Sort(dependencies)
 	return dependencies
 }

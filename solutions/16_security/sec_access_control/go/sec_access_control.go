@@ -50,11 +50,15 @@ const (
 	actionShare
 )
 
+// can is the whole authorization policy. It denies by default.
 func can(user User, act action, doc *Document) bool {
+	// The tenant comes first, because user IDs and admin rights only mean something within it.
 	if user.Suspended || user.Tenant != doc.Tenant {
 		return false
 	}
-	isOwner, isEditor := user.ID == doc.Owner, slices.Contains(doc.Editors, user.ID)
+
+	isOwner := user.ID == doc.Owner
+	isEditor := slices.Contains(doc.Editors, user.ID)
 	switch act {
 	case actionRead:
 		return isOwner || isEditor || user.Admin || slices.Contains(doc.Readers, user.ID)
@@ -68,10 +72,12 @@ func can(user User, act action, doc *Document) bool {
 	return false
 }
 
-// load returns a document only if the user may perform the action on it.
+// load returns a document only if the user may perform the action on it. Every ID from a request goes
+// through here, which prevents IDOR.
 func (a *API) load(user User, act action, id int) (*Document, error) {
 	doc, ok := a.Documents[id]
 	if !ok || !can(user, actionRead, doc) {
+		// ErrForbidden would reveal that the document exists.
 		return nil, ErrNotFound
 	}
 	if !can(user, act, doc) {
@@ -93,17 +99,20 @@ func (a *API) Search(user User, term string, limit int) []int {
 			ids = append(ids, id)
 		}
 	}
+
 	slices.Sort(ids)
 	return ids[:min(limit, len(ids))]
 }
 
 // Delete deletes a selection, which may repeat an ID. The first bad ID determines the error.
 func (a *API) Delete(user User, ids []int) error {
+	// Authorize the whole selection first, so that a rejected request deletes nothing.
 	for _, id := range ids {
 		if _, err := a.load(user, actionDelete, id); err != nil {
 			return err
 		}
 	}
+
 	for _, id := range ids {
 		delete(a.Documents, id)
 	}
@@ -116,7 +125,9 @@ func (a *API) Update(user User, id int, body []byte) error {
 	if err != nil {
 		return err
 	}
-	// Only the writable fields exist here. An absent one stays nil.
+
+	// Decoding into a Document would let the client set its owner (mass assignment), so only the
+	// writable fields exist here. An absent one stays nil.
 	var patch struct {
 		Title, Text      *string
 		Editors, Readers *[]int
@@ -126,9 +137,12 @@ func (a *API) Update(user User, id int, body []byte) error {
 	if err := decoder.Decode(&patch); err != nil {
 		return fmt.Errorf("%w: %w", ErrBadRequest, err)
 	}
-	if (patch.Editors != nil || patch.Readers != nil) && !can(user, actionShare, doc) {
+
+	changesSharing := patch.Editors != nil || patch.Readers != nil
+	if changesSharing && !can(user, actionShare, doc) {
 		return ErrForbidden
 	}
+
 	assign(&doc.Title, patch.Title)
 	assign(&doc.Text, patch.Text)
 	assign(&doc.Editors, patch.Editors)
@@ -147,9 +161,12 @@ func (a *API) Attachment(user User, id int, name string) ([]byte, error) {
 	if _, err := a.load(user, actionRead, id); err != nil {
 		return nil, err
 	}
+
+	// Prevent path traversal before joining, because Join would resolve ".." into another directory.
 	if !fs.ValidPath(name) {
 		return nil, ErrNotFound
 	}
+
 	data, err := fs.ReadFile(a.Files, path.Join("files", strconv.Itoa(id), name))
 	if errors.Is(err, fs.ErrNotExist) {
 		return nil, ErrNotFound

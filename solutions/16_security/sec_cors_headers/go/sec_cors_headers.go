@@ -24,18 +24,25 @@ type Policy struct {
 }
 
 func (p *Policy) isAllowed(origin string) bool {
+	// Any site can get the origin "null", for example with a sandboxed iframe.
 	return origin != "null" && slices.Contains(p.Origins, origin)
 }
 
+// isForged reports whether a request fails the CSRF check. CORS isn't enough, because a browser submits
+// another site's form without a preflight.
 func (p *Policy) isForged(r *http.Request) bool {
 	switch r.Method {
 	case http.MethodGet, http.MethodHead, http.MethodOptions:
 		return false
 	}
+
 	session := p.Session(r)
 	if session == nil {
 		return false
 	}
+
+	// The browser adds the cookie by itself, but only our own app knows the token. An empty token would
+	// match a session that doesn't have one yet.
 	token := r.Header.Get("X-CSRF-Token")
 	return token == "" || subtle.ConstantTimeCompare([]byte(token), []byte(session.CSRFToken)) != 1
 }
@@ -44,10 +51,14 @@ func (p *Policy) isForged(r *http.Request) bool {
 func (p *Policy) Protect(next http.Handler) http.Handler {
 	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		// The headers are final after the first write, so they come first.
-		header, origin := w.Header(), r.Header.Get("Origin")
+		header := w.Header()
+
+		// Without Vary, a cache could serve one origin's CORS headers to another.
 		header.Add("Vary", "Origin")
 		header.Set("X-Content-Type-Options", "nosniff")
 		header.Set("Content-Security-Policy", "frame-ancestors 'none'")
+
+		origin := r.Header.Get("Origin")
 		isPreflight := r.Method == http.MethodOptions && origin != "" &&
 			r.Header.Get("Access-Control-Request-Method") != ""
 		if p.isAllowed(origin) {
@@ -58,6 +69,7 @@ func (p *Policy) Protect(next http.Handler) http.Handler {
 				header.Set("Access-Control-Allow-Headers", allowHeaders)
 			}
 		}
+
 		switch {
 		case isPreflight:
 			w.WriteHeader(http.StatusNoContent)

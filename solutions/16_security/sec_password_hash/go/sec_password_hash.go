@@ -33,6 +33,7 @@ var (
 // Derive returns a 32-byte hash. It computes the password's HMAC-SHA256 with the pepper as the key,
 // and passes those raw bytes as the password to PBKDF2 with SHA-256.
 func Derive(password string, salt, pepper []byte, iterations int) ([]byte, error) {
+	// The pepper isn't stored in the database, so a stolen table alone isn't enough to test guesses.
 	mac := hmac.New(sha256.New, pepper)
 	mac.Write([]byte(password))
 	return pbkdf2.Key(sha256.New, string(mac.Sum(nil)), salt, iterations, hashSize)
@@ -59,18 +60,22 @@ func ParseRecord(stored string) (Record, error) {
 	if !ok || len(fields) != 3 {
 		return Record{}, ErrMalformed
 	}
+
 	iterations, err := strconv.Atoi(fields[0])
 	if err != nil || iterations < 1 || iterations > maxIterations {
 		return Record{}, ErrMalformed
 	}
+
 	salt, err := base64.RawStdEncoding.DecodeString(fields[1])
 	if err != nil || len(salt) != saltSize {
 		return Record{}, ErrMalformed
 	}
+
 	hash, err := base64.RawStdEncoding.DecodeString(fields[2])
 	if err != nil || len(hash) != hashSize {
 		return Record{}, ErrMalformed
 	}
+
 	return Record{Iterations: iterations, Salt: salt, Hash: hash}, nil
 }
 
@@ -99,11 +104,14 @@ func (h *Hasher) Verify(stored, password string) (rehashed string, err error) {
 	if len(password) > maxBytes {
 		return "", ErrBadLogin
 	}
+
 	record, err := ParseRecord(stored)
 	if err != nil {
-		// This record takes the usual time to check, and no password matches its empty hash.
+		// Returning early would reveal who has an account. This dummy record takes the usual time to
+		// check, and no password matches its empty hash.
 		record = Record{Iterations: h.Iterations, Salt: make([]byte, saltSize)}
 	}
+
 	hash, err := h.KDF(password, record.Salt, h.Pepper, record.Iterations)
 	if err != nil {
 		return "", fmt.Errorf("verifying a password: %w", err)
@@ -111,6 +119,9 @@ func (h *Hasher) Verify(stored, password string) (rehashed string, err error) {
 	if subtle.ConstantTimeCompare(hash, record.Hash) != 1 {
 		return "", ErrBadLogin
 	}
+
+	// A login is the only chance to rehash, because the password isn't stored. This bypasses Hash, which
+	// would reject an old, short password.
 	if record.Iterations != h.Iterations {
 		rehashed, _ = h.newRecord(password) // If this fails, the next login tries again.
 	}
@@ -118,8 +129,10 @@ func (h *Hasher) Verify(stored, password string) (rehashed string, err error) {
 }
 
 func (h *Hasher) newRecord(password string) (string, error) {
+	// A unique salt gives equal passwords different hashes, so each has to be cracked separately.
 	salt := make([]byte, saltSize)
 	rand.Read(salt) // Read never returns an error.
+
 	hash, err := h.KDF(password, salt, h.Pepper, h.Iterations)
 	if err != nil {
 		return "", fmt.Errorf("hashing a password: %w", err)

@@ -16,12 +16,16 @@ const (
 // ErrNotAllowed means that the caller asked for a column, direction or operator that isn't permitted.
 var ErrNotAllowed = errors.New("not allowed")
 
+// Placeholders only work for values. Anything else that a caller puts into the SQL text has to be on
+// one of these allowlists.
 var (
-	columns     = []string{"name", "seller", "price"}
-	directions  = []string{"asc", "desc"}
-	operators   = []string{"=", "<", ">"}
-	likeEscaper = strings.NewReplacer("!", "!!", "%", "!%", "_", "!_")
+	columns    = []string{"name", "seller", "price"}
+	directions = []string{"asc", "desc"}
+	operators  = []string{"=", "<", ">"}
 )
+
+// Binding prevents injection, but % and _ are still wildcards in a bound LIKE pattern.
+var likeEscaper = strings.NewReplacer("!", "!!", "%", "!%", "_", "!_")
 
 // A Condition compares a column with a value of its type, which is a string or an int.
 type Condition struct {
@@ -47,6 +51,7 @@ func (c *Catalog) Page(ctx context.Context, column, direction string, page int) 
 	if !slices.Contains(columns, column) || !slices.Contains(directions, direction) {
 		return nil, ErrNotAllowed
 	}
+
 	query := "SELECT id FROM products ORDER BY " + column + " " + direction + ", id LIMIT ? OFFSET ?"
 	return c.query(ctx, query, PageSize, page*PageSize)
 }
@@ -59,10 +64,13 @@ func (c *Catalog) ByIDs(ctx context.Context, ids []int64) ([]int64, error) {
 	for _, id := range slices.Compact(slices.Sorted(slices.Values(ids))) {
 		args = append(args, id)
 	}
+
+	// The IDs are sorted and distinct, so the batches' results can simply be concatenated.
 	var found []int64
 	for batch := range slices.Chunk(args, MaxParameters) {
 		placeholders := "?" + strings.Repeat(", ?", len(batch)-1)
-		more, err := c.query(ctx, "SELECT id FROM products WHERE id IN ("+placeholders+") ORDER BY id", batch...)
+		query := "SELECT id FROM products WHERE id IN (" + placeholders + ") ORDER BY id"
+		more, err := c.query(ctx, query, batch...)
 		if err != nil {
 			return nil, err
 		}
@@ -74,12 +82,13 @@ func (c *Catalog) ByIDs(ctx context.Context, ids []int64) ([]int64, error) {
 // Filter returns the products that meet all of up to ten conditions, or every product if there are none.
 func (c *Catalog) Filter(ctx context.Context, conditions []Condition) ([]int64, error) {
 	// Was: SELECT id FROM products WHERE %s %s '%v' AND ... ORDER BY id
-	query := "SELECT id FROM products WHERE 1 = 1"
+	query := "SELECT id FROM products WHERE 1 = 1" // Always true, so every condition can start with AND.
 	var args []any
 	for _, condition := range conditions {
 		if !slices.Contains(columns, condition.Column) || !slices.Contains(operators, condition.Operator) {
 			return nil, ErrNotAllowed
 		}
+
 		query += " AND " + condition.Column + " " + condition.Operator + " ?"
 		args = append(args, condition.Value)
 	}
@@ -90,6 +99,8 @@ func (c *Catalog) Filter(ctx context.Context, conditions []Condition) ([]int64, 
 func (c *Catalog) OffersOf(ctx context.Context, userID int64) ([]int64, error) {
 	// Was: SELECT name FROM users WHERE id = %d
 	// and: SELECT id FROM products WHERE seller = '%s' ORDER BY id
+	//
+	// A stored name is user input too (second-order injection). A subquery keeps it out of the SQL text.
 	const query = "SELECT id FROM products WHERE seller = (SELECT name FROM users WHERE id = ?) ORDER BY id"
 	return c.query(ctx, query, userID)
 }
@@ -100,6 +111,7 @@ func (c *Catalog) query(ctx context.Context, query string, args ...any) ([]int64
 		return nil, err
 	}
 	defer rows.Close()
+
 	var ids []int64
 	for rows.Next() {
 		var id int64
@@ -108,5 +120,7 @@ func (c *Catalog) query(ctx context.Context, query string, args ...any) ([]int64
 		}
 		ids = append(ids, id)
 	}
+
+	// Next also returns false after a failure, which only Err reveals.
 	return ids, rows.Err()
 }

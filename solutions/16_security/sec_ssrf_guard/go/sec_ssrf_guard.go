@@ -42,14 +42,19 @@ func Dial(ctx context.Context, network Network, address string) (net.Conn, error
 	if err != nil {
 		return nil, err
 	}
+
 	addrs, err := network.Lookup(ctx, host)
 	if err != nil {
 		return nil, err
 	}
-	if len(addrs) == 0 || slices.ContainsFunc(addrs, func(addr netip.Addr) bool { return !IsPublic(addr) }) {
+
+	// Check the addresses instead of the name, because anyone can point a DNS name at an internal one.
+	isInternal := func(addr netip.Addr) bool { return !IsPublic(addr) }
+	if len(addrs) == 0 || slices.ContainsFunc(addrs, isInternal) {
 		return nil, fmt.Errorf("%w: %s is not a public host", ErrBlocked, host)
 	}
-	// Connecting by name would cause a second lookup, whose result nobody has checked.
+
+	// Connecting by name would cause a second lookup, whose result nobody has checked (DNS rebinding).
 	return network.Connect(ctx, net.JoinHostPort(addrs[0].String(), port))
 }
 
@@ -58,6 +63,8 @@ func CheckRedirect(next *http.Request, via []*http.Request) error {
 	if len(via) > MaxRedirects {
 		return fmt.Errorf("%w: too many redirects", ErrBlocked)
 	}
+
+	// The remote server chooses the target, so it is as untrusted as the original URL.
 	return CheckURL(next.URL)
 }
 

@@ -63,8 +63,10 @@ func (p *Pool) Get(ctx context.Context) (*Lease, error) {
 	case <-ctx.Done():
 		return nil, ctx.Err()
 	}
+
 	lease, err := p.checkOut(ctx)
 	if err != nil {
+		// Give the slot back, or every failure and timeout would shrink the pool for good.
 		<-p.slots
 	}
 	return lease, err
@@ -74,9 +76,11 @@ func (p *Pool) Get(ctx context.Context) (*Lease, error) {
 // MaxIdle others are already idle. You may also hand the connection directly to a waiting Get.
 func (l *Lease) Release() {
 	l.once.Do(func() {
-		if !l.pool.putIdle(&entry{l.Conn, l.dialed, time.Now()}) {
+		if !l.pool.putIdle(&entry{conn: l.Conn, dialed: l.dialed, released: time.Now()}) {
 			l.Conn.Close()
 		}
+
+		// Free the slot last, or a waiter could dial while this connection is open, and exceed MaxOpen.
 		<-l.pool.slots
 	})
 }
@@ -94,17 +98,20 @@ func (l *Lease) Discard() {
 func (p *Pool) Close() {
 	p.mu.Lock()
 	defer p.mu.Unlock()
+
 	if p.closed {
 		return
 	}
 	p.closed = true
 	close(p.closing)
+
 	for _, e := range p.idle {
 		e.conn.Close()
 	}
 	p.idle = nil
 }
 
+// An entry is an idle connection.
 type entry struct {
 	conn             Conn
 	dialed, released time.Time
@@ -112,11 +119,13 @@ type entry struct {
 
 // checkOut finds a connection for a caller that holds a slot.
 func (p *Pool) checkOut(ctx context.Context) (*Lease, error) {
+	// Once ctx is done, Reset and Ping can fail on healthy connections, so don't try any more of them.
 	for ctx.Err() == nil {
 		e, err := p.takeIdle()
 		if err != nil {
 			return nil, err
 		}
+
 		if e == nil {
 			conn, err := p.config.Dial(ctx)
 			if err != nil {
@@ -124,7 +133,8 @@ func (p *Pool) checkOut(ctx context.Context) (*Lease, error) {
 			}
 			return &Lease{Conn: conn, pool: p, dialed: time.Now()}, nil
 		}
-		if p.usable(ctx, e) {
+
+		if p.prepare(ctx, e) {
 			return &Lease{Conn: e.conn, pool: p, dialed: e.dialed}, nil
 		}
 		e.conn.Close()
@@ -132,31 +142,42 @@ func (p *Pool) checkOut(ctx context.Context) (*Lease, error) {
 	return nil, ctx.Err()
 }
 
-func (p *Pool) usable(ctx context.Context, e *entry) bool {
-	if time.Since(e.released) >= p.config.CheckAfter && e.conn.Ping(ctx) != nil {
+// prepare readies an idle connection for its next user, and reports whether it is still usable.
+func (p *Pool) prepare(ctx context.Context, e *entry) bool {
+	needsPing := time.Since(e.released) >= p.config.CheckAfter
+	if needsPing && e.conn.Ping(ctx) != nil {
 		return false
 	}
-	return e.conn.Reset(ctx) == nil && time.Since(e.dialed) < p.config.MaxLifetime
+	if e.conn.Reset(ctx) != nil {
+		return false
+	}
+
+	// The age comes last, because the connection can expire during a slow Ping or Reset.
+	return time.Since(e.dialed) < p.config.MaxLifetime
 }
 
 // takeIdle returns nil if no connection is idle.
 func (p *Pool) takeIdle() (*entry, error) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
+
 	if p.closed {
 		return nil, ErrClosed
 	}
 	if len(p.idle) == 0 {
 		return nil, nil
 	}
+
 	e := p.idle[len(p.idle)-1]
 	p.idle = p.idle[:len(p.idle)-1]
 	return e, nil
 }
 
+// putIdle reports whether the pool kept the connection.
 func (p *Pool) putIdle(e *entry) bool {
 	p.mu.Lock()
 	defer p.mu.Unlock()
+
 	if p.closed || len(p.idle) >= p.config.MaxIdle {
 		return false
 	}

@@ -41,16 +41,21 @@ func (l *Loader) LoadMany(ctx context.Context, names []string) ([]Author, error)
 			missing = append(missing, name)
 		}
 	}
+
+	// One query per batch of distinct names replaces the queries per author and per post.
 	slices.Sort(missing)
 	for batch := range slices.Chunk(slices.Compact(missing), MaxParameters) {
 		loaded, err := l.loadBatch(ctx, batch)
 		if err != nil {
 			return nil, fmt.Errorf("load authors: %w", err)
 		}
+
+		// An unknown name is cached as the zero value, so it isn't queried again.
 		for _, name := range batch {
 			l.cache[name] = loaded[name]
 		}
 	}
+
 	authors := make([]Author, len(names))
 	for i, name := range names {
 		authors[i] = l.cache[name]
@@ -65,16 +70,20 @@ func (l *Loader) loadBatch(ctx context.Context, names []string) (map[string]Auth
 	for i, name := range names {
 		args[i] = name
 	}
+	placeholders := "?" + strings.Repeat(", ?", len(args)-1)
+
+	// LEFT JOIN keeps authors without posts and posts without tags, with NULL in the missing columns.
 	rows, err := l.db.QueryContext(ctx, `
 		SELECT a.name, p.id, t.tag FROM authors a
 		LEFT JOIN posts p ON p.author = a.name
 		LEFT JOIN tags t ON t.post = p.id
-		WHERE a.name IN (?`+strings.Repeat(", ?", len(args)-1)+`)
+		WHERE a.name IN (`+placeholders+`)
 		ORDER BY p.id DESC, t.tag`, args...)
 	if err != nil {
 		return nil, err
 	}
 	defer rows.Close()
+
 	authors := map[string]Author{}
 	for rows.Next() {
 		var name string
@@ -83,8 +92,11 @@ func (l *Loader) loadBatch(ctx context.Context, names []string) (map[string]Auth
 		if err := rows.Scan(&name, &id, &tag); err != nil {
 			return nil, err
 		}
+
+		// A post has one row per tag, and the sort order keeps those rows together.
 		posts := authors[name].Posts
-		if id.Valid && (len(posts) == 0 || posts[len(posts)-1].ID != id.Int64) {
+		samePost := len(posts) > 0 && posts[len(posts)-1].ID == id.Int64
+		if id.Valid && !samePost {
 			posts = append(posts, Post{ID: id.Int64})
 		}
 		if tag.Valid {
@@ -93,5 +105,7 @@ func (l *Loader) loadBatch(ctx context.Context, names []string) (map[string]Auth
 		}
 		authors[name] = Author{Exists: true, Posts: posts}
 	}
+
+	// Next also returns false after a failure, which only Err reveals.
 	return authors, rows.Err()
 }

@@ -9,7 +9,8 @@ const maxErrors = 3
 
 // An Index summarizes the logs of many hosts for a status page.
 type Index struct {
-	// Assigning to a map entry also replaces its string key, so entries are updated through a pointer.
+	// Entries are updated through a pointer. Assigning to one would also replace its key, with a
+	// substring that keeps a whole upload alive.
 	hosts map[string]*summary
 }
 
@@ -31,12 +32,14 @@ func (x *Index) Add(upload []byte) {
 		if !ok {
 			continue
 		}
+
 		// A substring keeps the whole upload alive, so clone everything that is stored.
 		s := x.hosts[e.host]
 		if s == nil {
 			s = &summary{}
 			x.hosts[strings.Clone(e.host)] = s
 		}
+
 		s.lines++
 		if e.level == "ERROR" {
 			if len(s.recent) == maxErrors {
