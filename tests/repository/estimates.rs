@@ -5,9 +5,13 @@ use std::collections::HashMap;
 use backlings::course::Course;
 use backlings_course::{Exercise, ExerciseKind, File};
 
+use crate::parts::has_part_commits;
+
 /// A longer list of concepts is more detailed rather than harder.
 const MAX_CONCEPTS: usize = 6;
 const MINUTES_PER_RULE: usize = 2;
+/// A stage with small parts states the same requirements in about twice as many rules.
+const MINUTES_PER_SMALL_RULE: usize = 1;
 
 #[test]
 #[ignore = "slow tier"]
@@ -33,9 +37,15 @@ fn minimum_minutes(course: &Course, exercise: &Exercise) -> Option<usize> {
         ExerciseKind::Code(_) => 2,
         ExerciseKind::Files | ExerciseKind::Stage(_) => 4,
     };
+    let minutes_per_rule = if has_part_commits(course, exercise) {
+        MINUTES_PER_SMALL_RULE
+    } else {
+        MINUTES_PER_RULE
+    };
+
     let concepts = exercise.concepts.len().min(MAX_CONCEPTS);
     let minutes = lines_to_write(course, exercise) * concepts / lines_per_minute
-        + MINUTES_PER_RULE * rules(course, exercise);
+        + minutes_per_rule * rules(course, exercise);
     let step = if minutes <= 60 { 5 } else { 15 };
     Some((minutes + step / 2) / step * step)
 }

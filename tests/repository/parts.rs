@@ -63,7 +63,7 @@ fn a_solution_of_the_first_parts_passes_them_and_fails_the_next() {
     }
 }
 
-fn has_part_commits(course: &Course, stage: &Exercise) -> bool {
+pub(crate) fn has_part_commits(course: &Course, stage: &Exercise) -> bool {
     let languages = course.project_languages(stage);
     languages
         .iter()
