@@ -21,7 +21,12 @@ use super::finding::{Finding, State};
 use crate::official;
 
 /// One server of each product.
-const LAB_SERVERS: [LabServer; 3] = [LabServer::Postgres, LabServer::Redis, LabServer::Rabbitmq];
+const LAB_SERVERS: [LabServer; 4] = [
+    LabServer::Postgres,
+    LabServer::Redis,
+    LabServer::Rabbitmq,
+    LabServer::Kafka,
+];
 
 /// Checks the toolchain and the optional tools. The self-test needs a course. Outside a workspace,
 /// it isn't known whether the learner writes Rust.
@@ -142,6 +147,7 @@ fn lab_server(server: LabServer) -> Finding {
     let found = find_server(server).map(|program| program.describe());
     Finding::of(server.product(), State::Optional, found).used_for(match server {
         LabServer::Redis => "the labs, the project and `run --real`",
+        LabServer::Kafka => "a project's Kafka stages",
         _ => "the labs and the project",
     })
 }

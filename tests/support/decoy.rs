@@ -68,7 +68,7 @@ impl Decoy {
         command.env("PGSERVICEFILE", dir.join("pg_service.conf"));
         command.env("PGSERVICE", "decoy").env("PGHOST", "127.0.0.1");
         command.env("RABBITMQ_CONFIG_FILE", dir.join("rabbitmq.conf"));
-        for name in ["PGPORT", "RABBITMQ_NODE_PORT", "ERL_EPMD_PORT"] {
+        for name in ["PGPORT", "RABBITMQ_NODE_PORT", "ERL_EPMD_PORT", "JMX_PORT"] {
             command.env(name, &port);
         }
         for (name, scheme) in [
@@ -76,6 +76,7 @@ impl Decoy {
             ("BACKLINGS_POSTGRES_REPLICA_URL", "postgres"),
             ("BACKLINGS_REDIS_URL", "redis"),
             ("BACKLINGS_RABBITMQ_URL", "amqp"),
+            ("BACKLINGS_KAFKA_URL", "kafka"),
             ("REDIS_URL", "redis"),
         ] {
             command.env(name, format!("{scheme}://user:password@{address}"));

@@ -87,6 +87,7 @@ DEEP_TESTS = (
     DeepTest("deep_roadmaps", owns=("info.toml", "crates/study/*")),
     DeepTest("deep_labs_pass", owns=LABS),
     DeepTest("deep_labs_start", owns=LABS),
+    DeepTest("deep_labs_keep_kafka", owns=(*LABS, "tools/setup/kafka.sh")),
     DeepTest("deep_labs_are_private", owns=LABS),
     DeepTest("deep_labs_leak", owns=LABS),
     DeepTest("deep_labs_without_rust", owns=("kit/labbed/*",), uses=LABS),

@@ -18,8 +18,14 @@ use crate::support::pty::eventually;
 #[test]
 #[ignore = "deep tier"]
 fn deep_labs_are_private_and_end_when_backlings_is_killed() {
-    // RabbitMQ listens for AMQP, for epmd and for Erlang distribution.
-    for (server, min_ports) in [("postgres-replica", 2), ("redis", 1), ("rabbitmq", 3)] {
+    // RabbitMQ listens for AMQP, for epmd and for Erlang distribution. Kafka has a broker and a
+    // controller.
+    for (server, min_ports) in [
+        ("postgres-replica", 2),
+        ("redis", 1),
+        ("rabbitmq", 3),
+        ("kafka", 2),
+    ] {
         let project = TestProject::new(&[lab("private", server, "")]);
         let (decoy, mut command) = (Decoy::new(), with_servers(&project, &["serve", "private"]));
         decoy.configure_labs(&mut command, &project.path().join("decoy"));
@@ -40,9 +46,10 @@ fn deep_labs_are_private_and_end_when_backlings_is_killed() {
         let url = raw
             .split_whitespace()
             .find_map(|word| word.split_once("_URL="));
-        let address = url.unwrap().1.split(['@', '/']).nth(3).unwrap().to_string();
-        assert!(TcpStream::connect(&address).is_ok());
-        assert_needs_password(server, &address);
+        let mut url_parts = url.unwrap().1.split(['@', '/']);
+        let address = url_parts.find(|it| it.starts_with("127.0.0.1:")).unwrap();
+        assert!(TcpStream::connect(address).is_ok());
+        assert_needs_password(server, address);
         let dirs = processes
             .iter()
             .filter_map(|it| fs::read_link(it.join("cwd")).ok());

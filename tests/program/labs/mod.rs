@@ -3,6 +3,7 @@
 mod deep;
 #[cfg(target_os = "linux")]
 mod isolation;
+mod kafka;
 mod serve;
 
 use std::fs;

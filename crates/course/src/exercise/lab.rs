@@ -15,6 +15,8 @@ pub enum LabServer {
     Redis,
     /// A RabbitMQ broker.
     Rabbitmq,
+    /// A single Apache Kafka node.
+    Kafka,
 }
 
 impl LabServer {
@@ -25,6 +27,7 @@ impl LabServer {
             Self::PostgresReplica => "postgres-replica",
             Self::Redis => "redis",
             Self::Rabbitmq => "rabbitmq",
+            Self::Kafka => "kafka",
         }
     }
 
@@ -35,6 +38,7 @@ impl LabServer {
             Self::PostgresReplica => &["BACKLINGS_POSTGRES_URL", "BACKLINGS_POSTGRES_REPLICA_URL"],
             Self::Redis => &["BACKLINGS_REDIS_URL"],
             Self::Rabbitmq => &["BACKLINGS_RABBITMQ_URL"],
+            Self::Kafka => &["BACKLINGS_KAFKA_URL"],
         }
     }
 
@@ -43,7 +47,7 @@ impl LabServer {
         match self {
             Self::Postgres | Self::PostgresReplica => Some("psql"),
             Self::Redis => Some("redis-cli -u"),
-            Self::Rabbitmq => None,
+            Self::Rabbitmq | Self::Kafka => None,
         }
     }
 
@@ -53,6 +57,7 @@ impl LabServer {
             Self::Postgres | Self::PostgresReplica => "PostgreSQL",
             Self::Redis => "Redis",
             Self::Rabbitmq => "RabbitMQ",
+            Self::Kafka => "Kafka",
         }
     }
 

@@ -61,11 +61,14 @@ impl Tool {
     /// Returns every installation, starting with those on the `PATH`.
     pub fn candidates(&self) -> Vec<Program> {
         let home = std::env::home_dir().unwrap_or_default();
+        let home_pattern = PathBuf::from(glob::Pattern::escape(&home.to_string_lossy()));
         let fallback_dirs = self.fallback_dirs.iter().flat_map(|dir| {
             if !dir.contains('*') {
                 return vec![home.join(dir)];
             }
-            let mut versions: Vec<_> = glob::glob(dir).into_iter().flatten().flatten().collect();
+
+            let matches = glob::glob(&home_pattern.join(dir).to_string_lossy());
+            let mut versions: Vec<_> = matches.into_iter().flatten().flatten().collect();
             versions.reverse();
             versions
         });
@@ -83,6 +86,25 @@ impl Tool {
             let names = self.executables.iter();
             names.filter_map(move |name| locate(name, dir.join(name)))
         })
+    }
+
+    /// Returns the first candidate that works and is recent enough, or else the first problem.
+    /// `probe` returns a candidate's version, or the reason that it can't be used.
+    pub(crate) fn first_usable(
+        &self,
+        product: &str,
+        candidates: impl IntoIterator<Item = Program>,
+        probe: impl Fn(&Program) -> Result<Option<Version>, String>,
+    ) -> Result<Program, EnvironmentError> {
+        let mut first_problem = None;
+        for program in candidates {
+            let version = probe(&program).map_err(|what| self.problem(what));
+            match version.and_then(|version| self.accept(program, version)) {
+                Ok(program) => return Ok(program),
+                Err(problem) => first_problem = first_problem.or(Some(problem)),
+            }
+        }
+        Err(first_problem.unwrap_or_else(|| self.problem(format!("{product} was not found"))))
     }
 
     /// Returns `program` with its version, unless that is too old.

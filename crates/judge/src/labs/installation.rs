@@ -8,7 +8,7 @@ use backlings_base::supervise::{self, User};
 use backlings_base::sync::lock;
 use backlings_course::LabServer;
 
-use super::{postgres, rabbitmq};
+use super::{kafka, postgres, rabbitmq};
 use crate::external::tool::{Program, Tool, Version, tool};
 use crate::{EnvironmentError, inventory};
 
@@ -66,6 +66,27 @@ const RABBITMQ: Tool = Tool {
     )
 };
 
+const KAFKA: Tool = Tool {
+    fallback_dirs: &[
+        "kafka*/bin",
+        "/opt/kafka*/bin",
+        "/usr/local/kafka*/bin",
+        "/opt/homebrew/opt/kafka/bin",
+        "/usr/local/opt/kafka/bin",
+        "/home/linuxbrew/.linuxbrew/opt/kafka/bin",
+    ],
+    upgrade: Some(
+        "Run `brew upgrade kafka`, or unpack a newer binary download from \
+         https://kafka.apache.org/downloads in your home directory.",
+    ),
+    ..tool(
+        &["kafka-server-start.sh", "kafka-server-start"],
+        Version(4, 0, 0),
+        "Install it with `brew install kafka`, or install Java 17 or later and unpack the binary \
+         download from https://kafka.apache.org/downloads in your home directory.",
+    )
+};
+
 /// Returns the first usable installation. A successful search is cached. A failed one is repeated,
 /// so that a server can be installed while watch mode is running.
 pub fn find_server(server: LabServer) -> Result<Program, EnvironmentError> {
@@ -87,8 +108,13 @@ pub fn find_server(server: LabServer) -> Result<Program, EnvironmentError> {
         LabServer::Postgres | LabServer::PostgresReplica => (&POSTGRES, probe_postgres),
         LabServer::Redis => (&REDIS, |program| version(program, None)),
         LabServer::Rabbitmq => (&RABBITMQ, probe_rabbitmq),
+        LabServer::Kafka => (&KAFKA, probe_kafka),
     };
     let program = search(product, tool, probe)?;
+    if server == LabServer::Kafka {
+        kafka::find_java(&program.path)?;
+    }
+
     cache.insert(product, program.clone());
     Ok(program)
 }
@@ -107,15 +133,7 @@ fn search(product: &str, tool: &Tool, probe: Probe) -> Result<Program, Environme
         None => tool.candidates(),
     };
 
-    let mut first_problem = None;
-    for program in candidates {
-        let version = probe(&program).map_err(|what| tool.problem(what));
-        match version.and_then(|version| tool.accept(program, version)) {
-            Ok(program) => return Ok(program),
-            Err(problem) => first_problem = first_problem.or(Some(problem)),
-        }
-    }
-    Err(first_problem.unwrap_or_else(|| tool.problem(format!("{product} was not found"))))
+    tool.first_usable(product, candidates, probe)
 }
 
 /// Returns the command that opens an interactive session when it is followed by a URL. It names the
@@ -165,6 +183,14 @@ fn probe_rabbitmq(program: &Program) -> Result<Option<Version>, String> {
     match rabbitmq::epmd(&program.path) {
         Some(_) => Ok(rabbitmq::version(&program.path)),
         None => Err("RabbitMQ needs Erlang's epmd, which was not found on the PATH".into()),
+    }
+}
+
+fn probe_kafka(program: &Program) -> Result<Option<Version>, String> {
+    let libs = kafka::libs_dir(&program.path);
+    match kafka::version(&libs) {
+        Some(version) => Ok(Some(version)),
+        None => Err(format!("Kafka's JAR files are not in {}", libs.display())),
     }
 }
 

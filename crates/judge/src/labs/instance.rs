@@ -6,9 +6,9 @@ use backlings_base::supervise::{Cancel, Supervisor};
 use backlings_course::LabServer;
 
 use super::installation::find_server;
-use super::recipe::Reset;
+use super::recipe::Preparation;
 use super::script::Script;
-use super::{postgres, rabbitmq, redis};
+use super::{kafka, postgres, rabbitmq, redis};
 use crate::external::daemon::Daemon;
 use crate::{EnvironmentError, JudgeError};
 
@@ -17,7 +17,7 @@ use crate::{EnvironmentError, JudgeError};
 pub struct Endpoint {
     /// The environment variable that passes the URL to the tests.
     pub variable: &'static str,
-    /// The URL, including the password.
+    /// The URL, including the password if there is one.
     pub url: String,
 }
 
@@ -29,7 +29,8 @@ pub(super) struct Instance {
     /// The most recently started process comes first, so it is also stopped first.
     daemons: VecDeque<Daemon>,
     pending: std::vec::IntoIter<Script>,
-    reset: Option<Reset>,
+    warm_up: Option<Preparation>,
+    reset: Option<Preparation>,
     used: bool,
 }
 
@@ -45,6 +46,7 @@ impl Instance {
             LabServer::PostgresReplica => postgres::with_replica(&program),
             LabServer::Redis => redis::recipe(&program),
             LabServer::Rabbitmq => rabbitmq::recipe(&program),
+            LabServer::Kafka => kafka::recipe(&program),
         }?;
         let urls = server.url_variables().iter().copied().zip(recipe.urls);
         let mut instance = Self {
@@ -55,6 +57,7 @@ impl Instance {
             supervisor: supervisor.clone(),
             daemons: VecDeque::new(),
             pending: recipe.scripts.into_iter(),
+            warm_up: recipe.warm_up,
             reset: recipe.reset,
             used: false,
         };
@@ -78,10 +81,16 @@ impl Instance {
             let reset = self.reset.as_ref();
             return reset.map_or(Ok(()), |reset| reset(&self.supervisor, cancel));
         }
-        while !self.used {
+
+        self.daemons[0].wait_until_ready(cancel)?;
+        while self.start_next()? {
             self.daemons[0].wait_until_ready(cancel)?;
-            self.used = !self.start_next()?;
         }
+        if let Some(warm_up) = &self.warm_up {
+            warm_up(&self.supervisor, cancel)?;
+        }
+
+        self.used = true;
         Ok(())
     }
 

@@ -6,6 +6,7 @@
 
 mod installation;
 mod instance;
+mod kafka;
 mod postgres;
 mod rabbitmq;
 mod recipe;
@@ -231,5 +232,6 @@ pub(super) fn set_urls(env: &mut Vec<(OsString, Option<OsString>)>, endpoints: &
 
 fn configures_client(name: &str) -> bool {
     let is_url = name.starts_with("BACKLINGS_") && name.ends_with("_URL");
-    is_url || (["PG", "REDIS", "RABBITMQ"].iter()).any(|prefix| name.starts_with(prefix))
+    let prefixes = ["PG", "REDIS", "RABBITMQ", "KAFKA"];
+    is_url || prefixes.iter().any(|prefix| name.starts_with(prefix))
 }

@@ -101,6 +101,7 @@ pub(super) fn standalone(program: &Program) -> Result<Recipe, EnvironmentError> 
     Ok(Recipe {
         scripts: vec![cluster.primary(port)],
         urls: vec![cluster.url(port)],
+        warm_up: None,
         reset: Some(Box::new(move |supervisor, cancel| {
             cluster.reset(supervisor, cancel, port)
         })),
@@ -113,6 +114,7 @@ pub(super) fn with_replica(program: &Program) -> Result<Recipe, EnvironmentError
     Ok(Recipe {
         scripts: vec![cluster.primary(primary), cluster.replica(replica, primary)],
         urls: vec![cluster.url(primary), cluster.url(replica)],
+        warm_up: None,
         reset: Some(Box::new(move |supervisor, cancel| {
             cluster.reset(supervisor, cancel, replica)?;
             cluster.reset(supervisor, cancel, primary)

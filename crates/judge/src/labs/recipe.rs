@@ -5,8 +5,8 @@ use backlings_base::supervise::{Cancel, Supervisor};
 use super::script::Script;
 use crate::JudgeError;
 
-/// Removes what a test run left on a server.
-pub(super) type Reset = Box<dyn Fn(&Supervisor, &Cancel) -> Result<(), JudgeError> + Send>;
+/// Prepares a running server for a test run.
+pub(super) type Preparation = Box<dyn Fn(&Supervisor, &Cancel) -> Result<(), JudgeError> + Send>;
 
 /// How to run a server.
 pub(super) struct Recipe {
@@ -14,5 +14,8 @@ pub(super) struct Recipe {
     pub(super) scripts: Vec<Script>,
     /// One URL for each of [`backlings_course::LabServer::url_variables`].
     pub(super) urls: Vec<String>,
-    pub(super) reset: Option<Reset>,
+    /// Runs before the first test run, if listening isn't enough for the server to be ready.
+    pub(super) warm_up: Option<Preparation>,
+    /// Removes what a test run left on the server.
+    pub(super) reset: Option<Preparation>,
 }

@@ -1,0 +1,93 @@
+//! Finds a Java runtime for Kafka.
+
+use std::env;
+use std::path::{Path, PathBuf};
+use std::process::Command;
+
+use backlings_base::supervise;
+
+use crate::external::tool::{Program, Tool, Version, tool};
+use crate::{EnvironmentError, inventory};
+
+const JAVA: Tool = tool(
+    &["java"],
+    Version(17, 0, 0),
+    "Install Java 17 or later, for example with `micromamba install -c conda-forge openjdk` or \
+     `apt install default-jre-headless`. If it isn't on your PATH, set JAVA_HOME.",
+);
+
+/// Returns the first Java that can run the Kafka whose start script is `launcher`.
+pub(in crate::labs) fn find_java(launcher: &Path) -> Result<Program, EnvironmentError> {
+    let candidates = JAVA.candidates_in(search_dirs(launcher).into_iter());
+    let probe = |java: &Program| inventory::version(&java.path, || ask_for_version(&java.path));
+
+    JAVA.first_usable("`java`", candidates, probe)
+        .map_err(|error| {
+            EnvironmentError::new(format!("Kafka needs Java: {}", error.what), error.help)
+        })
+}
+
+/// Prefers the Java that was installed along with Kafka.
+fn search_dirs(launcher: &Path) -> Vec<PathBuf> {
+    let java_home = env::var_os("JAVA_HOME").map(PathBuf::from);
+    let path = env::var_os("PATH").unwrap_or_default();
+
+    let mut dirs = Vec::new();
+    dirs.extend(homebrew_java_dir(launcher));
+    dirs.extend(launcher.parent().map(PathBuf::from));
+    dirs.extend(java_home.map(|home| home.join("bin")));
+    dirs.extend(env::split_paths(&path));
+    dirs.retain(|dir| dir.is_absolute());
+    dirs
+}
+
+/// Homebrew's `kafka` depends on its `openjdk`, which isn't on the `PATH` on macOS.
+fn homebrew_java_dir(launcher: &Path) -> Option<PathBuf> {
+    let resolved = launcher.canonicalize().ok()?;
+    let cellar = resolved.ancestors().find(|dir| dir.ends_with("Cellar"))?;
+    Some(cellar.parent()?.join("opt/openjdk/bin"))
+}
+
+fn ask_for_version(java: &Path) -> Result<Option<Version>, String> {
+    let mut command = Command::new(java);
+    // Java 8 doesn't have `--version`.
+    command.arg("-version").current_dir("/").env_clear();
+    command.envs(env::var_os("PATH").map(|path| ("PATH", path)));
+
+    let java = java.display();
+    match supervise::probe(&mut command) {
+        Ok(output) if output.status.success() => {
+            Ok(parse_version(&String::from_utf8_lossy(&output.stderr)))
+        }
+        Ok(output) => Err(format!("`{java} -version` failed ({})", output.status)),
+        Err(error) => Err(format!("cannot run {java}: {error}")),
+    }
+}
+
+fn parse_version(output: &str) -> Option<Version> {
+    let (_, quoted) = output.split_once("version \"")?;
+    let number = quoted.split(['"', '-']).next()?;
+
+    // The first release of each major version has only one number.
+    match number.parse() {
+        Ok(major) => Some(Version(major, 0, 0)),
+        Err(_) => Version::find(number),
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn every_style_of_version_number_is_parsed() {
+        for (output, expected) in [
+            ("openjdk version \"17.0.15\" 2025-04-15", Version(17, 0, 15)),
+            ("openjdk version \"16\" 2021-03-16", Version(16, 0, 0)),
+            ("openjdk version \"26-ea\" 2026-03-17", Version(26, 0, 0)),
+            ("A warning\njava version \"1.8.0_402\"", Version(1, 8, 0)),
+        ] {
+            assert_eq!(parse_version(output), Some(expected), "{output}");
+        }
+    }
+}
