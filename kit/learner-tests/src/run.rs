@@ -125,6 +125,11 @@ impl Run {
         self.passed
     }
 
+    /// Returns whether `go test` reported a package that it couldn't compile.
+    pub(crate) fn has_go_build_error(&self) -> bool {
+        self.output.contains("[build failed]") || self.output.contains("[setup failed]")
+    }
+
     /// Returns why the run isn't a pass that tested the service, if it isn't.
     pub fn problem(&self) -> Option<&'static str> {
         match (self.passed, self.sent_requests) {

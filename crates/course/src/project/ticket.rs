@@ -68,7 +68,11 @@ impl Course {
         if !exercise.asks_for_regression_test() {
             return Ok(None);
         }
-        let is_test = |file: &File| file.name.split('/').any(|part| part.starts_with("test"));
+
+        let is_test = |file: &File| {
+            let mut parts = file.name.split('/');
+            parts.any(|part| part.starts_with("test") || part.ends_with("_test.go"))
+        };
         let code = self
             .solution(exercise)?
             .into_iter()

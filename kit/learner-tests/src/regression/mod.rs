@@ -43,8 +43,9 @@ fn has_failing_unit_test() -> bool {
     if run.passed() {
         return false;
     }
-    // A compile or import error also stops the API tests.
-    if !run.sent_requests {
+    // A compile or import error also stops the API tests, except in Go, which builds each package
+    // separately.
+    if !run.sent_requests || run.has_go_build_error() {
         run.fail(
             "your tests don't compile or import with the original code, so they can't show its bug. \
              Call only what exists in both versions, or send requests to BASE_URL.",

@@ -43,6 +43,7 @@ pub(super) fn write(tree: &Tree, root: &Path) -> io::Result<()> {
 
 /// Returns the `original` code with the tests from `own` and whatever they may need: the settings,
 /// and new modules such as a `lib.rs`. Other new files, such as migrations, are part of the fix.
+/// So is a new Go file, because it would be compiled along with the original code of its package.
 pub(super) fn with_tests_of(original: &Tree, own: &Tree) -> Tree {
     let mut tree = original.clone();
     tree.retain(|name, _| !is_test(name));
@@ -55,7 +56,7 @@ pub(super) fn with_tests_of(original: &Tree, own: &Tree) -> Tree {
                     *file = (code + &new).into();
                 }
             }
-            ("rs" | "py", None) | ("toml" | "lock" | "ini" | "cfg", _) => {
+            ("rs" | "py", None) | ("toml" | "lock" | "ini" | "cfg" | "mod" | "sum", _) => {
                 tree.insert(name.clone(), bytes.clone());
             }
             _ if is_test(name) => {
@@ -68,8 +69,8 @@ pub(super) fn with_tests_of(original: &Tree, own: &Tree) -> Tree {
 }
 
 fn is_test(name: &Path) -> bool {
-    name.iter()
-        .any(|part| part.to_string_lossy().starts_with("test"))
+    let mut parts = name.iter().map(|part| part.to_string_lossy());
+    parts.any(|part| part.starts_with("test") || part.ends_with("_test.go") || part == "apitest")
 }
 
 /// Splits a Rust file into its code and its top-level `#[cfg(test)]` items, as rustfmt lays them out.
@@ -112,6 +113,22 @@ mod tests {
         assert_eq!(
             with_tests_of(&tree(&original), &tree(&own)),
             tree(&[original[0], original[1], own[0], own[3], own[4]])
+        );
+    }
+
+    #[test]
+    fn a_go_package_gets_only_the_learners_tests() {
+        let original = [("go.mod", "old"), ("store.go", "bug")];
+        let own = [
+            ("apitest/helpers.go", "new"),
+            ("go.mod", "new"),
+            ("store_test.go", "new"),
+            ("moved.go", "fix"),
+            ("store.go", "fix"),
+        ];
+        assert_eq!(
+            with_tests_of(&tree(&original), &tree(&own)),
+            tree(&[original[1], own[0], own[1], own[2]])
         );
     }
 
