@@ -94,7 +94,7 @@ fn started_versions<'c>(
 }
 
 /// Keeps some exercises in these versions, and then selects and installs the learner's versions.
-fn keep_versions(
+pub(crate) fn keep_versions(
     context: &mut Context,
     mut versions: Vec<(String, Language)>,
 ) -> anyhow::Result<()> {

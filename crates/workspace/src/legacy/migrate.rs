@@ -11,13 +11,20 @@ use backlings_course::Exercise;
 use backlings_study::roadmap_migration;
 
 use super::git_rules::add_git_rules;
+use super::go_tickets;
 use crate::{Context, answers, languages, setup};
 
 type Step = fn(&mut Context) -> anyhow::Result<()>;
 
 /// Runs every step, and returns the errors of those that failed.
 pub fn migrate(context: &mut Context) -> Vec<anyhow::Error> {
-    let steps: [Step; 4] = [from_0_14, from_0_11, from_0_12, from_former_roadmaps];
+    let steps: [Step; 5] = [
+        from_0_14,
+        from_0_15,
+        from_0_11,
+        from_0_12,
+        from_former_roadmaps,
+    ];
 
     let mut errors = Vec::new();
     for step in steps {
@@ -65,6 +72,17 @@ fn from_0_14(context: &mut Context) -> anyhow::Result<()> {
     let recorded = context.store.record_existing_state();
     if was_saved(recorded)? {
         add_git_rules(&context.workspace).log_error("adding the Git rules");
+    }
+    Ok(())
+}
+
+/// Up to release 0.15, the tickets had no Go version. Those that a Go learner has begun stay in their
+/// language. This precedes the next step, which looks for work in the selected versions.
+fn from_0_15(context: &mut Context) -> anyhow::Result<()> {
+    let tickets = go_tickets::begun_in_other_languages(context);
+    if !tickets.is_empty() {
+        log::info!("migration from 0.15: keeping the tickets {tickets:?}");
+        was_saved(languages::keep_versions(context, tickets))?;
     }
     Ok(())
 }
@@ -152,9 +170,14 @@ fn from_former_roadmaps(context: &mut Context) -> anyhow::Result<()> {
         former_roadmaps.revision
     );
     let root = context.workspace.root();
-    let was_installed = |exercise: &Exercise| root.join(exercise.shared_dir()).is_dir();
+    let former_progress = context.store.progress().clone();
+    let was_offered = |exercise: &Exercise| {
+        let is_new_ticket = revision <= go_tickets::LAST_REVISION_WITHOUT
+            && go_tickets::was_optional(&former_progress, exercise);
+        root.join(exercise.shared_dir()).is_dir() && !is_new_ticket
+    };
     let result = context.store.update(|progress| {
-        roadmap_migration::migrate(course, progress, &former_roadmaps, was_installed)
+        roadmap_migration::migrate(course, progress, &former_roadmaps, was_offered)
     });
 
     was_saved(result)?;

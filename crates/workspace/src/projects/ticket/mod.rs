@@ -131,13 +131,14 @@ impl<'a> TicketRepository<'a> {
 
     /// Returns whether the learner has changed the ticket's files or its repository.
     pub(crate) fn has_work(&self) -> bool {
-        if self.is_new() {
-            return false;
-        }
+        !self.is_new() && (self.has_edits() || self.has_work_in_git())
+    }
 
+    /// Returns whether the files of a ticket that has been opened differ from its original code.
+    pub(crate) fn has_edits(&self) -> bool {
         let code = |files: Vec<File>| code_hash(&files);
         let current = read_project(&self.location()).map(code).ok();
-        current != self.course.stub(self.ticket).map(code).ok() || self.has_work_in_git()
+        current != self.course.stub(self.ticket).map(code).ok()
     }
 
     /// Returns the replaced repository with this name, if it is on this computer.
