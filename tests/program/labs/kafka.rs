@@ -167,7 +167,7 @@ fn deep_labs_keep_kafka_running_and_delete_its_topics() {
             it.contains(failure) && it.contains("Server: ")
         });
         let mut words = screen.split_whitespace();
-        let url = words.find(|word| word.starts_with("kafka://"));
+        let url = words.find(|word| word.contains("kafka://"));
         url.unwrap().to_string()
     };
 
