@@ -140,7 +140,7 @@ fn remaining(left: usize, is_for_part: bool, has_skipped: bool) -> String {
 
 fn hint_lines(context: &Context, exercise: &Exercise, index: usize, remark: &str) -> Vec<String> {
     let label = hints::label(&exercise.hints, index, open_part(&context.store, exercise));
-    let text = exercise.hints[index].text_in(projects::language_of(&context.workspace, exercise));
+    let text = exercise.hints[index].text_for(projects::stack_of(&context.workspace, exercise));
     titled(format!("{}, {label}{remark}", exercise.name), &text)
 }
 

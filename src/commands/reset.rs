@@ -161,7 +161,7 @@ fn reset_stage_to(
         language.name(),
         stage.name
     )];
-    if context.course.map_path(stage, language).is_some() {
+    if context.course.nearest_map(stage, language)?.is_some() {
         let map = paths::shown(format!("{}/{MAP}", stage.code_dir()));
         lines.push(format!("Read {map} first."));
     }

@@ -153,6 +153,8 @@ impl EffectRunner {
             Effect::ShowHint(item, index) => {
                 let (copy, store) = self.editing(item);
                 feedback::record_hint(copy, index, store)?;
+                // The project may have switched to another framework since the details were loaded.
+                events.push(self.details());
             }
             Effect::RecordTip(tip) => {
                 // If this fails, the tip appears once more.

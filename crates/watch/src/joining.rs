@@ -61,10 +61,8 @@ impl EffectRunner {
         let notice = Notice::good(text);
 
         let mut events = vec![Event::Replaced(notice.clone())];
-        if let Some(path) = course.map_path(stage, offer.language)
-            && let Ok(text) = course.bundle().text(&path)
-        {
-            let map = Event::Show(Source::Map(text.into()), format!("{dir}/{MAP}"));
+        if let Ok(Some(text)) = course.nearest_map(stage, offer.language) {
+            let map = Event::Show(Source::Map(text), format!("{dir}/{MAP}"));
             // Closing the map would dismiss the notice.
             events.extend([map, Event::DeferredNotice(notice)]);
         }

@@ -74,7 +74,7 @@ impl EffectRunner {
         Event::Details(Box::new(Details {
             reading: chapters,
             builds_on_reading,
-            language: projects::language_of(&self.workspace, exercise),
+            stack: projects::stack_of(&self.workspace, exercise),
             in_review: progress.in_review(&exercise.name),
             code_offers: self.code_offers(item),
             ..self.statement(statement)

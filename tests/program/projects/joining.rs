@@ -85,6 +85,29 @@ fn one_key_gets_the_starting_code_and_its_map() {
     terminal.wait_for_text("no starting code");
 }
 
+#[test]
+fn a_late_entry_gets_the_nearest_map_without_that_stages_task() {
+    let project = TestProject::official(&["--roadmap=senior", "--language=python"]);
+    let path = project.workspace().join("projects/conduit/MAP.md");
+
+    for (stage, described) in [
+        ("conduit_limits", "conduit_postgres"),
+        ("conduit_replicas", "conduit_payments"),
+        ("conduit_read_replica", "conduit_payments"),
+    ] {
+        let output = project.unwrapped(&["reset", stage, "--language=python"]);
+        assert_has(&output, "MAP.md first");
+
+        let map = fs::read_to_string(&path).unwrap();
+        assert_has(&map, &format!("starting code of `{described}`"));
+        assert_has(&map, "Where things are");
+        assert!(!map.contains("Where to start"), "{map}");
+    }
+
+    project.succeed(&["reset", "conduit_login", "--language=python"]);
+    assert!(!path.exists());
+}
+
 /// Gives the stage `two` a patch that adds the file `name`, and joins the project there.
 fn joined_with_patch(name: &str) -> TestProject {
     let project = late_roadmap();

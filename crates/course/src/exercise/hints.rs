@@ -9,6 +9,7 @@ use serde::de::{self, MapAccess, Visitor};
 use serde::{Deserialize, Deserializer};
 
 use crate::Language;
+use crate::project::Stack;
 
 /// An entry of `hints` in `exercise.toml`. The progress refers to a hint by its index.
 #[derive(Clone, Debug, Default, PartialEq, Eq, BorshSerialize, BorshDeserialize)]
@@ -19,16 +20,28 @@ pub struct Hint {
     pub parts: Vec<usize>,
     /// The advice that follows the text if the learner's project is in that language.
     pub by_language: BTreeMap<Language, String>,
+    /// The advice that replaces Python's for [`Stack::FastApi`].
+    pub fastapi: Option<String>,
 }
 
 impl Hint {
+    /// Returns the Markdown for a learner whose code is built with `stack`.
+    pub fn text_for(&self, stack: Stack) -> String {
+        match (stack, &self.fastapi) {
+            (Stack::FastApi, Some(advice)) => self.text_with(advice),
+            (Stack::FastApi, None) => self.text_in(Some(Language::Python)),
+            (Stack::Language(language), _) => self.text_in(Some(language)),
+            (Stack::Unknown, _) => self.text_in(None),
+        }
+    }
+
     /// Returns the Markdown for a learner who writes `language`. If the hint has nothing for them,
     /// they get the advice for every language.
     pub fn text_in(&self, language: Option<Language>) -> String {
         let own = language.and_then(|it| self.by_language.get(&it));
-        let text = format!("{}\n\n{}", self.text.trim(), own.map_or("", |it| it.trim()));
-        if !text.trim().is_empty() {
-            return text.trim().into();
+        let text = self.text_with(own.map_or("", String::as_str));
+        if !text.is_empty() {
+            return text;
         }
 
         let paragraphs: Vec<String> = self
@@ -37,6 +50,11 @@ impl Hint {
             .map(|(language, advice)| format!("{language}: {}", advice.trim()))
             .collect();
         paragraphs.join("\n\n")
+    }
+
+    fn text_with(&self, advice: &str) -> String {
+        let text = format!("{}\n\n{}", self.text.trim(), advice.trim());
+        text.trim().into()
     }
 }
 
@@ -93,7 +111,7 @@ pub(super) fn error(hints: &[Hint], parts: usize, is_stage: bool) -> Option<Stri
                 "hint {number} is for part {part}, but the exercise has no such `[[part]]`"
             ));
         }
-        if hint.by_language.is_empty() {
+        if hint.by_language.is_empty() && hint.fastapi.is_none() {
             continue;
         }
 
@@ -122,6 +140,7 @@ struct HintTable {
     parts: Vec<usize>,
     rust: Option<String>,
     python: Option<String>,
+    fastapi: Option<String>,
     go: Option<String>,
 }
 
@@ -140,6 +159,7 @@ impl From<HintTable> for Hint {
             text: table.text,
             parts: table.parts,
             by_language,
+            fastapi: table.fastapi,
         }
     }
 }

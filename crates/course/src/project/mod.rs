@@ -12,12 +12,14 @@ pub mod config;
 pub mod export;
 pub mod frameworks;
 pub mod history;
+mod map;
 pub mod part_files;
 pub mod patch;
 mod reference;
 pub mod series;
 pub mod serving;
 mod shortcut;
+mod stack;
 pub(crate) mod stages;
 pub mod ticket;
 
@@ -26,6 +28,7 @@ use std::collections::BTreeMap;
 use serde::Deserialize;
 
 pub use shortcut::Shortcut;
+pub use stack::Stack;
 
 use super::{Course, CourseError, Exercise, Language};
 

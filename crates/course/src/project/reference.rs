@@ -20,12 +20,6 @@ impl Course {
         }
     }
 
-    /// Returns the path of the map of a stage's starting code, if it has one in this language.
-    pub fn map_path(&self, stage: &Exercise, language: Language) -> Option<String> {
-        let path = format!("{}/map/{}.md", stage.dir(), language.name());
-        self.bundle.contains(&path).then_some(path)
-    }
-
     /// Returns whether there is a reference for a stage in this language.
     pub fn has_reference(&self, stage: &Exercise, language: Language) -> bool {
         self.bundle.contains(&Self::changes_path(stage, language))

@@ -2,7 +2,8 @@
 
 use std::sync::Arc;
 
-use backlings_course::{Language, Parts};
+use backlings_course::Parts;
+use backlings_course::project::Stack;
 use backlings_progress::PartNumber;
 
 use super::{Chapter, CodeOffers, Judged};
@@ -52,8 +53,8 @@ pub struct Details {
     pub rules: Vec<String>,
     /// The Markdown that says how to see each part work.
     pub how_to_try: Vec<Option<String>>,
-    /// The language of the learner's code, which a project may not name.
-    pub language: Option<Language>,
+    /// What the learner's code is built with.
+    pub stack: Stack,
     /// The unread chapters that come before the exercise, each with its section's id.
     pub reading: Vec<(String, Chapter)>,
     /// Whether the exercise builds on all of those chapters, as opposed to merely following them.

@@ -75,7 +75,7 @@ impl Session {
         };
 
         let title = capitalized(&hints::label(all, index, self.open_part()));
-        let text = hint.text_in(self.current.details.language);
+        let text = hint.text_for(self.current.details.stack);
         let mut lines = vec![self.style.strong(Tone::Info, title)];
         lines.extend(markdown::lines(&text, width, &self.style));
         lines

@@ -152,16 +152,15 @@ fn catch_up(stages: &[&Exercise], from: usize) -> CatchUp {
     }
 }
 
-/// Adds the map, if there is one, to the `files` that a stage starts from.
+/// Adds the nearest map, if there is one, to the `files` that a stage starts from.
 pub(super) fn add_map(
     course: &Course,
     stage: &Exercise,
     language: Language,
     files: &mut Vec<File>,
 ) -> Result<(), CourseError> {
-    if let Some(path) = course.map_path(stage, language) {
-        let bytes = course.bundle().text(&path)?.into_owned();
-        files.push(File::new(MAP, bytes));
+    if let Some(map) = course.nearest_map(stage, language)? {
+        files.push(File::new(MAP, map));
         files.sort_by(|one, other| one.name.cmp(&other.name));
     }
     Ok(())

@@ -23,6 +23,7 @@ mod ticket;
 
 use std::path::{Path, PathBuf};
 
+use backlings_course::project::Stack;
 use backlings_course::project::config::ProjectConfig;
 use backlings_course::{Course, CourseError, Exercise, File, Language};
 use backlings_judge::formatting::is_equivalent;
@@ -391,6 +392,16 @@ pub fn language_of(workspace: &Workspace, exercise: &Exercise) -> Option<Languag
         project_language(workspace, exercise)
     } else {
         Some(exercise.language())
+    }
+}
+
+/// Returns what the learner's code for an exercise is built with.
+pub fn stack_of(workspace: &Workspace, exercise: &Exercise) -> Stack {
+    if exercise.is_stage() {
+        let files = project_files(workspace, exercise).unwrap_or_default();
+        Stack::of_project(&files)
+    } else {
+        language_of(workspace, exercise).map_or(Stack::Unknown, Stack::Language)
     }
 }
 
