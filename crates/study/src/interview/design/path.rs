@@ -24,6 +24,7 @@ impl Sheet {
         };
         cdn_error(&kinds)
             .or(origin)
+            .or_else(|| self.privacy_error(flow, path))
             .or_else(|| self.repeat_error(path, flow.reads.is_some()))
             .or_else(|| self.storage_error(workload, flow, path))
     }
@@ -88,6 +89,21 @@ impl Sheet {
             }
             _ => None,
         }
+    }
+
+    /// A CDN without a hit ratio only forwards requests, which is fine for private data too.
+    fn privacy_error(&self, flow: &Flow, path: &[usize]) -> Option<String> {
+        if !flow.private {
+            return None;
+        }
+
+        let mut components = path.iter().map(|at| &self.components[*at]);
+        let cdn = components.find(|it| it.kind == Kind::Cdn && it.hit > 0.0)?;
+        Some(format!(
+            "returns current data for one user, so `{}` can't serve it from a shared cache. \
+             Bypass the cdn, or use one without `hit`",
+            cdn.name
+        ))
     }
 
     fn balancer_error(&self, path: &[usize]) -> Option<String> {

@@ -68,6 +68,9 @@ pub(super) struct Flow {
     /// Whether the requests come from the system itself rather than from clients.
     #[serde(default)]
     pub(super) internal: bool,
+    /// Whether each response is for one user, so that a CDN can't serve it from its cache.
+    #[serde(default)]
+    pub(super) private: bool,
     /// The quantities that the learner estimates.
     #[serde(default)]
     estimate: Vec<Measure>,
@@ -187,6 +190,9 @@ impl Workload {
             return Some("`reads` must be the name of a write flow");
         }
 
+        if flow.private && flow.reads.is_none() {
+            return Some("`private` needs `reads`, because only a read can be cached");
+        }
         if flow.estimate.contains(&Measure::Storage) && flow.stored.is_empty() {
             return Some("a storage estimate needs `stored`");
         }
