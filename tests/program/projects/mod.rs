@@ -11,6 +11,7 @@ mod deep;
 mod exporting;
 mod flask;
 mod from_scratch;
+mod go_tickets;
 mod ignored_files;
 mod joining;
 mod judging;
