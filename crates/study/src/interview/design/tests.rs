@@ -254,3 +254,31 @@ fn each_official_model_answer_passes_and_a_careless_answer_fails() {
         }
     }
 }
+
+#[test]
+fn a_cdn_may_forward_a_private_read_but_not_cache_it() {
+    for (design, flow) in [
+        ("payments", "status"),
+        ("google_drive", "changes"),
+        ("instagram", "feed"),
+        ("netflix", "play"),
+        ("twitter_feed", "timeline"),
+        ("uber", "nearby"),
+        ("whatsapp", "sync"),
+    ] {
+        let (_, material) = official_designs().find(|it| it.0 == design).unwrap();
+        let check_behind = |cdn: &str| {
+            let sheet = material
+                .sheet
+                .replace("[flows]", &format!("front = {cdn}\n[flows]"))
+                .replace(
+                    &format!("\n{flow} = lb"),
+                    &format!("\n{flow} = front -> lb"),
+                );
+            material.workload.check(&sheet, Scope::All)
+        };
+
+        assert_finds(&check_behind("cdn hit=95%"), "`front` can't serve it");
+        assert_passes(&check_behind("cdn"), design);
+    }
+}
