@@ -30,6 +30,7 @@ mod servers;
 mod serving;
 mod several;
 mod side_stages;
+mod stacks;
 mod ticket_elsewhere;
 mod tickets;
 mod toolchains;
