@@ -7,6 +7,7 @@ use backlings_course::Course;
 use backlings_course::advice::RuleSet;
 use serde::Deserialize;
 
+use crate::support::installers::with_servers;
 use crate::support::{TestProject, one_line, stdout, write};
 
 const PLACEHOLDER: &str = "EXAMPLE";
@@ -16,6 +17,7 @@ const PLACEHOLDER: &str = "EXAMPLE";
 #[serde(rename_all = "snake_case")]
 enum Workspace {
     Python,
+    FastApi,
     Go,
     Rust,
     Axum,
@@ -42,7 +44,12 @@ impl Template {
 
         let mut args = vec!["run"];
         args.extend(self.run.split(' '));
-        stdout(&project.run(&args))
+        let mut command = if self.workspace == Workspace::FastApi {
+            with_servers(project, &args)
+        } else {
+            project.command(&args)
+        };
+        stdout(&command.output().unwrap())
     }
 }
 
@@ -102,4 +109,37 @@ fn deep_advice_examples_with_axum_get_their_remedies() {
     write(&manifest, &with_sqlite);
 
     check_examples(&project, Workspace::Axum);
+}
+
+#[test]
+#[ignore = "deep tier"]
+fn deep_advice_examples_with_fastapi_get_their_remedies() {
+    const REQUIREMENTS: &str = "\
+alembic==1.20.1
+fastapi==0.168.5
+psycopg[binary]==3.3.11
+pydantic-settings==2.16.4
+pyjwt==2.15.1
+sqlalchemy==2.1.10
+uvicorn==0.58.0
+";
+    const CONFIG: &str = "\
+language = 'python'
+build = ['python3', 'build.py']
+start = ['.venv/bin/python', 'main.py']
+";
+    const MAIN: &str = "\
+import os, uvicorn, example
+uvicorn.run('service:app', port=int(os.environ['PORT']))
+";
+
+    let project = learner("python");
+    let dir = project.workspace().join("projects/conduit");
+    write(&dir.join("requirements.txt"), REQUIREMENTS);
+    write(&dir.join("requirements-dev.txt"), "");
+    write(&dir.join("backlings.toml"), CONFIG);
+    write(&dir.join("main.py"), MAIN);
+    write(&dir.join("service.py"), include_str!("fastapi_service.py"));
+
+    check_examples(&project, Workspace::FastApi);
 }
