@@ -1,7 +1,7 @@
 //! `backlings hint`: reveals an exercise's hints one at a time.
 
 use backlings_base::text;
-use backlings_course::{Exercise, hints};
+use backlings_course::{Exercise, hints, standard_names};
 use backlings_study::interview::Help;
 use backlings_study::open_part;
 use backlings_ui::status_line::StepLine;
@@ -141,7 +141,8 @@ fn remaining(left: usize, is_for_part: bool, has_skipped: bool) -> String {
 fn hint_lines(context: &Context, exercise: &Exercise, index: usize, remark: &str) -> Vec<String> {
     let label = hints::label(&exercise.hints, index, open_part(&context.store, exercise));
     let text = exercise.hints[index].text_for(projects::stack_of(&context.workspace, exercise));
-    titled(format!("{}, {label}{remark}", exercise.name), &text)
+    let name = standard_names::label(&exercise.name, &exercise.title);
+    titled(format!("{name}, {label}{remark}"), &text)
 }
 
 fn titled(title: String, hint: &str) -> Vec<String> {

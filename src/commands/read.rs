@@ -2,7 +2,7 @@
 
 use backlings_base::exit::bail_usage;
 use backlings_base::text::count;
-use backlings_course::{Exercise, Section, Status, Topic, unknown};
+use backlings_course::{Exercise, Section, Status, Topic, standard_names, unknown};
 use backlings_report::book::SinglePage;
 use backlings_report::language::language_mark;
 use backlings_study::{reading, teaches_other_language};
@@ -172,6 +172,9 @@ fn find<'t>(context: &'t Context, word: &str) -> anyhow::Result<(&'t Topic, &'t 
     if let Some(exercise) = exercise {
         let name = &exercise.name;
         bail_usage!("the exercise \"{name}\" has no chapter");
+    }
+    if let Some(exercise) = standard_names::find(course, word)? {
+        return find(context, &exercise.name);
     }
     Err(unknown("chapter, exercise or term", word, chapter_names(course)).into())
 }

@@ -1,6 +1,7 @@
 //! `backlings skip`: marks exercises as known, so that watch mode and plans pass over them.
 
 use backlings_base::text::{self, count};
+use backlings_course::standard_names;
 use backlings_study::is_skipped;
 use backlings_ui::{Style, Tone, output, prompt};
 use backlings_workspace::{Context, planning};
@@ -117,10 +118,8 @@ pub(super) fn confirmation(context: &Context, changed: &[String]) -> Vec<String>
     if let Some(current) = context.current()
         && !is_skipped(context.store.progress(), current)
     {
-        lines.push(format!(
-            "current: {}",
-            style.strong(Tone::Info, &current.name)
-        ));
+        let label = standard_names::label(&current.name, &current.title);
+        lines.push(format!("current: {}", style.strong(Tone::Info, &label)));
     }
     lines
 }

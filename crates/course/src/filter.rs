@@ -6,7 +6,7 @@ use std::ops::RangeInclusive;
 
 use backlings_base::exit::UsageError;
 
-use super::{Course, Difficulty, Exercise, Language, names};
+use super::{Course, Difficulty, Exercise, Language, names, standard_names};
 use crate::Topic;
 
 /// The valid filter keys.
@@ -129,6 +129,25 @@ impl Filter {
         parse_search_term: fn(&str, &Course) -> Result<Condition, FilterError>,
     ) -> Result<Self, FilterError> {
         let mut words = distinct(words.iter().map(AsRef::as_ref));
+
+        // A word that matches nothing may be an exercise's standard name, which is always exact.
+        let mut has_standard_name = false;
+        for word in &mut words {
+            if word.contains('=')
+                || course.exercise(word).is_some()
+                || parse_search_term(word, course).is_ok()
+            {
+                continue;
+            }
+            let found = standard_names::find(course, word).map_err(|error| FilterError(error.0))?;
+            let Some(exercise) = found else {
+                // The word's error is reported below.
+                break;
+            };
+            *word = &exercise.name;
+            has_standard_name = true;
+        }
+
         let exact_names: HashSet<String> = words
             .iter()
             .filter_map(|word| course.exercise(word))
@@ -136,7 +155,7 @@ impl Filter {
             .collect();
 
         let mut conditions = Vec::new();
-        if exact_names.len() >= min_exact_names {
+        if has_standard_name || exact_names.len() >= min_exact_names {
             words.retain(|word| course.exercise(word).is_none());
             conditions.push(Condition::OneOf(exact_names));
         }

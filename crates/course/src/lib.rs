@@ -31,6 +31,7 @@ mod record;
 mod roadmap;
 mod section;
 mod skills;
+pub mod standard_names;
 mod term_search;
 mod toml_reader;
 mod topic;

@@ -2,7 +2,7 @@
 
 use backlings_base::paths;
 use backlings_base::text::{self, count};
-use backlings_course::{CourseError, Exercise, Resource, Status, hints};
+use backlings_course::{CourseError, Exercise, Resource, Status, hints, standard_names};
 use backlings_judge::needs::missing_software;
 use backlings_ui::{Mark, Style, Tone, markdown, output};
 use backlings_workspace::projects::FilesToEdit;
@@ -156,6 +156,9 @@ impl Page<'_> {
                 let prerequisite = self.context.course.exercise(name);
                 prerequisite.is_none_or(|it| !is_optional(progress, it))
             });
+        }
+        for name in &mut prerequisites {
+            *name = standard_names::label_in(&self.context.course, name);
         }
 
         for (name, values, is_hidden) in [

@@ -1,6 +1,7 @@
 //! Lists the reviews that are due, for `review`.
 
 use backlings_base::text::{count, minutes};
+use backlings_course::{Course, standard_names};
 use backlings_progress::{Due, Rating};
 use backlings_study::reviews::{DAILY_MINUTES, Reviews};
 use backlings_ui::table::{Column, Table};
@@ -15,18 +16,19 @@ const LEGEND: &str =
 /// Renders every review that is due, most useful first, and marks today's. `with_upcoming` adds
 /// those that aren't due yet.
 pub fn lines(context: &Context, reviews: &Reviews<'_>, with_upcoming: bool) -> Vec<String> {
+    let course = &context.course;
     let style = Style::stdout();
     let mut lines = Vec::new();
 
     for due in &reviews.begun {
-        let name = style.strong(Tone::Info, due.exercise);
+        let name = style.strong(Tone::Info, standard_names::label_in(course, due.exercise));
         lines.push(format!(
             "{} {name}: review in progress",
             style.sign(Mark::Current)
         ));
     }
     for name in Mocks::of(context).failed_problems(context.store.progress()) {
-        let name = style.strong(Tone::Info, &name);
+        let name = style.strong(Tone::Info, standard_names::label_in(course, &name));
         lines.push(format!(
             "{} {name}: not solved in a mock interview",
             style.sign(Mark::Failed)
@@ -40,7 +42,7 @@ pub fn lines(context: &Context, reviews: &Reviews<'_>, with_upcoming: bool) -> V
         listed_reviews.extend(&reviews.upcoming);
     }
     if !listed_reviews.is_empty() {
-        lines.extend(table(&listed_reviews, &suggested).lines(output::columns(), &style));
+        lines.extend(table(course, &listed_reviews, &suggested).lines(output::columns(), &style));
     }
 
     if !lines.is_empty() {
@@ -50,13 +52,13 @@ pub fn lines(context: &Context, reviews: &Reviews<'_>, with_upcoming: bool) -> V
         let legend = output::paragraph(LEGEND).into_iter();
         lines.extend(legend.map(|line| style.paint(Tone::Dim, line)));
     }
-    for sentence in summary(reviews, &suggested) {
+    for sentence in summary(course, reviews, &suggested) {
         lines.extend(output::paragraph(&sentence));
     }
     lines
 }
 
-fn table(reviews: &[&Due<'_>], suggested: &[&Due<'_>]) -> Table {
+fn table(course: &Course, reviews: &[&Due<'_>], suggested: &[&Due<'_>]) -> Table {
     let zone = TimeZone::system();
     let mut table = Table::new([
         ("exercise", Column::Flexible),
@@ -76,7 +78,7 @@ fn table(reviews: &[&Due<'_>], suggested: &[&Due<'_>]) -> Table {
             ""
         };
         table.row([
-            due.exercise.to_string(),
+            standard_names::label_in(course, due.exercise),
             due.day.to_string(),
             zone.to_datetime(due.last).date().to_string(),
             due.rating.name().to_string(),
@@ -87,12 +89,13 @@ fn table(reviews: &[&Due<'_>], suggested: &[&Due<'_>]) -> Table {
     table
 }
 
-fn summary(reviews: &Reviews<'_>, suggested: &[&Due<'_>]) -> Vec<String> {
+fn summary(course: &Course, reviews: &Reviews<'_>, suggested: &[&Due<'_>]) -> Vec<String> {
     if reviews.due.is_empty() {
         return vec![match reviews.upcoming.first() {
             Some(next) => format!(
                 "No reviews due. The next one is {} on {}.",
-                next.exercise, next.day
+                standard_names::label_in(course, next.exercise),
+                next.day
             ),
             None => "No reviews due. Exercises come up for review a few days after you pass them."
                 .into(),

@@ -1,7 +1,7 @@
 //! Describes a verdict on the command line, and says what to do next.
 
 use backlings_base::paths;
-use backlings_course::{Exercise, ExerciseKind};
+use backlings_course::{Exercise, ExerciseKind, standard_names};
 use backlings_judge::{Sources, Verdict, VerdictKind};
 use backlings_progress::Progress;
 use backlings_study::note::{Audience, Note};
@@ -113,7 +113,8 @@ pub fn after_pass(context: &Context, exercise: &Exercise, style: &Style) -> Vec<
     // Suggest the next exercise after this one, which may not be the learner's current one.
     let next = sequence.continue_after(name);
     if let Some(next) = next.and_then(|it| context.course.exercise(it)) {
-        let name = style.strong(Tone::Info, &next.name);
+        let label = standard_names::label(&next.name, &next.title);
+        let name = style.strong(Tone::Info, &label);
         let path = style.paint(Tone::Dim, paths::shown(next.main_path()));
         lines.extend([String::new(), format!("next: {name} {path}")]);
     }

@@ -143,6 +143,8 @@ impl FromIterator<Outcome> for Counts {
 pub struct Next {
     pub action: Action,
     pub exercise: String,
+    #[serde(skip)]
+    pub title: String,
     /// The command that starts it.
     pub command: String,
 }
@@ -183,6 +185,7 @@ impl Next {
         Some(Self {
             action,
             exercise: name.clone(),
+            title: exercise.title.clone(),
             command,
         })
     }

@@ -1,6 +1,7 @@
 //! Puts the learner's agenda into words.
 
 use backlings_base::text::{count, minutes};
+use backlings_course::standard_names;
 use backlings_study::agenda::{Agenda, MockChoice, Work};
 use backlings_study::reviews::DAILY_MINUTES;
 use backlings_study::unfinished::Unfinished;
@@ -56,10 +57,11 @@ pub fn unfinished(exercise: &Unfinished) -> String {
         notes.push("not on roadmap".into());
     }
 
+    let label = standard_names::label(&exercise.name, &exercise.title);
     if notes.is_empty() {
-        exercise.name.clone()
+        label
     } else {
-        format!("{} ({})", exercise.name, notes.join(", "))
+        format!("{label} ({})", notes.join(", "))
     }
 }
 

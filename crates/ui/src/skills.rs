@@ -1,6 +1,7 @@
 //! Words for the learner's progress on their roadmap's skills, which reports and watch mode share.
 
 use backlings_base::text;
+use backlings_course::standard_names;
 use backlings_study::skills::{Action, Counts, Next, Outcome, Skills};
 
 use super::style::{Mark, Style};
@@ -48,9 +49,9 @@ pub fn summary(skills: &Skills, columns: usize, style: &Style) -> Vec<String> {
 
 /// Names the next step in a few words.
 pub fn next(next: &Next) -> String {
-    let exercise = &next.exercise;
+    let exercise = standard_names::label(&next.exercise, &next.title);
     match next.action {
-        Action::Solve => exercise.clone(),
+        Action::Solve => exercise,
         Action::SolveSkipped => format!("{exercise} (skipped)"),
         Action::Review => format!("review {exercise}"),
         Action::Redo => format!("redo {exercise}"),

@@ -4,7 +4,7 @@ use std::path::PathBuf;
 
 use backlings_base::exit::{UsageError, bail_usage};
 use backlings_base::supervise::Supervisor;
-use backlings_course::{Course, Exercise, FULL_ROADMAP, Status, names};
+use backlings_course::{Course, Exercise, FULL_ROADMAP, Status, names, standard_names};
 use backlings_judge::{Invocation, Judge, Sources, Unreadable};
 use backlings_progress::{Activity, Store};
 use backlings_study::activity;
@@ -39,6 +39,10 @@ impl Context {
         let stage = backlings_study::reached_stage(&self.course, self.store.progress(), name);
         if let Some(stage) = stage.map(|it| &it.name) {
             bail_usage!("{name} is a project; name one of its stages instead, such as {stage}");
+        }
+
+        if let Some(exercise) = standard_names::find(&self.course, name)? {
+            return Ok(exercise);
         }
 
         let help = names::suggestion(name, self.course.exercise_names());

@@ -60,6 +60,37 @@ fn list_searches_titles_and_aliases_but_check_does_not() {
 }
 
 #[test]
+fn commands_accept_a_title_or_an_alias_with_underscores() {
+    let project = course();
+    for word in ["house_robber_ii", "the_title_of_robber"] {
+        let (_, shown) = project.json(&["show", word]);
+        assert_eq!(shown["exercise"]["name"], "robber");
+    }
+
+    let list = |args: &[&str]| column(&project, args, "exercises", "name");
+    assert_eq!(list(&["list", "house_robber_ii"]), ["robber"]);
+    assert_eq!(
+        list(&["list", "house_robber_ii", "brackets"]),
+        ["brackets", "robber"]
+    );
+
+    for command in ["read", "hint", "reset", "skip"] {
+        let output = project.run(&[command, "house_robber_ii"]);
+        assert!(output.status.success(), "{command}: {}", stderr(&output));
+    }
+}
+
+#[test]
+fn an_ambiguous_alias_is_rejected_with_its_candidates() {
+    let project = course();
+    for command in ["show", "check", "read", "reset", "skip"] {
+        let output = project.run(&[command, "valid_parentheses"]);
+        assert_eq!(output.status.code(), Some(2), "{command}");
+        assert!(stderr(&output).contains("brackets, robber"), "{command}");
+    }
+}
+
+#[test]
 fn aliases_are_shown_and_former_names_are_not() {
     let project = course();
     let (_, json) = project.json(&["list"]);

@@ -7,7 +7,7 @@ mod today;
 
 use std::collections::BTreeMap;
 
-use backlings_course::{Difficulty, Exercise, Guide};
+use backlings_course::{Course, Difficulty, Exercise, Guide};
 use backlings_progress::Activity;
 use backlings_study::agenda::Agenda;
 use backlings_study::interview::Mock;
@@ -162,6 +162,8 @@ pub struct Progress<'a> {
     #[serde(flatten)]
     details: StandingJson<'a>,
     #[serde(skip)]
+    course: &'a Course,
+    #[serde(skip)]
     has_unfinished_stage: bool,
     #[serde(skip)]
     agenda: Agenda,
@@ -261,6 +263,7 @@ impl<'a> Progress<'a> {
                 .filter(|it| is_skipped(progress, it))
                 .count(),
             tally: Tally::count(context, on_roadmap.iter().copied()),
+            course,
             current: context.current().map(|exercise| exercise.name.as_str()),
             roadmap: context.roadmap(),
             title: course

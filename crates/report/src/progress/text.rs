@@ -1,6 +1,7 @@
 //! Renders progress as text, with bars sized to fit the terminal.
 
 use backlings_base::text::{self, count, hours};
+use backlings_course::standard_names;
 use backlings_study::Completion;
 use backlings_study::agenda::Focus;
 use backlings_study::interview::{Mock, MockKind};
@@ -120,7 +121,8 @@ fn ending(progress: &Progress<'_>, show_all: bool, show_exercises: bool) -> Page
     if let Some(current) = progress.current
         && !matches!(progress.agenda.focus, Focus::Finished { .. })
     {
-        footer.push(format!("current: {current}"));
+        let label = standard_names::label_in(progress.course, current);
+        footer.push(format!("current: {label}"));
     }
     if show_all {
         page.wrapped(&progress.recent.join("; "), "Recently passed: ", "  ");
@@ -300,7 +302,7 @@ fn table(progress: &Progress<'_>, style: &Style) -> Vec<String> {
     ]);
     for exercise in progress.efforts().filter(|it| it.is_touched()) {
         table.row([
-            exercise.exercise.to_string(),
+            standard_names::label_in(progress.course, exercise.exercise),
             exercise.shown_status().to_string(),
             exercise.attempts.to_string(),
             exercise.hints.to_string(),

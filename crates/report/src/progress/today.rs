@@ -2,6 +2,7 @@
 //! makes sense without the rest, because a small terminal shows nothing else.
 
 use backlings_base::text::{self, count, minutes};
+use backlings_course::standard_names;
 use backlings_study::agenda::{Agenda, Focus};
 use backlings_study::note::{Audience, Note};
 use backlings_study::recap::Recap;
@@ -126,11 +127,11 @@ impl Today {
         let begun = agenda
             .reviews_begun
             .iter()
-            .map(|review| format!("{} (in progress)", review.name));
+            .map(|review| standard_names::label(&review.name, &review.title) + " (in progress)");
         let suggested = agenda
             .reviews_today
             .iter()
-            .map(|review| review.name.clone());
+            .map(|review| standard_names::label(&review.name, &review.title));
         let names: Vec<_> = begun.chain(suggested).collect();
         let deferred_count = agenda.reviews_due - agenda.reviews_today.len();
 

@@ -4,6 +4,7 @@
 use backlings_base::paths;
 use backlings_base::text::{self, count};
 use backlings_course::incident::RUNBOOK;
+use backlings_course::standard_names;
 use backlings_judge::{Failure, JudgeStep};
 use backlings_study::note::Note;
 use backlings_ui::markdown::preview;
@@ -160,7 +161,7 @@ fn question_text(session: &Session, question: &Question) -> String {
         Question::Review(review) => format!(
             "Review {} from scratch? You passed it {}. Your solution will be saved, and the \
                  exercise stays completed. (y/n)",
-            review.name,
+            standard_names::label(&review.name, &review.title),
             match review.days_since_pass {
                 0 => "today".into(),
                 days => format!("{} ago", count(days, "day")),
