@@ -18,7 +18,7 @@ import sbom
 ROOT = Path(__file__).resolve().parents[2]
 PROJECT = ROOT / "target/wheel"
 MATURIN = "maturin==1.17.1"
-MAX_BYTES = 55_000_000
+MAX_BYTES = 75_000_000
 
 
 def run(*command: str | Path, cwd: Path = ROOT) -> None:
