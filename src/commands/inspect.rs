@@ -26,6 +26,8 @@ use super::shared::verdict_exit::verdict_exit;
 use super::shared::wrong_kind::wrong_kind;
 use super::shared::{open, pager};
 
+const NO_TRACES: &str = "The service recorded no traces.";
+
 /// Options for `backlings inspect`.
 #[derive(Clone, Debug, clap::Args)]
 pub struct Options {
@@ -276,6 +278,9 @@ impl Report<'_> {
         if options.traces {
             return self.trace_list();
         }
+        if board.is_blank() && !options.scenarios && !options.actions {
+            return self.waterfalls();
+        }
 
         Ok(self.replay_lines(options))
     }
@@ -283,7 +288,7 @@ impl Report<'_> {
     fn trace_list(&self) -> anyhow::Result<Vec<String>> {
         let recorded = self.evidence.traces()?;
         if recorded.is_empty() {
-            return Ok(self.wrap("The service recorded no traces."));
+            return Ok(self.wrap(NO_TRACES));
         }
 
         let lines = traces::lines(&recorded, self.width, &self.style);
@@ -292,6 +297,22 @@ impl Report<'_> {
             self.arguments
         );
         Ok(self.with_advice(lines, &advice))
+    }
+
+    /// Draws the earliest traces.
+    fn waterfalls(&self) -> anyhow::Result<Vec<String>> {
+        let recorded = self.evidence.traces()?;
+        if recorded.is_empty() {
+            return Ok(self.wrap(NO_TRACES));
+        }
+
+        let drawings: Vec<Vec<String>> = recorded
+            .iter()
+            .take(traces::LISTED)
+            .map(|trace| waterfall::lines(trace, self.width, &self.style))
+            .collect();
+        let advice = format!("Saved the raw data in {}.", self.typed_dir());
+        Ok(self.with_advice(drawings.join(&String::new()), &advice))
     }
 
     /// Renders the views of the replay as a whole.

@@ -106,6 +106,26 @@ fn dashboard() -> Value {
 }
 
 #[test]
+fn the_traces_are_drawn_instead_of_a_blank_dashboard() {
+    let incident = Staged::new();
+    let mut blank = dashboard();
+    blank["alert"]["name"] = json!("");
+    blank["panels"] = json!([]);
+    incident.stage("dashboard.json", &blank.to_string());
+    assert_mentions(&stdout(&incident.inspect(&[])), &["recorded no traces"]);
+
+    let span = json!({
+        "trace_id": "4bf9", "span_id": "01", "parent_id": null, "name": "GetParcel",
+        "start": "2026-09-21T14:13:21Z", "start_ms": 0, "duration_ms": 2, "error": false,
+    });
+    incident.stage("traces.jsonl", &span.to_string());
+
+    let shown = stdout(&incident.inspect(&[]));
+    assert_mentions(&shown, &["Trace 4bf9: 1 span", "GetParcel"]);
+    assert!(!shown.contains("Alert"), "{shown}");
+}
+
+#[test]
 fn graphs_are_readable_without_color_or_unicode() {
     let incident = Staged::new();
     let text = stdout(&incident.inspect(&["--all"]));

@@ -144,6 +144,11 @@ impl Dashboard {
         Ok(dashboard)
     }
 
+    /// Whether there is neither an alert nor a graph, as for a service that only has traces.
+    pub fn is_blank(&self) -> bool {
+        self.alert.name.is_empty() && self.panels.is_empty()
+    }
+
     /// Returns the result of the learner's query, if there was a valid one.
     pub fn query_panel(&self) -> Option<&Panel> {
         match &self.query {
