@@ -28,6 +28,7 @@ STAGES = (
     *("chat_slow_clients", "httpd_limits", "respd_cluster", "raftkv_snapshots"),
     "orders_recovery",
     "gateway_discovery",
+    "parcels_consumer",
 )
 TICKET = "ticket_incomplete_download"
 INCIDENT = "incident_checkout_errors"

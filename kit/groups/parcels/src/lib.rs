@@ -1,0 +1,1 @@
+//! Black-box tests of a gRPC service with TLS, tracing and Kafka.

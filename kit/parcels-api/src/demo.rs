@@ -1,0 +1,140 @@
+//! Runs the service for `backlings serve`, with the servers and certificates that it needs.
+
+use std::time::Duration;
+use std::{env, thread};
+
+use subprocess::{TempDir, describe_exit, poll};
+
+use crate::certificates::{Pki, ROUTING, SCANNER, SHOP};
+use crate::collector::Collector;
+use crate::grpc::{Code, Incoming, Server};
+use crate::proto::{PlanRouteRequest, Route};
+use crate::service::{Env, Service};
+
+/// The surroundings in which a learner tries out their service.
+#[derive(Default)]
+pub struct Demo {
+    env: Env,
+    has_routing: bool,
+    certificates: Option<TempDir>,
+    collector: Option<Collector>,
+}
+
+impl Demo {
+    /// Adds a routing service that prints its calls.
+    pub fn with_routing(mut self) -> Self {
+        self.has_routing = true;
+        self
+    }
+
+    /// Adds certificates for the service and its clients.
+    pub fn with_tls(mut self) -> Self {
+        let pki = Pki::get();
+        let dir = TempDir::create();
+        self.env.extend(pki.install(dir.path()));
+
+        pki.trusted.issue(&[SHOP]).save(dir.path(), "shop");
+        pki.trusted.issue(&[SCANNER]).save(dir.path(), "scanner");
+        pki.trusted.issue_expired(SHOP).save(dir.path(), "expired");
+        pki.other.issue(&[SHOP]).save(dir.path(), "impostor");
+        self.certificates = Some(dir);
+        self
+    }
+
+    /// Adds a collector that prints its spans, unless the learner has named one of their own.
+    pub fn with_collector(mut self) -> Self {
+        let collector = Collector::with_listener(|span| println!("span: {span}"));
+        let defaults = collector.env().into_iter();
+        self.env
+            .extend(defaults.filter(|(name, _)| env::var_os(name).is_none()));
+        self.collector = Some(collector);
+        self
+    }
+
+    /// Adds variables for the service.
+    pub fn with_env(mut self, env: Env) -> Self {
+        self.env.extend(env);
+        self
+    }
+
+    /// Returns the variables that have been added.
+    pub fn env(&self) -> &Env {
+        &self.env
+    }
+
+    /// Prints commands to try, and runs the service until it exits.
+    pub fn run(mut self) {
+        let port = env::var("BACKLINGS_PORT")
+            .expect("BACKLINGS_PORT is not set. Run this with `backlings serve`.");
+        self.print_commands(&port);
+        self.env.push(("PORT", port));
+
+        let routing = self.has_routing.then(|| self.start_routing());
+        if let Some(routing) = &routing {
+            self.env.push(("ROUTING_ADDR", routing.address.to_string()));
+        }
+
+        let service = Service::spawn_printing("the service", &self.env);
+        if self.has_routing {
+            println!(
+                "To send SIGTERM to the service, run `kill {}`.",
+                service.process().pid()
+            );
+        }
+        if let Some(status) = service.process().wait(Duration::MAX) {
+            assert!(status.success(), "the service {}", describe_exit(status));
+        }
+    }
+
+    fn start_routing(&self) -> Server {
+        let pki = Pki::get();
+        let has_tls = self.certificates.is_some();
+        let tls = has_tls.then(|| pki.server(&pki.trusted.issue(&[ROUTING])));
+        Server::start(0, tls, plan_route)
+    }
+
+    fn print_commands(&self, port: &str) {
+        println!("Paste this into another terminal, in bash or zsh:");
+        if let Some(dir) = &self.certificates {
+            println!("  cd '{}'; who=shop", dir.path().display());
+            println!(r#"  rpc() {{ grpcurl -cacert ca.pem -cert $who.pem -key $who.key \"#);
+        } else {
+            println!(r#"  rpc() {{ grpcurl -plaintext \"#);
+        }
+        println!(r#"    -d "$2" "${{@:3}}" 127.0.0.1:{port} "parcels.v1.Tracking/$1"; }}"#);
+        println!(r#"  rpc CreateParcel '{{"parcel_id": "p1", "destination": "Oslo"}}'"#);
+
+        let scanner = if self.certificates.is_some() {
+            "who=scanner "
+        } else {
+            ""
+        };
+        let scan = r#"{"parcel_id": "p1", "status": "PICKED_UP", "location": "Kiel"}"#;
+        println!("  {scanner}rpc RecordScan '{scan}'");
+
+        if self.has_routing {
+            println!(r#"  rpc EstimateDelivery '{{"parcel_id": "p1"}}' -max-time 2"#);
+            println!("Routing has no route to Atlantis, and never responds for Antarctica.");
+        }
+        if self.certificates.is_some() {
+            println!(
+                "`who` can be shop, scanner, expired or impostor. A restart replaces the directory."
+            );
+        }
+    }
+}
+
+fn plan_route(call: Incoming<PlanRouteRequest>) {
+    println!("routing: {call}");
+
+    match call.request.destination.as_str() {
+        "Atlantis" => call.fail(Code::NotFound),
+        "Antarctica" => {
+            thread::spawn(move || {
+                poll(Duration::MAX, || call.is_canceled().then_some(()));
+                println!("routing: the call for Antarctica was canceled");
+            });
+        }
+        _ => call.reply(Route { hours: 36 }),
+    }
+}
