@@ -19,6 +19,7 @@
 mod certificates;
 mod collector;
 mod demo;
+pub mod events;
 mod evidence;
 mod grpc;
 mod otlp;
