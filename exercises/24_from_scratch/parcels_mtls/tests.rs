@@ -70,7 +70,7 @@ fn a_client_with_a_valid_certificate_is_served() {
     let system = system();
 
     client_named(&system, &[SHOP])
-        .send(create(&unique_id()))
+        .send(health(""))
         .succeeds("a call with a valid certificate");
 }
 
