@@ -75,7 +75,7 @@ pub(super) fn event_in(record: &Record) -> Option<ScanEvent> {
     ScanEvent::decode(record.value.as_deref()?).ok()
 }
 
-/// Shows a record's position, key and headers on one line, and its decoded value on another.
+/// Shows a record's position, key and headers, and its decoded value below them.
 pub fn describe(stored: &StoredRecord) -> String {
     let StoredRecord {
         partition,
@@ -89,9 +89,14 @@ pub fn describe(stored: &StoredRecord) -> String {
         text += &format!(", {name}={}", quote(Some(value)));
     }
 
-    match event_in(record) {
-        Some(event) => format!("{text}\n  {event}"),
-        None => format!("{text}\n  value {}", quote(record.value.as_deref())),
+    let Some(mut event) = event_in(record) else {
+        return format!("{text}\n  value {}", quote(record.value.as_deref()));
+    };
+
+    // With its scan, an event is too wide for one line.
+    match event.scan.take() {
+        Some(scan) => format!("{text}\n  event {event}\n  scan  {scan}"),
+        None => format!("{text}\n  event {event}"),
     }
 }
 
