@@ -560,10 +560,7 @@ fn a_shutdown_ends_streams_and_finishes_unary_calls() {
             "SIGTERM must end each stream with UNAVAILABLE",
         );
     }
-    retry(
-        "the service must stop accepting calls after SIGTERM",
-        || client.send(get(&ids[0])).outcome().err(),
-    );
+    system.expect_draining(&ids[0]);
 
     // This returns early only if the service exits without waiting for the call.
     system.service.process().wait(Duration::from_millis(2200));

@@ -5,7 +5,7 @@ use parcels_api::proto::ScanStatus::{Delivered, PickedUp};
 use parcels_api::proto::{PlanRouteRequest, Route};
 use parcels_api::{
     Code, Demo, Dependency, ExportRequest, Incoming, Port, Rpc, Shared, Signal, Span, SpanKind,
-    System, TraceContext, check, check_eq, create, estimate, fail, get, health, note, retry, scan,
+    System, TraceContext, check, check_eq, create, estimate, fail, get, health, note, scan,
     unique_id, wait,
 };
 
@@ -482,17 +482,7 @@ fn the_last_spans_are_exported_before_the_service_exits() {
     let plan = system.routing.call_for(&call);
 
     system.service.signal(Signal::Term);
-    retry(
-        "the service must stop accepting calls after SIGTERM",
-        || {
-            system
-                .client
-                .with_trace(&unsampled())
-                .send(get(&id))
-                .outcome()
-                .err()
-        },
-    );
+    system.expect_draining(&id);
     plan.reply(ROUTE);
     call.succeeds("an estimate that was in flight at SIGTERM");
     system.service.expect_clean_exit();

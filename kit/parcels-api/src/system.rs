@@ -5,17 +5,21 @@ use std::sync::{Mutex, MutexGuard};
 use std::thread;
 use std::time::Duration;
 
-use subprocess::{Pool, TempDir, has_timed_out, lock};
+use subprocess::{Pool, TempDir, has_timed_out, lock, poll};
 
 use crate::certificates::{Identity, Pki, SCANNER, SHOP};
 use crate::collector::Collector;
 use crate::grpc::{Client, Dependency};
 use crate::proto::PlanRouteRequest;
 use crate::report;
+use crate::requests::get;
 use crate::service::{Env, Service};
 
 /// The value of `ROUTING_TIMEOUT_MS`, which is longer than any test.
 pub const ROUTING_TIMEOUT: Duration = Duration::from_secs(90);
+
+/// A service that rejects calls in its own code may not send GOAWAY at all.
+const GOAWAY_WAIT: Duration = Duration::from_secs(3);
 
 static IDLE: Pool<System> = Pool::new(drop);
 static TURN: Mutex<()> = Mutex::new(());
@@ -95,6 +99,18 @@ impl System {
     /// Returns a TLS client that presents `identity`.
     pub fn client_with(&self, identity: Option<&Identity>) -> Client {
         Pki::get().client(self.service.process().address(), identity)
+    }
+
+    /// Checks that the service stops accepting calls. `id` names an existing parcel.
+    #[track_caller]
+    pub fn expect_draining(&self, id: &str) {
+        // grpcio may never respond to a call that arrives just as the server stops.
+        poll(GOAWAY_WAIT, || self.client.is_turned_away().then_some(()));
+
+        report::retry(
+            "the service must stop accepting calls after SIGTERM",
+            || self.client.send(get(id)).outcome().err(),
+        );
     }
 
     /// Waits for this test's turn with the system that a stage's tests share. They must all pass the

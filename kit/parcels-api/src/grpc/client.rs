@@ -2,6 +2,7 @@
 
 use std::net::SocketAddr;
 use std::sync::Arc;
+use std::task::{Context, Poll, Waker};
 use std::time::Duration;
 
 use bytes::Bytes;
@@ -103,6 +104,19 @@ impl Client {
         if let Some(connection) = self.connection.get() {
             connection.task.abort();
         }
+    }
+
+    /// Returns whether the server has sent GOAWAY or closed the connection.
+    pub(crate) fn is_turned_away(&self) -> bool {
+        let Some(connection) = self.connection.get() else {
+            return false;
+        };
+
+        let mut context = Context::from_waker(Waker::noop());
+        matches!(
+            connection.sender.clone().poll_ready(&mut context),
+            Poll::Ready(Err(_))
+        )
     }
 
     async fn open(self, path: &'static str, body: Bytes) -> Result<ResponseFuture, Error> {
