@@ -570,6 +570,25 @@ fn a_shutdown_ends_streams_and_finishes_unary_calls() {
 }
 
 #[test]
+fn a_call_that_cannot_end_does_not_prevent_the_exit() {
+    let system = System::with_env(vec![("SHUTDOWN_TIMEOUT_MS", "200".into())]);
+    let client = &system.client;
+    let id = client.new_parcel();
+    let request = scan(&id, InTransit, &"x".repeat(8000));
+    for call in [(); 100].map(|()| client.send(request.clone())) {
+        call.ok();
+    }
+
+    let stalled = client.with_new_connection().send_paused(watch(&id, 0));
+    expect_open(client, &id, &stalled, 1);
+    let _held = system.routing.call_for(&client.send(estimate(&id)));
+    note("SHUTDOWN_TIMEOUT_MS is 200. The watcher isn't reading, and PlanRoute hangs.");
+
+    system.service.signal(Signal::Term);
+    system.service.expect_clean_exit();
+}
+
+#[test]
 #[ignore]
 fn serve_until_stopped() {
     Demo::default().with_routing().run();

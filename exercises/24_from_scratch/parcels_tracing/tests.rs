@@ -4,9 +4,9 @@ use std::time::{Duration, Instant};
 use parcels_api::proto::ScanStatus::{Delivered, PickedUp};
 use parcels_api::proto::{PlanRouteRequest, Route};
 use parcels_api::{
-    Code, Demo, Dependency, ExportRequest, Incoming, Port, Rpc, Shared, Signal, Span, SpanKind,
-    System, TraceContext, check, check_eq, create, estimate, fail, get, health, note, scan,
-    unique_id, wait,
+    Code, Demo, Dependency, ExportRequest, Incoming, Pki, Port, ROUTING, Routing, Rpc, SCANNER,
+    Shared, Signal, Span, SpanKind, System, TraceContext, check, check_eq, create, estimate, fail,
+    get, health, note, scan, unique_id, wait,
 };
 
 const ROUTE: Route = Route { hours: 36 };
@@ -400,6 +400,40 @@ fn a_routing_failure_marks_the_right_spans() {
         );
         expect_parcel_id(&server, &id);
     }
+}
+
+#[test]
+fn calls_over_mutual_tls_are_traced_too() {
+    let pki = Pki::get();
+    let routing = Routing::start_secure(pki.server(&pki.trusted.issue(&[ROUTING])));
+    note("Mutual TLS is on, but the collector doesn't use it.");
+    let system = System::secure_and_traced(routing);
+    let id = system.client.new_parcel();
+
+    let allowed = TraceContext::random();
+    let plan = system
+        .routing
+        .call_for(&system.client.with_trace(&allowed).send(estimate(&id)));
+    let passed_on = context_of(&plan);
+    plan.reply(ROUTE);
+    check_eq(
+        &passed_on.span_id,
+        &client_span(&system, &allowed).span_id,
+        "PlanRoute's traceparent must name the client span",
+    );
+
+    let denied = TraceContext::random();
+    let scanner = system.client_with(Some(&pki.trusted.issue(&[SCANNER])));
+    scanner
+        .with_trace(&denied)
+        .send(estimate(&id))
+        .fails(Code::PermissionDenied, "EstimateDelivery from a scanner");
+    let span = server_span(&system, &denied);
+    check(
+        !span.is_error,
+        "a server span must only have ERROR for a failure on your side",
+        span,
+    );
 }
 
 #[test]

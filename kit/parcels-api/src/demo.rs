@@ -1,9 +1,11 @@
 //! Runs the service for `backlings serve`, with the servers and certificates that it needs.
 
+use std::path::PathBuf;
 use std::time::Duration;
-use std::{env, thread};
+use std::{env, fs, thread};
 
-use subprocess::{TempDir, describe_exit, poll};
+use subprocess::replay::quote;
+use subprocess::{describe_exit, poll, project_dir};
 
 use crate::certificates::{Pki, ROUTING, SCANNER, SHOP};
 use crate::collector::Collector;
@@ -16,7 +18,7 @@ use crate::service::{Env, Service};
 pub struct Demo {
     env: Env,
     has_routing: bool,
-    certificates: Option<TempDir>,
+    certificates: Option<PathBuf>,
     collector: Option<Collector>,
 }
 
@@ -30,13 +32,13 @@ impl Demo {
     /// Adds certificates for the service and its clients.
     pub fn with_tls(mut self) -> Self {
         let pki = Pki::get();
-        let dir = TempDir::create();
-        self.env.extend(pki.install(dir.path()));
+        let dir = certificate_dir();
+        self.env.extend(pki.install(&dir));
 
-        pki.trusted.issue(&[SHOP]).save(dir.path(), "shop");
-        pki.trusted.issue(&[SCANNER]).save(dir.path(), "scanner");
-        pki.trusted.issue_expired(SHOP).save(dir.path(), "expired");
-        pki.other.issue(&[SHOP]).save(dir.path(), "impostor");
+        pki.trusted.issue(&[SHOP]).save(&dir, "shop");
+        pki.trusted.issue(&[SCANNER]).save(&dir, "scanner");
+        pki.trusted.issue_expired(SHOP).save(&dir, "expired");
+        pki.other.issue(&[SHOP]).save(&dir, "impostor");
         self.certificates = Some(dir);
         self
     }
@@ -96,8 +98,10 @@ impl Demo {
     fn print_commands(&self, port: &str) {
         println!("Paste this into another terminal, in bash or zsh:");
         if let Some(dir) = &self.certificates {
-            println!("  cd '{}'; who=shop", dir.path().display());
-            println!(r#"  rpc() {{ grpcurl -cacert ca.pem -cert $who.pem -key $who.key \"#);
+            println!("  cd {}; who=shop", quote(&dir.to_string_lossy()));
+            println!(
+                r#"  rpc() {{ grpcurl -cacert ca.pem -cert $who.pem -key $who.key -connect-timeout 3 \"#
+            );
         } else {
             println!(r#"  rpc() {{ grpcurl -plaintext \"#);
         }
@@ -109,7 +113,7 @@ impl Demo {
         } else {
             ""
         };
-        let scan = r#"{"parcel_id": "p1", "status": "PICKED_UP", "location": "Kiel"}"#;
+        let scan = r#"{"parcel_id": "p1", "status": 1, "location": "Kiel"}"#;
         println!("  {scanner}rpc RecordScan '{scan}'");
 
         if self.has_routing {
@@ -117,11 +121,19 @@ impl Demo {
             println!("Routing has no route to Atlantis, and never responds for Antarctica.");
         }
         if self.certificates.is_some() {
-            println!(
-                "`who` can be shop, scanner, expired or impostor. A restart replaces the directory."
-            );
+            println!("`who` can be shop, scanner, expired or impostor.");
         }
     }
+}
+
+/// Returns the same directory each time, so that the learner's commands still work after a restart.
+fn certificate_dir() -> PathBuf {
+    let dir = project_dir().join(".demo-certs");
+    let created = fs::create_dir_all(&dir).and_then(|()| fs::write(dir.join(".gitignore"), "*\n"));
+    if let Err(error) = created {
+        panic!("{} can't be created: {error}", dir.display());
+    }
+    dir
 }
 
 fn plan_route(call: Incoming<PlanRouteRequest>) {

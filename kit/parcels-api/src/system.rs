@@ -35,7 +35,7 @@ pub struct System {
     pub client: Client,
     /// The server at `ROUTING_ADDR`.
     pub routing: Routing,
-    /// It only gets spans if the system is [`System::traced`].
+    /// It only gets spans if the system was started with tracing.
     pub collector: Collector,
     _certificates: Option<TempDir>,
 }
@@ -64,9 +64,23 @@ impl System {
     /// Starts the service with mutual TLS.
     #[track_caller]
     pub fn secure(routing: Routing) -> Self {
+        Self::start_secure(routing, Collector::start(), Env::new())
+    }
+
+    /// Starts the service with mutual TLS and tracing.
+    #[track_caller]
+    pub fn secure_and_traced(routing: Routing) -> Self {
+        let collector = Collector::start();
+        let env = collector.env();
+        Self::start_secure(routing, collector, env)
+    }
+
+    #[track_caller]
+    fn start_secure(routing: Routing, collector: Collector, mut env: Env) -> Self {
         let pki = Pki::get();
         let dir = TempDir::create();
-        let system = Self::start(routing, Collector::start(), pki.install(dir.path()));
+        env.extend(pki.install(dir.path()));
+        let system = Self::start(routing, collector, env);
 
         Self {
             client: system.client_with(Some(&pki.trusted.issue(&[SHOP, SCANNER]))),
