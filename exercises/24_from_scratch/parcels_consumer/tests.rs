@@ -3,7 +3,7 @@ use std::time::Duration;
 
 use kafkabed::{Record, Request, StoredRecord};
 use parcels_api::events::{
-    Group, PARTITIONS, Reply, Writes, check_acks, describe, list, new_event, record_of,
+    Group, Member, PARTITIONS, Reply, Writes, check_acks, describe, list, new_event, record_of,
 };
 use parcels_api::proto::{Scan, ScanEvent};
 use parcels_api::{Code, Collector, Signal, TraceContext, check, note};
@@ -97,6 +97,28 @@ fn check_dead_letters(group: &Group, poison: &[StoredRecord]) {
             describe(letter),
         );
     }
+}
+
+/// Waits until a consumer has tried `count` times to copy the first record of partition 0.
+#[track_caller]
+fn wait_for_rejected_writes(group: &mut Group, consumer: Member, count: usize) {
+    group.wait(
+        "a dead letter that the broker rejects must be retried",
+        |group| {
+            let committed = group.committed(0);
+            check(
+                committed == 0,
+                "a poison message must not be committed before its copy is stored",
+                format!("The committed offset is {committed}, and the dead-letter topic is empty."),
+            );
+
+            let writes = group.proxy(consumer).writes();
+            if writes < count {
+                return Err(format!("Produce requests so far: {writes}"));
+            }
+            Ok(())
+        },
+    );
 }
 
 #[test]
@@ -418,26 +440,21 @@ fn poison_messages_become_dead_letters() {
 fn poison_messages_are_only_committed_once_their_copy_is_stored() {
     let mut group = Group::with_dead_letters(Writes::Rejected);
     let poison = group.write(0, &[Record::new("p1", "hello")]);
-    group.write_scans::<1>(0);
+    let [next] = group.write_scans(0);
 
     note("Offset 0 is a poison message, and the dead-letter topic rejects every record.");
-    let consumer = group.start_consumer();
-    group.wait(
-        "a dead letter that the broker rejects must be retried",
-        |group| {
-            let committed = group.committed(0);
-            check(
-                committed == 0,
-                "a poison message must not be committed before its copy is stored",
-                format!("The committed offset is {committed}, and the dead-letter topic is empty."),
-            );
-
-            match group.proxy(consumer).writes() {
-                writes @ ..4 => Err(format!("Produce requests so far: {writes}")),
-                _ => Ok(()),
-            }
-        },
+    let first = group.start_consumer();
+    wait_for_rejected_writes(&mut group, first, 6);
+    check(
+        group.deliveries(&next).is_empty(),
+        "the next record must wait until a poison message's copy is stored",
+        format!("Notify was called for {next}"),
     );
+
+    group.signal(first, Signal::Term);
+    group.expect_clean_exit(first);
+    let second = group.start_consumer();
+    wait_for_rejected_writes(&mut group, second, 1);
 
     note("The dead-letter topic accepts records again.");
     group.dead_letters.accept_writes();

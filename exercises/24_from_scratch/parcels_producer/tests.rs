@@ -1,5 +1,5 @@
 use std::thread;
-use std::time::Duration;
+use std::time::{Duration, Instant};
 
 use kafkabed::{StoredRecord, partition_for};
 use parcels_api::events::{PARTITIONS, Producer, Writes, check_acks, decode, describe, list};
@@ -16,6 +16,10 @@ const MOMENT: Duration = Duration::from_millis(300);
 /// How long a call may take with `short_timeout`, even on a busy machine.
 const TIMEOUT_ALLOWANCE: Duration = Duration::from_secs(9);
 
+const DEFAULT_TIMEOUT: Duration = Duration::from_secs(5);
+
+const GIVES_UP: &str = "during an outage, RecordScan must give up after KAFKA_TIMEOUT_MS (1000)";
+
 fn short_timeout() -> Env {
     vec![("KAFKA_TIMEOUT_MS", "1000".into())]
 }
@@ -30,14 +34,17 @@ fn check_scans(producer: &Producer, id: &str, scans: &[Scan], expected: &str) {
     check(parcel.scans == scans, expected, parcel);
 }
 
+/// Returns how long the call took.
 #[track_caller]
-fn check_scan_times_out(producer: &Producer, id: &str, location: &str) {
+fn check_scan_times_out(producer: &Producer, id: &str, location: &str) -> Duration {
+    let start = Instant::now();
     let call = producer.client.send(scan(id, InTransit, location));
-    let expected = "during an outage, RecordScan must give up after KAFKA_TIMEOUT_MS (1000)";
-    wait_up_to(TIMEOUT_ALLOWANCE, expected, || {
+    wait_up_to(TIMEOUT_ALLOWANCE, GIVES_UP, || {
         call.has_ended().then_some(())
     });
+
     call.fails(Code::Unavailable, "a scan during an outage");
+    start.elapsed()
 }
 
 #[track_caller]
@@ -324,8 +331,14 @@ fn an_outage_at_startup_leaves_no_record_behind() {
     let id = producer.client.new_parcel();
 
     // The second scan gives a library time to notice that the first record has expired.
-    check_scan_times_out(&producer, &id, "Oslo");
-    check_scan_times_out(&producer, &id, "Bergen");
+    let first = check_scan_times_out(&producer, &id, "Oslo");
+    let second = check_scan_times_out(&producer, &id, "Bergen");
+    check(
+        first.min(second) < DEFAULT_TIMEOUT,
+        GIVES_UP,
+        format!("Two calls took {first:.1?} and {second:.1?}."),
+    );
+
     producer.resume();
     let next = producer.scan_until_stored(&id, "Kiel");
 

@@ -46,7 +46,7 @@ pub fn serve_consumers() {
 
     println!("To write a poison message, and read the dead letters:");
     println!("  echo p1:hello | {} -P -K:", kcat(&topic));
-    println!(r"  {} -C -e -f '%k %s %h\n'", kcat(&dead_letters));
+    println!(r"  {} -C -e -f '%k %h\n'", kcat(&dead_letters));
     println!(
         "Notify rejects a scan in Atlantis, and first takes {} s for one in Antarctica.",
         SLOW_CALL.as_secs()
