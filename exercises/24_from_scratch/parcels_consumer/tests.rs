@@ -14,6 +14,9 @@ const MOMENT: Duration = Duration::from_millis(400);
 /// The usual libraries commit automatically every 5 seconds.
 const LONGER_THAN_AUTO_COMMIT: Duration = Duration::from_secs(6);
 
+/// Twelve are due in that time, but a busy machine may delay them.
+const MIN_HEARTBEATS: usize = 4;
+
 /// The field number 15 with the value 1, which only a newer schema has.
 const UNKNOWN_FIELD: [u8; 2] = [0x78, 1];
 
@@ -267,7 +270,19 @@ fn a_crash_loses_no_event() {
     group.reply(&held, Reply::Hold);
     group.wait_for_calls(&held, 1, EVERY_EVENT);
     note("The notifier holds that call for 6 seconds.");
+    let earlier_requests = group.proxy(first).requests().len();
     group.check_no_early_commit(LONGER_THAN_AUTO_COMMIT);
+
+    let requests = group.proxy(first).requests().split_off(earlier_requests);
+    let heartbeats = requests
+        .iter()
+        .filter(|it| **it == Request::Heartbeat)
+        .count();
+    check(
+        heartbeats >= MIN_HEARTBEATS,
+        "the consumer must send a heartbeat every 500 ms, even during a call",
+        format!("It sent {heartbeats} in 6 seconds."),
+    );
 
     group.signal(first, Signal::Kill);
     let finished_calls = group.deliveries(&finished).len();

@@ -18,6 +18,8 @@ pub enum Request {
         /// How long the coordinator waits for a heartbeat.
         session_timeout_ms: i32,
     },
+    /// A consumer keeps its session alive.
+    Heartbeat,
     /// A consumer leaves its group.
     LeaveGroup,
 }
@@ -37,6 +39,7 @@ impl Request {
                     session_timeout_ms: request.session_timeout_ms,
                 })
             }
+            ApiKey::Heartbeat => Some(Self::Heartbeat),
             ApiKey::LeaveGroup => Some(Self::LeaveGroup),
             _ => None,
         }
