@@ -215,10 +215,10 @@ fn an_invalid_scan_is_rejected() {
         .fails(Code::InvalidArgument, "a scan without a location");
 
     let first = client.send(scan(&id, PickedUp, "Kiel")).ok();
-    check(
-        first.sequence == 1,
+    check_eq(
+        &first.sequence,
+        &1,
         "a rejected scan must not use up a sequence number",
-        first,
     );
 }
 

@@ -312,19 +312,12 @@ fn the_routing_services_errors_are_translated() {
     let system = system();
     let id = system.client.new_parcel();
 
-    for (code, wanted) in [
-        (Code::NotFound, Code::FailedPrecondition),
-        (Code::DeadlineExceeded, Code::DeadlineExceeded),
-        (Code::Unavailable, Code::Unavailable),
-        (Code::Internal, Code::Unavailable),
-        (Code::Unknown, Code::Unavailable),
-        (Code::InvalidArgument, Code::Unavailable),
-        (Code::FailedPrecondition, Code::Unavailable),
-        (Code::PermissionDenied, Code::Unavailable),
-        (Code::Unauthenticated, Code::Unavailable),
-        (Code::ResourceExhausted, Code::Unavailable),
-        (Code::Unimplemented, Code::Unavailable),
-    ] {
+    for code in (1..).map_while(|number| Code::try_from(number).ok()) {
+        let wanted = match code {
+            Code::NotFound => Code::FailedPrecondition,
+            Code::DeadlineExceeded => Code::DeadlineExceeded,
+            _ => Code::Unavailable,
+        };
         let call = system.client.send(estimate(&id));
         system.routing.call_for(&call).fail(code);
 
@@ -571,7 +564,10 @@ fn a_shutdown_ends_streams_and_finishes_unary_calls() {
 
 #[test]
 fn a_call_that_cannot_end_does_not_prevent_the_exit() {
-    let system = System::with_env(vec![("SHUTDOWN_TIMEOUT_MS", "200".into())]);
+    let system = System::with_env(vec![
+        ("SHUTDOWN_TIMEOUT_MS", "200".into()),
+        ("ROUTING_TIMEOUT_MS", "4000".into()),
+    ]);
     let client = &system.client;
     let id = client.new_parcel();
     let request = scan(&id, InTransit, &"x".repeat(8000));
@@ -581,11 +577,23 @@ fn a_call_that_cannot_end_does_not_prevent_the_exit() {
 
     let stalled = client.with_new_connection().send_paused(watch(&id, 0));
     expect_open(client, &id, &stalled, 1);
-    let _held = system.routing.call_for(&client.send(estimate(&id)));
+    let start = Instant::now();
+    let call = client.send(estimate(&id));
+    let _held = system.routing.call_for(&call);
     note("SHUTDOWN_TIMEOUT_MS is 200. The watcher isn't reading, and PlanRoute hangs.");
 
     system.service.signal(Signal::Term);
+    let was_signaled_early = start.elapsed() < Duration::from_secs(1);
     system.service.expect_clean_exit();
+
+    // Both timers run in the service, so their order doesn't depend on the machine's speed.
+    let expected = "a call must be cut off after SHUTDOWN_TIMEOUT_MS";
+    if was_signaled_early && call.status(expected).code == Code::DeadlineExceeded {
+        fail(
+            expected,
+            "It went on until ROUTING_TIMEOUT_MS, which is 4000.",
+        );
+    }
 }
 
 #[test]

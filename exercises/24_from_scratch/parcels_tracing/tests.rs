@@ -551,6 +551,7 @@ fn a_collector_that_hangs_does_not_prevent_a_clean_exit() {
     system.service.signal(Signal::Term);
 
     let _held = collector.next_call("the service must export its remaining spans after SIGTERM");
+    note("The service has 5 s to give up on this export.");
     system.service.expect_clean_exit();
 }
 

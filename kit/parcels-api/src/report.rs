@@ -128,8 +128,17 @@ pub fn wait_up_to<T>(limit: Duration, expected: &str, attempt: impl FnMut() -> O
 #[track_caller]
 pub fn retry<T>(expected: &str, mut attempt: impl FnMut() -> Option<T>) -> T {
     let earlier_notes = NOTES.with_borrow(Clone::clone);
-    wait(expected, || {
+    let outcome = poll(patience(), || {
         NOTES.set(earlier_notes.clone());
         attempt()
-    })
+    });
+
+    let Some(value) = outcome else {
+        record_timeout();
+        let last_note = NOTES
+            .with_borrow(|notes| notes.back().cloned())
+            .unwrap_or_default();
+        fail(expected, format!("The test gave up after {last_note}"));
+    };
+    value
 }

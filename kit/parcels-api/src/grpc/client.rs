@@ -88,7 +88,10 @@ impl Client {
     pub fn send_paused<R: Rpc>(&self, request: R) -> Call<R> {
         let mut description = format!("{} {request}", R::method());
         for (key, value) in &self.metadata {
-            description += &format!(", {key}: {value}");
+            description += &match wire::parse_timeout(value) {
+                Some(timeout) if key == "grpc-timeout" => format!(", timeout: {timeout:?}"),
+                _ => format!(", {key}: {value}"),
+            };
         }
         if let Some(identity) = &self.identity {
             description += &format!(" with {identity}");

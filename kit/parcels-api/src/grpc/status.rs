@@ -79,7 +79,7 @@ impl Display for Status {
     fn fmt(&self, formatter: &mut Formatter<'_>) -> fmt::Result {
         if !self.is_from_server {
             write!(formatter, "no gRPC status ({})", self.message)
-        } else if self.message.is_empty() {
+        } else if self.message.is_empty() || self.code == Code::Ok {
             write!(formatter, "{}", self.code)
         } else {
             write!(formatter, "{} {:?}", self.code, self.message)
