@@ -145,9 +145,13 @@ impl Group {
         let first = self.topic.append(partition, records);
         let end = first + records.len() as i64;
         self.end_offsets[partition as usize] = end;
+
+        let offsets = match records {
+            [_] => format!("offset {first}"),
+            _ => format!("offsets {first} to {}", end - 1),
+        };
         note(format!(
-            "The test fills partition {partition} up to offset {}.",
-            end - 1
+            "The test writes to partition {partition}, {offsets}."
         ));
 
         let mut written = Vec::new();

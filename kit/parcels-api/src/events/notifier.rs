@@ -40,6 +40,7 @@ pub(super) struct Notification {
     pub(super) deliveries: Vec<Delivery>,
     /// Whether a call has had a response that the consumer mustn't retry.
     pub(super) is_processed: bool,
+    duplicate_offset: Option<i64>,
     key: Option<String>,
     reply: Reply,
     held: Vec<Incoming<NotifyRequest>>,
@@ -57,7 +58,11 @@ impl Notifier {
         };
         let is_valid =
             !event.event_id.is_empty() && !event.parcel_id.is_empty() && event.scan.is_some();
-        if !is_valid || self.0.iter().any(|it| it.event == event) {
+        if !is_valid {
+            return;
+        }
+        if let Some(original) = self.0.iter_mut().find(|it| it.event == event) {
+            original.duplicate_offset = Some(stored.offset);
             return;
         }
 
@@ -66,6 +71,7 @@ impl Notifier {
             stored,
             deliveries: Vec::new(),
             is_processed: false,
+            duplicate_offset: None,
             key: None,
             reply: Reply::Accept,
             held: Vec::new(),
@@ -173,10 +179,14 @@ impl Notifier {
 
 impl Notification {
     fn position(&self) -> String {
-        format!(
+        let position = format!(
             "partition {}, offset {}",
             self.stored.partition, self.stored.offset
-        )
+        );
+        match self.duplicate_offset {
+            Some(offset) => format!("{position} or its duplicate at {offset}"),
+            None => position,
+        }
     }
 
     fn respond(&mut self) {
