@@ -322,6 +322,36 @@ mod tests {
     }
 
     #[test]
+    fn a_project_that_was_added_to_finished_weeks_starts_at_its_first_stage() {
+        const BEFORE_PARCELS: u32 = 3;
+        const CURRENT: &str = "obs_tracer";
+
+        let old_blocks = FORMER.blocks_at(BEFORE_PARCELS);
+        let done: Vec<String> = old_blocks
+            .filter(|block| block.roadmap == "senior")
+            .flat_map(|block| block.exercises.clone())
+            .take_while(|name| name != CURRENT)
+            .collect();
+
+        for language in Language::FOR_EXERCISES {
+            let course = course_in(language);
+            let mut progress = learner_at(language, "senior", &done, CURRENT);
+            progress.roadmap_revision = Some(BEFORE_PARCELS);
+
+            migrate(course, &mut progress, &FORMER, |_| true);
+
+            let mut pending = roadmap_exercises(course, &progress);
+            pending.retain(|it| !progress.is_done(&it.name));
+            assert_eq!(pending[0].name, CURRENT, "{language}");
+
+            pending.retain(|it| it.project() == Some("parcels"));
+            let stages = Vec::from_iter(pending.iter().map(|it| &it.name));
+            let expected = course.stages("parcels").into_iter().map(|it| &it.name);
+            assert_eq!(stages, Vec::from_iter(expected), "{language}");
+        }
+    }
+
+    #[test]
     fn a_learner_who_has_just_begun_gets_the_project_early() {
         let order = former_order("junior");
         let mut progress = learner_at(Language::Python, "junior", &order[..5], &order[5]);

@@ -38,7 +38,12 @@ const SAME_SUBJECT: [(&str, &[&str]); 12] = [
     ("distributed_systems", &["respd", "raftkv"]),
     (
         "microservices",
-        &["gateway", "conduit_moderation", "conduit_payments"],
+        &[
+            "gateway",
+            "parcels",
+            "conduit_moderation",
+            "conduit_payments",
+        ],
     ),
     (
         "observability",
@@ -47,6 +52,7 @@ const SAME_SUBJECT: [(&str, &[&str]); 12] = [
             "production_incidents",
             "conduit_tracing",
             "conduit_metrics",
+            "parcels_tracing",
         ],
     ),
     (

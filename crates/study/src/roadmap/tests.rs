@@ -225,7 +225,7 @@ fn a_chapter_with_a_step_of_its_own_is_read_there() {
     let mut progress = learner(&[Language::Python]);
     progress.set_roadmap("senior");
     let chapter = course.section("distributed_commit").unwrap().1;
-    for (name, uses_it) in [("time_slices", false), ("cancelled_before_placed", true)] {
+    for (name, uses_it) in [("prep_one_story", false), ("cancelled_before_placed", true)] {
         let exercise = course.exercise(name).unwrap();
         let before = reading::leading_to(course, &progress, exercise);
         assert_eq!(before.iter().any(|it| it.id == chapter.id), uses_it);
