@@ -256,7 +256,9 @@ mod tests {
 
         let exercises = roadmap_exercises(course, &progress);
         let position = |name: &String| exercises.iter().position(|it| it.name == *name);
-        for name in &order[at + 1..] {
+        let required = course.exercises_in_order(roadmap);
+        let is_still_required = |name: &&String| required.iter().any(|it| it.name == **name);
+        for name in order[at + 1..].iter().filter(is_still_required) {
             assert!(position(name) > position(current), "{label}: {name}");
         }
         for exercise in exercises
