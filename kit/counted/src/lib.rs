@@ -14,6 +14,7 @@
 //! * [`at_most`] and [`Budget`] turn an infinite loop into a failure message.
 //! * [`ends`] does the same for a loop that performs no counted operations.
 //! * [`expect!`], [`expect_at_most!`] and [`no_panic!`] show a failure's input, even after a panic.
+//! * [`problem`] has the assertions that the coding problems' tests share.
 //! * [`Scenario`] and [`lines`] show the steps that led to a failure, one per line.
 //! * [`small_stack`] runs code on a stack that deep recursion will overflow, and [`big_stack`]
 //!   provides enough room for it.
@@ -31,6 +32,8 @@
 //! ```
 
 #![warn(missing_docs)]
+
+pub mod problem;
 
 mod alloc;
 mod arena;
