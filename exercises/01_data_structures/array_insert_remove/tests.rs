@@ -4,65 +4,6 @@ use seeded::cases;
 use std::mem::ManuallyDrop;
 use std::panic::{AssertUnwindSafe, catch_unwind};
 
-/// Runs `test` on a new array containing `start`, then drops the array. If `test` panics, the array
-/// is leaked instead, so that a broken implementation can't panic a second time.
-fn with_array<T: std::fmt::Debug>(
-    start: impl IntoIterator<Item = T>,
-    test: impl FnOnce(&mut DynArray<T>),
-) {
-    let mut array = ManuallyDrop::new(DynArray::default());
-    start.into_iter().for_each(|value| array.push(value));
-    test(&mut array);
-    drop(ManuallyDrop::into_inner(array));
-}
-
-#[track_caller]
-fn assert_holds<T: Copy + PartialEq + std::fmt::Debug>(
-    array: &DynArray<T>,
-    expected: &[T],
-    after: &str,
-) {
-    let got: Vec<_> = (0..array.len()).map(|i| array.get(i).copied()).collect();
-    let expected: Vec<_> = expected.iter().copied().map(Some).collect();
-    expect!(got, expected, "values after {after}");
-    let len = array.len();
-    expect!(array.get(len), None, "get({len}) after {after}");
-}
-
-/// Checks that `operation` panics via `out_of_range(i)` on an array of `len` values and leaves the
-/// array unchanged.
-fn assert_refuses<R>(
-    len: usize,
-    i: usize,
-    name: &str,
-    operation: impl FnOnce(&mut DynArray<char>) -> R,
-) {
-    let values = &['a', 'b', 'c', 'd'][..len];
-    with_array(values.iter().copied(), |array| {
-        let capacity = array.slots.capacity();
-        let call = || drop(operation(array));
-        let expected = format!("index {i} is out of range for length {len}");
-        let message = match catch_unwind(AssertUnwindSafe(call)) {
-            Ok(()) => panic!("{name} on an array of length {len} did not panic"),
-            Err(payload) => match payload.downcast::<String>() {
-                Ok(text) => *text,
-                Err(payload) => payload.downcast::<&str>().map_or("", |text| *text).into(),
-            },
-        };
-        expect!(
-            message,
-            expected,
-            "the panic message from {name} at length {len}"
-        );
-        assert_holds(array, values, &format!("{name} panicked"));
-        expect!(
-            array.slots.capacity(),
-            capacity,
-            "the capacity after vs. before {name} panicked at length {len}"
-        );
-    });
-}
-
 #[test]
 fn insert_shifts_later_values_right() {
     with_array(['a', 'b', 'c'], |array| {
@@ -294,5 +235,64 @@ fn behaves_like_vec_under_random_operations() {
                 assert_holds(array, &model, &format!("these steps:\n{log}"));
             }
         });
+    });
+}
+
+/// Runs `test` on a new array containing `start`, then drops the array. If `test` panics, the array
+/// is leaked instead, so that a broken implementation can't panic a second time.
+fn with_array<T: std::fmt::Debug>(
+    start: impl IntoIterator<Item = T>,
+    test: impl FnOnce(&mut DynArray<T>),
+) {
+    let mut array = ManuallyDrop::new(DynArray::default());
+    start.into_iter().for_each(|value| array.push(value));
+    test(&mut array);
+    drop(ManuallyDrop::into_inner(array));
+}
+
+#[track_caller]
+fn assert_holds<T: Copy + PartialEq + std::fmt::Debug>(
+    array: &DynArray<T>,
+    expected: &[T],
+    after: &str,
+) {
+    let got: Vec<_> = (0..array.len()).map(|i| array.get(i).copied()).collect();
+    let expected: Vec<_> = expected.iter().copied().map(Some).collect();
+    expect!(got, expected, "values after {after}");
+    let len = array.len();
+    expect!(array.get(len), None, "get({len}) after {after}");
+}
+
+/// Checks that `operation` panics via `out_of_range(i)` on an array of `len` values and leaves the
+/// array unchanged.
+fn assert_refuses<R>(
+    len: usize,
+    i: usize,
+    name: &str,
+    operation: impl FnOnce(&mut DynArray<char>) -> R,
+) {
+    let values = &['a', 'b', 'c', 'd'][..len];
+    with_array(values.iter().copied(), |array| {
+        let capacity = array.slots.capacity();
+        let call = || drop(operation(array));
+        let expected = format!("index {i} is out of range for length {len}");
+        let message = match catch_unwind(AssertUnwindSafe(call)) {
+            Ok(()) => panic!("{name} on an array of length {len} did not panic"),
+            Err(payload) => match payload.downcast::<String>() {
+                Ok(text) => *text,
+                Err(payload) => payload.downcast::<&str>().map_or("", |text| *text).into(),
+            },
+        };
+        expect!(
+            message,
+            expected,
+            "the panic message from {name} at length {len}"
+        );
+        assert_holds(array, values, &format!("{name} panicked"));
+        expect!(
+            array.slots.capacity(),
+            capacity,
+            "the capacity after vs. before {name} panicked at length {len}"
+        );
     });
 }

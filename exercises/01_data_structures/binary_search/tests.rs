@@ -3,41 +3,7 @@ use counted::{Budget, Probe, at_most, counts, expect, expect_at_most};
 use std::backtrace::Backtrace;
 use std::cmp::Ordering;
 
-/// Runs `partition_point` on 0, 1, 2, .. with a predicate that is true for the first `boundary`
-/// elements. Returns the result and the number of calls.
-fn search(len: usize, boundary: usize) -> (usize, u64) {
-    let xs: Vec<usize> = (0..len).collect();
-    let budget = Budget::new(1_000, "calls to is_before in one search");
-    let found = partition_point(&xs, |&x| {
-        budget.spend();
-        x < boundary
-    });
-    (found, budget.used())
-}
-
-fn most_calls(len: usize) -> u64 {
-    len.checked_ilog2().map_or(0, |log| u64::from(log) + 1)
-}
-
 type Bound = fn(&[Probe<i32>], &Probe<i32>) -> usize;
-
-/// Returns every sorted array of up to 6 elements drawn from 1, 3, 5, 7, 9.
-fn small_sorted_arrays() -> Vec<Vec<i32>> {
-    let mut arrays = vec![vec![]];
-    let mut i = 0;
-    while i < arrays.len() {
-        let array: Vec<i32> = arrays[i].clone();
-        if array.len() < 6 {
-            for x in [1, 3, 5, 7, 9] {
-                if array.last().is_none_or(|&last| last <= x) {
-                    arrays.push([array.as_slice(), &[x]].concat());
-                }
-            }
-        }
-        i += 1;
-    }
-    arrays
-}
 
 #[test]
 fn returns_zero_for_empty_slice() {
@@ -270,4 +236,38 @@ fn finds_bounds_in_maximum_length_slice() {
         usize::MAX,
         "upper_bound in usize::MAX equal elements"
     );
+}
+
+/// Runs `partition_point` on 0, 1, 2, .. with a predicate that is true for the first `boundary`
+/// elements. Returns the result and the number of calls.
+fn search(len: usize, boundary: usize) -> (usize, u64) {
+    let xs: Vec<usize> = (0..len).collect();
+    let budget = Budget::new(1_000, "calls to is_before in one search");
+    let found = partition_point(&xs, |&x| {
+        budget.spend();
+        x < boundary
+    });
+    (found, budget.used())
+}
+
+fn most_calls(len: usize) -> u64 {
+    len.checked_ilog2().map_or(0, |log| u64::from(log) + 1)
+}
+
+/// Returns every sorted array of up to 6 elements drawn from 1, 3, 5, 7, 9.
+fn small_sorted_arrays() -> Vec<Vec<i32>> {
+    let mut arrays = vec![vec![]];
+    let mut i = 0;
+    while i < arrays.len() {
+        let array: Vec<i32> = arrays[i].clone();
+        if array.len() < 6 {
+            for x in [1, 3, 5, 7, 9] {
+                if array.last().is_none_or(|&last| last <= x) {
+                    arrays.push([array.as_slice(), &[x]].concat());
+                }
+            }
+        }
+        i += 1;
+    }
+    arrays
 }

@@ -4,66 +4,6 @@ use counted::{allocations, ends, small_stack};
 #[global_allocator]
 static ALLOC: counted::Alloc = counted::Alloc;
 
-/// A list that is dropped one node at a time, because the default drop is recursive.
-struct Owned(Chain<u32>);
-
-impl Owned {
-    /// Creates a list of the values 1, 2, 3, ..., `n`.
-    fn new(n: u32) -> Owned {
-        let mut chain = None;
-        for value in (1..=n).rev() {
-            chain = Some(Box::new(Node { value, next: chain }));
-        }
-        Owned(chain)
-    }
-
-    /// Returns at most `most` values, in case the list never ends.
-    fn values(&self, most: usize) -> Vec<u32> {
-        let mut values = vec![];
-        let mut rest = &self.0;
-        while let Some(node) = rest
-            && values.len() < most
-        {
-            values.push(node.value);
-            rest = &node.next;
-        }
-        values
-    }
-}
-
-impl Drop for Owned {
-    fn drop(&mut self) {
-        let mut rest = self.0.take();
-        while let Some(mut node) = rest {
-            rest = node.next.take();
-        }
-    }
-}
-
-#[track_caller]
-fn check_length(n: u32) {
-    let chain = Owned::new(n);
-    let answer = length(&chain.0);
-    assert!(
-        answer == n as usize,
-        "length of the list {:?}\n  expected: {n}\n  got:      {answer}",
-        chain.values(10)
-    );
-}
-
-#[track_caller]
-fn check_push(n: u32) {
-    let mut chain = Owned::new(n);
-    let before = chain.values(10);
-    push_last(&mut chain.0, 99);
-    let expected = [before.as_slice(), &[99]].concat();
-    let after = chain.values(10);
-    assert!(
-        after == expected,
-        "push_last(99) on the list {before:?}\n  expected: {expected:?}\n  got:      {after:?}"
-    );
-}
-
 #[test]
 fn the_length_is_the_number_of_nodes() {
     ends(|doing| {
@@ -151,4 +91,64 @@ fn the_head_node_is_unchanged() {
             "push_last on a list of 3 nodes replaced the first node; it must stay the same"
         );
     });
+}
+
+/// A list that is dropped one node at a time, because the default drop is recursive.
+struct Owned(Chain<u32>);
+
+impl Owned {
+    /// Creates a list of the values 1, 2, 3, ..., `n`.
+    fn new(n: u32) -> Owned {
+        let mut chain = None;
+        for value in (1..=n).rev() {
+            chain = Some(Box::new(Node { value, next: chain }));
+        }
+        Owned(chain)
+    }
+
+    /// Returns at most `most` values, in case the list never ends.
+    fn values(&self, most: usize) -> Vec<u32> {
+        let mut values = vec![];
+        let mut rest = &self.0;
+        while let Some(node) = rest
+            && values.len() < most
+        {
+            values.push(node.value);
+            rest = &node.next;
+        }
+        values
+    }
+}
+
+impl Drop for Owned {
+    fn drop(&mut self) {
+        let mut rest = self.0.take();
+        while let Some(mut node) = rest {
+            rest = node.next.take();
+        }
+    }
+}
+
+#[track_caller]
+fn check_length(n: u32) {
+    let chain = Owned::new(n);
+    let answer = length(&chain.0);
+    assert!(
+        answer == n as usize,
+        "length of the list {:?}\n  expected: {n}\n  got:      {answer}",
+        chain.values(10)
+    );
+}
+
+#[track_caller]
+fn check_push(n: u32) {
+    let mut chain = Owned::new(n);
+    let before = chain.values(10);
+    push_last(&mut chain.0, 99);
+    let expected = [before.as_slice(), &[99]].concat();
+    let after = chain.values(10);
+    assert!(
+        after == expected,
+        "push_last(99) on the list {before:?}\n  expected: {expected:?}\n  got:      {after:?}"
+    );
 }

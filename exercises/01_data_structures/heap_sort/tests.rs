@@ -7,101 +7,6 @@ use std::cmp::Ordering;
 #[global_allocator]
 static ALLOC: counted::Alloc = counted::Alloc;
 
-fn probes(xs: &[usize]) -> Vec<Probe<usize>> {
-    xs.iter().copied().map(Probe::new).collect()
-}
-
-fn plain(xs: &[Probe<usize>]) -> Vec<usize> {
-    xs.iter().map(|x| *x.inner()).collect()
-}
-
-/// Every array of exactly `len` elements from 0, 1, 2, 3.
-fn arrays(len: u32) -> impl Iterator<Item = Vec<usize>> {
-    let digit = move |n: usize, i: u32| n >> (2 * (len - 1 - i)) & 3;
-    (0..1 << (2 * len)).map(move |n| (0..len).map(|i| digit(n, i)).collect())
-}
-
-/// Finds an element at or below `root` that is less than one of its children.
-fn flaw(xs: &[usize], root: usize) -> Option<usize> {
-    let children = || (2 * root + 1..2 * root + 3).filter(|&child| child < xs.len());
-    if children().any(|child| xs[root] < xs[child]) {
-        return Some(root);
-    }
-    children().find_map(|child| flaw(xs, child))
-}
-
-#[track_caller]
-fn assert_heap(xs: &[usize], root: usize, done: &str) {
-    if let Some(i) = flaw(xs, root) {
-        let value = xs[i];
-        panic!(
-            "{done} produced {xs:?}: the value {value} at index {i} is less than one of its children"
-        );
-    }
-}
-
-#[track_caller]
-fn assert_same_elements(xs: &[usize], input: &[usize], done: &str) {
-    let (mut xs_sorted, mut expected) = (xs.to_vec(), input.to_vec());
-    xs_sorted.sort();
-    expected.sort();
-    expect!(
-        xs_sorted,
-        expected,
-        "{done} produced {xs:?}; comparing its elements in sorted order"
-    );
-}
-
-/// Runs `sift_down` on each array of `len` elements that is a heap below index 0 and satisfies
-/// `pick`.
-fn sift_arrays_of(len: u32, pick: impl Fn(&[usize]) -> bool) {
-    for input in arrays(len) {
-        if flaw(&input, 1).is_some() || flaw(&input, 2).is_some() || !pick(&input) {
-            continue;
-        }
-        let mut xs = probes(&input);
-        let (_, did) = no_panic!(
-            counts(|| at_most(1_000, || sift_down(&mut xs, 0))),
-            "sift_down({input:?}, 0)"
-        );
-        let (xs, done) = (plain(&xs), format!("sift_down({input:?}, 0)"));
-        assert_same_elements(&xs, &input, &done);
-        assert_heap(&xs, 0, &done);
-        let (compared, most) = (did.comparisons, 2 * u64::from(len.max(1).ilog2()));
-        assert!(
-            compared <= most,
-            "{done} made {compared} comparisons; the limit is {most}"
-        );
-    }
-}
-
-/// Runs `make_heap` on every array of `len` elements.
-fn make_heaps_of(len: u32) {
-    for input in arrays(len) {
-        let mut xs = probes(&input);
-        no_panic!(
-            at_most(1_000, || make_heap(&mut xs)),
-            "make_heap({input:?})"
-        );
-        let (xs, done) = (plain(&xs), format!("make_heap({input:?})"));
-        assert_same_elements(&xs, &input, &done);
-        assert_heap(&xs, 0, &done);
-    }
-}
-
-/// Inputs of 2,000 elements that are typical best and worst cases for sorting.
-fn patterns() -> [(&'static str, Vec<usize>); 5] {
-    let n = 2_000;
-    let mut rng = Rng::new(1);
-    [
-        ("sorted", (0..n).collect()),
-        ("reversed", (0..n).rev().collect()),
-        ("all equal", vec![7; n]),
-        ("random", rng.vec(n, |rng| rng.below(n))),
-        ("few distinct values", rng.vec(n, |rng| rng.below(4))),
-    ]
-}
-
 #[test]
 fn sift_down_does_not_move_a_leaf() {
     sift_arrays_of(0, |_| true);
@@ -345,4 +250,99 @@ fn nothing_is_allocated() {
     let mut xs = probes(&patterns()[3].1);
     let (_, heap) = allocations(|| at_most(3_000_000, || heap_sort(&mut xs)));
     expect!(heap.calls, 0, "allocations by heap_sort of 2000 elements");
+}
+
+fn probes(xs: &[usize]) -> Vec<Probe<usize>> {
+    xs.iter().copied().map(Probe::new).collect()
+}
+
+fn plain(xs: &[Probe<usize>]) -> Vec<usize> {
+    xs.iter().map(|x| *x.inner()).collect()
+}
+
+/// Every array of exactly `len` elements from 0, 1, 2, 3.
+fn arrays(len: u32) -> impl Iterator<Item = Vec<usize>> {
+    let digit = move |n: usize, i: u32| n >> (2 * (len - 1 - i)) & 3;
+    (0..1 << (2 * len)).map(move |n| (0..len).map(|i| digit(n, i)).collect())
+}
+
+/// Finds an element at or below `root` that is less than one of its children.
+fn flaw(xs: &[usize], root: usize) -> Option<usize> {
+    let children = || (2 * root + 1..2 * root + 3).filter(|&child| child < xs.len());
+    if children().any(|child| xs[root] < xs[child]) {
+        return Some(root);
+    }
+    children().find_map(|child| flaw(xs, child))
+}
+
+#[track_caller]
+fn assert_heap(xs: &[usize], root: usize, done: &str) {
+    if let Some(i) = flaw(xs, root) {
+        let value = xs[i];
+        panic!(
+            "{done} produced {xs:?}: the value {value} at index {i} is less than one of its children"
+        );
+    }
+}
+
+#[track_caller]
+fn assert_same_elements(xs: &[usize], input: &[usize], done: &str) {
+    let (mut xs_sorted, mut expected) = (xs.to_vec(), input.to_vec());
+    xs_sorted.sort();
+    expected.sort();
+    expect!(
+        xs_sorted,
+        expected,
+        "{done} produced {xs:?}; comparing its elements in sorted order"
+    );
+}
+
+/// Runs `sift_down` on each array of `len` elements that is a heap below index 0 and satisfies
+/// `pick`.
+fn sift_arrays_of(len: u32, pick: impl Fn(&[usize]) -> bool) {
+    for input in arrays(len) {
+        if flaw(&input, 1).is_some() || flaw(&input, 2).is_some() || !pick(&input) {
+            continue;
+        }
+        let mut xs = probes(&input);
+        let (_, did) = no_panic!(
+            counts(|| at_most(1_000, || sift_down(&mut xs, 0))),
+            "sift_down({input:?}, 0)"
+        );
+        let (xs, done) = (plain(&xs), format!("sift_down({input:?}, 0)"));
+        assert_same_elements(&xs, &input, &done);
+        assert_heap(&xs, 0, &done);
+        let (compared, most) = (did.comparisons, 2 * u64::from(len.max(1).ilog2()));
+        assert!(
+            compared <= most,
+            "{done} made {compared} comparisons; the limit is {most}"
+        );
+    }
+}
+
+/// Runs `make_heap` on every array of `len` elements.
+fn make_heaps_of(len: u32) {
+    for input in arrays(len) {
+        let mut xs = probes(&input);
+        no_panic!(
+            at_most(1_000, || make_heap(&mut xs)),
+            "make_heap({input:?})"
+        );
+        let (xs, done) = (plain(&xs), format!("make_heap({input:?})"));
+        assert_same_elements(&xs, &input, &done);
+        assert_heap(&xs, 0, &done);
+    }
+}
+
+/// Inputs of 2,000 elements that are typical best and worst cases for sorting.
+fn patterns() -> [(&'static str, Vec<usize>); 5] {
+    let n = 2_000;
+    let mut rng = Rng::new(1);
+    [
+        ("sorted", (0..n).collect()),
+        ("reversed", (0..n).rev().collect()),
+        ("all equal", vec![7; n]),
+        ("random", rng.vec(n, |rng| rng.below(n))),
+        ("few distinct values", rng.vec(n, |rng| rng.below(4))),
+    ]
 }

@@ -10,80 +10,11 @@ type Sip = BuildHasherDefault<DefaultHasher>;
 /// The identity hash: each key is its own hash.
 type Itself = BuildHasherDefault<ItselfHasher>;
 
-#[derive(Default)]
-struct ItselfHasher(u64);
-
-impl Hasher for ItselfHasher {
-    fn finish(&self) -> u64 {
-        self.0
-    }
-
-    fn write(&mut self, bytes: &[u8]) {
-        bytes
-            .iter()
-            .rev()
-            .for_each(|&byte| self.0 = self.0 << 8 | u64::from(byte));
-    }
-}
-
 /// The same hash for every key. In a table of 8, 16, 32, .. slots, it maps to the second-to-last
 /// slot.
 type AllEqual = BuildHasherDefault<AllEqualHasher>;
 
-#[derive(Default)]
-struct AllEqualHasher;
-
-impl Hasher for AllEqualHasher {
-    fn finish(&self) -> u64 {
-        u64::MAX - 1
-    }
-
-    fn write(&mut self, _: &[u8]) {}
-}
-
 type Map<S> = ProbeMap<Probe<u32>, u32, S>;
-
-fn new<S: BuildHasher + Default>() -> Map<S> {
-    ProbeMap::with_hasher(S::default())
-}
-
-/// Inserts `key` with the value `key * 10`, stopping the probe if it loops forever.
-fn insert<S: BuildHasher>(map: &mut Map<S>, key: u32) -> Option<u32> {
-    at_most(200_000, || map.insert(Probe::new(key), key * 10))
-}
-
-fn get<S: BuildHasher>(map: &Map<S>, key: u32) -> Option<u32> {
-    at_most(200_000, || map.get(&Probe::new(key)).copied())
-}
-
-/// Inserts the keys one at a time. After each insert, checks that all inserted keys are present and
-/// that the keys in `absent` are not.
-fn assert_holds<S: BuildHasher + Default>(hash: &str, keys: &[u32], absent: &[u32]) {
-    let mut map = new::<S>();
-    for (i, &key) in keys.iter().enumerate() {
-        let inserted = &keys[..=i];
-        expect!(
-            insert(&mut map, key),
-            None,
-            "the result of the last insert in {inserted:?}, {hash}"
-        );
-        expect!(map.len(), i + 1, "len after inserting {inserted:?}, {hash}");
-        for &key in inserted {
-            expect!(
-                get(&map, key),
-                Some(key * 10),
-                "get({key}) after inserting {inserted:?}, {hash}"
-            );
-        }
-        for &key in absent {
-            expect!(
-                get(&map, key),
-                None,
-                "get({key}) after inserting {inserted:?}, {hash}"
-            );
-        }
-    }
-}
 
 #[test]
 fn an_inserted_key_is_found() {
@@ -319,4 +250,73 @@ fn behaves_like_a_map_under_random_operations() {
     compare_with_the_model::<Itself>("each key is its own hash");
     compare_with_the_model::<Sip>("SipHash");
     compare_with_the_model::<AllEqual>("all hashes equal");
+}
+
+#[derive(Default)]
+struct ItselfHasher(u64);
+
+impl Hasher for ItselfHasher {
+    fn finish(&self) -> u64 {
+        self.0
+    }
+
+    fn write(&mut self, bytes: &[u8]) {
+        bytes
+            .iter()
+            .rev()
+            .for_each(|&byte| self.0 = self.0 << 8 | u64::from(byte));
+    }
+}
+
+#[derive(Default)]
+struct AllEqualHasher;
+
+impl Hasher for AllEqualHasher {
+    fn finish(&self) -> u64 {
+        u64::MAX - 1
+    }
+
+    fn write(&mut self, _: &[u8]) {}
+}
+
+fn new<S: BuildHasher + Default>() -> Map<S> {
+    ProbeMap::with_hasher(S::default())
+}
+
+/// Inserts `key` with the value `key * 10`, stopping the probe if it loops forever.
+fn insert<S: BuildHasher>(map: &mut Map<S>, key: u32) -> Option<u32> {
+    at_most(200_000, || map.insert(Probe::new(key), key * 10))
+}
+
+fn get<S: BuildHasher>(map: &Map<S>, key: u32) -> Option<u32> {
+    at_most(200_000, || map.get(&Probe::new(key)).copied())
+}
+
+/// Inserts the keys one at a time. After each insert, checks that all inserted keys are present and
+/// that the keys in `absent` are not.
+fn assert_holds<S: BuildHasher + Default>(hash: &str, keys: &[u32], absent: &[u32]) {
+    let mut map = new::<S>();
+    for (i, &key) in keys.iter().enumerate() {
+        let inserted = &keys[..=i];
+        expect!(
+            insert(&mut map, key),
+            None,
+            "the result of the last insert in {inserted:?}, {hash}"
+        );
+        expect!(map.len(), i + 1, "len after inserting {inserted:?}, {hash}");
+        for &key in inserted {
+            expect!(
+                get(&map, key),
+                Some(key * 10),
+                "get({key}) after inserting {inserted:?}, {hash}"
+            );
+        }
+        for &key in absent {
+            expect!(
+                get(&map, key),
+                None,
+                "get({key}) after inserting {inserted:?}, {hash}"
+            );
+        }
+    }
 }

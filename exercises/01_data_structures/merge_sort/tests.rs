@@ -5,77 +5,6 @@ use std::backtrace::Backtrace;
 use std::cmp::Ordering;
 use std::fmt;
 
-/// An element ordered by key only. Its original index distinguishes it from equal elements.
-#[derive(Clone, Copy)]
-struct Tagged {
-    key: Probe<u8>,
-    place: usize,
-}
-
-impl PartialEq for Tagged {
-    fn eq(&self, other: &Self) -> bool {
-        self.key == other.key
-    }
-}
-
-impl Eq for Tagged {}
-
-impl PartialOrd for Tagged {
-    fn partial_cmp(&self, other: &Self) -> Option<Ordering> {
-        Some(self.cmp(other))
-    }
-}
-
-impl Ord for Tagged {
-    fn cmp(&self, other: &Self) -> Ordering {
-        self.key.cmp(&other.key)
-    }
-}
-
-/// Formats key 4 at index 2 as `4.2`.
-impl fmt::Debug for Tagged {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        write!(f, "{:?}.{}", self.key, self.place)
-    }
-}
-
-/// Tags keys with consecutive indexes, starting at `first`.
-fn tag(keys: &[u8], first: usize) -> Vec<Tagged> {
-    let place = |(i, &key)| Tagged {
-        key: Probe::new(key),
-        place: first + i,
-    };
-    keys.iter().enumerate().map(place).collect()
-}
-
-fn keys(xs: &[Tagged]) -> Vec<u8> {
-    xs.iter().map(|x| *x.key.inner()).collect()
-}
-
-/// Every array of exactly `len` keys from 0, 1, 2.
-fn arrays(len: u32) -> impl Iterator<Item = Vec<u8>> {
-    let digit = move |n: u32, i: u32| (n / 3_u32.pow(len - 1 - i) % 3) as u8;
-    (0..3_u32.pow(len)).map(move |n| (0..len).map(|i| digit(n, i)).collect())
-}
-
-/// Calls `check` with every pair of sorted arrays of up to 4 keys from 0, 1, 2.
-fn each_sorted_pair(check: impl Fn(Vec<Tagged>, Vec<Tagged>)) {
-    let sorted: Vec<Vec<u8>> = (0..=4)
-        .flat_map(arrays)
-        .filter(|xs| xs.is_sorted())
-        .collect();
-    for left in &sorted {
-        for right in &sorted {
-            check(tag(left, 0), tag(right, left.len()));
-        }
-    }
-}
-
-fn sort(mut xs: Vec<Tagged>) -> Vec<Tagged> {
-    at_most(1_000_000, || merge_sort(&mut xs));
-    xs
-}
-
 #[test]
 fn merge_with_empty_side_returns_other_side() {
     expect!(merge(&[] as &[i32], &[]), [], "merge([], [])");
@@ -252,4 +181,75 @@ impl PartialOrd for Witness {
 #[test]
 fn does_not_call_standard_library_sort() {
     merge_sort(&mut [3, 1, 2].map(Witness));
+}
+
+/// An element ordered by key only. Its original index distinguishes it from equal elements.
+#[derive(Clone, Copy)]
+struct Tagged {
+    key: Probe<u8>,
+    place: usize,
+}
+
+impl PartialEq for Tagged {
+    fn eq(&self, other: &Self) -> bool {
+        self.key == other.key
+    }
+}
+
+impl Eq for Tagged {}
+
+impl PartialOrd for Tagged {
+    fn partial_cmp(&self, other: &Self) -> Option<Ordering> {
+        Some(self.cmp(other))
+    }
+}
+
+impl Ord for Tagged {
+    fn cmp(&self, other: &Self) -> Ordering {
+        self.key.cmp(&other.key)
+    }
+}
+
+/// Formats key 4 at index 2 as `4.2`.
+impl fmt::Debug for Tagged {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        write!(f, "{:?}.{}", self.key, self.place)
+    }
+}
+
+/// Tags keys with consecutive indexes, starting at `first`.
+fn tag(keys: &[u8], first: usize) -> Vec<Tagged> {
+    let place = |(i, &key)| Tagged {
+        key: Probe::new(key),
+        place: first + i,
+    };
+    keys.iter().enumerate().map(place).collect()
+}
+
+fn keys(xs: &[Tagged]) -> Vec<u8> {
+    xs.iter().map(|x| *x.key.inner()).collect()
+}
+
+/// Every array of exactly `len` keys from 0, 1, 2.
+fn arrays(len: u32) -> impl Iterator<Item = Vec<u8>> {
+    let digit = move |n: u32, i: u32| (n / 3_u32.pow(len - 1 - i) % 3) as u8;
+    (0..3_u32.pow(len)).map(move |n| (0..len).map(|i| digit(n, i)).collect())
+}
+
+/// Calls `check` with every pair of sorted arrays of up to 4 keys from 0, 1, 2.
+fn each_sorted_pair(check: impl Fn(Vec<Tagged>, Vec<Tagged>)) {
+    let sorted: Vec<Vec<u8>> = (0..=4)
+        .flat_map(arrays)
+        .filter(|xs| xs.is_sorted())
+        .collect();
+    for left in &sorted {
+        for right in &sorted {
+            check(tag(left, 0), tag(right, left.len()));
+        }
+    }
+}
+
+fn sort(mut xs: Vec<Tagged>) -> Vec<Tagged> {
+    at_most(1_000_000, || merge_sort(&mut xs));
+    xs
 }

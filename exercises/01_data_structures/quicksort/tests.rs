@@ -9,89 +9,6 @@ use std::rc::Rc;
 #[global_allocator]
 static ALLOC: counted::Alloc = counted::Alloc;
 
-fn probes(xs: &[usize]) -> Vec<Probe<usize>> {
-    xs.iter().copied().map(Probe::new).collect()
-}
-
-fn plain(xs: &[Probe<usize>]) -> Vec<usize> {
-    xs.iter().map(|x| *x.inner()).collect()
-}
-
-/// Every array of exactly `len` elements from 0, 1, 2, 3.
-fn arrays(len: u32) -> impl Iterator<Item = Vec<usize>> {
-    let digit = move |n: usize, i: u32| n >> (2 * (len - 1 - i)) & 3;
-    (0..1 << (2 * len)).map(move |n| (0..len).map(|i| digit(n, i)).collect())
-}
-
-/// Partitions every array of 1 to 6 elements around every pivot that satisfies `pick`.
-fn partition_all(pick: impl Fn(&[usize], usize) -> bool) {
-    for input in (1..=6).flat_map(arrays) {
-        for pivot in (0..input.len()).filter(|&pivot| pick(&input, pivot)) {
-            let mut xs = probes(&input);
-            let equal = no_panic!(
-                at_most(1_000, || partition(&mut xs, pivot)),
-                "partition({input:?}, {pivot})"
-            );
-            let (xs, value) = (plain(&xs), input[pivot]);
-            let done = format!("partition({input:?}, {pivot}) produced {xs:?}");
-            let count = |less: &dyn Fn(&usize) -> bool| input.iter().filter(|x| less(x)).count();
-            let expected = count(&|x| *x < value)..count(&|x| *x <= value);
-            expect!(
-                &equal,
-                &expected,
-                "{done}; the range of the elements equal to {value}"
-            );
-            let in_order = |(i, x): (usize, &usize)| {
-                (i < equal.start) == (*x < value) && (i >= equal.end) == (*x > value)
-            };
-            assert!(
-                xs.iter().enumerate().all(in_order),
-                "{done}, which is not partitioned into less than, equal to and greater than {value}"
-            );
-            let (mut before, mut after) = (input.clone(), xs.clone());
-            before.sort();
-            after.sort();
-            expect!(
-                after,
-                before,
-                "{done}; comparing its elements in sorted order"
-            );
-        }
-    }
-}
-
-/// Inputs of 2,000 elements in patterns that are common in real data.
-fn patterns() -> [(&'static str, Vec<usize>); 5] {
-    let n = 2_000;
-    let mut rng = Rng::new(1);
-    [
-        ("sorted", (0..n).collect()),
-        ("reversed", (0..n).rev().collect()),
-        ("random", rng.vec(n, |rng| rng.below(n))),
-        ("all equal", vec![7; n]),
-        ("few distinct values", rng.vec(n, |rng| rng.below(4))),
-    ]
-}
-
-fn sort_pattern(wanted: &str) {
-    let (name, input) = patterns().into_iter().find(|p| p.0 == wanted).unwrap();
-    let mut xs = probes(&input);
-    let most = 4 * 2_000 * 11;
-    let (_, did) = no_panic!(
-        counts(|| at_most(4_500_000, || quicksort(&mut xs))),
-        "quicksort of 2000 elements (input: {name})"
-    );
-    assert!(
-        plain(&xs).is_sorted(),
-        "2000 elements (input: {name}) did not end up sorted"
-    );
-    let compared = did.comparisons;
-    assert!(
-        compared <= most,
-        "2000 elements (input: {name}) took {compared} comparisons; the limit is {most}"
-    );
-}
-
 #[test]
 fn partition_separates_distinct_elements() {
     partition_all(|xs, _| (1..xs.len()).all(|i| !xs[..i].contains(&xs[i])));
@@ -323,4 +240,87 @@ fn stack_stays_small_when_every_pivot_is_the_minimum() {
 #[test]
 fn stack_stays_small_when_every_pivot_is_the_maximum() {
     assert_shallow(true, "greatest");
+}
+
+fn probes(xs: &[usize]) -> Vec<Probe<usize>> {
+    xs.iter().copied().map(Probe::new).collect()
+}
+
+fn plain(xs: &[Probe<usize>]) -> Vec<usize> {
+    xs.iter().map(|x| *x.inner()).collect()
+}
+
+/// Every array of exactly `len` elements from 0, 1, 2, 3.
+fn arrays(len: u32) -> impl Iterator<Item = Vec<usize>> {
+    let digit = move |n: usize, i: u32| n >> (2 * (len - 1 - i)) & 3;
+    (0..1 << (2 * len)).map(move |n| (0..len).map(|i| digit(n, i)).collect())
+}
+
+/// Partitions every array of 1 to 6 elements around every pivot that satisfies `pick`.
+fn partition_all(pick: impl Fn(&[usize], usize) -> bool) {
+    for input in (1..=6).flat_map(arrays) {
+        for pivot in (0..input.len()).filter(|&pivot| pick(&input, pivot)) {
+            let mut xs = probes(&input);
+            let equal = no_panic!(
+                at_most(1_000, || partition(&mut xs, pivot)),
+                "partition({input:?}, {pivot})"
+            );
+            let (xs, value) = (plain(&xs), input[pivot]);
+            let done = format!("partition({input:?}, {pivot}) produced {xs:?}");
+            let count = |less: &dyn Fn(&usize) -> bool| input.iter().filter(|x| less(x)).count();
+            let expected = count(&|x| *x < value)..count(&|x| *x <= value);
+            expect!(
+                &equal,
+                &expected,
+                "{done}; the range of the elements equal to {value}"
+            );
+            let in_order = |(i, x): (usize, &usize)| {
+                (i < equal.start) == (*x < value) && (i >= equal.end) == (*x > value)
+            };
+            assert!(
+                xs.iter().enumerate().all(in_order),
+                "{done}, which is not partitioned into less than, equal to and greater than {value}"
+            );
+            let (mut before, mut after) = (input.clone(), xs.clone());
+            before.sort();
+            after.sort();
+            expect!(
+                after,
+                before,
+                "{done}; comparing its elements in sorted order"
+            );
+        }
+    }
+}
+
+/// Inputs of 2,000 elements in patterns that are common in real data.
+fn patterns() -> [(&'static str, Vec<usize>); 5] {
+    let n = 2_000;
+    let mut rng = Rng::new(1);
+    [
+        ("sorted", (0..n).collect()),
+        ("reversed", (0..n).rev().collect()),
+        ("random", rng.vec(n, |rng| rng.below(n))),
+        ("all equal", vec![7; n]),
+        ("few distinct values", rng.vec(n, |rng| rng.below(4))),
+    ]
+}
+
+fn sort_pattern(wanted: &str) {
+    let (name, input) = patterns().into_iter().find(|p| p.0 == wanted).unwrap();
+    let mut xs = probes(&input);
+    let most = 4 * 2_000 * 11;
+    let (_, did) = no_panic!(
+        counts(|| at_most(4_500_000, || quicksort(&mut xs))),
+        "quicksort of 2000 elements (input: {name})"
+    );
+    assert!(
+        plain(&xs).is_sorted(),
+        "2000 elements (input: {name}) did not end up sorted"
+    );
+    let compared = did.comparisons;
+    assert!(
+        compared <= most,
+        "2000 elements (input: {name}) took {compared} comparisons; the limit is {most}"
+    );
 }

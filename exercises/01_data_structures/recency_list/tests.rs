@@ -4,42 +4,6 @@ use counted::{Scenario, allocations, at_most, counts, expect, no_panic};
 #[global_allocator]
 static ALLOC: counted::Alloc = counted::Alloc;
 
-/// Pushes the values in order and returns the list and their slots.
-fn list_of<const N: usize>(values: [char; N]) -> (RecencyList<char>, [usize; N]) {
-    let mut list = RecencyList::with_capacity(0);
-    let slots = values.map(|value| list.push(value));
-    (list, slots)
-}
-
-/// Checks that `iter` yields the expected values, newest first.
-#[track_caller]
-fn assert_values(list: &RecencyList<char>, expected: &str, what: &str) {
-    expect!(
-        String::from_iter(newest_first(list, expected.len())),
-        expected,
-        "{what}\nthe list, newest first"
-    );
-}
-
-/// Empties the list with `pop_oldest` and checks the values it returns.
-#[track_caller]
-fn assert_popped(mut list: RecencyList<char>, expected: &str, what: &str) {
-    let popped: String = (0..=expected.len())
-        .filter_map(|_| list.pop_oldest())
-        .collect();
-    expect!(
-        popped,
-        expected,
-        "{what}\nthe results of `pop_oldest` until the list is empty"
-    );
-}
-
-/// Collects the values from `iter`, stopping at one more than expected in case the links form a
-/// cycle.
-fn newest_first<T: Copy + std::fmt::Debug>(list: &RecencyList<T>, expected: usize) -> Vec<T> {
-    list.iter().take(expected + 1).copied().collect()
-}
-
 #[test]
 fn a_slot_holds_its_value() {
     let (list, slots) = list_of(['a', 'b', 'c']);
@@ -383,4 +347,40 @@ fn a_list_that_does_not_grow_does_not_allocate() {
         "touching, removing and replacing an entry 5,000 times in a list of 100 made {} allocations",
         heap.calls
     );
+}
+
+/// Pushes the values in order and returns the list and their slots.
+fn list_of<const N: usize>(values: [char; N]) -> (RecencyList<char>, [usize; N]) {
+    let mut list = RecencyList::with_capacity(0);
+    let slots = values.map(|value| list.push(value));
+    (list, slots)
+}
+
+/// Checks that `iter` yields the expected values, newest first.
+#[track_caller]
+fn assert_values(list: &RecencyList<char>, expected: &str, what: &str) {
+    expect!(
+        String::from_iter(newest_first(list, expected.len())),
+        expected,
+        "{what}\nthe list, newest first"
+    );
+}
+
+/// Empties the list with `pop_oldest` and checks the values it returns.
+#[track_caller]
+fn assert_popped(mut list: RecencyList<char>, expected: &str, what: &str) {
+    let popped: String = (0..=expected.len())
+        .filter_map(|_| list.pop_oldest())
+        .collect();
+    expect!(
+        popped,
+        expected,
+        "{what}\nthe results of `pop_oldest` until the list is empty"
+    );
+}
+
+/// Collects the values from `iter`, stopping at one more than expected in case the links form a
+/// cycle.
+fn newest_first<T: Copy + std::fmt::Debug>(list: &RecencyList<T>, expected: usize) -> Vec<T> {
+    list.iter().take(expected + 1).copied().collect()
 }

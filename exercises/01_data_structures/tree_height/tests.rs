@@ -3,61 +3,6 @@ use counted::ends;
 use seeded::Rng;
 use shapes::Shape;
 
-fn node(left: Option<usize>, right: Option<usize>) -> Node<char> {
-    Node {
-        key: 'x',
-        left,
-        right,
-    }
-}
-
-/// Builds a tree of this shape in shuffled slots, with two removed nodes mixed in.
-fn plant(shape: &Shape, rng: &mut Rng) -> Tree<char> {
-    fn fill(shape: &Shape, free: &mut Vec<usize>, nodes: &mut [Node<char>]) -> Option<usize> {
-        let Shape::Node(subtrees) = shape else {
-            return None;
-        };
-        let at = free.pop()?;
-        let left = fill(&subtrees.0, free, nodes);
-        let right = fill(&subtrees.1, free, nodes);
-        nodes[at] = node(left, right);
-        Some(at)
-    }
-    let mut free: Vec<usize> = (0..shape.size() + 2).collect();
-    rng.shuffle(&mut free);
-    let mut nodes = free.iter().map(|_| node(None, None)).collect::<Vec<_>>();
-    let root = fill(shape, &mut free, &mut nodes);
-    Tree { nodes, root }
-}
-
-fn levels(shape: &Shape) -> usize {
-    match shape {
-        Shape::Empty => 0,
-        Shape::Node(subtrees) => 1 + levels(&subtrees.0).max(levels(&subtrees.1)),
-    }
-}
-
-/// Formats the shape on one line: `x(x, -)` is a root with a left child and no right child.
-fn draw(shape: &Shape) -> String {
-    match shape {
-        Shape::Empty => "-".into(),
-        Shape::Node(subtrees) if shape.size() > 1 => {
-            format!("x({}, {})", draw(&subtrees.0), draw(&subtrees.1))
-        }
-        Shape::Node(_) => "x".into(),
-    }
-}
-
-/// Calls `check` on every tree of up to 6 nodes, smallest first.
-fn each_small_tree(check: impl Fn(&Shape, Tree<char>)) {
-    let mut rng = Rng::new(1);
-    for n in 0..=6 {
-        for shape in Shape::all(n) {
-            check(&shape, plant(&shape, &mut rng));
-        }
-    }
-}
-
 #[test]
 fn single_node_has_height_1_and_empty_tree_has_height_0() {
     ends(|_| {
@@ -205,4 +150,59 @@ fn removed_nodes_may_still_have_links() {
              links: expected (9, 511), got {got:?}"
         );
     });
+}
+
+fn node(left: Option<usize>, right: Option<usize>) -> Node<char> {
+    Node {
+        key: 'x',
+        left,
+        right,
+    }
+}
+
+/// Builds a tree of this shape in shuffled slots, with two removed nodes mixed in.
+fn plant(shape: &Shape, rng: &mut Rng) -> Tree<char> {
+    fn fill(shape: &Shape, free: &mut Vec<usize>, nodes: &mut [Node<char>]) -> Option<usize> {
+        let Shape::Node(subtrees) = shape else {
+            return None;
+        };
+        let at = free.pop()?;
+        let left = fill(&subtrees.0, free, nodes);
+        let right = fill(&subtrees.1, free, nodes);
+        nodes[at] = node(left, right);
+        Some(at)
+    }
+    let mut free: Vec<usize> = (0..shape.size() + 2).collect();
+    rng.shuffle(&mut free);
+    let mut nodes = free.iter().map(|_| node(None, None)).collect::<Vec<_>>();
+    let root = fill(shape, &mut free, &mut nodes);
+    Tree { nodes, root }
+}
+
+fn levels(shape: &Shape) -> usize {
+    match shape {
+        Shape::Empty => 0,
+        Shape::Node(subtrees) => 1 + levels(&subtrees.0).max(levels(&subtrees.1)),
+    }
+}
+
+/// Formats the shape on one line: `x(x, -)` is a root with a left child and no right child.
+fn draw(shape: &Shape) -> String {
+    match shape {
+        Shape::Empty => "-".into(),
+        Shape::Node(subtrees) if shape.size() > 1 => {
+            format!("x({}, {})", draw(&subtrees.0), draw(&subtrees.1))
+        }
+        Shape::Node(_) => "x".into(),
+    }
+}
+
+/// Calls `check` on every tree of up to 6 nodes, smallest first.
+fn each_small_tree(check: impl Fn(&Shape, Tree<char>)) {
+    let mut rng = Rng::new(1);
+    for n in 0..=6 {
+        for shape in Shape::all(n) {
+            check(&shape, plant(&shape, &mut rng));
+        }
+    }
 }

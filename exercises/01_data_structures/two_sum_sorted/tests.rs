@@ -4,51 +4,6 @@ use counted::{Budget, Case, allocations, expect, expect_at_most};
 #[global_allocator]
 static ALLOC: counted::Alloc = counted::Alloc;
 
-/// Returns your result and the number of calls to `amount`. Stops an infinite loop with an error
-/// message.
-fn search(amounts: &[i64], target: i64) -> (Option<(usize, usize)>, u64) {
-    let calls = Budget::new(20_000, "calls to `amount`");
-    let amount = |&amount: &i64| {
-        calls.spend();
-        amount
-    };
-    (two_sum_sorted(amounts, amount, target), calls.used())
-}
-
-/// Checks the result for a sorted list, accepting any valid pair.
-#[track_caller]
-fn check(amounts: &[i64], target: i64) {
-    assert!(amounts.is_sorted(), "the test is wrong: {amounts:?}");
-    let input = format_args!("amounts {amounts:?}, target {target}");
-    let Some(pair) = a_pair(amounts, target) else {
-        expect!(search(amounts, target).0, None, "{input}");
-        return;
-    };
-    let case = Case {
-        input,
-        expected: format_args!("Some({pair:?}), or other indices i < j with the same sum"),
-    };
-    let is_valid = |(i, j): (usize, usize)| {
-        i < j && j < amounts.len() && amounts[i].checked_add(amounts[j]) == Some(target)
-    };
-    let answer = case.run(|| search(amounts, target).0);
-    if !answer.is_some_and(is_valid) {
-        case.fail(format_args!("{answer:?}"));
-    }
-}
-
-/// Finds a pair by brute force.
-fn a_pair(amounts: &[i64], target: i64) -> Option<(usize, usize)> {
-    for j in 0..amounts.len() {
-        for i in 0..j {
-            if i128::from(amounts[i]) + i128::from(amounts[j]) == i128::from(target) {
-                return Some((i, j));
-            }
-        }
-    }
-    None
-}
-
 #[test]
 fn two_amounts_that_add_up_are_found() {
     check(&[-2, 1, 4, 6, 9], 7);
@@ -169,4 +124,49 @@ fn nothing_is_allocated() {
             "1,000 amounts 0, 2, 4, ..., target {target}"
         );
     }
+}
+
+/// Returns your result and the number of calls to `amount`. Stops an infinite loop with an error
+/// message.
+fn search(amounts: &[i64], target: i64) -> (Option<(usize, usize)>, u64) {
+    let calls = Budget::new(20_000, "calls to `amount`");
+    let amount = |&amount: &i64| {
+        calls.spend();
+        amount
+    };
+    (two_sum_sorted(amounts, amount, target), calls.used())
+}
+
+/// Checks the result for a sorted list, accepting any valid pair.
+#[track_caller]
+fn check(amounts: &[i64], target: i64) {
+    assert!(amounts.is_sorted(), "the test is wrong: {amounts:?}");
+    let input = format_args!("amounts {amounts:?}, target {target}");
+    let Some(pair) = a_pair(amounts, target) else {
+        expect!(search(amounts, target).0, None, "{input}");
+        return;
+    };
+    let case = Case {
+        input,
+        expected: format_args!("Some({pair:?}), or other indices i < j with the same sum"),
+    };
+    let is_valid = |(i, j): (usize, usize)| {
+        i < j && j < amounts.len() && amounts[i].checked_add(amounts[j]) == Some(target)
+    };
+    let answer = case.run(|| search(amounts, target).0);
+    if !answer.is_some_and(is_valid) {
+        case.fail(format_args!("{answer:?}"));
+    }
+}
+
+/// Finds a pair by brute force.
+fn a_pair(amounts: &[i64], target: i64) -> Option<(usize, usize)> {
+    for j in 0..amounts.len() {
+        for i in 0..j {
+            if i128::from(amounts[i]) + i128::from(amounts[j]) == i128::from(target) {
+                return Some((i, j));
+            }
+        }
+    }
+    None
 }

@@ -4,12 +4,16 @@
 //! Implement `alien_order`, which recovers that order from the sorted words.
 //!
 //! 1. Words compare by the first letter in which they differ. A word comes before any longer word
-//!    that starts with it. The list may repeat a word, and a letter may be any `char`.
+//!    that starts with it. The list may repeat a word, and a letter may be any `char`. The list and
+//!    its words may be empty.
 //! 2. Return all letters that occur in the words, in an order under which the list is sorted. If
 //!    several orders work, return the lexicographically smallest by the usual order of `char`.
 //! 3. If a word is directly followed by a shorter word that is its prefix, return
 //!    `OrderError::Prefix`. Otherwise, if no order works, return `OrderError::Cycle`.
 //! 4. For a fixed alphabet, take time proportional to the total length of the words.
+//!
+//! Unlike the well-known problem, this version requires the smallest valid order, and distinguishes
+//! the two kinds of error.
 //!
 //! Example: `["tb", "ta", "ax"]` shows that b and t both come before a. Nothing is known about x,
 //! so the result is b, t, a, x.

@@ -13,6 +13,9 @@
 //!    `1 2`, `()` or `2 * -3`. If an input has several errors, you may return any of them.
 //! 6. Take O(n) time. Parentheses may be nested 100,000 deep, which is too deep for recursion.
 //!
+//! Unlike the well-known problem, this version has `*` and `/` but no unary minus, and reports
+//! invalid input.
+//!
 //! Example: `20 - 6 - 2 * (1 + 3)` is 6, and `7 / (1 - 3)` is -3.
 //!
 //! How it's tested: the tests cover examples; 1,000 random expressions; the syntax of all short

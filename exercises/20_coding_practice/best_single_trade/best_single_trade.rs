@@ -5,7 +5,7 @@
 //! between two readings. Write `best_single_trade`.
 //!
 //! 1. Return the largest `prices[j] - prices[i]` with `i` before `j`. You have to buy before you
-//!    sell.
+//!    sell. `prices` may be empty.
 //! 2. If no trade is profitable, don't trade, and return 0. Falling prices must not cause a panic.
 //! 3. A price can be any `u32`.
 //! 4. Read the prices in a single pass. Comparing every pair is too slow for a million prices.

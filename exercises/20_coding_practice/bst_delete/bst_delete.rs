@@ -10,6 +10,8 @@
 //! 3. The height of the tree must not increase. The tree doesn't have to be balanced.
 //! 4. A call makes at most four comparisons per level of the tree and doesn't allocate.
 //!
+//! Unlike the well-known problem, this version returns the removed key instead of the new root.
+//!
 //! Example: deleting 5 from `5(3, 8(6(-, 7), 9))` may produce `6(3, 8(7, 9))`. Here `a(b, c)` is a
 //! node with its two subtrees, and `-` is an empty subtree.
 //!

@@ -1,47 +1,99 @@
 use super::{Tree, TreeNode, delete};
-use counted::{Probe, allocations, at_most, big_stack, ends};
+use counted::problem::bounded::{expect, large};
+use counted::problem::equal;
+use counted::{Probe, allocations, at_most};
 use seeded::cases;
 use shapes::Shape;
-use std::fmt::{Arguments, Debug};
 
 #[global_allocator]
 static ALLOC: counted::Alloc = counted::Alloc;
 
-/// Runs a call on a small input and reports the input if the call panics.
-fn run<T>(what: Arguments, call: impl FnOnce() -> T) -> T {
-    struct Note<'a>(Arguments<'a>);
-    impl Drop for Note<'_> {
-        fn drop(&mut self) {
-            if std::thread::panicking() {
-                eprintln!("while testing: {}", self.0);
-            }
+#[test]
+fn deletes_leaf() {
+    check(&mut tree("2(1, 3)"), 1);
+    check(&mut tree("2"), 2);
+}
+
+#[test]
+fn missing_key_changes_nothing() {
+    check(&mut None, 1);
+    check(&mut tree("4(2, 6)"), 3);
+}
+
+#[test]
+fn keeps_only_child() {
+    check(&mut tree("2(1, -)"), 2);
+    check(&mut tree("2(-, 3)"), 2);
+}
+
+#[test]
+fn keeps_both_subtrees() {
+    check(&mut tree("2(1, 3)"), 2);
+    check(&mut tree("5(3, 8(6(-, 7), 9))"), 5);
+}
+
+#[test]
+fn does_not_increase_height() {
+    check(&mut tree("4(2(1, 3), 6(5, 7))"), 4);
+}
+
+#[test]
+fn deletes_every_key_of_small_trees() {
+    for shape in (0..=6).flat_map(Shape::all) {
+        for key in 0..=7 {
+            check(&mut grow(&shape, &mut (1..)), key);
         }
     }
-    let _note = Note(what);
-    at_most(1_000_000, call)
-}
-
-#[track_caller]
-fn expect<T: PartialEq + Debug>(what: Arguments, expected: T, call: impl FnOnce() -> T) {
-    let got = run(what, call);
-    assert!(
-        got == expected,
-        "{what}: expected {expected:?}, got {got:?}"
-    );
-}
-
-/// Runs a test on a large input and aborts it after `steps` counted operations.
-fn large(what: &str, steps: u64, test: impl FnOnce() + Send + 'static) {
-    let what = what.to_string();
-    ends(move |doing| {
-        doing.note(|| what.clone());
-        big_stack(|| at_most(steps, test));
+    cases(60, |rng| {
+        let mut root = grow(&Shape::random(14, rng), &mut (0..));
+        let mut order = keys(&root);
+        rng.shuffle(&mut order);
+        for key in order {
+            check(&mut root, key);
+        }
     });
 }
 
-#[track_caller]
-fn equal<T: PartialEq + Debug>(got: T, expected: T) {
-    assert!(got == expected, "expected {expected:?}, got {got:?}");
+#[test]
+fn follows_single_path() {
+    large("deleting from 4,095 keys on 12 levels", u64::MAX, || {
+        let mut root = balanced(0, 4_095);
+        for key in (0..4_095).map(|i| (2_047 + i * 101) % 4_095) {
+            let got = in_memory(0, || at_most(48, || delete(&mut root, &Probe::new(key))));
+            equal(got.map(|key| *key.inner()), Some(key));
+        }
+    });
+    large(
+        "deleting missing keys from a tree of 12 levels",
+        u64::MAX,
+        || {
+            let mut root = balanced(0, 4_095);
+            delete(&mut root, &Probe::new(1_000));
+            for key in [-1, 1_000, 4_095] {
+                let got = in_memory(0, || at_most(48, || delete(&mut root, &Probe::new(key))));
+                equal(got.map(|key| *key.inner()), None);
+            }
+        },
+    );
+}
+
+#[test]
+fn handles_long_paths() {
+    for key in [0, 1, -1] {
+        let what =
+            format!("deleting {key} from root 0 with the skewed subtrees -300..=-1 and 300..=1");
+        large(&what, u64::MAX, move || {
+            let left = (1..=300).fold(None, |below, i| node(-i, None, below));
+            let right = (1..=300).fold(None, |below, i| node(i, below, None));
+            let mut root = node(0_i64, left, right);
+            equal(in_memory(0, || delete(&mut root, &key)), Some(key));
+            let mut rest = keys(&root).into_iter();
+            for other in (-300..=300).filter(|&other| other != key) {
+                equal(rest.next(), Some(other));
+            }
+            equal(rest.next(), None);
+        });
+    }
 }
 
 #[track_caller]
@@ -138,92 +190,4 @@ fn check(root: &mut Tree<i64>, key: i64) {
         "{what}: expected no change, got {}",
         show(root)
     );
-}
-
-#[test]
-fn deletes_leaf() {
-    check(&mut tree("2(1, 3)"), 1);
-    check(&mut tree("2"), 2);
-}
-
-#[test]
-fn missing_key_changes_nothing() {
-    check(&mut None, 1);
-    check(&mut tree("4(2, 6)"), 3);
-}
-
-#[test]
-fn keeps_only_child() {
-    check(&mut tree("2(1, -)"), 2);
-    check(&mut tree("2(-, 3)"), 2);
-}
-
-#[test]
-fn keeps_both_subtrees() {
-    check(&mut tree("2(1, 3)"), 2);
-    check(&mut tree("5(3, 8(6(-, 7), 9))"), 5);
-}
-
-#[test]
-fn does_not_increase_height() {
-    check(&mut tree("4(2(1, 3), 6(5, 7))"), 4);
-}
-
-#[test]
-fn deletes_every_key_of_small_trees() {
-    for shape in (0..=6).flat_map(Shape::all) {
-        for key in 0..=7 {
-            check(&mut grow(&shape, &mut (1..)), key);
-        }
-    }
-    cases(60, |rng| {
-        let mut root = grow(&Shape::random(14, rng), &mut (0..));
-        let mut order = keys(&root);
-        rng.shuffle(&mut order);
-        for key in order {
-            check(&mut root, key);
-        }
-    });
-}
-
-#[test]
-fn follows_single_path() {
-    large("deleting from 4,095 keys on 12 levels", u64::MAX, || {
-        let mut root = balanced(0, 4_095);
-        for key in (0..4_095).map(|i| (2_047 + i * 101) % 4_095) {
-            let got = in_memory(0, || at_most(48, || delete(&mut root, &Probe::new(key))));
-            equal(got.map(|key| *key.inner()), Some(key));
-        }
-    });
-    large(
-        "deleting missing keys from a tree of 12 levels",
-        u64::MAX,
-        || {
-            let mut root = balanced(0, 4_095);
-            delete(&mut root, &Probe::new(1_000));
-            for key in [-1, 1_000, 4_095] {
-                let got = in_memory(0, || at_most(48, || delete(&mut root, &Probe::new(key))));
-                equal(got.map(|key| *key.inner()), None);
-            }
-        },
-    );
-}
-
-#[test]
-fn handles_long_paths() {
-    for key in [0, 1, -1] {
-        let what =
-            format!("deleting {key} from root 0 with the skewed subtrees -300..=-1 and 300..=1");
-        large(&what, u64::MAX, move || {
-            let left = (1..=300).fold(None, |below, i| node(-i, None, below));
-            let right = (1..=300).fold(None, |below, i| node(i, below, None));
-            let mut root = node(0_i64, left, right);
-            equal(in_memory(0, || delete(&mut root, &key)), Some(key));
-            let mut rest = keys(&root).into_iter();
-            for other in (-300..=300).filter(|&other| other != key) {
-                equal(rest.next(), Some(other));
-            }
-            equal(rest.next(), None);
-        });
-    }
 }

@@ -1,6 +1,61 @@
 use super::{Tree, balanced};
 use counted::{big_stack, ends, expect, no_panic};
 
+#[test]
+fn no_items_make_an_empty_tree() {
+    expect!(show(&balanced(items(0))), "-", "balanced([])");
+}
+
+#[test]
+fn one_item_is_the_root() {
+    expect!(show(&balanced(items(1))), "1", "balanced([1])");
+}
+
+#[test]
+fn three_items_use_two_levels() {
+    expect!(show(&balanced(items(3))), "2(1, 3)", "balanced([1, 2, 3])");
+}
+
+#[test]
+fn keeps_all_items_in_order() {
+    (0..=200).for_each(check_order);
+}
+
+#[test]
+fn hundred_items_do_not_degenerate() {
+    let levels = height(&balanced(items(100)));
+    assert!(
+        levels <= 20,
+        "balanced(1 to 100): the tree has {levels} levels, but 7 are enough"
+    );
+}
+
+#[test]
+fn tree_has_minimum_height() {
+    (0..=200).for_each(check_height);
+}
+
+#[test]
+fn does_not_shift_items_repeatedly() {
+    ends(|doing| {
+        doing.note(|| "200,000 items of 64 bytes".into());
+        big_stack(|| {
+            let tree = balanced(items(200_000));
+            let mut found = Vec::new();
+            in_order(&tree, &mut found);
+            assert!(
+                found.into_iter().eq(1..=200_000),
+                "the list of 1 to 200,000: items are lost or out of order"
+            );
+            assert!(
+                height(&tree) <= 18,
+                "the list of 1 to 200,000: the tree has {} levels, but 18 are enough",
+                height(&tree)
+            );
+        });
+    });
+}
+
 /// Formats a tree as `value(left, right)`, with `-` for an empty subtree.
 fn show(tree: &Tree<Item>) -> String {
     match tree {
@@ -60,59 +115,4 @@ fn check_height(n: u32) {
         height(&tree),
         u32::BITS - n.leading_zeros()
     );
-}
-
-#[test]
-fn no_items_make_an_empty_tree() {
-    expect!(show(&balanced(items(0))), "-", "balanced([])");
-}
-
-#[test]
-fn one_item_is_the_root() {
-    expect!(show(&balanced(items(1))), "1", "balanced([1])");
-}
-
-#[test]
-fn three_items_use_two_levels() {
-    expect!(show(&balanced(items(3))), "2(1, 3)", "balanced([1, 2, 3])");
-}
-
-#[test]
-fn keeps_all_items_in_order() {
-    (0..=200).for_each(check_order);
-}
-
-#[test]
-fn hundred_items_do_not_degenerate() {
-    let levels = height(&balanced(items(100)));
-    assert!(
-        levels <= 20,
-        "balanced(1 to 100): the tree has {levels} levels, but 7 are enough"
-    );
-}
-
-#[test]
-fn tree_has_minimum_height() {
-    (0..=200).for_each(check_height);
-}
-
-#[test]
-fn does_not_shift_items_repeatedly() {
-    ends(|doing| {
-        doing.note(|| "200,000 items of 64 bytes".into());
-        big_stack(|| {
-            let tree = balanced(items(200_000));
-            let mut found = Vec::new();
-            in_order(&tree, &mut found);
-            assert!(
-                found.into_iter().eq(1..=200_000),
-                "the list of 1 to 200,000: items are lost or out of order"
-            );
-            assert!(
-                height(&tree) <= 18,
-                "the list of 1 to 200,000: the tree has {} levels, but 18 are enough",
-                height(&tree)
-            );
-        });
-    });
 }

@@ -11,6 +11,8 @@
 //! 4. The cursor stores one path, not all keys, so it uses O(h) space for a tree of height h. The
 //!    limit is 4 KiB of heap memory for a tree with 15 levels.
 //!
+//! Unlike the well-known problem, this version starts at a given key instead of the smallest one.
+//!
 //! Example: in `5(3(1, 4), 8)`, a cursor starting at 2 yields 3, 4, 5, 8. Here `a(b, c)` is a node
 //! with its two subtrees, and `-` is an empty subtree.
 //!

@@ -1,46 +1,98 @@
 use super::{Tree, TreeNode, seek};
-use counted::{Probe, allocations, at_most, big_stack, ends};
+use counted::problem::bounded::{expect, large};
+use counted::problem::equal;
+use counted::{Probe, allocations};
 use shapes::Shape;
-use std::fmt::{Arguments, Debug};
 
 #[global_allocator]
 static ALLOC: counted::Alloc = counted::Alloc;
 
-/// Runs a call on a small input and reports the input if the call panics.
-fn run<T>(what: Arguments, call: impl FnOnce() -> T) -> T {
-    struct Note<'a>(Arguments<'a>);
-    impl Drop for Note<'_> {
-        fn drop(&mut self) {
-            if std::thread::panicking() {
-                eprintln!("while testing: {}", self.0);
-            }
-        }
-    }
-    let _note = Note(what);
-    at_most(1_000_000, call)
+#[test]
+fn yields_keys_in_ascending_order() {
+    check(&tree("2(1, 3)"), 0);
+    check(&tree("1(-, 4(3(2, -), 5))"), 0);
 }
 
-#[track_caller]
-fn expect<T: PartialEq + Debug>(what: Arguments, expected: T, call: impl FnOnce() -> T) {
-    let got = run(what, call);
-    assert!(
-        got == expected,
-        "{what}: expected {expected:?}, got {got:?}"
+#[test]
+fn skips_smaller_keys() {
+    check(&tree("5(3(1, 4), 8)"), 2);
+    check(&tree("2(1, 3)"), 4);
+}
+
+#[test]
+fn starts_at_equal_key() {
+    check(&tree("2(1, 3)"), 2);
+}
+
+#[test]
+fn keeps_returning_none_after_end() {
+    let root = tree("1");
+    let mut cursor = seek(&root, &0);
+    expect(
+        format_args!("three calls to next on the tree 1"),
+        [Some(&1), None, None],
+        || [cursor.next(), cursor.next(), cursor.next()],
     );
 }
 
-/// Runs a test on a large input and aborts it after `steps` counted operations.
-fn large(what: &str, steps: u64, test: impl FnOnce() + Send + 'static) {
-    let what = what.to_string();
-    ends(move |doing| {
-        doing.note(|| what.clone());
-        big_stack(|| at_most(steps, test));
-    });
+#[test]
+fn small_trees_match_sorted_list() {
+    for shape in (0..=6).flat_map(Shape::all) {
+        let root = grow(&shape, &mut (1..).step_by(2));
+        for from in 0..=12 {
+            check(&root, from);
+        }
+    }
 }
 
-#[track_caller]
-fn equal<T: PartialEq + Debug>(got: T, expected: T) {
-    assert!(got == expected, "expected {expected:?}, got {got:?}");
+#[test]
+fn stores_only_one_path() {
+    for from in [-1, 0, 12_345, 32_766, 32_767] {
+        large(
+            &format!("32,767 keys on 15 levels, starting at {from}"),
+            45,
+            move || {
+                let root = balanced(0, 32_767);
+                in_memory(4_096, || {
+                    let mut cursor = seek(&root, &Probe::new(from));
+                    for key in from.max(0)..32_767 {
+                        equal(cursor.next().map(|key| *key.inner()), Some(key));
+                    }
+                });
+            },
+        );
+    }
+}
+
+#[test]
+fn handles_long_paths() {
+    for from in [0, 1] {
+        large(
+            &format!("root 0 with a skewed right subtree of 300 down to 1, starting at {from}"),
+            u64::MAX,
+            move || {
+                let root = node(
+                    0,
+                    None,
+                    (1..=300_i64).fold(None, |below, key| node(key, below, None)),
+                );
+                let mut cursor = seek(&root, &from);
+                for key in from..=300 {
+                    equal(cursor.next(), Some(&key));
+                }
+            },
+        );
+    }
+    large(
+        "a right-skewed tree of 1 to 300, starting at 300",
+        u64::MAX,
+        || {
+            let root = (1..=300_i64)
+                .rev()
+                .fold(None, |below, key| node(key, None, below));
+            equal(seek(&root, &300).next(), Some(&300));
+        },
+    );
 }
 
 #[track_caller]
@@ -128,93 +180,5 @@ fn check(root: &Tree<i64>, from: i64) {
         format_args!("the keys of {} starting at {from}", show(root)),
         keys,
         || seek(root, &from).take(20).copied().collect(),
-    );
-}
-
-#[test]
-fn yields_keys_in_ascending_order() {
-    check(&tree("2(1, 3)"), 0);
-    check(&tree("1(-, 4(3(2, -), 5))"), 0);
-}
-
-#[test]
-fn skips_smaller_keys() {
-    check(&tree("5(3(1, 4), 8)"), 2);
-    check(&tree("2(1, 3)"), 4);
-}
-
-#[test]
-fn starts_at_equal_key() {
-    check(&tree("2(1, 3)"), 2);
-}
-
-#[test]
-fn keeps_returning_none_after_end() {
-    let root = tree("1");
-    let mut cursor = seek(&root, &0);
-    expect(
-        format_args!("three calls to next on the tree 1"),
-        [Some(&1), None, None],
-        || [cursor.next(), cursor.next(), cursor.next()],
-    );
-}
-
-#[test]
-fn small_trees_match_sorted_list() {
-    for shape in (0..=6).flat_map(Shape::all) {
-        let root = grow(&shape, &mut (1..).step_by(2));
-        for from in 0..=12 {
-            check(&root, from);
-        }
-    }
-}
-
-#[test]
-fn stores_only_one_path() {
-    for from in [-1, 0, 12_345, 32_766, 32_767] {
-        large(
-            &format!("32,767 keys on 15 levels, starting at {from}"),
-            45,
-            move || {
-                let root = balanced(0, 32_767);
-                in_memory(4_096, || {
-                    let mut cursor = seek(&root, &Probe::new(from));
-                    for key in from.max(0)..32_767 {
-                        equal(cursor.next().map(|key| *key.inner()), Some(key));
-                    }
-                });
-            },
-        );
-    }
-}
-
-#[test]
-fn handles_long_paths() {
-    for from in [0, 1] {
-        large(
-            &format!("root 0 with a skewed right subtree of 300 down to 1, starting at {from}"),
-            u64::MAX,
-            move || {
-                let root = node(
-                    0,
-                    None,
-                    (1..=300_i64).fold(None, |below, key| node(key, below, None)),
-                );
-                let mut cursor = seek(&root, &from);
-                for key in from..=300 {
-                    equal(cursor.next(), Some(&key));
-                }
-            },
-        );
-    }
-    large(
-        "a right-skewed tree of 1 to 300, starting at 300",
-        u64::MAX,
-        || {
-            let root = (1..=300_i64)
-                .rev()
-                .fold(None, |below, key| node(key, None, below));
-            equal(seek(&root, &300).next(), Some(&300));
-        },
     );
 }

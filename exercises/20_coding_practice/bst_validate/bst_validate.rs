@@ -11,6 +11,8 @@
 //! 3. If there is no conflict, return `None`. This includes the empty tree.
 //! 4. Run in O(n) time: at most `4 n` comparisons for `n` nodes.
 //!
+//! Unlike the well-known problem, this version returns the conflicting keys instead of a boolean.
+//!
 //! Example: in `5(2, 8(4, 9))`, the 4 is a valid left child of 8, but it is in the right subtree
 //! of 5. The result is `Some((&4, &5))`. Here `a(b, c)` is a node with its two subtrees, and `-` is
 //! an empty subtree.

@@ -12,6 +12,8 @@
 //! 4. Make at most `4 n` clones and comparisons of values for `n` nodes. Paths may be long, so
 //!    don't use recursion.
 //!
+//! Unlike the well-known problem, this version has directed edges, and its values aren't unique.
+//!
 //! Example: if `a` has the edges `[b, b]` and `b` has `[a]`, the copy has two nodes: `A` with
 //! `[B, B]`, and `B` with `[A]`.
 //!

@@ -1,31 +1,56 @@
 use super::{NodeRef, clone_graph, new_node};
+use counted::problem::bounded::{expect, run};
 use counted::{at_most, ends, small_stack};
 use seeded::cases;
 use std::collections::HashMap;
-use std::fmt::{Arguments, Debug};
 use std::rc::Rc;
 
-/// Runs a call on a small input and reports the input if the call panics.
-fn run<T>(what: Arguments, call: impl FnOnce() -> T) -> T {
-    struct Note<'a>(Arguments<'a>);
-    impl Drop for Note<'_> {
-        fn drop(&mut self) {
-            if std::thread::panicking() {
-                eprintln!("while testing: {}", self.0);
-            }
-        }
-    }
-    let _note = Note(what);
-    at_most(1_000_000, call)
+#[test]
+fn edges_lead_to_copies_in_the_same_order() {
+    check(&[7], &[vec![]]);
+    check(&[7, 8, 9], &[vec![2, 1], vec![], vec![]]);
 }
 
-#[track_caller]
-fn expect<T: PartialEq + Debug>(what: Arguments, expected: T, call: impl FnOnce() -> T) {
-    let got = run(what, call);
-    assert!(
-        got == expected,
-        "{what}: expected {expected:?}, got {got:?}"
-    );
+#[test]
+fn copies_each_node_once() {
+    check(&[7, 8], &[vec![1, 1], vec![]]);
+    check(&[7, 8], &[vec![1; 10], vec![0; 10]]);
+    large("a node with 300 edges to equal nodes", u64::MAX, || {
+        let mut edges = vec![vec![]; 301];
+        edges[0].extend(1..=300);
+        compare(&vec![7; 301], &edges);
+    });
+}
+
+#[test]
+fn preserves_cycles() {
+    check(&[7], &[vec![0]]);
+    check(&[7, 8], &[vec![1], vec![0]]);
+}
+
+#[test]
+fn keeps_nodes_with_equal_values_distinct() {
+    check(&[7, 7], &[vec![1], vec![]]);
+}
+
+#[test]
+fn random_graphs_match_their_copies() {
+    cases(500, |rng| {
+        let edges = shapes::random_graph(rng);
+        check(&rng.vec(edges.len(), |rng| rng.below(5)), &edges);
+    });
+}
+
+#[test]
+fn very_long_cycles_need_no_recursion() {
+    let what = "a cycle of 40,000 nodes. An O(n^2) solution also times out on this input, for \
+                example one that searches a list for each node's copy";
+    large(what, u64::MAX, || {
+        compare(
+            &Vec::from_iter(0..40_000),
+            &Vec::from_iter((1..=40_000).map(|to| vec![to % 40_000])),
+        )
+    });
 }
 
 /// Runs a test on a large input and aborts it after `steps` counted operations.
@@ -96,52 +121,4 @@ fn check(values: &[usize], edges: &[Vec<usize>]) {
         format_args!("copying from node 0, with the values {values:?} and the edges {edges:?}"),
         || compare(values, edges),
     );
-}
-
-#[test]
-fn edges_lead_to_copies_in_the_same_order() {
-    check(&[7], &[vec![]]);
-    check(&[7, 8, 9], &[vec![2, 1], vec![], vec![]]);
-}
-
-#[test]
-fn copies_each_node_once() {
-    check(&[7, 8], &[vec![1, 1], vec![]]);
-    check(&[7, 8], &[vec![1; 10], vec![0; 10]]);
-    large("a node with 300 edges to equal nodes", u64::MAX, || {
-        let mut edges = vec![vec![]; 301];
-        edges[0].extend(1..=300);
-        compare(&vec![7; 301], &edges);
-    });
-}
-
-#[test]
-fn preserves_cycles() {
-    check(&[7], &[vec![0]]);
-    check(&[7, 8], &[vec![1], vec![0]]);
-}
-
-#[test]
-fn keeps_nodes_with_equal_values_distinct() {
-    check(&[7, 7], &[vec![1], vec![]]);
-}
-
-#[test]
-fn random_graphs_match_their_copies() {
-    cases(500, |rng| {
-        let edges = shapes::random_graph(rng);
-        check(&rng.vec(edges.len(), |rng| rng.below(5)), &edges);
-    });
-}
-
-#[test]
-fn very_long_cycles_need_no_recursion() {
-    let what = "a cycle of 40,000 nodes. An O(n^2) solution also times out on this input, for \
-                example one that searches a list for each node's copy";
-    large(what, u64::MAX, || {
-        compare(
-            &Vec::from_iter(0..40_000),
-            &Vec::from_iter((1..=40_000).map(|to| vec![to % 40_000])),
-        )
-    });
 }

@@ -4,7 +4,7 @@
 //! denominations. Implement `fewest`.
 //!
 //! 1. Return the minimum number of coins that add up to `amount`. Each denomination may be used any
-//!    number of times.
+//!    number of times. There may be no denominations.
 //! 2. If the amount can't be made, return `None`. An amount of 0 takes zero coins.
 //! 3. The denominations are in no particular order. They may repeat, be 0, or exceed the amount.
 //! 4. The amount is at most 100,000. Make at most `5 k (amount + 1)` reads for `k` denominations.
@@ -19,7 +19,7 @@
 //! time in every possible way; and large amounts. The tests use a large stack, so recursion is
 //! fine. Tests with large inputs also have a two-second CPU time limit.
 
-/// Returns the minimum number of coins that add up to `amount`.
+/// Returns the minimum number of coins that add up to `amount` (the change-making problem).
 pub fn fewest<N: Copy + Into<u64> + std::fmt::Debug>(coins: &[N], amount: usize) -> Option<usize> {
     todo!("step 1: compute the result for each amount from smaller amounts")
 }

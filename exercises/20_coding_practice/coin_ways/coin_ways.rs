@@ -12,6 +12,9 @@
 //! 5. The amount is at most 50,000. Make at most `5 k (amount + k)` reads for `k` denominations,
 //!    where `k` is at most 100.
 //!
+//! Unlike the well-known problem, this version counts modulo a constant, and allows zero and
+//! duplicate denominations.
+//!
 //! Example: with `[1, 2]`, the amount 4 has three combinations, which use zero, one or two 2s.
 //!
 //! Treat the type `N` as a number that fits in a `u32`. `into()` converts it to a `u64`, and the

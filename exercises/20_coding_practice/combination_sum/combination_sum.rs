@@ -4,12 +4,15 @@
 //! Implement `combination_sum`, which lists every way to fill an order exactly.
 //!
 //! 1. Return every combination of `sizes` that adds up to `target`. Each size may be used any
-//!    number of times. A target of 0 has one combination, the empty one.
+//!    number of times. A target of 0 has one combination, the empty one. There may be no sizes.
 //! 2. The sizes are distinct but not sorted. Ignore a size of 0.
 //! 3. Each combination is in ascending order and appears once. Sort the list of combinations
 //!    lexicographically, which is how `Vec`s compare.
 //! 4. Don't explore different orderings of the same boxes, because there are far too many. No
 //!    combination in the tests has more than 100 boxes.
+//!
+//! Unlike the well-known problem, this version specifies the order of the results, and allows a
+//! size or a target of 0.
 //!
 //! Example: with sizes `[5, 3, 4]` and a target of 12, the result is
 //! `[[3, 3, 3, 3], [3, 4, 5], [4, 4, 4]]`.

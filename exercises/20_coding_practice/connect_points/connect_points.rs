@@ -11,6 +11,9 @@
 //! 3. Call `cost` at most `n * n` times for `n` sites.
 //! 4. Use O(n) space, not O(n²). The limit is 64 KiB of heap memory for 500 sites.
 //!
+//! Unlike the well-known problem, this version gets its costs from a function instead of Manhattan
+//! distances.
+//!
 //! Example: if 0-1 costs 1, 0-2 costs 2 and 1-2 costs 9, the result is 3.
 //!
 //! Before you start: grow a single network one site at a time. What is the one number that you need

@@ -1,46 +1,54 @@
 use super::cheapest_wiring;
-use counted::{Budget, allocations, at_most, big_stack, ends};
+use counted::problem::bounded::{expect, large};
+use counted::problem::equal;
+use counted::{Budget, allocations};
 use seeded::cases;
-use std::fmt::{Arguments, Debug};
 
 #[global_allocator]
 static ALLOC: counted::Alloc = counted::Alloc;
 
-/// Runs a call on a small input and reports the input if the call panics.
-fn run<T>(what: Arguments, call: impl FnOnce() -> T) -> T {
-    struct Note<'a>(Arguments<'a>);
-    impl Drop for Note<'_> {
-        fn drop(&mut self) {
-            if std::thread::panicking() {
-                eprintln!("while testing: {}", self.0);
-            }
-        }
-    }
-    let _note = Note(what);
-    at_most(1_000_000, call)
+#[test]
+fn handles_few_sites() {
+    check(0, &[]);
+    check(1, &[]);
+    check(2, &[7]);
 }
 
-#[track_caller]
-fn expect<T: PartialEq + Debug>(what: Arguments, expected: T, call: impl FnOnce() -> T) {
-    let got = run(what, call);
-    assert!(
-        got == expected,
-        "{what}: expected {expected:?}, got {got:?}"
+#[test]
+fn network_can_branch() {
+    check(3, &[1, 2, 9]);
+    check(4, &[1, 2, 9, 3, 9, 9]);
+}
+
+#[test]
+fn connects_distant_clusters() {
+    check(4, &[1, 9, 8, 9, 9, 1]);
+    expect(
+        format_args!("two groups of 70 sites; a cable costs 1 within a group and 9 between groups"),
+        147,
+        || ask(140, &|a, b| if a / 70 == b / 70 { 1 } else { 9 }),
     );
 }
 
-/// Runs a test on a large input and aborts it after `steps` counted operations.
-fn large(what: &str, steps: u64, test: impl FnOnce() + Send + 'static) {
-    let what = what.to_string();
-    ends(move |doing| {
-        doing.note(|| what.clone());
-        big_stack(|| at_most(steps, test));
+#[test]
+fn handles_extreme_costs() {
+    check(3, &[0, 5, 0]);
+    check(3, &[u32::MAX; 3]);
+    check(3, &[u32::MAX - 1, u32::MAX - 2, u32::MAX - 3]);
+}
+
+#[test]
+fn random_cases_match_kruskal() {
+    cases(500, |rng| {
+        check(2 + rng.size() / 20, &rng.vec(21, |rng| rng.range(0..12)))
     });
 }
 
-#[track_caller]
-fn equal<T: PartialEq + Debug>(got: T, expected: T) {
-    assert!(got == expected, "expected {expected:?}, got {got:?}");
+#[test]
+fn does_not_store_all_edges() {
+    large("500 sites in a row", u64::MAX, || {
+        equal(in_memory(65_536, || ask(500, &|a, b| (b - a) as u32)), 499)
+    });
 }
 
 #[track_caller]
@@ -85,48 +93,4 @@ fn check(n: usize, prices: &[u32]) {
         total,
         || ask(n, &price),
     );
-}
-
-#[test]
-fn handles_few_sites() {
-    check(0, &[]);
-    check(1, &[]);
-    check(2, &[7]);
-}
-
-#[test]
-fn network_can_branch() {
-    check(3, &[1, 2, 9]);
-    check(4, &[1, 2, 9, 3, 9, 9]);
-}
-
-#[test]
-fn connects_distant_clusters() {
-    check(4, &[1, 9, 8, 9, 9, 1]);
-    expect(
-        format_args!("two groups of 70 sites; a cable costs 1 within a group and 9 between groups"),
-        147,
-        || ask(140, &|a, b| if a / 70 == b / 70 { 1 } else { 9 }),
-    );
-}
-
-#[test]
-fn handles_extreme_costs() {
-    check(3, &[0, 5, 0]);
-    check(3, &[u32::MAX; 3]);
-    check(3, &[u32::MAX - 1, u32::MAX - 2, u32::MAX - 3]);
-}
-
-#[test]
-fn random_cases_match_kruskal() {
-    cases(500, |rng| {
-        check(2 + rng.size() / 20, &rng.vec(21, |rng| rng.range(0..12)))
-    });
-}
-
-#[test]
-fn does_not_store_all_edges() {
-    large("500 sites in a row", u64::MAX, || {
-        equal(in_memory(65_536, || ask(500, &|a, b| (b - a) as u32)), 499)
-    });
 }

@@ -4,7 +4,8 @@
 //! the same regardless of the order in which the prerequisites are listed. Implement `order` for
 //! the courses `0..courses`.
 //!
-//! 1. A pair `(a, b)` means that `a` requires `b`, so `b` comes first. Pairs may repeat.
+//! 1. A pair `(a, b)` means that `a` requires `b`, so `b` comes first. Pairs may repeat. There may
+//!    be no courses or no pairs.
 //! 2. `Ok` contains all courses. The next course is always the lowest-numbered one whose
 //!    prerequisites have all been taken.
 //! 3. If some courses can never be taken, return all of them in `Err`, in ascending order. These
@@ -12,6 +13,9 @@
 //!    course that requires itself forms a cycle.
 //! 4. Make at most `10 m` reads for `m` pairs. Dependency chains may be long, so don't use
 //!    recursion.
+//!
+//! Unlike the well-known problem, this version requires one particular order, and reports the
+//! courses that can't be taken.
 //!
 //! Example: three courses with `(0, 1)` return `Ok([1, 0, 2])`. Course 0 becomes available later
 //! than course 2 but still comes before it. Four courses with `(0, 1)`, `(1, 0)` and `(3, 1)`

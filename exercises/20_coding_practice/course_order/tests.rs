@@ -1,65 +1,8 @@
 use super::order;
+use counted::problem::bounded::expect;
 use counted::{at_most, ends, small_stack};
 use seeded::cases;
-use std::fmt::{Arguments, Debug};
-
-/// Runs a call on a small input and reports the input if the call panics.
-fn run<T>(what: Arguments, call: impl FnOnce() -> T) -> T {
-    struct Note<'a>(Arguments<'a>);
-    impl Drop for Note<'_> {
-        fn drop(&mut self) {
-            if std::thread::panicking() {
-                eprintln!("while testing: {}", self.0);
-            }
-        }
-    }
-    let _note = Note(what);
-    at_most(1_000_000, call)
-}
-
-#[track_caller]
-fn expect<T: PartialEq + Debug>(what: Arguments, expected: T, call: impl FnOnce() -> T) {
-    let got = run(what, call);
-    assert!(
-        got == expected,
-        "{what}: expected {expected:?}, got {got:?}"
-    );
-}
-
-/// Runs a test on a large input and aborts it after `steps` counted operations.
-fn large(what: &str, steps: u64, test: impl FnOnce() + Send + 'static) {
-    let what = what.to_string();
-    ends(move |doing| {
-        doing.note(|| what.clone());
-        small_stack(256, || at_most(steps, test));
-    });
-}
-
-#[track_caller]
-fn equal_lists<T: PartialEq + Debug>(got: Vec<T>, expected: Vec<T>) {
-    for at in 0..got.len().max(expected.len()) {
-        let (got, expected) = (got.get(at), expected.get(at));
-        assert!(
-            got == expected,
-            "index {at}: expected {expected:?}, got {got:?}"
-        );
-    }
-}
-
-fn check(n: usize, needs: &[(usize, usize)]) {
-    let (mut done, mut rest) = (Vec::new(), Vec::from_iter(0..n));
-    while let Some(at) = rest
-        .iter()
-        .position(|course| needs.iter().all(|(a, b)| a != course || done.contains(b)))
-    {
-        done.push(rest.remove(at));
-    }
-    expect(
-        format_args!("order({n}, {needs:?})"),
-        if rest.is_empty() { Ok(done) } else { Err(rest) },
-        || order(n, &needs.to_vec().into()),
-    );
-}
+use std::fmt::Debug;
 
 #[test]
 fn prerequisites_come_first() {
@@ -136,5 +79,40 @@ fn very_many_courses_need_no_scans() {
                 vec![0, 65_536],
             )
         },
+    );
+}
+
+/// Runs a test on a large input and aborts it after `steps` counted operations.
+fn large(what: &str, steps: u64, test: impl FnOnce() + Send + 'static) {
+    let what = what.to_string();
+    ends(move |doing| {
+        doing.note(|| what.clone());
+        small_stack(256, || at_most(steps, test));
+    });
+}
+
+#[track_caller]
+fn equal_lists<T: PartialEq + Debug>(got: Vec<T>, expected: Vec<T>) {
+    for at in 0..got.len().max(expected.len()) {
+        let (got, expected) = (got.get(at), expected.get(at));
+        assert!(
+            got == expected,
+            "index {at}: expected {expected:?}, got {got:?}"
+        );
+    }
+}
+
+fn check(n: usize, needs: &[(usize, usize)]) {
+    let (mut done, mut rest) = (Vec::new(), Vec::from_iter(0..n));
+    while let Some(at) = rest
+        .iter()
+        .position(|course| needs.iter().all(|(a, b)| a != course || done.contains(b)))
+    {
+        done.push(rest.remove(at));
+    }
+    expect(
+        format_args!("order({n}, {needs:?})"),
+        if rest.is_empty() { Ok(done) } else { Err(rest) },
+        || order(n, &needs.to_vec().into()),
     );
 }

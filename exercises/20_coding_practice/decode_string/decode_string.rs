@@ -14,6 +14,9 @@
 //! 4. Never build a string that is longer than `max_len`. A count may be too large for a `u64`.
 //! 5. Groups may be nested 100,000 deep, which is too deep for recursion.
 //!
+//! Unlike the well-known problem, this version validates its input and limits the size of the
+//! output.
+//!
 //! Example: `x2[y]0[z]` decodes to `xyy` if `max_len` is at least 3.
 //!
 //! How it's tested: the tests cover examples; all strings of up to six characters from `2`, `0`,

@@ -10,6 +10,9 @@
 //!    integer type.
 //! 4. Run in O(n) time: at most `20 n` reads for `n` bytes.
 //!
+//! Unlike the well-known problem, this version counts modulo a constant, and allows empty input and
+//! non-digits.
+//!
 //! Example: `226` has three decodings: `2 2 6`, `22 6` and `2 26`. `10` has one, and `06` has none.
 //!
 //! Treat the type `B` as `u8`. `into()` returns the byte, and the tests count each conversion as

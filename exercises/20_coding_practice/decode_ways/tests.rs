@@ -1,83 +1,7 @@
 use super::readings;
-use counted::{Probe, at_most, big_stack, ends};
-use std::fmt::{Arguments, Debug};
-
-/// Runs a call on a small input and reports the input if the call panics.
-fn run<T>(what: Arguments, call: impl FnOnce() -> T) -> T {
-    struct Note<'a>(Arguments<'a>);
-    impl Drop for Note<'_> {
-        fn drop(&mut self) {
-            if std::thread::panicking() {
-                eprintln!("while testing: {}", self.0);
-            }
-        }
-    }
-    let _note = Note(what);
-    at_most(1_000_000, call)
-}
-
-#[track_caller]
-fn expect<T: PartialEq + Debug>(what: Arguments, expected: T, call: impl FnOnce() -> T) {
-    let got = run(what, call);
-    assert!(
-        got == expected,
-        "{what}: expected {expected:?}, got {got:?}"
-    );
-}
-
-/// Runs a test on a large input and aborts it after `steps` counted operations.
-fn large(what: &str, steps: u64, test: impl FnOnce() + Send + 'static) {
-    let what = what.to_string();
-    ends(move |doing| {
-        doing.note(|| what.clone());
-        big_stack(|| at_most(steps, test));
-    });
-}
-
-#[track_caller]
-fn equal<T: PartialEq + Debug>(got: T, expected: T) {
-    assert!(got == expected, "expected {expected:?}, got {got:?}");
-}
-
-fn probes<T>(values: impl IntoIterator<Item = T>) -> Vec<Probe<T>> {
-    values.into_iter().map(Probe::new).collect()
-}
-
-/// Returns all lists of up to `most` of these values, shortest first.
-fn lists<T: Copy>(most: u32, values: &[T]) -> Vec<Vec<T>> {
-    let base = values.len();
-    let mut all = Vec::new();
-    for len in 0..=most {
-        for code in 0..base.pow(len) {
-            all.push(
-                (0..len)
-                    .map(|i| values[code / base.pow(i) % base])
-                    .collect(),
-            );
-        }
-    }
-    all
-}
-
-fn all_cuts(text: &str) -> u64 {
-    if text.is_empty() {
-        return 1;
-    }
-    let letter =
-        |part: &str| !part.starts_with(['0', '+']) && matches!(part.parse(), Ok(1..=26_u8));
-    (1..=2)
-        .filter(|&n| text.get(..n).is_some_and(letter))
-        .map(|n| all_cuts(&text[n..]))
-        .sum()
-}
-
-fn check(text: &str) {
-    expect(
-        format_args!("decodings of {text:?}"),
-        all_cuts(text),
-        || readings(&probes(text.bytes())),
-    );
-}
+use counted::Probe;
+use counted::problem::bounded::{expect, large};
+use counted::problem::equal;
 
 #[test]
 fn numbers_go_up_to_26() {
@@ -166,4 +90,44 @@ fn undecodable_input_takes_linear_time() {
             },
         );
     }
+}
+
+fn probes<T>(values: impl IntoIterator<Item = T>) -> Vec<Probe<T>> {
+    values.into_iter().map(Probe::new).collect()
+}
+
+/// Returns all lists of up to `most` of these values, shortest first.
+fn lists<T: Copy>(most: u32, values: &[T]) -> Vec<Vec<T>> {
+    let base = values.len();
+    let mut all = Vec::new();
+    for len in 0..=most {
+        for code in 0..base.pow(len) {
+            all.push(
+                (0..len)
+                    .map(|i| values[code / base.pow(i) % base])
+                    .collect(),
+            );
+        }
+    }
+    all
+}
+
+fn all_cuts(text: &str) -> u64 {
+    if text.is_empty() {
+        return 1;
+    }
+    let letter =
+        |part: &str| !part.starts_with(['0', '+']) && matches!(part.parse(), Ok(1..=26_u8));
+    (1..=2)
+        .filter(|&n| text.get(..n).is_some_and(letter))
+        .map(|n| all_cuts(&text[n..]))
+        .sum()
+}
+
+fn check(text: &str) {
+    expect(
+        format_args!("decodings of {text:?}"),
+        all_cuts(text),
+        || readings(&probes(text.bytes())),
+    );
 }

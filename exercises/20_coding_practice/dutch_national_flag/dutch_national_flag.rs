@@ -4,7 +4,7 @@
 //! group doesn't matter, so a full sort would be wasted work. Implement `partition`.
 //!
 //! 1. Rearrange `items` so that the elements less than `pivot` come first, then those equal to it,
-//!    and then those greater than it.
+//!    and then those greater than it. `items` may be empty.
 //! 2. Return the indexes at which the second and third groups start. Any group may be empty.
 //! 3. Use O(n) time and O(1) space: at most `2 n + 16` comparisons, and no heap allocations.
 //!    Elements can't be cloned, but you can swap them.

@@ -1,33 +1,10 @@
 use super::partition;
-use counted::{Probe, allocations, at_most, counts, ends};
+use counted::problem::{large, run};
+use counted::{Probe, allocations, at_most, counts};
 use seeded::Rng;
-use std::fmt::Arguments;
 
 #[global_allocator]
 static ALLOC: counted::Alloc = counted::Alloc;
-
-/// Runs a call on a small input and reports the input if the call panics.
-fn run<T>(what: Arguments, call: impl FnOnce() -> T) -> T {
-    struct Note<'a>(Arguments<'a>);
-    impl Drop for Note<'_> {
-        fn drop(&mut self) {
-            if std::thread::panicking() {
-                eprintln!("while testing: {}", self.0);
-            }
-        }
-    }
-    let _note = Note(what);
-    call()
-}
-
-/// Runs a test on a large input, with a CPU time limit.
-fn large(what: &str, test: impl FnOnce() + Send + 'static) {
-    let what = what.to_string();
-    ends(move |doing| {
-        doing.note(|| what.clone());
-        test();
-    });
-}
 
 /// Checks that a call makes at most `limit` comparisons, hash computations and reads.
 #[track_caller]

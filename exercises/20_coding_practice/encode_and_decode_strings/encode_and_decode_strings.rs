@@ -10,6 +10,8 @@
 //!    because messages can be truncated or corrupted.
 //! 4. Both functions take time proportional to the size of the data.
 //!
+//! Unlike the well-known problem, this version must also detect an invalid message.
+//!
 //! Example: `[]`, `[""]`, `["a,b"]` and `["a", "b"]` need four different encodings.
 //!
 //! How it's tested: the tests accept any format. They cover round trips of examples and random

@@ -4,7 +4,7 @@
 //! Is that possible? Implement `can_halve`.
 //!
 //! 1. Return true if the sizes can be partitioned into two subsets with equal sums. Each job goes
-//!    into exactly one subset.
+//!    into exactly one subset. There may be no jobs.
 //! 2. The subsets may contain different numbers of jobs, or be empty. Sizes may repeat or be 0.
 //! 3. The total `t` is at most 200,000. Make at most `2 n (t + n + 1)` reads for `n` jobs.
 //! 4. Keep one or two rows, not a whole table. The limit is 256 KiB of heap memory for 201 jobs

@@ -1,79 +1,11 @@
 use super::can_halve;
-use counted::{Probe, allocations, at_most, big_stack, ends};
+use counted::problem::bounded::{expect, large};
+use counted::problem::equal;
+use counted::{Probe, allocations};
 use seeded::cases;
-use std::fmt::{Arguments, Debug};
 
 #[global_allocator]
 static ALLOC: counted::Alloc = counted::Alloc;
-
-/// Runs a call on a small input and reports the input if the call panics.
-fn run<T>(what: Arguments, call: impl FnOnce() -> T) -> T {
-    struct Note<'a>(Arguments<'a>);
-    impl Drop for Note<'_> {
-        fn drop(&mut self) {
-            if std::thread::panicking() {
-                eprintln!("while testing: {}", self.0);
-            }
-        }
-    }
-    let _note = Note(what);
-    at_most(1_000_000, call)
-}
-
-#[track_caller]
-fn expect<T: PartialEq + Debug>(what: Arguments, expected: T, call: impl FnOnce() -> T) {
-    let got = run(what, call);
-    assert!(
-        got == expected,
-        "{what}: expected {expected:?}, got {got:?}"
-    );
-}
-
-/// Runs a test on a large input and aborts it after `steps` counted operations.
-fn large(what: &str, steps: u64, test: impl FnOnce() + Send + 'static) {
-    let what = what.to_string();
-    ends(move |doing| {
-        doing.note(|| what.clone());
-        big_stack(|| at_most(steps, test));
-    });
-}
-
-#[track_caller]
-fn equal<T: PartialEq + Debug>(got: T, expected: T) {
-    assert!(got == expected, "expected {expected:?}, got {got:?}");
-}
-
-#[track_caller]
-fn in_memory<T>(bytes: u64, call: impl FnOnce() -> T) -> T {
-    let (got, did) = allocations(call);
-    assert!(
-        did.peak <= bytes,
-        "expected peak heap usage of at most {bytes} bytes, got {}",
-        did.peak
-    );
-    got
-}
-
-fn probes<T>(values: impl IntoIterator<Item = T>) -> Vec<Probe<T>> {
-    values.into_iter().map(Probe::new).collect()
-}
-
-fn balances(sizes: &[u64], left: u64, right: u64) -> bool {
-    match sizes {
-        [] => left == right,
-        [size, rest @ ..] => {
-            balances(rest, left + size, right) || balances(rest, left, right + size)
-        }
-    }
-}
-
-fn check(sizes: &[u64]) {
-    expect(
-        format_args!("can_halve({sizes:?})"),
-        balances(sizes, 0, 0),
-        || can_halve(&probes(sizes.to_vec())),
-    );
-}
 
 #[test]
 fn subsets_can_differ_in_length() {
@@ -147,5 +79,37 @@ fn stores_only_one_row() {
             );
             equal(in_memory(256 * 1024, || can_halve(&sizes)), false);
         },
+    );
+}
+
+#[track_caller]
+fn in_memory<T>(bytes: u64, call: impl FnOnce() -> T) -> T {
+    let (got, did) = allocations(call);
+    assert!(
+        did.peak <= bytes,
+        "expected peak heap usage of at most {bytes} bytes, got {}",
+        did.peak
+    );
+    got
+}
+
+fn probes<T>(values: impl IntoIterator<Item = T>) -> Vec<Probe<T>> {
+    values.into_iter().map(Probe::new).collect()
+}
+
+fn balances(sizes: &[u64], left: u64, right: u64) -> bool {
+    match sizes {
+        [] => left == right,
+        [size, rest @ ..] => {
+            balances(rest, left + size, right) || balances(rest, left, right + size)
+        }
+    }
+}
+
+fn check(sizes: &[u64]) {
+    expect(
+        format_args!("can_halve({sizes:?})"),
+        balances(sizes, 0, 0),
+        || can_halve(&probes(sizes.to_vec())),
     );
 }

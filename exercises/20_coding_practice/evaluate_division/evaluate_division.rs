@@ -3,7 +3,7 @@
 //! A billing system knows some conversion rates and has to derive the others. Implement `Rates`.
 //!
 //! 1. Each equation `(a, b, r)` means `a / b = r`, where `r` is positive. The equations never
-//!    contradict each other, but they may be redundant.
+//!    contradict each other, but they may be redundant. There may be no equations.
 //! 2. `ratio(a, b)` returns `a / b` if it follows from the equations, and `None` otherwise.
 //! 3. A unit that appears in no equation is unknown. Every query about it returns `None`, even if
 //!    it asks for the unit divided by itself.

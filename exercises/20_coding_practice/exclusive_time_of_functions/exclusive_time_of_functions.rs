@@ -4,13 +4,15 @@
 //! `exclusive_times`, which computes how long each function spent running its own code.
 //!
 //! 1. The functions are numbered from 0 to `functions - 1`. Return one total for each, summed over
-//!    all of its calls.
+//!    all of its calls. The log may be empty.
 //! 2. A call's exclusive time is its end time minus its start time, minus the time spent in the
 //!    calls that it made. Times are instants, so a call from 3 to 5 takes 2 units, and a call can
 //!    take 0.
 //! 3. Functions may be recursive. Time during which no call is active counts for no function.
 //! 4. The log is valid: times never decrease, and calls are properly nested and all end.
 //! 5. Take O(1) time per event, regardless of how deeply the calls are nested.
+//!
+//! Unlike the well-known problem, this version doesn't count the end time as an extra unit.
 //!
 //! Example: this log produces `[6, 4]`, because function 0 runs from 0 to 3 and from 7 to 10.
 //!

@@ -12,6 +12,8 @@
 //! 5. Keep one or two rows, not a whole table. The limit is 64 KiB of heap memory for two strings
 //!    of 500 characters.
 //!
+//! Unlike the well-known problem, this version compares characters with `same` instead of `==`.
+//!
 //! Example: `cache` becomes `catch` in two edits: insert the t and delete the e.
 //!
 //! Before you start: what could have happened to the last character of each string?
@@ -20,7 +22,8 @@
 //! two-letter alphabet, and longer random strings, checked by trying all edits; and call counts and
 //! memory use for two strings of 500 characters.
 
-/// Returns the minimum number of insertions, deletions and replacements that turn `a` into `b`.
+/// Returns the edit distance (Levenshtein distance): the minimum number of insertions, deletions
+/// and replacements that turn `a` into `b`.
 pub fn edits(a: &str, b: &str, same: &dyn Fn(char, char) -> bool) -> usize {
     todo!("step 1: fill the table for the first i chars of `a` and the first j of `b`")
 }

@@ -10,6 +10,9 @@
 //! 3. If `word` is empty or longer than `text`, return an empty list.
 //! 4. The time per index must not depend on the length of `word`.
 //!
+//! Unlike the well-known problem, this version allows any byte, not just lowercase letters, and an
+//! empty word.
+//!
 //! Example: in `streets`, the anagrams of `tree` start at `[1, 2]`. They are `tree` and `reet`.
 //!
 //! How it's tested: the tests cover examples; 2,000 random cases, checked by sorting every

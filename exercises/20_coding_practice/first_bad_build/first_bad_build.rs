@@ -10,6 +10,8 @@
 //! 3. Test only builds that exist: never 0 and never `builds + 1`.
 //! 4. The number of builds can be any `u64`. You may run at most 65 tests.
 //!
+//! Unlike the well-known problem, this version doesn't guarantee that a bad build exists.
+//!
 //! Example: there are 10 builds, and builds 7 and later are bad. You test builds 5 (good), 8 (bad),
 //! 6 (good) and 7 (bad), so the result is `Some(7)`.
 //!

@@ -11,6 +11,8 @@
 //! 4. The starting number can be any `u64`.
 //! 5. Don't allocate, which means that you can't store the numbers you have seen.
 //!
+//! Unlike the well-known problem, this version takes the base as an argument.
+//!
 //! Example in base 10: the sequence 7, 49, 97, 130, 10, 1 shows that 7 is happy. 4 is not, because
 //! it leads back to itself: 4, 16, 37, 58, 89, 145, 42, 20, 4.
 //!

@@ -21,7 +21,7 @@
 //! How it's tested: the tests cover examples; 500 random inputs, checked against all subsets; and
 //! 50,001 houses. Tests with large inputs also have a two-second CPU time limit.
 
-/// Returns the maximum sum of offers with no two adjacent in the circle.
+/// Returns the maximum sum of offers with no two adjacent in the circle (House Robber II).
 pub fn best_ring<N: Copy + Into<u64> + std::fmt::Debug>(offers: &[N]) -> u64 {
     todo!("step 1: break the circle and solve the linear cases")
 }

@@ -12,6 +12,8 @@
 //! 4. Use O(log n) comparisons: at most ceil(log2 n) + 1 for `n` elements. That is 21 for 2^20
 //!    elements, and none for an empty slice.
 //!
+//! Unlike the well-known problem, this version allows duplicates.
+//!
 //! Example: in `[10, 20, 20, 30]`, 20 belongs at index 1, 25 at index 3 and 99 at index 4.
 //!
 //! How it's tested: the tests cover examples for each rule, as well as every sorted slice of up to

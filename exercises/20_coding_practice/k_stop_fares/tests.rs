@@ -1,69 +1,10 @@
 use super::cheapest;
-use counted::{at_most, big_stack, ends};
+use counted::at_most;
+use counted::problem::bounded::{expect, large};
+use counted::problem::equal;
 use seeded::cases;
-use std::fmt::{Arguments, Debug};
-
-/// Runs a call on a small input and reports the input if the call panics.
-fn run<T>(what: Arguments, call: impl FnOnce() -> T) -> T {
-    struct Note<'a>(Arguments<'a>);
-    impl Drop for Note<'_> {
-        fn drop(&mut self) {
-            if std::thread::panicking() {
-                eprintln!("while testing: {}", self.0);
-            }
-        }
-    }
-    let _note = Note(what);
-    at_most(1_000_000, call)
-}
-
-#[track_caller]
-fn expect<T: PartialEq + Debug>(what: Arguments, expected: T, call: impl FnOnce() -> T) {
-    let got = run(what, call);
-    assert!(
-        got == expected,
-        "{what}: expected {expected:?}, got {got:?}"
-    );
-}
-
-/// Runs a test on a large input and aborts it after `steps` counted operations.
-fn large(what: &str, steps: u64, test: impl FnOnce() + Send + 'static) {
-    let what = what.to_string();
-    ends(move |doing| {
-        doing.note(|| what.clone());
-        big_stack(|| at_most(steps, test));
-    });
-}
-
-#[track_caller]
-fn equal<T: PartialEq + Debug>(got: T, expected: T) {
-    assert!(got == expected, "expected {expected:?}, got {got:?}");
-}
 
 type Flight = (usize, usize, u32);
-
-fn all_trips(flights: &[Flight], at: usize, to: usize, left: usize) -> Option<u64> {
-    if at == to {
-        return Some(0);
-    }
-    flights
-        .iter()
-        .filter(|f| left > 0 && f.0 == at)
-        .filter_map(|f| Some(u64::from(f.2) + all_trips(flights, f.1, to, left - 1)?))
-        .min()
-}
-
-fn check(n: usize, flights: &[Flight], from: usize, to: usize, stops: usize) {
-    expect(
-        format_args!("cheapest({n}, {flights:?}, {from}, {to}, {stops})"),
-        all_trips(flights, from, to, stops.min(n) + 1),
-        || {
-            at_most((4 * flights.len() * (n + 1)) as u64, || {
-                cheapest(n, &flights.to_vec().into(), from, to, stops)
-            })
-        },
-    );
-}
 
 #[test]
 fn counts_intermediate_airports_as_stops() {
@@ -173,4 +114,27 @@ fn handles_trips_with_many_stops() {
             1,
         )
     });
+}
+
+fn all_trips(flights: &[Flight], at: usize, to: usize, left: usize) -> Option<u64> {
+    if at == to {
+        return Some(0);
+    }
+    flights
+        .iter()
+        .filter(|f| left > 0 && f.0 == at)
+        .filter_map(|f| Some(u64::from(f.2) + all_trips(flights, f.1, to, left - 1)?))
+        .min()
+}
+
+fn check(n: usize, flights: &[Flight], from: usize, to: usize, stops: usize) {
+    expect(
+        format_args!("cheapest({n}, {flights:?}, {from}, {to}, {stops})"),
+        all_trips(flights, from, to, stops.min(n) + 1),
+        || {
+            at_most((4 * flights.len() * (n + 1)) as u64, || {
+                cheapest(n, &flights.to_vec().into(), from, to, stops)
+            })
+        },
+    );
 }

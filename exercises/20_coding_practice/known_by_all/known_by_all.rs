@@ -23,7 +23,7 @@ fn candidate(n: usize, knows: &mut impl FnMut(usize, usize) -> bool) -> Option<u
     todo!("step 1: whom does one query about two people eliminate?")
 }
 
-/// Returns the person who is known by everyone else and knows no one else.
+/// Returns the celebrity: the person who is known by everyone else and knows no one else.
 pub fn known_by_all(n: usize, mut knows: impl FnMut(usize, usize) -> bool) -> Option<usize> {
     let candidate = candidate(n, &mut knows)?;
     todo!("step 2: is the candidate really the celebrity?")

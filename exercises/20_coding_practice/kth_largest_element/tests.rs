@@ -1,126 +1,12 @@
 use super::kth_largest;
-use counted::{Probe, allocations, at_most, counts, ends};
+use counted::problem::{equal, expect, large};
+use counted::{Probe, allocations, at_most, counts};
 use seeded::Rng;
-use std::fmt::{Arguments, Debug};
 
 #[global_allocator]
 static ALLOC: counted::Alloc = counted::Alloc;
 
-/// Checks a call on a small input, and reports the input even if the call panics.
-#[track_caller]
-fn expect<T: PartialEq + Debug>(what: Arguments, expected: T, call: impl FnOnce() -> T) {
-    let got = run(what, call);
-    assert!(
-        got == expected,
-        "{what}: expected {expected:?}, got {got:?}"
-    );
-}
-
-/// Runs a call on a small input and reports the input if the call panics.
-fn run<T>(what: Arguments, call: impl FnOnce() -> T) -> T {
-    struct Note<'a>(Arguments<'a>);
-    impl Drop for Note<'_> {
-        fn drop(&mut self) {
-            if std::thread::panicking() {
-                eprintln!("while testing: {}", self.0);
-            }
-        }
-    }
-    let _note = Note(what);
-    call()
-}
-
-/// Runs a test on a large input, with a CPU time limit.
-fn large(what: &str, test: impl FnOnce() + Send + 'static) {
-    let what = what.to_string();
-    ends(move |doing| {
-        doing.note(|| what.clone());
-        test();
-    });
-}
-
-/// Checks that a call makes at most `limit` comparisons, hash computations and reads.
-#[track_caller]
-fn within<T>(limit: u64, call: impl FnOnce() -> T) -> T {
-    let (got, did) = counts(|| at_most(4 * limit + 1_000, call));
-    let used = did.comparisons + did.hashes + did.reads;
-    assert!(
-        used <= limit,
-        "expected at most {limit} operations on elements, got {used}"
-    );
-    got
-}
-
-/// Checks that a call makes at most `limit` heap allocations.
-#[track_caller]
-fn allocating<T>(limit: u64, call: impl FnOnce() -> T) -> T {
-    let (got, did) = allocations(call);
-    assert!(
-        did.calls <= limit,
-        "expected at most {limit} allocations, got {}",
-        did.calls
-    );
-    got
-}
-
-#[track_caller]
-fn equal<T: PartialEq + Debug>(got: T, expected: T) {
-    assert!(got == expected, "expected {expected:?}, got {got:?}");
-}
-
-/// Returns all lists of up to `max_len` of these values, shortest first.
-fn lists<T: Copy>(max_len: u32, values: &[T]) -> Vec<Vec<T>> {
-    let base = values.len();
-    let mut all = Vec::new();
-    for len in 0..=max_len {
-        for code in 0..base.pow(len) {
-            all.push(
-                (0..len)
-                    .map(|i| values[code / base.pow(i) % base])
-                    .collect(),
-            );
-        }
-    }
-    all
-}
-
-fn probes<T>(values: impl IntoIterator<Item = T>) -> Vec<Probe<T>> {
-    values.into_iter().map(Probe::new).collect()
-}
-
 const LEN: usize = 20_000;
-
-fn check(items: &[usize], k: usize) {
-    let mut sorted = items.to_vec();
-    sorted.sort_unstable_by(|a, b| b.cmp(a));
-    let expected = k.checked_sub(1).and_then(|i| sorted.get(i)).copied();
-    let (mut items_copy, mut rng) = (probes(items.iter().copied()), Rng::new(1));
-    expect(
-        format_args!("kth_largest({items:?}, {k})"),
-        expected,
-        || {
-            at_most(10_000, || {
-                kth_largest(&mut items_copy, k, |n| rng.below(n)).map(|item| *item.inner())
-            })
-        },
-    );
-}
-
-fn check_cost(what: &str, items: Vec<usize>) {
-    large(&format!("four runs on 20,000 {what} elements"), move || {
-        let mut sorted = items.clone();
-        sorted.sort_unstable();
-        within(4 * 12 * LEN as u64, || {
-            for (k, seed) in [LEN / 10, LEN / 3, LEN / 2, LEN - 100].into_iter().zip(1..) {
-                let (mut items, mut rng) = (probes(items.iter().copied()), Rng::new(seed));
-                let got = allocating(0, || {
-                    kth_largest(&mut items, k, |n| rng.below(n)).map(|item| *item.inner())
-                });
-                equal(got, Some(sorted[LEN - k]));
-            }
-        });
-    });
-}
 
 #[test]
 fn counts_from_the_largest() {
@@ -172,4 +58,80 @@ fn is_linear_on_ordered_input() {
 #[test]
 fn is_linear_on_equal_elements() {
     check_cost("equal", vec![7; LEN]);
+}
+
+/// Checks that a call makes at most `limit` comparisons, hash computations and reads.
+#[track_caller]
+fn within<T>(limit: u64, call: impl FnOnce() -> T) -> T {
+    let (got, did) = counts(|| at_most(4 * limit + 1_000, call));
+    let used = did.comparisons + did.hashes + did.reads;
+    assert!(
+        used <= limit,
+        "expected at most {limit} operations on elements, got {used}"
+    );
+    got
+}
+
+/// Checks that a call makes at most `limit` heap allocations.
+#[track_caller]
+fn allocating<T>(limit: u64, call: impl FnOnce() -> T) -> T {
+    let (got, did) = allocations(call);
+    assert!(
+        did.calls <= limit,
+        "expected at most {limit} allocations, got {}",
+        did.calls
+    );
+    got
+}
+
+/// Returns all lists of up to `max_len` of these values, shortest first.
+fn lists<T: Copy>(max_len: u32, values: &[T]) -> Vec<Vec<T>> {
+    let base = values.len();
+    let mut all = Vec::new();
+    for len in 0..=max_len {
+        for code in 0..base.pow(len) {
+            all.push(
+                (0..len)
+                    .map(|i| values[code / base.pow(i) % base])
+                    .collect(),
+            );
+        }
+    }
+    all
+}
+
+fn probes<T>(values: impl IntoIterator<Item = T>) -> Vec<Probe<T>> {
+    values.into_iter().map(Probe::new).collect()
+}
+
+fn check(items: &[usize], k: usize) {
+    let mut sorted = items.to_vec();
+    sorted.sort_unstable_by(|a, b| b.cmp(a));
+    let expected = k.checked_sub(1).and_then(|i| sorted.get(i)).copied();
+    let (mut items_copy, mut rng) = (probes(items.iter().copied()), Rng::new(1));
+    expect(
+        format_args!("kth_largest({items:?}, {k})"),
+        expected,
+        || {
+            at_most(10_000, || {
+                kth_largest(&mut items_copy, k, |n| rng.below(n)).map(|item| *item.inner())
+            })
+        },
+    );
+}
+
+fn check_cost(what: &str, items: Vec<usize>) {
+    large(&format!("four runs on 20,000 {what} elements"), move || {
+        let mut sorted = items.clone();
+        sorted.sort_unstable();
+        within(4 * 12 * LEN as u64, || {
+            for (k, seed) in [LEN / 10, LEN / 3, LEN / 2, LEN - 100].into_iter().zip(1..) {
+                let (mut items, mut rng) = (probes(items.iter().copied()), Rng::new(seed));
+                let got = allocating(0, || {
+                    kth_largest(&mut items, k, |n| rng.below(n)).map(|item| *item.inner())
+                });
+                equal(got, Some(sorted[LEN - k]));
+            }
+        });
+    });
 }

@@ -8,6 +8,8 @@
 //!    cells.
 //! 3. Run in O(n) time: at most `10 n` reads for `n` cells.
 //!
+//! Unlike the well-known problem, this version asks for the side length instead of the area.
+//!
 //! Example: the rows `0111`, `1111` and `1101` return 2.
 //!
 //! Before you start: suppose a 3 by 3 square has its bottom right corner at this cell. Which 2 by 2

@@ -1,78 +1,8 @@
 use super::largest_square;
-use counted::{Probe, at_most, big_stack, ends};
+use counted::Probe;
+use counted::problem::bounded::{expect, large};
+use counted::problem::equal;
 use seeded::{Rng, cases};
-use std::fmt::{Arguments, Debug};
-
-/// Runs a call on a small input and reports the input if the call panics.
-fn run<T>(what: Arguments, call: impl FnOnce() -> T) -> T {
-    struct Note<'a>(Arguments<'a>);
-    impl Drop for Note<'_> {
-        fn drop(&mut self) {
-            if std::thread::panicking() {
-                eprintln!("while testing: {}", self.0);
-            }
-        }
-    }
-    let _note = Note(what);
-    at_most(1_000_000, call)
-}
-
-#[track_caller]
-fn expect<T: PartialEq + Debug>(what: Arguments, expected: T, call: impl FnOnce() -> T) {
-    let got = run(what, call);
-    assert!(
-        got == expected,
-        "{what}: expected {expected:?}, got {got:?}"
-    );
-}
-
-/// Runs a test on a large input and aborts it after `steps` counted operations.
-fn large(what: &str, steps: u64, test: impl FnOnce() + Send + 'static) {
-    let what = what.to_string();
-    ends(move |doing| {
-        doing.note(|| what.clone());
-        big_stack(|| at_most(steps, test));
-    });
-}
-
-#[track_caller]
-fn equal<T: PartialEq + Debug>(got: T, expected: T) {
-    assert!(got == expected, "expected {expected:?}, got {got:?}");
-}
-
-fn probes<T>(values: impl IntoIterator<Item = T>) -> Vec<Probe<T>> {
-    values.into_iter().map(Probe::new).collect()
-}
-
-/// Parses a grid of digits whose rows are separated by spaces.
-fn grid(text: &str) -> Vec<Vec<u64>> {
-    let row = |row: &str| row.bytes().map(|b| u64::from(b - b'0')).collect();
-    text.split_whitespace().map(row).collect()
-}
-
-fn random_grid(rng: &mut Rng, values: &[u64]) -> Vec<Vec<u64>> {
-    let most = 2 + rng.size() / 22;
-    let (rows, columns) = (rng.range(1..=most), rng.range(1..=most));
-    rng.vec(rows, |rng| rng.vec(columns, |rng| *rng.pick(values)))
-}
-
-fn watched(cells: &[Vec<u64>]) -> Vec<Vec<Probe<u64>>> {
-    cells.iter().map(|row| probes(row.clone())).collect()
-}
-
-fn check(plan: Vec<Vec<u64>>) {
-    let fits = |side: usize| {
-        plan.windows(side).any(|rows| {
-            (side..=rows[0].len())
-                .any(|end| rows.iter().all(|row| !row[end - side..end].contains(&0)))
-        })
-    };
-    expect(
-        format_args!("largest_square({plan:?})"),
-        (1..=plan.len()).filter(|&side| fits(side)).count(),
-        || largest_square(&watched(&plan)),
-    );
-}
 
 #[test]
 fn returns_side_length_of_square() {
@@ -136,4 +66,38 @@ fn no_square_is_tested_cell_by_cell() {
             },
         );
     }
+}
+
+fn probes<T>(values: impl IntoIterator<Item = T>) -> Vec<Probe<T>> {
+    values.into_iter().map(Probe::new).collect()
+}
+
+/// Parses a grid of digits whose rows are separated by spaces.
+fn grid(text: &str) -> Vec<Vec<u64>> {
+    let row = |row: &str| row.bytes().map(|b| u64::from(b - b'0')).collect();
+    text.split_whitespace().map(row).collect()
+}
+
+fn random_grid(rng: &mut Rng, values: &[u64]) -> Vec<Vec<u64>> {
+    let most = 2 + rng.size() / 22;
+    let (rows, columns) = (rng.range(1..=most), rng.range(1..=most));
+    rng.vec(rows, |rng| rng.vec(columns, |rng| *rng.pick(values)))
+}
+
+fn watched(cells: &[Vec<u64>]) -> Vec<Vec<Probe<u64>>> {
+    cells.iter().map(|row| probes(row.clone())).collect()
+}
+
+fn check(plan: Vec<Vec<u64>>) {
+    let fits = |side: usize| {
+        plan.windows(side).any(|rows| {
+            (side..=rows[0].len())
+                .any(|end| rows.iter().all(|row| !row[end - side..end].contains(&0)))
+        })
+    };
+    expect(
+        format_args!("largest_square({plan:?})"),
+        (1..=plan.len()).filter(|&side| fits(side)).count(),
+        || largest_square(&watched(&plan)),
+    );
 }

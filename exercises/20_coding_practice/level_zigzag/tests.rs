@@ -1,39 +1,88 @@
 use super::{Tree, TreeNode, zigzag};
-use counted::{CountedBox, at_most, big_stack, ends};
+use counted::CountedBox;
+use counted::problem::bounded::{expect, large};
 use seeded::cases;
 use shapes::Shape;
-use std::fmt::{Arguments, Debug};
+use std::fmt::Debug;
 
-/// Runs a call on a small input and reports the input if the call panics.
-fn run<T>(what: Arguments, call: impl FnOnce() -> T) -> T {
-    struct Note<'a>(Arguments<'a>);
-    impl Drop for Note<'_> {
-        fn drop(&mut self) {
-            if std::thread::panicking() {
-                eprintln!("while testing: {}", self.0);
-            }
+#[test]
+fn returns_one_list_per_level() {
+    check(None);
+    check(tree("1"));
+    check(tree("1(1(-, 3), -)"));
+}
+
+#[test]
+fn reads_second_level_right_to_left() {
+    check(tree("1(2, 3)"));
+}
+
+#[test]
+fn reads_third_level_left_to_right() {
+    check(tree("1(2(4, 5), 3(-, 6))"));
+}
+
+#[test]
+fn small_trees_match_grouping_by_depth() {
+    for shape in (0..=7).flat_map(Shape::all) {
+        check(grow(&shape, &mut (1..)));
+    }
+    cases(100, |rng| {
+        check(grow(
+            &Shape::random(20, rng),
+            &mut (1..).map(|i| i * 7 % 11),
+        ))
+    });
+}
+
+#[test]
+fn traverses_tree_once() {
+    for side in ["left", "right"] {
+        large(
+            &format!("a {side}-skewed tree of 2,000 nodes"),
+            100_000,
+            move || equal_lists(zigzag(&chain(2_000, side, |_| 7)), vec![vec![&7]; 2_000]),
+        );
+    }
+}
+
+#[test]
+fn handles_wide_and_deep_trees() {
+    fn full(i: i64) -> Tree<i64> {
+        if i < 1_024 {
+            node(i, full(2 * i), full(2 * i + 1))
+        } else {
+            None
         }
     }
-    let _note = Note(what);
-    at_most(1_000_000, call)
-}
-
-#[track_caller]
-fn expect<T: PartialEq + Debug>(what: Arguments, expected: T, call: impl FnOnce() -> T) {
-    let got = run(what, call);
-    assert!(
-        got == expected,
-        "{what}: expected {expected:?}, got {got:?}"
+    large(
+        "ten full levels, numbered from 1 in level order",
+        50 * 1_023,
+        || {
+            let root = full(1);
+            let rows = zigzag(&root);
+            equal_lists(
+                rows.iter().map(Vec::len).collect(),
+                (0..10).map(|depth| 1 << depth).collect(),
+            );
+            equal_lists(
+                rows[9].iter().map(|value| **value).collect(),
+                (512..1_024).rev().collect(),
+            );
+        },
     );
-}
-
-/// Runs a test on a large input and aborts it after `steps` counted operations.
-fn large(what: &str, steps: u64, test: impl FnOnce() + Send + 'static) {
-    let what = what.to_string();
-    ends(move |doing| {
-        doing.note(|| what.clone());
-        big_stack(|| at_most(steps, test));
-    });
+    large(
+        "root 0 with skewed subtrees of 300 ones and 300 twos",
+        50 * 601,
+        || {
+            let root = node(0, chain(300, "left", |_| 1), chain(300, "right", |_| 2));
+            let mut rows = vec![vec![&0]];
+            for _ in 0..150 {
+                rows.extend([vec![&2, &1], vec![&1, &2]]);
+            }
+            equal_lists(zigzag(&root), rows);
+        },
+    );
 }
 
 #[track_caller]
@@ -120,84 +169,4 @@ fn check(root: Tree<i64>) {
     expect(format_args!("zigzag of {}", show(&root)), rows, || {
         zigzag(&root)
     });
-}
-
-#[test]
-fn returns_one_list_per_level() {
-    check(None);
-    check(tree("1"));
-    check(tree("1(1(-, 3), -)"));
-}
-
-#[test]
-fn reads_second_level_right_to_left() {
-    check(tree("1(2, 3)"));
-}
-
-#[test]
-fn reads_third_level_left_to_right() {
-    check(tree("1(2(4, 5), 3(-, 6))"));
-}
-
-#[test]
-fn small_trees_match_grouping_by_depth() {
-    for shape in (0..=7).flat_map(Shape::all) {
-        check(grow(&shape, &mut (1..)));
-    }
-    cases(100, |rng| {
-        check(grow(
-            &Shape::random(20, rng),
-            &mut (1..).map(|i| i * 7 % 11),
-        ))
-    });
-}
-
-#[test]
-fn traverses_tree_once() {
-    for side in ["left", "right"] {
-        large(
-            &format!("a {side}-skewed tree of 2,000 nodes"),
-            100_000,
-            move || equal_lists(zigzag(&chain(2_000, side, |_| 7)), vec![vec![&7]; 2_000]),
-        );
-    }
-}
-
-#[test]
-fn handles_wide_and_deep_trees() {
-    fn full(i: i64) -> Tree<i64> {
-        if i < 1_024 {
-            node(i, full(2 * i), full(2 * i + 1))
-        } else {
-            None
-        }
-    }
-    large(
-        "ten full levels, numbered from 1 in level order",
-        50 * 1_023,
-        || {
-            let root = full(1);
-            let rows = zigzag(&root);
-            equal_lists(
-                rows.iter().map(Vec::len).collect(),
-                (0..10).map(|depth| 1 << depth).collect(),
-            );
-            equal_lists(
-                rows[9].iter().map(|value| **value).collect(),
-                (512..1_024).rev().collect(),
-            );
-        },
-    );
-    large(
-        "root 0 with skewed subtrees of 300 ones and 300 twos",
-        50 * 601,
-        || {
-            let root = node(0, chain(300, "left", |_| 1), chain(300, "right", |_| 2));
-            let mut rows = vec![vec![&0]];
-            for _ in 0..150 {
-                rows.extend([vec![&2, &1], vec![&1, &2]]);
-            }
-            equal_lists(zigzag(&root), rows);
-        },
-    );
 }

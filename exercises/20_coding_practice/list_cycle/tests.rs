@@ -4,45 +4,6 @@ use counted::{Allocations, Budget, allocations, expect, no_panic};
 #[global_allocator]
 static ALLOC: counted::Alloc = counted::Alloc;
 
-/// Returns your result, the number of calls to `next` and the allocations for these links. Fails
-/// with a message if the search doesn't terminate.
-#[track_caller]
-fn search(links: &[Option<usize>], start: usize) -> (bool, u64, Allocations) {
-    let calls = Budget::new(100 * links.len() as u64 + 100, "calls to `next`");
-    let next = |node: usize| {
-        calls.spend();
-        links[node]
-    };
-    let (answer, heap) = allocations(|| has_cycle(start, next));
-    (answer, calls.used(), heap)
-}
-
-#[track_caller]
-fn check(links: &[Option<usize>], start: usize) {
-    let mut visited = Vec::new();
-    let mut node = Some(start);
-    while let Some(at) = node.filter(|at| !visited.contains(at)) {
-        visited.push(at);
-        node = links[at];
-    }
-    let (answer, calls, _) = no_panic!(
-        search(links, start),
-        "nodes 0, 1, ... link to {links:?}; the path starts at {start}"
-    );
-    expect!(
-        answer,
-        node.is_some(),
-        "nodes 0, 1, ... link to {links:?}; the path from {start} is {visited:?}, then {node:?}"
-    );
-    let allowed = 5 * visited.len() as u64 + 8;
-    assert!(
-        calls <= allowed,
-        "nodes 0, 1, ... link to {links:?}; the path from {start} has {} nodes: {calls} calls \
-         to `next`, but the limit is {allowed}",
-        visited.len()
-    );
-}
-
 #[test]
 fn list_with_an_end_has_no_cycle() {
     check(&[Some(1), Some(2), None], 0);
@@ -170,4 +131,43 @@ fn long_paths_need_few_calls_and_no_memory() {
             "1,100,000 nodes, the last leads to {last:?}"
         );
     }
+}
+
+/// Returns your result, the number of calls to `next` and the allocations for these links. Fails
+/// with a message if the search doesn't terminate.
+#[track_caller]
+fn search(links: &[Option<usize>], start: usize) -> (bool, u64, Allocations) {
+    let calls = Budget::new(100 * links.len() as u64 + 100, "calls to `next`");
+    let next = |node: usize| {
+        calls.spend();
+        links[node]
+    };
+    let (answer, heap) = allocations(|| has_cycle(start, next));
+    (answer, calls.used(), heap)
+}
+
+#[track_caller]
+fn check(links: &[Option<usize>], start: usize) {
+    let mut visited = Vec::new();
+    let mut node = Some(start);
+    while let Some(at) = node.filter(|at| !visited.contains(at)) {
+        visited.push(at);
+        node = links[at];
+    }
+    let (answer, calls, _) = no_panic!(
+        search(links, start),
+        "nodes 0, 1, ... link to {links:?}; the path starts at {start}"
+    );
+    expect!(
+        answer,
+        node.is_some(),
+        "nodes 0, 1, ... link to {links:?}; the path from {start} is {visited:?}, then {node:?}"
+    );
+    let allowed = 5 * visited.len() as u64 + 8;
+    assert!(
+        calls <= allowed,
+        "nodes 0, 1, ... link to {links:?}; the path from {start} has {} nodes: {calls} calls \
+         to `next`, but the limit is {allowed}",
+        visited.len()
+    );
 }

@@ -5,88 +5,6 @@ use std::cmp::Ordering;
 #[global_allocator]
 static ALLOC: counted::Alloc = counted::Alloc;
 
-/// Builds a list from these values.
-fn chain<T>(values: impl IntoIterator<Item = T, IntoIter: DoubleEndedIterator>) -> List<T> {
-    let values = values.into_iter().rev();
-    values.fold(None, |next, value| Some(Box::new(ListNode { value, next })))
-}
-
-/// Consumes a list node by node and returns its values. Dropping a long list at once overflows the
-/// stack.
-fn values<T>(mut list: List<T>) -> Vec<T> {
-    let mut values = Vec::new();
-    while let Some(node) = list {
-        values.push(node.value);
-        list = node.next;
-    }
-    values
-}
-
-/// Returns the addresses of a list's nodes, in order.
-fn places<T>(list: &List<T>) -> Vec<*const ListNode<T>> {
-    let nodes = std::iter::successors(list.as_deref(), |node| node.next.as_deref());
-    nodes.map(std::ptr::from_ref).collect()
-}
-
-/// A task with a due time. The name doesn't affect the ordering, and tasks can't be cloned.
-#[derive(Debug)]
-struct Task {
-    due: u32,
-    name: &'static str,
-    number: usize,
-}
-
-impl Ord for Task {
-    fn cmp(&self, other: &Self) -> Ordering {
-        self.due.cmp(&other.due)
-    }
-}
-
-impl PartialOrd for Task {
-    fn partial_cmp(&self, other: &Self) -> Option<Ordering> {
-        Some(self.cmp(other))
-    }
-}
-
-impl PartialEq for Task {
-    fn eq(&self, other: &Self) -> bool {
-        self.due == other.due
-    }
-}
-
-impl Eq for Task {}
-
-fn tasks(name: &'static str, due: &[u32]) -> Vec<Task> {
-    let numbered = due.iter().enumerate();
-    numbered
-        .map(|(number, &due)| Task { due, name, number })
-        .collect()
-}
-
-/// Merges lists with these due times, and checks each value and which list it came from.
-#[track_caller]
-fn check(a: &[u32], b: &[u32]) {
-    let merged = no_panic!(
-        merge_sorted(chain(tasks("a", a)), chain(tasks("b", b))),
-        "merging {a:?} and {b:?}"
-    );
-    let mut expected = tasks("a", a);
-    expected.extend(tasks("b", b));
-    expected.sort();
-    let show = |tasks: &[Task]| {
-        tasks
-            .iter()
-            .map(|t| format!("{} ({}[{}])", t.due, t.name, t.number))
-            .collect::<Vec<_>>()
-            .join(", ")
-    };
-    expect!(
-        show(&values(merged)),
-        show(&expected),
-        "the lists {a:?} and {b:?}: each value and where it came from"
-    );
-}
-
 #[test]
 fn the_values_of_both_come_out_in_order() {
     check(&[1, 4, 6], &[2, 5]);
@@ -222,4 +140,86 @@ fn expect_sorted<T: PartialOrd + std::fmt::Debug>(values: &[T], len: usize, what
             "{what}: expected ascending values, got {pair:?} at index {i}"
         );
     }
+}
+
+/// Builds a list from these values.
+fn chain<T>(values: impl IntoIterator<Item = T, IntoIter: DoubleEndedIterator>) -> List<T> {
+    let values = values.into_iter().rev();
+    values.fold(None, |next, value| Some(Box::new(ListNode { value, next })))
+}
+
+/// Consumes a list node by node and returns its values. Dropping a long list at once overflows the
+/// stack.
+fn values<T>(mut list: List<T>) -> Vec<T> {
+    let mut values = Vec::new();
+    while let Some(node) = list {
+        values.push(node.value);
+        list = node.next;
+    }
+    values
+}
+
+/// Returns the addresses of a list's nodes, in order.
+fn places<T>(list: &List<T>) -> Vec<*const ListNode<T>> {
+    let nodes = std::iter::successors(list.as_deref(), |node| node.next.as_deref());
+    nodes.map(std::ptr::from_ref).collect()
+}
+
+/// A task with a due time. The name doesn't affect the ordering, and tasks can't be cloned.
+#[derive(Debug)]
+struct Task {
+    due: u32,
+    name: &'static str,
+    number: usize,
+}
+
+impl Ord for Task {
+    fn cmp(&self, other: &Self) -> Ordering {
+        self.due.cmp(&other.due)
+    }
+}
+
+impl PartialOrd for Task {
+    fn partial_cmp(&self, other: &Self) -> Option<Ordering> {
+        Some(self.cmp(other))
+    }
+}
+
+impl PartialEq for Task {
+    fn eq(&self, other: &Self) -> bool {
+        self.due == other.due
+    }
+}
+
+impl Eq for Task {}
+
+fn tasks(name: &'static str, due: &[u32]) -> Vec<Task> {
+    let numbered = due.iter().enumerate();
+    numbered
+        .map(|(number, &due)| Task { due, name, number })
+        .collect()
+}
+
+/// Merges lists with these due times, and checks each value and which list it came from.
+#[track_caller]
+fn check(a: &[u32], b: &[u32]) {
+    let merged = no_panic!(
+        merge_sorted(chain(tasks("a", a)), chain(tasks("b", b))),
+        "merging {a:?} and {b:?}"
+    );
+    let mut expected = tasks("a", a);
+    expected.extend(tasks("b", b));
+    expected.sort();
+    let show = |tasks: &[Task]| {
+        tasks
+            .iter()
+            .map(|t| format!("{} ({}[{}])", t.due, t.name, t.number))
+            .collect::<Vec<_>>()
+            .join(", ")
+    };
+    expect!(
+        show(&values(merged)),
+        show(&expected),
+        "the lists {a:?} and {b:?}: each value and where it came from"
+    );
 }

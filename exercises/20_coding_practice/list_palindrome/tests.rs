@@ -4,72 +4,6 @@ use counted::{allocations, ends, expect, no_panic, small_stack};
 #[global_allocator]
 static ALLOC: counted::Alloc = counted::Alloc;
 
-/// A value that supports only equality comparisons.
-#[derive(Debug, PartialEq)]
-struct Letter(char);
-
-/// Builds a list from these values.
-fn chain<T>(values: impl IntoIterator<Item = T, IntoIter: DoubleEndedIterator>) -> List<T> {
-    let values = values.into_iter().rev();
-    values.fold(None, |next, value| Some(Box::new(ListNode { value, next })))
-}
-
-/// Consumes a list node by node and returns its values. Dropping a long list at once overflows the
-/// stack.
-fn take_apart<T>(mut list: List<T>) -> Vec<T> {
-    let mut values = Vec::new();
-    while let Some(node) = list {
-        values.push(node.value);
-        list = node.next;
-    }
-    values
-}
-
-/// Returns the addresses of a list's nodes, in order.
-fn places<T>(list: &List<T>) -> Vec<*const ListNode<T>> {
-    let nodes = std::iter::successors(list.as_deref(), |node| node.next.as_deref());
-    nodes.map(std::ptr::from_ref).collect()
-}
-
-/// Checks the result and that the list is unchanged afterward.
-#[track_caller]
-fn check(text: &str) {
-    let mut list = chain(text.chars().map(Letter).collect::<Vec<_>>());
-    let before = places(&list);
-    let answer = no_panic!(
-        is_palindrome(&mut list),
-        "the list of the letters of {text:?}"
-    );
-    let after = places(&list);
-    let left: String = take_apart(list)
-        .into_iter()
-        .map(|letter| letter.0)
-        .collect();
-    let expected = text.chars().eq(text.chars().rev());
-    expect!(answer, expected, "the list of the letters of {text:?}");
-    expect!(left, text, "the values of the list {text:?} after the call");
-    expect_same_nodes(&before, &after, &format!("the list {text:?}"));
-}
-
-/// Compares the addresses of a list's nodes, and reports only the first difference.
-#[track_caller]
-fn expect_same_nodes<T>(before: &[*const T], after: &[*const T], what: &str) {
-    expect!(
-        after.len(),
-        before.len(),
-        "{what}: the length after the call"
-    );
-
-    let Some(i) = before.iter().zip(after).position(|(old, new)| old != new) else {
-        return;
-    };
-    let actual = match before.iter().position(|node| *node == after[i]) {
-        Some(index) => format!("the node that was at index {index}"),
-        None => "a new node".to_string(),
-    };
-    panic!("{what}: index {i} after the call\nexpected: the same node\nactual:   {actual}");
-}
-
 #[test]
 fn accepts_even_length_palindrome() {
     check("abba");
@@ -167,4 +101,70 @@ fn does_not_traverse_to_each_counterpart() {
         assert!(!answer, "{what}: expected false, got true");
         expect_same_nodes(&before, &after, what);
     });
+}
+
+/// A value that supports only equality comparisons.
+#[derive(Debug, PartialEq)]
+struct Letter(char);
+
+/// Builds a list from these values.
+fn chain<T>(values: impl IntoIterator<Item = T, IntoIter: DoubleEndedIterator>) -> List<T> {
+    let values = values.into_iter().rev();
+    values.fold(None, |next, value| Some(Box::new(ListNode { value, next })))
+}
+
+/// Consumes a list node by node and returns its values. Dropping a long list at once overflows the
+/// stack.
+fn take_apart<T>(mut list: List<T>) -> Vec<T> {
+    let mut values = Vec::new();
+    while let Some(node) = list {
+        values.push(node.value);
+        list = node.next;
+    }
+    values
+}
+
+/// Returns the addresses of a list's nodes, in order.
+fn places<T>(list: &List<T>) -> Vec<*const ListNode<T>> {
+    let nodes = std::iter::successors(list.as_deref(), |node| node.next.as_deref());
+    nodes.map(std::ptr::from_ref).collect()
+}
+
+/// Checks the result and that the list is unchanged afterward.
+#[track_caller]
+fn check(text: &str) {
+    let mut list = chain(text.chars().map(Letter).collect::<Vec<_>>());
+    let before = places(&list);
+    let answer = no_panic!(
+        is_palindrome(&mut list),
+        "the list of the letters of {text:?}"
+    );
+    let after = places(&list);
+    let left: String = take_apart(list)
+        .into_iter()
+        .map(|letter| letter.0)
+        .collect();
+    let expected = text.chars().eq(text.chars().rev());
+    expect!(answer, expected, "the list of the letters of {text:?}");
+    expect!(left, text, "the values of the list {text:?} after the call");
+    expect_same_nodes(&before, &after, &format!("the list {text:?}"));
+}
+
+/// Compares the addresses of a list's nodes, and reports only the first difference.
+#[track_caller]
+fn expect_same_nodes<T>(before: &[*const T], after: &[*const T], what: &str) {
+    expect!(
+        after.len(),
+        before.len(),
+        "{what}: the length after the call"
+    );
+
+    let Some(i) = before.iter().zip(after).position(|(old, new)| old != new) else {
+        return;
+    };
+    let actual = match before.iter().position(|node| *node == after[i]) {
+        Some(index) => format!("the node that was at index {index}"),
+        None => "a new node".to_string(),
+    };
+    panic!("{what}: index {i} after the call\nexpected: the same node\nactual:   {actual}");
 }

@@ -10,6 +10,8 @@
 //! 3. If `a` or `b` is not in the tree, return `None`.
 //! 4. Run in O(n) time: at most `8 n` comparisons for `n` nodes.
 //!
+//! Unlike the well-known problem, this version doesn't guarantee that both values are in the tree.
+//!
 //! Example: in `1(2(4, 5), 3)`, the LCA of 4 and 5 is 2, the LCA of 4 and 3 is 1, and the LCA of 2
 //! and 5 is 2. Here `a(b, c)` is a node with its two subtrees, and `-` is an empty subtree.
 //!
@@ -29,7 +31,8 @@ pub struct TreeNode<T> {
     pub right: Tree<T>,
 }
 
-/// Returns the value of the deepest node whose subtree contains both values.
+/// Returns the value of the lowest common ancestor (LCA): the deepest node whose subtree contains
+/// both values.
 pub fn shared_parent<'a, T: PartialEq + std::fmt::Debug>(
     root: &'a Tree<T>,
     a: &T,

@@ -1,116 +1,8 @@
 use super::{Tree, TreeNode, shared_parent};
-use counted::{Probe, at_most, big_stack, ends};
+use counted::Probe;
+use counted::problem::bounded::{expect, large};
+use counted::problem::equal;
 use shapes::Shape;
-use std::fmt::{Arguments, Debug};
-
-/// Runs a call on a small input and reports the input if the call panics.
-fn run<T>(what: Arguments, call: impl FnOnce() -> T) -> T {
-    struct Note<'a>(Arguments<'a>);
-    impl Drop for Note<'_> {
-        fn drop(&mut self) {
-            if std::thread::panicking() {
-                eprintln!("while testing: {}", self.0);
-            }
-        }
-    }
-    let _note = Note(what);
-    at_most(1_000_000, call)
-}
-
-#[track_caller]
-fn expect<T: PartialEq + Debug>(what: Arguments, expected: T, call: impl FnOnce() -> T) {
-    let got = run(what, call);
-    assert!(
-        got == expected,
-        "{what}: expected {expected:?}, got {got:?}"
-    );
-}
-
-/// Runs a test on a large input and aborts it after `steps` counted operations.
-fn large(what: &str, steps: u64, test: impl FnOnce() + Send + 'static) {
-    let what = what.to_string();
-    ends(move |doing| {
-        doing.note(|| what.clone());
-        big_stack(|| at_most(steps, test));
-    });
-}
-
-#[track_caller]
-fn equal<T: PartialEq + Debug>(got: T, expected: T) {
-    assert!(got == expected, "expected {expected:?}, got {got:?}");
-}
-
-fn node<T>(value: T, left: Tree<T>, right: Tree<T>) -> Tree<T> {
-    Some(Box::new(TreeNode { value, left, right }))
-}
-
-/// Parses a tree written as `value(left, right)`, with `-` for an empty subtree.
-fn tree(text: &str) -> Tree<i64> {
-    fn read(parts: &mut dyn Iterator<Item = &str>) -> Tree<i64> {
-        let part = parts.next()?;
-        let value = part.trim_end_matches('(').parse().ok()?;
-        if part.ends_with('(') {
-            node(value, read(parts), read(parts))
-        } else {
-            node(value, None, None)
-        }
-    }
-    let text = text.replace('(', "( ").replace([',', ')'], " ");
-    read(&mut text.split_whitespace())
-}
-
-fn show(root: &Tree<i64>) -> String {
-    match root {
-        None => "-".into(),
-        Some(n) if n.left.is_none() && n.right.is_none() => n.value.to_string(),
-        Some(n) => format!("{}({}, {})", n.value, show(&n.left), show(&n.right)),
-    }
-}
-
-/// Builds a tree of this shape, assigning the values in in-order sequence.
-fn grow(shape: &Shape, values: &mut dyn Iterator<Item = i64>) -> Tree<i64> {
-    let Shape::Node(sides) = shape else {
-        return None;
-    };
-    let left = grow(&sides.0, values);
-    node(values.next()?, left, grow(&sides.1, values))
-}
-
-/// Returns the nodes in pre-order, each with its path from the root, such as "LR".
-fn places(root: &Tree<i64>) -> Vec<(String, i64)> {
-    let mut all = Vec::new();
-    let mut open = vec![(String::new(), root)];
-    while let Some((path, below)) = open.pop() {
-        if let Some(n) = below {
-            open.push((format!("{path}R"), &n.right));
-            open.push((format!("{path}L"), &n.left));
-            all.push((path, n.value));
-        }
-    }
-    all
-}
-
-/// Builds a tree of `n` nodes skewed to one side. `value` maps each depth to a value.
-fn chain<T>(n: i64, side: &str, value: impl Fn(i64) -> T) -> Tree<T> {
-    (0..n).rev().fold(None, |below, depth| match side {
-        "left" => node(value(depth), below, None),
-        _ => node(value(depth), None, below),
-    })
-}
-
-fn check(root: &Tree<i64>, a: i64, b: i64) {
-    let all = places(root);
-    let holds = |top: &str, value| all.iter().any(|p| p.1 == value && p.0.starts_with(top));
-    let expected = all
-        .iter()
-        .rfind(|p| holds(&p.0, a) && holds(&p.0, b))
-        .map(|p| &p.1);
-    expect(
-        format_args!("{a} and {b} in {}", show(root)),
-        expected,
-        || shared_parent(root, &a, &b),
-    );
-}
 
 #[test]
 fn finds_deepest_common_ancestor() {
@@ -193,5 +85,77 @@ fn handles_distant_nodes() {
                 Some(&0),
             );
         },
+    );
+}
+
+fn node<T>(value: T, left: Tree<T>, right: Tree<T>) -> Tree<T> {
+    Some(Box::new(TreeNode { value, left, right }))
+}
+
+/// Parses a tree written as `value(left, right)`, with `-` for an empty subtree.
+fn tree(text: &str) -> Tree<i64> {
+    fn read(parts: &mut dyn Iterator<Item = &str>) -> Tree<i64> {
+        let part = parts.next()?;
+        let value = part.trim_end_matches('(').parse().ok()?;
+        if part.ends_with('(') {
+            node(value, read(parts), read(parts))
+        } else {
+            node(value, None, None)
+        }
+    }
+    let text = text.replace('(', "( ").replace([',', ')'], " ");
+    read(&mut text.split_whitespace())
+}
+
+fn show(root: &Tree<i64>) -> String {
+    match root {
+        None => "-".into(),
+        Some(n) if n.left.is_none() && n.right.is_none() => n.value.to_string(),
+        Some(n) => format!("{}({}, {})", n.value, show(&n.left), show(&n.right)),
+    }
+}
+
+/// Builds a tree of this shape, assigning the values in in-order sequence.
+fn grow(shape: &Shape, values: &mut dyn Iterator<Item = i64>) -> Tree<i64> {
+    let Shape::Node(sides) = shape else {
+        return None;
+    };
+    let left = grow(&sides.0, values);
+    node(values.next()?, left, grow(&sides.1, values))
+}
+
+/// Returns the nodes in pre-order, each with its path from the root, such as "LR".
+fn places(root: &Tree<i64>) -> Vec<(String, i64)> {
+    let mut all = Vec::new();
+    let mut open = vec![(String::new(), root)];
+    while let Some((path, below)) = open.pop() {
+        if let Some(n) = below {
+            open.push((format!("{path}R"), &n.right));
+            open.push((format!("{path}L"), &n.left));
+            all.push((path, n.value));
+        }
+    }
+    all
+}
+
+/// Builds a tree of `n` nodes skewed to one side. `value` maps each depth to a value.
+fn chain<T>(n: i64, side: &str, value: impl Fn(i64) -> T) -> Tree<T> {
+    (0..n).rev().fold(None, |below, depth| match side {
+        "left" => node(value(depth), below, None),
+        _ => node(value(depth), None, below),
+    })
+}
+
+fn check(root: &Tree<i64>, a: i64, b: i64) {
+    let all = places(root);
+    let holds = |top: &str, value| all.iter().any(|p| p.1 == value && p.0.starts_with(top));
+    let expected = all
+        .iter()
+        .rfind(|p| holds(&p.0, a) && holds(&p.0, b))
+        .map(|p| &p.1);
+    expect(
+        format_args!("{a} and {b} in {}", show(root)),
+        expected,
+        || shared_parent(root, &a, &b),
     );
 }

@@ -4,10 +4,13 @@
 //! that more than half of them report. The values support only `==`: you can't hash, sort or clone
 //! them. Write `majority`.
 //!
-//! 1. Return the element that makes up more than half of the slice. Exactly half is not enough.
+//! 1. Return the element that makes up more than half of the slice. Exactly half is not enough. The
+//!    slice may be empty.
 //! 2. If there is no such element, return `None`, even if an element falls just short.
 //! 3. Use at most `2 n` comparisons for `n` elements.
 //! 4. Don't allocate.
+//!
+//! Unlike the well-known problem, this version doesn't guarantee that a majority exists.
 //!
 //! Example: the majority element of `[2, 1, 2, 3, 2]` is 2, with three votes out of five.
 //! `[2, 1, 2, 1]` has none.

@@ -8,6 +8,9 @@
 //! 2. Either array may be empty or much longer than the other. If both are empty, return `None`.
 //! 3. Run in logarithmic time: at most 150 comparisons for up to 100,000 elements in each array.
 //!
+//! Unlike the well-known problem, this version returns both middle elements instead of their
+//! average.
+//!
 //! Example: `[1, 4, 9]` and `[2, 6, 7]` return `Some((&4, &6))`.
 //!
 //! Before you start: the smallest `k` elements are the first `i` of one array and the first `k - i`

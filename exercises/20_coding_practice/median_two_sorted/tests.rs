@@ -1,86 +1,8 @@
 use super::medians;
-use counted::{Probe, at_most, big_stack, ends};
+use counted::Probe;
+use counted::problem::bounded::{expect, large};
+use counted::problem::equal;
 use seeded::cases;
-use std::fmt::{Arguments, Debug};
-
-/// Runs a call on a small input and reports the input if the call panics.
-fn run<T>(what: Arguments, call: impl FnOnce() -> T) -> T {
-    struct Note<'a>(Arguments<'a>);
-    impl Drop for Note<'_> {
-        fn drop(&mut self) {
-            if std::thread::panicking() {
-                eprintln!("while testing: {}", self.0);
-            }
-        }
-    }
-    let _note = Note(what);
-    at_most(1_000_000, call)
-}
-
-#[track_caller]
-fn expect<T: PartialEq + Debug>(what: Arguments, expected: T, call: impl FnOnce() -> T) {
-    let got = run(what, call);
-    assert!(
-        got == expected,
-        "{what}: expected {expected:?}, got {got:?}"
-    );
-}
-
-/// Runs a test on a large input and aborts it after `steps` counted operations.
-fn large(what: &str, steps: u64, test: impl FnOnce() + Send + 'static) {
-    let what = what.to_string();
-    ends(move |doing| {
-        doing.note(|| what.clone());
-        big_stack(|| at_most(steps, test));
-    });
-}
-
-#[track_caller]
-fn equal<T: PartialEq + Debug>(got: T, expected: T) {
-    assert!(got == expected, "expected {expected:?}, got {got:?}");
-}
-
-fn probes<T>(values: impl IntoIterator<Item = T>) -> Vec<Probe<T>> {
-    values.into_iter().map(Probe::new).collect()
-}
-
-/// Returns all lists of up to `most` of these values, shortest first.
-fn lists<T: Copy>(most: u32, values: &[T]) -> Vec<Vec<T>> {
-    let base = values.len();
-    let mut all = Vec::new();
-    for len in 0..=most {
-        for code in 0..base.pow(len) {
-            all.push(
-                (0..len)
-                    .map(|i| values[code / base.pow(i) % base])
-                    .collect(),
-            );
-        }
-    }
-    all
-}
-
-fn by_sorting(a: &[i64], b: &[i64]) -> Option<(i64, i64)> {
-    let mut all = [a, b].concat();
-    all.sort();
-    let n = all.len();
-    (n > 0).then(|| (all[(n - 1) / 2], all[n / 2]))
-}
-
-fn ask(a: &[i64], b: &[i64]) -> Option<(i64, i64)> {
-    medians(&probes(a.to_vec()), &probes(b.to_vec()))
-        .map(|(low, high)| (*low.inner(), *high.inner()))
-}
-
-fn check(a: &[i64], b: &[i64]) {
-    for (a, b) in [(a, b), (b, a)] {
-        expect(
-            format_args!("medians({a:?}, {b:?})"),
-            by_sorting(a, b),
-            || ask(a, b),
-        );
-    }
-}
 
 #[test]
 fn an_even_count_has_two_medians() {
@@ -148,6 +70,48 @@ fn does_not_merge_long_arrays() {
                 let b: Vec<i64> = (0..m).map(|i| offset + i * step).collect();
                 equal(ask(&a, &b), by_sorting(&a, &b));
             },
+        );
+    }
+}
+
+fn probes<T>(values: impl IntoIterator<Item = T>) -> Vec<Probe<T>> {
+    values.into_iter().map(Probe::new).collect()
+}
+
+/// Returns all lists of up to `most` of these values, shortest first.
+fn lists<T: Copy>(most: u32, values: &[T]) -> Vec<Vec<T>> {
+    let base = values.len();
+    let mut all = Vec::new();
+    for len in 0..=most {
+        for code in 0..base.pow(len) {
+            all.push(
+                (0..len)
+                    .map(|i| values[code / base.pow(i) % base])
+                    .collect(),
+            );
+        }
+    }
+    all
+}
+
+fn by_sorting(a: &[i64], b: &[i64]) -> Option<(i64, i64)> {
+    let mut all = [a, b].concat();
+    all.sort();
+    let n = all.len();
+    (n > 0).then(|| (all[(n - 1) / 2], all[n / 2]))
+}
+
+fn ask(a: &[i64], b: &[i64]) -> Option<(i64, i64)> {
+    medians(&probes(a.to_vec()), &probes(b.to_vec()))
+        .map(|(low, high)| (*low.inner(), *high.inner()))
+}
+
+fn check(a: &[i64], b: &[i64]) {
+    for (a, b) in [(a, b), (b, a)] {
+        expect(
+            format_args!("medians({a:?}, {b:?})"),
+            by_sorting(a, b),
+            || ask(a, b),
         );
     }
 }

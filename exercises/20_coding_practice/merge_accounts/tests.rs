@@ -1,77 +1,9 @@
 use super::merge_accounts;
+use counted::problem::bounded::expect;
+use counted::problem::equal;
 use counted::{at_most, ends, small_stack};
 use seeded::cases;
-use std::fmt::{Arguments, Debug};
-
-/// Runs a call on a small input and reports the input if the call panics.
-fn run<T>(what: Arguments, call: impl FnOnce() -> T) -> T {
-    struct Note<'a>(Arguments<'a>);
-    impl Drop for Note<'_> {
-        fn drop(&mut self) {
-            if std::thread::panicking() {
-                eprintln!("while testing: {}", self.0);
-            }
-        }
-    }
-    let _note = Note(what);
-    at_most(1_000_000, call)
-}
-
-#[track_caller]
-fn expect<T: PartialEq + Debug>(what: Arguments, expected: T, call: impl FnOnce() -> T) {
-    let got = run(what, call);
-    assert!(
-        got == expected,
-        "{what}: expected {expected:?}, got {got:?}"
-    );
-}
-
-/// Runs a test on a large input and aborts it after `steps` counted operations.
-fn large(what: &str, steps: u64, test: impl FnOnce() + Send + 'static) {
-    let what = what.to_string();
-    ends(move |doing| {
-        doing.note(|| what.clone());
-        small_stack(256, || at_most(steps, test));
-    });
-}
-
-#[track_caller]
-fn equal<T: PartialEq + Debug>(got: T, expected: T) {
-    assert!(got == expected, "expected {expected:?}, got {got:?}");
-}
-
-#[track_caller]
-fn equal_lists<T: PartialEq + Debug>(got: Vec<T>, expected: Vec<T>) {
-    for at in 0..got.len().max(expected.len()) {
-        let (got, expected) = (got.get(at), expected.get(at));
-        assert!(
-            got == expected,
-            "index {at}: expected {expected:?}, got {got:?}"
-        );
-    }
-}
-
-fn check(accounts: &[(&str, Vec<u32>)]) {
-    let accounts: Vec<_> = accounts
-        .iter()
-        .map(|(name, list)| (name.to_string(), list.clone()))
-        .collect();
-    let mut all = accounts.clone();
-    while let Some((a, b)) = (0..all.len())
-        .flat_map(|b| (0..b).map(move |a| (a, b)))
-        .find(|&(a, b)| all[a].1.iter().any(|x| all[b].1.contains(x)))
-    {
-        let later = all.remove(b);
-        all[a].1.extend(later.1);
-    }
-    for (_, list) in &mut all {
-        list.sort();
-        list.dedup();
-    }
-    expect(format_args!("merge_accounts({accounts:?})"), all, || {
-        merge_accounts(&accounts)
-    });
-}
+use std::fmt::Debug;
 
 #[test]
 fn a_shared_address_merges_under_the_first_name() {
@@ -204,4 +136,46 @@ fn very_many_groups_are_joined_without_recursion() {
             },
         );
     }
+}
+
+/// Runs a test on a large input and aborts it after `steps` counted operations.
+fn large(what: &str, steps: u64, test: impl FnOnce() + Send + 'static) {
+    let what = what.to_string();
+    ends(move |doing| {
+        doing.note(|| what.clone());
+        small_stack(256, || at_most(steps, test));
+    });
+}
+
+#[track_caller]
+fn equal_lists<T: PartialEq + Debug>(got: Vec<T>, expected: Vec<T>) {
+    for at in 0..got.len().max(expected.len()) {
+        let (got, expected) = (got.get(at), expected.get(at));
+        assert!(
+            got == expected,
+            "index {at}: expected {expected:?}, got {got:?}"
+        );
+    }
+}
+
+fn check(accounts: &[(&str, Vec<u32>)]) {
+    let accounts: Vec<_> = accounts
+        .iter()
+        .map(|(name, list)| (name.to_string(), list.clone()))
+        .collect();
+    let mut all = accounts.clone();
+    while let Some((a, b)) = (0..all.len())
+        .flat_map(|b| (0..b).map(move |a| (a, b)))
+        .find(|&(a, b)| all[a].1.iter().any(|x| all[b].1.contains(x)))
+    {
+        let later = all.remove(b);
+        all[a].1.extend(later.1);
+    }
+    for (_, list) in &mut all {
+        list.sort();
+        list.dedup();
+    }
+    expect(format_args!("merge_accounts({accounts:?})"), all, || {
+        merge_accounts(&accounts)
+    });
 }

@@ -12,6 +12,8 @@
 //!    the limit is 2,000 allocations and 64 KiB of extra heap memory.
 //! 5. Lists may be long, so don't recurse from node to node.
 //!
+//! Unlike the well-known problem, this version requires a stable merge.
+//!
 //! Example: `1 -> 5`, `2 -> 3` and `4` become `1 -> 2 -> 3 -> 4 -> 5`.
 //!
 //! Before you start: at any point, how many nodes are candidates to come next in the result?

@@ -1,42 +1,84 @@
 use super::{List, ListNode, merge_many};
-use counted::{Probe, allocations, at_most, big_stack, ends, small_stack};
+use counted::problem::bounded::{expect, large};
+use counted::{Probe, allocations, small_stack};
 use seeded::cases;
 use std::cmp::Ordering;
-use std::fmt::{Arguments, Debug};
+use std::fmt::Debug;
 
 #[global_allocator]
 static ALLOC: counted::Alloc = counted::Alloc;
 
-/// Runs a call on a small input and reports the input if the call panics.
-fn run<T>(what: Arguments, call: impl FnOnce() -> T) -> T {
-    struct Note<'a>(Arguments<'a>);
-    impl Drop for Note<'_> {
-        fn drop(&mut self) {
-            if std::thread::panicking() {
-                eprintln!("while testing: {}", self.0);
-            }
-        }
+#[test]
+fn merges_in_ascending_order() {
+    check(&[vec![1, 5], vec![2, 3], vec![4]]);
+}
+
+#[test]
+fn handles_empty_lists() {
+    check(&[]);
+    check(&[vec![]]);
+    check(&[vec![2], vec![], vec![1]]);
+    check(&[vec![1, 2]]);
+}
+
+#[test]
+fn equal_items_keep_their_order() {
+    check(&[vec![1, 1], vec![1], vec![0, 1]]);
+    for (count, steps) in [(256, 50 * 768), (301, u64::MAX)] {
+        large(
+            &format!("{count} lists of 0 -> 1 -> 1, as (item, list, index)"),
+            steps,
+            move || {
+                let keys = vec![vec![0, 1, 1]; count];
+                equal_lists(items(merge_many(linked(&keys))), sorted(&keys));
+            },
+        );
     }
-    let _note = Note(what);
-    at_most(1_000_000, call)
 }
 
-#[track_caller]
-fn expect<T: PartialEq + Debug>(what: Arguments, expected: T, call: impl FnOnce() -> T) {
-    let got = run(what, call);
-    assert!(
-        got == expected,
-        "{what}: expected {expected:?}, got {got:?}"
-    );
-}
-
-/// Runs a test on a large input and aborts it after `steps` counted operations.
-fn large(what: &str, steps: u64, test: impl FnOnce() + Send + 'static) {
-    let what = what.to_string();
-    ends(move |doing| {
-        doing.note(|| what.clone());
-        big_stack(|| at_most(steps, test));
+#[test]
+fn random_cases_match_stable_sort() {
+    cases(500, |rng| {
+        check(&rng.vec(1 + rng.size() / 15, |rng| {
+            let n = rng.below(4);
+            let mut keys = rng.vec(n, |rng| rng.below(5));
+            keys.sort();
+            keys
+        }))
     });
+}
+
+#[test]
+fn many_lists_take_few_comparisons_and_little_memory() {
+    large("256 lists of 100 nodes", 50 * 25_600, || {
+        let keys: Vec<Vec<usize>> = (0..256)
+            .map(|source| (0..100).map(|i| i * 256 + source * 77 % 256).collect())
+            .collect();
+        let chains = linked(&keys);
+        let (merged, did) = allocations(|| in_memory(65_536, || merge_many(chains)));
+        assert!(
+            did.calls <= 2_000,
+            "expected at most 2,000 allocations, got {}",
+            did.calls
+        );
+        equal_lists(items(merged), sorted(&keys));
+    });
+}
+
+#[test]
+fn very_long_lists_need_no_recursion() {
+    // Test short lists first, because a panic would drop the long ones, and dropping is recursive.
+    check(&[vec![0, 1], vec![0, 1]]);
+    let keys = [Vec::from_iter(0..10_000), Vec::from_iter(0..10_000)];
+    equal_lists(
+        small_stack(128, || items(merge_many(linked(&keys)))),
+        sorted(&keys),
+    );
+    let keys = [vec![1], Vec::from_iter(0..10_000), vec![0]];
+    equal_lists(
+        small_stack(128, || items(merge_many(linked(&keys)))),
+        sorted(&keys),
+    );
 }
 
 #[track_caller]
@@ -119,78 +161,5 @@ fn check(keys: &[Vec<usize>]) {
         format_args!("merging {keys:?}, as (item, list, index)"),
         sorted(keys),
         || items(merge_many(linked(keys))),
-    );
-}
-
-#[test]
-fn merges_in_ascending_order() {
-    check(&[vec![1, 5], vec![2, 3], vec![4]]);
-}
-
-#[test]
-fn handles_empty_lists() {
-    check(&[]);
-    check(&[vec![]]);
-    check(&[vec![2], vec![], vec![1]]);
-    check(&[vec![1, 2]]);
-}
-
-#[test]
-fn equal_items_keep_their_order() {
-    check(&[vec![1, 1], vec![1], vec![0, 1]]);
-    for (count, steps) in [(256, 50 * 768), (301, u64::MAX)] {
-        large(
-            &format!("{count} lists of 0 -> 1 -> 1, as (item, list, index)"),
-            steps,
-            move || {
-                let keys = vec![vec![0, 1, 1]; count];
-                equal_lists(items(merge_many(linked(&keys))), sorted(&keys));
-            },
-        );
-    }
-}
-
-#[test]
-fn random_cases_match_stable_sort() {
-    cases(500, |rng| {
-        check(&rng.vec(1 + rng.size() / 15, |rng| {
-            let n = rng.below(4);
-            let mut keys = rng.vec(n, |rng| rng.below(5));
-            keys.sort();
-            keys
-        }))
-    });
-}
-
-#[test]
-fn many_lists_take_few_comparisons_and_little_memory() {
-    large("256 lists of 100 nodes", 50 * 25_600, || {
-        let keys: Vec<Vec<usize>> = (0..256)
-            .map(|source| (0..100).map(|i| i * 256 + source * 77 % 256).collect())
-            .collect();
-        let chains = linked(&keys);
-        let (merged, did) = allocations(|| in_memory(65_536, || merge_many(chains)));
-        assert!(
-            did.calls <= 2_000,
-            "expected at most 2,000 allocations, got {}",
-            did.calls
-        );
-        equal_lists(items(merged), sorted(&keys));
-    });
-}
-
-#[test]
-fn very_long_lists_need_no_recursion() {
-    // Test short lists first, because a panic would drop the long ones, and dropping is recursive.
-    check(&[vec![0, 1], vec![0, 1]]);
-    let keys = [Vec::from_iter(0..10_000), Vec::from_iter(0..10_000)];
-    equal_lists(
-        small_stack(128, || items(merge_many(linked(&keys)))),
-        sorted(&keys),
-    );
-    let keys = [vec![1], Vec::from_iter(0..10_000), vec![0]];
-    equal_lists(
-        small_stack(128, || items(merge_many(linked(&keys)))),
-        sorted(&keys),
     );
 }

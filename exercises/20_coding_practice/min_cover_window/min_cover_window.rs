@@ -10,6 +10,8 @@
 //! 4. Make at most `200 n` hashes and comparisons, where `n` is the combined length of both lists,
 //!    even if `need` has 2,000 distinct elements.
 //!
+//! Unlike the well-known problem, this version returns a range, and may have ties.
+//!
 //! Example: if `text` is `abxxbab` and `need` is `abb`, the result is `Some(4..7)`.
 //!
 //! Before you start: which single number can tell you that the window covers `need`, without
@@ -22,7 +24,8 @@
 use std::hash::Hash;
 use std::ops::Range;
 
-/// Returns the first of the shortest ranges of `text` that contain all of `need`.
+/// Returns the minimum window: the first of the shortest ranges of `text` that contain all of
+/// `need`.
 pub fn min_cover<T: Ord + Hash + std::fmt::Debug>(text: &[T], need: &[T]) -> Option<Range<usize>> {
     todo!("step 1: expand the window until nothing is missing, then shrink it while it stays valid")
 }

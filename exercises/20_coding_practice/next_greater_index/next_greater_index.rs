@@ -5,9 +5,12 @@
 //! there is a faster way to answer the question for every point at once. Write `next_greater`.
 //!
 //! 1. For each element, in order, return the index of the nearest later element that is strictly
-//!    greater. An equal element doesn't count.
+//!    greater. An equal element doesn't count. The list may be empty.
 //! 2. If there is no such element, the entry is `None`.
 //! 3. Elements support only ordering comparisons. Use at most `2 n` comparisons for `n` elements.
+//!
+//! Unlike the well-known problem, this version has a single list, and returns indexes instead of
+//! values.
 //!
 //! Example: for `[4, 2, 3, 6]`, the result is `[Some(3), Some(2), Some(3), None]`.
 //!

@@ -11,6 +11,9 @@
 //!    empty for every `k`.
 //! 4. `k` may be any `usize`. Make at most `50 n` node accesses for `n` nodes.
 //!
+//! Unlike the well-known problem, this version sorts the result, and doesn't guarantee that `from`
+//! is in the tree.
+//!
 //! Example: in `1(2(4, 5), 3)`, the nodes two edges away from 4 are `[1, 5]`. Here `a(b, c)` is a
 //! node with its two subtrees, and `-` is an empty subtree.
 //!

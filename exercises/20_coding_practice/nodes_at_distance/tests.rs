@@ -1,38 +1,71 @@
 use super::{Tree, TreeNode, at_distance};
-use counted::{CountedBox, at_most, big_stack, ends};
+use counted::CountedBox;
+use counted::problem::bounded::{expect, large};
 use shapes::Shape;
-use std::fmt::{Arguments, Debug};
+use std::fmt::Debug;
 
-/// Runs a call on a small input and reports the input if the call panics.
-fn run<T>(what: Arguments, call: impl FnOnce() -> T) -> T {
-    struct Note<'a>(Arguments<'a>);
-    impl Drop for Note<'_> {
-        fn drop(&mut self) {
-            if std::thread::panicking() {
-                eprintln!("while testing: {}", self.0);
+#[test]
+fn returns_descendants_in_ascending_order() {
+    check(&tree("1(3, 2)"), 1, 1);
+    check(&tree("-1(4294967296(7, -), 0(-9, 10))"), 0, 1);
+    check(&tree("-1(4294967296, 1)"), -1, 1);
+    check(&tree("1(3, 2)"), 1, 65_537);
+}
+
+#[test]
+fn path_can_go_up_then_down() {
+    check(&tree("1(2(4, 5), 3)"), 4, 2);
+    check(&tree("1(2(4, 5), 3)"), 3, 3);
+}
+
+#[test]
+fn distance_zero_returns_start_if_present() {
+    check(&tree("1(2, 3)"), 2, 0);
+    check(&tree("1(2, 3)"), 9, 0);
+}
+
+#[test]
+fn small_trees_match_brute_force() {
+    for shape in (0..=6).flat_map(Shape::all) {
+        let root = grow(&shape, &mut (1..).map(|i| i * 3 % 7));
+        for from in 0..7 {
+            for k in 0..=shape.size() {
+                check(&root, from, k);
             }
         }
     }
-    let _note = Note(what);
-    at_most(1_000_000, call)
 }
 
-#[track_caller]
-fn expect<T: PartialEq + Debug>(what: Arguments, expected: T, call: impl FnOnce() -> T) {
-    let got = run(what, call);
-    assert!(
-        got == expected,
-        "{what}: expected {expected:?}, got {got:?}"
-    );
+#[test]
+fn does_not_search_subtrees_repeatedly() {
+    for side in ["left", "right"] {
+        large(
+            &format!("500 edges from the middle of a {side}-skewed tree of 2,000 nodes"),
+            100_000,
+            move || {
+                equal_lists(
+                    at_distance(&chain(2_000, side, |i| i), 1_000, 500),
+                    vec![500, 1_500],
+                )
+            },
+        );
+    }
 }
 
-/// Runs a test on a large input and aborts it after `steps` counted operations.
-fn large(what: &str, steps: u64, test: impl FnOnce() + Send + 'static) {
-    let what = what.to_string();
-    ends(move |doing| {
-        doing.note(|| what.clone());
-        big_stack(|| at_most(steps, test));
-    });
+#[test]
+fn handles_huge_distances_and_values() {
+    for k in [1 << 32, (1 << 32) + 1, usize::MAX] {
+        large(
+            &format!("{k} edges from 2 in 1(2(4, -), 3)"),
+            u64::MAX,
+            move || check(&tree("1(2(4, -), 3)"), 2, k),
+        );
+    }
+    check(&tree("1(0, 2)"), 1 << 32, 1);
+    let root = tree(&format!("{}(0({}, -1), -)", i64::MAX, i64::MIN));
+    for from in [0, i64::MIN, i64::MAX] {
+        check(&root, from, 1);
+    }
 }
 
 #[track_caller]
@@ -124,68 +157,4 @@ fn check(root: &Tree<i64>, from: i64, k: usize) {
         expected,
         || at_distance(root, from, k),
     );
-}
-
-#[test]
-fn returns_descendants_in_ascending_order() {
-    check(&tree("1(3, 2)"), 1, 1);
-    check(&tree("-1(4294967296(7, -), 0(-9, 10))"), 0, 1);
-    check(&tree("-1(4294967296, 1)"), -1, 1);
-    check(&tree("1(3, 2)"), 1, 65_537);
-}
-
-#[test]
-fn path_can_go_up_then_down() {
-    check(&tree("1(2(4, 5), 3)"), 4, 2);
-    check(&tree("1(2(4, 5), 3)"), 3, 3);
-}
-
-#[test]
-fn distance_zero_returns_start_if_present() {
-    check(&tree("1(2, 3)"), 2, 0);
-    check(&tree("1(2, 3)"), 9, 0);
-}
-
-#[test]
-fn small_trees_match_brute_force() {
-    for shape in (0..=6).flat_map(Shape::all) {
-        let root = grow(&shape, &mut (1..).map(|i| i * 3 % 7));
-        for from in 0..7 {
-            for k in 0..=shape.size() {
-                check(&root, from, k);
-            }
-        }
-    }
-}
-
-#[test]
-fn does_not_search_subtrees_repeatedly() {
-    for side in ["left", "right"] {
-        large(
-            &format!("500 edges from the middle of a {side}-skewed tree of 2,000 nodes"),
-            100_000,
-            move || {
-                equal_lists(
-                    at_distance(&chain(2_000, side, |i| i), 1_000, 500),
-                    vec![500, 1_500],
-                )
-            },
-        );
-    }
-}
-
-#[test]
-fn handles_huge_distances_and_values() {
-    for k in [1 << 32, (1 << 32) + 1, usize::MAX] {
-        large(
-            &format!("{k} edges from 2 in 1(2(4, -), 3)"),
-            u64::MAX,
-            move || check(&tree("1(2(4, -), 3)"), 2, k),
-        );
-    }
-    check(&tree("1(0, 2)"), 1 << 32, 1);
-    let root = tree(&format!("{}(0({}, -1), -)", i64::MAX, i64::MIN));
-    for from in [0, i64::MIN, i64::MAX] {
-        check(&root, from, 1);
-    }
 }

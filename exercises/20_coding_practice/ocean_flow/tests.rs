@@ -1,109 +1,8 @@
 use super::reaches_both;
-use counted::{Probe, at_most, big_stack, ends};
+use counted::Probe;
+use counted::problem::bounded::{expect, large};
+use counted::problem::equal;
 use seeded::{Rng, cases};
-use std::fmt::{Arguments, Debug};
-
-/// Runs a call on a small input and reports the input if the call panics.
-fn run<T>(what: Arguments, call: impl FnOnce() -> T) -> T {
-    struct Note<'a>(Arguments<'a>);
-    impl Drop for Note<'_> {
-        fn drop(&mut self) {
-            if std::thread::panicking() {
-                eprintln!("while testing: {}", self.0);
-            }
-        }
-    }
-    let _note = Note(what);
-    at_most(1_000_000, call)
-}
-
-#[track_caller]
-fn expect<T: PartialEq + Debug>(what: Arguments, expected: T, call: impl FnOnce() -> T) {
-    let got = run(what, call);
-    assert!(
-        got == expected,
-        "{what}: expected {expected:?}, got {got:?}"
-    );
-}
-
-/// Runs a test on a large input and aborts it after `steps` counted operations.
-fn large(what: &str, steps: u64, test: impl FnOnce() + Send + 'static) {
-    let what = what.to_string();
-    ends(move |doing| {
-        doing.note(|| what.clone());
-        big_stack(|| at_most(steps, test));
-    });
-}
-
-#[track_caller]
-fn equal<T: PartialEq + Debug>(got: T, expected: T) {
-    assert!(got == expected, "expected {expected:?}, got {got:?}");
-}
-
-fn probes<T>(values: impl IntoIterator<Item = T>) -> Vec<Probe<T>> {
-    values.into_iter().map(Probe::new).collect()
-}
-
-/// Parses a grid of digits whose rows are separated by spaces.
-fn grid(text: &str) -> Vec<Vec<u64>> {
-    let row = |row: &str| row.bytes().map(|b| u64::from(b - b'0')).collect();
-    text.split_whitespace().map(row).collect()
-}
-
-fn random_grid(rng: &mut Rng, values: &[u64]) -> Vec<Vec<u64>> {
-    let most = 2 + rng.size() / 22;
-    let (rows, columns) = (rng.range(1..=most), rng.range(1..=most));
-    rng.vec(rows, |rng| rng.vec(columns, |rng| *rng.pick(values)))
-}
-
-fn watched(cells: &[Vec<u64>]) -> Vec<Vec<Probe<u64>>> {
-    cells.iter().map(|row| probes(row.clone())).collect()
-}
-
-/// Returns all pairs of adjacent cells, in both directions. Cells are numbered in row-major order.
-fn touching(cells: &[Vec<u64>]) -> Vec<(usize, usize)> {
-    let width = cells.first().map_or(0, Vec::len);
-    let mut pairs = Vec::new();
-    for i in 0..cells.len() * width {
-        if i % width > 0 {
-            pairs.extend([(i, i - 1), (i - 1, i)]);
-        }
-        if i >= width {
-            pairs.extend([(i, i - width), (i - width, i)]);
-        }
-    }
-    pairs
-}
-
-fn check(map: Vec<Vec<u64>>) {
-    let (cells, pairs, width) = (
-        map.concat(),
-        touching(&map),
-        map.first().map_or(0, Vec::len),
-    );
-    let place = |i: usize| (i / width, i % width);
-    // One bit per ocean.
-    let mut seas: Vec<u8> = (0..cells.len())
-        .map(place)
-        .map(|(r, c)| {
-            u8::from(r == 0 || c == 0) + 2 * u8::from(r + 1 == map.len() || c + 1 == width)
-        })
-        .collect();
-    while let Some(&(a, b)) = pairs
-        .iter()
-        .find(|&&(a, b)| cells[a] >= cells[b] && seas[b] & !seas[a] != 0)
-    {
-        seas[a] |= seas[b];
-    }
-    expect(
-        format_args!("reaches_both({map:?})"),
-        (0..cells.len())
-            .filter(|&i| seas[i] == 3)
-            .map(place)
-            .collect(),
-        || reaches_both(&watched(&map)),
-    );
-}
 
 #[test]
 fn water_flows_downhill() {
@@ -180,4 +79,69 @@ fn does_not_search_from_every_cell() {
             },
         );
     }
+}
+
+fn probes<T>(values: impl IntoIterator<Item = T>) -> Vec<Probe<T>> {
+    values.into_iter().map(Probe::new).collect()
+}
+
+/// Parses a grid of digits whose rows are separated by spaces.
+fn grid(text: &str) -> Vec<Vec<u64>> {
+    let row = |row: &str| row.bytes().map(|b| u64::from(b - b'0')).collect();
+    text.split_whitespace().map(row).collect()
+}
+
+fn random_grid(rng: &mut Rng, values: &[u64]) -> Vec<Vec<u64>> {
+    let most = 2 + rng.size() / 22;
+    let (rows, columns) = (rng.range(1..=most), rng.range(1..=most));
+    rng.vec(rows, |rng| rng.vec(columns, |rng| *rng.pick(values)))
+}
+
+fn watched(cells: &[Vec<u64>]) -> Vec<Vec<Probe<u64>>> {
+    cells.iter().map(|row| probes(row.clone())).collect()
+}
+
+/// Returns all pairs of adjacent cells, in both directions. Cells are numbered in row-major order.
+fn touching(cells: &[Vec<u64>]) -> Vec<(usize, usize)> {
+    let width = cells.first().map_or(0, Vec::len);
+    let mut pairs = Vec::new();
+    for i in 0..cells.len() * width {
+        if i % width > 0 {
+            pairs.extend([(i, i - 1), (i - 1, i)]);
+        }
+        if i >= width {
+            pairs.extend([(i, i - width), (i - width, i)]);
+        }
+    }
+    pairs
+}
+
+fn check(map: Vec<Vec<u64>>) {
+    let (cells, pairs, width) = (
+        map.concat(),
+        touching(&map),
+        map.first().map_or(0, Vec::len),
+    );
+    let place = |i: usize| (i / width, i % width);
+    // One bit per ocean.
+    let mut seas: Vec<u8> = (0..cells.len())
+        .map(place)
+        .map(|(r, c)| {
+            u8::from(r == 0 || c == 0) + 2 * u8::from(r + 1 == map.len() || c + 1 == width)
+        })
+        .collect();
+    while let Some(&(a, b)) = pairs
+        .iter()
+        .find(|&&(a, b)| cells[a] >= cells[b] && seas[b] & !seas[a] != 0)
+    {
+        seas[a] |= seas[b];
+    }
+    expect(
+        format_args!("reaches_both({map:?})"),
+        (0..cells.len())
+            .filter(|&i| seas[i] == 3)
+            .map(place)
+            .collect(),
+        || reaches_both(&watched(&map)),
+    );
 }

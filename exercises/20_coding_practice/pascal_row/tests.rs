@@ -4,46 +4,6 @@ use counted::{Doing, allocations, ends};
 #[global_allocator]
 static ALLOC: counted::Alloc = counted::Alloc;
 
-/// Checks a row and reports only the first error.
-#[track_caller]
-fn judge(n: usize, expected: Option<&[u64]>) {
-    let (got, expected) = match (pascal_row(n), expected) {
-        (None, None) => return,
-        (Some(got), Some(expected)) => (got, expected),
-        (None, Some(_)) => {
-            panic!("pascal_row({n}): expected a row because all entries fit, got None")
-        }
-        (Some(got), None) => panic!(
-            "pascal_row({n}): expected None because an entry overflows, got a row of length {}",
-            got.len()
-        ),
-    };
-    if got.len().max(expected.len()) <= 8 {
-        assert!(
-            got == expected,
-            "pascal_row({n}): expected {expected:?}, got {got:?}"
-        );
-    }
-    assert!(
-        got.len() == n + 1,
-        "pascal_row({n}): expected the length {}, got {}",
-        n + 1,
-        got.len()
-    );
-    for (at, (got, expected)) in got.iter().zip(expected).enumerate() {
-        assert!(
-            got == expected,
-            "pascal_row({n})[{at}]: expected {expected}, got {got} (off by {})",
-            got.abs_diff(*expected)
-        );
-    }
-}
-
-#[track_caller]
-fn check(n: usize, expected: &[u64]) {
-    judge(n, Some(expected));
-}
-
 #[test]
 fn row_0_is_a_single_1() {
     check(0, &[1]);
@@ -120,4 +80,44 @@ fn a_row_costs_at_most_eight_allocations() {
             );
         }
     });
+}
+
+/// Checks a row and reports only the first error.
+#[track_caller]
+fn judge(n: usize, expected: Option<&[u64]>) {
+    let (got, expected) = match (pascal_row(n), expected) {
+        (None, None) => return,
+        (Some(got), Some(expected)) => (got, expected),
+        (None, Some(_)) => {
+            panic!("pascal_row({n}): expected a row because all entries fit, got None")
+        }
+        (Some(got), None) => panic!(
+            "pascal_row({n}): expected None because an entry overflows, got a row of length {}",
+            got.len()
+        ),
+    };
+    if got.len().max(expected.len()) <= 8 {
+        assert!(
+            got == expected,
+            "pascal_row({n}): expected {expected:?}, got {got:?}"
+        );
+    }
+    assert!(
+        got.len() == n + 1,
+        "pascal_row({n}): expected the length {}, got {}",
+        n + 1,
+        got.len()
+    );
+    for (at, (got, expected)) in got.iter().zip(expected).enumerate() {
+        assert!(
+            got == expected,
+            "pascal_row({n})[{at}]: expected {expected}, got {got} (off by {})",
+            got.abs_diff(*expected)
+        );
+    }
+}
+
+#[track_caller]
+fn check(n: usize, expected: &[u64]) {
+    judge(n, Some(expected));
 }

@@ -1,44 +1,61 @@
 use super::{Tree, TreeNode, count_paths};
-use counted::{CountedBox, at_most, big_stack, ends};
+use counted::CountedBox;
+use counted::problem::bounded::{expect, large};
+use counted::problem::equal;
 use seeded::cases;
 use shapes::Shape;
-use std::fmt::{Arguments, Debug};
 
-/// Runs a call on a small input and reports the input if the call panics.
-fn run<T>(what: Arguments, call: impl FnOnce() -> T) -> T {
-    struct Note<'a>(Arguments<'a>);
-    impl Drop for Note<'_> {
-        fn drop(&mut self) {
-            if std::thread::panicking() {
-                eprintln!("while testing: {}", self.0);
-            }
-        }
-    }
-    let _note = Note(what);
-    at_most(1_000_000, call)
+#[test]
+fn path_can_start_and_end_anywhere() {
+    check(tree("3"), 3);
+    check(tree("1(2(1, -), 3)"), 3);
 }
 
-#[track_caller]
-fn expect<T: PartialEq + Debug>(what: Arguments, expected: T, call: impl FnOnce() -> T) {
-    let got = run(what, call);
-    assert!(
-        got == expected,
-        "{what}: expected {expected:?}, got {got:?}"
-    );
+#[test]
+fn path_has_at_least_one_node() {
+    check(None, 0);
+    check(tree("1"), 0);
 }
 
-/// Runs a test on a large input and aborts it after `steps` counted operations.
-fn large(what: &str, steps: u64, test: impl FnOnce() + Send + 'static) {
-    let what = what.to_string();
-    ends(move |doing| {
-        doing.note(|| what.clone());
-        big_stack(|| at_most(steps, test));
+#[test]
+fn path_stays_in_one_branch() {
+    check(tree("5(1, 3)"), 2);
+    check(tree("5(3, 1)"), 2);
+}
+
+#[test]
+fn handles_large_sums() {
+    check(tree("2147483647(2147483647(2, -), -)"), 0);
+    check(tree("2147483647(-1, -2147483648)"), i32::MAX.into());
+    check(tree("2147483647(1, -2147483648)"), i32::MIN.into());
+}
+
+#[test]
+fn random_trees_match_brute_force() {
+    cases(1_000, |rng| {
+        let shape = Shape::random(1 + rng.size() / 10, rng);
+        check(
+            grow(&shape, &mut (0..).map(|_| rng.range(-2..=2))),
+            rng.range(-3..=3),
+        );
     });
 }
 
-#[track_caller]
-fn equal<T: PartialEq + Debug>(got: T, expected: T) {
-    assert!(got == expected, "expected {expected:?}, got {got:?}");
+#[test]
+fn traverses_tree_once() {
+    large("a left-skewed tree of 2,000 ones, target 5", 40_000, || {
+        equal(count_paths(&chain(2_000, "left", |_| 1), 5), 1_996)
+    });
+    large(
+        "a right-skewed tree of 93,000 zeros, target 0",
+        1_860_000,
+        || {
+            equal(
+                count_paths(&chain(93_000, "right", |_| 0), 0),
+                93_000 * 93_001 / 2,
+            )
+        },
+    );
 }
 
 fn node<T>(value: T, left: Tree<T>, right: Tree<T>) -> Tree<T> {
@@ -113,58 +130,5 @@ fn check(root: Tree<i64>, target: i64) {
         format_args!("paths that sum to {target} in {}", show(&root)),
         expected,
         || count_paths(&root, target),
-    );
-}
-
-#[test]
-fn path_can_start_and_end_anywhere() {
-    check(tree("3"), 3);
-    check(tree("1(2(1, -), 3)"), 3);
-}
-
-#[test]
-fn path_has_at_least_one_node() {
-    check(None, 0);
-    check(tree("1"), 0);
-}
-
-#[test]
-fn path_stays_in_one_branch() {
-    check(tree("5(1, 3)"), 2);
-    check(tree("5(3, 1)"), 2);
-}
-
-#[test]
-fn handles_large_sums() {
-    check(tree("2147483647(2147483647(2, -), -)"), 0);
-    check(tree("2147483647(-1, -2147483648)"), i32::MAX.into());
-    check(tree("2147483647(1, -2147483648)"), i32::MIN.into());
-}
-
-#[test]
-fn random_trees_match_brute_force() {
-    cases(1_000, |rng| {
-        let shape = Shape::random(1 + rng.size() / 10, rng);
-        check(
-            grow(&shape, &mut (0..).map(|_| rng.range(-2..=2))),
-            rng.range(-3..=3),
-        );
-    });
-}
-
-#[test]
-fn traverses_tree_once() {
-    large("a left-skewed tree of 2,000 ones, target 5", 40_000, || {
-        equal(count_paths(&chain(2_000, "left", |_| 1), 5), 1_996)
-    });
-    large(
-        "a right-skewed tree of 93,000 zeros, target 0",
-        1_860_000,
-        || {
-            equal(
-                count_paths(&chain(93_000, "right", |_| 0), 0),
-                93_000 * 93_001 / 2,
-            )
-        },
     );
 }

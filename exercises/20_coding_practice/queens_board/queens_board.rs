@@ -14,6 +14,9 @@
 //! 5. Abandon invalid partial placements early. Stopping at the first placement of 17 queens must
 //!    take at most 2,000,000 calls to `free`.
 //!
+//! Unlike the well-known problem, this version has blocked squares, and passes each placement to a
+//! callback instead of returning all the boards.
+//!
 //! Example: a 4 by 4 board with no blocked squares has the placements `[1, 3, 0, 2]` and
 //! `[2, 0, 3, 1]`.
 //!

@@ -1,109 +1,8 @@
 use super::queens;
-use counted::{Budget, at_most, big_stack, ends};
-use std::fmt::{Arguments, Debug};
+use counted::Budget;
+use counted::problem::bounded::{expect, large};
+use counted::problem::equal;
 use std::ops::ControlFlow;
-
-/// Runs a call on a small input and reports the input if the call panics.
-fn run<T>(what: Arguments, call: impl FnOnce() -> T) -> T {
-    struct Note<'a>(Arguments<'a>);
-    impl Drop for Note<'_> {
-        fn drop(&mut self) {
-            if std::thread::panicking() {
-                eprintln!("while testing: {}", self.0);
-            }
-        }
-    }
-    let _note = Note(what);
-    at_most(1_000_000, call)
-}
-
-#[track_caller]
-fn expect<T: PartialEq + Debug>(what: Arguments, expected: T, call: impl FnOnce() -> T) {
-    let got = run(what, call);
-    assert!(
-        got == expected,
-        "{what}: expected {expected:?}, got {got:?}"
-    );
-}
-
-/// Runs a test on a large input and aborts it after `steps` counted operations.
-fn large(what: &str, steps: u64, test: impl FnOnce() + Send + 'static) {
-    let what = what.to_string();
-    ends(move |doing| {
-        doing.note(|| what.clone());
-        big_stack(|| at_most(steps, test));
-    });
-}
-
-#[track_caller]
-fn equal<T: PartialEq + Debug>(got: T, expected: T) {
-    assert!(got == expected, "expected {expected:?}, got {got:?}");
-}
-
-/// Returns the placements visited if the visitor breaks on visit number `most`.
-fn visited(n: usize, most: usize, free: &dyn Fn(usize, usize) -> bool) -> Vec<Vec<usize>> {
-    let budget = Budget::new(2_000_000, "calls to free");
-    let mut all = Vec::new();
-    let flow = queens(
-        n,
-        &|row, column| {
-            budget.spend();
-            free(row, column)
-        },
-        &mut |placed| {
-            assert!(
-                all.len() < most,
-                "expected no visit after Break, got {placed:?}"
-            );
-            assert!(
-                placed.len() == n && at_peace(placed),
-                "expected {n} non-attacking queens, got {placed:?}"
-            );
-            all.push(placed.to_vec());
-            if all.len() == most {
-                ControlFlow::Break(())
-            } else {
-                ControlFlow::Continue(())
-            }
-        },
-    );
-    equal(
-        flow,
-        if all.len() == most {
-            ControlFlow::Break(())
-        } else {
-            ControlFlow::Continue(())
-        },
-    );
-    all
-}
-
-fn at_peace(placed: &[usize]) -> bool {
-    (0..placed.len())
-        .all(|b| (0..b).all(|a| placed[a] != placed[b] && placed[a].abs_diff(placed[b]) != b - a))
-}
-
-fn check(n: usize, most: usize, blocked: &[(usize, usize)]) {
-    let free = |row, column| !blocked.contains(&(row, column));
-    let mut all: Vec<Vec<usize>> = vec![vec![]];
-    for row in 0..n {
-        all = all
-            .iter()
-            .flat_map(|start| {
-                (0..n)
-                    .filter(|c| free(row, *c) && !start.contains(c))
-                    .map(|c| [&start[..], &[c]].concat())
-            })
-            .collect();
-    }
-    all.retain(|placed| at_peace(placed));
-    all.truncate(most);
-    expect(
-        format_args!("{n} queens, blocked {blocked:?}, Break at visit {most}"),
-        all,
-        || visited(n, most, &free),
-    );
-}
 
 #[test]
 fn visits_all_placements_in_order() {
@@ -184,4 +83,69 @@ fn finds_first_placement_quickly() {
         let first = vec![0, 2, 4, 1, 7, 10, 14, 6, 15, 13, 16, 3, 5, 8, 11, 9, 12];
         equal(visited(17, 1, &|_, _| true), vec![first])
     });
+}
+
+/// Returns the placements visited if the visitor breaks on visit number `most`.
+fn visited(n: usize, most: usize, free: &dyn Fn(usize, usize) -> bool) -> Vec<Vec<usize>> {
+    let budget = Budget::new(2_000_000, "calls to free");
+    let mut all = Vec::new();
+    let flow = queens(
+        n,
+        &|row, column| {
+            budget.spend();
+            free(row, column)
+        },
+        &mut |placed| {
+            assert!(
+                all.len() < most,
+                "expected no visit after Break, got {placed:?}"
+            );
+            assert!(
+                placed.len() == n && at_peace(placed),
+                "expected {n} non-attacking queens, got {placed:?}"
+            );
+            all.push(placed.to_vec());
+            if all.len() == most {
+                ControlFlow::Break(())
+            } else {
+                ControlFlow::Continue(())
+            }
+        },
+    );
+    equal(
+        flow,
+        if all.len() == most {
+            ControlFlow::Break(())
+        } else {
+            ControlFlow::Continue(())
+        },
+    );
+    all
+}
+
+fn at_peace(placed: &[usize]) -> bool {
+    (0..placed.len())
+        .all(|b| (0..b).all(|a| placed[a] != placed[b] && placed[a].abs_diff(placed[b]) != b - a))
+}
+
+fn check(n: usize, most: usize, blocked: &[(usize, usize)]) {
+    let free = |row, column| !blocked.contains(&(row, column));
+    let mut all: Vec<Vec<usize>> = vec![vec![]];
+    for row in 0..n {
+        all = all
+            .iter()
+            .flat_map(|start| {
+                (0..n)
+                    .filter(|c| free(row, *c) && !start.contains(c))
+                    .map(|c| [&start[..], &[c]].concat())
+            })
+            .collect();
+    }
+    all.retain(|placed| at_peace(placed));
+    all.truncate(most);
+    expect(
+        format_args!("{n} queens, blocked {blocked:?}, Break at visit {most}"),
+        all,
+        || visited(n, most, &free),
+    );
 }

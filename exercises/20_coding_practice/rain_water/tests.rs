@@ -1,88 +1,11 @@
 use super::trapped;
-use counted::{Probe, allocations, at_most, big_stack, ends};
+use counted::problem::bounded::{expect, large};
+use counted::problem::equal;
+use counted::{Probe, allocations};
 use seeded::cases;
-use std::fmt::{Arguments, Debug};
 
 #[global_allocator]
 static ALLOC: counted::Alloc = counted::Alloc;
-
-/// Runs a call on a small input and reports the input if the call panics.
-fn run<T>(what: Arguments, call: impl FnOnce() -> T) -> T {
-    struct Note<'a>(Arguments<'a>);
-    impl Drop for Note<'_> {
-        fn drop(&mut self) {
-            if std::thread::panicking() {
-                eprintln!("while testing: {}", self.0);
-            }
-        }
-    }
-    let _note = Note(what);
-    at_most(1_000_000, call)
-}
-
-#[track_caller]
-fn expect<T: PartialEq + Debug>(what: Arguments, expected: T, call: impl FnOnce() -> T) {
-    let got = run(what, call);
-    assert!(
-        got == expected,
-        "{what}: expected {expected:?}, got {got:?}"
-    );
-}
-
-/// Runs a test on a large input and aborts it after `steps` counted operations.
-fn large(what: &str, steps: u64, test: impl FnOnce() + Send + 'static) {
-    let what = what.to_string();
-    ends(move |doing| {
-        doing.note(|| what.clone());
-        big_stack(|| at_most(steps, test));
-    });
-}
-
-#[track_caller]
-fn equal<T: PartialEq + Debug>(got: T, expected: T) {
-    assert!(got == expected, "expected {expected:?}, got {got:?}");
-}
-
-#[track_caller]
-fn in_memory<T>(bytes: u64, call: impl FnOnce() -> T) -> T {
-    let (got, did) = allocations(call);
-    assert!(
-        did.peak <= bytes,
-        "expected peak heap usage of at most {bytes} bytes, got {}",
-        did.peak
-    );
-    got
-}
-
-fn probes<T>(values: impl IntoIterator<Item = T>) -> Vec<Probe<T>> {
-    values.into_iter().map(Probe::new).collect()
-}
-
-/// Returns all lists of up to `most` of these values, shortest first.
-fn lists<T: Copy>(most: u32, values: &[T]) -> Vec<Vec<T>> {
-    let base = values.len();
-    let mut all = Vec::new();
-    for len in 0..=most {
-        for code in 0..base.pow(len) {
-            all.push(
-                (0..len)
-                    .map(|i| values[code / base.pow(i) % base])
-                    .collect(),
-            );
-        }
-    }
-    all
-}
-
-fn check(heights: &[u64]) {
-    let highest = |bars: &[u64]| bars.iter().copied().fold(0, u64::max);
-    let expected = (0..heights.len())
-        .map(|i| highest(&heights[..=i]).min(highest(&heights[i..])) - heights[i])
-        .sum();
-    expect(format_args!("trapped({heights:?})"), expected, || {
-        trapped(&probes(heights.to_vec()))
-    });
-}
 
 #[test]
 fn lower_wall_determines_level() {
@@ -137,4 +60,45 @@ fn uses_linear_time_and_constant_space() {
             },
         );
     }
+}
+
+#[track_caller]
+fn in_memory<T>(bytes: u64, call: impl FnOnce() -> T) -> T {
+    let (got, did) = allocations(call);
+    assert!(
+        did.peak <= bytes,
+        "expected peak heap usage of at most {bytes} bytes, got {}",
+        did.peak
+    );
+    got
+}
+
+fn probes<T>(values: impl IntoIterator<Item = T>) -> Vec<Probe<T>> {
+    values.into_iter().map(Probe::new).collect()
+}
+
+/// Returns all lists of up to `most` of these values, shortest first.
+fn lists<T: Copy>(most: u32, values: &[T]) -> Vec<Vec<T>> {
+    let base = values.len();
+    let mut all = Vec::new();
+    for len in 0..=most {
+        for code in 0..base.pow(len) {
+            all.push(
+                (0..len)
+                    .map(|i| values[code / base.pow(i) % base])
+                    .collect(),
+            );
+        }
+    }
+    all
+}
+
+fn check(heights: &[u64]) {
+    let highest = |bars: &[u64]| bars.iter().copied().fold(0, u64::max);
+    let expected = (0..heights.len())
+        .map(|i| highest(&heights[..=i]).min(highest(&heights[i..])) - heights[i])
+        .sum();
+    expect(format_args!("trapped({heights:?})"), expected, || {
+        trapped(&probes(heights.to_vec()))
+    });
 }

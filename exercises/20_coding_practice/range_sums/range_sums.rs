@@ -10,6 +10,9 @@
 //! 3. If the range is out of bounds or its end is before its start, return `None`. Don't panic.
 //! 4. `new` makes one pass over the list, and `sum` takes O(1) time for any range.
 //!
+//! Unlike the well-known problem, this version excludes the end of a range, and a range may be
+//! invalid.
+//!
 //! Example: for `[3, -1, 4]`, `sum(0..2)` is `Some(2)`, `sum(3..3)` is `Some(0)` and `sum(2..4)` is
 //! `None`. You can assume that the sum of every range fits in an `i64`.
 //!

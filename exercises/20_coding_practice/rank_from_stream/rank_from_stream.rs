@@ -11,6 +11,9 @@
 //! 4. Each operation follows a single path from the root, and `kth` doesn't compare keys at all.
 //!    You don't have to balance the tree.
 //!
+//! Unlike the well-known problem, this version ignores duplicates, and also selects a key by its
+//! rank.
+//!
 //! Example: after inserting 50, 20 and 70, `kth(1)` is 50, `rank(&50)` is 1 and `rank(&60)` is 2.
 //!
 //! How it's tested: the tests cover examples; random insertions, checked against a sorted list; and

@@ -1,87 +1,8 @@
 use super::RankTree;
-use counted::{Probe, at_most, counts, ends};
+use counted::problem::{equal, expect, large};
+use counted::{Probe, at_most, counts};
 use seeded::{Rng, cases};
 use std::collections::BTreeSet;
-use std::fmt::{Arguments, Debug};
-
-/// Checks a call on a small input, and reports the input even if the call panics.
-#[track_caller]
-fn expect<T: PartialEq + Debug>(what: Arguments, expected: T, call: impl FnOnce() -> T) {
-    let got = run(what, call);
-    assert!(
-        got == expected,
-        "{what}: expected {expected:?}, got {got:?}"
-    );
-}
-
-/// Runs a call on a small input and reports the input if the call panics.
-fn run<T>(what: Arguments, call: impl FnOnce() -> T) -> T {
-    struct Note<'a>(Arguments<'a>);
-    impl Drop for Note<'_> {
-        fn drop(&mut self) {
-            if std::thread::panicking() {
-                eprintln!("while testing: {}", self.0);
-            }
-        }
-    }
-    let _note = Note(what);
-    call()
-}
-
-/// Runs a test on a large input, with a CPU time limit.
-fn large(what: &str, test: impl FnOnce() + Send + 'static) {
-    let what = what.to_string();
-    ends(move |doing| {
-        doing.note(|| what.clone());
-        test();
-    });
-}
-
-/// Checks that a call makes at most `limit` comparisons and hash computations.
-#[track_caller]
-fn within<T>(limit: u64, call: impl FnOnce() -> T) -> T {
-    let (got, did) = counts(|| at_most(4 * limit + 1_000, call));
-    let used = did.comparisons + did.hashes;
-    assert!(
-        used <= limit,
-        "expected at most {limit} operations on elements, got {used}"
-    );
-    got
-}
-
-#[track_caller]
-fn equal<T: PartialEq + Debug>(got: T, expected: T) {
-    assert!(got == expected, "expected {expected:?}, got {got:?}");
-}
-
-fn probes<T>(values: impl IntoIterator<Item = T>) -> Vec<Probe<T>> {
-    values.into_iter().map(Probe::new).collect()
-}
-
-fn check(keys: &[i32]) {
-    let (mut tree, mut model) = (RankTree::new(), BTreeSet::new());
-    for (i, &key) in keys.iter().enumerate() {
-        expect(
-            format_args!("insert({key}) after inserting {:?}", &keys[..i]),
-            model.insert(key),
-            || tree.insert(key),
-        );
-    }
-    for k in (0..=model.len()).chain([usize::MAX]) {
-        expect(
-            format_args!("kth({k}) after inserting {keys:?}"),
-            model.iter().nth(k),
-            || tree.kth(k),
-        );
-    }
-    for key in (-1..=21).chain([50, 60]) {
-        expect(
-            format_args!("rank(&{key}) after inserting {keys:?}"),
-            model.range(..key).count(),
-            || tree.rank(&key),
-        );
-    }
-}
 
 #[test]
 fn handles_empty_tree() {
@@ -151,4 +72,45 @@ fn duplicates_and_missing_keys_follow_one_path() {
             }
         },
     );
+}
+
+/// Checks that a call makes at most `limit` comparisons and hash computations.
+#[track_caller]
+fn within<T>(limit: u64, call: impl FnOnce() -> T) -> T {
+    let (got, did) = counts(|| at_most(4 * limit + 1_000, call));
+    let used = did.comparisons + did.hashes;
+    assert!(
+        used <= limit,
+        "expected at most {limit} operations on elements, got {used}"
+    );
+    got
+}
+
+fn probes<T>(values: impl IntoIterator<Item = T>) -> Vec<Probe<T>> {
+    values.into_iter().map(Probe::new).collect()
+}
+
+fn check(keys: &[i32]) {
+    let (mut tree, mut model) = (RankTree::new(), BTreeSet::new());
+    for (i, &key) in keys.iter().enumerate() {
+        expect(
+            format_args!("insert({key}) after inserting {:?}", &keys[..i]),
+            model.insert(key),
+            || tree.insert(key),
+        );
+    }
+    for k in (0..=model.len()).chain([usize::MAX]) {
+        expect(
+            format_args!("kth({k}) after inserting {keys:?}"),
+            model.iter().nth(k),
+            || tree.kth(k),
+        );
+    }
+    for key in (-1..=21).chain([50, 60]) {
+        expect(
+            format_args!("rank(&{key}) after inserting {keys:?}"),
+            model.range(..key).count(),
+            || tree.rank(&key),
+        );
+    }
 }

@@ -9,7 +9,7 @@
 //! 1. A line whose payload starts with a letter is a text line. Text lines come first.
 //! 2. Sort text lines by payload, and break ties by ID.
 //! 3. All other lines are counter lines. They follow in their original order.
-//! 4. Your solution must handle a hundred thousand lines.
+//! 4. Your solution must handle an empty list, and one with a hundred thousand lines.
 //!
 //! Example: `["b7 3 1", "a1 zoo", "a2 ant", "a0 1 2"]` becomes
 //! `["a2 ant", "a1 zoo", "b7 3 1", "a0 1 2"]`.

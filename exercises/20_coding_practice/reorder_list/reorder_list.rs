@@ -5,7 +5,7 @@
 //! `reorder`, which puts opponents next to each other.
 //!
 //! 1. The new order is the first node, the last node, the second node, the second to last node, and
-//!    so on, until every node has been used once.
+//!    so on, until every node has been used once. The list may be empty.
 //! 2. Relink the existing nodes instead of moving values between them.
 //! 3. Use O(n) time and O(1) space, with no heap allocations and no recursion.
 //!

@@ -1,102 +1,9 @@
 use super::{List, ListNode, reorder};
-use counted::{allocations, ends, small_stack};
-use std::fmt::{Arguments, Debug};
+use counted::problem::{expect, large, same_items};
+use counted::{allocations, small_stack};
 
 #[global_allocator]
 static ALLOC: counted::Alloc = counted::Alloc;
-
-/// Checks a call on a small input, and reports the input even if the call panics.
-#[track_caller]
-fn expect<T: PartialEq + Debug>(what: Arguments, expected: T, call: impl FnOnce() -> T) {
-    let got = run(what, call);
-    assert!(
-        got == expected,
-        "{what}: expected {expected:?}, got {got:?}"
-    );
-}
-
-/// Runs a call on a small input and reports the input if the call panics.
-fn run<T>(what: Arguments, call: impl FnOnce() -> T) -> T {
-    struct Note<'a>(Arguments<'a>);
-    impl Drop for Note<'_> {
-        fn drop(&mut self) {
-            if std::thread::panicking() {
-                eprintln!("while testing: {}", self.0);
-            }
-        }
-    }
-    let _note = Note(what);
-    call()
-}
-
-/// Runs a test on a large input, with a CPU time limit.
-fn large(what: &str, test: impl FnOnce() + Send + 'static) {
-    let what = what.to_string();
-    ends(move |doing| {
-        doing.note(|| what.clone());
-        test();
-    });
-}
-
-/// Compares two long lists and reports only the first difference.
-#[track_caller]
-fn same_items<T: PartialEq + Debug>(got: &[T], expected: &[T]) {
-    for (i, (got, expected)) in got.iter().zip(expected).enumerate() {
-        assert!(
-            got == expected,
-            "at index {i}: expected {expected:?}, got {got:?}"
-        );
-    }
-    let (got, expected) = (got.len(), expected.len());
-    assert!(got == expected, "expected {expected} elements, got {got}");
-}
-
-fn list_of<T>(values: impl IntoIterator<Item = T, IntoIter: DoubleEndedIterator>) -> List<T> {
-    values
-        .into_iter()
-        .rfold(None, |next, value| Some(Box::new(ListNode { value, next })))
-}
-
-/// Consumes a list node by node, because dropping a long list at once overflows the stack.
-fn into_vec<T>(mut list: List<T>) -> Vec<T> {
-    let mut values = Vec::new();
-    while let Some(node) = list {
-        values.push(node.value);
-        list = node.next;
-    }
-    values
-}
-
-/// Returns the addresses of a list's nodes, in order.
-fn addresses<T>(list: &List<T>) -> Vec<usize> {
-    let nodes = std::iter::successors(list.as_deref(), |node| node.next.as_deref());
-    nodes.map(|node| std::ptr::from_ref(node).addr()).collect()
-}
-
-fn alternate_ends(values: &[usize]) -> Vec<usize> {
-    (0..values.len())
-        .map(|i| {
-            values[if i % 2 == 0 {
-                i / 2
-            } else {
-                values.len() - 1 - i / 2
-            }]
-        })
-        .collect()
-}
-
-fn check(len: usize) {
-    let values: Vec<usize> = (1..=len).collect();
-    expect(
-        format_args!("reorder({values:?})"),
-        alternate_ends(&values),
-        || {
-            let mut list = list_of(1..=len);
-            reorder(&mut list);
-            into_vec(list)
-        },
-    );
-}
 
 #[test]
 fn short_lists_are_unchanged() {
@@ -153,4 +60,51 @@ fn uses_linear_time_and_constant_space() {
             heap.calls
         );
     });
+}
+
+fn list_of<T>(values: impl IntoIterator<Item = T, IntoIter: DoubleEndedIterator>) -> List<T> {
+    values
+        .into_iter()
+        .rfold(None, |next, value| Some(Box::new(ListNode { value, next })))
+}
+
+/// Consumes a list node by node, because dropping a long list at once overflows the stack.
+fn into_vec<T>(mut list: List<T>) -> Vec<T> {
+    let mut values = Vec::new();
+    while let Some(node) = list {
+        values.push(node.value);
+        list = node.next;
+    }
+    values
+}
+
+/// Returns the addresses of a list's nodes, in order.
+fn addresses<T>(list: &List<T>) -> Vec<usize> {
+    let nodes = std::iter::successors(list.as_deref(), |node| node.next.as_deref());
+    nodes.map(|node| std::ptr::from_ref(node).addr()).collect()
+}
+
+fn alternate_ends(values: &[usize]) -> Vec<usize> {
+    (0..values.len())
+        .map(|i| {
+            values[if i % 2 == 0 {
+                i / 2
+            } else {
+                values.len() - 1 - i / 2
+            }]
+        })
+        .collect()
+}
+
+fn check(len: usize) {
+    let values: Vec<usize> = (1..=len).collect();
+    expect(
+        format_args!("reorder({values:?})"),
+        alternate_ends(&values),
+        || {
+            let mut list = list_of(1..=len);
+            reorder(&mut list);
+            into_vec(list)
+        },
+    );
 }

@@ -1,83 +1,8 @@
 use super::longest_rising;
-use counted::{Probe, at_most, big_stack, ends};
+use counted::Probe;
+use counted::problem::bounded::{expect, large};
+use counted::problem::equal;
 use seeded::cases;
-use std::fmt::{Arguments, Debug};
-
-/// Runs a call on a small input and reports the input if the call panics.
-fn run<T>(what: Arguments, call: impl FnOnce() -> T) -> T {
-    struct Note<'a>(Arguments<'a>);
-    impl Drop for Note<'_> {
-        fn drop(&mut self) {
-            if std::thread::panicking() {
-                eprintln!("while testing: {}", self.0);
-            }
-        }
-    }
-    let _note = Note(what);
-    at_most(1_000_000, call)
-}
-
-#[track_caller]
-fn expect<T: PartialEq + Debug>(what: Arguments, expected: T, call: impl FnOnce() -> T) {
-    let got = run(what, call);
-    assert!(
-        got == expected,
-        "{what}: expected {expected:?}, got {got:?}"
-    );
-}
-
-/// Runs a test on a large input and aborts it after `steps` counted operations.
-fn large(what: &str, steps: u64, test: impl FnOnce() + Send + 'static) {
-    let what = what.to_string();
-    ends(move |doing| {
-        doing.note(|| what.clone());
-        big_stack(|| at_most(steps, test));
-    });
-}
-
-#[track_caller]
-fn equal<T: PartialEq + Debug>(got: T, expected: T) {
-    assert!(got == expected, "expected {expected:?}, got {got:?}");
-}
-
-fn probes<T>(values: impl IntoIterator<Item = T>) -> Vec<Probe<T>> {
-    values.into_iter().map(Probe::new).collect()
-}
-
-/// Returns all lists of up to `most` of these values, shortest first.
-fn lists<T: Copy>(most: u32, values: &[T]) -> Vec<Vec<T>> {
-    let base = values.len();
-    let mut all = Vec::new();
-    for len in 0..=most {
-        for code in 0..base.pow(len) {
-            all.push(
-                (0..len)
-                    .map(|i| values[code / base.pow(i) % base])
-                    .collect(),
-            );
-        }
-    }
-    all
-}
-
-fn check(xs: &[u32]) {
-    let mut best = Vec::new();
-    for x in xs {
-        best.push(
-            1 + xs
-                .iter()
-                .zip(&best)
-                .filter(|p| p.0 < x)
-                .map(|p| *p.1)
-                .fold(0, usize::max),
-        );
-    }
-    expect(
-        format_args!("longest_rising({xs:?})"),
-        best.into_iter().fold(0, usize::max),
-        || longest_rising(&probes(xs.to_vec())),
-    );
-}
 
 #[test]
 fn can_skip_elements() {
@@ -123,4 +48,43 @@ fn avoids_quadratic_comparisons() {
     large("10,000 decreasing elements", 1_000_000, || {
         equal(longest_rising(&probes((0..10_000_usize).rev())), 1)
     });
+}
+
+fn probes<T>(values: impl IntoIterator<Item = T>) -> Vec<Probe<T>> {
+    values.into_iter().map(Probe::new).collect()
+}
+
+/// Returns all lists of up to `most` of these values, shortest first.
+fn lists<T: Copy>(most: u32, values: &[T]) -> Vec<Vec<T>> {
+    let base = values.len();
+    let mut all = Vec::new();
+    for len in 0..=most {
+        for code in 0..base.pow(len) {
+            all.push(
+                (0..len)
+                    .map(|i| values[code / base.pow(i) % base])
+                    .collect(),
+            );
+        }
+    }
+    all
+}
+
+fn check(xs: &[u32]) {
+    let mut best = Vec::new();
+    for x in xs {
+        best.push(
+            1 + xs
+                .iter()
+                .zip(&best)
+                .filter(|p| p.0 < x)
+                .map(|p| *p.1)
+                .fold(0, usize::max),
+        );
+    }
+    expect(
+        format_args!("longest_rising({xs:?})"),
+        best.into_iter().fold(0, usize::max),
+        || longest_rising(&probes(xs.to_vec())),
+    );
 }

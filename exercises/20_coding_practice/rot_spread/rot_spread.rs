@@ -27,7 +27,7 @@ pub enum Cell {
     Rotten,
 }
 
-/// Returns the number of minutes until no cell is fresh.
+/// Returns the number of minutes until no cell is fresh (Rotting Oranges).
 pub fn minutes<C: Copy + Into<Cell> + std::fmt::Debug>(cells: &[Vec<C>]) -> Option<usize> {
     todo!("step 1: search from all rotten cells at once")
 }

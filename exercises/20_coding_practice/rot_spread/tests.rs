@@ -1,43 +1,71 @@
 use super::{Cell, minutes};
-use counted::{Probe, at_most, big_stack, ends};
+use counted::Probe;
+use counted::problem::bounded::{expect, large};
+use counted::problem::equal;
 use seeded::{Rng, cases};
-use std::fmt::{Arguments, Debug};
 
-/// Runs a call on a small input and reports the input if the call panics.
-fn run<T>(what: Arguments, call: impl FnOnce() -> T) -> T {
-    struct Note<'a>(Arguments<'a>);
-    impl Drop for Note<'_> {
-        fn drop(&mut self) {
-            if std::thread::panicking() {
-                eprintln!("while testing: {}", self.0);
-            }
-        }
+#[test]
+fn rot_spreads_one_cell_per_minute() {
+    for text in ["211", "112", "2 1 1", "11 12"] {
+        check(grid(text));
     }
-    let _note = Note(what);
-    at_most(1_000_000, call)
 }
 
-#[track_caller]
-fn expect<T: PartialEq + Debug>(what: Arguments, expected: T, call: impl FnOnce() -> T) {
-    let got = run(what, call);
-    assert!(
-        got == expected,
-        "{what}: expected {expected:?}, got {got:?}"
+#[test]
+fn all_rotten_cells_spread_at_once() {
+    check(grid("21112"));
+}
+
+#[test]
+fn returns_zero_when_nothing_is_fresh() {
+    check(vec![]);
+    check(vec![vec![]]);
+    check(grid("0"));
+    check(grid("20"));
+}
+
+#[test]
+fn returns_none_for_unreachable_orange() {
+    check(grid("1"));
+    check(grid("20 01"));
+}
+
+#[test]
+fn random_grids_match_simulation() {
+    cases(1_000, |rng| check(random_grid(rng, &[0, 1, 1, 1, 1, 2])));
+}
+
+#[test]
+fn searches_grid_once() {
+    large(
+        "a corridor of 20,401 cells with rot at one end",
+        20 * 201 * 201,
+        || {
+            let mut cells = corridor();
+            cells[0][0] = 2;
+            equal(minutes(&watched(&cells)), Some(20_400));
+        },
     );
-}
-
-/// Runs a test on a large input and aborts it after `steps` counted operations.
-fn large(what: &str, steps: u64, test: impl FnOnce() + Send + 'static) {
-    let what = what.to_string();
-    ends(move |doing| {
-        doing.note(|| what.clone());
-        big_stack(|| at_most(steps, test));
-    });
-}
-
-#[track_caller]
-fn equal<T: PartialEq + Debug>(got: T, expected: T) {
-    assert!(got == expected, "expected {expected:?}, got {got:?}");
+    large(
+        "201 by 201 cells with a rotten first row",
+        20 * 201 * 201,
+        || {
+            let mut cells = vec![vec![1; 201]; 201];
+            cells[0].fill(2);
+            equal(minutes(&watched(&cells)), Some(200));
+        },
+    );
+    for (rows, columns) in [(1, 66_000), (300, 1)] {
+        large(
+            &format!("{rows} by {columns} cells, only the last one rotten"),
+            20 * (rows * columns) as u64,
+            move || {
+                let mut cells = vec![vec![1; columns]; rows];
+                cells[rows - 1][columns - 1] = 2;
+                equal(minutes(&watched(&cells)), Some(rows * columns - 1));
+            },
+        );
+    }
 }
 
 fn probes<T>(values: impl IntoIterator<Item = T>) -> Vec<Probe<T>> {
@@ -108,68 +136,4 @@ fn check(cells: Vec<Vec<u64>>) {
         (!now.contains(&1)).then_some(time),
         || minutes(&watched(&cells)),
     );
-}
-
-#[test]
-fn rot_spreads_one_cell_per_minute() {
-    for text in ["211", "112", "2 1 1", "11 12"] {
-        check(grid(text));
-    }
-}
-
-#[test]
-fn all_rotten_cells_spread_at_once() {
-    check(grid("21112"));
-}
-
-#[test]
-fn returns_zero_when_nothing_is_fresh() {
-    check(vec![]);
-    check(vec![vec![]]);
-    check(grid("0"));
-    check(grid("20"));
-}
-
-#[test]
-fn returns_none_for_unreachable_orange() {
-    check(grid("1"));
-    check(grid("20 01"));
-}
-
-#[test]
-fn random_grids_match_simulation() {
-    cases(1_000, |rng| check(random_grid(rng, &[0, 1, 1, 1, 1, 2])));
-}
-
-#[test]
-fn searches_grid_once() {
-    large(
-        "a corridor of 20,401 cells with rot at one end",
-        20 * 201 * 201,
-        || {
-            let mut cells = corridor();
-            cells[0][0] = 2;
-            equal(minutes(&watched(&cells)), Some(20_400));
-        },
-    );
-    large(
-        "201 by 201 cells with a rotten first row",
-        20 * 201 * 201,
-        || {
-            let mut cells = vec![vec![1; 201]; 201];
-            cells[0].fill(2);
-            equal(minutes(&watched(&cells)), Some(200));
-        },
-    );
-    for (rows, columns) in [(1, 66_000), (300, 1)] {
-        large(
-            &format!("{rows} by {columns} cells, only the last one rotten"),
-            20 * (rows * columns) as u64,
-            move || {
-                let mut cells = vec![vec![1; columns]; rows];
-                cells[rows - 1][columns - 1] = 2;
-                equal(minutes(&watched(&cells)), Some(rows * columns - 1));
-            },
-        );
-    }
 }

@@ -11,6 +11,9 @@
 //! 4. `push` may move only a few elements. Inserting into the middle of a sorted vector moves too
 //!    many.
 //!
+//! Unlike the well-known problem, this version returns both middle elements instead of their
+//! average.
+//!
 //! Example: after 5, 1 and 9, the medians are 5 and 5. After you also push 2, they are 2 and 5.
 //!
 //! Before you start: which two invariants must the halves satisfy for their top elements to be the

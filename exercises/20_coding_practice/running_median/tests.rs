@@ -1,76 +1,8 @@
 use super::Medians;
-use counted::{Probe, at_most, big_stack, counts, ends};
+use counted::problem::bounded::{expect, large};
+use counted::problem::equal;
+use counted::{Probe, at_most, counts};
 use seeded::cases;
-use std::fmt::{Arguments, Debug};
-
-/// Runs a call on a small input and reports the input if the call panics.
-fn run<T>(what: Arguments, call: impl FnOnce() -> T) -> T {
-    struct Note<'a>(Arguments<'a>);
-    impl Drop for Note<'_> {
-        fn drop(&mut self) {
-            if std::thread::panicking() {
-                eprintln!("while testing: {}", self.0);
-            }
-        }
-    }
-    let _note = Note(what);
-    at_most(1_000_000, call)
-}
-
-#[track_caller]
-fn expect<T: PartialEq + Debug>(what: Arguments, expected: T, call: impl FnOnce() -> T) {
-    let got = run(what, call);
-    assert!(
-        got == expected,
-        "{what}: expected {expected:?}, got {got:?}"
-    );
-}
-
-/// Runs a test on a large input and aborts it after `steps` counted operations.
-fn large(what: &str, steps: u64, test: impl FnOnce() + Send + 'static) {
-    let what = what.to_string();
-    ends(move |doing| {
-        doing.note(|| what.clone());
-        big_stack(|| at_most(steps, test));
-    });
-}
-
-#[track_caller]
-fn equal<T: PartialEq + Debug>(got: T, expected: T) {
-    assert!(got == expected, "expected {expected:?}, got {got:?}");
-}
-
-/// Returns all lists of up to `most` of these values, shortest first.
-fn lists<T: Copy>(most: u32, values: &[T]) -> Vec<Vec<T>> {
-    let base = values.len();
-    let mut all = Vec::new();
-    for len in 0..=most {
-        for code in 0..base.pow(len) {
-            all.push(
-                (0..len)
-                    .map(|i| values[code / base.pow(i) % base])
-                    .collect(),
-            );
-        }
-    }
-    all
-}
-
-fn check(items: &[u32]) {
-    let mut stream = Medians::default();
-    for n in 1..=items.len() {
-        let mut sorted = items[..n].to_vec();
-        sorted.sort();
-        expect(
-            format_args!("the medians after {:?}", &items[..n]),
-            Some((sorted[(n - 1) / 2], sorted[n / 2])),
-            || {
-                stream.push(items[n - 1]);
-                stream.medians().map(|(low, high)| (*low, *high))
-            },
-        );
-    }
-}
 
 #[test]
 fn the_medians_follow_the_stream() {
@@ -137,4 +69,36 @@ fn a_push_moves_few_items() {
             );
         },
     );
+}
+
+/// Returns all lists of up to `most` of these values, shortest first.
+fn lists<T: Copy>(most: u32, values: &[T]) -> Vec<Vec<T>> {
+    let base = values.len();
+    let mut all = Vec::new();
+    for len in 0..=most {
+        for code in 0..base.pow(len) {
+            all.push(
+                (0..len)
+                    .map(|i| values[code / base.pow(i) % base])
+                    .collect(),
+            );
+        }
+    }
+    all
+}
+
+fn check(items: &[u32]) {
+    let mut stream = Medians::default();
+    for n in 1..=items.len() {
+        let mut sorted = items[..n].to_vec();
+        sorted.sort();
+        expect(
+            format_args!("the medians after {:?}", &items[..n]),
+            Some((sorted[(n - 1) / 2], sorted[n / 2])),
+            || {
+                stream.push(items[n - 1]);
+                stream.medians().map(|(low, high)| (*low, *high))
+            },
+        );
+    }
 }

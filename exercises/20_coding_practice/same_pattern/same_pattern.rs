@@ -22,7 +22,7 @@
 use std::collections::HashMap;
 use std::hash::Hash;
 
-/// Returns whether a one-to-one mapping turns `a` into `b`.
+/// Returns whether the slices are isomorphic, meaning that a one-to-one mapping turns `a` into `b`.
 pub fn same_pattern<A: Eq + Hash + std::fmt::Debug, B: Eq + Hash + std::fmt::Debug>(
     a: &[A],
     b: &[B],

@@ -3,7 +3,7 @@
 //! A store's search box suggests products after every keystroke. Implement `Catalog`.
 //!
 //! 1. `suggest` returns one list for each nonempty prefix of `typed`, shortest prefix first. A
-//!    keystroke is one `char`, which may be several bytes.
+//!    keystroke is one `char`, which may be several bytes. The catalog and `typed` may be empty.
 //! 2. Each list has the first three products that start with the prefix, in the order of
 //!    `str::cmp`. Matching is case-sensitive. If fewer than three match, the list is shorter or
 //!    empty.

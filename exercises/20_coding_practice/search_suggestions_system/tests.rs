@@ -1,99 +1,7 @@
 use super::Catalog;
-use counted::ends;
+use counted::problem::{equal, expect, large, run, same_items};
 use seeded::cases;
 use std::collections::BTreeSet;
-use std::fmt::{Arguments, Debug};
-
-/// Checks a call on a small input, and reports the input even if the call panics.
-#[track_caller]
-fn expect<T: PartialEq + Debug>(what: Arguments, expected: T, call: impl FnOnce() -> T) {
-    let got = run(what, call);
-    assert!(
-        got == expected,
-        "{what}: expected {expected:?}, got {got:?}"
-    );
-}
-
-/// Runs a call on a small input and reports the input if the call panics.
-fn run<T>(what: Arguments, call: impl FnOnce() -> T) -> T {
-    struct Note<'a>(Arguments<'a>);
-    impl Drop for Note<'_> {
-        fn drop(&mut self) {
-            if std::thread::panicking() {
-                eprintln!("while testing: {}", self.0);
-            }
-        }
-    }
-    let _note = Note(what);
-    call()
-}
-
-/// Runs a test on a large input, with a CPU time limit.
-fn large(what: &str, test: impl FnOnce() + Send + 'static) {
-    let what = what.to_string();
-    ends(move |doing| {
-        doing.note(|| what.clone());
-        test();
-    });
-}
-
-#[track_caller]
-fn equal<T: PartialEq + Debug>(got: T, expected: T) {
-    assert!(got == expected, "expected {expected:?}, got {got:?}");
-}
-
-/// Compares two long lists and reports only the first difference.
-#[track_caller]
-fn same_items<T: PartialEq + Debug>(got: &[T], expected: &[T]) {
-    for (i, (got, expected)) in got.iter().zip(expected).enumerate() {
-        assert!(
-            got == expected,
-            "at index {i}: expected {expected:?}, got {got:?}"
-        );
-    }
-    let (got, expected) = (got.len(), expected.len());
-    assert!(got == expected, "expected {expected} elements, got {got}");
-}
-
-/// Returns all strings of up to `max_len` of these characters, shortest first.
-fn strings(max_len: u32, alphabet: &str) -> Vec<String> {
-    let letters: Vec<char> = alphabet.chars().collect();
-    let base = letters.len();
-    let mut all = Vec::new();
-    for len in 0..=max_len {
-        for code in 0..base.pow(len) {
-            all.push(
-                (0..len)
-                    .map(|i| letters[code / base.pow(i) % base])
-                    .collect(),
-            );
-        }
-    }
-    all
-}
-
-fn check(products: &[&str], typed: &str) {
-    let sorted = BTreeSet::from_iter(products.iter().copied());
-    let expected: Vec<Vec<&str>> = (1..=typed.len())
-        .filter_map(|end| typed.get(..end))
-        .map(|prefix| {
-            sorted
-                .iter()
-                .copied()
-                .filter(|p| p.starts_with(prefix))
-                .take(3)
-                .collect()
-        })
-        .collect();
-    let catalog = run(format_args!("Catalog::new({products:?})"), || {
-        Catalog::new(products.iter().map(|p| p.to_string()).collect())
-    });
-    expect(
-        format_args!("suggest({typed:?}) with {products:?}"),
-        expected,
-        || catalog.suggest(typed),
-    );
-}
 
 #[test]
 fn handles_empty_catalog_and_empty_text() {
@@ -189,5 +97,45 @@ fn does_not_scan_duplicates() {
                 equal(catalog.suggest("pen"), vec![vec!["pen", "pencil"]; 3]);
             }
         },
+    );
+}
+
+/// Returns all strings of up to `max_len` of these characters, shortest first.
+fn strings(max_len: u32, alphabet: &str) -> Vec<String> {
+    let letters: Vec<char> = alphabet.chars().collect();
+    let base = letters.len();
+    let mut all = Vec::new();
+    for len in 0..=max_len {
+        for code in 0..base.pow(len) {
+            all.push(
+                (0..len)
+                    .map(|i| letters[code / base.pow(i) % base])
+                    .collect(),
+            );
+        }
+    }
+    all
+}
+
+fn check(products: &[&str], typed: &str) {
+    let sorted = BTreeSet::from_iter(products.iter().copied());
+    let expected: Vec<Vec<&str>> = (1..=typed.len())
+        .filter_map(|end| typed.get(..end))
+        .map(|prefix| {
+            sorted
+                .iter()
+                .copied()
+                .filter(|p| p.starts_with(prefix))
+                .take(3)
+                .collect()
+        })
+        .collect();
+    let catalog = run(format_args!("Catalog::new({products:?})"), || {
+        Catalog::new(products.iter().map(|p| p.to_string()).collect())
+    });
+    expect(
+        format_args!("suggest({typed:?}) with {products:?}"),
+        expected,
+        || catalog.suggest(typed),
     );
 }

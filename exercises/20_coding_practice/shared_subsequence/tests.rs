@@ -1,100 +1,11 @@
 use super::longest_shared;
-use counted::{Probe, allocations, at_most, big_stack, ends};
+use counted::problem::bounded::{expect, large};
+use counted::problem::equal;
+use counted::{Probe, allocations, at_most};
 use seeded::cases;
-use std::fmt::{Arguments, Debug};
 
 #[global_allocator]
 static ALLOC: counted::Alloc = counted::Alloc;
-
-/// Runs a call on a small input and reports the input if the call panics.
-fn run<T>(what: Arguments, call: impl FnOnce() -> T) -> T {
-    struct Note<'a>(Arguments<'a>);
-    impl Drop for Note<'_> {
-        fn drop(&mut self) {
-            if std::thread::panicking() {
-                eprintln!("while testing: {}", self.0);
-            }
-        }
-    }
-    let _note = Note(what);
-    at_most(1_000_000, call)
-}
-
-#[track_caller]
-fn expect<T: PartialEq + Debug>(what: Arguments, expected: T, call: impl FnOnce() -> T) {
-    let got = run(what, call);
-    assert!(
-        got == expected,
-        "{what}: expected {expected:?}, got {got:?}"
-    );
-}
-
-/// Runs a test on a large input and aborts it after `steps` counted operations.
-fn large(what: &str, steps: u64, test: impl FnOnce() + Send + 'static) {
-    let what = what.to_string();
-    ends(move |doing| {
-        doing.note(|| what.clone());
-        big_stack(|| at_most(steps, test));
-    });
-}
-
-#[track_caller]
-fn equal<T: PartialEq + Debug>(got: T, expected: T) {
-    assert!(got == expected, "expected {expected:?}, got {got:?}");
-}
-
-#[track_caller]
-fn in_memory<T>(bytes: u64, call: impl FnOnce() -> T) -> T {
-    let (got, did) = allocations(call);
-    assert!(
-        did.peak <= bytes,
-        "expected peak heap usage of at most {bytes} bytes, got {}",
-        did.peak
-    );
-    got
-}
-
-fn probes<T>(values: impl IntoIterator<Item = T>) -> Vec<Probe<T>> {
-    values.into_iter().map(Probe::new).collect()
-}
-
-/// Returns all lists of up to `most` of these values, shortest first.
-fn lists<T: Copy>(most: u32, values: &[T]) -> Vec<Vec<T>> {
-    let base = values.len();
-    let mut all = Vec::new();
-    for len in 0..=most {
-        for code in 0..base.pow(len) {
-            all.push(
-                (0..len)
-                    .map(|i| values[code / base.pow(i) % base])
-                    .collect(),
-            );
-        }
-    }
-    all
-}
-
-fn all_selections(a: &str, b: &str) -> usize {
-    let Some(first) = a.chars().next() else {
-        return 0;
-    };
-    let with = b
-        .split_once(first)
-        .map_or(0, |(_, rest)| 1 + all_selections(&a[1..], rest));
-    with.max(all_selections(&a[1..], b))
-}
-
-fn check(a: &str, b: &str) {
-    expect(
-        format_args!("longest_shared of {a:?} and {b:?}"),
-        all_selections(a, b),
-        || {
-            at_most(2 * (a.len() * b.len()) as u64, || {
-                longest_shared(&probes(a.bytes()), &probes(b.bytes()))
-            })
-        },
-    );
-}
 
 #[test]
 fn can_skip_elements() {
@@ -160,4 +71,57 @@ fn handles_very_different_lengths() {
             },
         );
     }
+}
+
+#[track_caller]
+fn in_memory<T>(bytes: u64, call: impl FnOnce() -> T) -> T {
+    let (got, did) = allocations(call);
+    assert!(
+        did.peak <= bytes,
+        "expected peak heap usage of at most {bytes} bytes, got {}",
+        did.peak
+    );
+    got
+}
+
+fn probes<T>(values: impl IntoIterator<Item = T>) -> Vec<Probe<T>> {
+    values.into_iter().map(Probe::new).collect()
+}
+
+/// Returns all lists of up to `most` of these values, shortest first.
+fn lists<T: Copy>(most: u32, values: &[T]) -> Vec<Vec<T>> {
+    let base = values.len();
+    let mut all = Vec::new();
+    for len in 0..=most {
+        for code in 0..base.pow(len) {
+            all.push(
+                (0..len)
+                    .map(|i| values[code / base.pow(i) % base])
+                    .collect(),
+            );
+        }
+    }
+    all
+}
+
+fn all_selections(a: &str, b: &str) -> usize {
+    let Some(first) = a.chars().next() else {
+        return 0;
+    };
+    let with = b
+        .split_once(first)
+        .map_or(0, |(_, rest)| 1 + all_selections(&a[1..], rest));
+    with.max(all_selections(&a[1..], b))
+}
+
+fn check(a: &str, b: &str) {
+    expect(
+        format_args!("longest_shared of {a:?} and {b:?}"),
+        all_selections(a, b),
+        || {
+            at_most(2 * (a.len() * b.len()) as u64, || {
+                longest_shared(&probes(a.bytes()), &probes(b.bytes()))
+            })
+        },
+    );
 }

@@ -13,6 +13,9 @@
 //!    If some host never receives it, return `None`.
 //! 5. `links(host)` returns a host's outgoing links. Call it at most once per host.
 //!
+//! Unlike the well-known problem, this version has any number of sources, and a signal may have to
+//! wait for a link.
+//!
 //! Example: host 0 links to 1 with `every` 1 and `delay` 3, and 1 links to 2 with `every` 5 and
 //! `delay` 1. Starting from 0, the signal reaches 1 at time 3, waits until time 5, and reaches 2 at
 //! time 6.
@@ -29,7 +32,7 @@ pub struct Link {
     pub delay: u32,
 }
 
-/// Returns the earliest time at which every host has the signal.
+/// Returns the network delay time: the earliest time at which every host has the signal.
 pub fn last_arrival(
     hosts: usize,
     starts: &[usize],

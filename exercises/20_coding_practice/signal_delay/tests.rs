@@ -1,72 +1,10 @@
 use super::{Link, last_arrival};
-use counted::{at_most, big_stack, ends};
+use counted::problem::bounded::{expect, large};
+use counted::problem::equal;
 use seeded::cases;
-use std::fmt::{Arguments, Debug};
-
-/// Runs a call on a small input and reports the input if the call panics.
-fn run<T>(what: Arguments, call: impl FnOnce() -> T) -> T {
-    struct Note<'a>(Arguments<'a>);
-    impl Drop for Note<'_> {
-        fn drop(&mut self) {
-            if std::thread::panicking() {
-                eprintln!("while testing: {}", self.0);
-            }
-        }
-    }
-    let _note = Note(what);
-    at_most(1_000_000, call)
-}
-
-#[track_caller]
-fn expect<T: PartialEq + Debug>(what: Arguments, expected: T, call: impl FnOnce() -> T) {
-    let got = run(what, call);
-    assert!(
-        got == expected,
-        "{what}: expected {expected:?}, got {got:?}"
-    );
-}
-
-/// Runs a test on a large input and aborts it after `steps` counted operations.
-fn large(what: &str, steps: u64, test: impl FnOnce() + Send + 'static) {
-    let what = what.to_string();
-    ends(move |doing| {
-        doing.note(|| what.clone());
-        big_stack(|| at_most(steps, test));
-    });
-}
-
-#[track_caller]
-fn equal<T: PartialEq + Debug>(got: T, expected: T) {
-    assert!(got == expected, "expected {expected:?}, got {got:?}");
-}
 
 /// From, to, every, delay.
 type Line = (usize, usize, u32, u32);
-
-fn ask(hosts: usize, starts: &[usize], lines: &[Line]) -> Option<u64> {
-    let mut out = vec![vec![]; hosts];
-    for &(from, to, every, delay) in lines {
-        out[from].push(Link { to, every, delay });
-    }
-    let graph = shapes::Watched::new("links", out);
-    last_arrival(hosts, starts, &|host| graph.ask(host).to_vec())
-}
-
-fn check(hosts: usize, starts: &[usize], lines: &[Line]) {
-    const NEVER: u64 = 1 << 60;
-    let mut times: Vec<u64> = (0..hosts)
-        .map(|host| if starts.contains(&host) { 0 } else { NEVER })
-        .collect();
-    for (from, to, every, delay) in lines.repeat(hosts) {
-        times[to] =
-            times[to].min(times[from].div_ceil(every.into()) * u64::from(every) + u64::from(delay));
-    }
-    expect(
-        format_args!("{hosts} hosts, starts {starts:?}, links (from, to, every, delay) {lines:?}"),
-        times.into_iter().max().filter(|&time| time < NEVER),
-        || ask(hosts, starts, lines),
-    );
-}
 
 #[test]
 fn uses_fastest_path() {
@@ -140,5 +78,30 @@ fn the_next_host_is_found_without_a_scan() {
                 .collect();
             equal(ask(n, &[n - 1], &lines), Some(59_997));
         },
+    );
+}
+
+fn ask(hosts: usize, starts: &[usize], lines: &[Line]) -> Option<u64> {
+    let mut out = vec![vec![]; hosts];
+    for &(from, to, every, delay) in lines {
+        out[from].push(Link { to, every, delay });
+    }
+    let graph = shapes::Watched::new("links", out);
+    last_arrival(hosts, starts, &|host| graph.ask(host).to_vec())
+}
+
+fn check(hosts: usize, starts: &[usize], lines: &[Line]) {
+    const NEVER: u64 = 1 << 60;
+    let mut times: Vec<u64> = (0..hosts)
+        .map(|host| if starts.contains(&host) { 0 } else { NEVER })
+        .collect();
+    for (from, to, every, delay) in lines.repeat(hosts) {
+        times[to] =
+            times[to].min(times[from].div_ceil(every.into()) * u64::from(every) + u64::from(delay));
+    }
+    expect(
+        format_args!("{hosts} hosts, starts {starts:?}, links (from, to, every, delay) {lines:?}"),
+        times.into_iter().max().filter(|&time| time < NEVER),
+        || ask(hosts, starts, lines),
     );
 }

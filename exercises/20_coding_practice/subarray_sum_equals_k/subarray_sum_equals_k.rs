@@ -4,7 +4,7 @@
 //! was applied twice. Implement `subarray_sum`, which counts the candidates.
 //!
 //! 1. Return the number of nonempty contiguous subarrays whose sum is exactly `k`. Subarrays may
-//!    overlap.
+//!    overlap. The list may be empty.
 //! 2. The values and `k` may be positive, negative or 0.
 //! 3. A sum may not fit in an `i32`, and the count may not fit in a `u32`.
 //! 4. Aim for O(n) time. Trying every subarray is too slow.

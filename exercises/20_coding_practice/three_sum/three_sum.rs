@@ -3,11 +3,14 @@
 //! An auditor is looking for three ledger entries that cancel each other out. Implement
 //! `three_sum`.
 //!
-//! 1. Find all triplets of values that come from three different indexes and add up to 0.
+//! 1. Find all triplets of values that come from three different indexes and add up to 0. The list
+//!    may be empty.
 //! 2. Report each combination of values only once, even if several sets of indexes produce it.
 //! 3. Sort each triplet in ascending order, and sort the list of triplets too.
 //! 4. The values can be any `i32`, so a sum may not fit in an `i32`.
 //! 5. Take O(n²) time.
+//!
+//! Unlike the well-known problem, this version specifies the order of the result.
 //!
 //! Example: `[3, -2, 5, -2, 4, -1, -3]` produces
 //! `[[-3, -2, 5], [-3, -1, 4], [-2, -2, 4], [-2, -1, 3]]`.

@@ -4,7 +4,7 @@
 //! a day after each sale? Implement `best_with_rest`.
 //!
 //! 1. Each day, the trader buys one share, sells one share, or does nothing. The trader starts with
-//!    no shares and never holds more than one.
+//!    no shares and never holds more than one. There may be no prices.
 //! 2. The trader can't buy on the day after a sale. This is the cooldown.
 //! 3. Return the maximum total profit, or 0 if no trade is profitable. The profit may not fit in a
 //!    `u32`.

@@ -1,44 +1,56 @@
 use super::{Tree, TreeNode, best_path};
-use counted::{CountedBox, at_most, big_stack, ends};
+use counted::CountedBox;
+use counted::problem::bounded::{expect, large};
+use counted::problem::equal;
 use seeded::cases;
 use shapes::Shape;
-use std::fmt::{Arguments, Debug};
 
-/// Runs a call on a small input and reports the input if the call panics.
-fn run<T>(what: Arguments, call: impl FnOnce() -> T) -> T {
-    struct Note<'a>(Arguments<'a>);
-    impl Drop for Note<'_> {
-        fn drop(&mut self) {
-            if std::thread::panicking() {
-                eprintln!("while testing: {}", self.0);
-            }
-        }
-    }
-    let _note = Note(what);
-    at_most(1_000_000, call)
+#[test]
+fn path_can_go_up_then_down() {
+    check(tree("1(2, 3)"));
 }
 
-#[track_caller]
-fn expect<T: PartialEq + Debug>(what: Arguments, expected: T, call: impl FnOnce() -> T) {
-    let got = run(what, call);
-    assert!(
-        got == expected,
-        "{what}: expected {expected:?}, got {got:?}"
-    );
+#[test]
+fn path_can_skip_root_and_leaves() {
+    check(tree("5(-1, -2)"));
+    check(tree("-9(1, 2(5, 4(-3, -)))"));
 }
 
-/// Runs a test on a large input and aborts it after `steps` counted operations.
-fn large(what: &str, steps: u64, test: impl FnOnce() + Send + 'static) {
-    let what = what.to_string();
-    ends(move |doing| {
-        doing.note(|| what.clone());
-        big_stack(|| at_most(steps, test));
+#[test]
+fn path_does_not_fork() {
+    check(tree("1(2(3, 4), 5)"));
+}
+
+#[test]
+fn path_has_at_least_one_node() {
+    check(None);
+    check(tree("-3(-1, -2)"));
+}
+
+#[test]
+fn handles_large_sums() {
+    check(tree("1(2147483647, 2147483647)"));
+    check(tree("-2147483648(-2147483648, -)"));
+    check(tree("1(2147483647(-, 2147483647(2147483647, -)), 1)"));
+}
+
+#[test]
+fn random_trees_match_brute_force() {
+    cases(600, |rng| {
+        let shape = Shape::random(1 + rng.size() / 12, rng);
+        check(grow(&shape, &mut (0..).map(|_| rng.range(-6..7))));
     });
 }
 
-#[track_caller]
-fn equal<T: PartialEq + Debug>(got: T, expected: T) {
-    assert!(got == expected, "expected {expected:?}, got {got:?}");
+#[test]
+fn solves_each_subtree_once() {
+    for side in ["left", "right"] {
+        large(
+            &format!("a {side}-skewed tree of 2,000 ones"),
+            100_000,
+            move || equal(best_path(&chain(2_000, side, |_| 1)), Some(2_000)),
+        );
+    }
 }
 
 fn node<T>(value: T, left: Tree<T>, right: Tree<T>) -> Tree<T> {
@@ -121,52 +133,4 @@ fn check(root: Tree<i64>) {
         expected,
         || best_path(&root),
     );
-}
-
-#[test]
-fn path_can_go_up_then_down() {
-    check(tree("1(2, 3)"));
-}
-
-#[test]
-fn path_can_skip_root_and_leaves() {
-    check(tree("5(-1, -2)"));
-    check(tree("-9(1, 2(5, 4(-3, -)))"));
-}
-
-#[test]
-fn path_does_not_fork() {
-    check(tree("1(2(3, 4), 5)"));
-}
-
-#[test]
-fn path_has_at_least_one_node() {
-    check(None);
-    check(tree("-3(-1, -2)"));
-}
-
-#[test]
-fn handles_large_sums() {
-    check(tree("1(2147483647, 2147483647)"));
-    check(tree("-2147483648(-2147483648, -)"));
-    check(tree("1(2147483647(-, 2147483647(2147483647, -)), 1)"));
-}
-
-#[test]
-fn random_trees_match_brute_force() {
-    cases(600, |rng| {
-        let shape = Shape::random(1 + rng.size() / 12, rng);
-        check(grow(&shape, &mut (0..).map(|_| rng.range(-6..7))));
-    });
-}
-
-#[test]
-fn solves_each_subtree_once() {
-    for side in ["left", "right"] {
-        large(
-            &format!("a {side}-skewed tree of 2,000 ones"),
-            100_000,
-            move || equal(best_path(&chain(2_000, side, |_| 1)), Some(2_000)),
-        );
-    }
 }

@@ -2,70 +2,6 @@ use super::{Tree, TreeNode, contains};
 use counted::{Probe, at_most, big_stack, counts, expect};
 use std::collections::BTreeSet;
 
-fn node<T>(value: T, left: Tree<T>, right: Tree<T>) -> Tree<T> {
-    Some(Box::new(TreeNode { value, left, right }))
-}
-
-fn leaf<T>(value: T) -> Tree<T> {
-    node(value, None, None)
-}
-
-/// Formats a tree as `value(left, right)`, with `-` for an empty subtree.
-fn show<T: std::fmt::Debug>(tree: &Tree<T>) -> String {
-    match tree {
-        None => "-".into(),
-        Some(node) if node.left.is_none() && node.right.is_none() => format!("{:?}", node.value),
-        Some(node) => format!(
-            "{:?}({}, {})",
-            node.value,
-            show(&node.left),
-            show(&node.right)
-        ),
-    }
-}
-
-fn copy(tree: &Tree<u32>) -> Tree<u32> {
-    let of = tree.as_ref()?;
-    node(of.value, copy(&of.left), copy(&of.right))
-}
-
-/// Returns all trees with `n` nodes and these values.
-fn all_trees(n: usize, values: &[u32]) -> Vec<Tree<u32>> {
-    if n == 0 {
-        return vec![None];
-    }
-    let mut all = Vec::new();
-    for size in 0..n {
-        let rights = all_trees(n - 1 - size, values);
-        for left in all_trees(size, values) {
-            for right in &rights {
-                all.extend(
-                    values
-                        .iter()
-                        .map(|&value| node(value, copy(&left), copy(right))),
-                );
-            }
-        }
-    }
-    all
-}
-
-#[track_caller]
-fn check(big: &Tree<u32>, small: &Tree<u32>, expected: bool) {
-    expect!(
-        contains(big, small),
-        expected,
-        "whether {} contains {}",
-        show(big),
-        show(small)
-    );
-}
-
-/// Builds the example tree, `1(2(3, -), 4)`.
-fn example() -> Tree<u32> {
-    node(1, node(2, leaf(3), None), leaf(4))
-}
-
 #[test]
 fn every_tree_contains_itself() {
     check(&leaf(1), &leaf(1), true);
@@ -233,4 +169,68 @@ fn comparisons_stay_within_the_product_of_the_sizes() {
             );
         });
     }
+}
+
+fn node<T>(value: T, left: Tree<T>, right: Tree<T>) -> Tree<T> {
+    Some(Box::new(TreeNode { value, left, right }))
+}
+
+fn leaf<T>(value: T) -> Tree<T> {
+    node(value, None, None)
+}
+
+/// Formats a tree as `value(left, right)`, with `-` for an empty subtree.
+fn show<T: std::fmt::Debug>(tree: &Tree<T>) -> String {
+    match tree {
+        None => "-".into(),
+        Some(node) if node.left.is_none() && node.right.is_none() => format!("{:?}", node.value),
+        Some(node) => format!(
+            "{:?}({}, {})",
+            node.value,
+            show(&node.left),
+            show(&node.right)
+        ),
+    }
+}
+
+fn copy(tree: &Tree<u32>) -> Tree<u32> {
+    let of = tree.as_ref()?;
+    node(of.value, copy(&of.left), copy(&of.right))
+}
+
+/// Returns all trees with `n` nodes and these values.
+fn all_trees(n: usize, values: &[u32]) -> Vec<Tree<u32>> {
+    if n == 0 {
+        return vec![None];
+    }
+    let mut all = Vec::new();
+    for size in 0..n {
+        let rights = all_trees(n - 1 - size, values);
+        for left in all_trees(size, values) {
+            for right in &rights {
+                all.extend(
+                    values
+                        .iter()
+                        .map(|&value| node(value, copy(&left), copy(right))),
+                );
+            }
+        }
+    }
+    all
+}
+
+#[track_caller]
+fn check(big: &Tree<u32>, small: &Tree<u32>, expected: bool) {
+    expect!(
+        contains(big, small),
+        expected,
+        "whether {} contains {}",
+        show(big),
+        show(small)
+    );
+}
+
+/// Builds the example tree, `1(2(3, -), 4)`.
+fn example() -> Tree<u32> {
+    node(1, node(2, leaf(3), None), leaf(4))
 }

@@ -2,59 +2,6 @@ use super::{Tree, TreeNode, diameter};
 use counted::{big_stack, ends, expect};
 use std::collections::VecDeque;
 
-fn node<T>(value: T, left: Tree<T>, right: Tree<T>) -> Tree<T> {
-    Some(Box::new(TreeNode { value, left, right }))
-}
-
-fn leaf<T>(value: T) -> Tree<T> {
-    node(value, None, None)
-}
-
-/// Formats a tree as `value(left, right)`, with `-` for an empty subtree.
-fn show<T: std::fmt::Debug>(tree: &Tree<T>) -> String {
-    match tree {
-        None => "-".into(),
-        Some(node) if node.left.is_none() && node.right.is_none() => format!("{:?}", node.value),
-        Some(node) => format!(
-            "{:?}({}, {})",
-            node.value,
-            show(&node.left),
-            show(&node.right)
-        ),
-    }
-}
-
-fn copy(tree: &Tree<u32>) -> Tree<u32> {
-    let of = tree.as_ref()?;
-    node(of.value, copy(&of.left), copy(&of.right))
-}
-
-/// Returns all trees with `n` nodes and these values.
-fn all_trees(n: usize, values: &[u32]) -> Vec<Tree<u32>> {
-    if n == 0 {
-        return vec![None];
-    }
-    let mut all = Vec::new();
-    for size in 0..n {
-        let rights = all_trees(n - 1 - size, values);
-        for left in all_trees(size, values) {
-            for right in &rights {
-                all.extend(
-                    values
-                        .iter()
-                        .map(|&value| node(value, copy(&left), copy(right))),
-                );
-            }
-        }
-    }
-    all
-}
-
-#[track_caller]
-fn check(tree: Tree<u32>, expected: usize) {
-    expect!(diameter(&tree), expected, "the diameter of {}", show(&tree));
-}
-
 #[test]
 fn a_parent_and_its_child_are_one_edge_apart() {
     check(node(1, leaf(2), None), 1);
@@ -162,4 +109,57 @@ fn no_height_is_computed_twice() {
             });
         }
     });
+}
+
+fn node<T>(value: T, left: Tree<T>, right: Tree<T>) -> Tree<T> {
+    Some(Box::new(TreeNode { value, left, right }))
+}
+
+fn leaf<T>(value: T) -> Tree<T> {
+    node(value, None, None)
+}
+
+/// Formats a tree as `value(left, right)`, with `-` for an empty subtree.
+fn show<T: std::fmt::Debug>(tree: &Tree<T>) -> String {
+    match tree {
+        None => "-".into(),
+        Some(node) if node.left.is_none() && node.right.is_none() => format!("{:?}", node.value),
+        Some(node) => format!(
+            "{:?}({}, {})",
+            node.value,
+            show(&node.left),
+            show(&node.right)
+        ),
+    }
+}
+
+fn copy(tree: &Tree<u32>) -> Tree<u32> {
+    let of = tree.as_ref()?;
+    node(of.value, copy(&of.left), copy(&of.right))
+}
+
+/// Returns all trees with `n` nodes and these values.
+fn all_trees(n: usize, values: &[u32]) -> Vec<Tree<u32>> {
+    if n == 0 {
+        return vec![None];
+    }
+    let mut all = Vec::new();
+    for size in 0..n {
+        let rights = all_trees(n - 1 - size, values);
+        for left in all_trees(size, values) {
+            for right in &rights {
+                all.extend(
+                    values
+                        .iter()
+                        .map(|&value| node(value, copy(&left), copy(right))),
+                );
+            }
+        }
+    }
+    all
+}
+
+#[track_caller]
+fn check(tree: Tree<u32>, expected: usize) {
+    expect!(diameter(&tree), expected, "the diameter of {}", show(&tree));
 }

@@ -1,44 +1,50 @@
 use super::{Tree, TreeNode, best_total};
-use counted::{CountedBox, at_most, big_stack, ends};
+use counted::CountedBox;
+use counted::problem::bounded::{expect, large};
+use counted::problem::equal;
 use seeded::cases;
 use shapes::Shape;
-use std::fmt::{Arguments, Debug};
 
-/// Runs a call on a small input and reports the input if the call panics.
-fn run<T>(what: Arguments, call: impl FnOnce() -> T) -> T {
-    struct Note<'a>(Arguments<'a>);
-    impl Drop for Note<'_> {
-        fn drop(&mut self) {
-            if std::thread::panicking() {
-                eprintln!("while testing: {}", self.0);
-            }
-        }
-    }
-    let _note = Note(what);
-    at_most(1_000_000, call)
+#[test]
+fn choosing_node_excludes_its_children() {
+    check(None);
+    check(tree("5(1, 2)"));
+    check(tree("4(2, 3)"));
 }
 
-#[track_caller]
-fn expect<T: PartialEq + Debug>(what: Arguments, expected: T, call: impl FnOnce() -> T) {
-    let got = run(what, call);
-    assert!(
-        got == expected,
-        "{what}: expected {expected:?}, got {got:?}"
-    );
+#[test]
+fn subtrees_choose_independently() {
+    check(tree("1(5, 1(-, 4))"));
 }
 
-/// Runs a test on a large input and aborts it after `steps` counted operations.
-fn large(what: &str, steps: u64, test: impl FnOnce() + Send + 'static) {
-    let what = what.to_string();
-    ends(move |doing| {
-        doing.note(|| what.clone());
-        big_stack(|| at_most(steps, test));
+#[test]
+fn can_skip_two_in_a_row() {
+    check(tree("8(1(2(9, -), -), -)"));
+}
+
+#[test]
+fn handles_large_sums() {
+    check(tree("0(4294967295, 4294967295)"));
+    check(tree("0(4294967295(0(4294967295, 4294967295), -), -)"));
+}
+
+#[test]
+fn random_trees_match_brute_force() {
+    cases(500, |rng| {
+        let shape = Shape::random(1 + rng.size() / 10, rng);
+        check(grow(&shape, &mut (0..).map(|_| rng.range(0..7))));
     });
 }
 
-#[track_caller]
-fn equal<T: PartialEq + Debug>(got: T, expected: T) {
-    assert!(got == expected, "expected {expected:?}, got {got:?}");
+#[test]
+fn solves_each_subtree_once() {
+    for side in ["left", "right"] {
+        large(
+            &format!("a {side}-skewed tree of 2,000 ones"),
+            100_000,
+            move || equal(best_total(&chain(2_000, side, |_| 1)), 1_000),
+        );
+    }
 }
 
 fn node<T>(value: T, left: Tree<T>, right: Tree<T>) -> Tree<T> {
@@ -104,46 +110,4 @@ fn check(root: Tree<i64>) {
         sums(&root, true).into_iter().fold(0, i64::max),
         || best_total(&root),
     );
-}
-
-#[test]
-fn choosing_node_excludes_its_children() {
-    check(None);
-    check(tree("5(1, 2)"));
-    check(tree("4(2, 3)"));
-}
-
-#[test]
-fn subtrees_choose_independently() {
-    check(tree("1(5, 1(-, 4))"));
-}
-
-#[test]
-fn can_skip_two_in_a_row() {
-    check(tree("8(1(2(9, -), -), -)"));
-}
-
-#[test]
-fn handles_large_sums() {
-    check(tree("0(4294967295, 4294967295)"));
-    check(tree("0(4294967295(0(4294967295, 4294967295), -), -)"));
-}
-
-#[test]
-fn random_trees_match_brute_force() {
-    cases(500, |rng| {
-        let shape = Shape::random(1 + rng.size() / 10, rng);
-        check(grow(&shape, &mut (0..).map(|_| rng.range(0..7))));
-    });
-}
-
-#[test]
-fn solves_each_subtree_once() {
-    for side in ["left", "right"] {
-        large(
-            &format!("a {side}-skewed tree of 2,000 ones"),
-            100_000,
-            move || equal(best_total(&chain(2_000, side, |_| 1)), 1_000),
-        );
-    }
 }

@@ -32,7 +32,7 @@ pub struct TreeNode<T> {
     pub right: Tree<T>,
 }
 
-/// Returns the maximum sum of a set of nodes in which no node is the parent of another.
+/// Returns the sum of a maximum-weight independent set, in which no node is the parent of another.
 pub fn best_total(root: &Tree<i64>) -> i64 {
     todo!("step 1: have each subtree return everything its parent needs in order to choose")
 }

@@ -2,64 +2,6 @@ use super::{Tree, TreeNode, is_symmetric};
 use counted::{Probe, at_most, big_stack, counts, expect};
 use std::collections::BTreeMap;
 
-fn node<T>(value: T, left: Tree<T>, right: Tree<T>) -> Tree<T> {
-    Some(Box::new(TreeNode { value, left, right }))
-}
-
-fn leaf<T>(value: T) -> Tree<T> {
-    node(value, None, None)
-}
-
-/// Formats a tree as `value(left, right)`, with `-` for an empty subtree.
-fn show<T: std::fmt::Debug>(tree: &Tree<T>) -> String {
-    match tree {
-        None => "-".into(),
-        Some(node) if node.left.is_none() && node.right.is_none() => format!("{:?}", node.value),
-        Some(node) => format!(
-            "{:?}({}, {})",
-            node.value,
-            show(&node.left),
-            show(&node.right)
-        ),
-    }
-}
-
-fn copy(tree: &Tree<u32>) -> Tree<u32> {
-    let of = tree.as_ref()?;
-    node(of.value, copy(&of.left), copy(&of.right))
-}
-
-/// Returns all trees with `n` nodes and these values.
-fn all_trees(n: usize, values: &[u32]) -> Vec<Tree<u32>> {
-    if n == 0 {
-        return vec![None];
-    }
-    let mut all = Vec::new();
-    for size in 0..n {
-        let rights = all_trees(n - 1 - size, values);
-        for left in all_trees(size, values) {
-            for right in &rights {
-                all.extend(
-                    values
-                        .iter()
-                        .map(|&value| node(value, copy(&left), copy(right))),
-                );
-            }
-        }
-    }
-    all
-}
-
-#[track_caller]
-fn check(tree: Tree<u32>, expected: bool) {
-    expect!(
-        is_symmetric(&tree),
-        expected,
-        "is_symmetric of {}",
-        show(&tree)
-    );
-}
-
 #[test]
 fn empty_tree_and_single_node_are_symmetric() {
     check(None, true);
@@ -230,4 +172,62 @@ fn detects_deep_mismatch() {
             );
         }
     });
+}
+
+fn node<T>(value: T, left: Tree<T>, right: Tree<T>) -> Tree<T> {
+    Some(Box::new(TreeNode { value, left, right }))
+}
+
+fn leaf<T>(value: T) -> Tree<T> {
+    node(value, None, None)
+}
+
+/// Formats a tree as `value(left, right)`, with `-` for an empty subtree.
+fn show<T: std::fmt::Debug>(tree: &Tree<T>) -> String {
+    match tree {
+        None => "-".into(),
+        Some(node) if node.left.is_none() && node.right.is_none() => format!("{:?}", node.value),
+        Some(node) => format!(
+            "{:?}({}, {})",
+            node.value,
+            show(&node.left),
+            show(&node.right)
+        ),
+    }
+}
+
+fn copy(tree: &Tree<u32>) -> Tree<u32> {
+    let of = tree.as_ref()?;
+    node(of.value, copy(&of.left), copy(&of.right))
+}
+
+/// Returns all trees with `n` nodes and these values.
+fn all_trees(n: usize, values: &[u32]) -> Vec<Tree<u32>> {
+    if n == 0 {
+        return vec![None];
+    }
+    let mut all = Vec::new();
+    for size in 0..n {
+        let rights = all_trees(n - 1 - size, values);
+        for left in all_trees(size, values) {
+            for right in &rights {
+                all.extend(
+                    values
+                        .iter()
+                        .map(|&value| node(value, copy(&left), copy(right))),
+                );
+            }
+        }
+    }
+    all
+}
+
+#[track_caller]
+fn check(tree: Tree<u32>, expected: bool) {
+    expect!(
+        is_symmetric(&tree),
+        expected,
+        "is_symmetric of {}",
+        show(&tree)
+    );
 }

@@ -2,46 +2,6 @@ use super::{LazyTree, nearest_leaf};
 use counted::{Budget, big_stack};
 use std::rc::Rc;
 
-/// A finite tree.
-#[derive(Clone, Debug)]
-struct Shape {
-    left: Option<Rc<Shape>>,
-    right: Option<Rc<Shape>>,
-}
-
-impl LazyTree for Rc<Shape> {
-    fn children(&self) -> (Option<Self>, Option<Self>) {
-        (self.left.clone(), self.right.clone())
-    }
-}
-
-fn node(left: Option<Rc<Shape>>, right: Option<Rc<Shape>>) -> Option<Rc<Shape>> {
-    Some(Rc::new(Shape { left, right }))
-}
-
-fn leaf() -> Option<Rc<Shape>> {
-    node(None, None)
-}
-
-/// Formats a node as `(left right)`, with `-` for an empty subtree.
-fn show(tree: &Option<Rc<Shape>>) -> String {
-    match tree {
-        None => "-".into(),
-        Some(node) => format!("({} {})", show(&node.left), show(&node.right)),
-    }
-}
-
-#[track_caller]
-fn check(tree: Option<Rc<Shape>>, expected: usize) {
-    let shown = show(&tree);
-    let root = tree.expect("the test has a root");
-    assert_eq!(
-        nearest_leaf(root),
-        expected,
-        "nearest_leaf of {shown}, where (left right) is a node and - is empty (left is yours)"
-    );
-}
-
 #[test]
 fn a_root_without_children_is_the_leaf() {
     check(leaf(), 1);
@@ -223,4 +183,44 @@ fn finds_deep_leaf() {
             assert_eq!(answer, nodes, "a path of {nodes} nodes (left is yours)");
         }
     });
+}
+
+/// A finite tree.
+#[derive(Clone, Debug)]
+struct Shape {
+    left: Option<Rc<Shape>>,
+    right: Option<Rc<Shape>>,
+}
+
+impl LazyTree for Rc<Shape> {
+    fn children(&self) -> (Option<Self>, Option<Self>) {
+        (self.left.clone(), self.right.clone())
+    }
+}
+
+fn node(left: Option<Rc<Shape>>, right: Option<Rc<Shape>>) -> Option<Rc<Shape>> {
+    Some(Rc::new(Shape { left, right }))
+}
+
+fn leaf() -> Option<Rc<Shape>> {
+    node(None, None)
+}
+
+/// Formats a node as `(left right)`, with `-` for an empty subtree.
+fn show(tree: &Option<Rc<Shape>>) -> String {
+    match tree {
+        None => "-".into(),
+        Some(node) => format!("({} {})", show(&node.left), show(&node.right)),
+    }
+}
+
+#[track_caller]
+fn check(tree: Option<Rc<Shape>>, expected: usize) {
+    let shown = show(&tree);
+    let root = tree.expect("the test has a root");
+    assert_eq!(
+        nearest_leaf(root),
+        expected,
+        "nearest_leaf of {shown}, where (left right) is a node and - is empty (left is yours)"
+    );
 }

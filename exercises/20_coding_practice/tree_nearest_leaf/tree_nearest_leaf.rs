@@ -24,7 +24,7 @@ pub trait LazyTree: Sized {
     fn children(&self) -> (Option<Self>, Option<Self>);
 }
 
-/// Returns the number of nodes on the shortest path from the root to a leaf.
+/// Returns the minimum depth: the number of nodes on the shortest path from the root to a leaf.
 pub fn nearest_leaf<N: LazyTree + std::fmt::Debug>(root: N) -> usize {
     todo!("step 1: in which traversal order is the first leaf you find the nearest one?")
 }

@@ -1,49 +1,7 @@
 use super::two_camps;
+use counted::problem::bounded::run;
 use counted::{at_most, ends, small_stack};
 use seeded::cases;
-use std::fmt::Arguments;
-
-/// Runs a call on a small input and reports the input if the call panics.
-fn run<T>(what: Arguments, call: impl FnOnce() -> T) -> T {
-    struct Note<'a>(Arguments<'a>);
-    impl Drop for Note<'_> {
-        fn drop(&mut self) {
-            if std::thread::panicking() {
-                eprintln!("while testing: {}", self.0);
-            }
-        }
-    }
-    let _note = Note(what);
-    at_most(1_000_000, call)
-}
-
-/// Runs a test on a large input and aborts it after `steps` counted operations.
-fn large(what: &str, steps: u64, test: impl FnOnce() + Send + 'static) {
-    let what = what.to_string();
-    ends(move |doing| {
-        doing.note(|| what.clone());
-        small_stack(256, || at_most(steps, test));
-    });
-}
-
-fn splits(n: usize, rivals: &[(usize, usize)], camps: &[bool]) -> bool {
-    camps.len() == n && rivals.iter().all(|&(a, b)| camps[a] != camps[b])
-}
-
-fn check(n: usize, rivals: &[(usize, usize)]) {
-    let what = format!("two_camps({n}, {rivals:?})");
-    let got = run(format_args!("{what}"), || {
-        two_camps(n, &rivals.to_vec().into())
-    });
-    if (0..1_u32 << n).any(|bits| rivals.iter().all(|&(a, b)| bits >> a & 1 != bits >> b & 1)) {
-        assert!(
-            got.as_ref().is_some_and(|camps| splits(n, rivals, camps)),
-            "{what}: expected {n} assignments that separate all rivals, got {got:?}"
-        );
-    } else {
-        assert!(got.is_none(), "{what}: expected None, got {got:?}");
-    }
-}
 
 #[test]
 fn separates_rivals() {
@@ -131,5 +89,33 @@ fn very_long_chains_need_one_search() {
                 }
             },
         );
+    }
+}
+
+/// Runs a test on a large input and aborts it after `steps` counted operations.
+fn large(what: &str, steps: u64, test: impl FnOnce() + Send + 'static) {
+    let what = what.to_string();
+    ends(move |doing| {
+        doing.note(|| what.clone());
+        small_stack(256, || at_most(steps, test));
+    });
+}
+
+fn splits(n: usize, rivals: &[(usize, usize)], camps: &[bool]) -> bool {
+    camps.len() == n && rivals.iter().all(|&(a, b)| camps[a] != camps[b])
+}
+
+fn check(n: usize, rivals: &[(usize, usize)]) {
+    let what = format!("two_camps({n}, {rivals:?})");
+    let got = run(format_args!("{what}"), || {
+        two_camps(n, &rivals.to_vec().into())
+    });
+    if (0..1_u32 << n).any(|bits| rivals.iter().all(|&(a, b)| bits >> a & 1 != bits >> b & 1)) {
+        assert!(
+            got.as_ref().is_some_and(|camps| splits(n, rivals, camps)),
+            "{what}: expected {n} assignments that separate all rivals, got {got:?}"
+        );
+    } else {
+        assert!(got.is_none(), "{what}: expected None, got {got:?}");
     }
 }

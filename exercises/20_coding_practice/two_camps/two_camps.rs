@@ -11,6 +11,8 @@
 //! 4. Make at most `10 m` reads for `m` pairs. Chains of conflicts may be long, so don't follow
 //!    them recursively.
 //!
+//! Unlike the well-known problem, this version returns the assignment instead of a boolean.
+//!
 //! Example: for three services, `(0, 1)` and `(1, 2)` allow `[true, false, true]`. If you add
 //! `(2, 0)`, the result is `None`.
 //!
@@ -22,7 +24,8 @@
 
 use counted::CountedVec;
 
-/// Returns a group for each service such that no conflicting services share a group.
+/// Returns a bipartition (2-coloring) that separates all rivals, or `None` if the graph isn't
+/// bipartite.
 pub fn two_camps(n: usize, rivals: &CountedVec<(usize, usize)>) -> Option<Vec<bool>> {
     todo!("step 1: assign one service to either group and propagate the consequences")
 }

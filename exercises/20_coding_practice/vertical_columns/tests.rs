@@ -1,39 +1,76 @@
 use super::{Tree, TreeNode, columns};
-use counted::{CountedBox, at_most, big_stack, ends};
+use counted::CountedBox;
+use counted::problem::bounded::{expect, large};
 use seeded::cases;
 use shapes::Shape;
-use std::fmt::{Arguments, Debug};
+use std::fmt::Debug;
 
-/// Runs a call on a small input and reports the input if the call panics.
-fn run<T>(what: Arguments, call: impl FnOnce() -> T) -> T {
-    struct Note<'a>(Arguments<'a>);
-    impl Drop for Note<'_> {
-        fn drop(&mut self) {
-            if std::thread::panicking() {
-                eprintln!("while testing: {}", self.0);
-            }
-        }
+#[test]
+fn orders_columns_left_to_right() {
+    check(None);
+    check(tree("1(2, 3)"));
+}
+
+#[test]
+fn orders_each_column_top_to_bottom() {
+    check(tree("1(2(-, 4(-, 5)), 3)"));
+    check(tree("1(2, 3(4(5, -), -))"));
+}
+
+#[test]
+fn left_subtree_comes_first_on_ties() {
+    check(tree("1(2(-, 9), 3(4, -))"));
+}
+
+#[test]
+fn small_trees_match_sorting_by_position() {
+    for shape in (0..=7).flat_map(Shape::all) {
+        check(grow(&shape, &mut (1..)));
     }
-    let _note = Note(what);
-    at_most(1_000_000, call)
-}
-
-#[track_caller]
-fn expect<T: PartialEq + Debug>(what: Arguments, expected: T, call: impl FnOnce() -> T) {
-    let got = run(what, call);
-    assert!(
-        got == expected,
-        "{what}: expected {expected:?}, got {got:?}"
-    );
-}
-
-/// Runs a test on a large input and aborts it after `steps` counted operations.
-fn large(what: &str, steps: u64, test: impl FnOnce() + Send + 'static) {
-    let what = what.to_string();
-    ends(move |doing| {
-        doing.note(|| what.clone());
-        big_stack(|| at_most(steps, test));
+    cases(40, |rng| {
+        check(grow(&Shape::random(rng.size(), rng), &mut (1..)))
     });
+}
+
+#[test]
+fn traverses_tree_once() {
+    for side in ["left", "right"] {
+        large(
+            &format!("a {side}-skewed tree of 2,000 nodes"),
+            100_000,
+            move || equal_lists(columns(&chain(2_000, side, |_| 7)), vec![vec![&7]; 2_000]),
+        );
+    }
+}
+
+#[test]
+fn handles_long_columns() {
+    large(
+        "the middle column of two zigzags that meet 150 times",
+        50 * 601,
+        || {
+            let (mut left, mut right) = (None, None);
+            for i in (1..=150_i64).rev() {
+                // The zigzags cross halfway down, so the last turns alone don't determine the
+                // order.
+                let (on_left, on_right) = if i <= 75 {
+                    (2 * i - 1, 2 * i)
+                } else {
+                    (2 * i, 2 * i - 1)
+                };
+                let (below_left, below_right) = if i == 75 {
+                    ((None, right), (left, None))
+                } else {
+                    ((left, None), (None, right))
+                };
+                left = node(-1, None, node(on_left, below_left.0, below_left.1));
+                right = node(-1, node(on_right, below_right.0, below_right.1), None);
+            }
+            let root = node(0, left, right);
+            let middle = columns(&root).into_iter().nth(1).unwrap_or_default();
+            equal_lists(middle.into_iter().copied().collect(), (0..=300).collect());
+        },
+    );
 }
 
 #[track_caller]
@@ -120,72 +157,4 @@ fn check(root: Tree<i64>) {
     expect(format_args!("columns of {}", show(&root)), expected, || {
         columns(&root)
     });
-}
-
-#[test]
-fn orders_columns_left_to_right() {
-    check(None);
-    check(tree("1(2, 3)"));
-}
-
-#[test]
-fn orders_each_column_top_to_bottom() {
-    check(tree("1(2(-, 4(-, 5)), 3)"));
-    check(tree("1(2, 3(4(5, -), -))"));
-}
-
-#[test]
-fn left_subtree_comes_first_on_ties() {
-    check(tree("1(2(-, 9), 3(4, -))"));
-}
-
-#[test]
-fn small_trees_match_sorting_by_position() {
-    for shape in (0..=7).flat_map(Shape::all) {
-        check(grow(&shape, &mut (1..)));
-    }
-    cases(40, |rng| {
-        check(grow(&Shape::random(rng.size(), rng), &mut (1..)))
-    });
-}
-
-#[test]
-fn traverses_tree_once() {
-    for side in ["left", "right"] {
-        large(
-            &format!("a {side}-skewed tree of 2,000 nodes"),
-            100_000,
-            move || equal_lists(columns(&chain(2_000, side, |_| 7)), vec![vec![&7]; 2_000]),
-        );
-    }
-}
-
-#[test]
-fn handles_long_columns() {
-    large(
-        "the middle column of two zigzags that meet 150 times",
-        50 * 601,
-        || {
-            let (mut left, mut right) = (None, None);
-            for i in (1..=150_i64).rev() {
-                // The zigzags cross halfway down, so the last turns alone don't determine the
-                // order.
-                let (on_left, on_right) = if i <= 75 {
-                    (2 * i - 1, 2 * i)
-                } else {
-                    (2 * i, 2 * i - 1)
-                };
-                let (below_left, below_right) = if i == 75 {
-                    ((None, right), (left, None))
-                } else {
-                    ((left, None), (None, right))
-                };
-                left = node(-1, None, node(on_left, below_left.0, below_left.1));
-                right = node(-1, node(on_right, below_right.0, below_right.1), None);
-            }
-            let root = node(0, left, right);
-            let middle = columns(&root).into_iter().nth(1).unwrap_or_default();
-            equal_lists(middle.into_iter().copied().collect(), (0..=300).collect());
-        },
-    );
 }

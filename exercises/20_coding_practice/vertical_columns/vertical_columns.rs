@@ -35,7 +35,7 @@ pub struct TreeNode<T> {
     pub right: Tree<T>,
 }
 
-/// Returns the values in each column.
+/// Returns the vertical order traversal: the values in each column.
 pub fn columns<T: std::fmt::Debug>(root: &Tree<T>) -> Vec<Vec<&T>> {
     todo!("step 1: traverse the tree and track each node's column")
 }

@@ -19,7 +19,7 @@
 //! checked in `u128`. The time limit for these is two seconds. An O(log x) solution takes a
 //! fraction of a second, while a linear search takes hours.
 
-/// Returns the largest `r` such that `r * r <= x`.
+/// Returns the integer square root: the largest `r` such that `r * r <= x`.
 pub fn whole_root(x: u64) -> u64 {
     todo!("step 1: keep a number that is small enough and one that is too large, and halve the gap")
 }

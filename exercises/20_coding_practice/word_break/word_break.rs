@@ -45,7 +45,7 @@ impl<L: Copy + Ord> Trie<L> {
     }
 }
 
-/// Returns whether the text can be split into these words.
+/// Returns whether the text has a word break (segmentation) into these words.
 pub fn can_cut<L: Copy + Ord + Hash + std::fmt::Debug>(text: &[L], words: &[Vec<L>]) -> bool {
     todo!("step 2: from each reachable position, follow the text down the trie")
 }

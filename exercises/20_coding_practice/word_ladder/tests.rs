@@ -1,60 +1,7 @@
 use super::ladder;
-use counted::{Budget, at_most};
+use counted::Budget;
+use counted::problem::bounded::expect;
 use seeded::cases;
-use std::fmt::{Arguments, Debug};
-
-/// Runs a call on a small input and reports the input if the call panics.
-fn run<T>(what: Arguments, call: impl FnOnce() -> T) -> T {
-    struct Note<'a>(Arguments<'a>);
-    impl Drop for Note<'_> {
-        fn drop(&mut self) {
-            if std::thread::panicking() {
-                eprintln!("while testing: {}", self.0);
-            }
-        }
-    }
-    let _note = Note(what);
-    at_most(1_000_000, call)
-}
-
-#[track_caller]
-fn expect<T: PartialEq + Debug>(what: Arguments, expected: T, call: impl FnOnce() -> T) {
-    let got = run(what, call);
-    assert!(
-        got == expected,
-        "{what}: expected {expected:?}, got {got:?}"
-    );
-}
-
-fn ask(from: &str, to: &str, words: usize, known: &dyn Fn(&str) -> bool) -> Option<usize> {
-    let budget = Budget::new((26 * from.len() * (words + 2)) as u64, "calls to is_word");
-    ladder(from, to, &mut |word| {
-        budget.spend();
-        known(word)
-    })
-}
-
-fn check(from: &str, to: &str, words: &str) {
-    let words: Vec<&str> = words.split_whitespace().collect();
-    let step = |a: &str, b: &str| {
-        a.len() == b.len() && a.bytes().zip(b.bytes()).filter(|(x, y)| x != y).count() == 1
-    };
-    let mut last = vec![from];
-    let expected = (1..=words.len() + 1).find(|_| {
-        let there = last.contains(&to);
-        last = words
-            .iter()
-            .copied()
-            .filter(|b| last.iter().any(|a| step(a, b)))
-            .collect();
-        there
-    });
-    expect(
-        format_args!("from {from} to {to} with {words:?}"),
-        expected,
-        || ask(from, to, words.len(), &|word| words.contains(&word)),
-    );
-}
 
 #[test]
 fn both_ends_are_counted() {
@@ -136,5 +83,35 @@ fn handles_long_sequences() {
         format_args!("from end to end of a dictionary that forms one sequence of 261 words"),
         Some(261),
         || ask(&word(0), &word(260), 261, &|word| words.contains(word)),
+    );
+}
+
+fn ask(from: &str, to: &str, words: usize, known: &dyn Fn(&str) -> bool) -> Option<usize> {
+    let budget = Budget::new((26 * from.len() * (words + 2)) as u64, "calls to is_word");
+    ladder(from, to, &mut |word| {
+        budget.spend();
+        known(word)
+    })
+}
+
+fn check(from: &str, to: &str, words: &str) {
+    let words: Vec<&str> = words.split_whitespace().collect();
+    let step = |a: &str, b: &str| {
+        a.len() == b.len() && a.bytes().zip(b.bytes()).filter(|(x, y)| x != y).count() == 1
+    };
+    let mut last = vec![from];
+    let expected = (1..=words.len() + 1).find(|_| {
+        let there = last.contains(&to);
+        last = words
+            .iter()
+            .copied()
+            .filter(|b| last.iter().any(|a| step(a, b)))
+            .collect();
+        there
+    });
+    expect(
+        format_args!("from {from} to {to} with {words:?}"),
+        expected,
+        || ask(from, to, words.len(), &|word| words.contains(&word)),
     );
 }

@@ -12,6 +12,8 @@
 //! 5. If the dictionary has `w` words and `from` has `l` letters, call `is_word` at most
 //!    `26 l (w + 2)` times.
 //!
+//! Unlike the well-known problem, this version has no word list to iterate over.
+//!
 //! Example: if the dictionary contains cot, cog and dog, going from cat to dog returns `Some(4)`.
 //!
 //! Before you start: what are the nodes, and how do you find a node's neighbors?

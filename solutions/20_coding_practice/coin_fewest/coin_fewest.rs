@@ -1,4 +1,4 @@
-/// Returns the minimum number of coins that add up to `amount`.
+/// Returns the minimum number of coins that add up to `amount` (the change-making problem).
 pub fn fewest<N: Copy + Into<u64>>(coins: &[N], amount: usize) -> Option<usize> {
     let mut best = vec![None; amount + 1];
     best[0] = Some(0);

@@ -1,4 +1,5 @@
-/// Returns the minimum number of insertions, deletions and replacements that turn `a` into `b`.
+/// Returns the edit distance (Levenshtein distance): the minimum number of insertions, deletions
+/// and replacements that turn `a` into `b`.
 pub fn edits(a: &str, b: &str, same: &dyn Fn(char, char) -> bool) -> usize {
     let b: Vec<char> = b.chars().collect();
     let mut row: Vec<usize> = (0..=b.len()).collect();

@@ -1,4 +1,4 @@
-/// Returns the maximum sum of offers with no two adjacent in the circle.
+/// Returns the maximum sum of offers with no two adjacent in the circle (House Robber II).
 pub fn best_ring<N: Copy + Into<u64>>(offers: &[N]) -> u64 {
     match offers {
         [] => 0,

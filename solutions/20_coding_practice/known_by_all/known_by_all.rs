@@ -13,7 +13,7 @@ fn candidate(n: usize, knows: &mut impl FnMut(usize, usize) -> bool) -> Option<u
     Some(candidate)
 }
 
-/// Returns the person who is known by everyone else and knows no one else.
+/// Returns the celebrity: the person who is known by everyone else and knows no one else.
 pub fn known_by_all(n: usize, mut knows: impl FnMut(usize, usize) -> bool) -> Option<usize> {
     let candidate = candidate(n, &mut knows)?;
     for other in 0..n {

@@ -7,7 +7,8 @@ pub struct TreeNode<T> {
     pub right: Tree<T>,
 }
 
-/// Returns the value of the deepest node whose subtree contains both values.
+/// Returns the value of the lowest common ancestor (LCA): the deepest node whose subtree contains
+/// both values.
 pub fn shared_parent<'a, T: PartialEq>(root: &'a Tree<T>, a: &T, b: &T) -> Option<&'a T> {
     let mut deepest = None;
     count(root, a, b, &mut deepest);

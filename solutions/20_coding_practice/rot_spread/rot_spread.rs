@@ -7,7 +7,7 @@ pub enum Cell {
     Rotten,
 }
 
-/// Returns the number of minutes until no cell is fresh.
+/// Returns the number of minutes until no cell is fresh (Rotting Oranges).
 pub fn minutes<C: Copy + Into<Cell>>(cells: &[Vec<C>]) -> Option<usize> {
     let (rows, columns) = (cells.len(), cells.first().map_or(0, Vec::len));
     let mut fresh = vec![vec![false; columns]; rows];

@@ -1,7 +1,7 @@
 use std::collections::HashMap;
 use std::hash::Hash;
 
-/// Returns whether a one-to-one mapping turns `a` into `b`.
+/// Returns whether the slices are isomorphic, meaning that a one-to-one mapping turns `a` into `b`.
 pub fn same_pattern<A: Eq + Hash, B: Eq + Hash>(a: &[A], b: &[B]) -> bool {
     if a.len() != b.len() {
         return false;

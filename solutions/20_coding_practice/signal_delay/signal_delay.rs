@@ -8,7 +8,7 @@ pub struct Link {
     pub delay: u32,
 }
 
-/// Returns the earliest time at which every host has the signal.
+/// Returns the network delay time: the earliest time at which every host has the signal.
 pub fn last_arrival(
     hosts: usize,
     starts: &[usize],

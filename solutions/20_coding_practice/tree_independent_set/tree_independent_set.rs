@@ -12,7 +12,7 @@ pub struct TreeNode<T> {
     pub right: Tree<T>,
 }
 
-/// Returns the maximum sum of a set of nodes in which no node is the parent of another.
+/// Returns the sum of a maximum-weight independent set, in which no node is the parent of another.
 pub fn best_total(root: &Tree<i64>) -> i64 {
     totals(root).best
 }

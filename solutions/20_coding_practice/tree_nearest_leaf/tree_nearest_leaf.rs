@@ -4,7 +4,7 @@ pub trait LazyTree: Sized {
     fn children(&self) -> (Option<Self>, Option<Self>);
 }
 
-/// Returns the number of nodes on the shortest path from the root to a leaf.
+/// Returns the minimum depth: the number of nodes on the shortest path from the root to a leaf.
 pub fn nearest_leaf<N: LazyTree>(root: N) -> usize {
     let mut level = vec![root];
     let mut depth = 1;

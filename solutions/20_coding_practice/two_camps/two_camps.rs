@@ -1,6 +1,7 @@
 use counted::CountedVec;
 
-/// Returns a group for each service such that no conflicting services share a group.
+/// Returns a bipartition (2-coloring) that separates all rivals, or `None` if the graph isn't
+/// bipartite.
 pub fn two_camps(n: usize, rivals: &CountedVec<(usize, usize)>) -> Option<Vec<bool>> {
     let mut neighbours = vec![Vec::new(); n];
     for &(a, b) in rivals.iter() {

@@ -13,7 +13,7 @@ pub struct TreeNode<T> {
     pub right: Tree<T>,
 }
 
-/// Returns the values in each column.
+/// Returns the vertical order traversal: the values in each column.
 pub fn columns<T>(root: &Tree<T>) -> Vec<Vec<&T>> {
     let mut found: BTreeMap<isize, Vec<&T>> = BTreeMap::new();
     let mut queue = VecDeque::from([(root, 0)]);

@@ -1,4 +1,4 @@
-/// Returns the largest `r` such that `r * r <= x`.
+/// Returns the integer square root: the largest `r` such that `r * r <= x`.
 pub fn whole_root(x: u64) -> u64 {
     // low * low <= x < high * high
     let (mut low, mut high) = (0, 1 << 32);

@@ -24,7 +24,7 @@ impl<L: Copy + Ord> Trie<L> {
     }
 }
 
-/// Returns whether the text can be split into these words.
+/// Returns whether the text has a word break (segmentation) into these words.
 pub fn can_cut<L: Copy + Ord + Hash>(text: &[L], words: &[Vec<L>]) -> bool {
     let mut trie = Trie::new();
     for word in words {
