@@ -136,6 +136,14 @@ fn unmap_releases_exactly_the_empty_tables() {
 }
 
 #[test]
+fn drop_releases_a_space_that_never_forked() {
+    check(&[(0, End)]);
+    for page in PAGES {
+        check(&[MapReadOnly(0), Map(page), End].map(|c| (0, c)));
+    }
+}
+
+#[test]
 fn first_writer_copies_and_last_owner_does_not() {
     for first in 0..2 {
         check(&[

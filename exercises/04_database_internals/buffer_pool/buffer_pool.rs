@@ -19,7 +19,7 @@
 //! 4. A dirty page is written back once before its frame is reused for another page. A clean page
 //!    is not written.
 //! 5. A page is written only after the log has been flushed up to the highest LSN of its changes.
-//!    The log is never flushed further than the page being written requires.
+//!    A call never flushes the log further than the pages that it writes require.
 //! 6. If all frames are pinned, calling `pin` for another page returns `NoFreeFrame`, and the pool
 //!    keeps working as if the call had never happened.
 //! 7. `flush_all` writes every dirty page that isn't pinned (a pinned page may be in the middle of

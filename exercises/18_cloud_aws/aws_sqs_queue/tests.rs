@@ -128,7 +128,10 @@ fn a_message_is_hidden_during_its_delay_and_in_flight() {
         "send a, send a, send b, receive 2, at 29, receive 9, at 30, receive 9",
     );
     check(
-        Config { delay: 5, ..FIFO },
+        Config {
+            delay: 5,
+            ..STANDARD
+        },
         "send a1, at 4, send a2, receive 9, at 5, receive 9",
     );
     check(STANDARD, "send a, at 5000000000, receive 1, receive 1");
@@ -144,6 +147,19 @@ fn a_message_is_hidden_during_its_delay_and_in_flight() {
         },
         "send a, at 999, receive 1, at 1000, receive 1, at 100999, receive 1, at 101000, receive 1",
     );
+}
+
+#[test]
+fn messages_stay_in_the_order_they_were_sent() {
+    check(
+        STANDARD,
+        "send a, send b, send c, receive 1, delete 0, receive 9",
+    );
+    check(
+        STANDARD,
+        "send a, send b, send c, receive 2, change 1 0, change 0 0, receive 9",
+    );
+    check(STANDARD, "send a, send b, receive 1, at 30, receive 9");
 }
 
 #[test]
@@ -231,6 +247,14 @@ fn group_is_blocked_while_any_message_is_in_flight() {
              expected to receive {expected}, got {got}"
         );
     }
+}
+
+#[test]
+fn delayed_message_does_not_block_its_group() {
+    check(
+        Config { delay: 5, ..FIFO },
+        "send a1, at 4, send a2, receive 9, at 5, receive 9",
+    );
 }
 
 #[test]
