@@ -1,5 +1,11 @@
 use std::ops::RangeInclusive;
 
+const ACK_FRAME_TYPE: u64 = 2;
+
+/// At least one number is missing between two ranges, so their ends are at least this far apart.
+/// The gap field leaves that distance out.
+const MIN_DISTANCE: u64 = 2;
+
 /// The packet numbers received so far.
 pub struct AckRanges {
     max: usize,
@@ -21,6 +27,7 @@ impl AckRanges {
 
     /// Records a packet and returns whether it is new.
     pub fn insert(&mut self, number: u64) -> bool {
+        // The index of the first range that starts after `number`.
         let above = self
             .ranges
             .partition_point(|range| *range.start() <= number);
@@ -28,10 +35,13 @@ impl AckRanges {
         if seen || number < self.floor {
             return false;
         }
+
         let joins_below = above > 0 && self.ranges[above - 1].end() + 1 == number;
         let joins_above = above < self.ranges.len() && *self.ranges[above].start() == number + 1;
         // Replace the adjacent ranges, if there are any, with one that also covers `number`.
-        let (mut start, mut end, mut index) = (number, number, above);
+        let mut start = number;
+        let mut end = number;
+        let mut index = above;
         if joins_above {
             end = *self.ranges.remove(above).end();
         }
@@ -40,9 +50,11 @@ impl AckRanges {
             start = *self.ranges.remove(index).start();
         }
         self.ranges.insert(index, start..=end);
+
+        // Everything up to an evicted range counts as seen, so that a duplicate is never accepted.
         if self.ranges.len() > self.max {
-            let forgotten = self.ranges.remove(0);
-            self.floor = forgotten.end() + 1;
+            let evicted = self.ranges.remove(0);
+            self.floor = evicted.end() + 1;
         }
         true
     }
@@ -58,13 +70,21 @@ impl AckRanges {
         let Some((first, rest)) = ranges.split_first() else {
             return;
         };
+
         let count = rest.len() as u64;
-        for field in [2, *first.end(), delay, count, first.end() - first.start()] {
+        for field in [
+            ACK_FRAME_TYPE,
+            *first.end(),
+            delay,
+            count,
+            first.end() - first.start(),
+        ] {
             write_varint(field, out);
         }
+
         let mut smallest = *first.start();
         for range in rest {
-            write_varint(smallest - range.end() - 2, out);
+            write_varint(smallest - range.end() - MIN_DISTANCE, out);
             write_varint(range.end() - range.start(), out);
             smallest = *range.start();
         }
@@ -86,27 +106,36 @@ pub struct Malformed;
 /// Parses the ACK frame at the start of `octets` and returns it with its length in bytes.
 pub fn read_ack(octets: &[u8]) -> Result<(Ack, usize), Malformed> {
     let mut at = 0;
-    let mut field = || {
+    let next_field = || {
         let (value, len) = read_varint(octets.get(at..)?)?;
         at += len;
         Some(value)
     };
-    let mut read = || {
-        if field()? != 2 {
-            return None;
-        }
-        let [largest, delay, count, first] = [field()?, field()?, field()?, field()?];
-        let mut smallest = largest.checked_sub(first)?;
-        let mut ranges = vec![smallest..=largest];
-        for _ in 0..count {
-            let end = smallest.checked_sub(field()?)?.checked_sub(2)?;
-            smallest = end.checked_sub(field()?)?;
-            ranges.push(smallest..=end);
-        }
-        Some(Ack { delay, ranges })
-    };
-    let ack = read().ok_or(Malformed)?;
+    let ack = parse_ack(next_field).ok_or(Malformed)?;
     Ok((ack, at))
+}
+
+/// Parses a frame from its varints, which `field` returns one at a time.
+fn parse_ack(mut field: impl FnMut() -> Option<u64>) -> Option<Ack> {
+    if field()? != ACK_FRAME_TYPE {
+        return None;
+    }
+    let largest = field()?;
+    let delay = field()?;
+    let count = field()?;
+    let first_length = field()?;
+
+    // The peer chooses these numbers, so check each subtraction and never preallocate.
+    let mut smallest = largest.checked_sub(first_length)?;
+    let mut ranges = vec![smallest..=largest];
+    for _ in 0..count {
+        let gap = field()?;
+        let length = field()?;
+        let end = smallest.checked_sub(gap)?.checked_sub(MIN_DISTANCE)?;
+        smallest = end.checked_sub(length)?;
+        ranges.push(smallest..=end);
+    }
+    Some(Ack { delay, ranges })
 }
 
 /// Given, from the previous exercise: appends a number below 2^62 as a varint.

@@ -86,6 +86,7 @@ impl Db {
 
     /// Overwrites a page in a running transaction.
     pub fn write(&mut self, tx: TxId, page: PageId, after: Page) -> io::Result<()> {
+        // Log the change before making it, so that a failed append leaves the page as it was.
         let before = self.read(page)?;
         self.append(&Record::Write {
             tx,
@@ -101,6 +102,7 @@ impl Db {
     /// Commits a transaction. Once this returns `Ok`, the transaction is durable.
     pub fn commit(&mut self, tx: TxId) -> io::Result<()> {
         self.append(&Record::Commit { tx })?;
+        // The commit point. The pages can wait (no-force), because recovery can redo the writes.
         self.sync_log()?;
         self.running.remove(&tx);
         Ok(())
@@ -108,6 +110,8 @@ impl Db {
 
     /// Aborts a transaction and rolls back its writes.
     pub fn abort(&mut self, tx: TxId) -> io::Result<()> {
+        // Restore the before images newest first, so that each page ends up with its oldest one.
+        // Nothing is logged, because recovery undoes every transaction without a commit record.
         let overwritten = self.running.remove(&tx).unwrap_or_default();
         self.cache.extend(overwritten.into_iter().rev());
         Ok(())
@@ -115,6 +119,8 @@ impl Db {
 
     /// Writes a page to disk, no matter which transaction modified it.
     pub fn flush_page(&mut self, page: PageId) -> io::Result<()> {
+        // The WAL rule. The page may have uncommitted changes (steal), and recovery can only undo
+        // them if their before images are durable.
         if self.log_is_ahead {
             self.sync_log()?;
         }
@@ -133,6 +139,8 @@ impl Db {
     fn recover(&mut self) -> io::Result<()> {
         // After a failed commit, the log may contain records that a crash could still lose.
         self.sync_log()?;
+
+        // Analysis: read up to the first torn or corrupt record, and find the commits.
         let bytes = self.log.read()?;
         let mut records = Vec::new();
         let mut end = 0;
@@ -146,6 +154,7 @@ impl Db {
         });
         let committed: HashSet<TxId> = commits.collect();
 
+        // Undo the uncommitted writes, newest first.
         for record in records.iter().rev() {
             if let Record::Write {
                 tx, page, before, ..
@@ -155,6 +164,9 @@ impl Db {
                 self.cache.insert(*page, *before);
             }
         }
+
+        // Redo the committed writes, oldest first. This comes after the undo, because a committed
+        // transaction may have written a page after an aborted one did.
         for record in &records {
             if let Record::Write {
                 tx, page, after, ..
@@ -165,6 +177,7 @@ impl Db {
             }
         }
 
+        // Both passes write whole images, so it is safe to repeat them after a crash here.
         for (page, bytes) in &self.cache {
             self.write_page(*page, *bytes)?;
         }

@@ -44,6 +44,7 @@ pub trait Cluster {
     fn call(&mut self, key: Key, command: Command) -> Result<Reply, Dead>;
 }
 
+/// An uncommitted write. As in Percolator, its fate is decided on the `primary` key.
 #[derive(Clone, Copy)]
 struct Lock {
     start: u64,
@@ -57,19 +58,24 @@ struct Row {
     /// Keyed by commit timestamp.
     versions: BTreeMap<u64, i64>,
     /// Transaction outcomes, keyed by start timestamp.
-    ended: BTreeMap<u64, Reply>,
+    outcomes: BTreeMap<u64, Reply>,
 }
 
 impl Row {
-    fn end(&mut self, start: u64, commit_at: Option<u64>) -> Reply {
-        let reply = match (self.lock.take_if(|lock| lock.start == start), commit_at) {
+    /// Commits the transaction on this key, or rolls it back if `commit_at` is `None`.
+    fn finish(&mut self, start: u64, commit_at: Option<u64>) -> Reply {
+        let own_lock = self.lock.take_if(|lock| lock.start == start);
+        let reply = match (own_lock, commit_at) {
             (Some(lock), Some(at)) => {
                 self.versions.insert(at, lock.value);
                 Reply::Committed(at)
             }
             _ => Reply::Aborted,
         };
-        *self.ended.entry(start).or_insert(reply)
+
+        // The first outcome is final, which settles a race between a commit and a rollback. A
+        // rollback is recorded even without a lock, so that a late prewrite can't take one.
+        *self.outcomes.entry(start).or_insert(reply)
     }
 }
 
@@ -83,8 +89,11 @@ impl Shard {
     pub fn apply(&mut self, key: Key, command: Command) -> Reply {
         let row = self.rows.entry(key).or_default();
         let locked = |Lock { start, primary, .. }| Reply::Locked { start, primary };
+
         match command {
             Command::Get { at } => match row.lock {
+                // That transaction may have a commit timestamp below `at`, so the latest version
+                // here may not be the right one.
                 Some(lock) if lock.start < at => locked(lock),
                 _ => Reply::Value(
                     row.versions
@@ -98,12 +107,15 @@ impl Shard {
                 primary,
                 value,
             } => {
-                if let Some(&reply) = row.ended.get(&start) {
+                if let Some(&reply) = row.outcomes.get(&start) {
                     return reply;
                 }
+
+                // A write-write conflict. The first committer wins, which prevents lost updates.
                 if row.versions.range(start + 1..).next().is_some() {
                     return Reply::Aborted;
                 }
+
                 let lock = *row.lock.get_or_insert(Lock {
                     start,
                     primary,
@@ -115,8 +127,8 @@ impl Shard {
                     locked(lock)
                 }
             }
-            Command::Commit { start, at } => row.end(start, Some(at)),
-            Command::Rollback { start } => row.end(start, None),
+            Command::Commit { start, at } => row.finish(start, Some(at)),
+            Command::Rollback { start } => row.finish(start, None),
         }
     }
 }
@@ -144,7 +156,8 @@ impl Txn {
         if let Some(&value) = self.writes.get(&key) {
             return Ok(Some(value));
         }
-        match call_past_locks(key, Command::Get { at: self.start }, cluster)? {
+
+        match call_resolving_locks(key, Command::Get { at: self.start }, cluster)? {
             Reply::Value(value) => Ok(value),
             other => unreachable!("a Get returned {other:?}"),
         }
@@ -155,18 +168,25 @@ impl Txn {
         let Some(&primary) = self.writes.keys().next() else {
             return Ok(true);
         };
+
+        // Phase 1: lock every key.
         for (&key, &value) in &self.writes {
             let prewrite = Command::Prewrite {
                 start,
                 primary,
                 value,
             };
-            if call_past_locks(key, prewrite, cluster)? == Reply::Aborted {
+            if call_resolving_locks(key, prewrite, cluster)? == Reply::Aborted {
                 return self.abort(cluster);
             }
         }
+
+        // Take the timestamp only after all locks are held, so that a reader with a later snapshot
+        // finds either a lock or the new version on every key.
         let at = cluster.timestamp();
-        // The first key is the primary. Once it commits, no other key can abort.
+
+        // Phase 2. The first key is the primary, and its commit is the commit point. After that, no
+        // other key can abort, and other clients finish the work if this one dies.
         for &key in self.writes.keys() {
             if cluster.call(key, Command::Commit { start, at })? == Reply::Aborted {
                 return self.abort(cluster);
@@ -183,17 +203,25 @@ impl Txn {
     }
 }
 
-fn call_past_locks(key: Key, command: Command, cluster: &mut dyn Cluster) -> Result<Reply, Dead> {
+/// Sends a command, and retries it after resolving each lock that is in its way.
+fn call_resolving_locks(
+    key: Key,
+    command: Command,
+    cluster: &mut dyn Cluster,
+) -> Result<Reply, Dead> {
     loop {
         let reply = cluster.call(key, command)?;
         let Reply::Locked { start, primary } = reply else {
             return Ok(reply);
         };
-        let ending = match cluster.call(primary, Command::Rollback { start })? {
+
+        // Only the primary knows the outcome. A rollback there either aborts the lock's transaction
+        // or reports that it has already committed.
+        let resolution = match cluster.call(primary, Command::Rollback { start })? {
             Reply::Committed(at) => Command::Commit { start, at },
             _ => Command::Rollback { start },
         };
-        cluster.call(key, ending)?;
+        cluster.call(key, resolution)?;
     }
 }
 

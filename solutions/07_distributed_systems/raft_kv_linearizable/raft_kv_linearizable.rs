@@ -36,18 +36,23 @@ pub enum Answer {
 pub struct Snapshot {
     applied: usize,
     values: BTreeMap<u8, String>,
+    /// The sequence number and result of each client's last write. Every replica and snapshot has
+    /// them, so that a new leader recognizes retries too.
     sessions: BTreeMap<usize, (u64, String)>,
 }
 
 impl Snapshot {
     fn execute(&mut self, request: &Request) -> Answer {
-        let (last, result) = self.sessions.entry(request.client).or_default();
-        if request.seq < *last {
+        let (last_seq, result) = self.sessions.entry(request.client).or_default();
+        if request.seq < *last_seq {
             return Answer::Retry;
         }
-        if request.seq > *last {
+
+        // An equal number is a retry, which gets the cached result without being executed again.
+        if request.seq > *last_seq {
             let value = self.values.entry(request.key).or_default();
-            (*last, *result) = (request.seq, value.clone());
+            *last_seq = request.seq;
+            *result = value.clone();
             match &request.op {
                 Op::Put(new) => value.clone_from(new),
                 Op::Append(more) => value.push_str(more),
@@ -59,6 +64,7 @@ impl Snapshot {
     }
 }
 
+/// A read that is waiting for the ReadIndex protocol (section 6.4 of the Raft dissertation).
 struct Read {
     request: Request,
     index: usize,
@@ -83,11 +89,14 @@ impl Server {
         request: Request,
         raft: &mut Raft<Option<Request>>,
     ) -> Option<u64> {
+        // Until a new leader commits an entry of its own term, its commit index may be too low.
+        let commit_is_current = raft.term_at(raft.commit) == Some(raft.term);
+
         if raft.leads && request.op != Op::Get {
             raft.propose(Some(request.clone()));
             self.writes.entry(raft.log.len()).or_default().push(request);
             None
-        } else if raft.leads && raft.term_at(raft.commit) == Some(raft.term) {
+        } else if raft.leads && commit_is_current {
             self.probes += 1;
             let read = Read {
                 request,
@@ -105,9 +114,14 @@ impl Server {
     pub fn on_apply(&mut self, index: usize, entry: Option<Request>) {
         self.state.applied = index;
         let result = entry.as_ref().map(|request| self.state.execute(request));
+
         for request in self.writes.remove(&index).unwrap_or_default() {
-            let own = result.clone().filter(|_| entry.as_ref() == Some(&request));
-            self.due.push((request, own.unwrap_or(Answer::Retry)));
+            // Another leader may have replaced the entry that was proposed at this index.
+            let answer = match &result {
+                Some(answer) if entry.as_ref() == Some(&request) => answer.clone(),
+                _ => Answer::Retry,
+            };
+            self.due.push((request, answer));
         }
     }
 
@@ -120,6 +134,8 @@ impl Server {
 
     pub fn answers(&mut self, raft: &Raft<Option<Request>>) -> Vec<(Request, Answer)> {
         self.reads.retain(|&(term, _), read| {
+            // A majority, counting this node, proves that no newer leader had been elected when the
+            // read arrived. Without that proof, a deposed leader would return stale values.
             let is_confirmed = read.confirmed.len() + 1 > raft.nodes / 2;
             let answer = if term != raft.term {
                 Answer::Retry
@@ -127,11 +143,13 @@ impl Server {
                 let value = self.state.values.get(&read.request.key);
                 Answer::Value(value.cloned().unwrap_or_default())
             } else {
+                // Keep the read until it is ready.
                 return true;
             };
             self.due.push((read.request.clone(), answer));
             false
         });
+
         std::mem::take(&mut self.due)
     }
 

@@ -61,6 +61,7 @@ impl<C: Clone> Raft<C> {
                 term: self.term,
                 command,
             });
+            // In a cluster of one, the leader alone is a majority.
             self.advance_commit();
         }
     }
@@ -70,6 +71,9 @@ impl<C: Clone> Raft<C> {
         if term < self.term {
             return Reply::Stale;
         }
+
+        // The consistency check. If the logs have the same term at `prev`, they are identical up to
+        // that index (the Log Matching Property).
         let Some(found) = self.term_at(append.prev) else {
             return Reply::Short {
                 len: self.log.len(),
@@ -79,45 +83,62 @@ impl<C: Clone> Raft<C> {
             let first = self.log.partition_point(|entry| entry.term < found) + 1;
             return Reply::Conflict { term: found, first };
         }
+
         let matched = append.prev + append.entries.len();
         for (index, entry) in (append.prev + 1..).zip(append.entries) {
+            // Truncate only on a conflict. A delayed message must not remove entries that this node
+            // has acknowledged since.
             if self.term_at(index) != Some(entry.term) {
                 self.log.truncate(index - 1);
                 self.log.push(entry);
             }
         }
+
+        // Entries after `matched` may be left over from another leader, so don't commit them.
         self.commit = self.commit.max(append.commit.min(matched));
         Reply::Matched(matched)
     }
 
     pub fn on_reply(&mut self, from: NodeId, term: u64, reply: Reply) {
+        // A reply from an earlier term describes a log that may have been overwritten since.
         if !self.leads || term != self.term {
             return;
         }
         let Some(peer) = self.peers.get_mut(&from) else {
             return;
         };
-        let guess = match reply {
+
+        let next = match reply {
             Reply::Stale => return,
             Reply::Matched(index) => {
+                // Replies can be reordered, so progress never moves backward.
                 peer.matched = peer.matched.max(index);
                 peer.next = peer.next.max(index + 1);
                 return self.advance_commit();
             }
             Reply::Short { len } => len + 1,
             Reply::Conflict { term, first } => {
-                let last = self.log.iter().rposition(|entry| entry.term == term);
-                last.map_or(first, |position| position + 2)
+                // Skip the whole conflicting term instead of one entry per round trip.
+                let position = self.log.iter().rposition(|entry| entry.term == term);
+                let last_index = position.map(|position| position + 1);
+                last_index.map_or(first, |index| index + 1)
             }
         };
-        peer.next = guess.min(peer.next).max(peer.matched + 1);
+
+        // A delayed rejection must not send us back over entries that are known to match.
+        peer.next = next.min(peer.next).max(peer.matched + 1);
     }
 
     fn advance_commit(&mut self) {
-        let mut has: Vec<_> = self.peers.values().map(|peer| peer.matched).collect();
-        has.push(self.log.len());
-        has.sort_unstable();
-        let index = has[(has.len() - 1) / 2];
+        let mut matched: Vec<_> = self.peers.values().map(|peer| peer.matched).collect();
+        matched.push(self.log.len());
+        matched.sort_unstable();
+
+        // The lower median is the highest index that a majority has.
+        let index = matched[(matched.len() - 1) / 2];
+
+        // An entry from an earlier term can be overwritten even if a majority has it (Figure 8 of
+        // the Raft paper). It only commits along with a later entry from this term.
         if self.term_at(index) == Some(self.term) {
             self.commit = self.commit.max(index);
         }

@@ -32,37 +32,46 @@ pub struct Trace {
 }
 
 pub fn assemble(spans: Vec<Span>) -> Vec<Trace> {
+    // The maps remove duplicates and sort by ID.
     let mut traces = BTreeMap::<u64, BTreeMap<SpanId, Span>>::new();
     for span in spans {
         traces.entry(span.trace).or_default().insert(span.id, span);
     }
-    traces.iter().map(|(&id, spans)| link(id, spans)).collect()
+    traces
+        .iter()
+        .map(|(&id, spans)| build_trace(id, spans))
+        .collect()
 }
 
-fn link(id: u64, spans: &BTreeMap<SpanId, Span>) -> Trace {
-    let (mut root, mut orphans) = (None, Vec::new());
-    let mut below = BTreeMap::<SpanId, Vec<Span>>::new();
+fn build_trace(id: u64, spans: &BTreeMap<SpanId, Span>) -> Trace {
+    let mut root = None;
+    let mut orphans = Vec::new();
+    let mut by_parent = BTreeMap::<SpanId, Vec<Span>>::new();
     for &span in spans.values() {
         match span.parent {
             None => root = Some(span),
             Some(parent) if spans.contains_key(&parent) => {
-                below.entry(parent).or_default().push(span)
+                by_parent.entry(parent).or_default().push(span)
             }
             Some(_) => orphans.push(span),
         }
     }
+
     Trace {
         id,
-        root: root.map(|span| grow(span, &below)),
-        orphans: orphans.into_iter().map(|span| grow(span, &below)).collect(),
+        root: root.map(|span| subtree(span, &by_parent)),
+        orphans: orphans
+            .into_iter()
+            .map(|span| subtree(span, &by_parent))
+            .collect(),
     }
 }
 
-fn grow(span: Span, below: &BTreeMap<SpanId, Vec<Span>>) -> Node {
-    let children = below.get(&span.id).into_iter().flatten();
+fn subtree(span: Span, by_parent: &BTreeMap<SpanId, Vec<Span>>) -> Node {
+    let children = by_parent.get(&span.id).into_iter().flatten();
     Node {
         span,
-        children: children.map(|&child| grow(child, below)).collect(),
+        children: children.map(|&child| subtree(child, by_parent)).collect(),
     }
 }
 
@@ -70,22 +79,33 @@ pub fn adjust_skew(top: &mut Node) {
     shift(top, 0);
 }
 
-fn shift(node: &mut Node, by: i64) {
-    node.span.start += by;
-    node.span.end += by;
+/// Moves a span by its host's clock offset, and then corrects its descendants.
+fn shift(node: &mut Node, offset: i64) {
+    node.span.start += offset;
+    node.span.end += offset;
     let parent = node.span;
+
+    // Spans from one host share a clock, so they must move together to keep their order. Find the
+    // interval that each host's awaited spans cover.
     let mut extents = BTreeMap::new();
     for Node { span, .. } in node.children.iter().filter(|child| child.span.awaited) {
         let (start, end) = extents.entry(span.host).or_insert((span.start, span.end));
-        (*start, *end) = (span.start.min(*start), span.end.max(*end));
+        *start = span.start.min(*start);
+        *end = span.end.max(*end);
     }
+
     for child in &mut node.children {
-        let by = match extents.get(&child.span.host) {
-            _ if child.span.host == parent.host => by,
-            Some((start, end)) => (parent.end - end).min(0).max(parent.start - start),
+        let child_offset = match extents.get(&child.span.host) {
+            _ if child.span.host == parent.host => offset,
+            Some((start, end)) => {
+                // Move as little as possible. If the spans can't fit, align the starts.
+                let min_offset = parent.start - start;
+                let max_offset = parent.end - end;
+                max_offset.min(0).max(min_offset)
+            }
             None => 0,
         };
-        shift(child, by);
+        shift(child, child_offset);
     }
 }
 
@@ -93,44 +113,48 @@ fn shift(node: &mut Node, by: i64) {
 pub fn critical_path(top: &Node) -> Vec<(SpanId, i64)> {
     let mut path = Vec::new();
     walk_back(top, &mut path);
-    path.retain(|piece| piece.1 > 0);
+    path.retain(|&(_, duration)| duration > 0);
     path.reverse();
     path
 }
 
+/// Appends the segments of a span's critical path, latest first.
 fn walk_back(node: &Node, path: &mut Vec<(SpanId, i64)>) {
     let mut children: Vec<&Node> = node
         .children
         .iter()
-        .filter(|each| each.span.awaited)
+        .filter(|child| child.span.awaited)
         .collect();
     children.sort_by_key(|child| (-child.span.end, child.span.id));
-    let mut reached = node.span.end;
+
+    let mut cursor = node.span.end;
     for child in children {
-        if child.span.end <= reached {
-            path.push((node.span.id, reached - child.span.end));
+        // A child that ends after the cursor overlaps one that is already on the path, so the
+        // parent wasn't waiting for it alone.
+        if child.span.end <= cursor {
+            path.push((node.span.id, cursor - child.span.end));
             walk_back(child, path);
-            reached = child.span.start;
+            cursor = child.span.start;
         }
     }
-    path.push((node.span.id, reached - node.span.start));
+    path.push((node.span.id, cursor - node.span.start));
 }
 
 /// Returns call counts keyed by (parent service, child service).
 pub fn dependencies(traces: &[Trace]) -> BTreeMap<(Service, Service), u64> {
     let mut calls = BTreeMap::new();
-    let mut open: Vec<&Node> = traces
+    let mut stack: Vec<&Node> = traces
         .iter()
         .flat_map(|trace| trace.root.iter().chain(&trace.orphans))
         .collect();
-    while let Some(node) = open.pop() {
+    while let Some(node) = stack.pop() {
         for child in &node.children {
             if child.span.service != node.span.service {
                 *calls
                     .entry((node.span.service, child.span.service))
                     .or_default() += 1;
             }
-            open.push(child);
+            stack.push(child);
         }
     }
     calls

@@ -2,27 +2,43 @@ mod stats;
 
 use stats::{Verdict, Window, two_sided_p};
 
+const MIN_REQUESTS: u64 = 5000;
+const MIN_LATENCY_SAMPLES: usize = 100;
+const MIN_STAGE_SECONDS: u64 = 300;
+
 /// Returns U and the two-sided p-value.
 pub fn mann_whitney(a: &[f64], b: &[f64]) -> (f64, f64) {
+    // Sort both samples together. The flag marks the values that came from `a`.
     let mut all: Vec<_> = a
         .iter()
         .map(|&x| (x, true))
         .chain(b.iter().map(|&x| (x, false)))
         .collect();
     all.sort_by(|x, y| x.0.total_cmp(&y.0));
-    let (mut u, mut ties, mut b_below) = (0.0, 0.0, 0.0);
+
+    let mut u = 0.0;
+    let mut tie_correction = 0.0;
+    let mut b_below = 0.0;
     for group in all.chunk_by(|x, y| x.0 == y.0) {
-        let t = group.len() as f64;
-        let from_a = group.iter().filter(|value| value.1).count() as f64;
-        u += from_a * (b_below + (t - from_a) / 2.0);
-        b_below += t - from_a;
-        ties += t * t * t - t;
+        let size = group.len() as f64;
+        let from_a = group.iter().filter(|(_, is_a)| *is_a).count() as f64;
+        let from_b = size - from_a;
+
+        // Each value from `a` beats every smaller value from `b`, and a tie counts as half.
+        u += from_a * (b_below + from_b / 2.0);
+        b_below += from_b;
+        tie_correction += size * size * size - size;
     }
+
+    // If all values are equal, the variance is 0 and there is no evidence of a difference.
     if all[0].0 == all[all.len() - 1].0 {
         return (u, 1.0);
     }
-    let (pairs, total) = (a.len() as f64 * b.len() as f64, all.len() as f64);
-    let variance = pairs / 12.0 * (total + 1.0 - ties / (total * (total - 1.0)));
+
+    // U is approximately normal around `pairs / 2`. The 0.5 is the continuity correction.
+    let pairs = a.len() as f64 * b.len() as f64;
+    let total = all.len() as f64;
+    let variance = pairs / 12.0 * (total + 1.0 - tie_correction / (total * (total - 1.0)));
     let z = ((u - pairs / 2.0).abs() - 0.5).max(0.0) / variance.sqrt();
     (u, two_sided_p(z))
 }
@@ -30,18 +46,24 @@ pub fn mann_whitney(a: &[f64], b: &[f64]) -> (f64, f64) {
 pub fn judge(baseline: &Window, canary: &Window, alpha: f64) -> Verdict {
     if [baseline, canary]
         .iter()
-        .any(|w| w.requests < 5000 || w.latencies.len() < 100)
+        .any(|w| w.requests < MIN_REQUESTS || w.latencies.len() < MIN_LATENCY_SAMPLES)
     {
         return Verdict::Inconclusive;
     }
+
+    // Errors: a two-proportion z-test.
     let (m, n) = (canary.requests as f64, baseline.requests as f64);
     let difference = canary.errors as f64 / m - baseline.errors as f64 / n;
-    let rate = (canary.errors + baseline.errors) as f64 / (m + n);
-    let deviation = (rate * (1.0 - rate) * (1.0 / m + 1.0 / n)).sqrt();
-    let more_errors = difference > 0.0 && two_sided_p(difference / deviation) < alpha;
+    let pooled_rate = (canary.errors + baseline.errors) as f64 / (m + n);
+    let standard_error = (pooled_rate * (1.0 - pooled_rate) * (1.0 / m + 1.0 / n)).sqrt();
+    let more_errors = difference > 0.0 && two_sided_p(difference / standard_error) < alpha;
+
+    // Latency: a rank test, because a few outliers would dominate a comparison of means. The
+    // p-value is two-sided, so U has to say which side is slower.
     let (u, p) = mann_whitney(&canary.latencies, &baseline.latencies);
     let pairs = canary.latencies.len() as f64 * baseline.latencies.len() as f64;
     let slower = u > pairs / 2.0 && p < alpha;
+
     if more_errors || slower {
         Verdict::Fail
     } else {
@@ -49,11 +71,14 @@ pub fn judge(baseline: &Window, canary: &Window, alpha: f64) -> Verdict {
     }
 }
 
+/// The Bonferroni correction: eight tests (two metrics in four stages) share a false positive
+/// budget of 2%.
 const ALPHA: f64 = 0.02 / 8.0;
 
 pub struct Rollout {
     share: u8,
     stage_start: u64,
+    /// The current stage's data for the baseline and for the canary.
     windows: [Window; 2],
 }
 
@@ -76,12 +101,15 @@ impl Rollout {
             50 => 100,
             last => return last,
         };
+
         for (total, window) in self.windows.iter_mut().zip([baseline, canary]) {
             total.requests += window.requests;
             total.errors += window.errors;
             total.latencies.extend(&window.latencies);
         }
-        if now - self.stage_start >= 300 {
+
+        // Run the tests once per stage. Peeking at every tick would multiply the false positives.
+        if now - self.stage_start >= MIN_STAGE_SECONDS {
             match judge(&self.windows[0], &self.windows[1], ALPHA) {
                 Verdict::Inconclusive => {}
                 Verdict::Fail => self.share = 0,

@@ -54,69 +54,84 @@ pub fn plan(
     schema: &Schema,
     cloud: &mut dyn Cloud,
 ) -> Result<BTreeMap<String, Action>, String> {
-    let real: BTreeMap<_, _> = state
+    // Refresh. Compare with the real objects, because they may have drifted from the state.
+    let refreshed: BTreeMap<_, _> = state
         .iter()
         .filter_map(|(name, record)| Some((name, cloud.read(&record.id)?)))
         .collect();
-    let early = created_first(config);
-    let mut actions: BTreeMap<_, _> = real
+    let create_first = created_first(config);
+
+    // Everything that exists is deleted, unless the loop below finds it in the configuration.
+    let mut actions: BTreeMap<_, _> = refreshed
         .keys()
         .map(|&name| (name.clone(), Action::Delete))
         .collect();
-    let mut future: BTreeMap<&String, Planned> = BTreeMap::new();
+    let mut planned: BTreeMap<&String, Planned> = BTreeMap::new();
     for resource in config {
         let name = &resource.name;
+
+        // Start with the values that a new object would have, whose computed attributes are
+        // unknown. A reference copies its target's planned value, so unknown values propagate.
         let mut values: Planned = schema.computed.iter().map(|key| (key, None)).collect();
         values.extend(resource.attributes.iter().map(|(key, expr)| match expr {
             Expr::Literal(value) => (key, Some(value)),
             Expr::Reference {
                 resource,
                 attribute,
-            } => (key, future[resource][attribute]),
+            } => (key, planned[resource][attribute]),
         }));
+
         let mut action = Action::Create;
-        if let Some(old) = real.get(name) {
+        if let Some(old) = refreshed.get(name) {
             let old: Planned = old.iter().map(|(key, value)| (key, Some(value))).collect();
-            let kept = |key: &String| {
+            let keeps_real_value = |key: &String| {
                 schema.computed.contains(key) || resource.ignore_changes.contains(key)
             };
-            let differs = |key: &String| !kept(key) && values.get(key) != old.get(key);
+            // An unknown value never equals a real one, so it counts as a change.
+            let differs = |key: &String| !keeps_real_value(key) && values.get(key) != old.get(key);
+
             if schema.force_new.iter().any(differs) {
                 if resource.prevent_destroy {
                     return Err(name.clone());
                 }
                 action = Action::Replace {
-                    create_first: early.contains(name),
+                    create_first: create_first.contains(name),
                 };
             } else {
+                // Check the keys of both sides, because removing an attribute is a change too.
                 let changed = values.keys().chain(old.keys()).copied().any(differs);
                 action = if changed {
                     Action::Update
                 } else {
                     Action::NoOp
                 };
-                values.extend(old.into_iter().filter(|(key, _)| kept(key)));
+
+                // The object survives, so its computed attributes are known after all.
+                values.extend(old.into_iter().filter(|(key, _)| keeps_real_value(key)));
             }
         }
+
         actions.insert(name.clone(), action);
-        future.insert(name, values);
+        planned.insert(name, values);
     }
     Ok(actions)
 }
 
+/// Returns the resources that have `create_before_destroy`, or inherit it from a dependent.
 fn created_first(config: &[Resource]) -> BTreeSet<&String> {
-    let mut early = BTreeSet::new();
-    for user in config.iter().rev() {
-        if user.create_before_destroy || early.contains(&user.name) {
-            early.insert(&user.name);
-            for expr in user.attributes.values() {
+    let mut create_first = BTreeSet::new();
+    // A resource comes after its dependencies, so one backward pass finds them all.
+    for dependent in config.iter().rev() {
+        if dependent.create_before_destroy || create_first.contains(&dependent.name) {
+            create_first.insert(&dependent.name);
+            for expr in dependent.attributes.values() {
                 if let Expr::Reference { resource, .. } = expr {
-                    early.insert(resource);
+                    create_first.insert(resource);
                 }
             }
         }
     }
-    early
+    create_first
 }
 
 #[cfg(test)]

@@ -1,6 +1,8 @@
 use std::cmp::Ordering;
 use std::collections::{BTreeMap, BTreeSet};
 
+const TOKEN_TTL_SECONDS: u64 = 600;
+
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Value {
     N(i64),
@@ -73,9 +75,13 @@ pub fn holds(condition: &str, item: &Item, values: &Item) -> Option<bool> {
         item,
         values,
     };
-    parser.or().filter(|_| parser.rest.is_empty())
+    let result = parser.or()?;
+    parser.rest.is_empty().then_some(result)
 }
 
+/// A recursive descent parser that evaluates as it goes, with one method per precedence level.
+///
+/// It never short-circuits, because the rest of the expression must still be consumed and checked.
 struct Parser<'a> {
     rest: &'a [&'a str],
     item: &'a Item,
@@ -83,9 +89,12 @@ struct Parser<'a> {
 }
 
 impl Parser<'_> {
+    /// Consumes the next token if it is `word`.
     fn eat(&mut self, word: &str) -> bool {
         let found = self.rest.first() == Some(&word);
-        self.rest = &self.rest[usize::from(found)..];
+        if found {
+            self.rest = &self.rest[1..];
+        }
         found
     }
 
@@ -98,40 +107,44 @@ impl Parser<'_> {
     }
 
     fn and(&mut self) -> Option<bool> {
-        let mut all = self.test()?;
+        let mut all = self.term()?;
         while self.eat("AND") {
-            all &= self.test()?;
+            all &= self.term()?;
         }
         Some(all)
     }
 
-    fn test(&mut self) -> Option<bool> {
+    /// Evaluates a negation, an expression in parentheses or a basic condition.
+    fn term(&mut self) -> Option<bool> {
         if self.eat("NOT") {
-            return Some(!self.test()?);
+            return Some(!self.term()?);
         }
         if self.eat("(") {
-            return self.or().filter(|_| self.eat(")"));
+            let result = self.or()?;
+            return self.eat(")").then_some(result);
         }
+
+        // `get(word)?` fails on an invalid operand, and yields `None` for a missing attribute.
         let get = |word| operand(word, self.item, self.values);
-        let is = |a, sign, b| compare(get(a)?, sign, get(b)?);
-        let (result, length) = match *self.rest {
+        let check = |a, operator, b| compare(get(a)?, operator, get(b)?);
+        let (result, tokens_used) = match *self.rest {
             ["attribute_exists", "(", a, ")", ..] => (get(a)?.is_some(), 4),
             ["attribute_not_exists", "(", a, ")", ..] => (get(a)?.is_none(), 4),
             ["begins_with", "(", a, ",", b, ")", ..] => match (get(a)?, get(b)?) {
                 (Some(Value::S(a)), Some(Value::S(b))) => (a.starts_with(b), 6),
                 _ => (false, 6),
             },
-            [a, "BETWEEN", b, "AND", c, ..] => (is(a, ">=", b)? & is(a, "<=", c)?, 5),
-            [a, sign, b, ..] => (is(a, sign, b)?, 3),
+            [a, "BETWEEN", b, "AND", c, ..] => (check(a, ">=", b)? & check(a, "<=", c)?, 5),
+            [a, operator, b, ..] => (check(a, operator, b)?, 3),
             _ => return None,
         };
-        self.rest = &self.rest[length..];
+        self.rest = &self.rest[tokens_used..];
         Some(result)
     }
 }
 
-fn compare(a: Option<&Value>, sign: &str, b: Option<&Value>) -> Option<bool> {
-    let wanted = match sign {
+fn compare(a: Option<&Value>, operator: &str, b: Option<&Value>) -> Option<bool> {
+    let accepts = match operator {
         "=" => Ordering::is_eq,
         "<>" => Ordering::is_ne,
         "<" => Ordering::is_lt,
@@ -140,16 +153,20 @@ fn compare(a: Option<&Value>, sign: &str, b: Option<&Value>) -> Option<bool> {
         ">=" => Ordering::is_ge,
         _ => return None,
     };
+
     Some(match (a, b) {
-        (Some(Value::N(a)), Some(Value::N(b))) => wanted(a.cmp(b)),
-        (Some(Value::S(a)), Some(Value::S(b))) => wanted(a.cmp(b)),
-        _ => sign == "<>",
+        (Some(Value::N(a)), Some(Value::N(b))) => accepts(a.cmp(b)),
+        (Some(Value::S(a)), Some(Value::S(b))) => accepts(a.cmp(b)),
+        // Missing values and values of different types are unequal, and have no order.
+        _ => operator == "<>",
     })
 }
 
 pub fn updated(item: &Item, actions: &[Action]) -> Option<Item> {
-    let (mut new, mut named) = (item.clone(), BTreeSet::new());
+    let mut new = item.clone();
+    let mut targets = BTreeSet::new();
     for action in actions {
+        // Read from `item`, not from `new`, so that no action sees another one's result.
         let (name, value) = match action {
             Action::Set(name, value) => (name, Some(value.clone())),
             Action::SetIfMissing(name, value) => {
@@ -162,7 +179,8 @@ pub fn updated(item: &Item, actions: &[Action]) -> Option<Item> {
             },
             Action::Remove(name) => (name, None),
         };
-        if !named.insert(name) {
+
+        if !targets.insert(name) {
             return None;
         }
         match value {
@@ -189,22 +207,32 @@ impl Table {
         token: Option<&str>,
         now: u64,
     ) -> Result<(), Refused> {
-        self.tokens.retain(|_, (at, _)| now - *at < 600);
+        // Check the token first. A retry's conditions may be false because the first attempt
+        // succeeded.
+        self.tokens
+            .retain(|_, (at, _)| now - *at < TOKEN_TTL_SECONDS);
         if let Some((_, first)) = token.and_then(|token| self.tokens.get(token)) {
             return (first == updates).then_some(()).ok_or(Refused::Mismatch);
         }
-        let (mut writes, mut reasons, empty) = (BTreeMap::new(), Vec::new(), Item::new());
+
+        // Stage all writes without touching the table, so that any failure leaves it unchanged.
+        let mut writes = BTreeMap::new();
+        let mut reasons = Vec::new();
+        let empty = Item::new();
         for update in updates {
             let old = self.items.get(&update.key).unwrap_or(&empty);
             reasons.push(match &update.condition {
                 Some(text) => holds(text, old, &update.values).ok_or(Refused::Invalid)?,
                 None => true,
             });
+
             let new = updated(old, &update.actions);
             if writes.insert(update.key.clone(), new).is_some() {
                 return Err(Refused::Invalid);
             }
         }
+
+        // A false condition takes precedence over an invalid action.
         if reasons.contains(&false) {
             return Err(Refused::Cancelled(reasons));
         }
@@ -212,7 +240,10 @@ impl Table {
             .into_iter()
             .map(|(key, new)| Some((key, new?)))
             .collect();
-        self.items.extend(writes.ok_or(Refused::Invalid)?);
+        let writes = writes.ok_or(Refused::Invalid)?;
+
+        // The commit point: nothing can fail from here on.
+        self.items.extend(writes);
         if let Some(token) = token {
             self.tokens.insert(token.into(), (now, updates.to_vec()));
         }
