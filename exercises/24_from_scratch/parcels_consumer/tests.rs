@@ -421,7 +421,14 @@ fn poison_messages_become_dead_letters() {
         Record::new("p1", "hello").with_header("source", "depot-7"),
         Record::new([0xff], [0xff, 0xfe]).with_header("checksum", [0xff, 0]),
         Record::new("empty", ""),
-        Record::default(),
+        Record {
+            value: None,
+            ..Record::new("tombstone", "")
+        },
+        Record {
+            key: None,
+            ..Record::new("", "no key")
+        },
         record_of(&ScanEvent {
             event_id: String::new(),
             ..valid()
