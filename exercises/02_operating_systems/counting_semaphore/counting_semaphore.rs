@@ -35,6 +35,7 @@ pub mod futex;
 use futex::Futex;
 use std::sync::atomic::Ordering;
 
+/// The top bit of the state. The other 31 bits count the available permits.
 const CLOSED: u32 = 1 << 31;
 pub const MAX: u32 = CLOSED - 1;
 

@@ -2,49 +2,6 @@ use super::futex::{calls, explore, no_spinning, together};
 use super::{MAX, Semaphore};
 use std::mem::forget;
 
-fn keeps(s: &Semaphore) {
-    forget(
-        s.acquire()
-            .expect("acquire on an open semaphore: expected a permit, got"),
-    );
-}
-
-fn adds(s: &Semaphore) {
-    s.release(1).expect("release(1): expected Ok, got");
-}
-
-fn refused(s: &Semaphore) {
-    assert!(
-        s.acquire().map(forget).is_err(),
-        "acquire and close: expected Closed, got a permit"
-    );
-}
-
-/// Takes all available permits, up to 9.
-fn has(s: &Semaphore, expected: usize, after: &str) {
-    let got = (0..9).map_while(|_| s.try_acquire().map(forget)).count();
-    assert!(
-        got == expected,
-        "after {after}: expected try_acquire to return {expected} permits, got {got}"
-    );
-}
-
-/// Four threads have too many interleavings to explore. In the first one, each thread runs until it
-/// sleeps.
-fn in_order() {
-    loom::stop_exploring();
-}
-
-/// With three waiters, a `wake` count above three must be large enough for every thread that could
-/// proceed.
-fn no_limit(what: &str) {
-    let got = calls().most_asked;
-    assert!(
-        !(4..1 << 22).contains(&got),
-        "{what}: expected a wake count large enough for any number of waiters, got wake({got})"
-    );
-}
-
 #[test]
 fn permits_are_counted() {
     explore(0, || {
@@ -277,4 +234,47 @@ fn close_is_not_undone_by_a_race() {
             &[|s| has(s, 0, "close, then release(1)"), closes_and_adds],
         );
     });
+}
+
+fn keeps(s: &Semaphore) {
+    forget(
+        s.acquire()
+            .expect("acquire on an open semaphore: expected a permit, got"),
+    );
+}
+
+fn adds(s: &Semaphore) {
+    s.release(1).expect("release(1): expected Ok, got");
+}
+
+fn refused(s: &Semaphore) {
+    assert!(
+        s.acquire().map(forget).is_err(),
+        "acquire and close: expected Closed, got a permit"
+    );
+}
+
+/// Takes all available permits, up to 9.
+fn has(s: &Semaphore, expected: usize, after: &str) {
+    let got = (0..9).map_while(|_| s.try_acquire().map(forget)).count();
+    assert!(
+        got == expected,
+        "after {after}: expected try_acquire to return {expected} permits, got {got}"
+    );
+}
+
+/// Four threads have too many interleavings to explore. In the first one, each thread runs until it
+/// sleeps.
+fn in_order() {
+    loom::stop_exploring();
+}
+
+/// With three waiters, a `wake` count above three must be large enough for every thread that could
+/// proceed.
+fn no_limit(what: &str) {
+    let got = calls().most_asked;
+    assert!(
+        !(4..1 << 22).contains(&got),
+        "{what}: expected a wake count large enough for any number of waiters, got wake({got})"
+    );
 }

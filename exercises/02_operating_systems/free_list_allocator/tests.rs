@@ -6,6 +6,145 @@ use std::fmt;
 #[global_allocator]
 static ALLOC: counted::Alloc = counted::Alloc;
 
+#[test]
+fn splits_block_if_remainder_can_hold_a_header() {
+    for size in 0..=49 {
+        check(64, &[Alloc(size, 1), Alloc(0, 1)]);
+    }
+}
+
+#[test]
+fn the_payload_is_aligned_and_the_gap_stays_free() {
+    for power in 0..=12 {
+        for size in [5, 16, 24, 32] {
+            check(4200, &[Alloc(size, 1), Alloc(8, 1 << power), Alloc(8, 1)]);
+        }
+    }
+}
+
+#[test]
+fn coalesces_free_neighbors_in_any_order() {
+    for [a, b, c] in [[16, 48, 80], [48, 16, 80], [16, 80, 48], [80, 48, 16]] {
+        check(
+            96,
+            &[
+                Alloc(16, 1),
+                Alloc(16, 1),
+                Alloc(16, 1),
+                Free(a),
+                Free(b),
+                Free(c),
+                Alloc(80, 1),
+            ],
+        );
+    }
+    check(16, &[Alloc(0, 16), Free(16), Alloc(0, 1)]);
+}
+
+#[test]
+fn rejects_invalid_offsets() {
+    for at in (0..=104).chain([usize::MAX]) {
+        check(
+            96,
+            &[
+                Alloc(16, 1),
+                Alloc(16, 1),
+                Free(16),
+                Free(at),
+                Free(at),
+                Realloc(at, 0, 1),
+            ],
+        );
+    }
+}
+
+#[test]
+fn rejects_fake_header_inside_a_payload() {
+    let mut bytes = [0; 256];
+    let mut heap = Heap::new(&mut bytes);
+    heap.alloc(8, 1);
+    heap.alloc(40, 1);
+    heap.bytes.copy_within(..16, 56);
+    assert!(
+        heap.realloc(72, 1, 1).is_none() && heap.free(72).is_err(),
+        "72 is inside a payload, right after a copy of a header: expected both calls to fail, \
+         got success"
+    );
+}
+
+#[test]
+fn huge_requests_fail_cleanly() {
+    for less in 0..64 {
+        check(
+            96,
+            &[
+                Alloc(8, 1),
+                Alloc(usize::MAX - less, 8),
+                Realloc(16, usize::MAX - less, 8),
+                Alloc(less, usize::MAX / 2 + 1),
+            ],
+        );
+    }
+    for n in (7..usize::BITS).map(|power| 1 << power) {
+        check(
+            96,
+            &[
+                Alloc(8, 1),
+                Alloc(n, 1),
+                Realloc(16, n, 1),
+                Realloc(16, 8, n),
+                Free(n + 16),
+            ],
+        );
+    }
+}
+
+#[test]
+fn realloc_keeps_the_contents() {
+    for size in [0, 5, 40, 41, 120, 121] {
+        for align in [1, 32] {
+            check(192, &[Alloc(40, 1), Realloc(16, size, align)]);
+        }
+    }
+    // The new payload is 8 bytes larger than requested.
+    check(112, &[Alloc(40, 1), Realloc(16, 8, 32)]);
+    check(140_000, &[Alloc(66_000, 1), Realloc(16, 66_001, 1)]);
+    // An empty payload at the very end.
+    check(
+        64,
+        &[
+            Alloc(32, 1),
+            Alloc(0, 1),
+            Realloc(64, 0, 1),
+            Free(16),
+            Realloc(64, 8, 1),
+        ],
+    );
+}
+
+#[test]
+fn random_calls_agree_with_the_model() {
+    seeded::cases(60, |rng| {
+        let mut bytes = [0xee; 512];
+        let (mut heap, mut model) = (
+            Heap::new(&mut bytes),
+            Model {
+                len: 512,
+                used: vec![],
+            },
+        );
+        for _ in 0..60 {
+            let (size, align) = (rng.below(90), 1 << rng.below(7));
+            let at = model.used.get(rng.below(6)).map_or(0, |u| u.0);
+            step(
+                &mut heap,
+                &mut model,
+                *rng.pick(&[Alloc(size, align), Free(at), Realloc(at, size, align)]),
+            );
+        }
+    });
+}
+
 #[derive(Clone, Copy, Debug)]
 enum Call {
     Alloc(usize, usize),
@@ -152,143 +291,4 @@ fn check(len: usize, calls: &[Call]) {
     for &call in calls {
         step(&mut heap, &mut model, call);
     }
-}
-
-#[test]
-fn splits_block_if_remainder_can_hold_a_header() {
-    for size in 0..=49 {
-        check(64, &[Alloc(size, 1), Alloc(0, 1)]);
-    }
-}
-
-#[test]
-fn the_payload_is_aligned_and_the_gap_stays_free() {
-    for power in 0..=12 {
-        for size in [5, 16, 24, 32] {
-            check(4200, &[Alloc(size, 1), Alloc(8, 1 << power), Alloc(8, 1)]);
-        }
-    }
-}
-
-#[test]
-fn coalesces_free_neighbors_in_any_order() {
-    for [a, b, c] in [[16, 48, 80], [48, 16, 80], [16, 80, 48], [80, 48, 16]] {
-        check(
-            96,
-            &[
-                Alloc(16, 1),
-                Alloc(16, 1),
-                Alloc(16, 1),
-                Free(a),
-                Free(b),
-                Free(c),
-                Alloc(80, 1),
-            ],
-        );
-    }
-    check(16, &[Alloc(0, 16), Free(16), Alloc(0, 1)]);
-}
-
-#[test]
-fn rejects_invalid_offsets() {
-    for at in (0..=104).chain([usize::MAX]) {
-        check(
-            96,
-            &[
-                Alloc(16, 1),
-                Alloc(16, 1),
-                Free(16),
-                Free(at),
-                Free(at),
-                Realloc(at, 0, 1),
-            ],
-        );
-    }
-}
-
-#[test]
-fn rejects_fake_header_inside_a_payload() {
-    let mut bytes = [0; 256];
-    let mut heap = Heap::new(&mut bytes);
-    heap.alloc(8, 1);
-    heap.alloc(40, 1);
-    heap.bytes.copy_within(..16, 56);
-    assert!(
-        heap.realloc(72, 1, 1).is_none() && heap.free(72).is_err(),
-        "72 is inside a payload, right after a copy of a header: expected both calls to fail, \
-         got success"
-    );
-}
-
-#[test]
-fn huge_requests_fail_cleanly() {
-    for less in 0..64 {
-        check(
-            96,
-            &[
-                Alloc(8, 1),
-                Alloc(usize::MAX - less, 8),
-                Realloc(16, usize::MAX - less, 8),
-                Alloc(less, usize::MAX / 2 + 1),
-            ],
-        );
-    }
-    for n in (7..usize::BITS).map(|power| 1 << power) {
-        check(
-            96,
-            &[
-                Alloc(8, 1),
-                Alloc(n, 1),
-                Realloc(16, n, 1),
-                Realloc(16, 8, n),
-                Free(n + 16),
-            ],
-        );
-    }
-}
-
-#[test]
-fn realloc_keeps_the_contents() {
-    for size in [0, 5, 40, 41, 120, 121] {
-        for align in [1, 32] {
-            check(192, &[Alloc(40, 1), Realloc(16, size, align)]);
-        }
-    }
-    // The new payload is 8 bytes larger than requested.
-    check(112, &[Alloc(40, 1), Realloc(16, 8, 32)]);
-    check(140_000, &[Alloc(66_000, 1), Realloc(16, 66_001, 1)]);
-    // An empty payload at the very end.
-    check(
-        64,
-        &[
-            Alloc(32, 1),
-            Alloc(0, 1),
-            Realloc(64, 0, 1),
-            Free(16),
-            Realloc(64, 8, 1),
-        ],
-    );
-}
-
-#[test]
-fn random_calls_agree_with_the_model() {
-    seeded::cases(60, |rng| {
-        let mut bytes = [0xee; 512];
-        let (mut heap, mut model) = (
-            Heap::new(&mut bytes),
-            Model {
-                len: 512,
-                used: vec![],
-            },
-        );
-        for _ in 0..60 {
-            let (size, align) = (rng.below(90), 1 << rng.below(7));
-            let at = model.used.get(rng.below(6)).map_or(0, |u| u.0);
-            step(
-                &mut heap,
-                &mut model,
-                *rng.pick(&[Alloc(size, align), Free(at), Realloc(at, size, align)]),
-            );
-        }
-    });
 }

@@ -6,6 +6,62 @@ use std::io::{self, Read};
 /// The number of bytes a read returns, or its error.
 type Step = Result<usize, ErrorKind>;
 
+#[test]
+fn would_block_means_open() {
+    check(&[], Err(WouldBlock));
+    check(&[Ok(2)], Err(WouldBlock));
+}
+
+#[test]
+fn zero_bytes_mean_closed() {
+    check(&[], Ok(0));
+    check(&[Ok(2)], Ok(0));
+}
+
+#[test]
+fn reads_every_chunk() {
+    for len in [1, 1024, 4096, 4097, 1_100_000] {
+        check(&[Ok(len), Ok(1)], Err(WouldBlock));
+    }
+    check(&vec![Ok(1); 12_000], Ok(0));
+}
+
+#[test]
+fn retries_interrupted_read() {
+    for times in [1, 2, 20] {
+        for at in 0..3 {
+            let mut steps = vec![Ok(2), Ok(1)];
+            steps.splice(at..at, vec![Err(Interrupted); times]);
+            check(&steps, Err(WouldBlock));
+            check(&steps, Ok(0));
+        }
+    }
+    check(&vec![Err(Interrupted); 12_000], Ok(0));
+}
+
+#[test]
+fn other_errors_are_returned() {
+    for kind in [
+        ConnectionReset,
+        ConnectionAborted,
+        BrokenPipe,
+        TimedOut,
+        UnexpectedEof,
+        Other,
+        NotConnected,
+        ConnectionRefused,
+        InvalidData,
+        InvalidInput,
+        WriteZero,
+        OutOfMemory,
+        PermissionDenied,
+    ] {
+        check(&[], Err(kind));
+        check(&[Ok(2)], Err(kind));
+        check(&[Ok(2), Err(Interrupted)], Err(kind));
+    }
+}
+
 struct Source {
     steps: VecDeque<Step>,
     sent: Vec<u8>,
@@ -72,60 +128,4 @@ fn append_to(old: &[u8], first: &[Step], last: Step) {
         source.sent.len(),
         into.len()
     );
-}
-
-#[test]
-fn would_block_means_open() {
-    check(&[], Err(WouldBlock));
-    check(&[Ok(2)], Err(WouldBlock));
-}
-
-#[test]
-fn zero_bytes_mean_closed() {
-    check(&[], Ok(0));
-    check(&[Ok(2)], Ok(0));
-}
-
-#[test]
-fn reads_every_chunk() {
-    for len in [1, 1024, 4096, 4097, 1_100_000] {
-        check(&[Ok(len), Ok(1)], Err(WouldBlock));
-    }
-    check(&vec![Ok(1); 12_000], Ok(0));
-}
-
-#[test]
-fn retries_interrupted_read() {
-    for times in [1, 2, 20] {
-        for at in 0..3 {
-            let mut steps = vec![Ok(2), Ok(1)];
-            steps.splice(at..at, vec![Err(Interrupted); times]);
-            check(&steps, Err(WouldBlock));
-            check(&steps, Ok(0));
-        }
-    }
-    check(&vec![Err(Interrupted); 12_000], Ok(0));
-}
-
-#[test]
-fn other_errors_are_returned() {
-    for kind in [
-        ConnectionReset,
-        ConnectionAborted,
-        BrokenPipe,
-        TimedOut,
-        UnexpectedEof,
-        Other,
-        NotConnected,
-        ConnectionRefused,
-        InvalidData,
-        InvalidInput,
-        WriteZero,
-        OutOfMemory,
-        PermissionDenied,
-    ] {
-        check(&[], Err(kind));
-        check(&[Ok(2)], Err(kind));
-        check(&[Ok(2), Err(Interrupted)], Err(kind));
-    }
 }

@@ -30,7 +30,7 @@ pub struct Frame {
     pub end: bool,
 }
 
-/// Returns the completed bodies in order of completion.
+/// Demultiplexes the frames, and returns the completed bodies in order of completion.
 pub fn collect(frames: &[Frame]) -> Vec<(u32, Vec<u8>)> {
     todo!("step 1: buffer each stream's bytes until the stream ends")
 }

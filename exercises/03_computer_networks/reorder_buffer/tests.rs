@@ -5,88 +5,6 @@ use std::fmt;
 #[global_allocator]
 static ALLOC: counted::Alloc = counted::Alloc;
 
-/// A receiver and the sequence numbers of the packets it has been given.
-struct Test {
-    receiver: Receiver,
-    window: u16,
-    first: u16,
-    came: Vec<u16>,
-}
-
-impl Test {
-    fn new(first: u16, window: u16) -> Self {
-        Test {
-            receiver: Receiver::new(first, window),
-            window,
-            first,
-            came: Vec::new(),
-        }
-    }
-
-    /// Delivers packets. Each payload is the packet's sequence number as a string.
-    fn packets(&mut self, numbers: &[u16]) {
-        for &seq in numbers {
-            self.came.push(seq);
-            let payload = seq.to_string().into_bytes();
-            let receiver = &mut self.receiver;
-            no_panic!(
-                receiver.on_packet(Packet { seq, payload }),
-                "a receiver with window {}, starting at {}, received {:?}",
-                self.window,
-                self.first,
-                self.came
-            );
-        }
-    }
-
-    /// Returns all ready messages as strings, with a cap in case they never end.
-    fn messages(&mut self) -> Vec<String> {
-        let next = |_| self.receiver.next_message();
-        let messages = (0..1_000).map_while(next);
-        messages
-            .map(|message| String::from_utf8_lossy(&message).into_owned())
-            .collect()
-    }
-
-    #[track_caller]
-    fn assert_messages(&mut self, expected: &[u16]) {
-        let expected: Vec<String> = expected.iter().map(u16::to_string).collect();
-        let messages = self.messages();
-        expect!(
-            messages,
-            expected,
-            "{}\nthe messages since the last check",
-            self.what()
-        );
-    }
-
-    #[track_caller]
-    fn assert_ack(&mut self, expected: Option<u16>) {
-        let ack = self.receiver.poll_ack();
-        expect!(
-            ack,
-            expected.map(|next| Ack { next }),
-            "{}\npoll_ack()",
-            self.what()
-        );
-    }
-
-    fn what(&self) -> impl fmt::Display {
-        let Test {
-            window,
-            first,
-            came,
-            ..
-        } = self;
-        fmt::from_fn(move |f| {
-            write!(
-                f,
-                "a receiver with window {window}, starting at {first}, received {came:?}"
-            )
-        })
-    }
-}
-
 #[test]
 fn delivers_in_order_messages_immediately() {
     let mut test = Test::new(7, 4);
@@ -418,4 +336,86 @@ fn random_streams_match_64_bit_model() {
             test.assert_messages(&expected);
         }
     });
+}
+
+/// A receiver and the sequence numbers of the packets it has been given.
+struct Test {
+    receiver: Receiver,
+    window: u16,
+    first: u16,
+    came: Vec<u16>,
+}
+
+impl Test {
+    fn new(first: u16, window: u16) -> Self {
+        Test {
+            receiver: Receiver::new(first, window),
+            window,
+            first,
+            came: Vec::new(),
+        }
+    }
+
+    /// Delivers packets. Each payload is the packet's sequence number as a string.
+    fn packets(&mut self, numbers: &[u16]) {
+        for &seq in numbers {
+            self.came.push(seq);
+            let payload = seq.to_string().into_bytes();
+            let receiver = &mut self.receiver;
+            no_panic!(
+                receiver.on_packet(Packet { seq, payload }),
+                "a receiver with window {}, starting at {}, received {:?}",
+                self.window,
+                self.first,
+                self.came
+            );
+        }
+    }
+
+    /// Returns all ready messages as strings, with a cap in case they never end.
+    fn messages(&mut self) -> Vec<String> {
+        let next = |_| self.receiver.next_message();
+        let messages = (0..1_000).map_while(next);
+        messages
+            .map(|message| String::from_utf8_lossy(&message).into_owned())
+            .collect()
+    }
+
+    #[track_caller]
+    fn assert_messages(&mut self, expected: &[u16]) {
+        let expected: Vec<String> = expected.iter().map(u16::to_string).collect();
+        let messages = self.messages();
+        expect!(
+            messages,
+            expected,
+            "{}\nthe messages since the last check",
+            self.what()
+        );
+    }
+
+    #[track_caller]
+    fn assert_ack(&mut self, expected: Option<u16>) {
+        let ack = self.receiver.poll_ack();
+        expect!(
+            ack,
+            expected.map(|next| Ack { next }),
+            "{}\npoll_ack()",
+            self.what()
+        );
+    }
+
+    fn what(&self) -> impl fmt::Display {
+        let Test {
+            window,
+            first,
+            came,
+            ..
+        } = self;
+        fmt::from_fn(move |f| {
+            write!(
+                f,
+                "a receiver with window {window}, starting at {first}, received {came:?}"
+            )
+        })
+    }
 }

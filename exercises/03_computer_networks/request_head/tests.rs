@@ -18,101 +18,12 @@ const CURL: Parts = (
     ],
 );
 
-/// Sent by Chromium 156.
-const BROWSER: Parts = (
-    "GET",
-    "/notes?page=2",
-    &[
-        ("Host", "127.0.0.1:7070"),
-        ("Connection", "keep-alive"),
-        (
-            "sec-ch-ua",
-            "\"Not:A-Brand\";v=\"8\", \"Chromium\";v=\"156\"",
-        ),
-        ("sec-ch-ua-mobile", "?0"),
-        ("sec-ch-ua-platform", "\"Linux\""),
-        ("Upgrade-Insecure-Requests", "1"),
-        (
-            "User-Agent",
-            "Mozilla/5.0 (X11; Linux x86_64) AppleWebKit/537.36 (KHTML, like Gecko) HeadlessChrome/156.0.0.0 Safari/537.36",
-        ),
-        (
-            "Accept",
-            "text/html,application/xhtml+xml,application/xml;q=0.9,image/jxl,image/avif,image/webp,image/apng,*/*;q=0.8,application/signed-exchange;v=b3;q=0.7",
-        ),
-        ("Sec-Fetch-Site", "none"),
-        ("Sec-Fetch-Mode", "navigate"),
-        ("Sec-Fetch-User", "?1"),
-        ("Sec-Fetch-Dest", "document"),
-        ("Accept-Encoding", "gzip, deflate, br, zstd"),
-        ("Accept-Language", "en-US,en;q=0.9"),
-    ],
-);
-
 /// Sent by hyper 1.12.
 const HYPER: Parts = (
     "DELETE",
     "/notes/7",
     &[("host", "127.0.0.1:7070"), ("accept", "application/json")],
 );
-
-fn write((method, path, fields): Parts) -> String {
-    let mut text = format!("{method} {path} HTTP/1.1\r\n");
-    for (name, value) in fields {
-        text += &format!("{name}: {value}\r\n");
-    }
-    text + "\r\n"
-}
-
-#[track_caller]
-fn read(text: &str) -> Head {
-    no_panic!(parse_head(text), "parse_head({text:?})")
-        .unwrap_or_else(|| panic!("parse_head({text:?}) returned None, but this head is complete"))
-}
-
-#[track_caller]
-fn check(text: &str, (method, path, fields): Parts) {
-    let head = read(text);
-    expect!(&head.method, method, "the method of {text:?}");
-    expect!(&head.path, path, "the path of {text:?}");
-    for (name, value) in fields {
-        expect!(
-            head.header(name),
-            Some(*value),
-            "header({name:?}) of {text:?}"
-        );
-    }
-    expect!(
-        head.fields.len(),
-        fields.len(),
-        "the number of headers in {text:?}"
-    );
-    let got: Vec<_> = head
-        .fields
-        .iter()
-        .map(|(name, value)| (name.to_lowercase(), value.as_str()))
-        .collect();
-    for (at, (name, value)) in fields.iter().enumerate() {
-        assert!(
-            got[at] == (name.to_lowercase(), *value),
-            "fields[{at}] of {text:?}: expected {:?}, got {:?}",
-            fields[at],
-            head.fields[at]
-        );
-    }
-}
-
-#[track_caller]
-fn refused(text: &str, why: &str) {
-    let head = no_panic!(parse_head(text), "parse_head({text:?})");
-    if let Some(head) = head {
-        panic!(
-            "parse_head({text:?})\nexpected: None, because {why}\n\
-             actual:   the method {:?}, the path {:?} and the headers {:?}",
-            head.method, head.path, head.fields
-        );
-    }
-}
 
 #[test]
 fn parses_method_and_path_from_request_line() {
@@ -315,4 +226,93 @@ fn parses_many_headers() {
         got == Some(70_000),
         "header 1,001 has a 70,000-byte value, but `header` returned length {got:?}"
     );
+}
+
+/// Sent by Chromium 156.
+const BROWSER: Parts = (
+    "GET",
+    "/notes?page=2",
+    &[
+        ("Host", "127.0.0.1:7070"),
+        ("Connection", "keep-alive"),
+        (
+            "sec-ch-ua",
+            "\"Not:A-Brand\";v=\"8\", \"Chromium\";v=\"156\"",
+        ),
+        ("sec-ch-ua-mobile", "?0"),
+        ("sec-ch-ua-platform", "\"Linux\""),
+        ("Upgrade-Insecure-Requests", "1"),
+        (
+            "User-Agent",
+            "Mozilla/5.0 (X11; Linux x86_64) AppleWebKit/537.36 (KHTML, like Gecko) HeadlessChrome/156.0.0.0 Safari/537.36",
+        ),
+        (
+            "Accept",
+            "text/html,application/xhtml+xml,application/xml;q=0.9,image/jxl,image/avif,image/webp,image/apng,*/*;q=0.8,application/signed-exchange;v=b3;q=0.7",
+        ),
+        ("Sec-Fetch-Site", "none"),
+        ("Sec-Fetch-Mode", "navigate"),
+        ("Sec-Fetch-User", "?1"),
+        ("Sec-Fetch-Dest", "document"),
+        ("Accept-Encoding", "gzip, deflate, br, zstd"),
+        ("Accept-Language", "en-US,en;q=0.9"),
+    ],
+);
+
+fn write((method, path, fields): Parts) -> String {
+    let mut text = format!("{method} {path} HTTP/1.1\r\n");
+    for (name, value) in fields {
+        text += &format!("{name}: {value}\r\n");
+    }
+    text + "\r\n"
+}
+
+#[track_caller]
+fn read(text: &str) -> Head {
+    no_panic!(parse_head(text), "parse_head({text:?})")
+        .unwrap_or_else(|| panic!("parse_head({text:?}) returned None, but this head is complete"))
+}
+
+#[track_caller]
+fn check(text: &str, (method, path, fields): Parts) {
+    let head = read(text);
+    expect!(&head.method, method, "the method of {text:?}");
+    expect!(&head.path, path, "the path of {text:?}");
+    for (name, value) in fields {
+        expect!(
+            head.header(name),
+            Some(*value),
+            "header({name:?}) of {text:?}"
+        );
+    }
+    expect!(
+        head.fields.len(),
+        fields.len(),
+        "the number of headers in {text:?}"
+    );
+    let got: Vec<_> = head
+        .fields
+        .iter()
+        .map(|(name, value)| (name.to_lowercase(), value.as_str()))
+        .collect();
+    for (at, (name, value)) in fields.iter().enumerate() {
+        assert!(
+            got[at] == (name.to_lowercase(), *value),
+            "fields[{at}] of {text:?}: expected {:?}, got {:?}",
+            fields[at],
+            head.fields[at]
+        );
+    }
+}
+
+#[track_caller]
+fn refused(text: &str, why: &str) {
+    let head = no_panic!(parse_head(text), "parse_head({text:?})");
+    if let Some(head) = head {
+        panic!(
+            "parse_head({text:?})\nexpected: None, because {why}\n\
+             actual:   the method {:?}, the path {:?} and the headers {:?}",
+            head.method, head.path, head.fields
+        );
+    }
 }

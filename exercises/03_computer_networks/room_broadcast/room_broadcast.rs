@@ -34,7 +34,7 @@ pub struct Member {
     pub outbox: SyncSender<String>,
 }
 
-/// Sends the line to everyone except the sender, and removes members whose outbox can't accept it.
+/// Broadcasts the line to everyone but the sender, and removes members whose outbox rejects it.
 pub fn say(members: &Mutex<Vec<Member>>, from: &str, line: &str) {
     todo!("step 1: acquire the lock and try to send the line to every other member")
 }

@@ -56,15 +56,15 @@ pub struct Bitcask {
     disk: Disk,
     /// The segments, from oldest to newest.
     segments: Vec<File>,
-    index: HashMap<Vec<u8>, Place>,
+    index: HashMap<Vec<u8>, Location>,
 }
 
 /// The location of a value.
-struct Place {
+struct Location {
     /// An index into `segments`.
     segment: usize,
     /// The offset of the value's first byte.
-    at: u64,
+    offset: u64,
     len: usize,
 }
 
@@ -150,12 +150,12 @@ fn decode(bytes: &[u8]) -> Option<Record<'_>> {
         TOMBSTONE => None,
         len => Some(rest.get(..len as usize)?),
     };
-    let bytes_of_value = value.unwrap_or_default();
-    let right = crc32(&[key_len, value_len, key, bytes_of_value]);
-    (right == u32::from_le_bytes(*checksum)).then_some(Record {
+    let value_bytes = value.unwrap_or_default();
+    let computed = crc32(&[key_len, value_len, key, value_bytes]);
+    (computed == u32::from_le_bytes(*checksum)).then_some(Record {
         key,
         value,
-        len: HEADER + key.len() + bytes_of_value.len(),
+        len: HEADER + key.len() + value_bytes.len(),
     })
 }
 
@@ -164,11 +164,13 @@ const TOMBSTONE: u32 = u32::MAX;
 
 /// Given: computes the CRC-32 (as used by zlib, Ethernet and PNG) of the concatenated parts.
 fn crc32(parts: &[&[u8]]) -> u32 {
-    let step = |crc: u32, byte: &u8| (crc >> 8) ^ CRC[usize::from(crc as u8 ^ byte)];
+    let step = |crc: u32, byte: &u8| (crc >> 8) ^ CRC_TABLE[usize::from(crc as u8 ^ byte)];
     !parts.iter().copied().flatten().fold(!0, step)
 }
 
-const CRC: [u32; 256] = crc_table();
+/// The CRC-32 polynomial, with its bits reversed.
+const CRC_POLYNOMIAL: u32 = 0xedb8_8320;
+const CRC_TABLE: [u32; 256] = crc_table();
 
 const fn crc_table() -> [u32; 256] {
     let mut table = [0; 256];
@@ -177,7 +179,7 @@ const fn crc_table() -> [u32; 256] {
         let mut crc = i as u32;
         let mut bit = 0;
         while bit < 8 {
-            crc = (crc >> 1) ^ (0xedb8_8320 * (crc & 1));
+            crc = (crc >> 1) ^ (CRC_POLYNOMIAL * (crc & 1));
             bit += 1;
         }
         table[i] = crc;

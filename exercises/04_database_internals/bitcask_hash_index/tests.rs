@@ -6,90 +6,6 @@ use std::{fmt, io};
 
 type Model = BTreeMap<Vec<u8>, Vec<u8>>;
 
-#[derive(Clone)]
-enum Operation {
-    Put(Vec<u8>, Vec<u8>),
-    Delete(Vec<u8>),
-}
-
-impl fmt::Display for Operation {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        match self {
-            Operation::Put(key, value) => {
-                let text = String::from_utf8_lossy(value);
-                write!(f, "put({}, {text:?})", String::from_utf8_lossy(key))
-            }
-            Operation::Delete(key) => write!(f, "delete({})", String::from_utf8_lossy(key)),
-        }
-    }
-}
-
-impl Operation {
-    fn random(rng: &mut Rng, keys: usize) -> Self {
-        let key = vec![b'a' + rng.below(keys) as u8];
-        match rng.weighted(&[3, 1]) {
-            0 => {
-                let len = *rng.pick(&[0, 1, 5, 20, 60]);
-                Operation::Put(key, rng.word(len).into_bytes())
-            }
-            _ => Operation::Delete(key),
-        }
-    }
-
-    fn run(&self, store: &mut Bitcask) -> io::Result<()> {
-        match self {
-            Operation::Put(key, value) => store.put(key, value),
-            Operation::Delete(key) => store.delete(key).map(|_| ()),
-        }
-    }
-
-    fn apply(&self, model: &mut Model) {
-        match self {
-            Operation::Put(key, value) => _ = model.insert(key.clone(), value.clone()),
-            Operation::Delete(key) => _ = model.remove(key),
-        }
-    }
-}
-
-#[track_caller]
-fn open(disk: &Disk) -> Bitcask {
-    Bitcask::open(disk).expect("open on a disk that works")
-}
-
-#[track_caller]
-fn get(store: &Bitcask, key: &[u8]) -> Option<String> {
-    let value = store.get(key).expect("get on a healthy disk");
-    value.map(|value| String::from_utf8_lossy(&value).into_owned())
-}
-
-/// Returns a store populated with these key-value pairs.
-fn store(pairs: &[(&str, &str)]) -> (Disk, Bitcask) {
-    let disk = Disk::new();
-    let mut store = open(&disk);
-    for (key, value) in pairs {
-        store.put(key.as_bytes(), value.as_bytes()).expect("put");
-    }
-    (disk, store)
-}
-
-/// Returns the store's contents by calling `get` for each key.
-fn content(store: &Bitcask, keys: usize) -> Model {
-    let keys = (0..keys).map(|i| vec![b'a' + i as u8]);
-    let found = keys.filter_map(|key| {
-        let value = store.get(&key).expect("get on a healthy disk")?;
-        Some((key, value))
-    });
-    found.collect()
-}
-
-fn text(model: &Model) -> Vec<String> {
-    let pairs = model.iter();
-    let text = |bytes| String::from_utf8_lossy(bytes).into_owned();
-    pairs
-        .map(|(key, value)| format!("{}={}", text(key), text(value)))
-        .collect()
-}
-
 #[test]
 fn get_returns_stored_value() {
     let (_, store) = store(&[("a", "1"), ("b", "two")]);
@@ -657,4 +573,88 @@ fn errors_of_the_disk_are_passed_on() {
         Bitcask::open(&disk).is_err(),
         "open without power returned Ok"
     );
+}
+
+#[derive(Clone)]
+enum Operation {
+    Put(Vec<u8>, Vec<u8>),
+    Delete(Vec<u8>),
+}
+
+impl fmt::Display for Operation {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        match self {
+            Operation::Put(key, value) => {
+                let text = String::from_utf8_lossy(value);
+                write!(f, "put({}, {text:?})", String::from_utf8_lossy(key))
+            }
+            Operation::Delete(key) => write!(f, "delete({})", String::from_utf8_lossy(key)),
+        }
+    }
+}
+
+impl Operation {
+    fn random(rng: &mut Rng, keys: usize) -> Self {
+        let key = vec![b'a' + rng.below(keys) as u8];
+        match rng.weighted(&[3, 1]) {
+            0 => {
+                let len = *rng.pick(&[0, 1, 5, 20, 60]);
+                Operation::Put(key, rng.word(len).into_bytes())
+            }
+            _ => Operation::Delete(key),
+        }
+    }
+
+    fn run(&self, store: &mut Bitcask) -> io::Result<()> {
+        match self {
+            Operation::Put(key, value) => store.put(key, value),
+            Operation::Delete(key) => store.delete(key).map(|_| ()),
+        }
+    }
+
+    fn apply(&self, model: &mut Model) {
+        match self {
+            Operation::Put(key, value) => _ = model.insert(key.clone(), value.clone()),
+            Operation::Delete(key) => _ = model.remove(key),
+        }
+    }
+}
+
+#[track_caller]
+fn open(disk: &Disk) -> Bitcask {
+    Bitcask::open(disk).expect("open on a disk that works")
+}
+
+#[track_caller]
+fn get(store: &Bitcask, key: &[u8]) -> Option<String> {
+    let value = store.get(key).expect("get on a healthy disk");
+    value.map(|value| String::from_utf8_lossy(&value).into_owned())
+}
+
+/// Returns a store populated with these key-value pairs.
+fn store(pairs: &[(&str, &str)]) -> (Disk, Bitcask) {
+    let disk = Disk::new();
+    let mut store = open(&disk);
+    for (key, value) in pairs {
+        store.put(key.as_bytes(), value.as_bytes()).expect("put");
+    }
+    (disk, store)
+}
+
+/// Returns the store's contents by calling `get` for each key.
+fn content(store: &Bitcask, keys: usize) -> Model {
+    let keys = (0..keys).map(|i| vec![b'a' + i as u8]);
+    let found = keys.filter_map(|key| {
+        let value = store.get(&key).expect("get on a healthy disk")?;
+        Some((key, value))
+    });
+    found.collect()
+}
+
+fn text(model: &Model) -> Vec<String> {
+    let pairs = model.iter();
+    let text = |bytes| String::from_utf8_lossy(bytes).into_owned();
+    pairs
+        .map(|(key, value)| format!("{}={}", text(key), text(value)))
+        .collect()
 }

@@ -85,11 +85,13 @@ pub const HEADER: usize = 8;
 
 /// Given: computes the CRC-32 (as used by zlib, Ethernet and PNG) of the concatenated parts.
 pub fn crc32(parts: &[&[u8]]) -> u32 {
-    let step = |crc: u32, byte: &u8| (crc >> 8) ^ CRC[usize::from(crc as u8 ^ byte)];
+    let step = |crc: u32, byte: &u8| (crc >> 8) ^ CRC_TABLE[usize::from(crc as u8 ^ byte)];
     !parts.iter().copied().flatten().fold(!0, step)
 }
 
-const CRC: [u32; 256] = crc_table();
+/// The CRC-32 polynomial, with its bits reversed.
+const CRC_POLYNOMIAL: u32 = 0xedb8_8320;
+const CRC_TABLE: [u32; 256] = crc_table();
 
 const fn crc_table() -> [u32; 256] {
     let mut table = [0; 256];
@@ -98,7 +100,7 @@ const fn crc_table() -> [u32; 256] {
         let mut crc = i as u32;
         let mut bit = 0;
         while bit < 8 {
-            crc = (crc >> 1) ^ (0xedb8_8320 * (crc & 1));
+            crc = (crc >> 1) ^ (CRC_POLYNOMIAL * (crc & 1));
             bit += 1;
         }
         table[i] = crc;

@@ -4,45 +4,6 @@ use crashdisk::{Disk, Survival, refuse_each, sweep};
 
 type Records = Vec<Vec<u8>>;
 
-/// Returns a disk whose log contains exactly these bytes, all of them durable.
-fn disk_with(bytes: &[u8]) -> Disk {
-    let disk = Disk::new();
-    let file = disk.create(NAME).unwrap();
-    file.append(bytes).unwrap();
-    disk.copy()
-}
-
-/// Returns a disk to which the code under test has appended these records.
-fn disk_of(records: &[&[u8]]) -> Disk {
-    let disk = Disk::new();
-    let (mut log, _) = RecordLog::open(&disk).expect("open a log on an empty disk");
-    for record in records {
-        log.append(record).expect("append on a healthy disk");
-    }
-    disk
-}
-
-#[track_caller]
-fn open(disk: &Disk) -> (RecordLog, Records) {
-    RecordLog::open(disk).expect("open on a healthy disk")
-}
-
-fn text(records: &[Vec<u8>]) -> Vec<String> {
-    let texts = records
-        .iter()
-        .map(|r| String::from_utf8_lossy(r).into_owned());
-    texts.collect()
-}
-
-#[track_caller]
-fn assert_found(disk: &Disk, expected: &[&str], what: &str) {
-    expect!(
-        text(&open(disk).1),
-        expected,
-        "{what}\nthe records returned by `open`"
-    );
-}
-
 #[test]
 fn a_record_is_stored_as_length_checksum_payload() {
     // CRC-32 of 02 00 00 00 68 69 and of 00 00 00 00, computed with zlib.
@@ -369,5 +330,44 @@ fn propagates_io_errors() {
     assert!(
         RecordLog::open(&disk).is_err(),
         "open returned Ok after a power failure"
+    );
+}
+
+/// Returns a disk whose log contains exactly these bytes, all of them durable.
+fn disk_with(bytes: &[u8]) -> Disk {
+    let disk = Disk::new();
+    let file = disk.create(NAME).unwrap();
+    file.append(bytes).unwrap();
+    disk.copy()
+}
+
+/// Returns a disk to which the code under test has appended these records.
+fn disk_of(records: &[&[u8]]) -> Disk {
+    let disk = Disk::new();
+    let (mut log, _) = RecordLog::open(&disk).expect("open a log on an empty disk");
+    for record in records {
+        log.append(record).expect("append on a healthy disk");
+    }
+    disk
+}
+
+#[track_caller]
+fn open(disk: &Disk) -> (RecordLog, Records) {
+    RecordLog::open(disk).expect("open on a healthy disk")
+}
+
+fn text(records: &[Vec<u8>]) -> Vec<String> {
+    let texts = records
+        .iter()
+        .map(|r| String::from_utf8_lossy(r).into_owned());
+    texts.collect()
+}
+
+#[track_caller]
+fn assert_found(disk: &Disk, expected: &[&str], what: &str) {
+    expect!(
+        text(&open(disk).1),
+        expected,
+        "{what}\nthe records returned by `open`"
     );
 }

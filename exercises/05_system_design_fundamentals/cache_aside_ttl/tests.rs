@@ -3,6 +3,182 @@ use seeded::Rng;
 use std::cell::{Cell, RefCell};
 use std::collections::{BTreeMap, BTreeSet};
 
+#[test]
+fn miss_fills_the_cache_and_hit_skips_the_source() {
+    run(|test| {
+        test.get("7", 0);
+        test.get("7", 20_000);
+    });
+}
+
+#[test]
+fn missing_row_is_cached_briefly() {
+    run(|test| {
+        test.get("8", 50_000);
+        test.get("8", 54_999);
+        test.get("8", 55_000);
+    });
+}
+
+#[test]
+fn entry_is_not_served_at_its_expiration_time() {
+    run(|test| {
+        test.get("7", 1 << 40);
+        let expires = test.world.entry("7").unwrap().expires;
+        test.get("7", expires - 1);
+        test.get("7", expires);
+    });
+}
+
+#[test]
+fn source_error_is_returned_and_not_cached() {
+    run(|test| {
+        test.get("7", 0);
+        test.fail(&["source.read"]);
+        test.get("8", 1);
+        test.get("7", 1);
+        test.get("7", 80_000);
+    });
+}
+
+#[test]
+fn updated_row_is_visible_immediately() {
+    run(|test| {
+        test.get("7", 0);
+        test.put("7", "coffee");
+        test.get("7", 1);
+    });
+}
+
+#[test]
+fn new_row_is_visible_immediately() {
+    run(|test| {
+        test.get("8", 0);
+        test.put("8", "cake");
+        test.get("8", 1);
+    });
+}
+
+#[test]
+fn concurrent_read_during_put_leaves_no_stale_value() {
+    run(|test| {
+        test.world.reader_before_write.set(true);
+        test.done.push(
+            "another server reads 7 and fills the cache just before your write arrives".into(),
+        );
+        test.put("7", "coffee");
+        test.fail(&["the answer of source.write"]);
+        test.put("7", "milk");
+    });
+}
+
+#[test]
+fn a_failed_write_deletes_the_entry_too() {
+    for failing in [&["the answer of source.write"], &["source.write"]] {
+        run(|test| {
+            test.get("7", 0);
+            test.fail(failing);
+            test.put("7", "coffee");
+            test.get("7", 1);
+        });
+    }
+}
+
+#[test]
+fn cache_error_does_not_reach_the_caller() {
+    for failing in [&["cache.get"], &["cache.set"], &["cache.delete"]] {
+        run(|test| {
+            test.fail(failing);
+            test.get("7", 0);
+            test.get("8", 0);
+            test.put("7", "coffee");
+        });
+    }
+}
+
+#[test]
+fn entries_cached_together_expire_at_different_times() {
+    for (what, keys) in [("10000 keys", 10_000), ("one key 10000 times", 1)] {
+        run(|test| {
+            let mut per_second = [0; 10];
+            let mut different = BTreeSet::new();
+            for number in 0..10_000 {
+                let key = (number % keys).to_string();
+                test.world
+                    .rows
+                    .replace([(key.clone(), "tea".into())].into());
+                test.world.entries.take();
+                test.done.clear();
+                test.get(&key, 0);
+                let jitter = test.world.entry(&key).unwrap().expires - 60_000;
+                per_second[(jitter / 1_000).min(9) as usize] += 1;
+                different.insert(jitter);
+            }
+            assert!(
+                different.len() > 5_000,
+                "loaded {what} at time 0: expected more than 5000 distinct expiration times, got {}",
+                different.len()
+            );
+            assert!(
+                per_second.iter().all(|count| (800..1_200).contains(count)),
+                "loaded {what} at time 0: expected about 1000 expirations in each second from \
+                 60 to 70, got {per_second:?}"
+            );
+        });
+    }
+}
+
+#[test]
+fn the_jitter_reaches_both_ends_of_its_range() {
+    run(|test| {
+        let mut missing = vec![60_000, 70_000];
+        // With this many samples, uniform jitter misses an endpoint for only one seed in a million.
+        for _ in 0..150_000 {
+            test.world.calls.borrow_mut().clear();
+            let _ = test.aside.get("7", 0);
+            let entry = test.world.entries.borrow_mut().remove("7");
+            let expires = entry
+                .expect("get(\"7\", 0): expected an entry afterward, got none")
+                .expires;
+            missing.retain(|&end| end != expires);
+            if missing.is_empty() {
+                return;
+            }
+        }
+        panic!(
+            "loaded a key 150000 times at time 0: expected every expiration time from 60000 to \
+             70000, got none at {missing:?}"
+        );
+    });
+}
+
+#[test]
+fn random_calls_and_failures_follow_all_rules() {
+    const FAILING: [&[&str]; 6] = [
+        &[],
+        &[],
+        &["cache.get", "cache.set", "cache.delete"],
+        &["source.read", "source.write"],
+        &["cache.get", "source.read"],
+        &["cache.delete", "the answer of source.write"],
+    ];
+    seeded::cases(300, |rng| {
+        run(|test| {
+            let mut now = 0;
+            for _ in 0..rng.size() / 2 {
+                now += rng.pick(&[0, 1_000, 4_000, 30_000]);
+                let key = ["7", " Ké ", "ké"][rng.below(3)];
+                match rng.weighted(&[6, 2, 2, 1]) {
+                    0 => test.get(key, now),
+                    1 => test.put(key, ["tea", " Café ", ""][rng.below(3)]),
+                    2 => test.fail(FAILING[rng.below(6)]),
+                    _ => drop(test.world.entries.take()),
+                }
+            }
+        })
+    });
+}
+
 /// Formats the most recent calls for a failure message.
 fn last(done: &[String]) -> String {
     let skipped = done.len().saturating_sub(12);
@@ -202,180 +378,4 @@ impl Test<'_> {
             last(&self.done)
         );
     }
-}
-
-#[test]
-fn miss_fills_the_cache_and_hit_skips_the_source() {
-    run(|test| {
-        test.get("7", 0);
-        test.get("7", 20_000);
-    });
-}
-
-#[test]
-fn missing_row_is_cached_briefly() {
-    run(|test| {
-        test.get("8", 50_000);
-        test.get("8", 54_999);
-        test.get("8", 55_000);
-    });
-}
-
-#[test]
-fn entry_is_not_served_at_its_expiration_time() {
-    run(|test| {
-        test.get("7", 1 << 40);
-        let expires = test.world.entry("7").unwrap().expires;
-        test.get("7", expires - 1);
-        test.get("7", expires);
-    });
-}
-
-#[test]
-fn source_error_is_returned_and_not_cached() {
-    run(|test| {
-        test.get("7", 0);
-        test.fail(&["source.read"]);
-        test.get("8", 1);
-        test.get("7", 1);
-        test.get("7", 80_000);
-    });
-}
-
-#[test]
-fn updated_row_is_visible_immediately() {
-    run(|test| {
-        test.get("7", 0);
-        test.put("7", "coffee");
-        test.get("7", 1);
-    });
-}
-
-#[test]
-fn new_row_is_visible_immediately() {
-    run(|test| {
-        test.get("8", 0);
-        test.put("8", "cake");
-        test.get("8", 1);
-    });
-}
-
-#[test]
-fn concurrent_read_during_put_leaves_no_stale_value() {
-    run(|test| {
-        test.world.reader_before_write.set(true);
-        test.done.push(
-            "another server reads 7 and fills the cache just before your write arrives".into(),
-        );
-        test.put("7", "coffee");
-        test.fail(&["the answer of source.write"]);
-        test.put("7", "milk");
-    });
-}
-
-#[test]
-fn a_failed_write_deletes_the_entry_too() {
-    for failing in [&["the answer of source.write"], &["source.write"]] {
-        run(|test| {
-            test.get("7", 0);
-            test.fail(failing);
-            test.put("7", "coffee");
-            test.get("7", 1);
-        });
-    }
-}
-
-#[test]
-fn cache_error_does_not_reach_the_caller() {
-    for failing in [&["cache.get"], &["cache.set"], &["cache.delete"]] {
-        run(|test| {
-            test.fail(failing);
-            test.get("7", 0);
-            test.get("8", 0);
-            test.put("7", "coffee");
-        });
-    }
-}
-
-#[test]
-fn entries_cached_together_expire_at_different_times() {
-    for (what, keys) in [("10000 keys", 10_000), ("one key 10000 times", 1)] {
-        run(|test| {
-            let mut per_second = [0; 10];
-            let mut different = BTreeSet::new();
-            for number in 0..10_000 {
-                let key = (number % keys).to_string();
-                test.world
-                    .rows
-                    .replace([(key.clone(), "tea".into())].into());
-                test.world.entries.take();
-                test.done.clear();
-                test.get(&key, 0);
-                let jitter = test.world.entry(&key).unwrap().expires - 60_000;
-                per_second[(jitter / 1_000).min(9) as usize] += 1;
-                different.insert(jitter);
-            }
-            assert!(
-                different.len() > 5_000,
-                "loaded {what} at time 0: expected more than 5000 distinct expiration times, got {}",
-                different.len()
-            );
-            assert!(
-                per_second.iter().all(|count| (800..1_200).contains(count)),
-                "loaded {what} at time 0: expected about 1000 expirations in each second from \
-                 60 to 70, got {per_second:?}"
-            );
-        });
-    }
-}
-
-#[test]
-fn the_jitter_reaches_both_ends_of_its_range() {
-    run(|test| {
-        let mut missing = vec![60_000, 70_000];
-        // With this many samples, uniform jitter misses an endpoint for only one seed in a million.
-        for _ in 0..150_000 {
-            test.world.calls.borrow_mut().clear();
-            let _ = test.aside.get("7", 0);
-            let entry = test.world.entries.borrow_mut().remove("7");
-            let expires = entry
-                .expect("get(\"7\", 0): expected an entry afterward, got none")
-                .expires;
-            missing.retain(|&end| end != expires);
-            if missing.is_empty() {
-                return;
-            }
-        }
-        panic!(
-            "loaded a key 150000 times at time 0: expected every expiration time from 60000 to \
-             70000, got none at {missing:?}"
-        );
-    });
-}
-
-#[test]
-fn random_calls_and_failures_follow_all_rules() {
-    const FAILING: [&[&str]; 6] = [
-        &[],
-        &[],
-        &["cache.get", "cache.set", "cache.delete"],
-        &["source.read", "source.write"],
-        &["cache.get", "source.read"],
-        &["cache.delete", "the answer of source.write"],
-    ];
-    seeded::cases(300, |rng| {
-        run(|test| {
-            let mut now = 0;
-            for _ in 0..rng.size() / 2 {
-                now += rng.pick(&[0, 1_000, 4_000, 30_000]);
-                let key = ["7", " Ké ", "ké"][rng.below(3)];
-                match rng.weighted(&[6, 2, 2, 1]) {
-                    0 => test.get(key, now),
-                    1 => test.put(key, ["tea", " Café ", ""][rng.below(3)]),
-                    2 => test.fail(FAILING[rng.below(6)]),
-                    _ => drop(test.world.entries.take()),
-                }
-            }
-        })
-    });
 }

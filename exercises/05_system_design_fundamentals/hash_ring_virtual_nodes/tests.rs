@@ -5,119 +5,6 @@ use std::cell::Cell;
 
 type Place = Probe<u64>;
 
-thread_local! {
-    static HASHED: Cell<u32> = const { Cell::new(0) };
-}
-
-/// A key such as `@70` hashes to 70, which lets a test target a specific position.
-fn wide(text: &str) -> Place {
-    HASHED.set(HASHED.get() + 1);
-    Probe::new(match text.strip_prefix('@') {
-        Some(place) => place.parse().unwrap(),
-        None => text
-            .bytes()
-            .fold(0, |hash, byte| Rng::new(hash ^ u64::from(byte)).next_u64()),
-    })
-}
-
-/// Has only 512 possible values, so many points collide.
-fn narrow(text: &str) -> Place {
-    Probe::new(wide(text).inner() % 512)
-}
-
-struct Test {
-    ring: Ring<Place>,
-    hash: fn(&str) -> Place,
-    points: Vec<(u64, u32)>,
-    done: String,
-}
-
-impl Test {
-    fn new(hash: fn(&str) -> Place, nodes: &[(u32, u32)]) -> Self {
-        let mut test = Self {
-            ring: Ring::new(hash),
-            hash,
-            points: Vec::new(),
-            done: "an empty ring".into(),
-        };
-        for &(node, weight) in nodes {
-            test.add(node, weight);
-        }
-        test
-    }
-
-    fn add(&mut self, node: u32, weight: u32) {
-        self.done += &format!("\nadd(node: {node}, weight: {weight})");
-        no_panic!(self.ring.add(node, weight), "{}", self.done);
-        self.points.retain(|point| point.1 != node);
-        for number in 0..100 * weight {
-            self.points
-                .push((*(self.hash)(&format!("{node}#{number}")).inner(), node));
-        }
-        self.points.sort();
-    }
-
-    fn remove(&mut self, node: u32) {
-        self.done += &format!("\nremove(node: {node})");
-        no_panic!(self.ring.remove(node), "{}", self.done);
-        self.points.retain(|point| point.1 != node);
-    }
-
-    /// Returns all points in the order that a lookup of this hash encounters them.
-    fn walk(&self, hash: u64) -> Vec<(u64, u32)> {
-        let mut points = self.points.clone();
-        points.rotate_left(self.points.partition_point(|point| point.0 < hash));
-        points
-    }
-
-    #[track_caller]
-    fn owner(&self, place: u64) {
-        let key = format!("@{place}");
-        let hash = *(self.hash)(&key).inner();
-        let walk = self.walk(hash);
-        let expected = walk.first().map(|point| point.1);
-        expect!(
-            self.ring.owner(&key),
-            expected,
-            "{}\nowner of a key with hash {hash}\nthe next points (position, node) should be {:?}",
-            self.done,
-            &walk[..walk.len().min(3)]
-        );
-    }
-
-    /// Checks lookups at each point and just past it.
-    #[track_caller]
-    fn owners(&self) {
-        self.owner(0);
-        for &(place, _) in &self.points {
-            self.owner(place);
-            self.owner(place + 1);
-        }
-    }
-
-    #[track_caller]
-    fn replicas(&self, hash: u64, n: usize) {
-        let mut expected = Vec::new();
-        for (_, node) in self.walk(hash) {
-            if expected.len() < n && !expected.contains(&node) {
-                expected.push(node);
-            }
-        }
-        expect!(
-            self.ring.replicas(&format!("@{hash}"), n),
-            expected,
-            "{}\n{n} replicas of a key with hash {hash}",
-            self.done
-        );
-    }
-
-    fn spread(&self) -> Vec<Option<u32>> {
-        (0..10_000)
-            .map(|key| self.ring.owner(&key.to_string()))
-            .collect()
-    }
-}
-
 #[test]
 fn a_single_node_owns_the_whole_ring() {
     Test::new(wide, &[(7, 1)]).owners();
@@ -309,4 +196,117 @@ fn jump_hash_moves_keys_only_to_the_new_shard() {
             before = got;
         }
     });
+}
+
+thread_local! {
+    static HASHED: Cell<u32> = const { Cell::new(0) };
+}
+
+/// A key such as `@70` hashes to 70, which lets a test target a specific position.
+fn wide(text: &str) -> Place {
+    HASHED.set(HASHED.get() + 1);
+    Probe::new(match text.strip_prefix('@') {
+        Some(place) => place.parse().unwrap(),
+        None => text
+            .bytes()
+            .fold(0, |hash, byte| Rng::new(hash ^ u64::from(byte)).next_u64()),
+    })
+}
+
+/// Has only 512 possible values, so many points collide.
+fn narrow(text: &str) -> Place {
+    Probe::new(wide(text).inner() % 512)
+}
+
+struct Test {
+    ring: Ring<Place>,
+    hash: fn(&str) -> Place,
+    points: Vec<(u64, u32)>,
+    done: String,
+}
+
+impl Test {
+    fn new(hash: fn(&str) -> Place, nodes: &[(u32, u32)]) -> Self {
+        let mut test = Self {
+            ring: Ring::new(hash),
+            hash,
+            points: Vec::new(),
+            done: "an empty ring".into(),
+        };
+        for &(node, weight) in nodes {
+            test.add(node, weight);
+        }
+        test
+    }
+
+    fn add(&mut self, node: u32, weight: u32) {
+        self.done += &format!("\nadd(node: {node}, weight: {weight})");
+        no_panic!(self.ring.add(node, weight), "{}", self.done);
+        self.points.retain(|point| point.1 != node);
+        for number in 0..100 * weight {
+            self.points
+                .push((*(self.hash)(&format!("{node}#{number}")).inner(), node));
+        }
+        self.points.sort();
+    }
+
+    fn remove(&mut self, node: u32) {
+        self.done += &format!("\nremove(node: {node})");
+        no_panic!(self.ring.remove(node), "{}", self.done);
+        self.points.retain(|point| point.1 != node);
+    }
+
+    /// Returns all points in the order that a lookup of this hash encounters them.
+    fn walk(&self, hash: u64) -> Vec<(u64, u32)> {
+        let mut points = self.points.clone();
+        points.rotate_left(self.points.partition_point(|point| point.0 < hash));
+        points
+    }
+
+    #[track_caller]
+    fn owner(&self, place: u64) {
+        let key = format!("@{place}");
+        let hash = *(self.hash)(&key).inner();
+        let walk = self.walk(hash);
+        let expected = walk.first().map(|point| point.1);
+        expect!(
+            self.ring.owner(&key),
+            expected,
+            "{}\nowner of a key with hash {hash}\nthe next points (position, node) should be {:?}",
+            self.done,
+            &walk[..walk.len().min(3)]
+        );
+    }
+
+    /// Checks lookups at each point and just past it.
+    #[track_caller]
+    fn owners(&self) {
+        self.owner(0);
+        for &(place, _) in &self.points {
+            self.owner(place);
+            self.owner(place + 1);
+        }
+    }
+
+    #[track_caller]
+    fn replicas(&self, hash: u64, n: usize) {
+        let mut expected = Vec::new();
+        for (_, node) in self.walk(hash) {
+            if expected.len() < n && !expected.contains(&node) {
+                expected.push(node);
+            }
+        }
+        expect!(
+            self.ring.replicas(&format!("@{hash}"), n),
+            expected,
+            "{}\n{n} replicas of a key with hash {hash}",
+            self.done
+        );
+    }
+
+    fn spread(&self) -> Vec<Option<u32>> {
+        (0..10_000)
+            .map(|key| self.ring.owner(&key.to_string()))
+            .collect()
+    }
 }

@@ -3,7 +3,7 @@
 //! A cache is sharded across three nodes. Each node has a position on a hash ring, and so does each
 //! key. For every request, you need to find the node that owns the key.
 //!
-//! Implement `owner`. `places` holds (position, node name) pairs. It is sorted by position, and the
+//! Implement `owner`. `ring` holds (position, node name) pairs. It is sorted by position, and the
 //! positions are unique.
 //!
 //! 1. The owner is the node at the first position that is greater than or equal to `hash`.
@@ -19,7 +19,7 @@
 //! `P` can be any ordered type, which lets the tests use one that counts comparisons.
 
 /// Returns the name of the node that owns a key with this hash.
-pub fn owner<P: Ord + Copy + std::fmt::Debug>(places: &[(P, char)], hash: P) -> Option<char> {
+pub fn owner<P: Ord + Copy + std::fmt::Debug>(ring: &[(P, char)], hash: P) -> Option<char> {
     todo!("step 1: find the first position that is not less than the hash")
 }
 

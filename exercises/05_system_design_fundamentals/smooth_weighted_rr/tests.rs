@@ -1,43 +1,6 @@
 use super::SmoothWrr;
 use counted::{Scenario, expect};
 
-struct Test {
-    balancer: SmoothWrr,
-    done: Scenario,
-}
-
-impl Test {
-    fn new(weights: &[u32]) -> Self {
-        Self {
-            balancer: SmoothWrr::new(weights),
-            done: Scenario::new(format!("new(weights: {weights:?})")),
-        }
-    }
-
-    /// One digit for each pick, and `-` for `None`.
-    #[track_caller]
-    fn picks(&mut self, expected: &str) {
-        let show = |pick: Option<usize>| pick.map_or("-".into(), |server| server.to_string());
-        self.done.step(format!("{} x pick()", expected.len()));
-        expect!(
-            String::from_iter(expected.chars().map(|_| show(self.balancer.pick()))),
-            expected,
-            "{}\nthe servers picked, one digit each (- is None)",
-            self.done
-        );
-    }
-
-    fn set_up(&mut self, server: usize, up: bool) {
-        self.done.step(format!("set_up({server}, {up})"));
-        self.balancer.set_up(server, up);
-    }
-
-    fn set_weight(&mut self, server: usize, weight: u32) {
-        self.done.step(format!("set_weight({server}, {weight})"));
-        self.balancer.set_weight(server, weight);
-    }
-}
-
 #[test]
 fn equal_servers_take_turns() {
     Test::new(&[1, 1, 1]).picks("012012");
@@ -147,4 +110,41 @@ fn each_pick_goes_to_the_server_that_is_furthest_behind_its_share() {
             test.picks(&expected);
         }
     });
+}
+
+struct Test {
+    balancer: SmoothWrr,
+    done: Scenario,
+}
+
+impl Test {
+    fn new(weights: &[u32]) -> Self {
+        Self {
+            balancer: SmoothWrr::new(weights),
+            done: Scenario::new(format!("new(weights: {weights:?})")),
+        }
+    }
+
+    /// One digit for each pick, and `-` for `None`.
+    #[track_caller]
+    fn picks(&mut self, expected: &str) {
+        let show = |pick: Option<usize>| pick.map_or("-".into(), |server| server.to_string());
+        self.done.step(format!("{} x pick()", expected.len()));
+        expect!(
+            String::from_iter(expected.chars().map(|_| show(self.balancer.pick()))),
+            expected,
+            "{}\nthe servers picked, one digit each (- is None)",
+            self.done
+        );
+    }
+
+    fn set_up(&mut self, server: usize, up: bool) {
+        self.done.step(format!("set_up({server}, {up})"));
+        self.balancer.set_up(server, up);
+    }
+
+    fn set_weight(&mut self, server: usize, weight: u32) {
+        self.done.step(format!("set_weight({server}, {weight})"));
+        self.balancer.set_weight(server, weight);
+    }
 }

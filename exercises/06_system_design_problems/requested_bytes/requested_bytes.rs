@@ -37,6 +37,7 @@ fn number(text: &str) -> Option<u64> {
     digits.then(|| text.parse().unwrap_or(u64::MAX))
 }
 
+/// Parses a `Range` header for a file of `len` bytes.
 pub fn requested(range: &str, len: u64) -> Part {
     todo!("step 1: distinguish the three forms, then clamp the range to the file")
 }

@@ -38,7 +38,9 @@ pub type Trip = u32;
 pub const BASE32: &[u8; 32] = b"0123456789bcdefghjkmnpqrstuvwxyz";
 /// The search radius in meters.
 pub const REACH: u32 = 3000;
+/// A location is out of date after this many seconds.
 pub const STALE: u64 = 30;
+/// An offer stays open for this many seconds.
 pub const HOLD: u64 = 15;
 
 /// `len` is at most 12.

@@ -36,6 +36,7 @@ impl Tally {
         todo!("step 2: count the vote")
     }
 
+    /// Handles the coordinator's timeout.
     pub fn time_is_up(&mut self) {
         todo!("step 3: handle the timeout")
     }

@@ -22,7 +22,7 @@
 //! How it's tested: the tests cover examples of each rule and all vectors for one to four replicas
 //! with counts from 0 to 2. Counts can be large, but they are always less than `u64::MAX`.
 
-/// Returns whether the write from replica `from` can be applied now.
+/// The causal delivery check: returns whether the write from replica `from` can be applied now.
 pub fn ready(write: &[u64], from: usize, applied: &[u64]) -> bool {
     todo!("step 1: decide whether it is safe to apply this write")
 }

@@ -31,7 +31,7 @@ pub struct Voter {
 }
 
 impl Voter {
-    /// Handles a vote request from `candidate` in `term`. Returns whether the vote is granted.
+    /// Handles Raft's `RequestVote` from `candidate` in `term`. Returns whether it gets the vote.
     pub fn asked(&mut self, term: u64, candidate: NodeId) -> bool {
         todo!("step 1: grant the vote if that is safe")
     }

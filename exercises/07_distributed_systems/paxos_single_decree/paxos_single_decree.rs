@@ -46,6 +46,9 @@ use std::io;
 pub type NodeId = usize;
 pub type Value = u64;
 
+/// The saved state is five `u64` words: the promised ballot, the accepted ballot and its value.
+const STATE_BYTES: usize = 5 * size_of::<u64>();
+
 /// `Ballot(round, proposer)`. Ballots are ordered by round, then by proposer. Round 0 means "none yet".
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
 pub struct Ballot(pub u64, pub NodeId);
@@ -80,8 +83,10 @@ impl Acceptor {
     /// Given: atomically and durably writes `promised` and `accepted` to disk.
     fn save(&self) -> io::Result<()> {
         let Ballot(round, id) = self.promised;
-        let (ballot, value) = self.accepted.unwrap_or_default();
-        let words = [round, id as u64, ballot.0, ballot.1 as u64, value];
+        let (Ballot(accepted_round, accepted_id), value) = self.accepted.unwrap_or_default();
+        let words = [round, id as u64, accepted_round, accepted_id as u64, value];
+
+        // Renaming a complete file means that a crash leaves either the old state or the new one.
         if self.disk.exists("state.new")? {
             self.disk.remove("state.new")?;
         }
@@ -95,16 +100,19 @@ impl Acceptor {
     /// Given: restores the acceptor from the state last saved on this disk.
     pub fn open(disk: Disk) -> io::Result<Self> {
         let bytes = if disk.exists("state")? {
-            disk.open("state")?.read_at(0, 40)?
+            disk.open("state")?.read_at(0, STATE_BYTES)?
         } else {
-            vec![0; 40]
+            vec![0; STATE_BYTES]
         };
-        let word = |i: usize| u64::from_le_bytes(std::array::from_fn(|at| bytes[8 * i + at]));
-        let ballot = |i: usize| Ballot(word(i), word(i + 1) as NodeId);
+        let (words, _) = bytes.as_chunks();
+        let [round, id, accepted_round, accepted_id, value] =
+            std::array::from_fn(|i| u64::from_le_bytes(words[i]));
+
+        let accepted_ballot = Ballot(accepted_round, accepted_id as NodeId);
         Ok(Self {
             disk,
-            promised: ballot(0),
-            accepted: (word(2) > 0).then(|| (ballot(2), word(4))),
+            promised: Ballot(round, id as NodeId),
+            accepted: (accepted_round > 0).then_some((accepted_ballot, value)),
         })
     }
 }

@@ -13,53 +13,6 @@ const LOW: Ballot = Ballot(1, 2);
 const MID: Ballot = Ballot(2, 0);
 const HIGH: Ballot = Ballot(2, 1);
 
-#[derive(Clone, Copy, Debug)]
-enum Ask {
-    Prepare(Ballot),
-    Accept(Ballot, u64),
-}
-
-impl Ask {
-    fn ballot(self) -> Ballot {
-        let (Prepare(ballot) | Accept(ballot, _)) = self;
-        ballot
-    }
-
-    fn to(self, acceptor: &mut Acceptor) -> std::io::Result<Reply> {
-        match self {
-            Prepare(ballot) => acceptor.on_prepare(ballot),
-            Accept(ballot, value) => acceptor.on_accept(ballot, value),
-        }
-    }
-}
-
-fn open(disk: &Disk) -> Acceptor {
-    Acceptor::open(disk.clone()).expect("no disk fault was injected")
-}
-
-/// Checks a new acceptor's response to the last message.
-#[track_caller]
-fn answers(row: &[Ask], crashes: bool, expected: Reply) {
-    let mut disk = Disk::new();
-    let (mut acceptor, mut got) = (open(&disk), expected);
-    for ask in row {
-        if crashes {
-            disk = disk.after_crash(Survival::Nothing);
-            acceptor = open(&disk);
-        }
-        got = ask.to(&mut acceptor).expect("no disk fault was injected");
-    }
-    let how = if crashes {
-        ", with a crash after each response"
-    } else {
-        ""
-    };
-    assert!(
-        got == expected,
-        "the last response to {row:?}{how}:\nexpected {expected:?}, got {got:?}"
-    );
-}
-
 #[test]
 fn promise_rejects_lower_ballots() {
     answers(&[Prepare(MID)], false, Promise(MID, None));
@@ -548,4 +501,51 @@ fn in_every_schedule_all_proposers_learn_the_same_value() {
             "long after the last fault: expected each proposer to have learned a value, got {got:?}"
         );
     });
+}
+
+#[derive(Clone, Copy, Debug)]
+enum Ask {
+    Prepare(Ballot),
+    Accept(Ballot, u64),
+}
+
+impl Ask {
+    fn ballot(self) -> Ballot {
+        let (Prepare(ballot) | Accept(ballot, _)) = self;
+        ballot
+    }
+
+    fn to(self, acceptor: &mut Acceptor) -> std::io::Result<Reply> {
+        match self {
+            Prepare(ballot) => acceptor.on_prepare(ballot),
+            Accept(ballot, value) => acceptor.on_accept(ballot, value),
+        }
+    }
+}
+
+fn open(disk: &Disk) -> Acceptor {
+    Acceptor::open(disk.clone()).expect("no disk fault was injected")
+}
+
+/// Checks a new acceptor's response to the last message.
+#[track_caller]
+fn answers(row: &[Ask], crashes: bool, expected: Reply) {
+    let mut disk = Disk::new();
+    let (mut acceptor, mut got) = (open(&disk), expected);
+    for ask in row {
+        if crashes {
+            disk = disk.after_crash(Survival::Nothing);
+            acceptor = open(&disk);
+        }
+        got = ask.to(&mut acceptor).expect("no disk fault was injected");
+    }
+    let how = if crashes {
+        ", with a crash after each response"
+    } else {
+        ""
+    };
+    assert!(
+        got == expected,
+        "the last response to {row:?}{how}:\nexpected {expected:?}, got {got:?}"
+    );
 }

@@ -21,6 +21,7 @@
 //! How it's tested: the tests check examples, then all clusters of one to five nodes with logs of
 //! up to four entries.
 
+/// Returns the leader's commit index. `has` holds each node's match index (Raft's `matchIndex`).
 pub fn committed(has: &[usize], terms: &[u64], term: u64) -> usize {
     todo!("step 1: find the last entry that a majority has, and check its term")
 }

@@ -7,6 +7,90 @@ use std::panic::{AssertUnwindSafe, catch_unwind, resume_unwind};
 
 const SAGA: u64 = (1 << 40) + 7;
 
+#[test]
+fn books_trip_when_all_steps_succeed() {
+    for steps in 0..=5 {
+        Trip::default().finish(steps);
+    }
+}
+
+#[test]
+fn a_failure_undoes_the_steps_before_it_in_reverse() {
+    for step in 0..5 {
+        trip(Some((step, Failed)), 0, [0; 2]).finish(5);
+    }
+}
+
+#[test]
+fn a_step_that_timed_out_is_undone_too() {
+    for step in 0..5 {
+        trip(Some((step, Unknown)), 0, [0; 2]).finish(5);
+    }
+}
+
+#[test]
+fn retries_compensation_until_done() {
+    for refusals in [1, 2, 1_100] {
+        for (reply, crash) in [(Failed, 0), (Unknown, 0), (Unknown, 12)] {
+            let mut trip = trip(Some((2, reply)), refusals, [crash, 0]);
+            trip.later_refusals = refusals;
+            trip.finish(3);
+        }
+    }
+}
+
+#[test]
+fn no_two_steps_share_a_key() {
+    let mut owners = BTreeMap::new();
+    for saga in [1, 2, 11, (1 << 32) + 1, (1 << 63) + 1, u64::MAX] {
+        let mut trip = Trip::default();
+        expect!(
+            trip.run(saga, 300).err(),
+            None,
+            "the error of a run without crashes"
+        );
+        for (step, key) in trip.keys {
+            if let Some((other, other_step)) = owners.insert(key.clone(), (saga, step)) {
+                panic!(
+                    "step {other_step} of saga {other}, and step {step} of saga {saga}\n\
+                     expected: different keys (rule 4)\nactual:   both use {key:?}"
+                );
+            }
+        }
+    }
+}
+
+#[test]
+fn very_short_and_very_long_trips_are_recovered_too() {
+    for steps in [0, 1] {
+        for crash in 1..=6 {
+            trip(None, 0, [crash, 0]).finish(steps);
+        }
+    }
+    let mut long = trip(None, 0, [1_100, 0]);
+    _ = long.run(SAGA, 300);
+    let what = "a trip of 300 steps crashes near its end";
+    (long.is_down, long.story) = (false, Scenario::new(what));
+    expect!(long.recover(), Ok(Cancelled), "{what}\nrecover()");
+    expect!(
+        long.standing.len(),
+        0,
+        "{what}\nrecover()\nthe number of steps still in effect (rules 3 and 5)"
+    );
+}
+
+#[test]
+fn any_crash_ends_with_all_or_nothing() {
+    let bad = (0..5).flat_map(|step| [Some((step, Failed)), Some((step, Unknown))]);
+    for bad in [None].into_iter().chain(bad) {
+        for gap in [0, 1, 2, 3, 6, 7, 10] {
+            for first in 1..44 {
+                trip(bad, 2 * (gap % 2), [first, first + gap]).finish(5);
+            }
+        }
+    }
+}
+
 #[derive(Default)]
 struct Trip {
     bad: Option<(usize, Reply)>,
@@ -187,89 +271,5 @@ fn trip(bad: Option<(usize, Reply)>, refusals: usize, crashes: [usize; 2]) -> Tr
         refusals,
         crashes,
         ..Trip::default()
-    }
-}
-
-#[test]
-fn books_trip_when_all_steps_succeed() {
-    for steps in 0..=5 {
-        Trip::default().finish(steps);
-    }
-}
-
-#[test]
-fn a_failure_undoes_the_steps_before_it_in_reverse() {
-    for step in 0..5 {
-        trip(Some((step, Failed)), 0, [0; 2]).finish(5);
-    }
-}
-
-#[test]
-fn a_step_that_timed_out_is_undone_too() {
-    for step in 0..5 {
-        trip(Some((step, Unknown)), 0, [0; 2]).finish(5);
-    }
-}
-
-#[test]
-fn retries_compensation_until_done() {
-    for refusals in [1, 2, 1_100] {
-        for (reply, crash) in [(Failed, 0), (Unknown, 0), (Unknown, 12)] {
-            let mut trip = trip(Some((2, reply)), refusals, [crash, 0]);
-            trip.later_refusals = refusals;
-            trip.finish(3);
-        }
-    }
-}
-
-#[test]
-fn no_two_steps_share_a_key() {
-    let mut owners = BTreeMap::new();
-    for saga in [1, 2, 11, (1 << 32) + 1, (1 << 63) + 1, u64::MAX] {
-        let mut trip = Trip::default();
-        expect!(
-            trip.run(saga, 300).err(),
-            None,
-            "the error of a run without crashes"
-        );
-        for (step, key) in trip.keys {
-            if let Some((other, other_step)) = owners.insert(key.clone(), (saga, step)) {
-                panic!(
-                    "step {other_step} of saga {other}, and step {step} of saga {saga}\n\
-                     expected: different keys (rule 4)\nactual:   both use {key:?}"
-                );
-            }
-        }
-    }
-}
-
-#[test]
-fn very_short_and_very_long_trips_are_recovered_too() {
-    for steps in [0, 1] {
-        for crash in 1..=6 {
-            trip(None, 0, [crash, 0]).finish(steps);
-        }
-    }
-    let mut long = trip(None, 0, [1_100, 0]);
-    _ = long.run(SAGA, 300);
-    let what = "a trip of 300 steps crashes near its end";
-    (long.is_down, long.story) = (false, Scenario::new(what));
-    expect!(long.recover(), Ok(Cancelled), "{what}\nrecover()");
-    expect!(
-        long.standing.len(),
-        0,
-        "{what}\nrecover()\nthe number of steps still in effect (rules 3 and 5)"
-    );
-}
-
-#[test]
-fn any_crash_ends_with_all_or_nothing() {
-    let bad = (0..5).flat_map(|step| [Some((step, Failed)), Some((step, Unknown))]);
-    for bad in [None].into_iter().chain(bad) {
-        for gap in [0, 1, 2, 3, 6, 7, 10] {
-            for first in 1..44 {
-                trip(bad, 2 * (gap % 2), [first, first + gap]).finish(5);
-            }
-        }
     }
 }

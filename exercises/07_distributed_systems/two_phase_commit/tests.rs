@@ -6,50 +6,9 @@ use counted::{expect, lines_with, no_panic};
 use netsim::{Context, Faults, Node, Schedule, Sim};
 use std::time::Duration;
 
-/// Consecutive messages may be in any order.
-fn sorted(mut effects: Vec<Effect>) -> Vec<Effect> {
-    for run in effects.chunk_by_mut(|a, b| matches!((a, b), (Send(..), Send(..)))) {
-        run.sort_by_key(|effect| match *effect {
-            Send(to, tx, _) => (tx, to),
-            _ => (0, 0),
-        });
-    }
-    effects
-}
-
 /// Steps of transaction 7 with two participants. `None` is the timer.
 type Step<'a> = (Option<(usize, Message)>, &'a [Effect]);
 const COMMITS: [Effect; 2] = [Send(1, 7, Commit), Send(2, 7, Commit)];
-
-fn coordinate(log: &[(u64, Record)], steps: &[Step]) {
-    let mut node = Coordinator::recover(2, log);
-    let mut story = format!("a coordinator with two participants and the log {log:?}");
-    if log.is_empty() {
-        story += "\nbegin(tx: 7, key: 3)";
-        expect!(
-            sorted(node.begin(7, 3)),
-            [1, 2].map(|to| Send(to, 7, Prepare { key: 3 })).to_vec(),
-            "{story}"
-        );
-    }
-    for &(event, expected) in steps {
-        let got = match event {
-            Some((from, m)) => {
-                story += &format!("\n{m:?} arrives from participant {from}");
-                no_panic!(node.on_message(from, 7, m), "{story}")
-            }
-            None => {
-                story += "\nthe timer fires";
-                no_panic!(node.on_timer(), "{story}")
-            }
-        };
-        expect!(
-            sorted(got),
-            expected,
-            "{story}\nthe effects of the last step"
-        );
-    }
-}
 
 #[test]
 fn commit_is_forced_and_remembered_until_all_acknowledge() {
@@ -407,4 +366,45 @@ fn every_schedule_ends_in_agreement() {
         ..Faults::NONE
     };
     netsim::explore(30, &faults, |schedule| play(schedule, 5, 0, usize::MAX));
+}
+
+/// Consecutive messages may be in any order.
+fn sorted(mut effects: Vec<Effect>) -> Vec<Effect> {
+    for run in effects.chunk_by_mut(|a, b| matches!((a, b), (Send(..), Send(..)))) {
+        run.sort_by_key(|effect| match *effect {
+            Send(to, tx, _) => (tx, to),
+            _ => (0, 0),
+        });
+    }
+    effects
+}
+
+fn coordinate(log: &[(u64, Record)], steps: &[Step]) {
+    let mut node = Coordinator::recover(2, log);
+    let mut story = format!("a coordinator with two participants and the log {log:?}");
+    if log.is_empty() {
+        story += "\nbegin(tx: 7, key: 3)";
+        expect!(
+            sorted(node.begin(7, 3)),
+            [1, 2].map(|to| Send(to, 7, Prepare { key: 3 })).to_vec(),
+            "{story}"
+        );
+    }
+    for &(event, expected) in steps {
+        let got = match event {
+            Some((from, m)) => {
+                story += &format!("\n{m:?} arrives from participant {from}");
+                no_panic!(node.on_message(from, 7, m), "{story}")
+            }
+            None => {
+                story += "\nthe timer fires";
+                no_panic!(node.on_timer(), "{story}")
+            }
+        };
+        expect!(
+            sorted(got),
+            expected,
+            "{story}\nthe effects of the last step"
+        );
+    }
 }

@@ -68,7 +68,7 @@ pub enum Refusal {
 
 struct Member {
     topics: Topics,
-    heard: u64,
+    last_seen: u64,
     joined: bool,
 }
 
@@ -82,8 +82,10 @@ pub struct Coordinator {
     members: BTreeMap<String, Member>,
     plan: Plan,
     /// When `Preparing` or `Completing` began.
-    since: u64,
+    state_since: u64,
+    /// The session timeout: how long a member may stay silent.
     session: u64,
+    /// The rebalance timeout: how long a member may hold up a rebalance.
     rebalance: u64,
 }
 

@@ -9,188 +9,6 @@ use Step::*;
 use counted::{expect, lines_with, no_panic};
 use std::collections::BTreeMap;
 
-fn describe(step: &Step) -> String {
-    match step {
-        Join(who, wants) => format!("join({who}, topics: {:?})", topics(wants)),
-        Heartbeat(who, generation) => format!("heartbeat({who}, generation: {generation})"),
-        Syncs(who, generation) => format!("sync({who}, generation: {generation})"),
-        Commit(who, generation) => format!("commit({who}, generation: {generation})"),
-        Leave(who) => format!("leave({who})"),
-        Wait(ms) => format!("the clock advances by {ms}"),
-        Tick => "tick()".into(),
-    }
-}
-
-/// The first field is the member's name. The second is its topics (one letter each) or the
-/// generation it sends.
-#[derive(Clone, Copy, Debug)]
-enum Step {
-    Join(char, &'static str),
-    Heartbeat(char, u64),
-    Syncs(char, u64),
-    Commit(char, u64),
-    Leave(char),
-    Wait(u64),
-    Tick,
-}
-
-fn topics(letters: &str) -> Topics {
-    letters.chars().map(String::from).collect()
-}
-
-#[derive(Default)]
-struct Model {
-    state: State,
-    generation: u64,
-    now: u64,
-    deadline: u64,
-    /// Each member's topics and session expiration time.
-    members: BTreeMap<char, (&'static str, u64)>,
-    awaited: Vec<char>,
-    plan: Plan,
-    offsets: BTreeMap<(String, u32), u64>,
-    steps: Vec<Step>,
-}
-
-impl Model {
-    fn step(&mut self, group: &mut Coordinator, step: Step) {
-        self.steps.push(step);
-        let what = format_args!(
-            "Coordinator::new(session: 10, rebalance: 15)\n{}",
-            lines_with(&self.steps, describe)
-        );
-        let (now, number) = (self.now, self.steps.len() as u32);
-        let (leader, before, mut changed) = (
-            self.members.keys().next().copied(),
-            self.members.len(),
-            false,
-        );
-        match step {
-            Wait(ms) => self.now += ms,
-            Join(who, wants) => {
-                no_panic!(group.join(&who.to_string(), topics(wants), now), "{what}");
-                changed = self.members.insert(who, (wants, now + 10)).map(|m| m.0) != Some(wants)
-                    || leader == Some(who);
-            }
-            Leave(who) => expect!(
-                group.leave(&who.to_string(), now),
-                self.members.remove(&who).map(drop).ok_or(UnknownMember),
-                "{what}"
-            ),
-            Tick => {
-                no_panic!(group.tick(now), "{what}");
-                self.members.retain(|who, m| {
-                    let awaited = self.awaited.contains(who)
-                        || (self.state == Completing && leader == Some(*who));
-                    if awaited {
-                        now < m.1.min(self.deadline)
-                    } else {
-                        self.state == Preparing || now < m.1
-                    }
-                });
-            }
-            Heartbeat(who, claim) | Syncs(who, claim) | Commit(who, claim) => {
-                let name = who.to_string();
-                let verdict = match self.members.get_mut(&who) {
-                    None => Err(UnknownMember),
-                    Some(_) if claim != self.generation => Err(IllegalGeneration),
-                    Some(member) => {
-                        member.1 = now + 10;
-                        match (step, self.state) {
-                            (Commit(..), Completing) | (Heartbeat(..) | Syncs(..), Preparing) => {
-                                Err(RebalanceInProgress)
-                            }
-                            _ => Ok(()),
-                        }
-                    }
-                };
-                match step {
-                    Syncs(..) => {
-                        // Every plan is different and omits a member.
-                        let plan: Plan = (number..number + 2)
-                            .map(|p| {
-                                (
-                                    ["a", "b", "c"][p as usize % 3].into(),
-                                    Share::from([("t".into(), p)]),
-                                )
-                            })
-                            .collect();
-                        if verdict.is_ok() && self.state == Completing && leader == Some(who) {
-                            (self.state, self.plan) = (Stable, plan.clone());
-                        }
-                        let share = (self.state == Stable)
-                            .then(|| self.plan.get(&name).cloned().unwrap_or_default());
-                        expect!(
-                            group.sync(&name, claim, plan, now),
-                            verdict.map(|()| share),
-                            "{what}"
-                        );
-                    }
-                    Commit(..) => {
-                        let (partition, offset) = (
-                            (
-                                ["t", "t", "T"][number as usize % 3].to_string(),
-                                (number % 2) << 16,
-                            ),
-                            [0, 1, 2, 3, 4, 5, u64::MAX - 1][number as usize % 7],
-                        );
-                        expect!(
-                            group.commit(&name, claim, partition.clone(), offset, now),
-                            verdict,
-                            "{what}"
-                        );
-                        if verdict.is_ok() {
-                            self.offsets.insert(partition, offset);
-                        }
-                    }
-                    _ => expect!(group.heartbeat(&name, claim, now), verdict, "{what}"),
-                }
-            }
-        }
-        if (changed || self.members.len() < before) && self.state != Preparing {
-            (self.state, self.deadline) = (Preparing, now + 15);
-            self.awaited = self.members.keys().copied().collect();
-        }
-        self.awaited.retain(|who| {
-            self.members.contains_key(who) && !matches!(step, Join(joiner, _) if joiner == *who)
-        });
-        if self.members.is_empty() {
-            self.state = Empty;
-        }
-        if self.state == Preparing && self.awaited.is_empty() {
-            (self.state, self.deadline) = (Completing, now + 15);
-            self.generation += 1;
-            self.members.values_mut().for_each(|m| m.1 = now + 10);
-        }
-        expect!(
-            group.members(),
-            self.members
-                .iter()
-                .map(|(who, m)| (who.to_string(), topics(m.0)))
-                .collect::<BTreeMap<_, _>>(),
-            "{what}\nthe members and their topics"
-        );
-        expect!(group.state, self.state, "{what}\nthe state");
-        expect!(group.generation, self.generation, "{what}\nthe generation");
-        expect!(
-            &group.offsets,
-            &self.offsets,
-            "{what}\nthe committed offsets"
-        );
-    }
-}
-
-/// Starts with members a and b in `Completing`, at generation 2.
-fn check(steps: &[Step]) {
-    let (mut model, mut group) = (Model::default(), Coordinator::new(10, 15));
-    for &step in [Join('a', "t"), Join('b', "t"), Join('a', "t")]
-        .iter()
-        .chain(steps)
-    {
-        model.step(&mut group, step);
-    }
-}
-
 #[test]
 fn new_generation_starts_when_all_members_have_joined() {
     check(&[]);
@@ -410,4 +228,186 @@ fn each_topic_is_divided_among_its_subscribers() {
         Plan::new(),
         "a plan without members"
     );
+}
+
+fn describe(step: &Step) -> String {
+    match step {
+        Join(who, wants) => format!("join({who}, topics: {:?})", topics(wants)),
+        Heartbeat(who, generation) => format!("heartbeat({who}, generation: {generation})"),
+        Syncs(who, generation) => format!("sync({who}, generation: {generation})"),
+        Commit(who, generation) => format!("commit({who}, generation: {generation})"),
+        Leave(who) => format!("leave({who})"),
+        Wait(ms) => format!("the clock advances by {ms}"),
+        Tick => "tick()".into(),
+    }
+}
+
+/// The first field is the member's name. The second is its topics (one letter each) or the
+/// generation it sends.
+#[derive(Clone, Copy, Debug)]
+enum Step {
+    Join(char, &'static str),
+    Heartbeat(char, u64),
+    Syncs(char, u64),
+    Commit(char, u64),
+    Leave(char),
+    Wait(u64),
+    Tick,
+}
+
+fn topics(letters: &str) -> Topics {
+    letters.chars().map(String::from).collect()
+}
+
+#[derive(Default)]
+struct Model {
+    state: State,
+    generation: u64,
+    now: u64,
+    deadline: u64,
+    /// Each member's topics and session expiration time.
+    members: BTreeMap<char, (&'static str, u64)>,
+    awaited: Vec<char>,
+    plan: Plan,
+    offsets: BTreeMap<(String, u32), u64>,
+    steps: Vec<Step>,
+}
+
+impl Model {
+    fn step(&mut self, group: &mut Coordinator, step: Step) {
+        self.steps.push(step);
+        let what = format_args!(
+            "Coordinator::new(session: 10, rebalance: 15)\n{}",
+            lines_with(&self.steps, describe)
+        );
+        let (now, number) = (self.now, self.steps.len() as u32);
+        let (leader, before, mut changed) = (
+            self.members.keys().next().copied(),
+            self.members.len(),
+            false,
+        );
+        match step {
+            Wait(ms) => self.now += ms,
+            Join(who, wants) => {
+                no_panic!(group.join(&who.to_string(), topics(wants), now), "{what}");
+                changed = self.members.insert(who, (wants, now + 10)).map(|m| m.0) != Some(wants)
+                    || leader == Some(who);
+            }
+            Leave(who) => expect!(
+                group.leave(&who.to_string(), now),
+                self.members.remove(&who).map(drop).ok_or(UnknownMember),
+                "{what}"
+            ),
+            Tick => {
+                no_panic!(group.tick(now), "{what}");
+                self.members.retain(|who, m| {
+                    let awaited = self.awaited.contains(who)
+                        || (self.state == Completing && leader == Some(*who));
+                    if awaited {
+                        now < m.1.min(self.deadline)
+                    } else {
+                        self.state == Preparing || now < m.1
+                    }
+                });
+            }
+            Heartbeat(who, claim) | Syncs(who, claim) | Commit(who, claim) => {
+                let name = who.to_string();
+                let verdict = match self.members.get_mut(&who) {
+                    None => Err(UnknownMember),
+                    Some(_) if claim != self.generation => Err(IllegalGeneration),
+                    Some(member) => {
+                        member.1 = now + 10;
+                        match (step, self.state) {
+                            (Commit(..), Completing) | (Heartbeat(..) | Syncs(..), Preparing) => {
+                                Err(RebalanceInProgress)
+                            }
+                            _ => Ok(()),
+                        }
+                    }
+                };
+                match step {
+                    Syncs(..) => {
+                        // Every plan is different and omits a member.
+                        let plan: Plan = (number..number + 2)
+                            .map(|p| {
+                                (
+                                    ["a", "b", "c"][p as usize % 3].into(),
+                                    Share::from([("t".into(), p)]),
+                                )
+                            })
+                            .collect();
+                        if verdict.is_ok() && self.state == Completing && leader == Some(who) {
+                            (self.state, self.plan) = (Stable, plan.clone());
+                        }
+                        let share = (self.state == Stable)
+                            .then(|| self.plan.get(&name).cloned().unwrap_or_default());
+                        expect!(
+                            group.sync(&name, claim, plan, now),
+                            verdict.map(|()| share),
+                            "{what}"
+                        );
+                    }
+                    Commit(..) => {
+                        let (partition, offset) = (
+                            (
+                                ["t", "t", "T"][number as usize % 3].to_string(),
+                                (number % 2) << 16,
+                            ),
+                            [0, 1, 2, 3, 4, 5, u64::MAX - 1][number as usize % 7],
+                        );
+                        expect!(
+                            group.commit(&name, claim, partition.clone(), offset, now),
+                            verdict,
+                            "{what}"
+                        );
+                        if verdict.is_ok() {
+                            self.offsets.insert(partition, offset);
+                        }
+                    }
+                    _ => expect!(group.heartbeat(&name, claim, now), verdict, "{what}"),
+                }
+            }
+        }
+        if (changed || self.members.len() < before) && self.state != Preparing {
+            (self.state, self.deadline) = (Preparing, now + 15);
+            self.awaited = self.members.keys().copied().collect();
+        }
+        self.awaited.retain(|who| {
+            self.members.contains_key(who) && !matches!(step, Join(joiner, _) if joiner == *who)
+        });
+        if self.members.is_empty() {
+            self.state = Empty;
+        }
+        if self.state == Preparing && self.awaited.is_empty() {
+            (self.state, self.deadline) = (Completing, now + 15);
+            self.generation += 1;
+            self.members.values_mut().for_each(|m| m.1 = now + 10);
+        }
+        expect!(
+            group.members(),
+            self.members
+                .iter()
+                .map(|(who, m)| (who.to_string(), topics(m.0)))
+                .collect::<BTreeMap<_, _>>(),
+            "{what}\nthe members and their topics"
+        );
+        expect!(group.state, self.state, "{what}\nthe state");
+        expect!(group.generation, self.generation, "{what}\nthe generation");
+        expect!(
+            &group.offsets,
+            &self.offsets,
+            "{what}\nthe committed offsets"
+        );
+    }
+}
+
+/// Starts with members a and b in `Completing`, at generation 2.
+fn check(steps: &[Step]) {
+    let (mut model, mut group) = (Model::default(), Coordinator::new(10, 15));
+    for &step in [Join('a', "t"), Join('b', "t"), Join('a', "t")]
+        .iter()
+        .chain(steps)
+    {
+        model.step(&mut group, step);
+    }
 }

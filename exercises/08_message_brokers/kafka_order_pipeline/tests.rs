@@ -7,6 +7,192 @@ use super::{
 use seeded::Rng;
 use std::collections::{BTreeMap, BTreeSet};
 
+const STAGES: [(Stage, Topic); 3] = [(Payment, Orders), (Stock, Sales), (Totals, Charges)];
+
+#[test]
+fn topics_have_valid_partition_counts() {
+    for topic in [Orders, Sales, Charges, Dead] {
+        let count = design(topic).0;
+        assert!(
+            (4..=16).contains(&count),
+            "{topic:?}: expected 4 to 16 partitions, got {count}"
+        );
+    }
+    for (stage, input) in STAGES {
+        same(
+            &format!("partitions of the changelog of {stage:?}"),
+            design(Changelog(stage)).0,
+            design(input).0,
+        );
+    }
+}
+
+#[test]
+fn no_partition_is_hot() {
+    topics_have_valid_partition_counts();
+    let mut rng = Rng::new(1);
+    for topic in [Orders, Sales, Charges] {
+        let mut counts = vec![0; design(topic).0];
+        for id in 0..2000 {
+            counts[partition(topic, &order(id, 1000, &mut rng), &mut rng)] += 1;
+        }
+        assert!(
+            counts.iter().all(|n| n * counts.len() <= 4000),
+            "2,000 orders in {topic:?}: expected at most twice the mean in each partition, got {counts:?}"
+        );
+    }
+}
+
+#[test]
+fn results_are_correct_without_faults() {
+    check(&[]);
+}
+
+#[test]
+fn a_paid_order_is_not_authorized_again() {
+    let mut rng = Rng::new(1);
+    let event = order(0, 5, &mut rng);
+    let mut kafka = simulate(&[event], &[], rng.fork());
+    kafka.send(Orders, event);
+    kafka.input = (Orders, partition(Orders, &event, &mut rng));
+    let mut worker = Worker::start(Payment, &kafka.log().changes);
+    kafka.poll(&mut worker, false);
+    assert!(
+        kafka.asked.is_empty(),
+        "a paid order is redelivered to a new worker: expected no call to authorize, got one"
+    );
+}
+
+/// A single partition with no faults, and a bank that always gives the same response.
+#[derive(Default)]
+struct Script {
+    input: Vec<(u64, Event)>,
+    pays: bool,
+    asked: u32,
+    written: Transaction,
+}
+
+impl World for Script {
+    fn fetch(&mut self) -> Vec<(u64, Event)> {
+        std::mem::take(&mut self.input)
+    }
+
+    fn authorize(&mut self, _: &Event) -> bool {
+        self.asked += 1;
+        assert!(
+            self.asked <= 3,
+            "one event: expected at most 3 calls to authorize, got more"
+        );
+        self.pays
+    }
+
+    fn commit(&mut self, tx: Transaction) -> Result<(), Failure> {
+        self.written.events.extend(tx.events);
+        self.written.changes.extend(tx.changes);
+        self.written.offset = tx.offset.or(self.written.offset);
+        Ok(())
+    }
+}
+
+impl Script {
+    /// Polls once and returns the topics that were written to.
+    fn feed(&mut self, worker: &mut Worker, events: &[Event]) -> Vec<Topic> {
+        let from = self.written.offset.unwrap_or(0);
+        self.input = (from..).zip(events.iter().copied()).collect();
+        let what = format!("a poll of {} events from offset {from}", events.len());
+        same(&what, worker.poll(self), Ok(()));
+        same(
+            &format!("{what}, committed offset"),
+            self.written.offset,
+            Some(from + events.len() as u64),
+        );
+        let mut topics: Vec<_> = self.written.events.drain(..).map(|e| e.0).collect();
+        topics.sort();
+        topics
+    }
+}
+
+#[test]
+fn unpaid_order_is_authorized_again() {
+    for replaced in [false, true] {
+        let (mut world, mut worker) = (Script::default(), Worker::start(Payment, &[]));
+        let mut what =
+            format!("a new worker each time: {replaced}; (order, canceled, bank approves)");
+        for (id, cancelled, pays, expected) in [
+            (0, false, false, &[Dead][..]),
+            (0, false, true, &[Sales, Charges]),
+            (1 << 63, false, true, &[Sales, Charges]),
+            (0, false, false, &[]),
+            (0, true, false, &[Sales, Charges]),
+            (0, false, false, &[Dead]),
+            (1 << 63, true, false, &[Sales, Charges]),
+        ] {
+            if replaced {
+                worker = Worker::start(Payment, &world.written.changes);
+            }
+            what += &format!(" {:?}", (id, cancelled, pays));
+            (world.pays, world.asked) = (pays, 0);
+            let event = Event {
+                cancelled,
+                cents: 0,
+                ..order(id, 5, &mut Rng::new(1))
+            };
+            same(
+                &format!("{what}; destination of the last event"),
+                &world.feed(&mut worker, &[event])[..],
+                expected,
+            );
+        }
+    }
+}
+
+#[test]
+fn long_fetches_and_large_sums_are_exact() {
+    let (key, amount) = (u64::MAX - 1, (1 << 52) + 1);
+    let events: Vec<_> = (0..601)
+        .map(|order| Event {
+            order,
+            customer: key,
+            seller: 0,
+            item: key,
+            pieces: amount,
+            cents: amount,
+            cancelled: false,
+        })
+        .collect();
+    for stage in [Stock, Totals] {
+        let mut world = Script::default();
+        for part in [&events[..599], &events[599..], &[]] {
+            let mut worker = Worker::start(stage, &world.written.changes);
+            world.feed(&mut worker, part);
+        }
+        same(
+            &format!("{stage:?}, 601 times {amount} with a restart: the last change"),
+            world.written.changes.last(),
+            Some(&(key, 601 * amount)),
+        );
+    }
+}
+
+#[test]
+fn an_aborted_transaction_leaves_no_trace() {
+    check(&[Fault::Abort]);
+}
+
+#[test]
+fn replacement_worker_restores_the_state() {
+    check(&[
+        Fault::CrashBeforeCommit,
+        Fault::CrashAfterCommit,
+        Fault::Rebalance,
+    ]);
+}
+
+#[test]
+fn log_cleanup_loses_no_data() {
+    check(&[Fault::CleanupRuns, Fault::Rebalance, Fault::Abort]);
+}
+
 #[track_caller]
 fn same<T: PartialEq + std::fmt::Debug>(what: &str, got: T, expected: T) {
     assert!(
@@ -14,8 +200,6 @@ fn same<T: PartialEq + std::fmt::Debug>(what: &str, got: T, expected: T) {
         "{what}: expected {expected:?}, got {got:?}"
     );
 }
-
-const STAGES: [(Stage, Topic); 3] = [(Payment, Orders), (Stock, Sales), (Totals, Charges)];
 
 fn partition(topic: Topic, event: &Event, rng: &mut Rng) -> usize {
     let key = key_of(topic, event).unwrap_or_else(|| rng.next_u64());
@@ -312,188 +496,4 @@ fn check(faults: &[Fault]) {
             }
         }
     });
-}
-
-#[test]
-fn topics_have_valid_partition_counts() {
-    for topic in [Orders, Sales, Charges, Dead] {
-        let count = design(topic).0;
-        assert!(
-            (4..=16).contains(&count),
-            "{topic:?}: expected 4 to 16 partitions, got {count}"
-        );
-    }
-    for (stage, input) in STAGES {
-        same(
-            &format!("partitions of the changelog of {stage:?}"),
-            design(Changelog(stage)).0,
-            design(input).0,
-        );
-    }
-}
-
-#[test]
-fn no_partition_is_hot() {
-    topics_have_valid_partition_counts();
-    let mut rng = Rng::new(1);
-    for topic in [Orders, Sales, Charges] {
-        let mut counts = vec![0; design(topic).0];
-        for id in 0..2000 {
-            counts[partition(topic, &order(id, 1000, &mut rng), &mut rng)] += 1;
-        }
-        assert!(
-            counts.iter().all(|n| n * counts.len() <= 4000),
-            "2,000 orders in {topic:?}: expected at most twice the mean in each partition, got {counts:?}"
-        );
-    }
-}
-
-#[test]
-fn results_are_correct_without_faults() {
-    check(&[]);
-}
-
-#[test]
-fn a_paid_order_is_not_authorized_again() {
-    let mut rng = Rng::new(1);
-    let event = order(0, 5, &mut rng);
-    let mut kafka = simulate(&[event], &[], rng.fork());
-    kafka.send(Orders, event);
-    kafka.input = (Orders, partition(Orders, &event, &mut rng));
-    let mut worker = Worker::start(Payment, &kafka.log().changes);
-    kafka.poll(&mut worker, false);
-    assert!(
-        kafka.asked.is_empty(),
-        "a paid order is redelivered to a new worker: expected no call to authorize, got one"
-    );
-}
-
-/// A single partition with no faults, and a bank that always gives the same response.
-#[derive(Default)]
-struct Script {
-    input: Vec<(u64, Event)>,
-    pays: bool,
-    asked: u32,
-    written: Transaction,
-}
-
-impl World for Script {
-    fn fetch(&mut self) -> Vec<(u64, Event)> {
-        std::mem::take(&mut self.input)
-    }
-
-    fn authorize(&mut self, _: &Event) -> bool {
-        self.asked += 1;
-        assert!(
-            self.asked <= 3,
-            "one event: expected at most 3 calls to authorize, got more"
-        );
-        self.pays
-    }
-
-    fn commit(&mut self, tx: Transaction) -> Result<(), Failure> {
-        self.written.events.extend(tx.events);
-        self.written.changes.extend(tx.changes);
-        self.written.offset = tx.offset.or(self.written.offset);
-        Ok(())
-    }
-}
-
-impl Script {
-    /// Polls once and returns the topics that were written to.
-    fn feed(&mut self, worker: &mut Worker, events: &[Event]) -> Vec<Topic> {
-        let from = self.written.offset.unwrap_or(0);
-        self.input = (from..).zip(events.iter().copied()).collect();
-        let what = format!("a poll of {} events from offset {from}", events.len());
-        same(&what, worker.poll(self), Ok(()));
-        same(
-            &format!("{what}, committed offset"),
-            self.written.offset,
-            Some(from + events.len() as u64),
-        );
-        let mut topics: Vec<_> = self.written.events.drain(..).map(|e| e.0).collect();
-        topics.sort();
-        topics
-    }
-}
-
-#[test]
-fn unpaid_order_is_authorized_again() {
-    for replaced in [false, true] {
-        let (mut world, mut worker) = (Script::default(), Worker::start(Payment, &[]));
-        let mut what =
-            format!("a new worker each time: {replaced}; (order, canceled, bank approves)");
-        for (id, cancelled, pays, expected) in [
-            (0, false, false, &[Dead][..]),
-            (0, false, true, &[Sales, Charges]),
-            (1 << 63, false, true, &[Sales, Charges]),
-            (0, false, false, &[]),
-            (0, true, false, &[Sales, Charges]),
-            (0, false, false, &[Dead]),
-            (1 << 63, true, false, &[Sales, Charges]),
-        ] {
-            if replaced {
-                worker = Worker::start(Payment, &world.written.changes);
-            }
-            what += &format!(" {:?}", (id, cancelled, pays));
-            (world.pays, world.asked) = (pays, 0);
-            let event = Event {
-                cancelled,
-                cents: 0,
-                ..order(id, 5, &mut Rng::new(1))
-            };
-            same(
-                &format!("{what}; destination of the last event"),
-                &world.feed(&mut worker, &[event])[..],
-                expected,
-            );
-        }
-    }
-}
-
-#[test]
-fn long_fetches_and_large_sums_are_exact() {
-    let (key, amount) = (u64::MAX - 1, (1 << 52) + 1);
-    let events: Vec<_> = (0..601)
-        .map(|order| Event {
-            order,
-            customer: key,
-            seller: 0,
-            item: key,
-            pieces: amount,
-            cents: amount,
-            cancelled: false,
-        })
-        .collect();
-    for stage in [Stock, Totals] {
-        let mut world = Script::default();
-        for part in [&events[..599], &events[599..], &[]] {
-            let mut worker = Worker::start(stage, &world.written.changes);
-            world.feed(&mut worker, part);
-        }
-        same(
-            &format!("{stage:?}, 601 times {amount} with a restart: the last change"),
-            world.written.changes.last(),
-            Some(&(key, 601 * amount)),
-        );
-    }
-}
-
-#[test]
-fn an_aborted_transaction_leaves_no_trace() {
-    check(&[Fault::Abort]);
-}
-
-#[test]
-fn replacement_worker_restores_the_state() {
-    check(&[
-        Fault::CrashBeforeCommit,
-        Fault::CrashAfterCommit,
-        Fault::Rebalance,
-    ]);
-}
-
-#[test]
-fn log_cleanup_loses_no_data() {
-    check(&[Fault::CleanupRuns, Fault::Rebalance, Fault::Abort]);
 }

@@ -4,63 +4,6 @@ use super::{Batch, Record, decode, encode, read_varint, write_varint};
 #[global_allocator]
 static ALLOCATOR: counted::Alloc = counted::Alloc;
 
-#[track_caller]
-fn same<T: PartialEq + std::fmt::Debug>(what: &str, got: T, expected: T) {
-    assert!(
-        got == expected,
-        "{what}\nexpected: {expected:?}\n     got: {got:?}"
-    );
-}
-
-fn hex(text: &str) -> Vec<u8> {
-    text.split_whitespace()
-        .map(|byte| u8::from_str_radix(byte, 16).unwrap())
-        .collect()
-}
-
-/// Returns batches with their encodings, which were generated with kafka-python 3.0.
-fn vectors() -> [(Batch, Vec<u8>); 2] {
-    let single = Batch {
-        producer_id: -1,
-        producer_epoch: -1,
-        base_sequence: -1,
-        records: vec![Record {
-            timestamp: 1000,
-            key: Some(b"k".into()),
-            ..Record::default()
-        }],
-        ..Batch::default()
-    };
-    let record = |offset, delta: i64| Record {
-        offset,
-        timestamp: 1_700_000_000_000 + delta,
-        ..Record::default()
-    };
-    let records = vec![
-        Record {
-            value: Some(vec![]),
-            ..record(0, 0)
-        },
-        Record {
-            key: Some(vec![]),
-            value: Some(vec![0xff, 0]),
-            ..record(1, 1 << 33)
-        },
-        Record {
-            headers: vec![("é".into(), None), ("é".into(), Some(b"x".into()))],
-            ..record(70, -5)
-        },
-    ];
-    let several = Batch {
-        leader_epoch: 0,
-        producer_id: 1 << 40,
-        producer_epoch: 3,
-        base_sequence: 258,
-        records,
-    };
-    [(single, hex(SINGLE)), (several, hex(SEVERAL))]
-}
-
 const SINGLE: &str = "
     00 00 00 00 00 00 00 00 00 00 00 39 00 00 00 00 02 b2 7e f3 02 00 00 00
     00 00 00 00 00 00 00 00 00 03 e8 00 00 00 00 00 00 03 e8 ff ff ff ff ff
@@ -73,18 +16,6 @@ const SEVERAL: &str = "
     80 80 40 02 00 04 ff 00 00 20 00 09 8c 01 01 01 04 04 c3 a9 01 04 c3 a9
     02 78
 ";
-
-#[track_caller]
-fn encodes(batch: &Batch, expected: &[u8]) {
-    let got = encode(batch);
-    // The length and the CRC depend on the other bytes, so a difference in them is reported last.
-    let mut positions = (21..expected.len().max(got.len())).chain(0..21);
-    if let Some(at) = positions.find(|&at| got.get(at) != expected.get(at)) {
-        panic!(
-            "encode({batch:?}) differs at byte {at}\nexpected: {expected:02x?}\n     got: {got:02x?}"
-        );
-    }
-}
 
 #[test]
 fn varints_use_zigzag_encoding() {
@@ -502,4 +433,73 @@ fn the_header_summarizes_the_records() {
             );
         }
     });
+}
+
+#[track_caller]
+fn same<T: PartialEq + std::fmt::Debug>(what: &str, got: T, expected: T) {
+    assert!(
+        got == expected,
+        "{what}\nexpected: {expected:?}\n     got: {got:?}"
+    );
+}
+
+fn hex(text: &str) -> Vec<u8> {
+    text.split_whitespace()
+        .map(|byte| u8::from_str_radix(byte, 16).unwrap())
+        .collect()
+}
+
+/// Returns batches with their encodings, which were generated with kafka-python 3.0.
+fn vectors() -> [(Batch, Vec<u8>); 2] {
+    let single = Batch {
+        producer_id: -1,
+        producer_epoch: -1,
+        base_sequence: -1,
+        records: vec![Record {
+            timestamp: 1000,
+            key: Some(b"k".into()),
+            ..Record::default()
+        }],
+        ..Batch::default()
+    };
+    let record = |offset, delta: i64| Record {
+        offset,
+        timestamp: 1_700_000_000_000 + delta,
+        ..Record::default()
+    };
+    let records = vec![
+        Record {
+            value: Some(vec![]),
+            ..record(0, 0)
+        },
+        Record {
+            key: Some(vec![]),
+            value: Some(vec![0xff, 0]),
+            ..record(1, 1 << 33)
+        },
+        Record {
+            headers: vec![("é".into(), None), ("é".into(), Some(b"x".into()))],
+            ..record(70, -5)
+        },
+    ];
+    let several = Batch {
+        leader_epoch: 0,
+        producer_id: 1 << 40,
+        producer_epoch: 3,
+        base_sequence: 258,
+        records,
+    };
+    [(single, hex(SINGLE)), (several, hex(SEVERAL))]
+}
+
+#[track_caller]
+fn encodes(batch: &Batch, expected: &[u8]) {
+    let got = encode(batch);
+    // The length and the CRC depend on the other bytes, so a difference in them is reported last.
+    let mut positions = (21..expected.len().max(got.len())).chain(0..21);
+    if let Some(at) = positions.find(|&at| got.get(at) != expected.get(at)) {
+        panic!(
+            "encode({batch:?}) differs at byte {at}\nexpected: {expected:02x?}\n     got: {got:02x?}"
+        );
+    }
 }

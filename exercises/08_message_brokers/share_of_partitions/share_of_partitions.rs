@@ -17,7 +17,7 @@
 //!
 //! How it's tested: the tests check examples, then 0 to 12 partitions with up to five members.
 
-/// Returns each member with its assigned partitions.
+/// The range assignor: returns each member with its assigned partitions.
 pub fn shares(members: &[&str], partitions: u32) -> Vec<(String, Vec<u32>)> {
     todo!("step 1: sort the members and assign each one a range")
 }

@@ -40,6 +40,7 @@ pub fn topic_matches(pattern: &str, key: &str) -> bool {
     fits(&parts, &words)
 }
 
+/// Returns whether the binding pattern matches the routing key.
 pub fn fits<W: PartialEq + std::fmt::Debug>(pattern: &[Part<W>], key: &[W]) -> bool {
     todo!("step 1: track how many words can be matched after each part of the pattern")
 }

@@ -26,6 +26,7 @@ pub struct View {
 }
 
 impl View {
+    /// Applies an event to the projection, unless it is at or before the checkpoint.
     pub fn feed(&mut self, position: u64, account: &str, cents: i64) {
         todo!("step 1: apply the event if it is new")
     }

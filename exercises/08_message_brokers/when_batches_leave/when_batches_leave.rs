@@ -18,6 +18,7 @@
 //! How it's tested: the tests run examples, then compare your results for all short lists of
 //! arrival times with a tick-by-tick simulation.
 
+/// Returns when each batch is flushed, and how many records it has.
 /// `arrivals` is non-decreasing, and `size` is at least 1. No timestamp overflows a `u64`.
 pub fn leave(arrivals: &[u64], size: usize, linger: u64) -> Vec<(u64, usize)> {
     todo!("step 1: group the arrivals into batches")

@@ -6,189 +6,7 @@ use std::pin::Pin;
 use std::sync::{Arc, Mutex, MutexGuard};
 use std::task::{Context, Poll, Wake, Waker};
 
-#[track_caller]
-fn same<T: PartialEq<U> + Debug, U: Debug>(what: &str, got: T, expected: U) {
-    assert!(
-        got == expected,
-        "{what}\nexpected {expected:?}\n     got {got:?}"
-    );
-}
-
-#[derive(Default)]
-struct State {
-    now: u64,
-    after_wait: u64,
-    events: Vec<Event>,
-    timeouts: Vec<Option<u64>>,
-    nonblocking: Vec<i32>,
-    added: Vec<i32>,
-    woken: String,
-}
-
-#[derive(Default)]
-struct Scripted(Mutex<State>);
-
-impl Scripted {
-    fn state(&self) -> MutexGuard<'_, State> {
-        self.0.lock().unwrap_or_else(|poison| poison.into_inner())
-    }
-}
-
-impl Os for Scripted {
-    fn now(&self) -> u64 {
-        self.state().now
-    }
-
-    fn set_nonblocking(&self, fd: i32) -> io::Result<()> {
-        if fd == 98 {
-            return Err(ErrorKind::InvalidInput.into());
-        }
-        self.state().nonblocking.push(fd);
-        Ok(())
-    }
-
-    fn add(&self, fd: i32) -> io::Result<()> {
-        if fd == 99 || self.state().added.contains(&fd) {
-            return Err(ErrorKind::InvalidInput.into());
-        }
-        self.state().added.push(fd);
-        Ok(())
-    }
-
-    fn remove(&self, fd: i32) {
-        self.state().added.retain(|each| *each != fd);
-    }
-
-    fn wait(&self, timeout: Option<u64>) -> Vec<Event> {
-        let mut state = self.state();
-        state.timeouts.push(timeout);
-        assert!(
-            state.timeouts.len() == 1,
-            "turn() must call os.wait once (rule 1), but it made a second call."
-        );
-        state.now = state.after_wait;
-        std::mem::take(&mut state.events)
-    }
-
-    fn notify(&self) {}
-}
-
-struct Named(char, Arc<Scripted>);
-
-impl Wake for Named {
-    fn wake(self: Arc<Self>) {
-        self.1.state().woken.push(self.0);
-    }
-}
-
-struct Rig {
-    os: Arc<Scripted>,
-    runtime: Runtime,
-}
-
 type Boxed<'a, T> = Pin<Box<dyn Future<Output = T> + 'a>>;
-
-impl Rig {
-    fn new() -> Self {
-        let os = Arc::new(Scripted::default());
-        Self {
-            runtime: Runtime::new(os.clone()),
-            os,
-        }
-    }
-
-    /// Polls with a waker that logs `name` when it is woken.
-    fn poll<T>(&self, name: char, future: &mut Boxed<T>) -> Poll<T> {
-        future
-            .as_mut()
-            .poll(&mut Context::from_waker(&Waker::from(Arc::new(Named(
-                name,
-                self.os.clone(),
-            )))))
-    }
-
-    fn sleeping(&self, name: char, millis: u64) -> Boxed<'_, ()> {
-        let mut sleep: Boxed<()> = Box::pin(self.runtime.sleep(millis));
-        same(
-            &format!(
-                "Task {name} polls a new sleep({millis}), which must not complete yet (rule 2)."
-            ),
-            self.poll(name, &mut sleep),
-            Poll::Pending,
-        );
-        sleep
-    }
-
-    /// An operation that would block twice.
-    fn blocked<'a>(
-        &self,
-        name: char,
-        source: &'a Source,
-        direction: super::Direction,
-    ) -> Boxed<'a, Result<u8, ErrorKind>> {
-        let mut io = operation(source, direction, &[ErrorKind::WouldBlock; 2]);
-        same(
-            &format!(
-                "Task {name} polls a new io({direction:?}) whose operation returns WouldBlock.\n\
-                 io must wait for an event (rule 4)."
-            ),
-            self.poll(name, &mut io),
-            Poll::Pending,
-        );
-        io
-    }
-
-    fn event(&self, fd: i32, readable: bool, writable: bool) {
-        self.os.state().events.push(Event {
-            fd,
-            readable,
-            writable,
-        });
-    }
-
-    /// Runs one turn whose wait returns at time `until`.
-    #[track_caller]
-    fn turn(&self, what: &str, timeout: Option<u64>, until: u64, woken: &str) {
-        let start = self.os.now();
-        self.os.state().after_wait = until;
-        self.runtime.turn();
-        let mut state = self.os.state();
-        let what = format!("{what}\nturn() is called at {start} ms");
-        let [got] = std::mem::take(&mut state.timeouts)[..] else {
-            panic!("{what}.\nIt must call os.wait once (rule 1), but it never did.");
-        };
-        same(
-            &format!("{what}.\nIt passed the wrong timeout to os.wait (rule 1)."),
-            got,
-            timeout,
-        );
-        same(
-            &format!(
-                "{what}, and os.wait returns at {until} ms.\n\
-                 It must wake exactly the tasks whose events arrived or timers expired (rule 1)."
-            ),
-            Vec::from_iter(state.woken.drain(..)),
-            Vec::from_iter(woken.chars()),
-        );
-    }
-}
-
-/// Fails with each of these errors in order, then returns 7.
-fn operation<'a>(
-    source: &'a Source,
-    direction: super::Direction,
-    errors: &'static [ErrorKind],
-) -> Boxed<'a, Result<u8, ErrorKind>> {
-    let mut errors = errors.iter();
-    Box::pin(async move {
-        source
-            .io(direction, || {
-                errors.next().map_or(Ok(7), |kind| Err((*kind).into()))
-            })
-            .await
-            .map_err(|error| error.kind())
-    })
-}
 
 #[test]
 fn an_idle_runtime_sleeps_and_a_busy_one_does_not() {
@@ -711,4 +529,186 @@ fn an_echo_server_runs_on_real_epoll() {
             }
         });
     });
+}
+
+#[track_caller]
+fn same<T: PartialEq<U> + Debug, U: Debug>(what: &str, got: T, expected: U) {
+    assert!(
+        got == expected,
+        "{what}\nexpected {expected:?}\n     got {got:?}"
+    );
+}
+
+#[derive(Default)]
+struct State {
+    now: u64,
+    after_wait: u64,
+    events: Vec<Event>,
+    timeouts: Vec<Option<u64>>,
+    nonblocking: Vec<i32>,
+    added: Vec<i32>,
+    woken: String,
+}
+
+#[derive(Default)]
+struct Scripted(Mutex<State>);
+
+impl Scripted {
+    fn state(&self) -> MutexGuard<'_, State> {
+        self.0.lock().unwrap_or_else(|poison| poison.into_inner())
+    }
+}
+
+impl Os for Scripted {
+    fn now(&self) -> u64 {
+        self.state().now
+    }
+
+    fn set_nonblocking(&self, fd: i32) -> io::Result<()> {
+        if fd == 98 {
+            return Err(ErrorKind::InvalidInput.into());
+        }
+        self.state().nonblocking.push(fd);
+        Ok(())
+    }
+
+    fn add(&self, fd: i32) -> io::Result<()> {
+        if fd == 99 || self.state().added.contains(&fd) {
+            return Err(ErrorKind::InvalidInput.into());
+        }
+        self.state().added.push(fd);
+        Ok(())
+    }
+
+    fn remove(&self, fd: i32) {
+        self.state().added.retain(|each| *each != fd);
+    }
+
+    fn wait(&self, timeout: Option<u64>) -> Vec<Event> {
+        let mut state = self.state();
+        state.timeouts.push(timeout);
+        assert!(
+            state.timeouts.len() == 1,
+            "turn() must call os.wait once (rule 1), but it made a second call."
+        );
+        state.now = state.after_wait;
+        std::mem::take(&mut state.events)
+    }
+
+    fn notify(&self) {}
+}
+
+struct Named(char, Arc<Scripted>);
+
+impl Wake for Named {
+    fn wake(self: Arc<Self>) {
+        self.1.state().woken.push(self.0);
+    }
+}
+
+struct Rig {
+    os: Arc<Scripted>,
+    runtime: Runtime,
+}
+
+impl Rig {
+    fn new() -> Self {
+        let os = Arc::new(Scripted::default());
+        Self {
+            runtime: Runtime::new(os.clone()),
+            os,
+        }
+    }
+
+    /// Polls with a waker that logs `name` when it is woken.
+    fn poll<T>(&self, name: char, future: &mut Boxed<T>) -> Poll<T> {
+        future
+            .as_mut()
+            .poll(&mut Context::from_waker(&Waker::from(Arc::new(Named(
+                name,
+                self.os.clone(),
+            )))))
+    }
+
+    fn sleeping(&self, name: char, millis: u64) -> Boxed<'_, ()> {
+        let mut sleep: Boxed<()> = Box::pin(self.runtime.sleep(millis));
+        same(
+            &format!(
+                "Task {name} polls a new sleep({millis}), which must not complete yet (rule 2)."
+            ),
+            self.poll(name, &mut sleep),
+            Poll::Pending,
+        );
+        sleep
+    }
+
+    /// An operation that would block twice.
+    fn blocked<'a>(
+        &self,
+        name: char,
+        source: &'a Source,
+        direction: super::Direction,
+    ) -> Boxed<'a, Result<u8, ErrorKind>> {
+        let mut io = operation(source, direction, &[ErrorKind::WouldBlock; 2]);
+        same(
+            &format!(
+                "Task {name} polls a new io({direction:?}) whose operation returns WouldBlock.\n\
+                 io must wait for an event (rule 4)."
+            ),
+            self.poll(name, &mut io),
+            Poll::Pending,
+        );
+        io
+    }
+
+    fn event(&self, fd: i32, readable: bool, writable: bool) {
+        self.os.state().events.push(Event {
+            fd,
+            readable,
+            writable,
+        });
+    }
+
+    /// Runs one turn whose wait returns at time `until`.
+    #[track_caller]
+    fn turn(&self, what: &str, timeout: Option<u64>, until: u64, woken: &str) {
+        let start = self.os.now();
+        self.os.state().after_wait = until;
+        self.runtime.turn();
+        let mut state = self.os.state();
+        let what = format!("{what}\nturn() is called at {start} ms");
+        let [got] = std::mem::take(&mut state.timeouts)[..] else {
+            panic!("{what}.\nIt must call os.wait once (rule 1), but it never did.");
+        };
+        same(
+            &format!("{what}.\nIt passed the wrong timeout to os.wait (rule 1)."),
+            got,
+            timeout,
+        );
+        same(
+            &format!(
+                "{what}, and os.wait returns at {until} ms.\n\
+                 It must wake exactly the tasks whose events arrived or timers expired (rule 1)."
+            ),
+            Vec::from_iter(state.woken.drain(..)),
+            Vec::from_iter(woken.chars()),
+        );
+    }
+}
+
+/// Fails with each of these errors in order, then returns 7.
+fn operation<'a>(
+    source: &'a Source,
+    direction: super::Direction,
+    errors: &'static [ErrorKind],
+) -> Boxed<'a, Result<u8, ErrorKind>> {
+    let mut errors = errors.iter();
+    Box::pin(async move {
+        source
+            .io(direction, || {
+                errors.next().map_or(Ok(7), |kind| Err((*kind).into()))
+            })
+            .await
+            .map_err(|error| error.kind())
+    })
 }

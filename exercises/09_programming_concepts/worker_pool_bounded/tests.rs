@@ -4,104 +4,7 @@ use std::panic::{self, AssertUnwindSafe};
 use std::sync::Arc;
 use turns::{Log, boom, same, settle, start};
 
-thread_local! {
-    /// The calls that haven't returned yet. All of a scenario's threads share this list, because
-    /// they run on one OS thread.
-    static PENDING: RefCell<Vec<&'static str>> = const { RefCell::new(Vec::new()) };
-}
-
-fn track<T>(name: &'static str, call: impl FnOnce() -> T) -> T {
-    PENDING.with_borrow_mut(|pending| pending.push(name));
-    let result = call();
-    PENDING.with_borrow_mut(|pending| {
-        if let Some(index) = pending.iter().position(|&other| other == name) {
-            pending.remove(index);
-        }
-    });
-    result
-}
-
-/// Runs `scenario` under `runs` interleavings. After a deadlock, reports which calls are blocked.
-#[track_caller]
-fn explore(runs: u64, story: &str, scenario: impl Fn() + Send + Sync + 'static) {
-    let scenario = move || {
-        PENDING.take();
-        scenario();
-    };
-    let run = AssertUnwindSafe(|| turns::explore(runs, story, scenario));
-    let Err(failure) = panic::catch_unwind(run) else {
-        return;
-    };
-    let message = failure.downcast_ref::<String>();
-    if message.is_some_and(|message| message.ends_with("(deadlock)")) {
-        match PENDING.take().as_slice() {
-            [] => println!(
-                "Every submit, wait and shutdown has returned, so a worker is blocked: it never \
-                 starts a queued job, or it never exits."
-            ),
-            calls => println!("These calls never return: {}", calls.join(", ")),
-        }
-    }
-    panic::resume_unwind(failure);
-}
-
-/// Your pool, with its calls tracked.
-struct Pool(super::Pool);
-
-/// Your ticket, with its calls tracked.
-struct Ticket(super::Ticket<usize>);
-
-impl Pool {
-    fn new(workers: usize, queue: usize) -> Self {
-        Self(super::Pool::new(workers, queue))
-    }
-
-    fn submit(&self, job: Job) -> Result<Ticket, Rejected> {
-        track("submit", || self.0.submit(job)).map(Ticket)
-    }
-
-    fn try_submit(&self, job: Job) -> Result<Ticket, Rejected> {
-        track("try_submit", || self.0.try_submit(job)).map(Ticket)
-    }
-
-    fn shutdown(&self, mode: Mode) -> Report {
-        track("shutdown", || self.0.shutdown(mode))
-    }
-}
-
-impl Ticket {
-    fn wait(self) -> Result<usize, JobError> {
-        track("Ticket::wait", || self.0.wait())
-    }
-}
-
 type Job = Box<dyn FnOnce() -> usize + Send>;
-
-#[derive(Default)]
-struct Jobs {
-    started: Log,
-    freed: Log,
-}
-
-impl Jobs {
-    /// Returns a job that blocks until `n` is released and then returns `n`.
-    fn held(&self, n: usize) -> Job {
-        let (started, freed) = (self.started.clone(), self.freed.clone());
-        Box::new(move || {
-            started.add(n);
-            freed.wait_for(n);
-            n
-        })
-    }
-}
-
-fn report(done: usize, panicked: usize, discarded: usize) -> Report {
-    Report {
-        done,
-        panicked,
-        discarded,
-    }
-}
 
 #[test]
 fn ticket_returns_the_job_result() {
@@ -440,4 +343,101 @@ fn no_worker_idles_while_a_job_is_queued() {
             shutdown.gives("shutdown", report(6, 0, 0));
         },
     );
+}
+
+thread_local! {
+    /// The calls that haven't returned yet. All of a scenario's threads share this list, because
+    /// they run on one OS thread.
+    static PENDING: RefCell<Vec<&'static str>> = const { RefCell::new(Vec::new()) };
+}
+
+fn track<T>(name: &'static str, call: impl FnOnce() -> T) -> T {
+    PENDING.with_borrow_mut(|pending| pending.push(name));
+    let result = call();
+    PENDING.with_borrow_mut(|pending| {
+        if let Some(index) = pending.iter().position(|&other| other == name) {
+            pending.remove(index);
+        }
+    });
+    result
+}
+
+/// Runs `scenario` under `runs` interleavings. After a deadlock, reports which calls are blocked.
+#[track_caller]
+fn explore(runs: u64, story: &str, scenario: impl Fn() + Send + Sync + 'static) {
+    let scenario = move || {
+        PENDING.take();
+        scenario();
+    };
+    let run = AssertUnwindSafe(|| turns::explore(runs, story, scenario));
+    let Err(failure) = panic::catch_unwind(run) else {
+        return;
+    };
+    let message = failure.downcast_ref::<String>();
+    if message.is_some_and(|message| message.ends_with("(deadlock)")) {
+        match PENDING.take().as_slice() {
+            [] => println!(
+                "Every submit, wait and shutdown has returned, so a worker is blocked: it never \
+                 starts a queued job, or it never exits."
+            ),
+            calls => println!("These calls never return: {}", calls.join(", ")),
+        }
+    }
+    panic::resume_unwind(failure);
+}
+
+/// Your pool, with its calls tracked.
+struct Pool(super::Pool);
+
+/// Your ticket, with its calls tracked.
+struct Ticket(super::Ticket<usize>);
+
+impl Pool {
+    fn new(workers: usize, queue: usize) -> Self {
+        Self(super::Pool::new(workers, queue))
+    }
+
+    fn submit(&self, job: Job) -> Result<Ticket, Rejected> {
+        track("submit", || self.0.submit(job)).map(Ticket)
+    }
+
+    fn try_submit(&self, job: Job) -> Result<Ticket, Rejected> {
+        track("try_submit", || self.0.try_submit(job)).map(Ticket)
+    }
+
+    fn shutdown(&self, mode: Mode) -> Report {
+        track("shutdown", || self.0.shutdown(mode))
+    }
+}
+
+impl Ticket {
+    fn wait(self) -> Result<usize, JobError> {
+        track("Ticket::wait", || self.0.wait())
+    }
+}
+
+#[derive(Default)]
+struct Jobs {
+    started: Log,
+    freed: Log,
+}
+
+impl Jobs {
+    /// Returns a job that blocks until `n` is released and then returns `n`.
+    fn held(&self, n: usize) -> Job {
+        let (started, freed) = (self.started.clone(), self.freed.clone());
+        Box::new(move || {
+            started.add(n);
+            freed.wait_for(n);
+            n
+        })
+    }
+}
+
+fn report(done: usize, panicked: usize, discarded: usize) -> Report {
+    Report {
+        done,
+        panicked,
+        discarded,
+    }
 }

@@ -70,8 +70,8 @@ pub struct Pool {
 #[derive(Default)]
 struct Shared {
     state: Mutex<State>,
-    work: Condvar,
-    room: Condvar,
+    not_empty: Condvar,
+    not_full: Condvar,
 }
 
 #[derive(Default)]

@@ -35,6 +35,7 @@ pub enum Deed {
 pub struct Payments {}
 
 impl Payments {
+    /// An idempotent event handler: returns the payment action that the event calls for, if any.
     pub fn hear(&mut self, event: Event) -> Option<Deed> {
         todo!("step 1: decide based on the stored state of this order")
     }

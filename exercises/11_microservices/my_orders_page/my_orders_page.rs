@@ -46,6 +46,7 @@ pub struct Line {
 pub struct Page {}
 
 impl Page {
+    /// The event handler: applies an event to the read model (projection).
     pub fn hear(&mut self, event: &Event) {
         todo!("step 1: merge this event into the order's line")
     }

@@ -62,6 +62,7 @@ pub struct Message {
 }
 
 pub trait Service {
+    /// The event handler: applies an event for an order, and returns the event to publish, if any.
     fn hear(&mut self, order: u64, event: Event) -> Option<Event>;
 }
 
@@ -121,7 +122,7 @@ pub trait Database<S> {
         &mut self,
         state: S,
         handled: BTreeSet<u64>,
-        answer: Option<Message>,
+        outgoing: Option<Message>,
     ) -> Result<(), Crash>;
 }
 

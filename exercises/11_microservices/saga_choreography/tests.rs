@@ -6,72 +6,7 @@ use super::{Crash, Database, Inventory, Message, Orders, Payments, Service, Ship
 use counted::{expect, lines, lines_with};
 use std::collections::BTreeSet;
 
-#[derive(Default)]
-struct Db<S> {
-    state: S,
-    handled: BTreeSet<u64>,
-    out: Vec<Message>,
-    /// When to crash: 1 is before the next commit, 2 is after it, and so on. 0 means never.
-    crash_in: i32,
-}
-
-impl<S: Clone> Database<S> for Db<S> {
-    fn load(&self) -> (S, BTreeSet<u64>) {
-        (self.state.clone(), self.handled.clone())
-    }
-    fn commit(
-        &mut self,
-        state: S,
-        handled: BTreeSet<u64>,
-        answer: Option<Message>,
-    ) -> Result<(), Crash> {
-        let moment = self.crash_in;
-        self.crash_in -= 2;
-        if moment != 1 {
-            (self.state, self.handled) = (state, handled);
-            self.out.extend(answer);
-        }
-        if matches!(moment, 1 | 2) {
-            Err(Crash)
-        } else {
-            Ok(())
-        }
-    }
-}
-
-impl<S: Service + Clone> Db<S> {
-    fn deliver(&mut self, id: usize, crash_in: i32, bus: &mut Vec<Message>) -> bool {
-        self.crash_in = crash_in;
-        let result = consume(id as u64, bus[id], self);
-        bus.append(&mut self.out);
-        result.is_ok()
-    }
-}
-
-fn message(order: u64, event: Event) -> Message {
-    Message {
-        order,
-        event,
-        correlation: 100 + order,
-        causation: None,
-    }
-}
-
-fn placed(cents: u64) -> Event {
-    Placed { cents, pieces: 2 }
-}
-
 const PAID: Event = Paid { pieces: 2 };
-
-#[track_caller]
-fn says(service: &mut dyn Service, events: &[Event], expected: &[Event]) {
-    expect!(
-        Vec::from_iter(events.iter().filter_map(|&event| service.hear(7, event))),
-        expected,
-        "the service receives these events for one order:\n{}\nthe events that it publishes",
-        lines(events)
-    );
-}
 
 #[test]
 fn payments_charges_up_to_the_limit_and_refunds() {
@@ -356,4 +291,69 @@ fn state_is_consistent_once_the_bus_is_idle() {
             "{story}\nthe shipped orders"
         );
     });
+}
+
+#[derive(Default)]
+struct Db<S> {
+    state: S,
+    handled: BTreeSet<u64>,
+    out: Vec<Message>,
+    /// When to crash: 1 is before the next commit, 2 is after it, and so on. 0 means never.
+    crash_in: i32,
+}
+
+impl<S: Clone> Database<S> for Db<S> {
+    fn load(&self) -> (S, BTreeSet<u64>) {
+        (self.state.clone(), self.handled.clone())
+    }
+    fn commit(
+        &mut self,
+        state: S,
+        handled: BTreeSet<u64>,
+        answer: Option<Message>,
+    ) -> Result<(), Crash> {
+        let moment = self.crash_in;
+        self.crash_in -= 2;
+        if moment != 1 {
+            (self.state, self.handled) = (state, handled);
+            self.out.extend(answer);
+        }
+        if matches!(moment, 1 | 2) {
+            Err(Crash)
+        } else {
+            Ok(())
+        }
+    }
+}
+
+impl<S: Service + Clone> Db<S> {
+    fn deliver(&mut self, id: usize, crash_in: i32, bus: &mut Vec<Message>) -> bool {
+        self.crash_in = crash_in;
+        let result = consume(id as u64, bus[id], self);
+        bus.append(&mut self.out);
+        result.is_ok()
+    }
+}
+
+fn message(order: u64, event: Event) -> Message {
+    Message {
+        order,
+        event,
+        correlation: 100 + order,
+        causation: None,
+    }
+}
+
+fn placed(cents: u64) -> Event {
+    Placed { cents, pieces: 2 }
+}
+
+#[track_caller]
+fn says(service: &mut dyn Service, events: &[Event], expected: &[Event]) {
+    expect!(
+        Vec::from_iter(events.iter().filter_map(|&event| service.hear(7, event))),
+        expected,
+        "the service receives these events for one order:\n{}\nthe events that it publishes",
+        lines(events)
+    );
 }

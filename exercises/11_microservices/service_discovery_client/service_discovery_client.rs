@@ -50,7 +50,7 @@ struct Instance {
     address: Arc<str>,
     failures: u32,
     ejections: u64,
-    back_at: u64,
+    ejected_until: u64,
 }
 
 /// The tests create this with `Resolver::default()`.

@@ -3,95 +3,6 @@ use counted::{expect, no_panic};
 use seeded::Rng;
 use std::collections::BTreeMap;
 
-struct Client {
-    resolver: Resolver,
-    rng: Rng,
-    now: u64,
-    done: String,
-}
-
-impl Client {
-    fn new(list: &str) -> Self {
-        let mut client = Self {
-            resolver: Resolver::default(),
-            rng: Rng::new(1),
-            now: 0,
-            done: "a new resolver".into(),
-        };
-        client.update(0, list);
-        client
-    }
-
-    fn update(&mut self, index: u64, list: &str) -> &mut Self {
-        self.done += &format!("\non_update(index: {index}, [{list}])");
-        self.resolver
-            .on_update(index, &list.split_whitespace().collect::<Vec<_>>());
-        self
-    }
-
-    fn at(&mut self, now: u64) -> &mut Self {
-        self.done += &format!("\nthe clock advances to second {now}");
-        self.now = now;
-        self
-    }
-
-    fn pick(&mut self) -> Guard {
-        no_panic!(
-            self.resolver.pick(self.now, &mut self.rng),
-            "{}\npick()",
-            self.done
-        )
-        .unwrap_or_else(|| panic!("{}\nexpected a pick, got None", self.done))
-    }
-
-    fn call(&mut self, address: &str) -> Guard {
-        (0..600)
-            .map(|_| self.pick())
-            .find(|guard| guard.address() == address)
-            .unwrap_or_else(|| panic!("{}\n{address} is never picked", self.done))
-    }
-
-    fn hold(&mut self, address: &str) -> Guard {
-        let guard = self.call(address);
-        self.done += &format!("\na call to {address} begins");
-        guard
-    }
-
-    fn report(&mut self, address: &str, success: bool, times: u32) -> &mut Self {
-        for _ in 0..times {
-            let guard = self.call(address);
-            no_panic!(
-                self.resolver.report(guard, success, self.now),
-                "{}\nreport({address}, success: {success})",
-                self.done
-            );
-        }
-        let verb = if success { "succeeds" } else { "fails" };
-        self.done += &format!("\na call to {address} {verb} ({times}x)");
-        self
-    }
-
-    fn fail(&mut self, address: &str, times: u32) -> &mut Self {
-        self.report(address, false, times)
-    }
-
-    #[track_caller]
-    fn uses(&mut self, expected: &str) -> Vec<usize> {
-        let mut counts = BTreeMap::new();
-        for _ in 0..600 {
-            *counts.entry(self.pick().address().to_string()).or_insert(0) += 1;
-        }
-        let got = counts.keys().cloned().collect::<Vec<_>>().join(" ");
-        expect!(
-            &got,
-            expected,
-            "{}\nthe instances chosen by 600 picks, each of whose guards is dropped at once",
-            self.done
-        );
-        counts.into_values().collect()
-    }
-}
-
 #[test]
 fn accepts_only_newer_non_empty_lists() {
     let mut c = Client::new("");
@@ -247,4 +158,93 @@ fn removed_address_is_forgotten() {
     c.done += ", the old call is dropped";
     c.uses("b");
     Client::new("a b").update(1, "A b").uses("A b");
+}
+
+struct Client {
+    resolver: Resolver,
+    rng: Rng,
+    now: u64,
+    done: String,
+}
+
+impl Client {
+    fn new(list: &str) -> Self {
+        let mut client = Self {
+            resolver: Resolver::default(),
+            rng: Rng::new(1),
+            now: 0,
+            done: "a new resolver".into(),
+        };
+        client.update(0, list);
+        client
+    }
+
+    fn update(&mut self, index: u64, list: &str) -> &mut Self {
+        self.done += &format!("\non_update(index: {index}, [{list}])");
+        self.resolver
+            .on_update(index, &list.split_whitespace().collect::<Vec<_>>());
+        self
+    }
+
+    fn at(&mut self, now: u64) -> &mut Self {
+        self.done += &format!("\nthe clock advances to second {now}");
+        self.now = now;
+        self
+    }
+
+    fn pick(&mut self) -> Guard {
+        no_panic!(
+            self.resolver.pick(self.now, &mut self.rng),
+            "{}\npick()",
+            self.done
+        )
+        .unwrap_or_else(|| panic!("{}\nexpected a pick, got None", self.done))
+    }
+
+    fn call(&mut self, address: &str) -> Guard {
+        (0..600)
+            .map(|_| self.pick())
+            .find(|guard| guard.address() == address)
+            .unwrap_or_else(|| panic!("{}\n{address} is never picked", self.done))
+    }
+
+    fn hold(&mut self, address: &str) -> Guard {
+        let guard = self.call(address);
+        self.done += &format!("\na call to {address} begins");
+        guard
+    }
+
+    fn report(&mut self, address: &str, success: bool, times: u32) -> &mut Self {
+        for _ in 0..times {
+            let guard = self.call(address);
+            no_panic!(
+                self.resolver.report(guard, success, self.now),
+                "{}\nreport({address}, success: {success})",
+                self.done
+            );
+        }
+        let verb = if success { "succeeds" } else { "fails" };
+        self.done += &format!("\na call to {address} {verb} ({times}x)");
+        self
+    }
+
+    fn fail(&mut self, address: &str, times: u32) -> &mut Self {
+        self.report(address, false, times)
+    }
+
+    #[track_caller]
+    fn uses(&mut self, expected: &str) -> Vec<usize> {
+        let mut counts = BTreeMap::new();
+        for _ in 0..600 {
+            *counts.entry(self.pick().address().to_string()).or_insert(0) += 1;
+        }
+        let got = counts.keys().cloned().collect::<Vec<_>>().join(" ");
+        expect!(
+            &got,
+            expected,
+            "{}\nthe instances chosen by 600 picks, each of whose guards is dropped at once",
+            self.done
+        );
+        counts.into_values().collect()
+    }
 }

@@ -49,7 +49,7 @@ struct Lease {
     service: String,
     address: String,
     ttl: u64,
-    end: u64,
+    expires_at: u64,
 }
 
 /// The fields are only a suggestion.

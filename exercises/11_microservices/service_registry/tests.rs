@@ -2,6 +2,152 @@ use super::{Change, Registry, Watch};
 use Step::{Deregister, Heartbeat, Lookup, Register, Since, Wait};
 use counted::{Scenario, expect, no_panic};
 
+const A: Step = Register("pay", "a", 10);
+const B: Step = Register("pay", "b", 10);
+const LIST: Step = Lookup("pay");
+
+#[test]
+fn each_service_has_a_sorted_list() {
+    check(
+        9,
+        &[
+            B,
+            A,
+            Register("mail", "a", 5),
+            LIST,
+            Lookup("mail"),
+            Lookup("p"),
+        ],
+    );
+    let (upper, longer) = (Register("pay", "A", 9), Register("pay", "ab", 9));
+    check(
+        9,
+        &[
+            longer,
+            A,
+            upper,
+            Register("Pay", "a", 9),
+            LIST,
+            Since("pay", 0),
+            Since("p", 0),
+            Since("pays", 0),
+            Lookup("pays"),
+        ],
+    );
+    for (service, address) in [("ab", "bc"), ("a:b", "b:c"), ("a/b", "b/c")] {
+        check(
+            9,
+            &[
+                Register(service, "c", 9),
+                Register("a", address, 9),
+                Lookup("a"),
+                Lookup(service),
+            ],
+        );
+    }
+    check(
+        9,
+        &[
+            Register("pay", "h:1", 9),
+            Register("pay", "h:2", 9),
+            B,
+            longer,
+            LIST,
+        ],
+    );
+}
+
+#[test]
+fn lease_expires_on_time_in_every_method() {
+    for step in [LIST, Heartbeat(0), Deregister(0), A, Since("pay", 1)] {
+        for seconds in [9, 10] {
+            check(9, &[A, Wait(seconds), step, LIST]);
+        }
+    }
+}
+
+#[test]
+fn heartbeat_resets_the_ttl() {
+    check(9, &[A, Wait(8), Heartbeat(0), Wait(9), LIST, Wait(1), LIST]);
+    check(
+        9,
+        &[
+            Register("pay", "a", 1 << 32),
+            Wait(1),
+            Heartbeat(0),
+            Wait(1),
+            LIST,
+        ],
+    );
+}
+
+#[test]
+fn old_lease_does_not_affect_a_restarted_instance() {
+    check(
+        9,
+        &[A, Wait(1), A, Heartbeat(0), Deregister(0), Wait(9), LIST],
+    );
+}
+
+#[test]
+fn leases_expire_in_order() {
+    check(
+        9,
+        &[B, A, Register("pay", "c", 3), Wait(20), Since("pay", 3)],
+    );
+    check(9, &[A, B, A, Heartbeat(1), Wait(10), Since("pay", 2)]);
+}
+
+#[test]
+fn many_leases_expire_at_once_and_in_order() {
+    let mut registry = Registry::new(300);
+    for n in 0..300 {
+        registry.register("pay", &n.to_string(), 1 + n % 2, 0);
+    }
+    let done = "300 leases with a ttl of 1, 2, 1, 2 and so on have expired";
+    let Watch::Changes(changes, index) = registry.changes_since("pay", 300, 2) else {
+        panic!("{done}, history 300: expected the changes since 300, got Reset");
+    };
+    expect!(
+        changes.len(),
+        300,
+        "{done}\nthe number of changes since index 300"
+    );
+    expect!(index, 600, "{done}\nthe current index");
+    for (n, got) in (0..300).step_by(2).chain((1..300).step_by(2)).zip(changes) {
+        expect!(
+            got,
+            Change::Down(n.to_string()),
+            "{done}\nthe next change, by expiration time and then in the order of issue"
+        );
+    }
+}
+
+#[test]
+fn watcher_outside_the_history_gets_reset() {
+    for index in (0..5).chain([(1 << 32) + 2, u64::MAX]) {
+        check(2, &[A, B, Deregister(0), Since("pay", index)]);
+    }
+}
+
+#[test]
+fn random_scripts_agree_with_the_model() {
+    seeded::cases(500, |rng| {
+        let steps = rng.vec(20, |rng| {
+            let service = *rng.pick(&["pay", "mail"]);
+            match rng.below(8) {
+                0 | 1 => Register(service, ["a", "b"][rng.below(2)], rng.range(1..6)),
+                2 => Heartbeat(rng.below(4)),
+                3 => Deregister(rng.below(4)),
+                4 => Lookup(service),
+                5 => Since(service, rng.range(0..6)),
+                _ => Wait(rng.range(1..3)),
+            }
+        });
+        check(rng.below(6), &steps);
+    });
+}
+
 /// A script refers to its leases as 0, 1, 2, in the order in which they were issued.
 #[derive(Clone, Copy, Debug)]
 enum Step {
@@ -147,150 +293,4 @@ fn check(history: usize, steps: &[Step]) {
             }
         }
     }
-}
-
-const A: Step = Register("pay", "a", 10);
-const B: Step = Register("pay", "b", 10);
-const LIST: Step = Lookup("pay");
-
-#[test]
-fn each_service_has_a_sorted_list() {
-    check(
-        9,
-        &[
-            B,
-            A,
-            Register("mail", "a", 5),
-            LIST,
-            Lookup("mail"),
-            Lookup("p"),
-        ],
-    );
-    let (upper, longer) = (Register("pay", "A", 9), Register("pay", "ab", 9));
-    check(
-        9,
-        &[
-            longer,
-            A,
-            upper,
-            Register("Pay", "a", 9),
-            LIST,
-            Since("pay", 0),
-            Since("p", 0),
-            Since("pays", 0),
-            Lookup("pays"),
-        ],
-    );
-    for (service, address) in [("ab", "bc"), ("a:b", "b:c"), ("a/b", "b/c")] {
-        check(
-            9,
-            &[
-                Register(service, "c", 9),
-                Register("a", address, 9),
-                Lookup("a"),
-                Lookup(service),
-            ],
-        );
-    }
-    check(
-        9,
-        &[
-            Register("pay", "h:1", 9),
-            Register("pay", "h:2", 9),
-            B,
-            longer,
-            LIST,
-        ],
-    );
-}
-
-#[test]
-fn lease_expires_on_time_in_every_method() {
-    for step in [LIST, Heartbeat(0), Deregister(0), A, Since("pay", 1)] {
-        for seconds in [9, 10] {
-            check(9, &[A, Wait(seconds), step, LIST]);
-        }
-    }
-}
-
-#[test]
-fn heartbeat_resets_the_ttl() {
-    check(9, &[A, Wait(8), Heartbeat(0), Wait(9), LIST, Wait(1), LIST]);
-    check(
-        9,
-        &[
-            Register("pay", "a", 1 << 32),
-            Wait(1),
-            Heartbeat(0),
-            Wait(1),
-            LIST,
-        ],
-    );
-}
-
-#[test]
-fn old_lease_does_not_affect_a_restarted_instance() {
-    check(
-        9,
-        &[A, Wait(1), A, Heartbeat(0), Deregister(0), Wait(9), LIST],
-    );
-}
-
-#[test]
-fn leases_expire_in_order() {
-    check(
-        9,
-        &[B, A, Register("pay", "c", 3), Wait(20), Since("pay", 3)],
-    );
-    check(9, &[A, B, A, Heartbeat(1), Wait(10), Since("pay", 2)]);
-}
-
-#[test]
-fn many_leases_expire_at_once_and_in_order() {
-    let mut registry = Registry::new(300);
-    for n in 0..300 {
-        registry.register("pay", &n.to_string(), 1 + n % 2, 0);
-    }
-    let done = "300 leases with a ttl of 1, 2, 1, 2 and so on have expired";
-    let Watch::Changes(changes, index) = registry.changes_since("pay", 300, 2) else {
-        panic!("{done}, history 300: expected the changes since 300, got Reset");
-    };
-    expect!(
-        changes.len(),
-        300,
-        "{done}\nthe number of changes since index 300"
-    );
-    expect!(index, 600, "{done}\nthe current index");
-    for (n, got) in (0..300).step_by(2).chain((1..300).step_by(2)).zip(changes) {
-        expect!(
-            got,
-            Change::Down(n.to_string()),
-            "{done}\nthe next change, by expiration time and then in the order of issue"
-        );
-    }
-}
-
-#[test]
-fn watcher_outside_the_history_gets_reset() {
-    for index in (0..5).chain([(1 << 32) + 2, u64::MAX]) {
-        check(2, &[A, B, Deregister(0), Since("pay", index)]);
-    }
-}
-
-#[test]
-fn random_scripts_agree_with_the_model() {
-    seeded::cases(500, |rng| {
-        let steps = rng.vec(20, |rng| {
-            let service = *rng.pick(&["pay", "mail"]);
-            match rng.below(8) {
-                0 | 1 => Register(service, ["a", "b"][rng.below(2)], rng.range(1..6)),
-                2 => Heartbeat(rng.below(4)),
-                3 => Deregister(rng.below(4)),
-                4 => Lookup(service),
-                5 => Since(service, rng.range(0..6)),
-                _ => Wait(rng.range(1..3)),
-            }
-        });
-        check(rng.below(6), &steps);
-    });
 }

@@ -28,10 +28,12 @@ pub struct Instances {
 }
 
 impl Instances {
+    /// Records a heartbeat.
     pub fn report(&mut self, name: &str, now: u64) {
         todo!("step 1: record the time of this instance's heartbeat")
     }
 
+    /// Returns the live instances.
     pub fn present(&self, now: u64) -> Vec<String> {
         todo!("step 2: list the instances whose last heartbeat is recent enough")
     }

@@ -43,7 +43,7 @@ pub enum Action {
     Delete(String),
 }
 
-/// Returns the actions needed to bring the number of live pods to `wanted`.
+/// Reconciles once: returns the actions needed to bring the number of live pods to `wanted`.
 pub fn next(wanted: usize, pods: &[Pod]) -> Vec<Action> {
     todo!("step 1: count the live pods, then create or delete the difference")
 }

@@ -27,6 +27,7 @@ pub fn index(lines: &[&str]) -> BTreeMap<String, Vec<usize>> {
     todo!("step 1: append each line's number to the posting lists of its words")
 }
 
+/// Returns the intersection of two posting lists.
 pub fn both<T: Ord + Copy + std::fmt::Debug>(a: &[T], b: &[T]) -> Vec<T> {
     todo!("step 2: intersect the two lists")
 }

@@ -4,58 +4,6 @@ use super::SloTracker;
 static ALLOC: counted::Alloc = counted::Alloc;
 const PERIOD: u64 = 43_200;
 
-fn check(objective: f64, reports: &[(u64, u64, u64)], now: u64, window: u64) {
-    let mut tracker = SloTracker::new(objective);
-    for &(at, good, total) in reports {
-        tracker.record(at, good, total);
-    }
-    let sums = |window| {
-        reports
-            .iter()
-            .filter(|r| now - r.0 < window)
-            .fold((0.0, 0.0), |sum, r| {
-                (sum.0 + (r.2 - r.1) as f64, sum.1 + r.2 as f64)
-            })
-    };
-    let same = |call: &str, expected: Option<f64>, got: Option<f64>| {
-        let close = expected
-            .zip(got)
-            .is_some_and(|(a, b)| (a - b).abs() <= 1e-8 * (1.0 + a.abs()));
-        assert!(
-            close || expected == got,
-            "objective {objective}, reports (minute, good, total) {reports:?}\n\
-             now {now}, window {window}, {call}: expected {expected:?}, got {got:?}"
-        );
-    };
-    let (failed, total) = sums(window);
-    let share = (total > 0.0).then(|| failed / total);
-    same(
-        "sli",
-        share.map(|share| 1.0 - share),
-        tracker.sli(now, window),
-    );
-    same(
-        "burn_rate",
-        share.map(|share| share / (1.0 - objective)),
-        tracker.burn_rate(now, window),
-    );
-    let (failed, total) = sums(PERIOD);
-    let allowed = total * (1.0 - objective);
-    let left = if total > 0.0 {
-        1.0 - failed / allowed
-    } else {
-        1.0
-    };
-    same("budget_left", Some(left), Some(tracker.budget_left(now)));
-    let speed = sums(60).0 / 60.0;
-    let lasts = if left <= 0.0 {
-        Some(0.0)
-    } else {
-        (speed > 0.0).then(|| (allowed - failed) / speed)
-    };
-    same("exhausted_in", lasts, tracker.exhausted_in(now));
-}
-
 #[test]
 fn the_example_has_forty_percent_left() {
     check(
@@ -168,4 +116,56 @@ fn memory_stays_bounded() {
         "2,000 reports for the same minute: expected at most {few} bytes, as for 10 reports, \
          got {many}"
     );
+}
+
+fn check(objective: f64, reports: &[(u64, u64, u64)], now: u64, window: u64) {
+    let mut tracker = SloTracker::new(objective);
+    for &(at, good, total) in reports {
+        tracker.record(at, good, total);
+    }
+    let sums = |window| {
+        reports
+            .iter()
+            .filter(|r| now - r.0 < window)
+            .fold((0.0, 0.0), |sum, r| {
+                (sum.0 + (r.2 - r.1) as f64, sum.1 + r.2 as f64)
+            })
+    };
+    let same = |call: &str, expected: Option<f64>, got: Option<f64>| {
+        let close = expected
+            .zip(got)
+            .is_some_and(|(a, b)| (a - b).abs() <= 1e-8 * (1.0 + a.abs()));
+        assert!(
+            close || expected == got,
+            "objective {objective}, reports (minute, good, total) {reports:?}\n\
+             now {now}, window {window}, {call}: expected {expected:?}, got {got:?}"
+        );
+    };
+    let (failed, total) = sums(window);
+    let share = (total > 0.0).then(|| failed / total);
+    same(
+        "sli",
+        share.map(|share| 1.0 - share),
+        tracker.sli(now, window),
+    );
+    same(
+        "burn_rate",
+        share.map(|share| share / (1.0 - objective)),
+        tracker.burn_rate(now, window),
+    );
+    let (failed, total) = sums(PERIOD);
+    let allowed = total * (1.0 - objective);
+    let left = if total > 0.0 {
+        1.0 - failed / allowed
+    } else {
+        1.0
+    };
+    same("budget_left", Some(left), Some(tracker.budget_left(now)));
+    let speed = sums(60).0 / 60.0;
+    let lasts = if left <= 0.0 {
+        Some(0.0)
+    } else {
+        (speed > 0.0).then(|| (allowed - failed) / speed)
+    };
+    same("exhausted_in", lasts, tracker.exhausted_in(now));
 }

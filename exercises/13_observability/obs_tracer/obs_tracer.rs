@@ -40,6 +40,8 @@ use std::marker::PhantomData;
 use std::sync::{Arc, Mutex};
 
 pub type TextMap = BTreeMap<String, String>;
+
+/// The source of timestamps, IDs and sampling decisions.
 pub trait Host: Send + Sync {
     fn now(&self) -> u64;
     fn new_id(&self) -> u64;

@@ -7,44 +7,6 @@ use std::time::Duration;
 use super::Reference::{ChildOf, FollowsFrom};
 use super::{Context, Host, Record, TextMap, Tracer, activate, extract, inject};
 
-/// Assigns IDs starting at 1, and samples every other trace, starting with the first.
-#[derive(Default)]
-struct Fake {
-    time: AtomicU64,
-    ids: AtomicU64,
-    asked: AtomicU64,
-    /// Runs during the next call to `now`.
-    interruption: Mutex<Option<Box<dyn FnOnce() + Send>>>,
-}
-
-impl Host for Fake {
-    fn now(&self) -> u64 {
-        let interruption = self.interruption.lock().unwrap().take();
-        if let Some(interruption) = interruption {
-            interruption();
-        }
-
-        self.time.load(SeqCst)
-    }
-
-    fn new_id(&self) -> u64 {
-        self.ids.fetch_add(1, SeqCst) + 1
-    }
-
-    fn sample(&self) -> bool {
-        self.asked.fetch_add(1, SeqCst).is_multiple_of(2)
-    }
-}
-
-fn setup(capacity: usize) -> (Arc<Fake>, Tracer) {
-    let host = Arc::new(Fake::default());
-    (host.clone(), Tracer::new(host, capacity))
-}
-
-fn map(pairs: &[(&str, &str)]) -> TextMap {
-    pairs.iter().map(|&(k, v)| (k.into(), v.into())).collect()
-}
-
 #[test]
 fn a_span_is_reported_once_with_its_times() {
     let (host, tracer) = setup(9);
@@ -434,4 +396,42 @@ fn ending_span_leaves_its_context_active() {
         (1, map(&[])),
         "{story}: the same after the inner scope is dropped"
     );
+}
+
+/// Assigns IDs starting at 1, and samples every other trace, starting with the first.
+#[derive(Default)]
+struct Fake {
+    time: AtomicU64,
+    ids: AtomicU64,
+    asked: AtomicU64,
+    /// Runs during the next call to `now`.
+    interruption: Mutex<Option<Box<dyn FnOnce() + Send>>>,
+}
+
+impl Host for Fake {
+    fn now(&self) -> u64 {
+        let interruption = self.interruption.lock().unwrap().take();
+        if let Some(interruption) = interruption {
+            interruption();
+        }
+
+        self.time.load(SeqCst)
+    }
+
+    fn new_id(&self) -> u64 {
+        self.ids.fetch_add(1, SeqCst) + 1
+    }
+
+    fn sample(&self) -> bool {
+        self.asked.fetch_add(1, SeqCst).is_multiple_of(2)
+    }
+}
+
+fn setup(capacity: usize) -> (Arc<Fake>, Tracer) {
+    let host = Arc::new(Fake::default());
+    (host.clone(), Tracer::new(host, capacity))
+}
+
+fn map(pairs: &[(&str, &str)]) -> TextMap {
+    pairs.iter().map(|&(k, v)| (k.into(), v.into())).collect()
 }

@@ -26,7 +26,7 @@ pub struct Release {
     pub writes: Vec<&'static str>,
 }
 
-/// Returns whether both releases can use a table with these columns at the same time.
+/// Checks schema compatibility: returns whether both releases can use these columns at once.
 pub fn together(a: &Release, b: &Release, columns: &[&str]) -> bool {
     todo!("step 1: decide whether the two releases can share the table")
 }

@@ -26,6 +26,7 @@ use std::collections::BTreeMap;
 use std::fmt::Debug;
 use std::hash::Hash;
 
+/// Returns each resource's level in a topological order of the dependency graph.
 pub fn steps<N: Ord + Hash + Clone + Debug>(
     needs: &BTreeMap<N, Vec<N>>,
 ) -> Result<BTreeMap<N, usize>, N> {

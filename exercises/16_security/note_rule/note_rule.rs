@@ -41,6 +41,7 @@ pub struct Note {
     pub shared_with: Vec<u64>,
 }
 
+/// Authorizes an action: returns whether the user is allowed to perform it on the note.
 pub fn may(who: &User, action: Action, note: &Note) -> bool {
     todo!("step 1: list what is allowed, and deny everything else")
 }

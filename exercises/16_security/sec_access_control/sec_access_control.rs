@@ -80,17 +80,18 @@ pub enum Filter {
     Or(Vec<Filter>),
 }
 
-pub fn decide(who: &Subject, action: &str, doc: Option<&Doc>) -> Result<(), Denied> {
+/// Authorizes an action on one document (object-level authorization).
+pub fn decide(user: &Subject, action: &str, doc: Option<&Doc>) -> Result<(), Denied> {
     todo!("step 1: determine the user's permissions and choose the result")
 }
 
-pub fn scope(who: &Subject) -> Filter {
+pub fn scope(user: &Subject) -> Filter {
     todo!("step 2: express what this user may read as a filter")
 }
 
 /// `Value` has `as_object`, `as_array`, `as_str` and `as_u64`. Each returns `None` for any other
 /// type.
-pub fn patch(who: &Subject, doc: &Doc, body: &Value) -> Result<Doc, Denied> {
+pub fn patch(user: &Subject, doc: &Doc, body: &Value) -> Result<Doc, Denied> {
     todo!("step 3: check the permission for every field, then apply the fields to a copy")
 }
 

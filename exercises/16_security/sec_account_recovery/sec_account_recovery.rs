@@ -43,6 +43,7 @@ use backend::{Backend, ResetRequest, Token, hash};
 use std::net::IpAddr;
 
 const RESET_URL: &str = "https://shop.example/reset?token=";
+/// How long a link is valid, in seconds.
 const LIFETIME: u64 = 3600;
 const REQUESTS_PER_IP: u32 = 20;
 const EMAILS_PER_ACCOUNT: u32 = 3;

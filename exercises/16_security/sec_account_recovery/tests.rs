@@ -9,73 +9,6 @@ const ANN: &str = "ann.smith@example.com";
 const BOB: &str = "bob@example.com";
 const PASSWORD: &str = "a long passphrase";
 
-/// Ann is user 0, and Bob is user 1.
-fn setup() -> Backend {
-    let backend = Backend::default();
-    let account = |email: &str| Account {
-        email: email.into(),
-        password: "old".into(),
-        sessions: 2,
-    };
-    backend.data.borrow_mut().accounts = vec![account(ANN), account(BOB)];
-    backend
-}
-
-fn ip(last: u8) -> IpAddr {
-    [192, 0, 2, last].into()
-}
-
-fn form(email: &str, from: u8) -> ResetRequest {
-    ResetRequest {
-        email: email.into(),
-        host: "attacker.example".into(),
-        ip: ip(from),
-    }
-}
-
-/// Submits the form and runs the background job.
-fn submit(backend: &Backend, email: &str, from: u8, now: u64) -> Result<(), ResetError> {
-    let result = request(backend, &form(email, from), now);
-    let jobs = std::mem::take(&mut backend.data.borrow_mut().queue);
-    jobs.iter().for_each(|job| send_link(backend, job, now));
-    result
-}
-
-fn latest_token(backend: &Backend, email: &str) -> Option<String> {
-    let data = backend.data.borrow();
-    let (_, link) = data.outbox.iter().rfind(|(to, _)| to == email)?;
-    Some(link.rsplit('=').next()?.into())
-}
-
-fn token_for(backend: &Backend, email: &str, now: u64) -> String {
-    assert_eq!(
-        submit(backend, email, 1, now),
-        Ok(()),
-        "a request for {email}"
-    );
-    latest_token(backend, email).expect("no email was sent")
-}
-
-fn reset(backend: &Backend, token: &str, now: u64) -> Result<(), ResetError> {
-    redeem(backend, token, PASSWORD, ip(1), now)
-}
-
-fn account(backend: &Backend, user: usize) -> (String, usize) {
-    let account = &backend.data.borrow().accounts[user];
-    (account.password.clone(), account.sessions)
-}
-
-/// Runs `rival` just before the backend call with the given number.
-fn interleave(backend: &Backend, turn: usize, mut rival: impl FnMut(&Backend) + 'static) {
-    let mut calls = 0;
-    backend.before_call.replace(Some(Box::new(move |backend| {
-        if calls == turn {
-            rival(backend);
-        }
-        calls += 1;
-    })));
-}
-
 #[test]
 fn link_resets_the_password_once() {
     let backend = setup();
@@ -527,4 +460,71 @@ fn link_to_an_old_address_never_changes_the_password() {
             );
         }
     }
+}
+
+/// Ann is user 0, and Bob is user 1.
+fn setup() -> Backend {
+    let backend = Backend::default();
+    let account = |email: &str| Account {
+        email: email.into(),
+        password: "old".into(),
+        sessions: 2,
+    };
+    backend.data.borrow_mut().accounts = vec![account(ANN), account(BOB)];
+    backend
+}
+
+fn ip(last: u8) -> IpAddr {
+    [192, 0, 2, last].into()
+}
+
+fn form(email: &str, from: u8) -> ResetRequest {
+    ResetRequest {
+        email: email.into(),
+        host: "attacker.example".into(),
+        ip: ip(from),
+    }
+}
+
+/// Submits the form and runs the background job.
+fn submit(backend: &Backend, email: &str, from: u8, now: u64) -> Result<(), ResetError> {
+    let result = request(backend, &form(email, from), now);
+    let jobs = std::mem::take(&mut backend.data.borrow_mut().queue);
+    jobs.iter().for_each(|job| send_link(backend, job, now));
+    result
+}
+
+fn latest_token(backend: &Backend, email: &str) -> Option<String> {
+    let data = backend.data.borrow();
+    let (_, link) = data.outbox.iter().rfind(|(to, _)| to == email)?;
+    Some(link.rsplit('=').next()?.into())
+}
+
+fn token_for(backend: &Backend, email: &str, now: u64) -> String {
+    assert_eq!(
+        submit(backend, email, 1, now),
+        Ok(()),
+        "a request for {email}"
+    );
+    latest_token(backend, email).expect("no email was sent")
+}
+
+fn reset(backend: &Backend, token: &str, now: u64) -> Result<(), ResetError> {
+    redeem(backend, token, PASSWORD, ip(1), now)
+}
+
+fn account(backend: &Backend, user: usize) -> (String, usize) {
+    let account = &backend.data.borrow().accounts[user];
+    (account.password.clone(), account.sessions)
+}
+
+/// Runs `rival` just before the backend call with the given number.
+fn interleave(backend: &Backend, turn: usize, mut rival: impl FnMut(&Backend) + 'static) {
+    let mut calls = 0;
+    backend.before_call.replace(Some(Box::new(move |backend| {
+        if calls == turn {
+            rival(backend);
+        }
+        calls += 1;
+    })));
 }

@@ -44,7 +44,7 @@ impl Headers {
         let found = self
             .0
             .iter()
-            .find(|(own, _)| own.eq_ignore_ascii_case(name));
+            .find(|(key, _)| key.eq_ignore_ascii_case(name));
         found.map(|(_, value)| value.as_str())
     }
 
@@ -60,7 +60,7 @@ impl Headers {
     }
 
     pub fn remove(&mut self, name: &str) {
-        self.0.retain(|(own, _)| !own.eq_ignore_ascii_case(name));
+        self.0.retain(|(key, _)| !key.eq_ignore_ascii_case(name));
     }
 }
 
@@ -101,6 +101,7 @@ pub fn cors(
     todo!("step 1: respond to a preflight or call the handler, then add the CORS headers")
 }
 
+/// Sets the security headers.
 pub fn harden(response: &mut Response, kind: Kind, https: bool) {
     todo!("step 2: remove the banners, and set the security headers")
 }

@@ -3,95 +3,6 @@ use super::{Profile, escape_html, render, safe_url, script_json};
 use counted::{expect, no_panic};
 use serde_json::{Value, json};
 
-const STRINGS: [&str; 19] = [
-    "Ann",
-    "",
-    "O'Neil",
-    "a < b > c",
-    "Zoë 🦀 \u{13c}\u{2028}",
-    " two\n\tlines ",
-    "\u{1}\u{1b}\u{7f}",
-    "&",
-    "&lt;",
-    "&amp;#39;",
-    "\\",
-    "\\u003c",
-    "<script>alert(1)</script>",
-    "</ScRiPt >",
-    "<!--<script>",
-    "<img src=x onerror=alert(1)>",
-    "\" onfocus=\"alert(1)",
-    "' onclick='alert(1)",
-    "NAME WEBSITE SETTINGS",
-];
-
-fn start(name: &str, attributes: &[(&str, &str)]) -> Token {
-    let attributes = attributes
-        .iter()
-        .map(|&(name, value)| (name.into(), value.into()));
-    Token::Start(name.into(), attributes.collect())
-}
-
-fn describe(token: Option<&Token>) -> String {
-    match token {
-        Some(Token::Start(name, attributes)) if attributes.is_empty() => format!("<{name}>"),
-        Some(Token::Start(name, attributes)) => {
-            format!("<{name}> with the attributes {attributes:?}")
-        }
-        Some(Token::End(name)) => format!("</{name}>"),
-        Some(Token::Text(text)) => format!("the text {text:?}"),
-        Some(Token::Script(script)) => format!("a script that contains {script}"),
-        None => "the end of the page".into(),
-    }
-}
-
-/// Renders a profile and checks what a browser would see.
-#[track_caller]
-fn check_page(name: &str, website: &str, href: &str, settings: Value) {
-    let profile = Profile {
-        name: name.into(),
-        website: website.into(),
-        settings,
-    };
-    let input = format!(
-        "name: {name:?}\nwebsite: {website:?}\nsettings: {}",
-        profile.settings
-    );
-    let page = no_panic!(render(&profile), "{input}");
-    let mut tokens = tokenize(&page);
-    for token in &mut tokens {
-        // Any JSON spelling of the same value is fine.
-        if let Token::Script(script) = token
-            && let Ok(value) = serde_json::from_str::<Value>(script)
-        {
-            *script = value.to_string();
-        }
-    }
-    let mut expected = vec![
-        start("h1", &[]),
-        Token::Text(name.into()),
-        Token::End("h1".into()),
-        start("input", &[("value", name)]),
-        start("a", &[("href", href), ("title", name)]),
-        Token::Text("Website".into()),
-        Token::End("a".into()),
-        start("script", &[("type", "application/json")]),
-        Token::Script(profile.settings.to_string()),
-        Token::End("script".into()),
-    ];
-    expected.retain(|token| *token != Token::Text(String::new()));
-    for index in 0..=expected.len() {
-        let (expected, got) = (expected.get(index), tokens.get(index));
-        assert!(
-            got == expected,
-            "{input}\nyour page: {page:?}\nthe first difference in what a browser parses\n\
-             expected: {}\nactual:   {}",
-            describe(expected),
-            describe(got)
-        );
-    }
-}
-
 #[test]
 fn escaped_text_has_no_markup_characters() {
     for text in STRINGS {
@@ -315,4 +226,93 @@ fn every_character_of_a_long_name_is_kept() {
             .filter(|&c| c != '\r' && !('\u{80}'..='\u{9f}').contains(&c)),
     );
     check_page(&name, "", "about:invalid", json!(name));
+}
+
+const STRINGS: [&str; 19] = [
+    "Ann",
+    "",
+    "O'Neil",
+    "a < b > c",
+    "Zoë 🦀 \u{13c}\u{2028}",
+    " two\n\tlines ",
+    "\u{1}\u{1b}\u{7f}",
+    "&",
+    "&lt;",
+    "&amp;#39;",
+    "\\",
+    "\\u003c",
+    "<script>alert(1)</script>",
+    "</ScRiPt >",
+    "<!--<script>",
+    "<img src=x onerror=alert(1)>",
+    "\" onfocus=\"alert(1)",
+    "' onclick='alert(1)",
+    "NAME WEBSITE SETTINGS",
+];
+
+fn start(name: &str, attributes: &[(&str, &str)]) -> Token {
+    let attributes = attributes
+        .iter()
+        .map(|&(name, value)| (name.into(), value.into()));
+    Token::Start(name.into(), attributes.collect())
+}
+
+fn describe(token: Option<&Token>) -> String {
+    match token {
+        Some(Token::Start(name, attributes)) if attributes.is_empty() => format!("<{name}>"),
+        Some(Token::Start(name, attributes)) => {
+            format!("<{name}> with the attributes {attributes:?}")
+        }
+        Some(Token::End(name)) => format!("</{name}>"),
+        Some(Token::Text(text)) => format!("the text {text:?}"),
+        Some(Token::Script(script)) => format!("a script that contains {script}"),
+        None => "the end of the page".into(),
+    }
+}
+
+/// Renders a profile and checks what a browser would see.
+#[track_caller]
+fn check_page(name: &str, website: &str, href: &str, settings: Value) {
+    let profile = Profile {
+        name: name.into(),
+        website: website.into(),
+        settings,
+    };
+    let input = format!(
+        "name: {name:?}\nwebsite: {website:?}\nsettings: {}",
+        profile.settings
+    );
+    let page = no_panic!(render(&profile), "{input}");
+    let mut tokens = tokenize(&page);
+    for token in &mut tokens {
+        // Any JSON spelling of the same value is fine.
+        if let Token::Script(script) = token
+            && let Ok(value) = serde_json::from_str::<Value>(script)
+        {
+            *script = value.to_string();
+        }
+    }
+    let mut expected = vec![
+        start("h1", &[]),
+        Token::Text(name.into()),
+        Token::End("h1".into()),
+        start("input", &[("value", name)]),
+        start("a", &[("href", href), ("title", name)]),
+        Token::Text("Website".into()),
+        Token::End("a".into()),
+        start("script", &[("type", "application/json")]),
+        Token::Script(profile.settings.to_string()),
+        Token::End("script".into()),
+    ];
+    expected.retain(|token| *token != Token::Text(String::new()));
+    for index in 0..=expected.len() {
+        let (expected, got) = (expected.get(index), tokens.get(index));
+        assert!(
+            got == expected,
+            "{input}\nyour page: {page:?}\nthe first difference in what a browser parses\n\
+             expected: {}\nactual:   {}",
+            describe(expected),
+            describe(got)
+        );
+    }
 }

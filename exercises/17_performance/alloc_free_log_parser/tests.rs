@@ -5,11 +5,6 @@ use std::collections::BTreeMap;
 #[global_allocator]
 static ALLOCATOR: counted::Alloc = counted::Alloc;
 
-#[track_caller]
-fn within(what: &str, most: u64, got: u64) {
-    assert!(got <= most, "{what}: expected at most {most}, got {got}");
-}
-
 const LINE: &str = r#"::1 - ann [day +0] "GET /a?b HTTP/1.1" 200 512 "from" "curl""#;
 const ENTRY: Entry = Entry {
     path: "/a?b",
@@ -17,39 +12,6 @@ const ENTRY: Entry = Entry {
     bytes: 512,
     agent: "curl",
 };
-
-fn check(line: &[u8], expected: Result<Entry, BadLine>) {
-    let what = format!("`{}`", String::from_utf8_lossy(line));
-    let (got, used) = no_panic!(allocations(|| parse_line(line)), "parsing {what}");
-    let bad = expected.is_err();
-    expect!(got, expected, "parsing {what}");
-    within(&format!("allocations for {what}"), 0, used.calls);
-    if bad {
-        let mut report = Report::default();
-        let ((), used) = allocations(|| report.add(line));
-        expect!(report.bad, 1, "the count of bad lines after adding {what}");
-        expect!(
-            report.paths.len(),
-            0,
-            "the number of paths after adding {what}"
-        );
-        within(
-            &format!("allocations to add the bad line {what}"),
-            0,
-            used.calls,
-        );
-    }
-}
-
-fn good(old: &str, new: &str, expected: Entry) {
-    check(LINE.replace(old, new).as_bytes(), Ok(expected));
-}
-
-fn bad(old: &str, news: &[&str]) {
-    for new in news {
-        check(LINE.replace(old, new).as_bytes(), Err(BadLine));
-    }
-}
 
 #[test]
 fn a_line_is_parsed_without_allocating() {
@@ -178,4 +140,42 @@ fn a_report_allocates_only_for_new_paths() {
     let what = "after 2,000 lines with 60 distinct paths, and 2,000 empty lines";
     expect!(report.paths.len(), 60, "the number of paths {what}");
     expect!(report.bad, 2000, "the count of bad lines {what}");
+}
+
+#[track_caller]
+fn within(what: &str, most: u64, got: u64) {
+    assert!(got <= most, "{what}: expected at most {most}, got {got}");
+}
+
+fn check(line: &[u8], expected: Result<Entry, BadLine>) {
+    let what = format!("`{}`", String::from_utf8_lossy(line));
+    let (got, used) = no_panic!(allocations(|| parse_line(line)), "parsing {what}");
+    let bad = expected.is_err();
+    expect!(got, expected, "parsing {what}");
+    within(&format!("allocations for {what}"), 0, used.calls);
+    if bad {
+        let mut report = Report::default();
+        let ((), used) = allocations(|| report.add(line));
+        expect!(report.bad, 1, "the count of bad lines after adding {what}");
+        expect!(
+            report.paths.len(),
+            0,
+            "the number of paths after adding {what}"
+        );
+        within(
+            &format!("allocations to add the bad line {what}"),
+            0,
+            used.calls,
+        );
+    }
+}
+
+fn good(old: &str, new: &str, expected: Entry) {
+    check(LINE.replace(old, new).as_bytes(), Ok(expected));
+}
+
+fn bad(old: &str, news: &[&str]) {
+    for new in news {
+        check(LINE.replace(old, new).as_bytes(), Err(BadLine));
+    }
 }

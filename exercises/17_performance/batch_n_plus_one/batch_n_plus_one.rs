@@ -72,12 +72,12 @@ pub fn load_one(db: &Connection, name: &str) -> Result<Feed> {
 /// The tests create this with `Loader::default()`.
 #[derive(Default)]
 pub struct Loader {
-    known: HashMap<String, Feed>,
+    cache: HashMap<String, Feed>,
 }
 
 impl Loader {
     pub fn load_many(&mut self, db: &Connection, names: &[&str]) -> Result<Vec<Feed>> {
-        todo!("step 1: load the new names in batches, and build the result from `known`")
+        todo!("step 1: load the new names in batches, and build the result from `cache`")
     }
 }
 

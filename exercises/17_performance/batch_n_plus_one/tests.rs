@@ -1,49 +1,6 @@
 use super::{Loader, SCHEMA, load_one};
 use rusqlite::{Connection, ffi};
 
-#[track_caller]
-fn same<T: PartialEq + std::fmt::Debug>(what: &str, expected: T, got: T) {
-    assert!(
-        expected == got,
-        "{what}: expected {expected:?}, got {got:?}"
-    );
-}
-
-#[track_caller]
-fn within(what: &str, most: u64, got: u64) {
-    assert!(got <= most, "{what}: expected at most {most}, got {got}");
-}
-
-/// The SQLite statements and steps since the last `take`.
-#[derive(Clone, Default)]
-pub struct Meter(std::sync::Arc<std::sync::Mutex<(u64, u64)>>);
-
-impl Meter {
-    pub fn on(db: &mut rusqlite::Connection) -> Self {
-        use rusqlite::trace::{TraceEvent, TraceEventCodes};
-        let meter = Self::default();
-        let (a, b) = (meter.clone(), meter.clone());
-        db.trace_v2(
-            TraceEventCodes::SQLITE_TRACE_STMT,
-            Some(move |_: TraceEvent<'_>| a.0.lock().unwrap().0 += 1),
-        )
-        .unwrap();
-        db.progress_handler(
-            10,
-            Some(move || {
-                b.0.lock().unwrap().1 += 10;
-                false
-            }),
-        )
-        .unwrap();
-        meter
-    }
-
-    pub fn take(&self) -> (u64, u64) {
-        std::mem::take(&mut self.0.lock().unwrap())
-    }
-}
-
 const ROWS: &str = "
     CREATE TEMP TABLE n AS
         WITH RECURSIVE r (i) AS (SELECT 0 UNION ALL SELECT i + 1 FROM r LIMIT 1200) SELECT i FROM r;
@@ -58,54 +15,6 @@ const ROWS: &str = "
     INSERT INTO tags VALUES (4, char(31, 30, 10, 9, 1, 59, 34, 92));
     INSERT INTO posts VALUES (-1, 'A1'), (2000, ' é'), (2001, 'nobody');
     INSERT INTO tags VALUES (-1, 'a'), (-1, 'B'), (-1, 'a'), (2000, ''), (5000000000, ' é|');";
-
-struct Site {
-    db: Connection,
-    meter: Meter,
-    loader: Loader,
-}
-
-impl Site {
-    fn new() -> Self {
-        let mut db = Connection::open_in_memory().unwrap();
-        db.execute_batch(SCHEMA).unwrap();
-        db.execute_batch(ROWS).unwrap();
-        // SAFETY: the handle belongs to an open connection.
-        unsafe { ffi::sqlite3_limit(db.handle(), ffi::SQLITE_LIMIT_VARIABLE_NUMBER, 100) };
-        Self {
-            meter: Meter::on(&mut db),
-            db,
-            loader: Loader::default(),
-        }
-    }
-
-    /// Returns the number of SQLite steps.
-    fn load(&mut self, names: &[&str], most: u64) -> u64 {
-        let what = if names.len() < 9 {
-            format!("{names:?}")
-        } else {
-            format!("{} names", names.len())
-        };
-        self.meter.take();
-        let got = self.loader.load_many(&self.db, names).unwrap_or_else(|e| {
-            panic!(
-                "{what}: expected feeds, got the error {:.200}",
-                e.to_string()
-            )
-        });
-        let (statements, steps) = self.meter.take();
-        same(&format!("entries for {what}"), names.len(), got.len());
-        for (name, feed) in names.iter().zip(got) {
-            same(
-                &format!("{name} among {what}"),
-                load_one(&self.db, name).unwrap(),
-                feed,
-            );
-        }
-        within(&format!("statements for {what}"), most, statements);
-        steps
-    }
-}
 
 #[test]
 fn one_author_has_the_same_posts_as_before() {
@@ -206,4 +115,95 @@ fn error_does_not_affect_cached_results_or_later_batches() {
         .unwrap();
     site.load(&["a1", "nobody"], 0);
     site.load(&all, 6);
+}
+
+#[track_caller]
+fn same<T: PartialEq + std::fmt::Debug>(what: &str, expected: T, got: T) {
+    assert!(
+        expected == got,
+        "{what}: expected {expected:?}, got {got:?}"
+    );
+}
+
+#[track_caller]
+fn within(what: &str, most: u64, got: u64) {
+    assert!(got <= most, "{what}: expected at most {most}, got {got}");
+}
+
+/// The SQLite statements and steps since the last `take`.
+#[derive(Clone, Default)]
+pub struct Meter(std::sync::Arc<std::sync::Mutex<(u64, u64)>>);
+
+impl Meter {
+    pub fn on(db: &mut rusqlite::Connection) -> Self {
+        use rusqlite::trace::{TraceEvent, TraceEventCodes};
+        let meter = Self::default();
+        let (a, b) = (meter.clone(), meter.clone());
+        db.trace_v2(
+            TraceEventCodes::SQLITE_TRACE_STMT,
+            Some(move |_: TraceEvent<'_>| a.0.lock().unwrap().0 += 1),
+        )
+        .unwrap();
+        db.progress_handler(
+            10,
+            Some(move || {
+                b.0.lock().unwrap().1 += 10;
+                false
+            }),
+        )
+        .unwrap();
+        meter
+    }
+
+    pub fn take(&self) -> (u64, u64) {
+        std::mem::take(&mut self.0.lock().unwrap())
+    }
+}
+
+struct Site {
+    db: Connection,
+    meter: Meter,
+    loader: Loader,
+}
+
+impl Site {
+    fn new() -> Self {
+        let mut db = Connection::open_in_memory().unwrap();
+        db.execute_batch(SCHEMA).unwrap();
+        db.execute_batch(ROWS).unwrap();
+        // SAFETY: the handle belongs to an open connection.
+        unsafe { ffi::sqlite3_limit(db.handle(), ffi::SQLITE_LIMIT_VARIABLE_NUMBER, 100) };
+        Self {
+            meter: Meter::on(&mut db),
+            db,
+            loader: Loader::default(),
+        }
+    }
+
+    /// Returns the number of SQLite steps.
+    fn load(&mut self, names: &[&str], most: u64) -> u64 {
+        let what = if names.len() < 9 {
+            format!("{names:?}")
+        } else {
+            format!("{} names", names.len())
+        };
+        self.meter.take();
+        let got = self.loader.load_many(&self.db, names).unwrap_or_else(|e| {
+            panic!(
+                "{what}: expected feeds, got the error {:.200}",
+                e.to_string()
+            )
+        });
+        let (statements, steps) = self.meter.take();
+        same(&format!("entries for {what}"), names.len(), got.len());
+        for (name, feed) in names.iter().zip(got) {
+            same(
+                &format!("{name} among {what}"),
+                load_one(&self.db, name).unwrap(),
+                feed,
+            );
+        }
+        within(&format!("statements for {what}"), most, statements);
+        steps
+    }
 }

@@ -21,6 +21,7 @@
 //! How it's tested: the tests try every index of up to three columns, and every combination of
 //! conditions on them.
 
+/// Returns the length of the index's usable prefix, according to the leftmost prefix rule.
 pub fn useful(index: &[&str], equal: &[&str], range: &[&str]) -> usize {
     todo!("step 1: find the longest prefix that narrows the search")
 }

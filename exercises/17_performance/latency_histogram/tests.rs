@@ -4,55 +4,7 @@ use counted::allocations;
 #[global_allocator]
 static ALLOCATOR: counted::Alloc = counted::Alloc;
 
-#[track_caller]
-fn same<T: PartialEq + std::fmt::Debug>(what: &str, expected: T, got: T) {
-    assert!(
-        expected == got,
-        "{what}: expected {expected:?}, got {got:?}"
-    );
-}
-
-#[track_caller]
-fn within(what: &str, most: u64, got: u64) {
-    assert!(got <= most, "{what}: expected at most {most}, got {got}");
-}
-
 const POINTS: [u32; 9] = [0, 1, 280, 500, 501, 750, 990, 999, 1000];
-
-fn of(max: u64, digits: u32, values: &[u64]) -> Histogram {
-    let mut histogram = Histogram::new(max, digits);
-    for &value in values {
-        histogram.record(value);
-    }
-    histogram
-}
-
-fn check(what: &str, histogram: &Histogram, digits: u32, values: &[u64], points: &[u32]) {
-    let mut sorted = values.to_vec();
-    sorted.sort();
-    let n = sorted.len();
-    same(&format!("count of {what}"), n as u64, histogram.count());
-    let with_slack = |v: u64| v.saturating_add(v / 10_u64.pow(digits));
-    let above = |v| (n - sorted.partition_point(|&x| x <= v)) as u64;
-    for &point in points {
-        let v = sorted[(n * point as usize).div_ceil(1000).max(1) - 1];
-        let (range, got) = (
-            v..=with_slack(v).min(sorted[n - 1]),
-            histogram.percentile(point),
-        );
-        assert!(
-            got.is_some_and(|got| range.contains(&got)),
-            "percentile({point}) of {what}, {digits} digits: expected {range:?}, got {got:?}"
-        );
-        for v in [v, (v - v / 10_u64.pow(digits)).saturating_sub(1)] {
-            let (range, got) = (above(with_slack(v))..=above(v), histogram.count_above(v));
-            assert!(
-                range.contains(&got),
-                "count_above({v}) of {what}, {digits} digits: expected {range:?}, got {got}"
-            );
-        }
-    }
-}
 
 #[test]
 fn small_values_are_exact() {
@@ -226,5 +178,53 @@ fn memory_is_small_and_fixed() {
             32_000 * bits + 32_768,
             used.left as u64 + size_of::<Histogram>() as u64,
         );
+    }
+}
+
+#[track_caller]
+fn same<T: PartialEq + std::fmt::Debug>(what: &str, expected: T, got: T) {
+    assert!(
+        expected == got,
+        "{what}: expected {expected:?}, got {got:?}"
+    );
+}
+
+#[track_caller]
+fn within(what: &str, most: u64, got: u64) {
+    assert!(got <= most, "{what}: expected at most {most}, got {got}");
+}
+
+fn of(max: u64, digits: u32, values: &[u64]) -> Histogram {
+    let mut histogram = Histogram::new(max, digits);
+    for &value in values {
+        histogram.record(value);
+    }
+    histogram
+}
+
+fn check(what: &str, histogram: &Histogram, digits: u32, values: &[u64], points: &[u32]) {
+    let mut sorted = values.to_vec();
+    sorted.sort();
+    let n = sorted.len();
+    same(&format!("count of {what}"), n as u64, histogram.count());
+    let with_slack = |v: u64| v.saturating_add(v / 10_u64.pow(digits));
+    let above = |v| (n - sorted.partition_point(|&x| x <= v)) as u64;
+    for &point in points {
+        let v = sorted[(n * point as usize).div_ceil(1000).max(1) - 1];
+        let (range, got) = (
+            v..=with_slack(v).min(sorted[n - 1]),
+            histogram.percentile(point),
+        );
+        assert!(
+            got.is_some_and(|got| range.contains(&got)),
+            "percentile({point}) of {what}, {digits} digits: expected {range:?}, got {got:?}"
+        );
+        for v in [v, (v - v / 10_u64.pow(digits)).saturating_sub(1)] {
+            let (range, got) = (above(with_slack(v))..=above(v), histogram.count_above(v));
+            assert!(
+                range.contains(&got),
+                "count_above({v}) of {what}, {digits} digits: expected {range:?}, got {got}"
+            );
+        }
     }
 }

@@ -43,6 +43,7 @@ impl Places {
         }
     }
 
+    /// Tries to acquire a slot (a permit), and returns a guard that releases it when dropped.
     pub fn take(&self) -> Option<Place<'_>> {
         todo!("step 1: check and decrement the count under a single lock")
     }

@@ -1,45 +1,6 @@
 use super::{dedup_in_order, join_totals, slow, top_k, window_max};
 use counted::{Counted, expect};
 
-#[track_caller]
-fn within(what: &str, most: u64, got: u64) {
-    assert!(got <= most, "{what}: expected at most {most}, got {got}");
-}
-
-/// `run` returns the number of items in the result.
-fn cheap(what: &str, most: u64, run: &dyn Fn(&[Counted<u32>]) -> usize) {
-    for order in ["rising", "falling", "shuffled", "repeating"] {
-        let mut items: Vec<_> = (0..4000).map(Counted::new).collect();
-        match order {
-            "falling" => items.reverse(),
-            "shuffled" => seeded::Rng::new(1).shuffle(&mut items),
-            "repeating" => items = (0..4000).map(|i| Counted::new(i % 50)).collect(),
-            _ => {}
-        }
-        let (returned, did) = counted::counts(|| counted::at_most(500_000, || run(&items)));
-        let what = format!("{what} on 4,000 {order} items");
-        within(
-            &format!("work for {what}"),
-            most,
-            did.comparisons + did.hashes,
-        );
-        within(
-            &format!("clones made by {what}"),
-            returned as u64,
-            did.clones,
-        );
-    }
-}
-
-fn small(check: &dyn Fn(&[u32], usize)) {
-    seeded::cases(100, |rng| {
-        let items = rng.vec(rng.size() / 3, |rng| rng.range(0..7));
-        for k in [0, 1, 2, 5, items.len(), items.len() + 1, usize::MAX] {
-            check(&items, k);
-        }
-    });
-}
-
 #[test]
 fn dedup_returns_same_result_with_less_work() {
     small(&|items, _| {
@@ -142,4 +103,43 @@ fn orders_of_unlisted_customers_do_not_overflow() {
         vec![u64::MAX],
         "join_totals([1], {orders:?})"
     );
+}
+
+#[track_caller]
+fn within(what: &str, most: u64, got: u64) {
+    assert!(got <= most, "{what}: expected at most {most}, got {got}");
+}
+
+/// `run` returns the number of items in the result.
+fn cheap(what: &str, most: u64, run: &dyn Fn(&[Counted<u32>]) -> usize) {
+    for order in ["rising", "falling", "shuffled", "repeating"] {
+        let mut items: Vec<_> = (0..4000).map(Counted::new).collect();
+        match order {
+            "falling" => items.reverse(),
+            "shuffled" => seeded::Rng::new(1).shuffle(&mut items),
+            "repeating" => items = (0..4000).map(|i| Counted::new(i % 50)).collect(),
+            _ => {}
+        }
+        let (returned, did) = counted::counts(|| counted::at_most(500_000, || run(&items)));
+        let what = format!("{what} on 4,000 {order} items");
+        within(
+            &format!("work for {what}"),
+            most,
+            did.comparisons + did.hashes,
+        );
+        within(
+            &format!("clones made by {what}"),
+            returned as u64,
+            did.clones,
+        );
+    }
+}
+
+fn small(check: &dyn Fn(&[u32], usize)) {
+    seeded::cases(100, |rng| {
+        let items = rng.vec(rng.size() / 3, |rng| rng.range(0..7));
+        for k in [0, 1, 2, 5, items.len(), items.len() + 1, usize::MAX] {
+            check(&items, k);
+        }
+    });
 }

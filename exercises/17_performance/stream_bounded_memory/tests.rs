@@ -16,74 +16,6 @@ use std::{
 #[global_allocator]
 static ALLOCATOR: counted::Alloc = counted::Alloc;
 
-struct Reader<'a>(&'a mut dyn FnMut(&mut [u8]) -> io::Result<usize>);
-
-impl Read for Reader<'_> {
-    fn read(&mut self, buffer: &mut [u8]) -> io::Result<usize> {
-        self.0(buffer)
-    }
-}
-
-struct Writer<'a>(&'a dyn Fn(&[u8]) -> usize);
-
-impl Write for Writer<'_> {
-    fn write(&mut self, bytes: &[u8]) -> io::Result<usize> {
-        Ok(self.0(bytes))
-    }
-    fn flush(&mut self) -> io::Result<()> {
-        Ok(())
-    }
-}
-
-fn check(text: &str, expected: Result<&str, StreamError>) {
-    for interrupts in [false, true] {
-        let fault = if interrupts {
-            "\nevery other read fails with Interrupted"
-        } else {
-            ""
-        };
-        for size in (1..=text.len() + 1).rev() {
-            let (mut rest, calls) = (text.as_bytes(), counted::Budget::new(1000, "reads"));
-            let out = RefCell::new(Vec::new());
-            let mut run = || {
-                aggregate(
-                    &mut Reader(&mut |buffer| {
-                        calls.spend();
-                        if interrupts && calls.used() % 2 == 1 {
-                            return Err(ErrorKind::Interrupted.into());
-                        }
-                        (&mut rest).take(size as u64).read(buffer)
-                    }),
-                    &mut Writer(&|bytes| {
-                        out.borrow_mut()
-                            .write(&bytes[..size.min(bytes.len())])
-                            .unwrap()
-                    }),
-                    20,
-                )
-            };
-            let input = format!(
-                "aggregate({text:?}) with max_line 20\n\
-                 each read and write transfers at most {size} bytes{fault}"
-            );
-            let got = no_panic!(run(), "{input}");
-            let output = String::from_utf8_lossy(&out.borrow()).into_owned();
-            expect!(
-                got.as_ref().map(|_| output.as_str()),
-                expected.as_ref().copied(),
-                "{input}\nthe output or error"
-            );
-            if let Ok(records) = got {
-                expect!(
-                    records,
-                    text.lines().count() as u64,
-                    "{input}\nthe number of records"
-                );
-            }
-        }
-    }
-}
-
 #[test]
 fn reports_total_and_top_users_per_minute() {
     check(
@@ -369,5 +301,73 @@ fn reader_runs_ahead_only_up_to_capacity() {
 fn an_error_stops_the_reader() {
     for item in [2, 1, 12] {
         explore(item);
+    }
+}
+
+struct Reader<'a>(&'a mut dyn FnMut(&mut [u8]) -> io::Result<usize>);
+
+impl Read for Reader<'_> {
+    fn read(&mut self, buffer: &mut [u8]) -> io::Result<usize> {
+        self.0(buffer)
+    }
+}
+
+struct Writer<'a>(&'a dyn Fn(&[u8]) -> usize);
+
+impl Write for Writer<'_> {
+    fn write(&mut self, bytes: &[u8]) -> io::Result<usize> {
+        Ok(self.0(bytes))
+    }
+    fn flush(&mut self) -> io::Result<()> {
+        Ok(())
+    }
+}
+
+fn check(text: &str, expected: Result<&str, StreamError>) {
+    for interrupts in [false, true] {
+        let fault = if interrupts {
+            "\nevery other read fails with Interrupted"
+        } else {
+            ""
+        };
+        for size in (1..=text.len() + 1).rev() {
+            let (mut rest, calls) = (text.as_bytes(), counted::Budget::new(1000, "reads"));
+            let out = RefCell::new(Vec::new());
+            let mut run = || {
+                aggregate(
+                    &mut Reader(&mut |buffer| {
+                        calls.spend();
+                        if interrupts && calls.used() % 2 == 1 {
+                            return Err(ErrorKind::Interrupted.into());
+                        }
+                        (&mut rest).take(size as u64).read(buffer)
+                    }),
+                    &mut Writer(&|bytes| {
+                        out.borrow_mut()
+                            .write(&bytes[..size.min(bytes.len())])
+                            .unwrap()
+                    }),
+                    20,
+                )
+            };
+            let input = format!(
+                "aggregate({text:?}) with max_line 20\n\
+                 each read and write transfers at most {size} bytes{fault}"
+            );
+            let got = no_panic!(run(), "{input}");
+            let output = String::from_utf8_lossy(&out.borrow()).into_owned();
+            expect!(
+                got.as_ref().map(|_| output.as_str()),
+                expected.as_ref().copied(),
+                "{input}\nthe output or error"
+            );
+            if let Ok(records) = got {
+                expect!(
+                    records,
+                    text.lines().count() as u64,
+                    "{input}\nthe number of records"
+                );
+            }
+        }
     }
 }

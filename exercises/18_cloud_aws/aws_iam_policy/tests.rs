@@ -6,80 +6,6 @@ use crate::model::{
 use crate::{evaluate, minimize, wildcard_match};
 use std::cell::Cell;
 
-#[track_caller]
-fn same<T: PartialEq + std::fmt::Debug>(input: &str, expected: T, got: T) {
-    assert!(
-        expected == got,
-        "{input}\nexpected {expected:?}\ngot      {got:?}"
-    );
-}
-
-fn words(list: &str) -> Vec<String> {
-    list.split_whitespace().map(String::from).collect()
-}
-
-/// A list that starts with "not " becomes `Patterns::Not`.
-fn statement(effect: Effect, actions: &str, resources: &str) -> Statement {
-    let patterns = |list: &str| match list.strip_prefix("not ") {
-        Some(list) => Patterns::Not(words(list)),
-        None => Patterns::Any(words(list)),
-    };
-    Statement {
-        effect,
-        principals: None,
-        actions: patterns(actions),
-        resources: patterns(resources),
-        conditions: vec![],
-    }
-}
-
-fn request(action: &str, resource: &str, value: Option<&str>) -> Request {
-    let mut context = vec![("aws:username".into(), "ann".into())];
-    context.extend(value.map(|value| ("key".into(), value.into())));
-    Request {
-        principal: "ann".into(),
-        cross_account: false,
-        action: action.into(),
-        resource: resource.into(),
-        context: context.into_iter().collect(),
-    }
-}
-
-fn condition(operator: Operator, values: &str) -> Condition {
-    Condition {
-        operator,
-        negated: false,
-        if_exists: false,
-        key: "key".into(),
-        values: words(values),
-    }
-}
-
-fn decide(policy: &Policy, request: &Request) -> Decision {
-    evaluate(
-        request,
-        &Policies {
-            identity: vec![policy.clone()],
-            ..Policies::default()
-        },
-    )
-}
-
-#[track_caller]
-fn check_applies(statement: &Statement, request: &Request, applies: bool) {
-    for (effect, decision) in [(Effect::Allow, Allow), (Effect::Deny, ExplicitDeny)] {
-        let policy = vec![Statement {
-            effect,
-            ..statement.clone()
-        }];
-        same(
-            &format!("{policy:?}\n{request:?}"),
-            if applies { decision } else { ImplicitDeny },
-            decide(&policy, request),
-        );
-    }
-}
-
 #[test]
 fn wildcards_match_like_the_reference() {
     fn reference(pattern: &[char], text: &[char]) -> bool {
@@ -632,6 +558,80 @@ fn a_minimized_policy_keeps_whole_conditions_and_exact_resources() {
             ),
             expected == Allow,
             decide(&minimal, &request) == Allow,
+        );
+    }
+}
+
+#[track_caller]
+fn same<T: PartialEq + std::fmt::Debug>(input: &str, expected: T, got: T) {
+    assert!(
+        expected == got,
+        "{input}\nexpected {expected:?}\ngot      {got:?}"
+    );
+}
+
+fn words(list: &str) -> Vec<String> {
+    list.split_whitespace().map(String::from).collect()
+}
+
+/// A list that starts with "not " becomes `Patterns::Not`.
+fn statement(effect: Effect, actions: &str, resources: &str) -> Statement {
+    let patterns = |list: &str| match list.strip_prefix("not ") {
+        Some(list) => Patterns::Not(words(list)),
+        None => Patterns::Any(words(list)),
+    };
+    Statement {
+        effect,
+        principals: None,
+        actions: patterns(actions),
+        resources: patterns(resources),
+        conditions: vec![],
+    }
+}
+
+fn request(action: &str, resource: &str, value: Option<&str>) -> Request {
+    let mut context = vec![("aws:username".into(), "ann".into())];
+    context.extend(value.map(|value| ("key".into(), value.into())));
+    Request {
+        principal: "ann".into(),
+        cross_account: false,
+        action: action.into(),
+        resource: resource.into(),
+        context: context.into_iter().collect(),
+    }
+}
+
+fn condition(operator: Operator, values: &str) -> Condition {
+    Condition {
+        operator,
+        negated: false,
+        if_exists: false,
+        key: "key".into(),
+        values: words(values),
+    }
+}
+
+fn decide(policy: &Policy, request: &Request) -> Decision {
+    evaluate(
+        request,
+        &Policies {
+            identity: vec![policy.clone()],
+            ..Policies::default()
+        },
+    )
+}
+
+#[track_caller]
+fn check_applies(statement: &Statement, request: &Request, applies: bool) {
+    for (effect, decision) in [(Effect::Allow, Allow), (Effect::Deny, ExplicitDeny)] {
+        let policy = vec![Statement {
+            effect,
+            ..statement.clone()
+        }];
+        same(
+            &format!("{policy:?}\n{request:?}"),
+            if applies { decision } else { ImplicitDeny },
+            decide(&policy, request),
         );
     }
 }

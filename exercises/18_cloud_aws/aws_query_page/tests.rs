@@ -14,53 +14,6 @@ const ORDERS: [Row; 7] = [
     ("c10", "06-01", true),
 ];
 
-fn check(rows: &[Row], partition: &str, after: Option<&str>, limit: usize) {
-    let table: Table = rows
-        .iter()
-        .map(|&(p, s, open)| {
-            (
-                (p.into(), s.into()),
-                Item {
-                    name: format!("{p} {s}"),
-                    open,
-                },
-            )
-        })
-        .collect();
-    let read: Vec<_> = table
-        .iter()
-        .filter(|((p, s), _)| p == partition && Some(s.as_str()) > after)
-        .take(limit)
-        .collect();
-    let asked = RefCell::new(Vec::new());
-    let keep = |item: &Item| {
-        asked.borrow_mut().push(item.name.clone());
-        item.open == (partition != "é")
-    };
-    let items = lines_with(rows, |(p, s, open)| {
-        format!("  partition {p:?}, sort key {s:?}, open: {open}")
-    });
-    let what = format_args!(
-        "query({partition:?}, after: {after:?}, limit: {limit}) on these items:\n{items}"
-    );
-    let (page, key) = no_panic!(query(&table, partition, after, limit, keep), "{what}");
-    let (expected, got) = (
-        Vec::from_iter(read.iter().map(|row| row.1.name.clone())),
-        asked.take(),
-    );
-    expect!(got, expected, "{what}\nthe items passed to `keep`");
-    let kept = read
-        .iter()
-        .map(|row| row.1.clone())
-        .filter(|item| item.open == (partition != "é"));
-    let expected = (
-        Vec::from_iter(kept),
-        read.get(limit - 1).map(|row| row.0.1.clone()),
-    );
-    expect!(page, expected.0, "{what}\nthe page");
-    expect!(key, expected.1, "{what}\nthe key to continue from");
-}
-
 #[test]
 fn only_one_partition_is_read() {
     for partition in ["c10", "c1", "c", "C1", "d"] {
@@ -122,4 +75,51 @@ fn random_tables_follow_the_rules() {
             rng.range(1..=4),
         );
     });
+}
+
+fn check(rows: &[Row], partition: &str, after: Option<&str>, limit: usize) {
+    let table: Table = rows
+        .iter()
+        .map(|&(p, s, open)| {
+            (
+                (p.into(), s.into()),
+                Item {
+                    name: format!("{p} {s}"),
+                    open,
+                },
+            )
+        })
+        .collect();
+    let read: Vec<_> = table
+        .iter()
+        .filter(|((p, s), _)| p == partition && Some(s.as_str()) > after)
+        .take(limit)
+        .collect();
+    let asked = RefCell::new(Vec::new());
+    let keep = |item: &Item| {
+        asked.borrow_mut().push(item.name.clone());
+        item.open == (partition != "é")
+    };
+    let items = lines_with(rows, |(p, s, open)| {
+        format!("  partition {p:?}, sort key {s:?}, open: {open}")
+    });
+    let what = format_args!(
+        "query({partition:?}, after: {after:?}, limit: {limit}) on these items:\n{items}"
+    );
+    let (page, key) = no_panic!(query(&table, partition, after, limit, keep), "{what}");
+    let (expected, got) = (
+        Vec::from_iter(read.iter().map(|row| row.1.name.clone())),
+        asked.take(),
+    );
+    expect!(got, expected, "{what}\nthe items passed to `keep`");
+    let kept = read
+        .iter()
+        .map(|row| row.1.clone())
+        .filter(|item| item.open == (partition != "é"));
+    let expected = (
+        Vec::from_iter(kept),
+        read.get(limit - 1).map(|row| row.0.1.clone()),
+    );
+    expect!(page, expected.0, "{what}\nthe page");
+    expect!(key, expected.1, "{what}\nthe key to continue from");
 }

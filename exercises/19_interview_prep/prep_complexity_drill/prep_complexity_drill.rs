@@ -106,6 +106,7 @@ pub fn count_of<T: Ord + std::fmt::Debug>(sorted: &[T], value: &T) -> usize {
     todo!("step 2: find both ends of the run of equal values")
 }
 
+/// Removes duplicates and preserves the order.
 pub fn first_of_each<T: Eq + Hash + Copy + std::fmt::Debug>(xs: &[T]) -> Vec<T> {
     todo!("step 3: track the values that you have already seen")
 }

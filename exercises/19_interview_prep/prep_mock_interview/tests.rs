@@ -5,90 +5,8 @@ use super::{Online, brute, examples, optimal};
 #[global_allocator]
 static ALLOC: counted::Alloc = counted::Alloc;
 
-#[derive(Clone, Copy, Debug, PartialEq)]
-enum Bug {
-    CountsTheEnd,
-    CountsEmptyShifts,
-    TakesTheLatest,
-    NeedsSortedShifts,
-    DropsCopies,
-    NeverGivesNone,
-}
-
-fn model(shifts: &[(u32, u32)], bug: Option<Bug>) -> Option<(usize, u32)> {
-    let has = |this| bug == Some(this);
-    let mut shifts = shifts.to_vec();
-    if has(Bug::NeedsSortedShifts) && !shifts.is_sorted_by_key(|shift| shift.0) {
-        return None;
-    }
-    shifts.sort();
-    if has(Bug::DropsCopies) {
-        shifts.dedup();
-    }
-    let mut best = (0, 0);
-    for &(at, _) in &shifts {
-        let covers = |&&(start, end): &&(u32, u32)| {
-            (start..end).contains(&at)
-                || (at == end
-                    && has(if start == end {
-                        Bug::CountsEmptyShifts
-                    } else {
-                        Bug::CountsTheEnd
-                    }))
-        };
-        let count = shifts.iter().filter(covers).count();
-        if count > best.0 || (count == best.0 && has(Bug::TakesTheLatest)) {
-            best = (count, at);
-        }
-    }
-    (best.0 > 0 || has(Bug::NeverGivesNone)).then_some(best)
-}
-
-/// Returns all lists of up to three shifts between 0 and 3, plus some longer lists.
-fn small() -> Vec<Vec<(u32, u32)>> {
-    let all: Vec<_> = (0..4)
-        .flat_map(|end| (0..=end).map(move |start| (start, end)))
-        .collect();
-    let mut lists = Vec::new();
-    for len in 0..=3 {
-        for n in 0..10usize.pow(len) {
-            lists.push((0..len).map(|i| all[n / 10usize.pow(i) % 10]).collect());
-        }
-    }
-    let mut rng = seeded::Rng::new(1);
-    lists.extend(rng.vec(200, |rng| {
-        rng.vec(8, |rng| {
-            let start = rng.range(0..9u32);
-            (start, start + rng.range(0..6u32))
-        })
-    }));
-    lists
-}
-
 /// A name, a list of shifts sorted by start time, and the expected result.
 type Case = (&'static str, Vec<(u32, u32)>, (usize, u32));
-
-fn large() -> [Case; 4] {
-    let list = |shift: fn(u32) -> (u32, u32)| (0..2000).map(shift).collect();
-    [
-        (
-            "2,000 shifts with the same start",
-            list(|i| (0, 1 + i * 771 % 2000)),
-            (2000, 0),
-        ),
-        ("2,000 nested shifts", list(|i| (i, 5000 - i)), (2000, 1999)),
-        ("2,000 consecutive shifts", list(|i| (i, i + 1)), (1, 0)),
-        (
-            "2,000 shifts of length 900",
-            list(|i| (i, i + 900)),
-            (900, 899),
-        ),
-    ]
-}
-
-fn probe((start, end): (u32, u32)) -> (Probe<u32>, Probe<u32>) {
-    (Probe::new(start), Probe::new(end))
-}
 
 #[test]
 fn examples_are_correct_and_catch_six_bugs() {
@@ -212,4 +130,86 @@ fn stream_discards_finished_shifts() {
         "3,001 shifts and 3,000 empty ones, at most 4 at a time: expected at most 4,000 bytes, got {}",
         memory.peak
     );
+}
+
+#[derive(Clone, Copy, Debug, PartialEq)]
+enum Bug {
+    CountsTheEnd,
+    CountsEmptyShifts,
+    TakesTheLatest,
+    NeedsSortedShifts,
+    DropsCopies,
+    NeverGivesNone,
+}
+
+fn model(shifts: &[(u32, u32)], bug: Option<Bug>) -> Option<(usize, u32)> {
+    let has = |this| bug == Some(this);
+    let mut shifts = shifts.to_vec();
+    if has(Bug::NeedsSortedShifts) && !shifts.is_sorted_by_key(|shift| shift.0) {
+        return None;
+    }
+    shifts.sort();
+    if has(Bug::DropsCopies) {
+        shifts.dedup();
+    }
+    let mut best = (0, 0);
+    for &(at, _) in &shifts {
+        let covers = |&&(start, end): &&(u32, u32)| {
+            (start..end).contains(&at)
+                || (at == end
+                    && has(if start == end {
+                        Bug::CountsEmptyShifts
+                    } else {
+                        Bug::CountsTheEnd
+                    }))
+        };
+        let count = shifts.iter().filter(covers).count();
+        if count > best.0 || (count == best.0 && has(Bug::TakesTheLatest)) {
+            best = (count, at);
+        }
+    }
+    (best.0 > 0 || has(Bug::NeverGivesNone)).then_some(best)
+}
+
+/// Returns all lists of up to three shifts between 0 and 3, plus some longer lists.
+fn small() -> Vec<Vec<(u32, u32)>> {
+    let all: Vec<_> = (0..4)
+        .flat_map(|end| (0..=end).map(move |start| (start, end)))
+        .collect();
+    let mut lists = Vec::new();
+    for len in 0..=3 {
+        for n in 0..10usize.pow(len) {
+            lists.push((0..len).map(|i| all[n / 10usize.pow(i) % 10]).collect());
+        }
+    }
+    let mut rng = seeded::Rng::new(1);
+    lists.extend(rng.vec(200, |rng| {
+        rng.vec(8, |rng| {
+            let start = rng.range(0..9u32);
+            (start, start + rng.range(0..6u32))
+        })
+    }));
+    lists
+}
+
+fn large() -> [Case; 4] {
+    let list = |shift: fn(u32) -> (u32, u32)| (0..2000).map(shift).collect();
+    [
+        (
+            "2,000 shifts with the same start",
+            list(|i| (0, 1 + i * 771 % 2000)),
+            (2000, 0),
+        ),
+        ("2,000 nested shifts", list(|i| (i, 5000 - i)), (2000, 1999)),
+        ("2,000 consecutive shifts", list(|i| (i, i + 1)), (1, 0)),
+        (
+            "2,000 shifts of length 900",
+            list(|i| (i, i + 900)),
+            (900, 899),
+        ),
+    ]
+}
+
+fn probe((start, end): (u32, u32)) -> (Probe<u32>, Probe<u32>) {
+    (Probe::new(start), Probe::new(end))
 }

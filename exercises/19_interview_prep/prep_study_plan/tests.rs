@@ -4,6 +4,148 @@ use super::{Infeasible, Session, plan, replan};
 
 type Outcome = Result<Vec<usize>, Infeasible>;
 
+#[test]
+fn the_example_has_a_plan() {
+    Case {
+        slots: vec![1; 3],
+        sessions: vec![
+            session(0, 1, &[]),
+            session(0, 2, &[]),
+            session(0, 2, &[(1, 2)]),
+        ],
+    }
+    .is_planned();
+    Case {
+        slots: vec![],
+        sessions: vec![],
+    }
+    .is_planned();
+}
+
+#[test]
+fn backtracks_from_dead_end() {
+    for (a, b) in [(0, 1), (1, 0)] {
+        let sessions = vec![
+            session(0, 1, &[]),
+            session(0, 1, &[]),
+            session(0, 3, &[(a, 2)]),
+            session(3, 3, &[(b, 1)]),
+        ];
+        Case {
+            slots: vec![1; 4],
+            sessions,
+        }
+        .is_planned();
+    }
+    // Only the first choice is wrong, and that doesn't become apparent until six sessions later.
+    for (a, b) in [(0, 1), (1, 0)] {
+        let mut sessions = vec![session(0, 1, &[]); 2];
+        sessions.extend(vec![session(2, 9, &[]); 3]);
+        sessions.extend([session(0, 11, &[(a, 10)]), session(11, 11, &[(b, 1)])]);
+        Case {
+            slots: vec![1; 12],
+            sessions,
+        }
+        .is_planned();
+    }
+}
+
+#[test]
+fn finds_plan_exactly_when_one_exists() {
+    seeded::cases(300, |rng| {
+        let case = small(rng);
+        if case.all_plans().is_empty() {
+            case.is_refused();
+        } else {
+            case.is_planned();
+        }
+    });
+    // Exactly as many slots as sessions, and then one too few.
+    for slots in [vec![1, 1], vec![1, 0]] {
+        for after in [&[][..], &[(0, 9)]] {
+            Case {
+                slots: slots.clone(),
+                sessions: vec![session(0, 0, &[]), session(0, 0, after)],
+            }
+            .is_refused();
+        }
+    }
+    for after in [[(0, 1), (0, 2)], [(0, 2), (0, 1)]] {
+        Case {
+            slots: vec![65_536; 3],
+            sessions: vec![session(0, 2, &[]), session(0, 2, &after)],
+        }
+        .is_planned();
+    }
+    let got = plan(
+        &[1; 300],
+        &[session(0, 299, &[]), session(0, 299, &[(0, 299)])],
+    );
+    assert!(
+        got == Ok(vec![0, 299]),
+        "300 days, two sessions with a gap of 299: expected Ok([0, 299]), got {got:?}"
+    );
+}
+
+#[test]
+fn plans_or_rejects_twelve_weeks_quickly() {
+    counted::ends(|_| {
+        seeded::cases(5, |rng| {
+            let (mut case, _) = twelve_weeks(rng);
+            case.is_planned();
+            case.slots.fill(2);
+            case.is_refused();
+        })
+    });
+}
+
+#[test]
+fn replan_moves_other_sessions_only_if_necessary() {
+    seeded::cases(500, |rng| {
+        let case = small(rng);
+        let plans = case.all_plans();
+        if plans.is_empty() {
+            return;
+        }
+        for today in 0..=8 {
+            let old = rng.pick(&plans);
+            let missed: Vec<usize> = (0..old.len())
+                .filter(|&i| old[i] < today && rng.chance(0.5))
+                .collect();
+            case.is_replanned(old, &missed, today, Some(&plans));
+        }
+    });
+}
+
+#[test]
+fn one_missed_evening_leaves_rest_of_plan_unchanged() {
+    counted::ends(|_| {
+        seeded::cases(5, |rng| {
+            let (case, old) = twelve_weeks(rng);
+            let missed: Vec<usize> = (0..old.len()).filter(|&i| old[i] == old[0]).collect();
+            case.is_replanned(&old, &missed, old[0] + 1, None);
+        })
+    });
+}
+
+#[test]
+fn replan_moves_dependency_chain_and_nothing_else() {
+    let case = Case {
+        slots: vec![2; 6],
+        sessions: vec![
+            session(0, 5, &[]),
+            session(0, 5, &[(0, 1)]),
+            session(0, 5, &[(1, 1)]),
+            session(0, 5, &[(2, 1)]),
+            session(0, 5, &[]),
+        ],
+    };
+    let plans = case.all_plans();
+    for day in 1..=5 {
+        case.is_replanned(&[0, 1, 2, 3, day], &[0], 1, Some(&plans));
+    }
+}
+
 struct Case {
     slots: Vec<usize>,
     sessions: Vec<Session>,
@@ -201,146 +343,4 @@ fn twelve_weeks(rng: &mut Rng) -> (Case, Vec<usize>) {
         }
     }
     (Case { slots, sessions }, days)
-}
-
-#[test]
-fn the_example_has_a_plan() {
-    Case {
-        slots: vec![1; 3],
-        sessions: vec![
-            session(0, 1, &[]),
-            session(0, 2, &[]),
-            session(0, 2, &[(1, 2)]),
-        ],
-    }
-    .is_planned();
-    Case {
-        slots: vec![],
-        sessions: vec![],
-    }
-    .is_planned();
-}
-
-#[test]
-fn backtracks_from_dead_end() {
-    for (a, b) in [(0, 1), (1, 0)] {
-        let sessions = vec![
-            session(0, 1, &[]),
-            session(0, 1, &[]),
-            session(0, 3, &[(a, 2)]),
-            session(3, 3, &[(b, 1)]),
-        ];
-        Case {
-            slots: vec![1; 4],
-            sessions,
-        }
-        .is_planned();
-    }
-    // Only the first choice is wrong, and that doesn't become apparent until six sessions later.
-    for (a, b) in [(0, 1), (1, 0)] {
-        let mut sessions = vec![session(0, 1, &[]); 2];
-        sessions.extend(vec![session(2, 9, &[]); 3]);
-        sessions.extend([session(0, 11, &[(a, 10)]), session(11, 11, &[(b, 1)])]);
-        Case {
-            slots: vec![1; 12],
-            sessions,
-        }
-        .is_planned();
-    }
-}
-
-#[test]
-fn finds_plan_exactly_when_one_exists() {
-    seeded::cases(300, |rng| {
-        let case = small(rng);
-        if case.all_plans().is_empty() {
-            case.is_refused();
-        } else {
-            case.is_planned();
-        }
-    });
-    // Exactly as many slots as sessions, and then one too few.
-    for slots in [vec![1, 1], vec![1, 0]] {
-        for after in [&[][..], &[(0, 9)]] {
-            Case {
-                slots: slots.clone(),
-                sessions: vec![session(0, 0, &[]), session(0, 0, after)],
-            }
-            .is_refused();
-        }
-    }
-    for after in [[(0, 1), (0, 2)], [(0, 2), (0, 1)]] {
-        Case {
-            slots: vec![65_536; 3],
-            sessions: vec![session(0, 2, &[]), session(0, 2, &after)],
-        }
-        .is_planned();
-    }
-    let got = plan(
-        &[1; 300],
-        &[session(0, 299, &[]), session(0, 299, &[(0, 299)])],
-    );
-    assert!(
-        got == Ok(vec![0, 299]),
-        "300 days, two sessions with a gap of 299: expected Ok([0, 299]), got {got:?}"
-    );
-}
-
-#[test]
-fn plans_or_rejects_twelve_weeks_quickly() {
-    counted::ends(|_| {
-        seeded::cases(5, |rng| {
-            let (mut case, _) = twelve_weeks(rng);
-            case.is_planned();
-            case.slots.fill(2);
-            case.is_refused();
-        })
-    });
-}
-
-#[test]
-fn replan_moves_other_sessions_only_if_necessary() {
-    seeded::cases(500, |rng| {
-        let case = small(rng);
-        let plans = case.all_plans();
-        if plans.is_empty() {
-            return;
-        }
-        for today in 0..=8 {
-            let old = rng.pick(&plans);
-            let missed: Vec<usize> = (0..old.len())
-                .filter(|&i| old[i] < today && rng.chance(0.5))
-                .collect();
-            case.is_replanned(old, &missed, today, Some(&plans));
-        }
-    });
-}
-
-#[test]
-fn one_missed_evening_leaves_rest_of_plan_unchanged() {
-    counted::ends(|_| {
-        seeded::cases(5, |rng| {
-            let (case, old) = twelve_weeks(rng);
-            let missed: Vec<usize> = (0..old.len()).filter(|&i| old[i] == old[0]).collect();
-            case.is_replanned(&old, &missed, old[0] + 1, None);
-        })
-    });
-}
-
-#[test]
-fn replan_moves_dependency_chain_and_nothing_else() {
-    let case = Case {
-        slots: vec![2; 6],
-        sessions: vec![
-            session(0, 5, &[]),
-            session(0, 5, &[(0, 1)]),
-            session(0, 5, &[(1, 1)]),
-            session(0, 5, &[(2, 1)]),
-            session(0, 5, &[]),
-        ],
-    };
-    let plans = case.all_plans();
-    for day in 1..=5 {
-        case.is_replanned(&[0, 1, 2, 3, day], &[0], 1, Some(&plans));
-    }
 }

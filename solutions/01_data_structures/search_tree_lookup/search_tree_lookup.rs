@@ -16,12 +16,12 @@ pub struct Node<K> {
 impl<K: Ord> Tree<K> {
     /// Returns the index in `nodes` of the node with this key.
     pub fn find(&self, key: &K) -> Option<usize> {
-        let mut at = self.root?;
+        let mut index = self.root?;
         loop {
-            let node = &self.nodes[at];
-            at = match key.cmp(&node.key) {
+            let node = &self.nodes[index];
+            index = match key.cmp(&node.key) {
                 Ordering::Less => node.left?,
-                Ordering::Equal => return Some(at),
+                Ordering::Equal => return Some(index),
                 Ordering::Greater => node.right?,
             };
         }
@@ -29,18 +29,19 @@ impl<K: Ord> Tree<K> {
 
     /// Returns the smallest key that is larger than `key`.
     pub fn next_after(&self, key: &K) -> Option<&K> {
-        let mut best = None;
+        let mut successor = None;
         let mut link = self.root;
-        while let Some(at) = link {
-            let node = &self.nodes[at];
+        while let Some(index) = link {
+            let node = &self.nodes[index];
             if node.key > *key {
-                best = Some(&node.key);
+                // This key is the best candidate so far. A closer one can only be to its left.
+                successor = Some(&node.key);
                 link = node.left;
             } else {
                 link = node.right;
             }
         }
-        best
+        successor
     }
 }
 

@@ -1,4 +1,6 @@
 pub const HEADER: usize = 16;
+/// Every payload size is a multiple of this.
+const GRANULARITY: usize = 8;
 
 #[derive(Debug, PartialEq, Eq)]
 pub struct BadFree;
@@ -54,54 +56,76 @@ impl<'a> Heap<'a> {
         std::iter::successors(self.block(0), |block| self.block(block.end))
     }
 
-    fn used_at(&self, offset: usize) -> Option<Block> {
+    /// Finds the allocated block whose payload starts at `offset`. It walks the list, because the
+    /// bytes before an invalid offset could be user data that only looks like a header.
+    fn allocated_block(&self, offset: usize) -> Option<Block> {
         self.blocks().find(|b| b.used && b.start + HEADER == offset)
     }
 
-    pub fn alloc(&mut self, size: usize, align: usize) -> Option<usize> {
-        let size = size.checked_next_multiple_of(8)?;
-        let (hole, offset) = self.blocks().filter(|b| !b.used).find_map(|hole| {
+    /// Returns the first free block (hole) that can hold the payload, and the payload's offset.
+    fn first_fit(&self, size: usize, align: usize) -> Option<(Block, usize)> {
+        for hole in self.blocks().filter(|block| !block.used) {
             let mut offset = hole.start + HEADER;
             if !offset.is_multiple_of(align) {
+                // The padding becomes a free block, so it needs room for a header of its own.
                 offset = (offset + HEADER).checked_next_multiple_of(align)?;
             }
-            (offset.checked_add(size)? <= hole.end).then_some((hole, offset))
-        })?;
-        let (start, mut end) = (offset - HEADER, offset + size);
+            if offset.checked_add(size)? <= hole.end {
+                return Some((hole, offset));
+            }
+        }
+        None
+    }
+
+    pub fn alloc(&mut self, size: usize, align: usize) -> Option<usize> {
+        let size = size.checked_next_multiple_of(GRANULARITY)?;
+        let (hole, offset) = self.first_fit(size, align)?;
+
+        // Split off the alignment padding.
+        let start = offset - HEADER;
         if start > hole.start {
             self.mark(hole.start, start, false);
         }
+
+        // Split off the remainder, unless it is too small to hold a header.
+        let mut end = offset + size;
         if hole.end - end >= HEADER {
             self.mark(end, hole.end, false);
         } else {
             end = hole.end;
         }
+
         self.mark(start, end, true);
         Some(offset)
     }
 
     pub fn free(&mut self, offset: usize) -> Result<(), BadFree> {
-        let block = self.used_at(offset).ok_or(BadFree)?;
+        let block = self.allocated_block(offset).ok_or(BadFree)?;
+
         let left = self.blocks().find(|b| b.end == block.start && !b.used);
         let right = self.block(block.end).filter(|b| !b.used);
-        self.mark(
-            left.unwrap_or(block).start,
-            right.unwrap_or(block).end,
-            false,
-        );
+
+        // Coalesce with the free neighbors, or the heap would fragment into ever smaller blocks.
+        let start = left.unwrap_or(block).start;
+        let end = right.unwrap_or(block).end;
+        self.mark(start, end, false);
         Ok(())
     }
 
     pub fn realloc(&mut self, offset: usize, size: usize, align: usize) -> Option<usize> {
-        let have = self.used_at(offset)?.end - offset;
-        if size <= have && offset.is_multiple_of(align) {
+        let old_size = self.allocated_block(offset)?.end - offset;
+        if size <= old_size && offset.is_multiple_of(align) {
             return Some(offset);
         }
-        let new = self.alloc(size, align)?;
-        let room = self.used_at(new)?.end - new;
-        self.bytes.copy_within(offset..offset + have.min(room), new);
+
+        // Allocate before freeing, so that a failure leaves the old block intact.
+        let new_offset = self.alloc(size, align)?;
+        let new_size = self.allocated_block(new_offset)?.end - new_offset;
+        let contents = offset..offset + old_size.min(new_size);
+        self.bytes.copy_within(contents, new_offset);
+
         self.free(offset).ok()?;
-        Some(new)
+        Some(new_offset)
     }
 }
 

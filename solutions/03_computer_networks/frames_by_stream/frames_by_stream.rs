@@ -8,7 +8,7 @@ pub struct Frame {
     pub end: bool,
 }
 
-/// Returns the completed bodies in order of completion.
+/// Demultiplexes the frames, and returns the completed bodies in order of completion.
 pub fn collect(frames: &[Frame]) -> Vec<(u32, Vec<u8>)> {
     let mut open: HashMap<u32, Vec<u8>> = HashMap::new();
     let mut done = Vec::new();

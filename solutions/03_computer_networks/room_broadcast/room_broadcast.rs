@@ -8,7 +8,7 @@ pub struct Member {
     pub outbox: SyncSender<String>,
 }
 
-/// Sends the line to everyone except the sender, and removes members whose outbox can't accept it.
+/// Broadcasts the line to everyone but the sender, and removes members whose outbox rejects it.
 pub fn say(members: &Mutex<Vec<Member>>, from: &str, line: &str) {
     // Hold the lock until every outbox has the line, so that broadcasts can't interleave.
     let mut members = members.lock().expect("no sender has panicked");

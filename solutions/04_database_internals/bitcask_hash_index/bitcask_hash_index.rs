@@ -10,15 +10,15 @@ pub struct Bitcask {
     disk: Disk,
     /// The segments, from oldest to newest.
     segments: Vec<File>,
-    index: HashMap<Vec<u8>, Place>,
+    index: HashMap<Vec<u8>, Location>,
 }
 
 /// The location of a value.
-struct Place {
+struct Location {
     /// An index into `segments`.
     segment: usize,
     /// The offset of the value's first byte.
-    at: u64,
+    offset: u64,
     len: usize,
 }
 
@@ -30,9 +30,11 @@ impl Bitcask {
             segments: Vec::new(),
             index: HashMap::new(),
         };
+
         // An earlier run may have created a segment and then failed to sync the directory.
         disk.sync_dir()?;
-        // Sorting the names also sorts the segments by number.
+
+        // `list` returns the names in sorted order, which is from the oldest segment to the newest.
         for name in disk.list()? {
             store.load(disk.open(&name)?)?;
         }
@@ -43,62 +45,85 @@ impl Bitcask {
     fn load(&mut self, file: File) -> io::Result<()> {
         let bytes = file.read()?;
         let segment = self.segments.len();
+
+        // Replay the records in order, so that the last one for each key wins.
         let mut end = 0;
         while let Some(record) = decode(&bytes[end..]) {
             end += record.len;
             match record.value {
                 Some(value) => {
-                    let (at, len) = ((end - value.len()) as u64, value.len());
-                    self.index
-                        .insert(record.key.to_vec(), Place { segment, at, len });
+                    let len = value.len();
+                    let offset = (end - len) as u64;
+                    let location = Location {
+                        segment,
+                        offset,
+                        len,
+                    };
+                    self.index.insert(record.key.to_vec(), location);
                 }
-                None => _ = self.index.remove(record.key),
+                None => {
+                    self.index.remove(record.key);
+                }
             }
         }
+
+        // Drop a torn record, or it would hide later writes from the next recovery.
         if end < bytes.len() {
             file.truncate(end as u64)?;
             file.sync()?;
         }
+
         self.segments.push(file);
         Ok(())
     }
 
     /// Returns the value for `key`.
     pub fn get(&self, key: &[u8]) -> io::Result<Option<Vec<u8>>> {
-        let Some(place) = self.index.get(key) else {
+        let Some(location) = self.index.get(key) else {
             return Ok(None);
         };
-        let value = self.segments[place.segment].read_at(place.at, place.len)?;
+        let value = self.segments[location.segment].read_at(location.offset, location.len)?;
         Ok(Some(value))
+    }
+
+    /// Returns the segment to write to, and starts a new one if the newest is full.
+    fn active_segment(&mut self) -> io::Result<&File> {
+        let has_room = match self.segments.last() {
+            Some(file) => file.len()? < SEGMENT,
+            None => false,
+        };
+
+        if !has_room {
+            let name = segment_name(self.segments.len() + 1);
+            let file = open_or_create(&self.disk, &name)?;
+            // Syncing a file doesn't make its name durable. Without this, a crash could lose the
+            // whole segment.
+            self.disk.sync_dir()?;
+            self.segments.push(file);
+        }
+        Ok(&self.segments[self.segments.len() - 1])
     }
 
     /// Durably appends a record to the newest segment or a new one, and returns the record's end
     /// offset.
     fn append(&mut self, record: &[u8]) -> io::Result<u64> {
-        let newest = match self.segments.last() {
-            Some(file) if file.len()? < SEGMENT => file,
-            _ => {
-                let name = segment_name(self.segments.len() + 1);
-                let file = open_or_create(&self.disk, &name)?;
-                self.disk.sync_dir()?;
-                self.segments.push(file);
-                &self.segments[self.segments.len() - 1]
-            }
-        };
-        let at = newest.append(record)?;
+        let newest = self.active_segment()?;
+        let offset = newest.append(record)?;
         newest.sync()?;
-        Ok(at + record.len() as u64)
+        Ok(offset + record.len() as u64)
     }
 
     /// Sets the value for `key`.
     pub fn put(&mut self, key: &[u8], value: &[u8]) -> io::Result<()> {
+        // Write the log first. If that fails, the index still points to the old value.
         let end = self.append(&encode(key, Some(value)))?;
-        let place = Place {
+
+        let location = Location {
             segment: self.segments.len() - 1,
-            at: end - value.len() as u64,
+            offset: end - value.len() as u64,
             len: value.len(),
         };
-        self.index.insert(key.to_vec(), place);
+        self.index.insert(key.to_vec(), location);
         Ok(())
     }
 
@@ -107,6 +132,8 @@ impl Bitcask {
         if !self.index.contains_key(key) {
             return Ok(false);
         }
+
+        // Without a tombstone, the next `open` would bring the old value back.
         self.append(&encode(key, None))?;
         self.index.remove(key);
         Ok(true)
@@ -159,12 +186,12 @@ fn decode(bytes: &[u8]) -> Option<Record<'_>> {
         TOMBSTONE => None,
         len => Some(rest.get(..len as usize)?),
     };
-    let bytes_of_value = value.unwrap_or_default();
-    let right = crc32(&[key_len, value_len, key, bytes_of_value]);
-    (right == u32::from_le_bytes(*checksum)).then_some(Record {
+    let value_bytes = value.unwrap_or_default();
+    let computed = crc32(&[key_len, value_len, key, value_bytes]);
+    (computed == u32::from_le_bytes(*checksum)).then_some(Record {
         key,
         value,
-        len: HEADER + key.len() + bytes_of_value.len(),
+        len: HEADER + key.len() + value_bytes.len(),
     })
 }
 
@@ -173,11 +200,13 @@ const TOMBSTONE: u32 = u32::MAX;
 
 /// Given: computes the CRC-32 (as used by zlib, Ethernet and PNG) of the concatenated parts.
 fn crc32(parts: &[&[u8]]) -> u32 {
-    let step = |crc: u32, byte: &u8| (crc >> 8) ^ CRC[usize::from(crc as u8 ^ byte)];
+    let step = |crc: u32, byte: &u8| (crc >> 8) ^ CRC_TABLE[usize::from(crc as u8 ^ byte)];
     !parts.iter().copied().flatten().fold(!0, step)
 }
 
-const CRC: [u32; 256] = crc_table();
+/// The CRC-32 polynomial, with its bits reversed.
+const CRC_POLYNOMIAL: u32 = 0xedb8_8320;
+const CRC_TABLE: [u32; 256] = crc_table();
 
 const fn crc_table() -> [u32; 256] {
     let mut table = [0; 256];
@@ -186,7 +215,7 @@ const fn crc_table() -> [u32; 256] {
         let mut crc = i as u32;
         let mut bit = 0;
         while bit < 8 {
-            crc = (crc >> 1) ^ (0xedb8_8320 * (crc & 1));
+            crc = (crc >> 1) ^ (CRC_POLYNOMIAL * (crc & 1));
             bit += 1;
         }
         table[i] = crc;

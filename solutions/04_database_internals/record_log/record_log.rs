@@ -11,7 +11,9 @@ pub struct RecordLog {
 
 /// Encodes a record in its on-disk format.
 fn encode(payload: &[u8]) -> Vec<u8> {
-    let length = (payload.len() as u32).to_le_bytes();
+    let length = u32::try_from(payload.len()).expect("a payload is smaller than 4 GiB");
+    let length = length.to_le_bytes();
+    // The checksum covers the length too, so a run of zeros isn't a valid empty record.
     let checksum = crc32(&[&length, payload]).to_le_bytes();
     [&length, &checksum, payload].concat()
 }
@@ -21,9 +23,11 @@ fn encode(payload: &[u8]) -> Vec<u8> {
 fn decode(bytes: &[u8]) -> Option<&[u8]> {
     let (length, rest) = bytes.split_first_chunk::<4>()?;
     let (checksum, rest) = rest.split_first_chunk::<4>()?;
+    // The length may be garbage, so use `get`, which can't panic.
     let payload = rest.get(..u32::from_le_bytes(*length) as usize)?;
-    let right = crc32(&[length, payload]) == u32::from_le_bytes(*checksum);
-    right.then_some(payload)
+
+    let is_intact = crc32(&[length, payload]) == u32::from_le_bytes(*checksum);
+    is_intact.then_some(payload)
 }
 
 impl RecordLog {
@@ -37,6 +41,7 @@ impl RecordLog {
         // Sync even if the file already existed: the `open` that created it may have failed before
         // this point.
         disk.sync_dir()?;
+
         let bytes = file.read()?;
         let mut records = Vec::new();
         let mut end = 0;
@@ -44,16 +49,22 @@ impl RecordLog {
             records.push(payload.to_vec());
             end += HEADER + payload.len();
         }
+
+        // Drop a torn record, or it would hide later appends from the next recovery.
         if end < bytes.len() {
             file.truncate(end as u64)?;
             file.sync()?;
         }
+
         Ok((RecordLog { file }, records))
     }
 
     /// Appends a record. The record is durable once this returns `Ok`.
+    ///
+    /// After an error, reopen the log, because a partial write would hide the records after it.
     pub fn append(&mut self, payload: &[u8]) -> io::Result<()> {
         self.file.append(&encode(payload))?;
+        // Until the sync returns, the record may exist only in the page cache.
         self.file.sync()
     }
 }
@@ -63,11 +74,13 @@ pub const HEADER: usize = 8;
 
 /// Given: computes the CRC-32 (as used by zlib, Ethernet and PNG) of the concatenated parts.
 pub fn crc32(parts: &[&[u8]]) -> u32 {
-    let step = |crc: u32, byte: &u8| (crc >> 8) ^ CRC[usize::from(crc as u8 ^ byte)];
+    let step = |crc: u32, byte: &u8| (crc >> 8) ^ CRC_TABLE[usize::from(crc as u8 ^ byte)];
     !parts.iter().copied().flatten().fold(!0, step)
 }
 
-const CRC: [u32; 256] = crc_table();
+/// The CRC-32 polynomial, with its bits reversed.
+const CRC_POLYNOMIAL: u32 = 0xedb8_8320;
+const CRC_TABLE: [u32; 256] = crc_table();
 
 const fn crc_table() -> [u32; 256] {
     let mut table = [0; 256];
@@ -76,7 +89,7 @@ const fn crc_table() -> [u32; 256] {
         let mut crc = i as u32;
         let mut bit = 0;
         while bit < 8 {
-            crc = (crc >> 1) ^ (0xedb8_8320 * (crc & 1));
+            crc = (crc >> 1) ^ (CRC_POLYNOMIAL * (crc & 1));
             bit += 1;
         }
         table[i] = crc;

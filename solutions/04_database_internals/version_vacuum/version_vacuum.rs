@@ -45,9 +45,9 @@ impl Table {
 
     /// Closes an open snapshot.
     pub fn close(&mut self, snapshot: Commit) {
-        if let Some(times) = self.snapshots.get_mut(&snapshot) {
-            *times -= 1;
-            if *times == 0 {
+        if let Some(ref_count) = self.snapshots.get_mut(&snapshot) {
+            *ref_count -= 1;
+            if *ref_count == 0 {
                 self.snapshots.remove(&snapshot);
             }
         }
@@ -56,23 +56,26 @@ impl Table {
     /// Returns the value of a row at an open snapshot or at the latest commit.
     pub fn read(&self, key: Key, snapshot: Commit) -> Option<i64> {
         let versions = self.rows.get(&key)?;
-        versions[seen(versions, snapshot)?].value
+        let index = visible_index(versions, snapshot)?;
+        versions[index].value
     }
 
     /// Removes the versions that are no longer visible to any reader.
     pub fn vacuum(&mut self) {
-        let readers: Vec<Commit> = self
-            .snapshots
-            .keys()
-            .copied()
-            .chain([self.last_commit])
-            .collect();
+        // A future reader starts at the latest commit, so that counts as a snapshot too.
+        let mut readers: Vec<Commit> = self.snapshots.keys().copied().collect();
+        readers.push(self.last_commit);
+
         self.rows.retain(|_, versions| {
+            // Each reader needs at most one version of a row. The readers are sorted, so duplicate
+            // indexes are adjacent.
             let mut kept: Vec<usize> = readers
                 .iter()
-                .filter_map(|snapshot| seen(versions, *snapshot))
+                .filter_map(|snapshot| visible_index(versions, *snapshot))
                 .collect();
             kept.dedup();
+
+            // A tombstone is only needed while there is an older version for it to hide.
             let kept = kept.into_iter().map(|i| versions[i]);
             *versions = kept.skip_while(|oldest| oldest.value.is_none()).collect();
             !versions.is_empty()
@@ -81,7 +84,7 @@ impl Table {
 }
 
 /// Returns the index of the version that is visible at a snapshot.
-fn seen(versions: &[Version], snapshot: Commit) -> Option<usize> {
+fn visible_index(versions: &[Version], snapshot: Commit) -> Option<usize> {
     versions
         .partition_point(|version| version.at <= snapshot)
         .checked_sub(1)

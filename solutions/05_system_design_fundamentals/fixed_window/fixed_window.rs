@@ -20,11 +20,14 @@ impl FixedWindow {
 
     /// Returns whether a request that arrives at `now` is allowed.
     pub fn allow(&mut self, now: u64) -> bool {
+        // Integer division maps every second of a window to the same number, so no timer is needed
+        // to reset the count.
         let window = now / self.length;
         if window != self.window {
             self.window = window;
             self.allowed = 0;
         }
+
         let has_room = self.allowed < self.limit;
         if has_room {
             self.allowed += 1;

@@ -1,6 +1,8 @@
 struct Server {
     weight: u32,
     up: bool,
+    /// How far this server is behind its fair share of the requests. It is scaled by the total
+    /// weight, which keeps the fractions exact.
     credit: i64,
 }
 
@@ -24,28 +26,36 @@ impl SmoothWrr {
 
     /// Returns the index of the server that should handle the next request.
     pub fn pick(&mut self) -> Option<usize> {
-        let mut total = 0;
-        let mut richest = None;
-        for (number, server) in self.servers.iter_mut().enumerate() {
+        let mut total_weight = 0;
+        let mut best = None;
+        for (index, server) in self.servers.iter_mut().enumerate() {
             if !server.up || server.weight == 0 {
                 continue;
             }
+
+            // Every eligible server earns its share of this request.
             server.credit += i64::from(server.weight);
-            total += i64::from(server.weight);
-            if richest.is_none_or(|(_, credit)| server.credit > credit) {
-                richest = Some((number, server.credit));
+            total_weight += i64::from(server.weight);
+
+            // The comparison is strict, so a tie goes to the lowest index.
+            if best.is_none_or(|(_, credit)| server.credit > credit) {
+                best = Some((index, server.credit));
             }
         }
-        let (chosen, _) = richest?;
-        self.servers[chosen].credit -= total;
+
+        // The chosen server pays for one whole request. That lets the others catch up, which
+        // interleaves their turns with its own.
+        let (chosen, _) = best?;
+        self.servers[chosen].credit -= total_weight;
         Some(chosen)
     }
 
     /// Records the result of a health check. `server` is always a valid index.
     pub fn set_up(&mut self, server: usize, up: bool) {
+        // Resetting on every "still up" report would keep favoring the heaviest server.
         if self.servers[server].up != up {
             self.servers[server].up = up;
-            self.restart();
+            self.reset_credits();
         }
     }
 
@@ -53,11 +63,12 @@ impl SmoothWrr {
     pub fn set_weight(&mut self, server: usize, weight: u32) {
         if self.servers[server].weight != weight {
             self.servers[server].weight = weight;
-            self.restart();
+            self.reset_credits();
         }
     }
 
-    fn restart(&mut self) {
+    /// Forgets earlier requests, so that the new shares take effect immediately.
+    fn reset_credits(&mut self) {
         for server in &mut self.servers {
             server.credit = 0;
         }

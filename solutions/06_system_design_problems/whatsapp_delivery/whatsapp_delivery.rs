@@ -19,7 +19,8 @@ pub struct Marks {
 }
 
 impl Marks {
-    fn raise(&mut self, to: Marks) {
+    /// Watermarks only move forward, so a duplicate or reordered frame is harmless.
+    fn advance(&mut self, to: Marks) {
         self.delivered = self.delivered.max(to.delivered);
         self.read = self.read.max(to.read);
     }
@@ -56,7 +57,8 @@ pub struct Disk {
     /// Oldest first.
     pub queue: VecDeque<Message>,
     last_seq: u64,
-    seq_of: BTreeMap<(Member, usize), u64>,
+    /// The sequence number of each (sender, local ID), which acts as an idempotency key.
+    assigned_seqs: BTreeMap<(Member, usize), u64>,
     marks: BTreeMap<Member, Marks>,
 }
 
@@ -72,42 +74,49 @@ impl Server {
 
     /// Returns the frames to send, each paired with its recipient.
     pub fn on_frame(&mut self, disk: &mut Disk, from: Member, frame: Up) -> Vec<(Member, Down)> {
-        let mut out = Vec::new();
+        let mut frames = Vec::new();
         match frame {
             Up::Send { local, text } => {
-                let seq = *disk.seq_of.entry((from, local)).or_insert_with(|| {
-                    disk.last_seq += 1;
-                    let message = Message {
-                        seq: disk.last_seq,
-                        from,
-                        text,
-                    };
-                    out.extend((0..self.members).map(|to| (to, Down::Message(message.clone()))));
+                // A retransmission gets its original sequence number and isn't queued again.
+                let next_seq = disk.last_seq + 1;
+                let seq = *disk.assigned_seqs.entry((from, local)).or_insert(next_seq);
+                let is_new = seq == next_seq;
+                if is_new {
+                    disk.last_seq = seq;
+                    let message = Message { seq, from, text };
+                    for to in 0..self.members {
+                        frames.push((to, Down::Message(message.clone())));
+                    }
                     disk.queue.push_back(message);
-                    disk.last_seq
-                });
-                out.push((from, Down::Stored { local, seq }));
+                }
+
+                // Reply to a duplicate too, because the first `Stored` may have been lost.
+                frames.push((from, Down::Stored { local, seq }));
             }
             Up::Ack(marks) | Up::Resume(marks) => {
-                disk.marks.entry(from).or_default().raise(marks);
-                let everybody = self.lowest(disk, None).delivered;
-                disk.queue.retain(|message| message.seq > everybody);
+                disk.marks.entry(from).or_default().advance(marks);
+
+                // Any frame can be lost, so keep a message until every member has acknowledged it.
+                let delivered_to_all = self.min_marks(disk, None).delivered;
+                disk.queue.retain(|message| message.seq > delivered_to_all);
+
                 if matches!(frame, Up::Resume(_)) {
-                    let missing = disk
-                        .queue
-                        .iter()
-                        .filter(|m| m.seq > disk.marks[&from].delivered);
-                    out.extend(missing.map(|m| (from, Down::Message(m.clone()))));
+                    let delivered = disk.marks[&from].delivered;
+                    for message in disk.queue.iter().filter(|message| message.seq > delivered) {
+                        frames.push((from, Down::Message(message.clone())));
+                    }
                 }
-                out.extend(
-                    (0..self.members).map(|to| (to, Down::Ticks(self.lowest(disk, Some(to))))),
-                );
+
+                for to in 0..self.members {
+                    frames.push((to, Down::Ticks(self.min_marks(disk, Some(to)))));
+                }
             }
         }
-        out
+        frames
     }
 
-    fn lowest(&self, disk: &Disk, except: Option<Member>) -> Marks {
+    /// Returns the lowest watermarks among all members other than `except`.
+    fn min_marks(&self, disk: &Disk, except: Option<Member>) -> Marks {
         (0..self.members)
             .filter(|&member| Some(member) != except)
             .map(|member| disk.marks.get(&member).copied().unwrap_or_default())
@@ -125,60 +134,64 @@ pub struct Phone {
     /// The messages on the screen. This list is append-only.
     pub shown: Vec<Message>,
     /// Indexed by local ID: the text, and the sequence number once it is known.
-    written: Vec<(String, Option<u64>)>,
-    own: Marks,
-    others: Marks,
+    outbox: Vec<(String, Option<u64>)>,
+    own_marks: Marks,
+    /// How far the slowest of the other members has gotten.
+    peer_marks: Marks,
 }
 
 impl Phone {
     pub fn send(&mut self, text: &str) -> Up {
-        self.written.push((text.into(), None));
-        Up::Send {
-            local: self.written.len() - 1,
-            text: text.into(),
-        }
+        let local = self.outbox.len();
+        let text = text.to_string();
+        self.outbox.push((text.clone(), None));
+        Up::Send { local, text }
     }
 
     /// Called on every new connection, and whenever the server has been silent for a while.
     pub fn on_connect(&mut self) -> Vec<Up> {
-        let mut out = vec![Up::Resume(self.own)];
-        for (local, (text, seq)) in self.written.iter().enumerate() {
+        let mut frames = vec![Up::Resume(self.own_marks)];
+        for (local, (text, seq)) in self.outbox.iter().enumerate() {
             if seq.is_none() {
-                out.push(Up::Send {
-                    local,
-                    text: text.clone(),
-                });
+                let text = text.clone();
+                frames.push(Up::Send { local, text });
             }
         }
-        out
+        frames
     }
 
     pub fn on_frame(&mut self, frame: Down) -> Option<Up> {
         match frame {
-            Down::Stored { local, seq } => self.written[local].1 = Some(seq),
-            Down::Ticks(marks) => self.others.raise(marks),
+            Down::Stored { local, seq } => {
+                let (_, stored_seq) = &mut self.outbox[local];
+                *stored_seq = Some(seq);
+            }
+            Down::Ticks(marks) => self.peer_marks.advance(marks),
             Down::Message(message) => {
-                if message.seq == self.own.delivered + 1 {
-                    self.own.delivered = message.seq;
+                // Accepting only the next sequence number drops duplicates and keeps the order. A
+                // message that arrives early is sent again after the next `Resume`.
+                if message.seq == self.own_marks.delivered + 1 {
+                    self.own_marks.delivered = message.seq;
                     self.shown.push(message);
                 }
-                return Some(Up::Ack(self.own));
+                return Some(Up::Ack(self.own_marks));
             }
         }
         None
     }
 
     pub fn read(&mut self) -> Up {
-        self.own.read = self.own.delivered;
-        Up::Ack(self.own)
+        self.own_marks.read = self.own_marks.delivered;
+        Up::Ack(self.own_marks)
     }
 
     /// Returns the delivery status of a message that this phone sent.
     pub fn tick(&self, local: usize) -> Tick {
-        match self.written[local].1 {
+        let (_, stored_seq) = self.outbox[local];
+        match stored_seq {
             None => Tick::Pending,
-            Some(seq) if seq <= self.others.read => Tick::Read,
-            Some(seq) if seq <= self.others.delivered => Tick::Delivered,
+            Some(seq) if seq <= self.peer_marks.read => Tick::Read,
+            Some(seq) if seq <= self.peer_marks.delivered => Tick::Delivered,
             Some(_) => Tick::Sent,
         }
     }

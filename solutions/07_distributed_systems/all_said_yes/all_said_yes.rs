@@ -30,6 +30,7 @@ impl Tally {
         }
     }
 
+    /// Handles the coordinator's timeout.
     pub fn time_is_up(&mut self) {
         self.decide(Decision::Abort);
     }

@@ -17,14 +17,16 @@ pub struct Replica {
     pub entries: BTreeMap<String, Entry>,
 }
 
-fn covers(context: &Context, (id, number): &Dot) -> bool {
-    context.get(id).is_some_and(|seen| seen >= number)
+/// Returns whether the context has seen the write with this dot.
+fn covers(context: &Context, (id, counter): &Dot) -> bool {
+    context.get(id).is_some_and(|seen| seen >= counter)
 }
 
-fn join(context: &mut Context, other: &Context) {
-    for (&id, &number) in other {
-        let own = context.entry(id).or_default();
-        *own = number.max(*own);
+/// Raises each counter to the maximum of both contexts.
+fn merge_context(context: &mut Context, other: &Context) {
+    for (&id, &counter) in other {
+        let local = context.entry(id).or_default();
+        *local = counter.max(*local);
     }
 }
 
@@ -37,27 +39,41 @@ impl Replica {
     pub fn delete(&mut self, key: &str, seen: &Context) {
         let entry = self.entries.entry(key.to_string()).or_default();
         entry.siblings.retain(|dot, _| !covers(seen, dot));
-        join(&mut entry.context, seen);
+
+        // The context stays even if no sibling does. It acts as a tombstone, which keeps a merge
+        // from bringing the deleted values back.
+        merge_context(&mut entry.context, seen);
     }
 
     pub fn put(&mut self, key: &str, value: &str, seen: &Context) {
+        // A write supersedes only what its client had seen. Concurrent writes remain as siblings.
         self.delete(key, seen);
+
+        // Take the counter from the entry. The client's context may be stale and repeat a dot.
         let entry = self.entries.entry(key.to_string()).or_default();
-        let number = entry.context.entry(self.id).or_default();
-        *number += 1;
-        entry.siblings.insert((self.id, *number), value.to_string());
+        let counter = entry.context.entry(self.id).or_default();
+        *counter += 1;
+        let dot = (self.id, *counter);
+        entry.siblings.insert(dot, value.to_string());
     }
 
     pub fn merge(&mut self, key: &str, other: &Entry) {
-        let own = self.entries.entry(key.to_string()).or_default();
-        own.siblings
-            .retain(|dot, _| other.siblings.contains_key(dot) || !covers(&other.context, dot));
+        let local = self.entries.entry(key.to_string()).or_default();
+
+        // If the other side has seen a write but no longer has it, that write was superseded.
+        let superseded =
+            |dot: &Dot| covers(&other.context, dot) && !other.siblings.contains_key(dot);
+        local.siblings.retain(|dot, _| !superseded(dot));
+
+        // Likewise, a write that this side has seen is either still here or was superseded.
         for (dot, value) in &other.siblings {
-            if !covers(&own.context, dot) {
-                own.siblings.insert(*dot, value.clone());
+            if !covers(&local.context, dot) {
+                local.siblings.insert(*dot, value.clone());
             }
         }
-        join(&mut own.context, &other.context);
+
+        // Merge the contexts last, because the loop above needs the old one.
+        merge_context(&mut local.context, &other.context);
     }
 }
 

@@ -10,16 +10,22 @@ pub struct Voter {
 }
 
 impl Voter {
-    /// Handles a vote request from `candidate` in `term`. Returns whether the vote is granted.
+    /// Handles Raft's `RequestVote` from `candidate` in `term`. Returns whether it gets the vote.
     pub fn asked(&mut self, term: u64, candidate: NodeId) -> bool {
         if term < self.term {
             return false;
         }
+
+        // A vote only binds the voter for one term.
         if term > self.term {
             self.term = term;
             self.voted_for = None;
         }
-        *self.voted_for.get_or_insert(candidate) == candidate
+
+        // The first candidate to ask gets the vote. It may ask again if the response was lost, and
+        // then gets the same result.
+        let voted_for = *self.voted_for.get_or_insert(candidate);
+        voted_for == candidate
     }
 }
 

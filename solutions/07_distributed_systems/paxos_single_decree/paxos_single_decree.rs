@@ -5,6 +5,9 @@ use std::io;
 pub type NodeId = usize;
 pub type Value = u64;
 
+/// The saved state is five `u64` words: the promised ballot, the accepted ballot and its value.
+const STATE_BYTES: usize = 5 * size_of::<u64>();
+
 /// `Ballot(round, proposer)`. Ballots are ordered by round, then by proposer. Round 0 means "none yet".
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
 pub struct Ballot(pub u64, pub NodeId);
@@ -31,6 +34,8 @@ impl Acceptor {
         if ballot < self.promised {
             return Ok(Reply::Nack(self.promised));
         }
+
+        // Save before replying, or a restart could break a promise that a proposer relies on.
         self.promised = ballot;
         self.save()?;
         Ok(Reply::Promise(ballot, self.accepted))
@@ -41,6 +46,8 @@ impl Acceptor {
         if ballot < self.promised {
             return Ok(Reply::Nack(self.promised));
         }
+
+        // Accepting implies a promise, because this acceptor may have missed the prepare request.
         self.promised = ballot;
         self.accepted = Some((ballot, value));
         self.save()?;
@@ -50,8 +57,10 @@ impl Acceptor {
     /// Given: atomically and durably writes `promised` and `accepted` to disk.
     fn save(&self) -> io::Result<()> {
         let Ballot(round, id) = self.promised;
-        let (ballot, value) = self.accepted.unwrap_or_default();
-        let words = [round, id as u64, ballot.0, ballot.1 as u64, value];
+        let (Ballot(accepted_round, accepted_id), value) = self.accepted.unwrap_or_default();
+        let words = [round, id as u64, accepted_round, accepted_id as u64, value];
+
+        // Renaming a complete file means that a crash leaves either the old state or the new one.
         if self.disk.exists("state.new")? {
             self.disk.remove("state.new")?;
         }
@@ -65,21 +74,24 @@ impl Acceptor {
     /// Given: restores the acceptor from the state last saved on this disk.
     pub fn open(disk: Disk) -> io::Result<Self> {
         let bytes = if disk.exists("state")? {
-            disk.open("state")?.read_at(0, 40)?
+            disk.open("state")?.read_at(0, STATE_BYTES)?
         } else {
-            vec![0; 40]
+            vec![0; STATE_BYTES]
         };
-        let word = |i: usize| u64::from_le_bytes(std::array::from_fn(|at| bytes[8 * i + at]));
-        let ballot = |i: usize| Ballot(word(i), word(i + 1) as NodeId);
+        let (words, _) = bytes.as_chunks();
+        let [round, id, accepted_round, accepted_id, value] =
+            std::array::from_fn(|i| u64::from_le_bytes(words[i]));
+
+        let accepted_ballot = Ballot(accepted_round, accepted_id as NodeId);
         Ok(Self {
             disk,
-            promised: ballot(0),
-            accepted: (word(2) > 0).then(|| (ballot(2), word(4))),
+            promised: Ballot(round, id as NodeId),
+            accepted: (accepted_round > 0).then_some((accepted_ballot, value)),
         })
     }
 }
 
-/// A proposer has no disk, so it gets a new ID after a crash. You may change the fields.
+/// A proposer has no disk, so it gets a new ID after a crash.
 #[derive(Default)]
 pub struct Proposer {
     id: NodeId,
@@ -118,7 +130,8 @@ impl Proposer {
 
     /// Handles a rejection from an acceptor that has promised this ballot.
     pub fn on_nack(&mut self, promised: Ballot) {
-        self.round = self.round.max(promised.0);
+        let Ballot(round, _) = promised;
+        self.round = self.round.max(round);
     }
 
     /// Handles a promise. If it returns a value, the tests propose that value to all acceptors.
@@ -131,13 +144,14 @@ impl Proposer {
         if ballot != self.ballot || self.proposed.is_some() {
             return None;
         }
+
+        // Promises are keyed by acceptor, so a duplicate doesn't count twice.
         self.promises.insert(from, accepted);
         if self.promises.len() == self.majority() {
-            let newest = self
-                .promises
-                .values()
-                .flatten()
-                .max_by_key(|(ballot, _)| ballot);
+            // Any two majorities overlap. So if an earlier ballot has chosen a value, these
+            // promises report it, and it is the one with the highest ballot.
+            let reported = self.promises.values().flatten();
+            let newest = reported.max_by_key(|(ballot, _)| ballot);
             self.proposed = Some(newest.map_or(self.own, |&(_, value)| value));
         }
         self.proposed
@@ -145,9 +159,14 @@ impl Proposer {
 
     /// Handles an acceptance. If it returns a value, that value is chosen.
     pub fn on_accepted(&mut self, from: NodeId, ballot: Ballot) -> Option<Value> {
-        let counts = ballot == self.ballot && self.accepted_by.insert(from);
-        self.proposed
-            .filter(|_| counts && self.accepted_by.len() == self.majority())
+        if ballot != self.ballot {
+            return None;
+        }
+
+        // Only the acceptance that completes the majority reports the value.
+        let is_new = self.accepted_by.insert(from);
+        let just_chosen = is_new && self.accepted_by.len() == self.majority();
+        if just_chosen { self.proposed } else { None }
     }
 
     fn majority(&self) -> usize {

@@ -1,5 +1,6 @@
 /// The fee for a transfer to another account. All amounts are in cents.
 pub const FEE: i64 = 10;
+const MAX_ATTEMPTS: usize = 3;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Command {
@@ -62,6 +63,7 @@ pub trait Stream {
 }
 
 impl Account {
+    /// Events are facts that were valid when they were stored, so this never rejects one.
     pub fn apply(&mut self, event: &Event) {
         match *event {
             Event::Opened => self.status = Status::Active,
@@ -75,25 +77,33 @@ impl Account {
     }
 }
 
+/// Validates a command against the current state, and returns the events that it produces.
 pub fn decide(account: &Account, command: &Command) -> Result<Vec<Event>, Error> {
     use Command::*;
+
     let Account { status, balance } = *account;
     let allowed = match command {
         Open => status == Status::New,
         Deposit(_) | TransferIn(_) => matches!(status, Status::Active | Status::Frozen),
         _ => status == Status::Active,
     };
+    if !allowed {
+        return Err(Error::WrongStatus);
+    }
+
     match *command {
-        _ if !allowed => Err(Error::WrongStatus),
-        Deposit(..=0) | Withdraw(..=0) | TransferIn(..=0) | TransferOut(..=0) => {
+        Deposit(cents) | Withdraw(cents) | TransferIn(cents) | TransferOut(cents) if cents <= 0 => {
             Err(Error::BadAmount)
         }
         Deposit(cents) | TransferIn(cents) if balance.checked_add(cents).is_none() => {
             Err(Error::TooMuch)
         }
         Withdraw(cents) if cents > balance => Err(Error::NotEnough),
+        // Subtract the fee from the balance, because `cents + FEE` could overflow.
         TransferOut(cents) if cents > balance.saturating_sub(FEE) => Err(Error::NotEnough),
         Close if balance != 0 => Err(Error::NotZero),
+
+        // The command is valid.
         Open => Ok(vec![Event::Opened]),
         Deposit(cents) => Ok(vec![Event::Deposited(cents)]),
         Withdraw(cents) => Ok(vec![Event::Withdrew(cents)]),
@@ -105,19 +115,31 @@ pub fn decide(account: &Account, command: &Command) -> Result<Vec<Event>, Error>
 }
 
 pub fn handle(stream: &mut dyn Stream, id: u64, command: &Command) -> Result<Account, Error> {
-    for _ in 0..3 {
+    for _ in 0..MAX_ATTEMPTS {
         let history = stream.load()?;
         let mut account = Account::default();
-        history.iter().for_each(|(_, event)| account.apply(event));
-        if history.iter().any(|(known, _)| *known == id) {
+        for (_, event) in &history {
+            account.apply(event);
+        }
+
+        // Check on every attempt, because the writer that won a race may have been handling this
+        // same command.
+        if history.iter().any(|(command_id, _)| *command_id == id) {
             return Ok(account);
         }
+
+        // Optimistic concurrency control: the append fails if the stream has grown since the load.
+        // The decision may then be out of date, so start over.
         let events = decide(&account, command)?;
         match stream.append(history.len(), id, &events) {
+            Ok(()) => {}
             Err(Error::Conflict) => continue,
-            other => other?,
+            Err(error) => return Err(error),
         }
-        events.iter().for_each(|event| account.apply(event));
+
+        for event in &events {
+            account.apply(event);
+        }
         return Ok(account);
     }
     Err(Error::Conflict)

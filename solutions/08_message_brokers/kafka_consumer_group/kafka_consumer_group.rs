@@ -29,11 +29,12 @@ pub enum Refusal {
 
 struct Member {
     topics: Topics,
-    heard: u64,
+    last_seen: u64,
+    /// Whether the member has joined since the current rebalance began.
     joined: bool,
 }
 
-/// The tests read the public fields. The private ones are a suggestion.
+/// The group coordinator for one consumer group.
 #[derive(Default)]
 pub struct Coordinator {
     pub state: State,
@@ -43,8 +44,10 @@ pub struct Coordinator {
     members: BTreeMap<String, Member>,
     plan: Plan,
     /// When `Preparing` or `Completing` began.
-    since: u64,
+    state_since: u64,
+    /// The session timeout: how long a member may stay silent.
     session: u64,
+    /// The rebalance timeout: how long a member may hold up a rebalance.
     rebalance: u64,
 }
 
@@ -72,23 +75,23 @@ impl Coordinator {
     }
 
     pub fn join(&mut self, name: &str, topics: Topics, now: u64) {
+        // A follower that rejoins with the same topics can keep its assignment.
         let unchanged = self.members.get(name).is_some_and(|m| m.topics == topics);
         if !unchanged || self.leader() == Some(name) {
-            self.prepare(now);
+            self.start_rebalance(now);
         }
-        self.members.insert(
-            name.into(),
-            Member {
-                topics,
-                heard: now,
-                joined: true,
-            },
-        );
-        self.advance(now);
+
+        let member = Member {
+            topics,
+            last_seen: now,
+            joined: true,
+        };
+        self.members.insert(name.into(), member);
+        self.try_complete_join(now);
     }
 
     pub fn heartbeat(&mut self, name: &str, generation: u64, now: u64) -> Result<(), Refusal> {
-        self.admit(name, generation, State::Preparing, now)
+        self.validate(name, generation, State::Preparing, now)
     }
 
     pub fn sync(
@@ -98,7 +101,9 @@ impl Coordinator {
         plan: Plan,
         now: u64,
     ) -> Result<Option<Share>, Refusal> {
-        self.admit(name, generation, State::Preparing, now)?;
+        self.validate(name, generation, State::Preparing, now)?;
+
+        // The leader computes the assignment, so followers have to wait for its plan.
         if self.state == State::Completing {
             if self.leader() != Some(name) {
                 return Ok(None);
@@ -118,91 +123,114 @@ impl Coordinator {
         offset: u64,
         now: u64,
     ) -> Result<(), Refusal> {
-        self.admit(name, generation, State::Completing, now)?;
+        // Commits are allowed during `Preparing`, so that a member can save its progress before it
+        // gives up its partitions.
+        self.validate(name, generation, State::Completing, now)?;
         self.offsets.insert(partition, offset);
         Ok(())
     }
 
     pub fn leave(&mut self, name: &str, now: u64) -> Result<(), Refusal> {
         self.members.remove(name).ok_or(Refusal::UnknownMember)?;
-        self.prepare(now);
-        self.advance(now);
+        self.start_rebalance(now);
+        self.try_complete_join(now);
         Ok(())
     }
 
     pub fn tick(&mut self, now: u64) {
-        let overdue = now - self.since >= self.rebalance;
-        let before = self.members.len();
+        let overdue = now - self.state_since >= self.rebalance;
+        let size_before = self.members.len();
+
         if overdue && self.state == State::Completing {
+            // The leader, which sorts first, hasn't delivered its plan in time.
             self.members.pop_first();
         }
         self.members.retain(|_, member| {
-            let alive = now - member.heard < self.session;
+            let alive = now - member.last_seen < self.session;
             match self.state {
+                // A member that has joined is waiting for the others, so its silence is expected.
                 State::Preparing => member.joined || (alive && !overdue),
                 _ => alive,
             }
         });
-        if self.members.len() < before {
-            self.prepare(now);
-            self.advance(now);
+
+        if self.members.len() < size_before {
+            self.start_rebalance(now);
+            self.try_complete_join(now);
         }
     }
 
-    /// Performs the checks in rule 3. `busy` is the state in which this request is rejected.
-    fn admit(&mut self, name: &str, generation: u64, busy: State, now: u64) -> Result<(), Refusal> {
+    /// Validates a member's request, and records that the member is alive. `rejected_in` is the
+    /// state in which this kind of request is rejected.
+    fn validate(
+        &mut self,
+        name: &str,
+        generation: u64,
+        rejected_in: State,
+        now: u64,
+    ) -> Result<(), Refusal> {
         let member = self.members.get_mut(name).ok_or(Refusal::UnknownMember)?;
+        // The generation is a fencing token. It stops a zombie that missed a rebalance from
+        // committing offsets for partitions that now belong to another member.
         if generation != self.generation {
             return Err(Refusal::IllegalGeneration);
         }
-        member.heard = now;
-        if self.state == busy {
+
+        member.last_seen = now;
+        if self.state == rejected_in {
             return Err(Refusal::RebalanceInProgress);
         }
         Ok(())
     }
 
     /// Starts a rebalance unless the group is already `Preparing`.
-    fn prepare(&mut self, now: u64) {
+    fn start_rebalance(&mut self, now: u64) {
         if self.state != State::Preparing {
-            (self.state, self.since) = (State::Preparing, now);
-            self.members.values_mut().for_each(|m| m.joined = false);
+            self.state = State::Preparing;
+            self.state_since = now;
+            for member in self.members.values_mut() {
+                member.joined = false;
+            }
         }
     }
 
     /// Ends `Preparing` once every member has joined.
-    fn advance(&mut self, now: u64) {
+    fn try_complete_join(&mut self, now: u64) {
         if self.members.is_empty() {
             self.state = State::Empty;
         } else if self.state == State::Preparing && self.members.values().all(|m| m.joined) {
-            (self.state, self.since) = (State::Completing, now);
+            self.state = State::Completing;
+            self.state_since = now;
             self.generation += 1;
-            self.members.values_mut().for_each(|m| m.heard = now);
+            // Time spent waiting for other members doesn't count toward the session timeout.
+            for member in self.members.values_mut() {
+                member.last_seen = now;
+            }
         }
     }
 }
 
 /// Assigns each topic in `partitions` separately among the members that subscribe to it. Every
-/// member appears in the plan, even if its assignment is empty. You can use `range::shares`, the
-/// solution to `share_of_partitions`.
+/// member appears in the plan, even if its assignment is empty.
 pub fn range_assign(
     members: &BTreeMap<String, Topics>,
     partitions: &BTreeMap<String, u32>,
 ) -> Plan {
-    let mut plan: Plan = members
-        .keys()
-        .map(|name| (name.clone(), Share::new()))
-        .collect();
+    let mut plan = Plan::new();
+    for name in members.keys() {
+        plan.insert(name.clone(), Share::new());
+    }
+
     for (topic, &count) in partitions {
-        let readers: Vec<_> = members
+        let subscribers: Vec<_> = members
             .iter()
-            .filter(|(_, wanted)| wanted.contains(topic))
+            .filter(|(_, topics)| topics.contains(topic))
             .map(|(name, _)| name.as_str())
             .collect();
-        for (name, run) in range::shares(&readers, count) {
-            plan.entry(name)
-                .or_default()
-                .extend(run.into_iter().map(|p| (topic.clone(), p)));
+
+        for (name, assigned) in range::shares(&subscribers, count) {
+            let share = plan.entry(name).or_default();
+            share.extend(assigned.into_iter().map(|index| (topic.clone(), index)));
         }
     }
     plan

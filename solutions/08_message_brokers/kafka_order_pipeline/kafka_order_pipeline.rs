@@ -1,5 +1,8 @@
 use std::collections::BTreeMap;
 
+const PARTITIONS: usize = 6;
+const MAX_ATTEMPTS: usize = 3;
+
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Stage {
     Payment,
@@ -68,8 +71,12 @@ pub trait World {
 /// Returns a topic's partition count and cleanup policy.
 pub fn design(topic: Topic) -> (usize, Cleanup) {
     match topic {
-        Topic::Changelog(_) => (6, Cleanup::Compact),
-        _ => (6, Cleanup::Delete),
+        // State must outlive any retention period, and only its latest value matters.
+        Topic::Changelog(_) => (PARTITIONS, Cleanup::Compact),
+        // Compaction could discard an unread event that shares its key with a later one.
+        Topic::Orders | Topic::Sales | Topic::Charges | Topic::Dead => {
+            (PARTITIONS, Cleanup::Delete)
+        }
     }
 }
 
@@ -77,15 +84,17 @@ pub fn design(topic: Topic) -> (usize, Cleanup) {
 /// any partition.
 pub fn key_of(topic: Topic, event: &Event) -> Option<u64> {
     match topic {
+        // Each sum needs all of its events in one partition.
         Topic::Sales => Some(event.item),
         Topic::Charges => Some(event.customer),
-        _ => Some(event.order),
+        // This keeps an order's events in sequence. Keying by seller would create a hot partition.
+        Topic::Orders | Topic::Dead | Topic::Changelog(_) => Some(event.order),
     }
 }
 
 pub struct Worker {
     stage: Stage,
-    /// Committed state only. `Payment` stores 1 for a paid order.
+    /// Committed state only: the sums, or for `Payment`, 1 for a paid order and 0 otherwise.
     state: BTreeMap<u64, i64>,
 }
 
@@ -100,46 +109,81 @@ impl Worker {
 
     pub fn poll(&mut self, world: &mut dyn World) -> Result<(), Failure> {
         let mut tx = Transaction::default();
+        // This batch's uncommitted state, which later events in the batch have to see.
         let mut pending = BTreeMap::new();
+
         for (offset, event) in world.fetch() {
-            let key = match self.stage {
-                Stage::Payment => event.order,
-                Stage::Stock => event.item,
-                Stage::Totals => event.customer,
-            };
-            let old = pending
-                .get(&key)
-                .or(self.state.get(&key))
-                .copied()
-                .unwrap_or(0);
-            let sign = if event.cancelled { -1 } else { 1 };
-            let new = match self.stage {
-                Stage::Payment => pay(world, &mut tx, event, old == 1).into(),
-                Stage::Stock => old + sign * event.pieces,
-                Stage::Totals => old + sign * event.cents,
-            };
+            let key = self.state_key(&event);
+            let stored = pending.get(&key).or(self.state.get(&key));
+            let old = stored.copied().unwrap_or(0);
+            let new = self.apply(world, &mut tx, event, old);
+
             pending.insert(key, new);
             tx.changes.push((key, new));
+            // The committed offset is the next one to read.
             tx.offset = Some(offset + 1);
         }
+
         if tx.offset.is_some() {
+            // Exactly-once processing: the output, the state and the offset commit atomically.
+            // Memory changes only afterward, because an aborted batch is fetched again.
             world.commit(tx)?;
             self.state.extend(pending);
         }
         Ok(())
     }
+
+    fn state_key(&self, event: &Event) -> u64 {
+        match self.stage {
+            Stage::Payment => event.order,
+            Stage::Stock => event.item,
+            Stage::Totals => event.customer,
+        }
+    }
+
+    /// Runs this stage's business logic, and returns the new state for the event's key.
+    fn apply(&self, world: &mut dyn World, tx: &mut Transaction, event: Event, old: i64) -> i64 {
+        let signed = |amount: i64| if event.cancelled { -amount } else { amount };
+        match self.stage {
+            Stage::Payment => {
+                let was_paid = old != 0;
+                i64::from(process_payment(world, tx, event, was_paid))
+            }
+            Stage::Stock => old + signed(event.pieces),
+            Stage::Totals => old + signed(event.cents),
+        }
+    }
 }
 
 /// Returns whether the order is paid after this event.
-fn pay(world: &mut dyn World, tx: &mut Transaction, event: Event, was_paid: bool) -> bool {
-    let paid = !event.cancelled && (was_paid || (0..3).any(|_| world.authorize(&event)));
-    if paid != was_paid {
-        tx.events
-            .extend([(Topic::Sales, event), (Topic::Charges, event)]);
-    } else if !paid && !event.cancelled {
+fn process_payment(
+    world: &mut dyn World,
+    tx: &mut Transaction,
+    event: Event,
+    was_paid: bool,
+) -> bool {
+    let downstream = [(Topic::Sales, event), (Topic::Charges, event)];
+
+    if event.cancelled {
+        // Only a paid order has been counted, so only then is there anything to undo.
+        if was_paid {
+            tx.events.extend(downstream);
+        }
+        return false;
+    }
+    if was_paid {
+        // This is a duplicate order.
+        return true;
+    }
+
+    let authorized = (0..MAX_ATTEMPTS).any(|_| world.authorize(&event));
+    if authorized {
+        tx.events.extend(downstream);
+    } else {
+        // Retrying forever would block the partition, so use the dead-letter topic.
         tx.events.push((Topic::Dead, event));
     }
-    paid
+    authorized
 }
 
 #[cfg(test)]

@@ -1,4 +1,4 @@
-/// Returns each member with its assigned partitions.
+/// The range assignor: returns each member with its assigned partitions.
 pub fn shares(members: &[&str], partitions: u32) -> Vec<(String, Vec<u32>)> {
     let mut names = members.to_vec();
     names.sort_unstable();

@@ -21,6 +21,7 @@ pub fn topic_matches(pattern: &str, key: &str) -> bool {
     fits(&parts, &words)
 }
 
+/// Returns whether the binding pattern matches the routing key.
 pub fn fits<W: PartialEq>(pattern: &[Part<W>], key: &[W]) -> bool {
     // `marks[n]` is true if the parts so far can match exactly the first `n` words.
     let mut marks = vec![false; key.len() + 1];

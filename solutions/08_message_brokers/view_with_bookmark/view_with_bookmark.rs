@@ -8,6 +8,7 @@ pub struct View {
 }
 
 impl View {
+    /// Applies an event to the projection, unless it is at or before the checkpoint.
     pub fn feed(&mut self, position: u64, account: &str, cents: i64) {
         if position > self.bookmark {
             *self.balances.entry(account.into()).or_default() += cents;

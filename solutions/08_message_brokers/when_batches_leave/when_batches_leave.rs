@@ -1,3 +1,4 @@
+/// Returns when each batch is flushed, and how many records it has.
 /// `arrivals` is non-decreasing, and `size` is at least 1. No timestamp overflows a `u64`.
 pub fn leave(arrivals: &[u64], size: usize, linger: u64) -> Vec<(u64, usize)> {
     let mut batches = Vec::new();

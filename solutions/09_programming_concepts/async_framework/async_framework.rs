@@ -49,19 +49,25 @@ pub struct Runtime {
     reactor: Rc<RefCell<Reactor>>,
 }
 
-/// Tracks which wakers are waiting for which events. Choose your own fields here and in `Sleep` and
-/// `Source`.
+/// Timers sort by deadline. The ID keeps two timers with the same deadline apart.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+struct TimerKey {
+    deadline: u64,
+    id: u64,
+}
+
+/// Tracks which wakers are waiting for which events.
 #[derive(Default)]
 struct Reactor {
-    waiting: BTreeMap<(i32, Direction), Waker>,
-    /// Keyed by deadline, with a sequence number to break ties.
-    timers: BTreeMap<(u64, u64), Waker>,
-    timers_made: u64,
+    /// A reader and a writer can wait on the same descriptor, so each direction has its own waker.
+    io_wakers: BTreeMap<(i32, Direction), Waker>,
+    timers: BTreeMap<TimerKey, Waker>,
+    last_timer_id: u64,
 }
 
 pub struct Sleep {
     runtime: Runtime,
-    key: (u64, u64),
+    key: TimerKey,
 }
 
 pub struct Source {
@@ -99,28 +105,34 @@ impl Runtime {
         }
     }
 
+    /// Waits for I/O or the next timer, and wakes the tasks that can make progress.
     pub fn turn(&self) {
-        let nearest = self.reactor.borrow().timers.keys().next().map(|key| key.0);
+        let next_timer = self.reactor.borrow().timers.keys().next().copied();
         let timeout = if self.tasks.any_woken() {
+            // Don't block while a task is ready, but still collect events so that I/O isn't
+            // starved.
             Some(0)
         } else {
-            nearest.map(|at| at.saturating_sub(self.os.now()))
+            next_timer.map(|timer| timer.deadline.saturating_sub(self.os.now()))
         };
         let events = self.os.wait(timeout);
+
         let mut reactor = self.reactor.borrow_mut();
         for event in events {
             for (direction, ready) in [
                 (Direction::Read, event.readable),
                 (Direction::Write, event.writable),
             ] {
-                if ready && let Some(waker) = reactor.waiting.remove(&(event.fd, direction)) {
+                if ready && let Some(waker) = reactor.io_wakers.remove(&(event.fd, direction)) {
                     waker.wake();
                 }
             }
         }
+
+        // `wait` may return early or late, so read the clock again.
         let now = self.os.now();
         while let Some(timer) = reactor.timers.first_entry()
-            && timer.key().0 <= now
+            && timer.key().deadline <= now
         {
             timer.remove().wake();
         }
@@ -128,16 +140,22 @@ impl Runtime {
 
     pub fn sleep(&self, millis: u64) -> Sleep {
         let mut reactor = self.reactor.borrow_mut();
-        reactor.timers_made += 1;
+        reactor.last_timer_id += 1;
+
+        let deadline = self.os.now().saturating_add(millis);
+        let id = reactor.last_timer_id;
         Sleep {
             runtime: self.clone(),
-            key: (self.os.now().saturating_add(millis), reactor.timers_made),
+            key: TimerKey { deadline, id },
         }
     }
 
     pub fn register(&self, fd: i32) -> io::Result<Source> {
         self.os.set_nonblocking(fd)?;
         self.os.add(fd)?;
+
+        // Create the `Source` last. Dropping it after a failure would remove the descriptor, which
+        // may belong to another `Source`.
         Ok(Source {
             runtime: self.clone(),
             fd,
@@ -150,10 +168,12 @@ impl Future for Sleep {
 
     fn poll(self: Pin<&mut Self>, cx: &mut Context<'_>) -> Poll<()> {
         let timers = &mut self.runtime.reactor.borrow_mut().timers;
-        if self.runtime.os.now() >= self.key.0 {
+        if self.runtime.os.now() >= self.key.deadline {
             timers.remove(&self.key);
             return Poll::Ready(());
         }
+
+        // Replace the waker on every poll, because the future may have moved to another task.
         timers.insert(self.key, cx.waker().clone());
         Poll::Pending
     }
@@ -173,13 +193,15 @@ impl Source {
     ) -> io::Result<T> {
         poll_fn(|cx| {
             loop {
+                // Always try before waiting. Events are edge-triggered, so data that is already
+                // there won't be reported again.
                 match operation() {
-                    Err(error) if error.kind() == ErrorKind::Interrupted => {}
+                    Err(error) if error.kind() == ErrorKind::Interrupted => continue,
                     Err(error) if error.kind() == ErrorKind::WouldBlock => {
                         // There is no race here, because only `turn` fetches events and it runs on
                         // this thread.
-                        let waiting = &mut self.runtime.reactor.borrow_mut().waiting;
-                        waiting.insert((self.fd, direction), cx.waker().clone());
+                        let io_wakers = &mut self.runtime.reactor.borrow_mut().io_wakers;
+                        io_wakers.insert((self.fd, direction), cx.waker().clone());
                         return Poll::Pending;
                     }
                     result => return Poll::Ready(result),
@@ -193,13 +215,11 @@ impl Source {
 impl Drop for Source {
     fn drop(&mut self) {
         self.runtime.os.remove(self.fd);
-        for direction in [Direction::Read, Direction::Write] {
-            self.runtime
-                .reactor
-                .borrow_mut()
-                .waiting
-                .remove(&(self.fd, direction));
-        }
+
+        // The descriptor number may be reused, and its events must not wake the old tasks.
+        let mut reactor = self.runtime.reactor.borrow_mut();
+        reactor.io_wakers.remove(&(self.fd, Direction::Read));
+        reactor.io_wakers.remove(&(self.fd, Direction::Write));
     }
 }
 

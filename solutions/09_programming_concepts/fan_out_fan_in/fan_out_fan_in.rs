@@ -16,10 +16,14 @@ pub fn fan_out<T: Send + 'static, R: Send + 'static>(
     let f = Arc::new(f);
     (0..workers)
         .map(|_| {
-            let (input, f) = (input.clone(), f.clone());
+            // The workers share one input channel, so whichever is idle takes the next value.
+            let input = input.clone();
+            let f = f.clone();
             let (results, output) = channel(0);
             thread::spawn(move || {
                 for value in input {
+                    // A failed send means that the consumer is gone. Exiting drops this worker's
+                    // `input`, which passes the cancellation upstream.
                     if results.send(f(value)).is_err() {
                         break;
                     }
@@ -32,6 +36,9 @@ pub fn fan_out<T: Send + 'static, R: Send + 'static>(
 
 pub fn fan_in<T: Send + 'static>(inputs: Vec<Receiver<T>>) -> Receiver<T> {
     let (merged, output) = channel(0);
+
+    // Each input has its own thread, so an idle input can't hold up the others. The output closes
+    // when the last thread drops its sender.
     for input in inputs {
         let merged = merged.clone();
         thread::spawn(move || {
@@ -52,42 +59,51 @@ pub fn ordered_map<T: Send + 'static, R: Send + 'static>(
     f: impl Fn(T) -> R + Send + Sync + 'static,
 ) -> Receiver<R> {
     // This channel acts as a semaphore, holding one token for each value in flight.
-    let (enter, leave) = channel(window);
-    let (numbered, work) = channel(0);
+    let (acquire_slot, release_slot) = channel(window);
+
+    // Stage 1 numbers the values. It acquires a slot before it takes a value, so one slow value
+    // can't make the reorder buffer grow without limit.
+    let (work_sender, work_receiver) = channel(0);
     thread::spawn(move || {
         let mut input = input.enumerate();
-        while enter.send(()).is_ok()
-            && let Some(pair) = input.next()
+        while acquire_slot.send(()).is_ok()
+            && let Some(indexed_value) = input.next()
         {
-            if numbered.send(pair).is_err() {
+            if work_sender.send(indexed_value).is_err() {
                 break;
             }
         }
     });
-    let results = fan_in(fan_out(work, workers, move |(index, value)| {
-        (index, f(value))
-    }));
-    // Buffer results for a slow consumer so that the workers can keep going.
-    let (sorted, due) = channel(window);
+
+    // Stage 2 processes them in parallel, so the results arrive in any order.
+    let process = move |(index, value)| (index, f(value));
+    let results = fan_in(fan_out(work_receiver, workers, process));
+
+    // Stage 3 restores the order. Its channel buffers results for a slow consumer, so that the
+    // workers can keep going.
+    let (ordered_sender, ordered_receiver) = channel(window);
     thread::spawn(move || {
-        let (mut early, mut next) = (BTreeMap::new(), 0);
+        let mut reorder_buffer = BTreeMap::new();
+        let mut next = 0;
         for (index, result) in results {
-            early.insert(index, result);
-            while let Some(result) = early.remove(&next) {
-                if sorted.send(result).is_err() {
+            reorder_buffer.insert(index, result);
+            while let Some(result) = reorder_buffer.remove(&next) {
+                if ordered_sender.send(result).is_err() {
                     return;
                 }
                 next += 1;
             }
         }
     });
-    let (deliver, output) = channel(0);
+
+    // Stage 4 releases a slot only once the consumer has received the result.
+    let (output_sender, output) = channel(0);
     thread::spawn(move || {
-        for result in due {
-            if deliver.send(result).is_err() {
+        for result in ordered_receiver {
+            if output_sender.send(result).is_err() {
                 break;
             }
-            leave.recv();
+            release_slot.recv();
         }
     });
     output
@@ -98,18 +114,25 @@ pub type Job<E> = Box<dyn FnOnce(&AtomicBool) -> Result<(), E> + Send>;
 
 pub fn run_all<E: Send + 'static>(jobs: Vec<Job<E>>) -> Result<(), E> {
     let stop = AtomicBool::new(false);
-    let first = Mutex::new(None);
+    let first_error = Mutex::new(None);
+
     thread::scope(|scope| {
         for job in jobs {
             scope.spawn(|| {
                 if let Err(error) = job(&stop) {
-                    first.lock().unwrap().get_or_insert(error);
+                    // Store the error before setting `stop`, or a job that fails because it was
+                    // stopped could hide the real cause.
+                    first_error.lock().unwrap().get_or_insert(error);
                     stop.store(true, Ordering::SeqCst);
                 }
             });
         }
     });
-    first.into_inner().unwrap().map_or(Ok(()), Err)
+
+    match first_error.into_inner().unwrap() {
+        Some(error) => Err(error),
+        None => Ok(()),
+    }
 }
 
 #[cfg(test)]

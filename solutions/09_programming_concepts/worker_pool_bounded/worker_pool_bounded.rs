@@ -28,21 +28,22 @@ pub struct Report {
     pub discarded: usize,
 }
 
-// The private fields and types below are suggestions.
-
+/// A handle to a job's result.
 pub struct Ticket<R>(mpsc::Receiver<Result<R, JobError>>);
 
+/// A fixed-size thread pool. Call `shutdown` before dropping it, or its workers wait forever.
 pub struct Pool {
     shared: Arc<Shared>,
-    queue: usize,
+    /// The maximum number of jobs that can wait.
+    capacity: usize,
     threads: Mutex<Vec<JoinHandle<()>>>,
 }
 
 #[derive(Default)]
 struct Shared {
     state: Mutex<State>,
-    work: Condvar,
-    room: Condvar,
+    not_empty: Condvar,
+    not_full: Condvar,
 }
 
 #[derive(Default)]
@@ -53,36 +54,48 @@ struct State {
     report: Report,
 }
 
+/// The two forms of backpressure.
+#[derive(PartialEq)]
+enum WhenFull {
+    Block,
+    Reject,
+}
+
 impl Pool {
+    /// Starts `workers` threads, with room for `queue` waiting jobs.
     pub fn new(workers: usize, queue: usize) -> Self {
         let shared = Arc::new(Shared::default());
         let threads = (0..workers)
             .map(|_| {
                 let shared = shared.clone();
-                thread::spawn(move || shared.serve())
+                thread::spawn(move || shared.run_worker())
             })
             .collect();
+
         Self {
             shared,
-            queue,
+            capacity: queue,
             threads: Mutex::new(threads),
         }
     }
 
+    /// Queues a job, and blocks while the queue is full.
     pub fn submit<R: Send + 'static>(
         &self,
         job: impl FnOnce() -> R + Send + 'static,
     ) -> Result<Ticket<R>, Rejected> {
-        self.enqueue(job, true)
+        self.enqueue(job, WhenFull::Block)
     }
 
+    /// Queues a job, or returns `Full` instead of blocking.
     pub fn try_submit<R: Send + 'static>(
         &self,
         job: impl FnOnce() -> R + Send + 'static,
     ) -> Result<Ticket<R>, Rejected> {
-        self.enqueue(job, false)
+        self.enqueue(job, WhenFull::Reject)
     }
 
+    /// Stops accepting jobs, and waits until every worker has exited.
     pub fn shutdown(&self, mode: Mode) -> Report {
         let mut state = self.shared.state.lock().unwrap();
         state.stopping = true;
@@ -92,10 +105,13 @@ impl Pool {
         };
         state.report.discarded += discarded.len();
         drop(state);
-        // This also drops the senders for their tickets.
+
+        // Dropping a job drops its sender, which makes its ticket report `Discarded`.
         drop(discarded);
-        self.shared.work.notify_all();
-        self.shared.room.notify_all();
+        // Wake both the idle workers and the blocked submitters, so that they see `stopping`.
+        self.shared.not_empty.notify_all();
+        self.shared.not_full.notify_all();
+
         for thread in self.threads.lock().unwrap().drain(..) {
             thread.join().expect("workers catch panics");
         }
@@ -105,46 +121,56 @@ impl Pool {
     fn enqueue<R: Send + 'static>(
         &self,
         job: impl FnOnce() -> R + Send + 'static,
-        wait: bool,
+        when_full: WhenFull,
     ) -> Result<Ticket<R>, Rejected> {
         let mut state = self.shared.state.lock().unwrap();
-        while !state.stopping && state.jobs.len() >= self.queue {
-            if !wait {
+        while !state.stopping && state.jobs.len() >= self.capacity {
+            if when_full == WhenFull::Reject {
                 return Err(Rejected::Full);
             }
-            state = self.shared.room.wait(state).unwrap();
+            state = self.shared.not_full.wait(state).unwrap();
         }
+
+        // Check and push under the same lock, or a job could be queued after the workers have
+        // exited.
         if state.stopping {
             return Err(Rejected::ShutDown);
         }
-        let (answer, ticket) = mpsc::channel();
+
+        // The wrapper hides the result type, so that one queue can hold every kind of job.
+        let (sender, receiver) = mpsc::channel();
         state.jobs.push_back(Box::new(move || {
             let result = catch_unwind(AssertUnwindSafe(job)).map_err(|_| JobError::Panicked);
-            let done = result.is_ok();
-            answer.send(result).ok();
-            done
+            let succeeded = result.is_ok();
+            // This fails only if the caller has dropped the ticket.
+            let _ = sender.send(result);
+            succeeded
         }));
-        self.shared.work.notify_one();
-        Ok(Ticket(ticket))
+        self.shared.not_empty.notify_one();
+        Ok(Ticket(receiver))
     }
 }
 
 impl Shared {
-    fn serve(&self) {
+    fn run_worker(&self) {
         let mut state = self.state.lock().unwrap();
         loop {
             state = self
-                .work
+                .not_empty
                 .wait_while(state, |state| state.jobs.is_empty() && !state.stopping)
                 .unwrap();
             let Some(job) = state.jobs.pop_front() else {
+                // The pool is stopping, and the queue is drained.
                 return;
             };
-            self.room.notify_one();
+            self.not_full.notify_one();
+
+            // Run the job without the lock, or the workers would run one at a time.
             drop(state);
-            let done = job();
+            let succeeded = job();
+
             state = self.state.lock().unwrap();
-            if done {
+            if succeeded {
                 state.report.done += 1;
             } else {
                 state.report.panicked += 1;
@@ -154,6 +180,7 @@ impl Shared {
 }
 
 impl<R> Ticket<R> {
+    /// Blocks until the job has finished or been discarded.
     pub fn wait(self) -> Result<R, JobError> {
         self.0.recv().unwrap_or(Err(JobError::Discarded))
     }

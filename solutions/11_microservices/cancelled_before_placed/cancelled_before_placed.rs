@@ -21,6 +21,7 @@ pub struct Payments {
 }
 
 impl Payments {
+    /// An idempotent event handler: returns the payment action that the event calls for, if any.
     pub fn hear(&mut self, event: Event) -> Option<Deed> {
         match event {
             Event::Placed { order, .. } if self.held.contains_key(&order) => None,

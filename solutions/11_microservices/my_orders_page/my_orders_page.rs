@@ -29,6 +29,7 @@ pub struct Page {
 }
 
 impl Page {
+    /// The event handler: applies an event to the read model (projection).
     pub fn hear(&mut self, event: &Event) {
         let (order, status, cents) = match *event {
             Event::Placed { order, cents } => (order, Status::Placed, Some(cents)),

@@ -29,12 +29,13 @@ pub struct Message {
 }
 
 pub trait Service {
+    /// The event handler: applies an event for an order, and returns the event to publish, if any.
     fn hear(&mut self, order: u64, event: Event) -> Option<Event>;
 }
 
-/// Add the fields that you need to each service.
 #[derive(Clone, Default)]
 pub struct Payments {
+    /// The money collected, in cents.
     pub till: u64,
     /// The amount paid for each order, or `None` once it has been canceled.
     charged: BTreeMap<u64, Option<u64>>,
@@ -43,6 +44,7 @@ pub struct Payments {
 impl Service for Payments {
     fn hear(&mut self, order: u64, event: Event) -> Option<Event> {
         match event {
+            // Events arrive in any order, so the cancellation may have come first.
             Event::Placed { .. } if self.charged.contains_key(&order) => None,
             Event::Placed { cents, .. } if cents > LIMIT => Some(Event::Declined),
             Event::Placed { cents, pieces } => {
@@ -55,7 +57,10 @@ impl Service for Payments {
                 None
             }
             Event::Cancelled => {
-                self.till -= self.charged.insert(order, None).flatten()?;
+                // The compensating transaction. It leaves a tombstone even if there is nothing to
+                // refund, so that a late `Placed` doesn't charge the customer.
+                let refund = self.charged.insert(order, None).flatten()?;
+                self.till -= refund;
                 Some(Event::Refunded)
             }
             _ => None,
@@ -81,7 +86,9 @@ impl Service for Inventory {
                 Some(Event::Reserved)
             }
             Event::Cancelled => {
-                self.stock += self.reserved.insert(order, None).flatten()?;
+                // As in `Payments`, leave a tombstone, and compensate only if stock was reserved.
+                let released = self.reserved.insert(order, None).flatten()?;
+                self.stock += released;
                 Some(Event::Released)
             }
             _ => None,
@@ -101,7 +108,10 @@ impl Service for Orders {
             Event::Declined | Event::OutOfStock | Event::CancelRequested => Event::Cancelled,
             _ => return None,
         };
-        self.decided.insert(order).then_some(decision)
+
+        // A cancellation can race with the reservation, so the first decision is final.
+        let is_first = self.decided.insert(order);
+        is_first.then_some(decision)
     }
 }
 
@@ -112,6 +122,7 @@ pub struct Shipping {
 
 impl Service for Shipping {
     fn hear(&mut self, order: u64, event: Event) -> Option<Event> {
+        // A shipment can't be compensated, so wait until the order can no longer be canceled.
         if event != Event::Confirmed {
             return None;
         }
@@ -133,7 +144,7 @@ pub trait Database<S> {
         &mut self,
         state: S,
         handled: BTreeSet<u64>,
-        answer: Option<Message>,
+        outgoing: Option<Message>,
     ) -> Result<(), Crash>;
 }
 
@@ -143,17 +154,21 @@ pub fn consume<S: Service>(
     db: &mut dyn Database<S>,
 ) -> Result<(), Crash> {
     let (mut state, mut handled) = db.load();
+    // Delivery is at least once, so skip a message that has already been handled.
     if !handled.insert(id) {
         return Ok(());
     }
-    let answer = state
-        .hear(message.order, message.event)
-        .map(|event| Message {
-            event,
-            causation: Some(id),
-            ..message
-        });
-    db.commit(state, handled, answer)
+
+    let reaction = state.hear(message.order, message.event);
+    let outgoing = reaction.map(|event| Message {
+        event,
+        causation: Some(id),
+        ..message
+    });
+
+    // The transactional outbox pattern. With separate commits, a crash could mark this message as
+    // handled and lose the outgoing one, which would stall the saga.
+    db.commit(state, handled, outgoing)
 }
 
 #[cfg(test)]

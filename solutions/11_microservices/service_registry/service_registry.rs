@@ -18,10 +18,9 @@ struct Lease {
     service: String,
     address: String,
     ttl: u64,
-    end: u64,
+    expires_at: u64,
 }
 
-/// The fields are only a suggestion.
 #[derive(Default)]
 pub struct Registry {
     leases: BTreeMap<u64, Lease>,
@@ -43,18 +42,22 @@ impl Registry {
 
     pub fn register(&mut self, service: &str, address: &str, ttl: u64, now: u64) -> u64 {
         self.expire(now);
-        let before = self.leases.len();
+
+        // A restarted instance replaces its old lease. It stays listed, so watchers see no change.
+        let count_before = self.leases.len();
         self.leases
             .retain(|_, old| old.service != service || old.address != address);
-        if self.leases.len() == before {
-            self.record(service.into(), Change::Up(address.into()));
+        let is_new_instance = self.leases.len() == count_before;
+        if is_new_instance {
+            self.record_change(service.into(), Change::Up(address.into()));
         }
+
         self.last_lease += 1;
         let lease = Lease {
             service: service.into(),
             address: address.into(),
             ttl,
-            end: now + ttl,
+            expires_at: now + ttl,
         };
         self.leases.insert(self.last_lease, lease);
         self.last_lease
@@ -62,6 +65,7 @@ impl Registry {
 
     pub fn lookup(&mut self, service: &str, now: u64) -> (Vec<String>, u64) {
         self.expire(now);
+
         let mut addresses: Vec<_> = self
             .leases
             .values()
@@ -73,11 +77,13 @@ impl Registry {
     }
 
     pub fn heartbeat(&mut self, lease: u64, now: u64) -> bool {
+        // Expire first, so that a late heartbeat can't revive a lease.
         self.expire(now);
+
         let Some(lease) = self.leases.get_mut(&lease) else {
             return false;
         };
-        lease.end = now + lease.ttl;
+        lease.expires_at = now + lease.ttl;
         true
     }
 
@@ -88,28 +94,36 @@ impl Registry {
 
     pub fn changes_since(&mut self, service: &str, index: u64, now: u64) -> Watch {
         self.expire(now);
-        let forgotten = self.index - self.log.len() as u64;
-        if !(forgotten..=self.index).contains(&index) {
+
+        // If the log no longer reaches back to `index`, a partial list of changes would leave the
+        // client's cache wrong without it noticing.
+        let discarded = self.index - self.log.len() as u64;
+        if !(discarded..=self.index).contains(&index) {
             return Watch::Reset;
         }
+
         let missed = self
             .log
             .iter()
-            .skip((index - forgotten) as usize)
-            .filter(|(of, _)| of == service)
+            .skip((index - discarded) as usize)
+            .filter(|(name, _)| name == service)
             .map(|(_, change)| change.clone());
         Watch::Changes(missed.collect(), self.index)
     }
 
+    /// Removes the expired leases. There is no background timer, so every request calls this first
+    /// (lazy expiration).
     fn expire(&mut self, now: u64) {
-        let mut over: Vec<_> = self
+        let mut expired: Vec<_> = self
             .leases
             .iter()
-            .map(|(&id, lease)| (lease.end, id))
-            .filter(|&(end, _)| end <= now)
+            .map(|(&id, lease)| (lease.expires_at, id))
+            .filter(|&(expires_at, _)| expires_at <= now)
             .collect();
-        over.sort_unstable();
-        for (_, id) in over {
+
+        // Log the changes in the order in which they happened: by time, and then by lease ID.
+        expired.sort_unstable();
+        for (_, id) in expired {
             self.remove(id);
         }
     }
@@ -118,11 +132,11 @@ impl Registry {
         let Some(lease) = self.leases.remove(&id) else {
             return false;
         };
-        self.record(lease.service, Change::Down(lease.address));
+        self.record_change(lease.service, Change::Down(lease.address));
         true
     }
 
-    fn record(&mut self, service: String, change: Change) {
+    fn record_change(&mut self, service: String, change: Change) {
         self.index += 1;
         self.log.push_back((service, change));
         if self.log.len() > self.history {

@@ -7,10 +7,12 @@ pub struct Instances {
 }
 
 impl Instances {
+    /// Records a heartbeat.
     pub fn report(&mut self, name: &str, now: u64) {
         self.last_report.insert(name.into(), now);
     }
 
+    /// Returns the live instances.
     pub fn present(&self, now: u64) -> Vec<String> {
         self.last_report
             .iter()

@@ -20,7 +20,7 @@ pub enum Action {
     Delete(String),
 }
 
-/// Returns the actions needed to bring the number of live pods to `wanted`.
+/// Reconciles once: returns the actions needed to bring the number of live pods to `wanted`.
 pub fn next(wanted: usize, pods: &[Pod]) -> Vec<Action> {
     let mut live: Vec<&Pod> = pods
         .iter()

@@ -14,6 +14,7 @@ pub fn index(lines: &[&str]) -> BTreeMap<String, Vec<usize>> {
     lists
 }
 
+/// Returns the intersection of two posting lists.
 pub fn both<T: Ord + Copy>(a: &[T], b: &[T]) -> Vec<T> {
     let (mut i, mut j, mut common) = (0, 0, Vec::new());
     while i < a.len() && j < b.len() {

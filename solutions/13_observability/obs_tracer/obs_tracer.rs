@@ -4,6 +4,8 @@ use std::marker::PhantomData;
 use std::sync::{Arc, Mutex};
 
 pub type TextMap = BTreeMap<String, String>;
+
+/// The source of timestamps, IDs and sampling decisions.
 pub trait Host: Send + Sync {
     fn now(&self) -> u64;
     fn new_id(&self) -> u64;
@@ -105,24 +107,34 @@ impl<'t> Builder<'t> {
     pub fn begin(self) -> Span<'t> {
         let host = &self.tracer.host;
         let id = host.new_id();
-        let active = || Some((Reference::ChildOf, ACTIVE.with_borrow(Clone::clone)?));
-        let (parent, context) = match self.parent.or_else(active) {
-            Some((how, parent)) => (Some((how, parent.span)), Context { span: id, ..parent }),
-            None => (
-                None,
-                Context {
-                    trace: id,
-                    span: id,
-                    sampled: host.sample(),
-                    baggage: TextMap::new(),
-                },
-            ),
+
+        // An explicit parent takes precedence over the thread's active span.
+        let active = ACTIVE.with_borrow(Clone::clone);
+        let implicit_parent = active.map(|context| (Reference::ChildOf, context));
+        let parent = self.parent.or(implicit_parent);
+        let parent_link = parent.as_ref().map(|(kind, context)| (*kind, context.span));
+
+        // Head-based sampling: only the root decides, and its descendants inherit the decision, so
+        // a trace is kept or discarded as a whole.
+        let context = match parent {
+            Some((_, inherited)) => Context {
+                span: id,
+                ..inherited
+            },
+            None => Context {
+                trace: id,
+                span: id,
+                sampled: host.sample(),
+                baggage: TextMap::new(),
+            },
         };
+
+        // An unsampled span records nothing, but it still propagates its context.
         let record = context.sampled.then(|| Record {
             name: self.name,
             trace: context.trace,
             id,
-            parent,
+            parent: parent_link,
             start: host.now(),
             tags: self.tags,
             ..Record::default()
@@ -160,10 +172,13 @@ impl Span<'_> {
     }
 
     pub fn finish(&mut self) {
+        // Taking the record makes a second call, such as the one from `drop`, a no-op.
         let Some(mut record) = self.record.take() else {
             return;
         };
         record.end = self.tracer.host.now();
+
+        // If the exporter falls behind, lose spans rather than block the request.
         let mut queue = self.tracer.queue.lock().unwrap();
         if queue.records.len() < self.tracer.capacity {
             queue.records.push(record);
@@ -184,21 +199,22 @@ thread_local! {
 }
 
 pub struct Scope {
-    before: Option<Context>,
-    /// Prevents a scope from being sent to another thread. Initialize it with `PhantomData`.
+    /// The context to restore on drop. Nested scopes form a stack through this field.
+    previous: Option<Context>,
+    /// Prevents a scope from being sent to another thread, where it would restore the wrong span.
     not_send: PhantomData<*const ()>,
 }
 
 pub fn activate(context: Context) -> Scope {
     Scope {
-        before: ACTIVE.replace(Some(context)),
+        previous: ACTIVE.replace(Some(context)),
         not_send: PhantomData,
     }
 }
 
 impl Drop for Scope {
     fn drop(&mut self) {
-        ACTIVE.set(self.before.take());
+        ACTIVE.set(self.previous.take());
     }
 }
 
@@ -213,14 +229,18 @@ pub fn inject(context: &Context, headers: &mut TextMap) {
 }
 
 pub fn extract(headers: &TextMap) -> Option<Context> {
-    let baggage = headers
-        .iter()
-        .filter_map(|(name, value)| Some((name.strip_prefix("baggage-")?.into(), value.clone())));
+    let mut baggage = TextMap::new();
+    for (name, value) in headers {
+        if let Some(key) = name.strip_prefix("baggage-") {
+            baggage.insert(key.into(), value.clone());
+        }
+    }
+
     Some(Context {
         trace: headers.get("trace-id")?.parse().ok()?,
         span: headers.get("span-id")?.parse().ok()?,
         sampled: headers.get("sampled")?.parse().ok()?,
-        baggage: baggage.collect(),
+        baggage,
     })
 }
 

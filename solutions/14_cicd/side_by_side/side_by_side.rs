@@ -4,7 +4,7 @@ pub struct Release {
     pub writes: Vec<&'static str>,
 }
 
-/// Returns whether both releases can use a table with these columns at the same time.
+/// Checks schema compatibility: returns whether both releases can use these columns at once.
 pub fn together(a: &Release, b: &Release, columns: &[&str]) -> bool {
     let works = |own: &Release, other: &Release| {
         within(&own.writes, columns) && within(&own.reads, &other.writes)

@@ -18,6 +18,7 @@ pub struct Note {
     pub shared_with: Vec<u64>,
 }
 
+/// Authorizes an action: returns whether the user is allowed to perform it on the note.
 pub fn may(who: &User, action: Action, note: &Note) -> bool {
     who.id == note.owner || (action == Action::Read && note.shared_with.contains(&who.id))
 }

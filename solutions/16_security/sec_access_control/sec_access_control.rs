@@ -42,76 +42,99 @@ pub enum Filter {
     Or(Vec<Filter>),
 }
 
-fn active(who: &Subject) -> bool {
-    !who.suspended && matches!(who.role.as_str(), "guest" | "member" | "admin")
+fn is_active(user: &Subject) -> bool {
+    !user.suspended && matches!(user.role.as_str(), "guest" | "member" | "admin")
 }
 
-fn may(who: &Subject, action: &str, doc: &Doc) -> bool {
-    if !active(who) || who.tenant != doc.tenant || (who.role == "guest" && action != "read") {
+fn is_allowed(user: &Subject, action: &str, doc: &Doc) -> bool {
+    // Check the tenant before any ID, because user IDs are unique only within a tenant.
+    if !is_active(user) || user.tenant != doc.tenant {
         return false;
     }
-    let (owner, admin) = (doc.owner == who.id, who.role == "admin");
-    let editor = doc.editors.contains(&who.id);
+    if user.role == "guest" && action != "read" {
+        return false;
+    }
+
+    let is_owner = doc.owner == user.id;
+    let is_admin = user.role == "admin";
+    let is_editor = doc.editors.contains(&user.id);
     match action {
-        "read" => owner || editor || admin || doc.readers.contains(&who.id),
-        "change" => owner || editor,
-        "delete" => owner || admin,
-        "share" => owner,
+        "read" => is_owner || is_editor || is_admin || doc.readers.contains(&user.id),
+        "change" => is_owner || is_editor,
+        "delete" => is_owner || is_admin,
+        "share" => is_owner,
+        // Deny by default.
         _ => false,
     }
 }
 
-pub fn decide(who: &Subject, action: &str, doc: Option<&Doc>) -> Result<(), Denied> {
+/// Authorizes an action on one document (object-level authorization).
+pub fn decide(user: &Subject, action: &str, doc: Option<&Doc>) -> Result<(), Denied> {
     match doc {
-        Some(doc) if may(who, action, doc) => Ok(()),
-        Some(doc) if may(who, "read", doc) => Err(Denied::Forbidden),
+        Some(doc) if is_allowed(user, action, doc) => Ok(()),
+        Some(doc) if is_allowed(user, "read", doc) => Err(Denied::Forbidden),
+        // An unreadable document looks like a missing one, so nobody can probe which IDs exist.
         _ => Err(Denied::NotFound),
     }
 }
 
-pub fn scope(who: &Subject) -> Filter {
-    if !active(who) {
+/// Expresses the `read` permission as a filter, so that a list never loads a forbidden document.
+pub fn scope(user: &Subject) -> Filter {
+    if !is_active(user) {
         return Filter::Nothing;
     }
-    let tenant = Filter::TenantIs(who.tenant);
-    if who.role == "admin" {
+
+    let tenant = Filter::TenantIs(user.tenant);
+    if user.role == "admin" {
         return tenant;
     }
+
     let related = vec![
-        Filter::OwnerIs(who.id),
-        Filter::HasEditor(who.id),
-        Filter::HasReader(who.id),
+        Filter::OwnerIs(user.id),
+        Filter::HasEditor(user.id),
+        Filter::HasReader(user.id),
     ];
     Filter::And(vec![tenant, Filter::Or(related)])
 }
 
-/// `Value` has `as_object`, `as_array`, `as_str` and `as_u64`. Each returns `None` for any other
-/// type.
-pub fn patch(who: &Subject, doc: &Doc, body: &Value) -> Result<Doc, Denied> {
-    decide(who, "change", Some(doc))?;
+/// Returns the document with the fields in `body` replaced.
+pub fn patch(user: &Subject, doc: &Doc, body: &Value) -> Result<Doc, Denied> {
+    decide(user, "change", Some(doc))?;
     let fields = body.as_object().ok_or(Denied::Invalid)?;
+
+    // An allowlist prevents mass assignment, such as a client setting `owner` or `tenant`.
     for name in fields.keys() {
         match name.as_str() {
             "title" | "text" => {}
-            "readers" | "editors" => decide(who, "share", Some(doc))?,
+            "readers" | "editors" => decide(user, "share", Some(doc))?,
             _ => return Err(Denied::Forbidden),
         }
     }
-    let mut new = doc.clone();
-    for (name, text) in [("title", &mut new.title), ("text", &mut new.text)] {
-        if let Some(value) = fields.get(name) {
-            *text = value.as_str().ok_or(Denied::Invalid)?.to_string();
-        }
+
+    let mut updated = doc.clone();
+    if let Some(title) = fields.get("title") {
+        updated.title = parse_string(title)?;
     }
-    for (name, list) in [("readers", &mut new.readers), ("editors", &mut new.editors)] {
-        if let Some(value) = fields.get(name) {
-            let ids = value.as_array().ok_or(Denied::Invalid)?.iter();
-            *list = ids
-                .map(|id| id.as_u64().ok_or(Denied::Invalid))
-                .collect::<Result<_, _>>()?;
-        }
+    if let Some(text) = fields.get("text") {
+        updated.text = parse_string(text)?;
     }
-    Ok(new)
+    if let Some(readers) = fields.get("readers") {
+        updated.readers = parse_ids(readers)?;
+    }
+    if let Some(editors) = fields.get("editors") {
+        updated.editors = parse_ids(editors)?;
+    }
+    Ok(updated)
+}
+
+fn parse_string(value: &Value) -> Result<String, Denied> {
+    value.as_str().map(String::from).ok_or(Denied::Invalid)
+}
+
+fn parse_ids(value: &Value) -> Result<Vec<u64>, Denied> {
+    let items = value.as_array().ok_or(Denied::Invalid)?;
+    let ids: Option<Vec<u64>> = items.iter().map(Value::as_u64).collect();
+    ids.ok_or(Denied::Invalid)
 }
 
 #[cfg(test)]

@@ -1,3 +1,7 @@
+const NO_CONTENT: u16 = 204;
+/// Tells browsers to use only HTTPS for the next two years.
+const HSTS: &str = "max-age=63072000";
+
 /// Given: HTTP headers. Names are case-insensitive and may appear more than once.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Headers(pub Vec<(String, String)>);
@@ -8,7 +12,7 @@ impl Headers {
         let found = self
             .0
             .iter()
-            .find(|(own, _)| own.eq_ignore_ascii_case(name));
+            .find(|(key, _)| key.eq_ignore_ascii_case(name));
         found.map(|(_, value)| value.as_str())
     }
 
@@ -24,7 +28,7 @@ impl Headers {
     }
 
     pub fn remove(&mut self, name: &str) {
-        self.0.retain(|(own, _)| !own.eq_ignore_ascii_case(name));
+        self.0.retain(|(key, _)| !key.eq_ignore_ascii_case(name));
     }
 }
 
@@ -62,30 +66,33 @@ pub fn cors(
     handler: &dyn Fn(&Request) -> Response,
 ) -> Response {
     let origin = request.headers.get("origin");
-    let preflight = request.method == "OPTIONS"
-        && origin.is_some()
-        && request
-            .headers
-            .get("access-control-request-method")
-            .is_some();
-    let mut response = if preflight {
+    let requested_method = request.headers.get("access-control-request-method");
+    let is_preflight =
+        request.method == "OPTIONS" && origin.is_some() && requested_method.is_some();
+
+    // A preflight carries no credentials, so the handler might reject it. Any other request runs
+    // whatever its origin, because it is the browser that withholds the response.
+    let mut response = if is_preflight {
         Response {
-            status: 204,
+            status: NO_CONTENT,
             headers: Headers::default(),
         }
     } else {
         handler(request)
     };
+
+    // Without `Vary`, a cache could serve one origin's response to another.
     let headers = &mut response.headers;
     headers.add("vary", "Origin");
-    let allowed =
-        |origin: &&str| *origin != "null" && config.origins.iter().any(|own| own == origin);
-    if let Some(origin) = origin.filter(allowed) {
+
+    if let Some(origin) = origin
+        && is_allowed(config, origin)
+    {
         headers.set("access-control-allow-origin", origin);
         if config.credentials {
             headers.set("access-control-allow-credentials", "true");
         }
-        if preflight {
+        if is_preflight {
             headers.set("access-control-allow-methods", &config.methods.join(", "));
             headers.set("access-control-allow-headers", &config.headers.join(", "));
         }
@@ -93,15 +100,27 @@ pub fn cors(
     response
 }
 
+/// Requires an exact match, because an attacker can register a name with the same prefix or suffix.
+/// Any page can get the origin `null` by using a sandboxed iframe.
+fn is_allowed(config: &CorsConfig, origin: &str) -> bool {
+    origin != "null" && config.origins.iter().any(|allowed| allowed == origin)
+}
+
+/// Sets the security headers.
 pub fn harden(response: &mut Response, kind: Kind, https: bool) {
     let headers = &mut response.headers;
+
+    // Don't advertise which software to attack.
     headers.remove("server");
     headers.remove("x-powered-by");
+
+    // These prevent MIME sniffing, clickjacking and leaking URLs to other sites, respectively.
     headers.set("x-content-type-options", "nosniff");
     headers.set("content-security-policy", "frame-ancestors 'none'");
     headers.set("referrer-policy", "no-referrer");
+
     if https {
-        headers.set("strict-transport-security", "max-age=63072000");
+        headers.set("strict-transport-security", HSTS);
     }
     if kind == Kind::Private {
         headers.set("cache-control", "no-store");

@@ -33,7 +33,12 @@ pub trait Engine {
 
 /// Returns the parameters for a production service.
 pub fn recommended() -> Params {
-    Params::new(19 * 1024, 2, 1, None).expect("these settings are valid")
+    // OWASP's minimum for Argon2id. The memory cost is what makes guessing on GPUs expensive.
+    const MEMORY_KIB: u32 = 19 * 1024;
+    const PASSES: u32 = 2;
+    const LANES: u32 = 1;
+
+    Params::new(MEMORY_KIB, PASSES, LANES, None).expect("these settings are valid")
 }
 
 /// May panic if the crate rejects the input, such as a salt shorter than 8 bytes.
@@ -60,7 +65,7 @@ impl Passwords<'_> {
         if password.chars().count() < MIN_CHARS {
             return Err(PolicyError::TooShort);
         }
-        Ok(self.fresh(password))
+        Ok(self.hash_with_new_salt(password))
     }
 
     /// Verifies a login. Every parsable string in the table was produced by Argon2id, version 0x13.
@@ -68,29 +73,38 @@ impl Passwords<'_> {
         if password.len() > MAX_BYTES {
             return Verdict::Wrong;
         }
-        let parts = stored.and_then(|text| {
+
+        let parsed = stored.and_then(|text| {
             let phc = PasswordHash::new(text).ok()?;
-            Some((Params::try_from(&phc).ok()?, phc.salt?, phc.hash?))
+            let params = Params::try_from(&phc).ok()?;
+            Some((params, phc.salt?, phc.hash?))
         });
-        let Some((params, salt, hash)) = parts else {
-            // Take as long as we would for an existing user.
-            self.fresh(password);
+        let Some((params, salt, hash)) = parsed else {
+            // Take as long as for an existing user, or the timing would reveal which users exist.
+            self.hash_with_new_salt(password);
             return Verdict::Wrong;
         };
-        let typed = self
+
+        // Only the stored salt and parameters can reproduce the stored hash.
+        let submitted = self
             .engine
             .argon2id(password.as_bytes(), &salt, self.pepper, &params);
+        // The crate compares hashes in constant time.
+        if submitted.hash != Some(hash) {
+            return Verdict::Wrong;
+        }
+
+        // A login is the only time that we have the password, so upgrade an outdated hash now.
         let costs = |params: &Params| (params.m_cost(), params.t_cost(), params.p_cost());
-        if typed.hash != Some(hash) {
-            Verdict::Wrong
-        } else if costs(&params) == costs(&self.params) {
+        if costs(&params) == costs(&self.params) {
             Verdict::Ok
         } else {
-            Verdict::OkRehash(self.fresh(password))
+            Verdict::OkRehash(self.hash_with_new_salt(password))
         }
     }
 
-    fn fresh(&self, password: &str) -> String {
+    /// A unique salt gives equal passwords different hashes, which defeats precomputed tables.
+    fn hash_with_new_salt(&self, password: &str) -> String {
         let salt = self.engine.salt();
         self.engine
             .argon2id(password.as_bytes(), &salt, self.pepper, &self.params)

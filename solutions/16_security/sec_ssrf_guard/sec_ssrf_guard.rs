@@ -1,5 +1,5 @@
 use std::io::{self, Read};
-use std::net::{IpAddr, Ipv4Addr, Ipv6Addr, SocketAddr};
+use std::net::{IpAddr, Ipv4Addr, SocketAddr};
 
 use url::{Host, Url};
 
@@ -28,6 +28,8 @@ const SPECIAL_V6: [&str; 3] = ["2001::/23", "2001:db8::/32", "3fff::/20"];
 const MAPPED: &str = "::ffff:0:0/96";
 const NAT64: &str = "64:ff9b::/96";
 const SIX_TO_FOUR: &str = "2002::/16";
+/// In a 6to4 address, the 32 bits of the IPv4 address follow the 16-bit prefix.
+const SIX_TO_FOUR_SHIFT: u32 = 128 - 16 - 32;
 
 /// Given: returns whether an address is in a block such as those above. IPv4 and IPv6 never match
 /// each other.
@@ -71,11 +73,15 @@ pub enum Blocked {
 
 pub fn is_public(ip: IpAddr) -> bool {
     let within = |blocks: &[&str]| blocks.iter().any(|block| in_block(ip, block));
-    let carried = |v6: Ipv6Addr, shift: u32| Ipv4Addr::from_bits((v6.to_bits() >> shift) as u32);
+    let low_32_bits = |bits: u128| IpAddr::V4(Ipv4Addr::from_bits(bits as u32));
+
     match ip {
         IpAddr::V4(_) => !within(&SPECIAL_V4),
-        IpAddr::V6(v6) if within(&[MAPPED, NAT64]) => is_public(carried(v6, 0).into()),
-        IpAddr::V6(v6) if within(&[SIX_TO_FOUR]) => is_public(carried(v6, 80).into()),
+        // These forms embed an IPv4 address, so `::ffff:127.0.0.1` is loopback in disguise.
+        IpAddr::V6(v6) if within(&[MAPPED, NAT64]) => is_public(low_32_bits(v6.to_bits())),
+        IpAddr::V6(v6) if within(&[SIX_TO_FOUR]) => {
+            is_public(low_32_bits(v6.to_bits() >> SIX_TO_FOUR_SHIFT))
+        }
         IpAddr::V6(_) => within(&[GLOBAL]) && !within(&SPECIAL_V6),
     }
 }
@@ -83,13 +89,13 @@ pub fn is_public(ip: IpAddr) -> bool {
 /// Returns the address that a request for this URL may be sent to.
 fn destination(url: &Url, net: &mut dyn Net, policy: &Policy) -> Result<SocketAddr, Blocked> {
     let port = url.port_or_known_default().ok_or(Blocked::BadUrl)?;
-    if !matches!(url.scheme(), "http" | "https")
-        || !url.username().is_empty()
-        || url.password().is_some()
-        || !policy.ports.contains(&port)
-    {
+    let is_http = matches!(url.scheme(), "http" | "https");
+    let has_credentials = !url.username().is_empty() || url.password().is_some();
+    if !is_http || has_credentials || !policy.ports.contains(&port) {
         return Err(Blocked::BadUrl);
     }
+
+    // Check addresses rather than the host's text, because any name can resolve to an internal one.
     let addresses = match url.host().ok_or(Blocked::BadUrl)? {
         Host::Domain(name) => net.resolve(name),
         Host::Ipv4(ip) => vec![ip.into()],
@@ -98,32 +104,39 @@ fn destination(url: &Url, net: &mut dyn Net, policy: &Policy) -> Result<SocketAd
     if !addresses.iter().all(|ip| is_public(*ip)) {
         return Err(Blocked::NotPublic);
     }
+
+    // Connect to an address that was just checked. Resolving the name again would let the
+    // attacker's DNS server return a different one (DNS rebinding).
     let first = addresses.first().ok_or(Blocked::Unreachable)?;
     Ok(SocketAddr::new(*first, port))
 }
 
 pub fn fetch(url: &str, net: &mut dyn Net, policy: &Policy) -> Result<Vec<u8>, Blocked> {
-    let mut next = Url::parse(url);
+    let mut next_url = Url::parse(url);
     for _ in 0..=policy.max_redirects {
-        let url = next.map_err(|_| Blocked::BadUrl)?;
+        let url = next_url.map_err(|_| Blocked::BadUrl)?;
+        // Check every hop, because a public server can redirect to an internal one.
         let address = destination(&url, net, policy)?;
         match net.get(address, &url).map_err(|_| Blocked::Unreachable)? {
-            Reply::Redirect(target) => next = url.join(&target),
-            Reply::Body(body) => {
-                // Reading one extra byte distinguishes a body at the limit from one over it.
-                let limit = (policy.max_bytes as u64).saturating_add(1);
-                let mut bytes = Vec::new();
-                body.take(limit)
-                    .read_to_end(&mut bytes)
-                    .map_err(|_| Blocked::Unreachable)?;
-                if bytes.len() > policy.max_bytes {
-                    return Err(Blocked::TooLarge);
-                }
-                return Ok(bytes);
-            }
+            Reply::Redirect(target) => next_url = url.join(&target),
+            Reply::Body(body) => return read_limited(body, policy.max_bytes),
         }
     }
     Err(Blocked::TooManyRedirects)
+}
+
+fn read_limited(body: impl Read, max_bytes: usize) -> Result<Vec<u8>, Blocked> {
+    // Reading one extra byte distinguishes a body at the limit from one over it.
+    let limit = (max_bytes as u64).saturating_add(1);
+    let mut bytes = Vec::new();
+    body.take(limit)
+        .read_to_end(&mut bytes)
+        .map_err(|_| Blocked::Unreachable)?;
+
+    if bytes.len() > max_bytes {
+        return Err(Blocked::TooLarge);
+    }
+    Ok(bytes)
 }
 
 #[cfg(test)]

@@ -1,5 +1,6 @@
 use std::collections::HashMap;
 
+/// The strings borrow from the input line, so parsing copies and allocates nothing.
 #[derive(Debug, PartialEq)]
 pub struct Entry<'a> {
     pub path: &'a str,
@@ -13,54 +14,72 @@ pub struct BadLine;
 
 /// `line` doesn't include the line terminator.
 pub fn parse_line(line: &[u8]) -> Result<Entry<'_>, BadLine> {
-    std::str::from_utf8(line)
-        .ok()
-        .and_then(fields)
-        .ok_or(BadLine)
+    let line = std::str::from_utf8(line).map_err(|_| BadLine)?;
+    parse_fields(line).ok_or(BadLine)
 }
 
-fn fields(mut rest: &str) -> Option<Entry<'_>> {
-    for _ in 0..3 {
-        (_, rest) = word(rest)?;
-    }
-    let (_, rest) = rest.strip_prefix('[')?.split_once(']')?;
-    let (request, rest) = quoted(rest.strip_prefix(' ')?)?;
-    let (status, rest) = word(rest.strip_prefix(' ')?)?;
-    let (size, rest) = word(rest)?;
-    let (_, rest) = quoted(rest)?;
-    let (agent, rest) = quoted(rest.strip_prefix(' ')?)?;
-    let (path, version) = word(word(request)?.1)?;
-    if !rest.is_empty() || version.is_empty() || version.contains(' ') || status.len() != 3 {
+fn parse_fields(line: &str) -> Option<Entry<'_>> {
+    let (_client, rest) = split_word(line)?;
+    let (_identity, rest) = split_word(rest)?;
+    let (_user, rest) = split_word(rest)?;
+    let (_timestamp, rest) = rest.strip_prefix('[')?.split_once(']')?;
+    let (request, rest) = split_quoted(rest.strip_prefix(' ')?)?;
+    let (status, rest) = split_word(rest.strip_prefix(' ')?)?;
+    let (size, rest) = split_word(rest)?;
+    let (_referrer, rest) = split_quoted(rest)?;
+    let (agent, rest) = split_quoted(rest.strip_prefix(' ')?)?;
+    if !rest.is_empty() {
         return None;
     }
+
     Some(Entry {
-        path,
-        status: number(status).filter(|n| (100..600).contains(n))? as u16,
-        bytes: if size == "-" { 0 } else { number(size)? },
+        path: request_path(request)?,
+        status: parse_status(status)?,
+        bytes: if size == "-" { 0 } else { parse_number(size)? },
         agent,
     })
 }
 
+/// Returns the path in a request line, such as `GET /a HTTP/1.1`.
+fn request_path(request: &str) -> Option<&str> {
+    let (_method, rest) = split_word(request)?;
+    let (path, version) = split_word(rest)?;
+    let is_one_word = !version.is_empty() && !version.contains(' ');
+    is_one_word.then_some(path)
+}
+
+/// Parses a three-digit HTTP status code.
+fn parse_status(text: &str) -> Option<u16> {
+    let status = text.parse().ok()?;
+    let is_valid = text.len() == 3 && (100..=599).contains(&status);
+    is_valid.then_some(status)
+}
+
 /// Returns a word and the rest of the input after the space.
-fn word(text: &str) -> Option<(&str, &str)> {
+fn split_word(text: &str) -> Option<(&str, &str)> {
     text.split_once(' ').filter(|(word, _)| !word.is_empty())
 }
 
 /// Returns the contents of a quoted field and the rest of the input.
-fn quoted(text: &str) -> Option<(&str, &str)> {
+fn split_quoted(text: &str) -> Option<(&str, &str)> {
     let text = text.strip_prefix('"')?;
-    let mut at = 0;
+    let mut index = 0;
     loop {
-        match text.as_bytes().get(at)? {
-            b'"' => return Some((&text[..at], &text[at + 1..])),
-            b'\\' => at += 2,
-            _ => at += 1,
+        match text.as_bytes().get(index)? {
+            b'"' => return Some((&text[..index], &text[index + 1..])),
+            // Skip the escaped byte. Removing the backslash would require a copy.
+            b'\\' => index += 2,
+            _ => index += 1,
         }
     }
 }
 
-fn number(text: &str) -> Option<u64> {
-    text.parse().ok().filter(|_| !text.starts_with('+'))
+fn parse_number(text: &str) -> Option<u64> {
+    // `parse` accepts a leading `+`, but the log format doesn't.
+    if text.starts_with('+') {
+        return None;
+    }
+    text.parse().ok()
 }
 
 #[derive(Debug, Default, PartialEq)]
@@ -83,10 +102,14 @@ impl Report {
             self.bad += 1;
             return;
         };
+
+        // `HashMap::entry` needs an owned key, so calling it for every line would allocate every
+        // time. Look up the borrowed path first.
         let totals = match self.paths.get_mut(entry.path) {
             Some(totals) => totals,
             None => self.paths.entry(entry.path.to_owned()).or_default(),
         };
+
         totals.requests += 1;
         totals.bytes = totals.bytes.saturating_add(entry.bytes);
         totals.classes[usize::from(entry.status / 100 - 1)] += 1;

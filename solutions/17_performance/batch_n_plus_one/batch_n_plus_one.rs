@@ -49,48 +49,59 @@ pub fn load_one(db: &Connection, name: &str) -> Result<Feed> {
 /// The tests create this with `Loader::default()`.
 #[derive(Default)]
 pub struct Loader {
-    known: HashMap<String, Feed>,
+    cache: HashMap<String, Feed>,
 }
 
 impl Loader {
     pub fn load_many(&mut self, db: &Connection, names: &[&str]) -> Result<Vec<Feed>> {
-        let new: BTreeSet<&str> = names
+        // The set removes duplicates, so each author is loaded once.
+        let uncached: BTreeSet<&str> = names
             .iter()
             .copied()
-            .filter(|name| !self.known.contains_key(*name))
+            .filter(|name| !self.cache.contains_key(*name))
             .collect();
-        for batch in Vec::from_iter(new).chunks(MAX_PARAMETERS) {
+
+        for batch in Vec::from_iter(uncached).chunks(MAX_PARAMETERS) {
             let mut found = load_batch(db, batch)?;
             for &name in batch {
-                self.known.insert(name.to_owned(), found.remove(name));
+                // An unknown author is cached as `None`, so that it isn't queried again.
+                self.cache.insert(name.to_owned(), found.remove(name));
             }
         }
-        Ok(names.iter().map(|&name| self.known[name].clone()).collect())
+
+        Ok(names.iter().map(|&name| self.cache[name].clone()).collect())
     }
 }
 
-/// Returns the posts of the authors that exist. `params_from_iter(names)` binds a list to
-/// `?, ?, ?`.
+/// Returns the posts of the authors that exist. It runs two queries, however many posts there are.
 fn load_batch(db: &Connection, names: &[&str]) -> Result<HashMap<String, Vec<Post>>> {
-    let marks = vec!["?"; names.len()].join(", ");
+    let placeholders = vec!["?"; names.len()].join(", ");
+
+    // Tags get their own query, because joining both tags and comments would multiply the rows. It
+    // filters by author, because the post IDs could exceed the parameter limit.
     let mut tags: HashMap<i64, Vec<String>> = HashMap::new();
     let mut query = db.prepare(&format!(
-        "SELECT post, tag FROM posts JOIN tags ON post = id WHERE author IN ({marks}) ORDER BY tag"
+        "SELECT post, tag FROM posts JOIN tags ON tags.post = posts.id
+         WHERE author IN ({placeholders}) ORDER BY tag"
     ))?;
     let mut rows = query.query(params_from_iter(names))?;
     while let Some(row) = rows.next()? {
-        tags.entry(row.get(0)?).or_default().push(row.get(1)?);
+        let post_id = row.get(0)?;
+        tags.entry(post_id).or_default().push(row.get(1)?);
     }
 
+    // One aggregate query replaces the comment count that `load_one` runs for each post.
     let mut found: HashMap<String, Vec<Post>> = HashMap::new();
     let mut query = db.prepare(&format!(
         "SELECT name, p.id, count(c.id) FROM authors
          LEFT JOIN posts p ON author = name LEFT JOIN comments c ON c.post = p.id
-         WHERE name IN ({marks}) GROUP BY name, p.id ORDER BY p.id DESC"
+         WHERE name IN ({placeholders}) GROUP BY name, p.id ORDER BY p.id DESC"
     ))?;
     let mut rows = query.query(params_from_iter(names))?;
     while let Some(row) = rows.next()? {
-        let posts = found.entry(row.get(0)?).or_default();
+        let author = row.get(0)?;
+        let posts = found.entry(author).or_default();
+        // For an author without posts, the LEFT JOIN yields one row whose post ID is NULL.
         if let Some(id) = row.get(1)? {
             posts.push(Post {
                 id,

@@ -18,6 +18,7 @@ impl Places {
         }
     }
 
+    /// Tries to acquire a slot (a permit), and returns a guard that releases it when dropped.
     pub fn take(&self) -> Option<Place<'_>> {
         let mut free = self.free.lock().unwrap();
         *free = free.checked_sub(1)?;

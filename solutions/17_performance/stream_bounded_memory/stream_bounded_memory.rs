@@ -3,6 +3,8 @@ use std::cmp::Reverse;
 use std::collections::BTreeMap;
 use std::io::{self, BufRead, BufReader, Read, Write};
 
+const TOP_USERS: usize = 3;
+
 #[derive(Debug, PartialEq)]
 pub enum StreamError {
     Io(io::ErrorKind),
@@ -29,34 +31,46 @@ pub fn aggregate(
     max_line: usize,
 ) -> Result<u64, StreamError> {
     let mut input = BufReader::new(input);
-    let limit = (max_line as u64).saturating_add(1);
     let mut bytes = Vec::new();
     let mut sums: BTreeMap<String, u64> = BTreeMap::new();
-    let (mut line, mut open) = (0, 0);
+    let mut current_minute = 0;
+    let mut line = 0;
+
+    // Limit each read, or one endless line could exhaust the memory. The extra byte distinguishes a
+    // line at the limit from one over it.
+    let limit = (max_line as u64).saturating_add(1);
     while input.by_ref().take(limit).read_until(b'\n', &mut bytes)? > 0 {
         line += 1;
         if bytes.len() > max_line {
             return Err(StreamError::TooLong { line });
         }
+
         let text = bytes
             .strip_suffix(b"\r\n")
             .or(bytes.strip_suffix(b"\n"))
             .unwrap_or(&bytes);
-        let (minute, user, amount) = parse(text)
-            .filter(|record| record.0 >= open)
-            .ok_or(StreamError::Bad { line })?;
-        if minute > open {
-            write_minute(out, open, &sums)?;
-            sums.clear();
-            open = minute;
+        let (minute, user, amount) = parse(text).ok_or(StreamError::Bad { line })?;
+        if minute < current_minute {
+            return Err(StreamError::Bad { line });
         }
-        match sums.get_mut(user) {
-            Some(sum) => *sum += amount,
-            None => _ = sums.insert(user.to_owned(), amount),
+
+        // The input is ordered by minute, so only the current minute has to stay in memory.
+        if minute > current_minute {
+            write_minute(out, current_minute, &sums)?;
+            sums.clear();
+            current_minute = minute;
+        }
+
+        // Look up the borrowed name first, so that only a new user allocates.
+        if let Some(sum) = sums.get_mut(user) {
+            *sum += amount;
+        } else {
+            sums.insert(user.to_owned(), amount);
         }
         bytes.clear();
     }
-    write_minute(out, open, &sums)?;
+
+    write_minute(out, current_minute, &sums)?;
     Ok(line)
 }
 
@@ -64,10 +78,12 @@ fn write_minute(out: &mut dyn Write, minute: u64, sums: &BTreeMap<String, u64>) 
     if sums.is_empty() {
         return Ok(());
     }
+
     let mut users = Vec::from_iter(sums);
     users.sort_by_key(|&(user, sum)| (Reverse(sum), user));
+
     let mut text = format!("{minute},{}", sums.values().sum::<u64>());
-    for (user, _) in users.iter().take(3) {
+    for (user, _) in users.iter().take(TOP_USERS) {
         text.push(',');
         text.push_str(user);
     }
@@ -81,12 +97,15 @@ pub fn read_ahead<T: Send + 'static, E>(
     capacity: usize,
     mut consume: impl FnMut(T) -> Result<(), E>,
 ) -> Result<(), E> {
+    // The bounded channel applies backpressure: the reader blocks when it gets too far ahead.
     let (sender, receiver) = mpsc::sync_channel(capacity);
     let reader = thread::spawn(move || {
+        // A failed send means that the consumer has stopped, so the reader stops too.
         _ = items.try_for_each(|item| sender.send(item));
     });
+
     let result = receiver.iter().try_for_each(&mut consume);
-    // This wakes up a reader that is blocked on a full channel.
+    // This wakes up a reader that is blocked on a full channel. Joining first would deadlock.
     drop(receiver);
     reader.join().expect("the reader panicked");
     result

@@ -14,7 +14,7 @@ pub enum Class {
     Quadratic,
 }
 
-// Functions a through h are provided. Don't change them.
+// Functions a through h are provided. Descriptive names would give away their complexity.
 
 pub fn a(xs: Vec<Item>) -> usize {
     xs.windows(2).filter(|pair| pair[0] == pair[1]).count()
@@ -84,15 +84,19 @@ pub fn claims() -> [(Class, Class); 8] {
 }
 
 pub fn count_of<T: Ord>(sorted: &[T], value: &T) -> usize {
+    // Two binary searches take O(log n) time, even if every element equals the value.
     sorted.partition_point(|x| x <= value) - sorted.partition_point(|x| x < value)
 }
 
+/// Removes duplicates and preserves the order.
 pub fn first_of_each<T: Eq + Hash + Copy>(xs: &[T]) -> Vec<T> {
+    // `insert` returns false for a duplicate, and takes O(1) time on average.
     let mut seen = HashSet::new();
     xs.iter().copied().filter(|&x| seen.insert(x)).collect()
 }
 
 pub fn top_k<T: Ord + Copy>(xs: &[T], k: usize) -> Vec<T> {
+    // A min-heap of the k largest values so far. Its bounded size makes each step O(log k).
     let mut best = BinaryHeap::new();
     for &x in xs {
         best.push(Reverse(x));
@@ -104,11 +108,15 @@ pub fn top_k<T: Ord + Copy>(xs: &[T], k: usize) -> Vec<T> {
 }
 
 pub fn longest_unique<T: Eq + Hash + Copy>(xs: &[T]) -> usize {
-    let mut last = HashMap::new();
-    let (mut start, mut longest) = (0, 0);
+    // A sliding window: `start..=i` never contains a duplicate.
+    let mut last_seen = HashMap::new();
+    let mut start = 0;
+    let mut longest = 0;
+
     for (i, x) in xs.iter().enumerate() {
-        if let Some(before) = last.insert(x, i) {
-            start = start.max(before + 1);
+        if let Some(previous) = last_seen.insert(x, i) {
+            // Jump past the duplicate, unless it has already left the window.
+            start = start.max(previous + 1);
         }
         longest = longest.max(i + 1 - start);
     }

@@ -19,44 +19,57 @@ pub fn plan(slots: &[usize], sessions: &[Session]) -> Result<Vec<usize>, Infeasi
     if sessions.len() > slots.iter().sum() {
         return Err(Infeasible::TooMuch);
     }
-    let mut tight = sessions.to_vec();
+
+    // Propagate the deadlines backward: a prerequisite is due `gap` days before its dependent.
+    let mut narrowed = sessions.to_vec();
     for (i, session) in sessions.iter().enumerate().rev() {
-        for &(before, gap) in &session.after {
-            let limit = tight[i].last.checked_sub(gap).ok_or(Infeasible::Conflict)?;
-            tight[before].last = tight[before].last.min(limit);
+        for &(prereq, gap) in &session.after {
+            let Some(deadline) = narrowed[i].last.checked_sub(gap) else {
+                return Err(Infeasible::Conflict);
+            };
+            narrowed[prereq].last = narrowed[prereq].last.min(deadline);
         }
     }
-    if tight.iter().any(|session| session.first > session.last) {
+    if narrowed.iter().any(|session| session.first > session.last) {
         return Err(Infeasible::Conflict);
     }
-    let mut order: Vec<usize> = (0..tight.len()).collect();
-    order.sort_by_key(|&i| tight[i].last);
-    let mut days = vec![0; tight.len()];
-    place(&order, &tight, &mut slots.to_vec(), &mut days)
-        .then_some(days)
-        .ok_or(Infeasible::Conflict)
+
+    // Earliest deadline first. With the narrowed deadlines, this is also a topological order.
+    let mut order: Vec<usize> = (0..narrowed.len()).collect();
+    order.sort_by_key(|&i| narrowed[i].last);
+
+    let mut days = vec![0; narrowed.len()];
+    if !assign(&order, &narrowed, &mut slots.to_vec(), &mut days) {
+        return Err(Infeasible::Conflict);
+    }
+    Ok(days)
 }
 
-/// In `order`, prerequisites come before the sessions that depend on them.
-fn place(order: &[usize], sessions: &[Session], free: &mut [usize], days: &mut [usize]) -> bool {
+/// Assigns a day to each session by backtracking, and returns whether that succeeded. `free` has
+/// each day's remaining slots. In `order`, prerequisites come before the sessions that depend on
+/// them.
+fn assign(order: &[usize], sessions: &[Session], free: &mut [usize], days: &mut [usize]) -> bool {
     let Some((&i, rest)) = order.split_first() else {
         return true;
     };
+
     let session = &sessions[i];
-    let earliest = session
-        .after
-        .iter()
-        .map(|&(before, gap)| days[before] + gap)
-        .fold(session.first, usize::max);
+    let mut earliest = session.first;
+    for &(prereq, gap) in &session.after {
+        earliest = earliest.max(days[prereq] + gap);
+    }
+
     for day in earliest..=session.last {
         if free[day] == 0 {
             continue;
         }
+
         free[day] -= 1;
         days[i] = day;
-        if place(rest, sessions, free, days) {
+        if assign(rest, sessions, free, days) {
             return true;
         }
+        // The remaining sessions don't fit, so release the slot and try the next day.
         free[day] += 1;
     }
     false
@@ -70,23 +83,30 @@ pub fn replan(
     done: &[bool],
     today: usize,
 ) -> Result<Vec<usize>, Infeasible> {
-    let keeping = |stays: &[bool]| {
+    // Shrinking a session's range to its old day keeps `plan` from moving it.
+    let plan_with_pinned = |pinned: &[bool]| {
         let mut sessions = sessions.to_vec();
         for (i, session) in sessions.iter_mut().enumerate() {
-            if stays[i] {
-                (session.first, session.last) = (old[i], old[i]);
+            if pinned[i] {
+                session.first = old[i];
+                session.last = old[i];
             } else {
                 session.first = session.first.max(today);
             }
         }
         plan(slots, &sessions)
     };
+
+    // Prerequisites have lower indexes, so one pass finds all dependents of the missed sessions.
     let mut unaffected: Vec<bool> = Vec::new();
     for (i, session) in sessions.iter().enumerate() {
         let missed = old[i] < today && !done[i];
-        unaffected.push(!missed && session.after.iter().all(|&(before, _)| unaffected[before]));
+        let prereqs_stay = session.after.iter().all(|&(prereq, _)| unaffected[prereq]);
+        unaffected.push(!missed && prereqs_stay);
     }
-    keeping(&unaffected).or_else(|_| keeping(done))
+
+    // Try to move only the affected sessions. If that fails, anything that isn't done may move.
+    plan_with_pinned(&unaffected).or_else(|_| plan_with_pinned(done))
 }
 
 #[cfg(test)]
