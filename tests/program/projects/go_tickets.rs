@@ -2,7 +2,8 @@
 
 use std::fs;
 
-use backlings_course::{Course, Language};
+use backlings::course::Course;
+use backlings_course::Language;
 use backlings_workspace::Workspace;
 use backlings_workspace::projects::TicketRepository;
 
