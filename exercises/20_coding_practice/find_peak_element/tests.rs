@@ -1,20 +1,7 @@
 use super::find_peak;
 use counted::Budget;
+use counted::problem::run;
 use std::fmt::Arguments;
-
-/// Runs a call on a small input and reports the input if the call panics.
-fn run<T>(what: Arguments, call: impl FnOnce() -> T) -> T {
-    struct Note<'a>(Arguments<'a>);
-    impl Drop for Note<'_> {
-        fn drop(&mut self) {
-            if std::thread::panicking() {
-                eprintln!("while testing: {}", self.0);
-            }
-        }
-    }
-    let _note = Note(what);
-    call()
-}
 
 /// Returns all lists of up to `max_len` of these values, shortest first.
 fn lists<T: Copy>(max_len: u32, values: &[T]) -> Vec<Vec<T>> {

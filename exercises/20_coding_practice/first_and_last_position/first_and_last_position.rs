@@ -6,11 +6,15 @@
 //! The element type is generic so that the tests can count reads. Read an element with
 //! `let value: i64 = sorted[i].into()`.
 //!
-//! 1. Return the half-open range of the indexes whose value equals `target`.
+//! 1. Return the half-open range of the indexes whose value equals `target`. The array may be
+//!    empty.
 //! 2. If there are none, return the empty range `i..i`, where `i` is the index at which `target`
 //!    would be inserted.
 //! 3. Any `i64` is a valid value or target.
 //! 4. Take O(log n) time: at most 96 reads for 2^20 elements, even if they are all equal.
+//!
+//! Unlike the well-known problem, this version returns a half-open range instead of two inclusive
+//! indexes or -1.
 //!
 //! Example: in `[2, 5, 5, 5, 9]`, the range of 5 is `1..4`, and the range of 7 is `4..4`.
 //!

@@ -6,7 +6,7 @@
 //! Each value is wrapped in a `Probe`, which lets the tests count accesses. Use `*ids[i]` to read
 //! or write the `i64`.
 //!
-//! 1. Return the smallest positive integer that doesn't occur in `ids`.
+//! 1. Return the smallest positive integer that doesn't occur in `ids`. `ids` may be empty.
 //! 2. The values can be any `i64`, including zero, negative numbers and duplicates.
 //! 3. You may rearrange or overwrite the values.
 //! 4. Use O(n) time and O(1) space: at most `15 n` accesses and comparisons in total for a large

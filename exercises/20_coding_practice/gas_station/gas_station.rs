@@ -12,6 +12,8 @@
 //!    different lengths.
 //! 5. Take O(n) time.
 //!
+//! Unlike the well-known problem, this version may have several valid starting stations.
+//!
 //! Example: with `fuel = [3, 1, 6]` and `cost = [2, 5, 3]`, the result is `Some(2)`. The van
 //! arrives at the next three stations with 3, 4 and 0 units.
 //!

@@ -9,6 +9,9 @@
 //! 3. As soon as `visit` returns `Break`, stop and return `Break`. Otherwise, return `Continue`.
 //! 4. Generate the strings on demand, with at most 64 heap allocations in total.
 //!
+//! Unlike the well-known problem, this version passes each string to a callback instead of
+//! returning a list.
+//!
 //! Example: the strings for two pairs are `(())` and then `()()`. For four pairs, the first is
 //! `(((())))`, the second is `((()()))` and the last is `()()()()`.
 //!

@@ -4,7 +4,7 @@
 //! added, the list has to stay that way. Implement `insert`.
 //!
 //! 1. An interval `(start, end)` includes both endpoints, and `start <= end`. The endpoints can be
-//!    any `i64`.
+//!    any `i64`. `intervals` may be empty.
 //! 2. `intervals` is sorted, and no two of them have a point in common. Return a list with the same
 //!    properties that also covers `new`.
 //! 3. Merge `new` with every interval that it shares a point with. `(1, 2)` and `(2, 3)` merge, but

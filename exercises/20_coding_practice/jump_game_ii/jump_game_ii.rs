@@ -10,6 +10,8 @@
 //! 3. For a list with zero or one element, return `Some(0)`.
 //! 4. Take O(n) time.
 //!
+//! Unlike the well-known problem, this version doesn't guarantee that the last index is reachable.
+//!
 //! Example: `[2, 4, 1, 0, 0, 7]` takes two jumps, from index 0 to 1 and then to 5. For `[1, 0, 3]`,
 //! the result is `None`.
 //!

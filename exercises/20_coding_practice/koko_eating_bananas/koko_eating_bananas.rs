@@ -5,7 +5,8 @@
 //! that has a deadline. Implement `min_speed`.
 //!
 //! 1. At a speed of `s` bananas per hour, a pile of `p` bananas takes `p / s` hours, rounded up,
-//!    because she never works on two piles in the same hour. An empty pile takes no time.
+//!    because she never works on two piles in the same hour. An empty pile takes no time. There may
+//!    be no piles.
 //! 2. Return the lowest speed of at least 1 at which all piles take at most `hours` in total.
 //!    Return `None` if no speed is high enough.
 //! 3. The pile sizes and `hours` can be any `u64`.

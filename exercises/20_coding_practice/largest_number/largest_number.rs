@@ -11,6 +11,8 @@
 //!    return an empty string.
 //! 4. Take O(n log n) time.
 //!
+//! Unlike the well-known problem, this version allows an empty list and 64-bit numbers.
+//!
 //! Example: `[52, 8, 5, 57]` forms `"857552"`, in the order 8, 57, 5, 52.
 //!
 //! How it's tested: the tests cover examples; random lists of up to five numbers, checked against

@@ -9,6 +9,9 @@
 //! 3. A single element is a palindrome. If `items` is empty, return an empty slice.
 //! 4. Take at most O(n²) time: make no more than `n * n` comparisons for a large `n`.
 //!
+//! Unlike the well-known problem, this version accepts only the first of several longest
+//! palindromes.
+//!
 //! Example: the longest palindrome in `afternoons` is `noon`. In `dadmom`, it is `dad`, because
 //! `mom` starts later.
 //!

@@ -8,6 +8,8 @@
 //! 3. If `items` is empty, return `0..0`.
 //! 4. Take O(n) time, with at most `16 n` hash computations and comparisons in total for a large `n`.
 //!
+//! Unlike the well-known problem, this version returns the range instead of its length.
+//!
 //! Example: for `teammate`, the result is `0..4`, which is `team`. The range for `mate` is just as
 //! long, but it starts later.
 //!

@@ -4,7 +4,7 @@
 //! status page should list each outage once. Implement `merge`.
 //!
 //! 1. An interval `(start, end)` includes both endpoints, and `start <= end`. The endpoints can be
-//!    any `i64`, and the intervals may be in any order.
+//!    any `i64`, and the intervals may be in any order. The list may be empty.
 //! 2. Merge intervals that have at least one point in common, and return the result in ascending
 //!    order. `(1, 2)` and `(2, 3)` merge, but `(1, 2)` and `(3, 4)` don't, because time is
 //!    continuous.

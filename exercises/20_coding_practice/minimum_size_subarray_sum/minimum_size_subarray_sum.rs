@@ -4,7 +4,7 @@
 //! shortest period in which it used up a whole quota. Implement `min_subarray_len`.
 //!
 //! 1. Return the length of the shortest contiguous subarray whose sum is at least `target`. The
-//!    target is always at least 1.
+//!    target is always at least 1. The list may be empty.
 //! 2. If there is no such subarray, return `None`.
 //! 3. The values may be 0, and a sum may not fit in a `u32`.
 //! 4. Aim for O(n) time. The tests also accept O(n log n), but not O(n²).

@@ -4,7 +4,7 @@
 //! the previous one. Implement `next_permutation`.
 //!
 //! 1. Permutations are ordered lexicographically, like words in a dictionary: the first position at
-//!    which two of them differ decides which is greater.
+//!    which two of them differ decides which is greater. `items` may be empty.
 //! 2. Rearrange `items` into the smallest permutation that is greater than the current one, and
 //!    return `true`. The list may contain duplicates.
 //! 3. If there is no greater permutation, rearrange `items` into ascending order and return

@@ -4,7 +4,7 @@
 //! the same in both directions. Implement `palindrome_pairs`.
 //!
 //! 1. Return all pairs of indexes `(i, j)` for which `words[i]` followed by `words[j]` is a
-//!    palindrome. The two indexes must be different.
+//!    palindrome. The two indexes must be different. The list may be empty.
 //! 2. Sort the pairs and list each one once. `(i, j)` and `(j, i)` are different pairs.
 //! 3. The words are distinct ASCII strings, and one of them may be empty. Case matters.
 //! 4. There are many short words, so don't try all pairs.

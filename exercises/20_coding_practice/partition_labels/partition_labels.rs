@@ -10,6 +10,8 @@
 //!    parts.
 //! 3. Take O(n) time: at most `16 n` comparisons and hash computations in total.
 //!
+//! Unlike the well-known problem, this version returns the ranges instead of their lengths.
+//!
 //! Example: `[x, y, x, z, y, w, v, v]` is split into `[x, y, x, z, y]`, `[w]` and `[v, v]`, so the
 //! result is `[0..5, 5..6, 6..8]`.
 //!

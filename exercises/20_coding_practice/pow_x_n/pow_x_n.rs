@@ -8,6 +8,8 @@
 //! 2. If `n` is 0, return `T::one()`.
 //! 3. `n` may be any `u64`. Call `times` O(log n) times: the tests allow 130 calls.
 //!
+//! Unlike the well-known problem, this version has a generic base and no negative exponents.
+//!
 //! Examples:
 //!
 //! ```text

@@ -4,11 +4,13 @@
 //! each stage left out in turn. Implement `product_except_self`.
 //!
 //! 1. Element `i` of the result is the product of all elements except `items[i]`. The product of no
-//!    elements is `T::one()`.
+//!    elements is `T::one()`. `items` may be empty.
 //! 2. You can't divide. The `Monoid` trait provides only `one` and `mul`.
 //! 3. Keep the factors in their original order. You may group them in any way, but as with
 //!    matrices, `a.mul(&b)` may differ from `b.mul(&a)`.
 //! 4. Take O(n) time: call `mul` at most `4 n` times.
+//!
+//! Unlike the well-known problem, this version has a multiplication that isn't commutative.
 //!
 //! Example: the numbers `[2, 5, 3]` produce `[15, 6, 10]`. If multiplying strings means
 //! concatenating them, `["a", "b", "c"]` produces `["bc", "ac", "ab"]`.

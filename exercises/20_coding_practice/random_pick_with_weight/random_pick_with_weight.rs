@@ -12,6 +12,8 @@
 //! 4. `new` takes O(n) time and `pick` takes O(log n) time. The picker may keep at most 16 bytes of
 //!    heap memory per weight.
 //!
+//! Unlike the well-known problem, this version receives the random number instead of drawing it.
+//!
 //! Example: with the weights `[2, 0, 3]`, tickets 0 and 1 pick index 0, and tickets 2, 3 and 4 pick
 //! index 2.
 //!

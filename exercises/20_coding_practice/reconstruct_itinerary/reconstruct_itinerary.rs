@@ -11,6 +11,8 @@
 //! 4. Take O(n log n) time for n tickets. An itinerary may be too long for one recursive call per
 //!    ticket.
 //!
+//! Unlike the well-known problem, this version doesn't guarantee that an itinerary exists.
+//!
 //! Example: starting at DEN with the tickets DEN to BOS, DEN to SEA and SEA to DEN, the itinerary
 //! is DEN, SEA, DEN, BOS. Flying to BOS first would leave two tickets unused.
 //!

@@ -11,6 +11,8 @@
 //!    the text.
 //! 4. Take O(m n) time for a pattern of length m and a text of length n.
 //!
+//! Unlike the well-known problem, this version must also detect an invalid pattern.
+//!
 //! Examples:
 //!
 //! ```text

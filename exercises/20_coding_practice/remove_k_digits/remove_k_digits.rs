@@ -11,6 +11,9 @@
 //! 4. If the result is zero, or if `k` is at least the number of digits, return `"0"`.
 //! 5. Take O(n) time for any `k`, even `usize::MAX`.
 //!
+//! Unlike the well-known problem, this version allows an empty string, leading zeros, and a `k`
+//! that exceeds the number of digits.
+//!
 //! Example: removing two digits from `52817` leaves `217`. Removing one from `3004` leaves `004`,
 //! so the result is `4`.
 //!

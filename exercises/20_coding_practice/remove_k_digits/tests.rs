@@ -1,53 +1,7 @@
 use super::remove_k_digits;
 use counted::ends;
+use counted::problem::{expect, large, same_items};
 use seeded::cases;
-use std::fmt::{Arguments, Debug};
-
-/// Checks a call on a small input, and reports the input even if the call panics.
-#[track_caller]
-fn expect<T: PartialEq + Debug>(what: Arguments, expected: T, call: impl FnOnce() -> T) {
-    let got = run(what, call);
-    assert!(
-        got == expected,
-        "{what}: expected {expected:?}, got {got:?}"
-    );
-}
-
-/// Runs a call on a small input and reports the input if the call panics.
-fn run<T>(what: Arguments, call: impl FnOnce() -> T) -> T {
-    struct Note<'a>(Arguments<'a>);
-    impl Drop for Note<'_> {
-        fn drop(&mut self) {
-            if std::thread::panicking() {
-                eprintln!("while testing: {}", self.0);
-            }
-        }
-    }
-    let _note = Note(what);
-    call()
-}
-
-/// Runs a test on a large input, with a CPU time limit.
-fn large(what: &str, test: impl FnOnce() + Send + 'static) {
-    let what = what.to_string();
-    ends(move |doing| {
-        doing.note(|| what.clone());
-        test();
-    });
-}
-
-/// Compares two long lists and reports only the first difference.
-#[track_caller]
-fn same_items<T: PartialEq + Debug>(got: &[T], expected: &[T]) {
-    for (i, (got, expected)) in got.iter().zip(expected).enumerate() {
-        assert!(
-            got == expected,
-            "at index {i}: expected {expected:?}, got {got:?}"
-        );
-    }
-    let (got, expected) = (got.len(), expected.len());
-    assert!(got == expected, "expected {expected} elements, got {got}");
-}
 
 /// Tries both keeping and removing each digit.
 fn smallest(value: u64, digits: &[u8], k: usize) -> u64 {

@@ -10,6 +10,9 @@
 //! 4. Use linear time and O(1) space, with no heap allocations and no recursion. You may traverse
 //!    the list twice.
 //!
+//! Unlike the well-known problem, this version returns the removed value, and `n` may be out of
+//! range.
+//!
 //! Example: with `n = 3`, the list `8 -> 6 -> 4 -> 2` becomes `8 -> 4 -> 2`, and the result is
 //! `Some(6)`.
 //!

@@ -5,7 +5,7 @@
 //! order.
 //!
 //! 1. Divide the list into consecutive groups of `k` nodes, starting at the head, and reverse each
-//!    group. The groups themselves stay in order.
+//!    group. The groups themselves stay in order. The list may be empty.
 //! 2. If the last group has fewer than `k` nodes, leave it as it is.
 //! 3. If `k` is 0 or 1, return the list unchanged.
 //! 4. Relink the existing nodes instead of moving values between them.

@@ -11,6 +11,8 @@
 //! 3. The string has at most `32 (n + 1)` bytes for n nodes, whatever the shape of the tree.
 //! 4. Both functions take O(n) time.
 //!
+//! Unlike the well-known problem, this version must also detect an invalid string.
+//!
 //! Example: a root of 5 with a left child of 5 and a root of 5 with a right child of 5 are
 //! different trees, so they need different strings.
 //!

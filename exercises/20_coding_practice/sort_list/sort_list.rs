@@ -3,10 +3,12 @@
 //! A device driver keeps its pending requests in a singly linked list. It has to sort them at a
 //! point where it isn't allowed to allocate memory. Implement `sort_list`.
 //!
-//! 1. Return the list in ascending order, by relinking the existing nodes.
+//! 1. Return the list in ascending order, by relinking the existing nodes. The list may be empty.
 //! 2. The sort must be stable: equal values keep their original order.
 //! 3. Take O(n log n) time: at most `18 n` comparisons for 30,000 nodes, whatever their order.
 //! 4. Make no heap allocations, and use at most O(log n) stack space.
+//!
+//! Unlike the well-known problem, this version requires a stable sort.
 //!
 //! Example: `6 -> 2 -> 9 -> 2` becomes `2 -> 2 -> 6 -> 9`, and the first 2 is still the first.
 //!

@@ -5,7 +5,7 @@
 //! events.
 //!
 //! 1. `push` appends an item to the stream and returns whether any word is now a suffix of the
-//!    stream. The empty word is a suffix of every stream.
+//!    stream. The empty word is a suffix of every stream. There may be no words.
 //! 2. Matches may overlap, and a word may be contained in another word.
 //! 3. Don't test each word separately. When the longest word has L items, the tests allow an
 //!    average of `8 L` comparisons and hash computations per push.

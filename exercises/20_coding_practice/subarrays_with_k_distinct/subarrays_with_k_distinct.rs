@@ -4,7 +4,8 @@
 //! need to count the stretches of the log that involve exactly `k` customers. Implement
 //! `count_subarrays`.
 //!
-//! 1. Count the nonempty contiguous subarrays that contain exactly `k` distinct elements.
+//! 1. Count the nonempty contiguous subarrays that contain exactly `k` distinct elements. The list
+//!    may be empty.
 //! 2. Subarrays at different positions count separately, even if their contents are equal.
 //! 3. If `k` is 0 or greater than the number of distinct elements, return 0.
 //! 4. The count may not fit in a `u32`.

@@ -4,7 +4,7 @@
 //! identical, so it doesn't matter which of them goes into a bundle. Implement `subsets`.
 //!
 //! 1. Return every subset of `items`, including the empty one. `items` isn't sorted and may contain
-//!    duplicates. A subset may contain a value as many times as `items` does.
+//!    duplicates. A subset may contain a value as many times as `items` does. `items` may be empty.
 //! 2. Each subset is in ascending order and appears exactly once. The subsets themselves may be in
 //!    any order.
 //! 3. The work must be proportional to the size of the output. The tests allow 40 comparisons and

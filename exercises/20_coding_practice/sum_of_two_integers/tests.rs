@@ -1,32 +1,8 @@
 use super::{Word, add};
+use counted::problem::expect;
 use seeded::cases;
 use std::cell::Cell;
-use std::fmt::{Arguments, Debug};
 use std::ops::{BitAnd, BitOr, BitXor, Not, Shl};
-
-/// Checks a call on a small input, and reports the input even if the call panics.
-#[track_caller]
-fn expect<T: PartialEq + Debug>(what: Arguments, expected: T, call: impl FnOnce() -> T) {
-    let got = run(what, call);
-    assert!(
-        got == expected,
-        "{what}: expected {expected:?}, got {got:?}"
-    );
-}
-
-/// Runs a call on a small input and reports the input if the call panics.
-fn run<T>(what: Arguments, call: impl FnOnce() -> T) -> T {
-    struct Note<'a>(Arguments<'a>);
-    impl Drop for Note<'_> {
-        fn drop(&mut self) {
-            if std::thread::panicking() {
-                eprintln!("while testing: {}", self.0);
-            }
-        }
-    }
-    let _note = Note(what);
-    call()
-}
 
 thread_local! { static OPERATORS: Cell<u32> = const { Cell::new(0) }; }
 

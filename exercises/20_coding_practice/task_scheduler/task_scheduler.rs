@@ -4,10 +4,13 @@
 //! site. Each task is a letter that identifies its type. Implement `schedule`.
 //!
 //! 1. Return one entry per slot: `Some(task)`, or `None` for an idle slot. Every task must appear
-//!    exactly once, and you may reorder the tasks freely. Tasks are letters from `A` to `Z`.
+//!    exactly once, and you may reorder the tasks freely. Tasks are letters from `A` to `Z`. There
+//!    may be no tasks.
 //! 2. There must be at least `cooldown` slots between two tasks of the same type.
 //! 3. The schedule must be as short as possible. Any shortest schedule is accepted.
 //! 4. The time per slot may depend on the number of types, but not on the number of tasks.
+//!
+//! Unlike the well-known problem, this version returns the schedule instead of its length.
 //!
 //! Example: for the tasks `X X X Y Y Z` and a cooldown of 2, one shortest schedule is
 //! `X Y Z X Y - X`, where `-` is an idle slot.

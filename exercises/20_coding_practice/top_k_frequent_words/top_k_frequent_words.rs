@@ -4,7 +4,7 @@
 //! refreshes, so ties need a fixed order. Implement `top_k_frequent`.
 //!
 //! 1. Return the `k` most frequent words with their counts, from the highest count to the lowest.
-//!    Words are case-sensitive.
+//!    Words are case-sensitive. The list may be empty.
 //! 2. Order words with equal counts in ascending order, as `str` compares them. The same order
 //!    decides which words make the cut.
 //! 3. If there are fewer than `k` distinct words, return all of them.
