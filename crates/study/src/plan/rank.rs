@@ -332,8 +332,8 @@ fn importance(course: &Course, material: &Syllabus, exercise: &Exercise) -> f64 
     match classics.iter().position(|name| *name == exercise.name) {
         Some(at) => CLASSIC * (2.0 - at as f64 / classics.len() as f64),
         None if !is_essential(course, material, exercise) => 1.0,
-        // Even an easy essential exercise ranks with the best-known classics.
-        None if !classics.is_empty() => CLASSIC * ESSENTIAL,
+        // The factor applies on top of the best-known classic's, so even an easy exercise stays in the plan.
+        None if !classics.is_empty() => 2.0 * CLASSIC * ESSENTIAL,
         None => ESSENTIAL,
     }
 }
