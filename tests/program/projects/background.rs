@@ -209,7 +209,16 @@ fn an_edit_that_is_undone_during_the_check_does_not_pass_the_stage() {
         . ./names.sh\n";
     write(&project.own("main.sh"), main);
 
-    watch(&project, &["--poll"]).wait_for_text(FAILED);
+    let terminal = watch(&project, &["--poll"]);
+    eventually("the check's failure", || {
+        // If watch mode notices the edit in time, it stops the script before that can undo it.
+        let screen = terminal.text();
+        let is_edited = fs::read_to_string(project.own("names.sh")).unwrap() != script("two");
+        if is_edited && !screen.contains(CHECKING) {
+            save(&project, "two");
+        }
+        screen.contains(FAILED)
+    });
     assert!(project.path().join("edited").exists() && !project.is_done("two"));
 }
 
