@@ -13,7 +13,7 @@ use crate::grpc::{Code, Incoming, Server};
 use crate::proto::{PlanRouteRequest, Route};
 use crate::service::{Env, Service};
 
-/// The surroundings in which a learner tries out their service.
+/// The environment in which a learner tries out their service.
 #[derive(Default)]
 pub struct Demo {
     env: Env,

@@ -27,7 +27,7 @@ static TURN: Mutex<()> = Mutex::new(());
 /// The routing service.
 pub type Routing = Dependency<PlanRouteRequest>;
 
-/// The learner's service and its surroundings.
+/// The learner's service and its test environment.
 pub struct System {
     /// The learner's service.
     pub service: Service,

@@ -1,4 +1,4 @@
-//! The surroundings of the Kafka stages: a [`Producer`] with its topic, and a consumer [`Group`].
+//! The fixtures for the Kafka stages: a [`Producer`] with its topic, and a consumer [`Group`].
 
 mod demo;
 mod group;
