@@ -11,7 +11,15 @@ const (
 	SequenceBits = 10
 )
 
+// The timestamp takes the most significant bits, so IDs sort by time.
 const (
+	timeShift  = ShardBits + SequenceBits
+	shardShift = SequenceBits
+)
+
+// A field's maximum has all of its bits set, so it is also the field's mask.
+const (
+	maxTime     = 1<<TimeBits - 1
 	maxShard    = 1<<ShardBits - 1
 	maxSequence = 1<<SequenceBits - 1
 )
@@ -30,20 +38,22 @@ type ID uint64
 
 // Compose returns ErrOutOfRange if a value is negative or too large for its field.
 func Compose(ms int64, shard, sequence int) (ID, error) {
-	// A value fits if nothing is left after shifting out its field's bits. That also rejects a negative
-	// number, which no right shift makes 0.
-	if ms>>TimeBits != 0 || shard>>ShardBits != 0 || sequence>>SequenceBits != 0 {
+	// Packing doesn't detect overflow: extra bits would spill into another field or be lost.
+	timeFits := 0 <= ms && ms <= maxTime
+	shardFits := 0 <= shard && shard <= maxShard
+	sequenceFits := 0 <= sequence && sequence <= maxSequence
+	if !timeFits || !shardFits || !sequenceFits {
 		return 0, ErrOutOfRange
 	}
 
-	// The timestamp takes the most significant bits, so IDs sort by time.
-	return ID(ms)<<(ShardBits+SequenceBits) | ID(shard)<<SequenceBits | ID(sequence), nil
+	return ID(ms)<<timeShift | ID(shard)<<shardShift | ID(sequence), nil
 }
 
 // Split is the inverse of Compose.
 func (id ID) Split() (ms int64, shard, sequence int) {
-	ms = int64(id >> (ShardBits + SequenceBits))
-	shard = int((id >> SequenceBits) & maxShard)
+	// Shift before converting, because an int64 would treat the ID's top bit as a sign.
+	ms = int64(id >> timeShift)
+	shard = int((id >> shardShift) & maxShard)
 	sequence = int(id & maxSequence)
 	return ms, shard, sequence
 }
@@ -53,10 +63,10 @@ type Clock func() int64
 
 // A Generator generates the IDs for one logical shard.
 type Generator struct {
-	clock    Clock
-	shard    int
-	ms       int64 // The timestamp of the last ID.
-	sequence int   // The next unused sequence number for that timestamp.
+	clock        Clock
+	shard        int
+	lastTime     int64 // The timestamp of the last ID.
+	nextSequence int   // The first unused sequence number for that timestamp.
 }
 
 // NewGenerator is for a valid shard that has no IDs yet.
@@ -66,18 +76,21 @@ func NewGenerator(shard int, clock Clock) *Generator {
 
 // Resume is called after a restart, with the last ID that the shard generated.
 func Resume(last ID, clock Clock) *Generator {
+	// Continue from the last ID, because the clock may have jumped back during the restart.
 	ms, shard, sequence := last.Split()
-	return &Generator{clock: clock, shard: shard, ms: ms, sequence: sequence + 1}
+	return &Generator{clock: clock, shard: shard, lastTime: ms, nextSequence: sequence + 1}
 }
 
 // Next returns ErrOutOfRange if the clock's time doesn't fit in an ID. A call that fails changes nothing.
 func (g *Generator) Next() (ID, error) {
 	// Only follow the clock forward. If it stalls or jumps back, keep counting under the last timestamp,
 	// because an earlier one could repeat an ID.
-	ms, sequence := g.ms, g.sequence
+	ms, sequence := g.lastTime, g.nextSequence
 	if now := g.clock(); now > ms {
 		ms, sequence = now, 0
 	}
+
+	// Wrapping around would repeat an ID, so the caller has to wait until the clock passes ms.
 	if sequence > maxSequence {
 		return 0, &ExhaustedError{RetryAt: ms + 1}
 	}
@@ -87,7 +100,7 @@ func (g *Generator) Next() (ID, error) {
 		return 0, err
 	}
 
-	g.ms, g.sequence = ms, sequence+1
+	g.lastTime, g.nextSequence = ms, sequence+1
 	return id, nil
 }
 

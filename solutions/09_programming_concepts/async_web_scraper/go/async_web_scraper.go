@@ -1,7 +1,6 @@
 package crawler
 
 import (
-	"cmp"
 	"context"
 	"errors"
 	"io"
@@ -63,14 +62,27 @@ func Crawl(ctx context.Context, client Client, seed string, config Config) (map[
 	return c.pages, nil
 }
 
-// A semaphore is acquired by sending to it, and released by receiving.
+// A semaphore has as many slots as the channel's capacity.
 type semaphore chan struct{}
+
+func (s semaphore) acquire(ctx context.Context) error {
+	select {
+	case s <- struct{}{}:
+		return nil
+	case <-ctx.Done():
+		return ctx.Err()
+	}
+}
+
+func (s semaphore) release() {
+	<-s
+}
 
 type crawl struct {
 	client  Client
 	config  Config
 	total   semaphore
-	perHost map[string]semaphore
+	perHost map[string]semaphore // Read-only once the crawl starts, so it needs no lock.
 	visits  sync.WaitGroup
 
 	mu    sync.Mutex
@@ -79,26 +91,17 @@ type crawl struct {
 
 // follow starts to visit target, unless it is out of scope or already claimed.
 func (c *crawl) follow(ctx context.Context, target *url.URL) {
-	target.Fragment = ""
 	isWeb := target.Scheme == "http" || target.Scheme == "https"
 	_, isAllowedHost := c.perHost[target.Hostname()]
-	if !isWeb || !isAllowedHost || !c.claim(target.String()) {
+	if !isWeb || !isAllowedHost {
 		return
 	}
 
-	c.visits.Go(func() {
-		result := c.visit(ctx, target)
-
-		c.mu.Lock()
-		c.pages[target.String()] = result.Page
-		c.mu.Unlock()
-
-		for _, link := range result.links {
-			if next, err := target.Parse(link); err == nil {
-				c.follow(ctx, next)
-			}
-		}
-	})
+	// A fragment is never sent to the server, so /c#top and /c are the same page.
+	target.Fragment = ""
+	if c.claim(target.String()) {
+		c.visits.Go(func() { c.visit(ctx, target) })
+	}
 }
 
 // claim checks and marks a URL in one critical section, so that only one goroutine visits it.
@@ -113,14 +116,29 @@ func (c *crawl) claim(address string) bool {
 	return true
 }
 
-type fetched struct {
+// visit fetches a claimed URL, records its page and follows its links.
+func (c *crawl) visit(ctx context.Context, target *url.URL) {
+	result := c.fetchWithRetries(ctx, target)
+
+	c.mu.Lock()
+	c.pages[target.String()] = result.Page
+	c.mu.Unlock()
+
+	for _, link := range result.links {
+		if next, err := target.Parse(link); err == nil {
+			c.follow(ctx, next)
+		}
+	}
+}
+
+type fetchResult struct {
 	Page
 	links      []string
 	retryAfter time.Duration
 }
 
-// visit fetches a URL, with retries and exponential backoff.
-func (c *crawl) visit(ctx context.Context, target *url.URL) fetched {
+// fetchWithRetries retries a 503 with exponential backoff, and returns the last attempt's result.
+func (c *crawl) fetchWithRetries(ctx context.Context, target *url.URL) fetchResult {
 	backoff := c.config.Backoff
 	for attempt := 1; ; attempt++ {
 		result := c.fetch(ctx, target)
@@ -128,9 +146,14 @@ func (c *crawl) visit(ctx context.Context, target *url.URL) fetched {
 			return result
 		}
 
+		delay := backoff
+		if result.retryAfter > 0 {
+			delay = result.retryAfter
+		}
+
 		// fetch has released its slots, so other URLs can use them during the wait.
 		select {
-		case <-time.After(cmp.Or(result.retryAfter, backoff)):
+		case <-time.After(delay):
 		case <-ctx.Done():
 			return result
 		}
@@ -139,41 +162,47 @@ func (c *crawl) visit(ctx context.Context, target *url.URL) fetched {
 }
 
 // fetch makes one request, within both concurrency limits.
-func (c *crawl) fetch(ctx context.Context, target *url.URL) (result fetched) {
+func (c *crawl) fetch(ctx context.Context, target *url.URL) fetchResult {
 	// The host comes first, so that a URL doesn't hold a global slot while it waits for a busy host.
-	for _, limit := range []semaphore{c.perHost[target.Hostname()], c.total} {
-		select {
-		case limit <- struct{}{}:
-			defer func() { <-limit }() // Runs when fetch returns, after the body is closed.
-		case <-ctx.Done():
-			return fetched{Page: Page{Err: ctx.Err()}}
-		}
+	host := c.perHost[target.Hostname()]
+	if err := host.acquire(ctx); err != nil {
+		return fetchResult{Page: Page{Err: err}}
 	}
+	defer host.release()
+
+	if err := c.total.acquire(ctx); err != nil {
+		return fetchResult{Page: Page{Err: err}}
+	}
+	defer c.total.release()
 
 	response, err := c.client.Get(ctx, target.String())
 	if err != nil {
-		return fetched{Page: Page{Err: err}}
+		return fetchResult{Page: Page{Err: err}}
 	}
-	defer response.Body.Close()
+	defer response.Body.Close() // Deferred calls run in reverse, so the slots are released after this.
 
-	result.Status = response.Status
-	result.retryAfter = response.RetryAfter
-
+	result := fetchResult{Page: Page{Status: response.Status}, retryAfter: response.RetryAfter}
 	switch response.Status {
 	case http.StatusOK:
-		// One extra byte reveals a body that is too large, without reading the rest of it.
-		body, err := io.ReadAll(io.LimitReader(response.Body, int64(c.config.MaxBytes)+1))
-		if len(body) > c.config.MaxBytes {
-			result.Err = ErrTooLarge
-		} else if err != nil {
+		body, err := readBody(response.Body, c.config.MaxBytes)
+		if err != nil {
 			result.Err = err
-		} else {
-			result.Size = len(body)
-			result.links = Links(body)
+			return result
 		}
+		result.Size = len(body)
+		result.links = Links(body)
 	case http.StatusMovedPermanently, http.StatusFound, http.StatusSeeOther,
 		http.StatusTemporaryRedirect, http.StatusPermanentRedirect:
 		result.links = []string{response.Location}
 	}
 	return result
+}
+
+func readBody(r io.Reader, maxBytes int) ([]byte, error) {
+	// One extra byte reveals a body that is too large, without reading the rest of it.
+	body, err := io.ReadAll(io.LimitReader(r, int64(maxBytes)+1))
+	if len(body) > maxBytes {
+		return nil, ErrTooLarge
+	}
+	return body, err
 }

@@ -26,13 +26,14 @@ type Report struct {
 
 // A Pool runs jobs in the background.
 type Pool struct {
-	// A caller reserves a slot first, so that it can send on queue under the lock without blocking.
+	// slots is a semaphore with one slot for each place in queue. Sending on a closed channel panics, so
+	// callers send under mu, where they must not block. They wait for a slot first, without the lock.
 	slots    chan struct{}
 	queue    chan task
 	stopping chan struct{} // Closed by Shutdown, to wake the callers that are waiting for a slot.
 	workers  sync.WaitGroup
 
-	mu      sync.Mutex
+	mu      sync.Mutex // Guards the fields below, as well as sending on queue and closing it.
 	stopped bool
 	report  Report
 }
@@ -55,16 +56,15 @@ func New(workers, capacity int) *Pool {
 	return p
 }
 
+// work runs jobs until the queue is closed and empty.
 func (p *Pool) work() {
 	for t := range p.queue {
 		// The job has left the queue, which makes room for another.
 		<-p.slots
 
-		if err := run(t.job); err != nil {
-			p.finish(t, err, &p.report.Failed)
-		} else {
-			p.finish(t, nil, &p.report.Done)
-		}
+		err := run(t.job)
+		p.recordResult(err)
+		t.result <- err
 	}
 }
 
@@ -78,12 +78,16 @@ func run(job Job) (err error) {
 	return job()
 }
 
-// finish delivers a task's result and increments counter, which is a field of p.report.
-func (p *Pool) finish(t task, err error, counter *int) {
+// recordResult counts a job that has run.
+func (p *Pool) recordResult(err error) {
 	p.mu.Lock()
-	*counter++
-	p.mu.Unlock()
-	t.result <- err
+	defer p.mu.Unlock()
+
+	if err != nil {
+		p.report.Failed++
+	} else {
+		p.report.Done++
+	}
 }
 
 // Submit queues a job. If it returns an error, the job never runs. ctx only limits the wait for room.
@@ -116,7 +120,8 @@ func (p *Pool) TrySubmit(job Job) (<-chan error, error) {
 	}
 }
 
-// enqueue queues a job for a caller that has reserved a slot.
+// enqueue queues a job for a caller that has reserved a slot. If the pool has stopped, the slot isn't
+// released, because no caller can use it anymore.
 func (p *Pool) enqueue(job Job) (<-chan error, error) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
@@ -132,8 +137,7 @@ func (p *Pool) enqueue(job Job) (<-chan error, error) {
 	return result, nil
 }
 
-// Shutdown stops the pool. It is called exactly once, and never by a job. Every test ends with it, so
-// start with a version that works for an idle pool.
+// Shutdown stops the pool. It is called exactly once, and never by a job.
 func (p *Pool) Shutdown(ctx context.Context) Report {
 	p.mu.Lock()
 	p.stopped = true
@@ -152,12 +156,21 @@ func (p *Pool) Shutdown(ctx context.Context) Report {
 	case <-exited:
 	case <-ctx.Done():
 		// Time is up, so discard the queued jobs. The running ones can't be interrupted.
-		for t := range p.queue {
-			p.finish(t, ErrDiscarded, &p.report.Discarded)
-		}
+		p.discardQueued()
 		<-exited
 	}
 
 	// Every worker has exited, so the report needs no lock.
 	return p.report
+}
+
+// discardQueued empties the queue, which must be closed, without running its jobs.
+func (p *Pool) discardQueued() {
+	for t := range p.queue {
+		p.mu.Lock()
+		p.report.Discarded++
+		p.mu.Unlock()
+
+		t.result <- ErrDiscarded
+	}
 }

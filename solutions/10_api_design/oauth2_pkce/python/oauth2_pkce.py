@@ -20,6 +20,8 @@ class Response:
 
 @dataclass
 class Grant:
+    """What an authorization code was issued for. It is kept after use, to detect a replay."""
+
     client_id: str
     redirect_uri: str
     challenge: str
@@ -38,20 +40,21 @@ def s256(verifier: str) -> str:
     return base64.urlsafe_b64encode(digest).rstrip(b"=").decode()
 
 
-def single(params: dict[str, list[str]], name: str) -> str | None:
+def optional_param(params: dict[str, list[str]], name: str) -> str | None:
     """Returns a parameter's value. A repeated one is ambiguous, so it counts as missing."""
     values = params.get(name, [])
     return values[0] if len(values) == 1 else None
 
 
-def required(params: dict[str, list[str]], name: str) -> str:
-    value = single(params, name)
+def required_param(params: dict[str, list[str]], name: str) -> str:
+    value = optional_param(params, name)
     if value is None:
         raise OAuthError("invalid_request")
     return value
 
 
 def json_response(status: int, body: dict[str, str]) -> Response:
+    # The body may contain an access token, which no cache should keep.
     headers = {"Content-Type": "application/json", "Cache-Control": "no-store"}
     return Response(status, headers, json.dumps(body))
 
@@ -78,8 +81,8 @@ class AuthorizationServer:
     def authorize(self, query: str) -> Response:
         """Handles `GET /authorize`. `query` is the part of the URL after the question mark."""
         params = parse_qs(query)  # This drops empty values.
-        client_id = single(params, "client_id")
-        uri = single(params, "redirect_uri")
+        client_id = optional_param(params, "client_id")
+        uri = optional_param(params, "redirect_uri")
 
         # Never redirect to an unregistered URI, even with an error: that is an open redirect.
         if client_id is None or uri is None or uri not in self.clients.get(client_id, ()):
@@ -90,7 +93,8 @@ class AuthorizationServer:
         except OAuthError as error:
             result = {"error": str(error)}
 
-        state = single(params, "state")
+        # The client compares the state with the one it sent, to detect cross-site request forgery.
+        state = optional_param(params, "state")
         if state is not None:
             result["state"] = state
 
@@ -100,7 +104,7 @@ class AuthorizationServer:
     def token(self, form: str) -> Response:
         """Handles `POST /token`. `form` is the URL-encoded request body."""
         try:
-            grant = self._redeem(parse_qs(form))
+            grant = self._redeem_code(parse_qs(form))
         except OAuthError as error:
             return json_response(400, {"error": str(error)})
 
@@ -116,40 +120,43 @@ class AuthorizationServer:
             return grant is not None and not grant.revoked
 
     def _issue_code(self, client_id: str, uri: str, params: dict[str, list[str]]) -> str:
-        if required(params, "response_type") != "code":
+        if required_param(params, "response_type") != "code":
             raise OAuthError("unsupported_response_type")
         # With the "plain" method, anyone who saw this request would know the verifier.
-        if required(params, "code_challenge_method") != "S256" or len(params.get("state", [])) > 1:
+        if required_param(params, "code_challenge_method") != "S256":
             raise OAuthError("invalid_request")
-        challenge = required(params, "code_challenge")
+        # The state is optional, but a repeated one can't be sent back to the client.
+        if len(params.get("state", [])) > 1:
+            raise OAuthError("invalid_request")
+        challenge = required_param(params, "code_challenge")
 
         code = self.new_secret()
         with self.lock:
-            self.grants[code] = Grant(client_id, uri, challenge, self.clock())
+            self.grants[code] = Grant(client_id, uri, challenge, issued_at=self.clock())
         return code
 
-    def _redeem(self, params: dict[str, list[str]]) -> Grant:
-        if required(params, "grant_type") != "authorization_code":
+    def _redeem_code(self, params: dict[str, list[str]]) -> Grant:
+        if required_param(params, "grant_type") != "authorization_code":
             raise OAuthError("unsupported_grant_type")
-        code = required(params, "code")
-        client_id = required(params, "client_id")
-        uri = required(params, "redirect_uri")
-        verifier = required(params, "code_verifier")
+        code = required_param(params, "code")
+        client_id = required_param(params, "client_id")
+        uri = required_param(params, "redirect_uri")
+        verifier = required_param(params, "code_verifier")
 
-        # Use up the code before checking it, so that an attacker gets only one guess.
-        grant = self._use(code)
-        if (
-            self.clock() - grant.issued_at >= CODE_LIFETIME
-            or grant.client_id != client_id
-            or grant.redirect_uri != uri
-            # PKCE: an intercepted code is useless without the verifier that the client kept.
-            or grant.challenge != s256(verifier)
-        ):
+        # Consume the code before checking it, so that an attacker gets only one guess.
+        grant = self._consume_code(code)
+
+        expired = self.clock() - grant.issued_at >= CODE_LIFETIME
+        matches_request = grant.client_id == client_id and grant.redirect_uri == uri
+        # PKCE: an intercepted code is useless without the verifier that the client kept. The
+        # challenge isn't a secret, so this doesn't need a constant-time comparison.
+        knows_verifier = grant.challenge == s256(verifier)
+        if expired or not matches_request or not knows_verifier:
             raise OAuthError("invalid_grant")
         return grant
 
-    def _use(self, code: str) -> Grant:
-        """Uses up the code's only attempt."""
+    def _consume_code(self, code: str) -> Grant:
+        """Checks and marks the code atomically, so that only one request can redeem it."""
         with self.lock:
             grant = self.grants.get(code)
             if grant is None:
