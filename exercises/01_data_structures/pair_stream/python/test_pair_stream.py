@@ -6,47 +6,6 @@ from practice import Design, OverBudget, TestCase, TopLevel, Valid, cases
 NONE = Valid("None", lambda actual: actual is None)
 
 
-class Model:
-    def __init__(self, target):
-        self.target, self.pushed, self.open = target, 0, defaultdict(list)
-
-    def push(self, amount):
-        self.pushed += 1
-        if matches := self.open[self.target - amount]:
-            return matches.pop(0)
-        self.open[amount].append(self.pushed - 1)
-        return NONE
-
-
-def push_pairs_with_memory_limit(stream_class, target):
-    tracemalloc.start()
-    try:
-        stream = stream_class(target)
-        stream.push(10**9)  # This amount stays open.
-        for amount in range(1, 5000):
-            stream.push(amount)
-            stream.push(target - amount)
-        if tracemalloc.get_traced_memory()[1] > 64 * 1024:
-            raise OverBudget("used more than 64 KiB of memory")
-        return stream.push(target - 10**9)
-    finally:
-        tracemalloc.stop()
-
-
-def push_equal_amounts(stream_class, target):
-    stream = stream_class(target)
-    for _ in range(200_000):
-        stream.push(70)
-    return [stream.push(target - 70) for _ in range(200_000)]
-
-
-design = Design(__file__, "PairStream", Model)
-
-
-def check(target, amounts, seconds=0.25, scenario=""):
-    design.check([target], [("push", amount) for amount in amounts], seconds, scenario)
-
-
 class Tests(TestCase):
     def test_returns_the_position_of_the_match(self):
         check(0, [70, 20, -20, -70])
@@ -96,3 +55,44 @@ class Tests(TestCase):
             "At most two amounts are open at a time, so memory use must not grow (rule 5)."
         )
         problem.check(0, expected=0, seconds=1, scenario=scenario)
+
+
+class Model:
+    def __init__(self, target):
+        self.target, self.pushed, self.open = target, 0, defaultdict(list)
+
+    def push(self, amount):
+        self.pushed += 1
+        if matches := self.open[self.target - amount]:
+            return matches.pop(0)
+        self.open[amount].append(self.pushed - 1)
+        return NONE
+
+
+def push_pairs_with_memory_limit(stream_class, target):
+    tracemalloc.start()
+    try:
+        stream = stream_class(target)
+        stream.push(10**9)  # This amount stays open.
+        for amount in range(1, 5000):
+            stream.push(amount)
+            stream.push(target - amount)
+        if tracemalloc.get_traced_memory()[1] > 64 * 1024:
+            raise OverBudget("used more than 64 KiB of memory")
+        return stream.push(target - 10**9)
+    finally:
+        tracemalloc.stop()
+
+
+def push_equal_amounts(stream_class, target):
+    stream = stream_class(target)
+    for _ in range(200_000):
+        stream.push(70)
+    return [stream.push(target - 70) for _ in range(200_000)]
+
+
+design = Design(__file__, "PairStream", Model)
+
+
+def check(target, amounts, seconds=0.25, scenario=""):
+    design.check([target], [("push", amount) for amount in amounts], seconds, scenario)

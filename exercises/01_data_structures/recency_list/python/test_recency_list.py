@@ -6,6 +6,55 @@ from random import Random
 
 from practice import Design, Rejected, TestCase, cases
 
+VALUES, POP = ("values",), ("pop_oldest",)
+
+
+class Tests(TestCase):
+    def test_iterates_from_newest_to_oldest(self):
+        check([VALUES, *push("a"), VALUES, *push("b", None, 0, "a"), VALUES, VALUES])
+
+    def test_removes_a_node_anywhere(self):
+        for values in ("a", "ab", "ba", "bac"):
+            check([*push(*values), ("remove", "a"), VALUES, *push("d"), VALUES])
+
+    def test_pop_oldest(self):
+        check([POP, *push("a", None, 0), POP, VALUES, POP, POP, POP, *push("d"), VALUES, POP])
+
+    def test_touch_makes_a_node_the_newest(self):
+        for values in ("abc", "bac", "bca", "a"):
+            check([*push(*values), ("touch", "a"), VALUES, POP, VALUES, ("remove", "a"), VALUES])
+
+    def test_equal_values_have_separate_nodes(self):
+        for method in ("touch", "remove"):
+            check([*push("a", "b", "a"), (method, "a", 0), VALUES, ("remove", "a"), VALUES])
+
+    def test_rejects_a_removed_node(self):
+        for removal in (("remove", "a"), POP):
+            for method in ("touch", "remove"):
+                check([*push("a", "b"), removal, (method, "a"), VALUES])
+                check([*push("a"), removal, (method, "a"), *push("b"), (method, "a"), VALUES])
+
+    def test_matches_the_model_on_random_operations(self):
+        for rng, size in cases(200, 20):
+            values = ["a", "b", 0, None]
+            steps = push(*values)
+            for v in rng.choices(values, k=size):
+                steps.append(rng.choice([("push", v), ("touch", v)] * 2 + [("remove", v), POP]))
+            check([*steps, VALUES, POP, POP, POP, VALUES])
+
+    def test_keeps_the_order_in_links(self):
+        check([*push(*range(50)), ("check_storage",)])
+
+    def test_long_list_is_fast_enough(self):
+        values = Random(1).sample(range(20_000), 12_000)
+        steps = [("touch", v) for v in values[:6000]] + [("remove", v) for v in values[6000:]]
+        check([*push(*range(20_000)), *steps, *[POP] * 7999, VALUES], seconds=1)
+
+    def test_removed_nodes_are_rejected_fast_enough(self):
+        removed = Random(2).sample(range(20_000), 3000)
+        steps = [(method, v) for v in removed for method in ("remove", "touch", "remove")]
+        check([*push(*range(20_000)), *steps], seconds=1)
+
 
 class Model(OrderedDict):
     def push(self, value):
@@ -84,55 +133,7 @@ class DrivenDesign(Design):
 
 
 check = partial(DrivenDesign(__file__, "RecencyList", partial(Driver, Model)).check, [])
-VALUES, POP = ("values",), ("pop_oldest",)
 
 
 def push(*values):
     return [("push", value) for value in values]
-
-
-class Tests(TestCase):
-    def test_iterates_from_newest_to_oldest(self):
-        check([VALUES, *push("a"), VALUES, *push("b", None, 0, "a"), VALUES, VALUES])
-
-    def test_removes_a_node_anywhere(self):
-        for values in ("a", "ab", "ba", "bac"):
-            check([*push(*values), ("remove", "a"), VALUES, *push("d"), VALUES])
-
-    def test_pop_oldest(self):
-        check([POP, *push("a", None, 0), POP, VALUES, POP, POP, POP, *push("d"), VALUES, POP])
-
-    def test_touch_makes_a_node_the_newest(self):
-        for values in ("abc", "bac", "bca", "a"):
-            check([*push(*values), ("touch", "a"), VALUES, POP, VALUES, ("remove", "a"), VALUES])
-
-    def test_equal_values_have_separate_nodes(self):
-        for method in ("touch", "remove"):
-            check([*push("a", "b", "a"), (method, "a", 0), VALUES, ("remove", "a"), VALUES])
-
-    def test_rejects_a_removed_node(self):
-        for removal in (("remove", "a"), POP):
-            for method in ("touch", "remove"):
-                check([*push("a", "b"), removal, (method, "a"), VALUES])
-                check([*push("a"), removal, (method, "a"), *push("b"), (method, "a"), VALUES])
-
-    def test_matches_the_model_on_random_operations(self):
-        for rng, size in cases(200, 20):
-            values = ["a", "b", 0, None]
-            steps = push(*values)
-            for v in rng.choices(values, k=size):
-                steps.append(rng.choice([("push", v), ("touch", v)] * 2 + [("remove", v), POP]))
-            check([*steps, VALUES, POP, POP, POP, VALUES])
-
-    def test_keeps_the_order_in_links(self):
-        check([*push(*range(50)), ("check_storage",)])
-
-    def test_long_list_is_fast_enough(self):
-        values = Random(1).sample(range(20_000), 12_000)
-        steps = [("touch", v) for v in values[:6000]] + [("remove", v) for v in values[6000:]]
-        check([*push(*range(20_000)), *steps, *[POP] * 7999, VALUES], seconds=1)
-
-    def test_removed_nodes_are_rejected_fast_enough(self):
-        removed = Random(2).sample(range(20_000), 3000)
-        steps = [(method, v) for v in removed for method in ("remove", "touch", "remove")]
-        check([*push(*range(20_000)), *steps], seconds=1)

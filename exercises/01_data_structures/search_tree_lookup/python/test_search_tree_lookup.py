@@ -19,48 +19,6 @@ EXAMPLE = tree([40, 20, 60, 10, 30])
 BALANCED = tree([key for bit in range(7, -1, -1) for key in range(1 << bit, 256, 2 << bit)])
 
 
-def key_of_result(method, root, key, takes_node=False):
-    before, accessed = tree_values(root), set()
-    nodes = {node.val: node for node in tree_nodes(root) if node}
-
-    class CountedNode(TreeNode):
-        def __getattribute__(self, name):
-            if name in ("val", "left", "right"):
-                accessed.add(self)
-                if len(accessed) > 24:
-                    raise OverBudget("accessed more than 24 nodes")
-            return super().__getattribute__(name)
-
-    for node in nodes.values():
-        node.__class__ = CountedNode
-    result = method(root, nodes[key] if takes_node else key)
-    for node in nodes.values():
-        node.__class__ = TreeNode
-    if tree_values(root) != before:
-        raise Rejected("modified the tree")
-    if result is not None and result not in nodes.values():
-        raise Rejected(f"expected one of the tree's own nodes or None, but found {show(result)}")
-    return result and result.val
-
-
-check_search = Problem(__file__, "searchBST", call=key_of_result).check
-check_successor = Problem(
-    __file__, "inorderSuccessor", call=partial(key_of_result, takes_node=True)
-).check
-
-
-def in_order(node):
-    return [*in_order(node.left), node, *in_order(node.right)] if node else []
-
-
-def random_search_trees():
-    for rng, size in cases(60, 10):
-        root, keys = make_tree(random_tree(rng, [0] * size)), range(-4, 2 * size - 4, 2)
-        for node, key in zip(in_order(root), keys):
-            node.val = key
-        yield tree(tree_values(root)), keys
-
-
 class Tests(TestCase):
     def test_finds_a_key(self):
         for key in (40, 20, 60, 10, 30):
@@ -103,3 +61,45 @@ class Tests(TestCase):
         even_keys = tree([key for bit in range(8, 0, -1) for key in range(1 << bit, 512, 2 << bit)])
         for key in (1, 171, 255, 257, 341):
             check_search(even_keys, key, expected=None)
+
+
+def key_of_result(method, root, key, takes_node=False):
+    before, accessed = tree_values(root), set()
+    nodes = {node.val: node for node in tree_nodes(root) if node}
+
+    class CountedNode(TreeNode):
+        def __getattribute__(self, name):
+            if name in ("val", "left", "right"):
+                accessed.add(self)
+                if len(accessed) > 24:
+                    raise OverBudget("accessed more than 24 nodes")
+            return super().__getattribute__(name)
+
+    for node in nodes.values():
+        node.__class__ = CountedNode
+    result = method(root, nodes[key] if takes_node else key)
+    for node in nodes.values():
+        node.__class__ = TreeNode
+    if tree_values(root) != before:
+        raise Rejected("modified the tree")
+    if result is not None and result not in nodes.values():
+        raise Rejected(f"expected one of the tree's own nodes or None, but found {show(result)}")
+    return result and result.val
+
+
+check_search = Problem(__file__, "searchBST", call=key_of_result).check
+check_successor = Problem(
+    __file__, "inorderSuccessor", call=partial(key_of_result, takes_node=True)
+).check
+
+
+def in_order(node):
+    return [*in_order(node.left), node, *in_order(node.right)] if node else []
+
+
+def random_search_trees():
+    for rng, size in cases(60, 10):
+        root, keys = make_tree(random_tree(rng, [0] * size)), range(-4, 2 * size - 4, 2)
+        for node, key in zip(in_order(root), keys):
+            node.val = key
+        yield tree(tree_values(root)), keys

@@ -15,36 +15,6 @@ from thread_scheduler import concurrently, pause, races, settle
 schedules = partial(thread_scheduler.explored, futex_mutex)
 
 
-class CriticalSection:
-    def __init__(self):
-        self.futex = Futex()
-        self.mutex, self.inside, self.done = Mutex(self.futex), 0, 0
-
-    def visit(self, rivals=0):
-        """Holds the lock until that many other threads are asleep or done."""
-        self.mutex.lock()
-        self.inside += 1
-        expect("the number of threads that own the lock", self.inside, 1)
-        pause(lambda: len(self.futex._sleepers) + self.done >= rivals)
-        self.inside -= 1
-        self.mutex.unlock()
-        self.done += 1
-
-
-def locked(waiters):
-    section = CriticalSection()
-    section.mutex.lock()
-    for _ in range(waiters):
-        Thread(target=section.visit).start()
-    settle()
-    expect(
-        f"{waiters} threads want a held lock: those asleep in wait",
-        len(section.futex._sleepers),
-        waiters,
-    )
-    return section
-
-
 class Tests(TestCase):
     @schedules(1)
     def test_try_lock_succeeds_only_once(self):
@@ -155,3 +125,33 @@ class Tests(TestCase):
     def test_competing_threads_take_turns(self):
         for rivals in (0, 3):
             concurrently(*[partial(CriticalSection().visit, rivals)] * 4)
+
+
+class CriticalSection:
+    def __init__(self):
+        self.futex = Futex()
+        self.mutex, self.inside, self.done = Mutex(self.futex), 0, 0
+
+    def visit(self, rivals=0):
+        """Holds the lock until that many other threads are asleep or done."""
+        self.mutex.lock()
+        self.inside += 1
+        expect("the number of threads that own the lock", self.inside, 1)
+        pause(lambda: len(self.futex._sleepers) + self.done >= rivals)
+        self.inside -= 1
+        self.mutex.unlock()
+        self.done += 1
+
+
+def locked(waiters):
+    section = CriticalSection()
+    section.mutex.lock()
+    for _ in range(waiters):
+        Thread(target=section.visit).start()
+    settle()
+    expect(
+        f"{waiters} threads want a held lock: those asleep in wait",
+        len(section.futex._sleepers),
+        waiters,
+    )
+    return section

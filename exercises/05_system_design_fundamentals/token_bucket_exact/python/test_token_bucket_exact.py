@@ -9,42 +9,6 @@ SECOND = 10**9
 YEAR = 365 * 86_400 * SECOND
 
 
-def model(capacity, per_sec, latest, calls):
-    tokens = capacity
-    for now, n in calls:
-        tokens = min(capacity, tokens + Fraction(max(0, now - latest), SECOND) * per_sec)
-        latest = max(latest, now)
-        if n <= tokens:
-            tokens -= n
-            yield "allowed"
-        elif n > capacity or per_sec == 0:
-            yield None
-        else:
-            yield latest - now + ceil(Fraction(n - tokens) / per_sec * SECOND)
-
-
-def describe(outcome):
-    return outcome if outcome == "allowed" else f"RateLimited(retry_after={outcome!r})"
-
-
-def check(capacity, per_sec, calls, start=0):
-    """Each call is a time and the number of tokens to take."""
-    now = start
-    bucket = TokenBucket(capacity, per_sec, lambda: fresh(now))
-    log = [f"at {now:,} ns: TokenBucket(capacity={capacity}, per_sec={per_sec})"]
-    for call, expected in zip(calls, model(capacity, per_sec, start, calls)):
-        now, n = call
-        log.append(f"at {now:,} ns: take({n})")
-        try:
-            bucket.take(fresh(n))
-            actual = "allowed"
-        except RateLimited as error:
-            actual = error.retry_after
-        if actual != expected:
-            log += [f"expected: {describe(expected)}", f"actual:   {describe(actual)}"]
-            raise AssertionError("\n".join(log))
-
-
 class Tests(TestCase):
     def test_new_bucket_is_full(self):
         check(3, 1, [(0, 1), (0, 2), (0, 0), (0, 1)])
@@ -112,3 +76,39 @@ class Tests(TestCase):
                 calls.append((now, unit * rng.randint(0, 4)))
             capacity, per_sec = unit * rng.randint(0, 6), unit * rng.choice([0, 1, 3, 7])
             check(capacity, per_sec, calls, start=100 * SECOND)
+
+
+def model(capacity, per_sec, latest, calls):
+    tokens = capacity
+    for now, n in calls:
+        tokens = min(capacity, tokens + Fraction(max(0, now - latest), SECOND) * per_sec)
+        latest = max(latest, now)
+        if n <= tokens:
+            tokens -= n
+            yield "allowed"
+        elif n > capacity or per_sec == 0:
+            yield None
+        else:
+            yield latest - now + ceil(Fraction(n - tokens) / per_sec * SECOND)
+
+
+def describe(outcome):
+    return outcome if outcome == "allowed" else f"RateLimited(retry_after={outcome!r})"
+
+
+def check(capacity, per_sec, calls, start=0):
+    """Each call is a time and the number of tokens to take."""
+    now = start
+    bucket = TokenBucket(capacity, per_sec, lambda: fresh(now))
+    log = [f"at {now:,} ns: TokenBucket(capacity={capacity}, per_sec={per_sec})"]
+    for call, expected in zip(calls, model(capacity, per_sec, start, calls)):
+        now, n = call
+        log.append(f"at {now:,} ns: take({n})")
+        try:
+            bucket.take(fresh(n))
+            actual = "allowed"
+        except RateLimited as error:
+            actual = error.retry_after
+        if actual != expected:
+            log += [f"expected: {describe(expected)}", f"actual:   {describe(actual)}"]
+            raise AssertionError("\n".join(log))

@@ -13,46 +13,6 @@ class Expected(Exception):
     pass
 
 
-class Harness(TestCase):
-    def setUp(self):
-        self.poller, self.log, self.errors = FakePoller(), [], []
-
-    def spawn(self, *steps):
-        """Spawns a task that logs each string, sleeps for each number and awaits anything else."""
-        return self.loop.spawn(self.perform(*steps))
-
-    async def perform(self, *steps):
-        try:
-            for step in steps:
-                if isinstance(step, str):
-                    self.log.append(f"{step}@{self.poller.time:g}")
-                else:
-                    await (self.loop.sleep(step) if isinstance(step, (int, float)) else step)
-        except Exception as error:
-            self.errors += [] if isinstance(error, Expected) else [error]
-            raise
-        return steps[-1]
-
-    def io(self, fd, direction, ready_at, works_at=0):
-        def operation():
-            self.poller.calls += 1
-            if self.poller.calls > 1_000:
-                self.poller.reject("io keeps retrying an operation that would block")
-            for time in (ready_at, works_at):
-                if self.poller.time < time:
-                    self.poller.ready_at[fd, direction] = time
-                    raise BlockingIOError
-
-        return self.loop.io(fresh(fd), fresh(direction), operation)
-
-    def run_loop(self, main):
-        try:
-            return self.loop.run(main)
-        finally:  # The loop hides the exceptions of tasks that nobody awaits.
-            for error in filter(None, [*self.errors, self.poller.problem]):
-                raise error from None
-
-
 def on_loop(test):
     """Runs an `async` test as the main task."""
 
@@ -67,7 +27,10 @@ def on_loop(test):
     return run
 
 
-class Tests(Harness):
+class Tests(TestCase):
+    def setUp(self):
+        self.poller, self.log, self.errors = FakePoller(), [], []
+
     def test_run_returns_or_raises(self):
         expect("run(main)", Loop(self.poller).run(self.perform("main")), "main")
         with self.assertRaises(Expected, msg="run must raise the exception of main"):
@@ -299,6 +262,41 @@ class Tests(Harness):
             for sock in sum(pairs, ()):
                 stack.enter_context(sock).setblocking(False)
             expect("the replies to five clients", self.run_loop(main()), b"01234")
+
+    def spawn(self, *steps):
+        """Spawns a task that logs each string, sleeps for each number and awaits anything else."""
+        return self.loop.spawn(self.perform(*steps))
+
+    async def perform(self, *steps):
+        try:
+            for step in steps:
+                if isinstance(step, str):
+                    self.log.append(f"{step}@{self.poller.time:g}")
+                else:
+                    await (self.loop.sleep(step) if isinstance(step, (int, float)) else step)
+        except Exception as error:
+            self.errors += [] if isinstance(error, Expected) else [error]
+            raise
+        return steps[-1]
+
+    def io(self, fd, direction, ready_at, works_at=0):
+        def operation():
+            self.poller.calls += 1
+            if self.poller.calls > 1_000:
+                self.poller.reject("io keeps retrying an operation that would block")
+            for time in (ready_at, works_at):
+                if self.poller.time < time:
+                    self.poller.ready_at[fd, direction] = time
+                    raise BlockingIOError
+
+        return self.loop.io(fresh(fd), fresh(direction), operation)
+
+    def run_loop(self, main):
+        try:
+            return self.loop.run(main)
+        finally:  # The loop hides the exceptions of tasks that nobody awaits.
+            for error in filter(None, [*self.errors, self.poller.problem]):
+                raise error from None
 
 
 class FakePoller(Poller):

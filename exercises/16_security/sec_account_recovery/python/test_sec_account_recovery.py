@@ -27,36 +27,6 @@ class Tests(TestCase):
     def setUp(self):
         self.backend = Backend({ANN: ADDRESS, EVE: "eve@mail.example"})
 
-    def request(self, email=ADDRESS, host="shop.example"):
-        self.backend = deepcopy(self.backend)  # Any server can handle the next request.
-        return request_reset(self.backend, email, {"host": host, "x-forwarded-host": host})
-
-    def token(self, account=ANN):
-        before = len(self.backend._outbox)
-        self.request(self.backend.emails[account])
-        expect(
-            f"the emails sent for a legitimate request by account {account}",
-            len(self.backend._outbox) - before,
-            1,
-        )
-        return self.backend._outbox[-1][1].partition("token=")[2]
-
-    def redeem(self, what, token, works, account=ANN):
-        self.backend._password_changes.clear()
-        sessions = dict(self.backend.sessions)
-        try:
-            reset_password(self.backend, fresh(account), token, PASSWORD)
-            result = "accepted"
-        except InvalidToken:
-            result = "raises InvalidToken"
-            expect(f"{what}: the sessions", self.backend.sessions, sessions)
-        expect(what, result, "accepted" if works else "raises InvalidToken")
-        expect(
-            f"{what}: the password changes",
-            self.backend._password_changes,
-            [(account, PASSWORD)] * works,
-        )
-
     def test_the_owner_can_still_reset_a_password(self):
         token = self.token()
         self.backend.sessions["laptop"] = ANN
@@ -196,4 +166,34 @@ class Tests(TestCase):
             "the emails to both of Ann's addresses after 4 requests",
             len(self.backend._outbox) - 1,
             3,
+        )
+
+    def request(self, email=ADDRESS, host="shop.example"):
+        self.backend = deepcopy(self.backend)  # Any server can handle the next request.
+        return request_reset(self.backend, email, {"host": host, "x-forwarded-host": host})
+
+    def token(self, account=ANN):
+        before = len(self.backend._outbox)
+        self.request(self.backend.emails[account])
+        expect(
+            f"the emails sent for a legitimate request by account {account}",
+            len(self.backend._outbox) - before,
+            1,
+        )
+        return self.backend._outbox[-1][1].partition("token=")[2]
+
+    def redeem(self, what, token, works, account=ANN):
+        self.backend._password_changes.clear()
+        sessions = dict(self.backend.sessions)
+        try:
+            reset_password(self.backend, fresh(account), token, PASSWORD)
+            result = "accepted"
+        except InvalidToken:
+            result = "raises InvalidToken"
+            expect(f"{what}: the sessions", self.backend.sessions, sessions)
+        expect(what, result, "accepted" if works else "raises InvalidToken")
+        expect(
+            f"{what}: the password changes",
+            self.backend._password_changes,
+            [(account, PASSWORD)] * works,
         )

@@ -34,31 +34,6 @@ class Tests(TestCase):
         self.db = Shop()
         self.addCleanup(self.db.close)
 
-    def check(self, function, *args, expected, spare_rows=1):
-        call, self.db.rows = describe(function, args), []
-        try:
-            actual = function(self.db, *fresh(args))
-        except NotAllowed:
-            actual = "NotAllowed"
-        except sqlite3.Error as error:
-            if expected != "a database error":
-                raise AssertionError(f"{call}\nraised a database error") from error
-            return
-        same(call, expected, actual)
-        same(
-            f"sensitive columns read by {call}", [], sorted(self.db.columns & {"cost", "password"})
-        )
-        if isinstance(actual, list) and len(self.db.rows) > len(actual) + spare_rows:
-            same(f"rows fetched by {call}", len(actual), len(self.db.rows))
-
-    def check_search(self, term):
-        found = [
-            k
-            for k, row in PRODUCTS.items()
-            if term.encode().lower() in row["name"].encode().lower()
-        ]
-        self.check(search, term, expected=found)
-
     def test_search_matches_substrings(self):
         for term in ["nails", "tea", "RED", "d t", "coffee", ""]:
             self.check_search(term)
@@ -144,6 +119,31 @@ class Tests(TestCase):
         calls = [(search, "tea"), (list_page, "name", "asc", 0), (by_ids, [70]), (filter_by, [])]
         for call in [*calls, (offers_of, 1)]:
             self.check(*call, expected="a database error")
+
+    def check(self, function, *args, expected, spare_rows=1):
+        call, self.db.rows = describe(function, args), []
+        try:
+            actual = function(self.db, *fresh(args))
+        except NotAllowed:
+            actual = "NotAllowed"
+        except sqlite3.Error as error:
+            if expected != "a database error":
+                raise AssertionError(f"{call}\nraised a database error") from error
+            return
+        same(call, expected, actual)
+        same(
+            f"sensitive columns read by {call}", [], sorted(self.db.columns & {"cost", "password"})
+        )
+        if isinstance(actual, list) and len(self.db.rows) > len(actual) + spare_rows:
+            same(f"rows fetched by {call}", len(actual), len(self.db.rows))
+
+    def check_search(self, term):
+        found = [
+            k
+            for k, row in PRODUCTS.items()
+            if term.encode().lower() in row["name"].encode().lower()
+        ]
+        self.check(search, term, expected=found)
 
 
 class Cursor(sqlite3.Cursor):

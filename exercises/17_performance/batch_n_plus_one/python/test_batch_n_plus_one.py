@@ -17,29 +17,6 @@ class Tests(TestCase):
         self.db = Database()
         self.addCleanup(self.db.close)
 
-    def start(self):
-        self.loader, self.calls = Loader(self.db), []
-
-    def reject(self, expected, actual):
-        self.fail("\n".join([*self.calls, f"expected: {expected}", f"actual:   {actual}"]))
-
-    def load(self, names, limit=3):
-        """Checks a call's result, and returns the number of statements that it ran."""
-        self.calls.append(f"load_many({show(names)})")
-        self.db.statements, self.db.fail_at = 0, None
-        try:
-            feeds = self.loader.load_many(fresh(list(names)))
-        except sqlite3.Error as error:
-            raise AssertionError("\n".join([*self.calls, "raised a database error"])) from error
-        if not isinstance(feeds, list) or len(feeds) != len(names):
-            self.reject(f"a list of length {len(names)}", show(feeds))
-        for name, feed in zip(names, feeds):
-            if feed != self.db.feeds.get(name):
-                self.reject(f"for {name!r}, {self.db.feeds.get(name)}", f"for {name!r}, {feed}")
-        if self.db.statements > limit:
-            self.reject(f"at most {limit} statements", self.db.statements)
-        return self.db.statements
-
     def test_each_author_has_the_same_posts_as_before(self):
         for name in NAMES:
             self.start()
@@ -124,6 +101,29 @@ class Tests(TestCase):
                 names = rng.choices([*NAMES, "lurker", "nobody"], k=size)
                 self.load(names, limit=0 if seen.issuperset(names) else 3)
                 seen.update(names)
+
+    def start(self):
+        self.loader, self.calls = Loader(self.db), []
+
+    def reject(self, expected, actual):
+        self.fail("\n".join([*self.calls, f"expected: {expected}", f"actual:   {actual}"]))
+
+    def load(self, names, limit=3):
+        """Checks a call's result, and returns the number of statements that it ran."""
+        self.calls.append(f"load_many({show(names)})")
+        self.db.statements, self.db.fail_at = 0, None
+        try:
+            feeds = self.loader.load_many(fresh(list(names)))
+        except sqlite3.Error as error:
+            raise AssertionError("\n".join([*self.calls, "raised a database error"])) from error
+        if not isinstance(feeds, list) or len(feeds) != len(names):
+            self.reject(f"a list of length {len(names)}", show(feeds))
+        for name, feed in zip(names, feeds):
+            if feed != self.db.feeds.get(name):
+                self.reject(f"for {name!r}, {self.db.feeds.get(name)}", f"for {name!r}, {feed}")
+        if self.db.statements > limit:
+            self.reject(f"at most {limit} statements", self.db.statements)
+        return self.db.statements
 
 
 class Cursor(sqlite3.Cursor):

@@ -9,42 +9,6 @@ from practice import Rejected, TestCase, cases, expect, show
 POINTS = (0, 1, 250, 500, 501, 900, 990, 999, 1000)
 
 
-def recorded(values):
-    histogram = Histogram()
-    for value in values:
-        histogram.record(value)
-    return histogram
-
-
-def check(histogram, values, what=None, points=POINTS):
-    what, ordered = what or f"recording {show(values)}", sorted(values)
-    expect(f"count() after {what}", histogram.count(), len(values))
-    for point in points:
-        call, actual = f"percentile({point}) after {what}", histogram.percentile(point)
-        if not values:
-            expect(call, actual, None)
-            continue
-        low = ordered[max(0, (len(values) * point - 1) // 1000)]
-        high = min(low + low // 100, ordered[-1])
-        if not isinstance(actual, int) or not low <= actual <= high:
-            wanted = low if low == high else f"{low} to {high}"
-            raise Rejected(f"{call}\nexpected: {wanted}\nactual:   {actual}")
-
-
-def latencies(rng, count):
-    return [rng.getrandbits(rng.randint(1, 40)) for _ in range(count)]
-
-
-def footprint(root):
-    """Returns the size in bytes of an object and the data that it refers to."""
-    sizes, pending = {}, [root]
-    for item in pending:
-        if id(item) not in sizes and not callable(item):
-            sizes[id(item)] = sys.getsizeof(item)
-            pending += gc.get_referents(item)
-    return sum(sizes.values())
-
-
 class Tests(TestCase):
     def test_small_values_are_exact(self):
         for values in ([], [0], [7], [30, 10, 20], [5, 0, 5, 99, 5]):
@@ -133,3 +97,39 @@ class Tests(TestCase):
             footprint(histogram) > limit,
             False,
         )
+
+
+def recorded(values):
+    histogram = Histogram()
+    for value in values:
+        histogram.record(value)
+    return histogram
+
+
+def check(histogram, values, what=None, points=POINTS):
+    what, ordered = what or f"recording {show(values)}", sorted(values)
+    expect(f"count() after {what}", histogram.count(), len(values))
+    for point in points:
+        call, actual = f"percentile({point}) after {what}", histogram.percentile(point)
+        if not values:
+            expect(call, actual, None)
+            continue
+        low = ordered[max(0, (len(values) * point - 1) // 1000)]
+        high = min(low + low // 100, ordered[-1])
+        if not isinstance(actual, int) or not low <= actual <= high:
+            wanted = low if low == high else f"{low} to {high}"
+            raise Rejected(f"{call}\nexpected: {wanted}\nactual:   {actual}")
+
+
+def latencies(rng, count):
+    return [rng.getrandbits(rng.randint(1, 40)) for _ in range(count)]
+
+
+def footprint(root):
+    """Returns the size in bytes of an object and the data that it refers to."""
+    sizes, pending = {}, [root]
+    for item in pending:
+        if id(item) not in sizes and not callable(item):
+            sizes[id(item)] = sys.getsizeof(item)
+            pending += gc.get_referents(item)
+    return sum(sizes.values())

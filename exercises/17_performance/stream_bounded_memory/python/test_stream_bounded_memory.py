@@ -7,45 +7,6 @@ from stream_bounded_memory import BadLine, Summary, summarize
 from practice import Rejected, TestCase, cases, expect
 
 
-class Pipe(io.RawIOBase):
-    """Returns at most `chunk` bytes for each read."""
-
-    def __init__(self, data, chunk=4096):
-        self.source, self.chunk = io.BytesIO(data), chunk
-
-    def readable(self):
-        return True
-
-    def readinto(self, buffer):
-        return self.source.readinto(memoryview(buffer)[: self.chunk])
-
-
-def results(pipe):
-    try:
-        yield from summarize(io.BufferedReader(pipe, 8192))
-    except BadLine as error:
-        yield f"raises {error!r}"
-
-
-def check(data, wanted):
-    for chunk in (4096, 1, 7):
-        expect(f"{data!r} in chunks of {chunk}", list(results(Pipe(data, chunk))), wanted)
-
-
-def check_memory(what, lines, last):
-    pipe = Pipe(b"".join(lines))
-    tracemalloc.start()
-    try:
-        actual = deque(results(pipe), maxlen=1)
-        peak = tracemalloc.get_traced_memory()[1]
-    finally:
-        tracemalloc.stop()
-    if peak >= 384 * 1024:
-        print(f"The peak was {peak // 1024:,} KiB.")
-        raise Rejected(f"{what} took more than 384 KiB")
-    expect(f"the last result for {what}", list(actual), [last])
-
-
 class Tests(TestCase):
     def test_the_summaries_stay_the_same(self):
         check(
@@ -118,3 +79,42 @@ class Tests(TestCase):
 
     def test_a_huge_line_is_rejected_without_being_stored(self):
         check_memory("a line of 2 MB", [b"0,a,1\n", b"x" * 2_000_000], "raises BadLine(2)")
+
+
+class Pipe(io.RawIOBase):
+    """Returns at most `chunk` bytes for each read."""
+
+    def __init__(self, data, chunk=4096):
+        self.source, self.chunk = io.BytesIO(data), chunk
+
+    def readable(self):
+        return True
+
+    def readinto(self, buffer):
+        return self.source.readinto(memoryview(buffer)[: self.chunk])
+
+
+def results(pipe):
+    try:
+        yield from summarize(io.BufferedReader(pipe, 8192))
+    except BadLine as error:
+        yield f"raises {error!r}"
+
+
+def check(data, wanted):
+    for chunk in (4096, 1, 7):
+        expect(f"{data!r} in chunks of {chunk}", list(results(Pipe(data, chunk))), wanted)
+
+
+def check_memory(what, lines, last):
+    pipe = Pipe(b"".join(lines))
+    tracemalloc.start()
+    try:
+        actual = deque(results(pipe), maxlen=1)
+        peak = tracemalloc.get_traced_memory()[1]
+    finally:
+        tracemalloc.stop()
+    if peak >= 384 * 1024:
+        print(f"The peak was {peak // 1024:,} KiB.")
+        raise Rejected(f"{what} took more than 384 KiB")
+    expect(f"the last result for {what}", list(actual), [last])
