@@ -10,127 +10,6 @@ use webcall::{Answer, Api};
 const USERS: [&str; 3] = ["ann", "bob", "o'cy,jr"];
 const CY: &str = USERS[2];
 
-struct World {
-    api: Api,
-    service: Arc<Service>,
-    clock: Clock,
-}
-
-#[track_caller]
-fn checked(answer: Answer, status: u16) -> Answer {
-    let answer = answer.expect_status(status);
-    assert!(
-        status < 400 || answer.header("content-type") == Some("application/problem+json"),
-        "expected problem details, but {answer}"
-    );
-    answer
-}
-
-#[track_caller]
-fn has(answer: &Answer, expected: Value) {
-    assert!(
-        answer.json() == expected,
-        "{}\nexpected {expected}\ngot      {:.500}",
-        answer.asked,
-        answer.text()
-    );
-}
-
-#[track_caller]
-fn etag(answer: &Answer) -> String {
-    let tag = answer.header("etag").unwrap_or("none");
-    assert!(
-        tag.starts_with('"') && tag.ends_with('"'),
-        "{}: expected an ETag in double quotes, got {tag}",
-        answer.asked
-    );
-    tag.to_string()
-}
-
-fn note(id: usize, owner: &str, text: &str, readers: &[&str]) -> Value {
-    json!({"id": id, "owner": owner, "text": text, "readers": readers})
-}
-
-impl World {
-    fn open(path: &str) -> Self {
-        let clock = Clock::new();
-        let service = Service::new(path, Box::new(clock.clone()));
-        Self {
-            api: Api::new(app(service.clone())),
-            service,
-            clock,
-        }
-    }
-
-    fn new() -> Self {
-        let world = Self::open(":memory:");
-        for name in USERS {
-            world.account("/users", name, "right horse", 201);
-        }
-        world
-    }
-
-    #[track_caller]
-    fn account(&self, path: &str, name: &str, password: &str, status: u16) -> Answer {
-        checked(
-            self.api
-                .post(path)
-                .json(&json!({"name": name, "password": password}))
-                .send(),
-            status,
-        )
-    }
-
-    /// Sends a request one second later, so that the per-address rate limit doesn't interfere. An
-    /// empty `tag` is not sent.
-    #[track_caller]
-    fn write(&self, user: &str, line: &str, text: &str, tag: &str, status: u16) -> Answer {
-        self.clock.advance(Duration::from_secs(1));
-        let (method, target) = line.split_once(' ').unwrap();
-        let mut call = self.api.call(method, target).header(
-            "authorization",
-            &format!("Bearer {}", self.service.token_for(user)),
-        );
-        if method.starts_with('P') && !target.contains("readers") {
-            call = call.json(&match text {
-                "extra" => json!({"text": text, "owner": "bob", "id": 9, "readers": ["bob"]}),
-                _ => json!({"text": text}),
-            });
-        }
-        if !tag.is_empty() {
-            call = call.header("if-match", tag);
-        }
-        let mut answer = call.send();
-        answer.asked = format!("{user}'s {}", answer.asked);
-        if !tag.is_empty() {
-            answer.asked += &format!(" with If-Match {tag}");
-        }
-        checked(answer, status)
-    }
-
-    #[track_caller]
-    fn ask(&self, user: &str, line: &str, status: u16) -> Answer {
-        self.write(user, line, "milk", "", status)
-    }
-
-    #[track_caller]
-    fn lists(&self, user: &str, query: &str, ids: &[u64], next: Option<u64>) {
-        let page = self.ask(user, &format!("GET /notes?{query}"), 200).json();
-        let got: Value = page["notes"]
-            .as_array()
-            .expect("a page should have a `notes` array")
-            .iter()
-            .map(|note| note["id"].clone())
-            .collect();
-        let (ids, next) = (json!(ids), json!(next));
-        assert!(
-            got == ids && page["next"] == next,
-            "{user}'s GET /notes?{query}: expected the ids {ids} and next {next}, got {got} and {}",
-            page["next"]
-        );
-    }
-}
-
 #[test]
 fn registers_name_once_and_stores_hash() {
     let world = World::new();
@@ -533,4 +412,125 @@ fn only_a_new_reader_changes_the_etag() {
         note(1, "ann", "milk", &USERS),
     );
     world.ask("ann", "DELETE /notes/1", 204);
+}
+
+struct World {
+    api: Api,
+    service: Arc<Service>,
+    clock: Clock,
+}
+
+#[track_caller]
+fn checked(answer: Answer, status: u16) -> Answer {
+    let answer = answer.expect_status(status);
+    assert!(
+        status < 400 || answer.header("content-type") == Some("application/problem+json"),
+        "expected problem details, but {answer}"
+    );
+    answer
+}
+
+#[track_caller]
+fn has(answer: &Answer, expected: Value) {
+    assert!(
+        answer.json() == expected,
+        "{}\nexpected {expected}\ngot      {:.500}",
+        answer.asked,
+        answer.text()
+    );
+}
+
+#[track_caller]
+fn etag(answer: &Answer) -> String {
+    let tag = answer.header("etag").unwrap_or("none");
+    assert!(
+        tag.starts_with('"') && tag.ends_with('"'),
+        "{}: expected an ETag in double quotes, got {tag}",
+        answer.asked
+    );
+    tag.to_string()
+}
+
+fn note(id: usize, owner: &str, text: &str, readers: &[&str]) -> Value {
+    json!({"id": id, "owner": owner, "text": text, "readers": readers})
+}
+
+impl World {
+    fn open(path: &str) -> Self {
+        let clock = Clock::new();
+        let service = Service::new(path, Box::new(clock.clone()));
+        Self {
+            api: Api::new(app(service.clone())),
+            service,
+            clock,
+        }
+    }
+
+    fn new() -> Self {
+        let world = Self::open(":memory:");
+        for name in USERS {
+            world.account("/users", name, "right horse", 201);
+        }
+        world
+    }
+
+    #[track_caller]
+    fn account(&self, path: &str, name: &str, password: &str, status: u16) -> Answer {
+        checked(
+            self.api
+                .post(path)
+                .json(&json!({"name": name, "password": password}))
+                .send(),
+            status,
+        )
+    }
+
+    /// Sends a request one second later, so that the per-address rate limit doesn't interfere. An
+    /// empty `tag` is not sent.
+    #[track_caller]
+    fn write(&self, user: &str, line: &str, text: &str, tag: &str, status: u16) -> Answer {
+        self.clock.advance(Duration::from_secs(1));
+        let (method, target) = line.split_once(' ').unwrap();
+        let mut call = self.api.call(method, target).header(
+            "authorization",
+            &format!("Bearer {}", self.service.token_for(user)),
+        );
+        if method.starts_with('P') && !target.contains("readers") {
+            call = call.json(&match text {
+                "extra" => json!({"text": text, "owner": "bob", "id": 9, "readers": ["bob"]}),
+                _ => json!({"text": text}),
+            });
+        }
+        if !tag.is_empty() {
+            call = call.header("if-match", tag);
+        }
+        let mut answer = call.send();
+        answer.asked = format!("{user}'s {}", answer.asked);
+        if !tag.is_empty() {
+            answer.asked += &format!(" with If-Match {tag}");
+        }
+        checked(answer, status)
+    }
+
+    #[track_caller]
+    fn ask(&self, user: &str, line: &str, status: u16) -> Answer {
+        self.write(user, line, "milk", "", status)
+    }
+
+    #[track_caller]
+    fn lists(&self, user: &str, query: &str, ids: &[u64], next: Option<u64>) {
+        let page = self.ask(user, &format!("GET /notes?{query}"), 200).json();
+        let got: Value = page["notes"]
+            .as_array()
+            .expect("a page should have a `notes` array")
+            .iter()
+            .map(|note| note["id"].clone())
+            .collect();
+        let (ids, next) = (json!(ids), json!(next));
+        assert!(
+            got == ids && page["next"] == next,
+            "{user}'s GET /notes?{query}: expected the ids {ids} and next {next}, got {got} and {}",
+            page["next"]
+        );
+    }
 }

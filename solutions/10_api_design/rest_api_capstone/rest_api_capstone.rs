@@ -1,17 +1,20 @@
 use std::sync::Arc;
 
 use axum::extract::{Path, Query, State};
-use axum::http::{HeaderMap, StatusCode};
+use axum::http::{HeaderMap, StatusCode, header};
 use axum::middleware::{from_fn, from_fn_with_state};
 use axum::response::{IntoResponse, Response};
 use axum::routing::{get, post, put};
 use axum::{Extension, Json, Router};
 use rusqlite::params;
-use serde::Deserialize;
+use serde::{Deserialize, Serialize};
 use serde_json::{Value, json};
 
 mod parts;
 use parts::{Db, Service, User};
+
+const DEFAULT_PAGE_SIZE: i64 = 20;
+const MAX_PAGE_SIZE: i64 = 100;
 
 type Shared = State<Arc<Service>>;
 /// Both variants convert to a response, so `?` can reject a request with just a status code.
@@ -37,6 +40,9 @@ struct ListQuery {
 }
 
 pub fn app(service: Arc<Service>) -> Router {
+    // A layer wraps only what was added before it, so `/users` and `/login` need no token. The
+    // last layer runs first: the rate limit counts requests that fail authentication, and
+    // `problems` sees every error.
     Router::new()
         .route("/notes", get(list).post(create))
         .route("/notes/{id}", get(read).put(replace).delete(remove))
@@ -53,13 +59,16 @@ async fn register(State(service): Shared, Json(sent): Json<Credentials>) -> Repl
     if sent.name.is_empty() || sent.password.is_empty() {
         return Err(StatusCode::UNPROCESSABLE_ENTITY);
     }
+
+    // Hashing is slow on purpose, so do it before locking the database.
     let hash = parts::hash_password(&sent.password);
+
+    // The primary key decides who gets a name, even if two requests race for it.
     let sql = "INSERT INTO users VALUES (?1, ?2) ON CONFLICT DO NOTHING RETURNING name";
-    service
-        .db()
-        .run(sql, params![sent.name, hash])
-        .pop()
-        .ok_or(StatusCode::CONFLICT)?;
+    let inserted = service.db().run(sql, params![sent.name, hash]);
+    if inserted.is_empty() {
+        return Err(StatusCode::CONFLICT);
+    }
     Ok(StatusCode::CREATED.into_response())
 }
 
@@ -67,50 +76,74 @@ async fn login(State(service): Shared, Json(sent): Json<Credentials>) -> Reply {
     if let Some(wait) = service.login_wait(&sent.name) {
         return Ok(parts::too_many(wait));
     }
+
     let sql = "SELECT password_hash FROM users WHERE name = ?1";
-    let row = service
-        .db()
-        .run(sql, params![sent.name])
-        .pop()
-        .unwrap_or_default();
-    if !parts::password_matches(&sent.password, row["password_hash"].as_str()) {
+    let rows = service.db().run(sql, params![sent.name]);
+    let hash = rows.first().and_then(|row| row["password_hash"].as_str());
+
+    // Don't return early for an unknown name. A different status or a faster response would tell
+    // an attacker which names exist (user enumeration).
+    if !parts::password_matches(&sent.password, hash) {
         return Err(StatusCode::UNAUTHORIZED);
     }
-    Ok(Json(json!({ "access_token": service.token_for(&sent.name) })).into_response())
+
+    let token = service.token_for(&sent.name);
+    Ok(Json(json!({ "access_token": token })).into_response())
 }
 
-/// Selects the notes that user `?1` is allowed to see. Every note lookup starts from this query.
-const VISIBLE: &str = "
+#[derive(Serialize)]
+struct Note {
+    id: i64,
+    owner: String,
+    readers: Vec<String>,
+    text: String,
+    /// Clients see the version only as the ETag.
+    #[serde(skip)]
+    version: i64,
+}
+
+impl Note {
+    /// Converts a row that has the columns of `VISIBLE_NOTES`.
+    fn from_row(row: &Value) -> Self {
+        let integer = |column: &str| row[column].as_i64().expect("the column is an INTEGER");
+        let string = |column: &str| row[column].as_str().expect("the column is TEXT");
+        Self {
+            id: integer("id"),
+            owner: string("owner").to_string(),
+            readers: serde_json::from_str(string("readers")).expect("the column is a JSON array"),
+            text: string("text").to_string(),
+            version: integer("version"),
+        }
+    }
+
+    fn etag(&self) -> String {
+        format!("\"v{}\"", self.version)
+    }
+}
+
+/// Selects the notes that user `?1` is allowed to see. Every lookup starts from this query, so no
+/// handler can forget the access check. It includes the readers to avoid a query per note (N+1).
+const VISIBLE_NOTES: &str = "
     SELECT id, owner, text, version,
            (SELECT json_group_array(name ORDER BY name) FROM readers WHERE note = notes.id) AS readers
     FROM notes
     WHERE (owner = ?1 OR id IN (SELECT note FROM readers WHERE name = ?1))";
 
-fn visible(db: &Db, user: &str, id: i64) -> Result<Value, StatusCode> {
-    db.run(&format!("{VISIBLE} AND id = ?2"), params![user, id])
-        .pop()
-        .ok_or(StatusCode::NOT_FOUND)
+/// Loads a note that the user may read. Any other note is a 404, because a 403 would reveal that
+/// it exists.
+fn visible_note(db: &Db, user: &str, id: i64) -> Result<Note, StatusCode> {
+    let rows = db.run(&format!("{VISIBLE_NOTES} AND id = ?2"), params![user, id]);
+    let row = rows.first().ok_or(StatusCode::NOT_FOUND)?;
+    Ok(Note::from_row(row))
 }
 
-fn owned(db: &Db, user: &str, id: i64) -> Result<Value, StatusCode> {
-    let row = visible(db, user, id)?;
-    if row["owner"] != user {
+/// Loads a note that the user may change. A reader already knows that it exists, and gets a 403.
+fn owned_note(db: &Db, user: &str, id: i64) -> Result<Note, StatusCode> {
+    let note = visible_note(db, user, id)?;
+    if note.owner != user {
         return Err(StatusCode::FORBIDDEN);
     }
-    Ok(row)
-}
-
-fn etag(row: &Value) -> String {
-    format!("\"v{}\"", row["version"])
-}
-
-fn note(row: &Value) -> Value {
-    let readers: Value = row["readers"]
-        .as_str()
-        .unwrap_or("[]")
-        .parse()
-        .expect("SQLite writes JSON");
-    json!({ "id": row["id"], "owner": row["owner"], "text": row["text"], "readers": readers })
+    Ok(note)
 }
 
 async fn create(
@@ -118,13 +151,14 @@ async fn create(
     Extension(User(user)): Extension<User>,
     Json(draft): Json<Draft>,
 ) -> Reply {
-    let sql = "INSERT INTO notes (owner, text) VALUES (?1, ?2) RETURNING *";
-    let row = service.db().run(sql, params![user, draft.text]).remove(0);
-    let headers = [
-        ("location", format!("/notes/{}", row["id"])),
-        ("etag", etag(&row)),
-    ];
-    Ok((StatusCode::CREATED, headers, Json(note(&row))).into_response())
+    // The owner comes from the token, never from the request body (mass assignment).
+    let sql = "INSERT INTO notes (owner, text) VALUES (?1, ?2) RETURNING *, '[]' AS readers";
+    let rows = service.db().run(sql, params![user, draft.text]);
+    let note = Note::from_row(&rows[0]);
+
+    let location = format!("/notes/{}", note.id);
+    let headers = [(header::LOCATION, location), (header::ETAG, note.etag())];
+    Ok((StatusCode::CREATED, headers, Json(note)).into_response())
 }
 
 async fn read(
@@ -132,8 +166,8 @@ async fn read(
     Extension(User(user)): Extension<User>,
     Path(id): Path<i64>,
 ) -> Reply {
-    let row = visible(&service.db(), &user, id)?;
-    Ok(([("etag", etag(&row))], Json(note(&row))).into_response())
+    let note = visible_note(&service.db(), &user, id)?;
+    Ok(([(header::ETAG, note.etag())], Json(note)).into_response())
 }
 
 async fn replace(
@@ -143,18 +177,20 @@ async fn replace(
     headers: HeaderMap,
     Json(draft): Json<Draft>,
 ) -> Reply {
+    // Hold the lock from the check to the write. Otherwise, two requests with the same ETag could
+    // both pass the check, and one update would be lost.
     let db = service.db();
-    let row = owned(&db, &user, id)?;
-    let seen = headers
-        .get("if-match")
-        .ok_or(StatusCode::PRECONDITION_REQUIRED)?;
-    if *seen != etag(&row) {
+    let note = owned_note(&db, &user, id)?;
+
+    let Some(if_match) = headers.get(header::IF_MATCH) else {
+        return Err(StatusCode::PRECONDITION_REQUIRED);
+    };
+    if *if_match != note.etag() {
         return Err(StatusCode::PRECONDITION_FAILED);
     }
-    db.run(
-        "UPDATE notes SET text = ?1, version = version + 1 WHERE id = ?2",
-        params![draft.text, id],
-    );
+
+    let sql = "UPDATE notes SET text = ?1, version = version + 1 WHERE id = ?2";
+    db.run(sql, params![draft.text, id]);
     Ok(StatusCode::NO_CONTENT.into_response())
 }
 
@@ -164,7 +200,9 @@ async fn remove(
     Path(id): Path<i64>,
 ) -> Reply {
     let db = service.db();
-    owned(&db, &user, id)?;
+    owned_note(&db, &user, id)?;
+
+    // ON DELETE CASCADE removes the note's readers.
     db.run("DELETE FROM notes WHERE id = ?1", params![id]);
     Ok(StatusCode::NO_CONTENT.into_response())
 }
@@ -175,19 +213,24 @@ async fn share(
     Path((id, reader)): Path<(i64, String)>,
 ) -> Reply {
     let db = service.db();
-    owned(&db, &user, id)?;
-    db.run("SELECT 1 FROM users WHERE name = ?1", params![reader])
-        .pop()
-        .ok_or(StatusCode::UNPROCESSABLE_ENTITY)?;
-    let sql = "INSERT INTO readers VALUES (?1, ?2) ON CONFLICT DO NOTHING RETURNING note";
+    owned_note(&db, &user, id)?;
+
+    let users = db.run("SELECT 1 FROM users WHERE name = ?1", params![reader]);
+    if users.is_empty() {
+        return Err(StatusCode::UNPROCESSABLE_ENTITY);
+    }
+
+    // A new reader changes the note, so its ETag must change in the same transaction. Repeating
+    // the request changes neither, which keeps PUT idempotent.
     db.run("BEGIN", params![]);
-    if !db.run(sql, params![id, reader]).is_empty() {
-        db.run(
-            "UPDATE notes SET version = version + 1 WHERE id = ?1",
-            params![id],
-        );
+    let sql = "INSERT INTO readers VALUES (?1, ?2) ON CONFLICT DO NOTHING RETURNING note";
+    let is_new_reader = !db.run(sql, params![id, reader]).is_empty();
+    if is_new_reader {
+        let sql = "UPDATE notes SET version = version + 1 WHERE id = ?1";
+        db.run(sql, params![id]);
     }
     db.run("COMMIT", params![]);
+
     Ok(StatusCode::NO_CONTENT.into_response())
 }
 
@@ -196,27 +239,36 @@ async fn list(
     Extension(User(user)): Extension<User>,
     Query(query): Query<ListQuery>,
 ) -> Reply {
-    let (order, behind, start) = match query.order.as_deref() {
+    // Keywords and operators can't be bound as parameters. Choosing between fixed strings keeps
+    // the client's input out of the SQL.
+    let (direction, comparison, initial_cursor) = match query.order.as_deref() {
         None | Some("asc") => ("ASC", ">", 0),
         Some("desc") => ("DESC", "<", i64::MAX),
         Some(_) => return Err(StatusCode::BAD_REQUEST),
     };
-    let limit @ 1..=100 = query.limit.unwrap_or(20) else {
+    let limit = query.limit.unwrap_or(DEFAULT_PAGE_SIZE);
+    if !(1..=MAX_PAGE_SIZE).contains(&limit) {
         return Err(StatusCode::BAD_REQUEST);
+    }
+    let cursor = query.after.unwrap_or(initial_cursor);
+    let substring = query.contains.unwrap_or_default();
+
+    // Keyset pagination: unlike an offset, an ID keeps its place when notes are added or deleted.
+    // `instr` matches exactly, whereas LIKE ignores case and has wildcards.
+    let filter = format!("id {comparison} ?2 AND instr(text, ?3) > 0");
+    let sql = format!("{VISIBLE_NOTES} AND {filter} ORDER BY id {direction} LIMIT ?4");
+
+    // Fetch one extra row to find out whether there is another page.
+    let db = service.db();
+    let rows = db.run(&sql, params![user, cursor, substring, limit + 1]);
+    let mut notes: Vec<Note> = rows.iter().map(Note::from_row).collect();
+    let next = if notes.len() > limit as usize {
+        notes.pop();
+        notes.last().map(|note| note.id)
+    } else {
+        None
     };
-    let (after, part) = (
-        query.after.unwrap_or(start),
-        query.contains.unwrap_or_default(),
-    );
-    let sql =
-        format!("{VISIBLE} AND id {behind} ?2 AND instr(text, ?3) ORDER BY id {order} LIMIT ?4");
-    let mut rows = service
-        .db()
-        .run(&sql, params![user, after, part, limit + 1]);
-    let more = rows.len() > limit as usize;
-    rows.truncate(limit as usize);
-    let next = rows.last().filter(|_| more).map(|row| &row["id"]);
-    let notes: Value = rows.iter().map(note).collect();
+
     Ok(Json(json!({ "notes": notes, "next": next })).into_response())
 }
 
