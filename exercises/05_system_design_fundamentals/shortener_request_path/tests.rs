@@ -12,304 +12,6 @@ const OTHER: &str = "https://shop.test/Gâteau/";
 const SECOND: Duration = Duration::from_secs(1);
 const CACHE: &[&str] = &["cache_get", "cache_set", "cache_delete"];
 
-/// Formats the most recent calls for a failure message.
-fn last(done: &[String]) -> String {
-    let skipped = done.len().saturating_sub(12);
-    let calls = done[skipped..].join("\n");
-    match skipped {
-        0 => calls,
-        _ => format!("({skipped} earlier lines)\n{calls}"),
-    }
-}
-
-/// Simulates all the machines. Followers lag by one second. Each client has 3 tokens and gains one
-/// every 10 seconds.
-#[derive(Default)]
-struct World {
-    now: Duration,
-    nodes: Vec<u32>,
-    dead_node: Option<u32>,
-    /// Entries and their expiration times, keyed by node and code.
-    cache: BTreeMap<(u32, String), (Cached, Duration)>,
-    /// Maps each code to its URL and the time it reaches the follower.
-    links: BTreeMap<String, (String, Duration)>,
-    records: BTreeMap<(u32, String), Link>,
-    /// When each client's bucket will be full again.
-    buckets: BTreeMap<u32, Duration>,
-    codes: usize,
-    failing: Vec<&'static str>,
-    /// The record that another server stores just before ours.
-    rival: Option<Link>,
-    /// Whether someone requests a code just before its link is stored.
-    early_click: bool,
-    /// The calls made during the current request.
-    calls: Vec<&'static str>,
-    done: Vec<String>,
-}
-
-impl World {
-    fn new() -> Self {
-        Self {
-            nodes: vec![10, 11, 12, 13],
-            ..Self::default()
-        }
-    }
-
-    fn with_link(follower_has_it: bool) -> Self {
-        let mut world = Self::new();
-        let (at, who) = if follower_has_it {
-            (Duration::ZERO, "leader and follower have")
-        } else {
-            (SECOND, "only the leader has")
-        };
-        world.links.insert("tea".into(), (URL.into(), at));
-        world.done.push(format!("{who} the link \"tea\""));
-        world
-    }
-
-    #[track_caller]
-    fn same<T: Debug + PartialEq>(&self, what: &str, expected: T, got: T) {
-        assert!(
-            got == expected,
-            "{}\n{what}: expected {expected:?}, got {got:?}",
-            last(&self.done)
-        );
-    }
-
-    fn fail(&mut self, calls: &[&'static str]) {
-        self.done.push(format!("failing from now on: {calls:?}"));
-        self.failing = calls.to_vec();
-    }
-
-    fn works(&self, call: &str) -> Result<(), Down> {
-        if self.failing.contains(&call) {
-            Err(Down)
-        } else {
-            Ok(())
-        }
-    }
-
-    fn call(&mut self, call: &'static str) -> Result<(), Down> {
-        self.calls.push(call);
-        assert!(
-            self.calls.len() < 16,
-            "expected only a few calls per request, got {:?}",
-            self.calls
-        );
-        self.works(call)
-    }
-
-    fn call_cache(&mut self, call: &'static str, node: u32, code: &str) -> Result<(), Down> {
-        self.same("the cache node", owner(&self.nodes, code), Some(node));
-        self.call(call)?;
-        if self.dead_node == Some(node) {
-            Err(Down)
-        } else {
-            Ok(())
-        }
-    }
-
-    fn call_shard(&mut self, call: &'static str, shard: u32, text: &str) -> Result<(), Down> {
-        self.same(
-            &format!("the shard in {call} of {text:?}"),
-            shard_of(text),
-            shard,
-        );
-        self.call(call)
-    }
-
-    fn count(&self, call: &str) -> usize {
-        self.calls.iter().filter(|each| **each == call).count()
-    }
-
-    #[track_caller]
-    fn called(&self, expected: &[&str]) {
-        self.same("the calls", expected, &self.calls);
-    }
-
-    #[track_caller]
-    fn resolves(&mut self, code: &str, expected: Result<Option<&str>, Error>) {
-        self.done
-            .push(format!("at {:?}: resolve({code:?})", self.now));
-        self.calls.clear();
-        let got = resolve(self, code);
-        self.same("the result", expected.map(|url| url.map(String::from)), got);
-    }
-
-    fn create(&mut self, client: u32, key: &str, url: &str) -> Result<String, Error> {
-        self.done.push(format!(
-            "at {:?}: create({client}, {key:?}, {url:?})",
-            self.now
-        ));
-        self.calls.clear();
-        create(self, client, key, url)
-    }
-
-    /// Runs a create that must succeed, and checks that its record and link were stored.
-    #[track_caller]
-    fn creates(&mut self, client: u32, key: &str, url: &str) -> String {
-        let known = self.records.contains_key(&(client, key.into()));
-        let got = self.create(client, key, url);
-        self.same("the error", None, got.clone().err());
-        let code = got.unwrap();
-        self.same(
-            "tokens taken",
-            usize::from(!known),
-            self.count("take_token"),
-        );
-        self.same(
-            "the code in the record",
-            Some(&code),
-            self.records
-                .get(&(client, key.into()))
-                .map(|link| &link.code),
-        );
-        self.same(
-            "the URL that the leader has for the returned code",
-            Some(url),
-            self.links.get(&code).map(|link| link.0.as_str()),
-        );
-        self.same(
-            "whether the cache entry was deleted",
-            !self.nodes.is_empty(),
-            self.count("cache_delete") > 0,
-        );
-        code
-    }
-
-    #[track_caller]
-    fn refuses(&mut self, key: &str, url: &str, expected: Error) {
-        let got = self.create(1, key, url);
-        self.same("the result", Err(expected), got);
-        self.same("calls to cache_set", 0, self.count("cache_set"));
-    }
-}
-
-impl Services for World {
-    fn cache_nodes(&self) -> Vec<u32> {
-        self.nodes.clone()
-    }
-
-    fn cache_get(&mut self, node: u32, code: &str) -> Result<Option<Cached>, Down> {
-        self.call_cache("cache_get", node, code)?;
-        let entry = self.cache.get(&(node, code.into()));
-        Ok(entry
-            .filter(|entry| self.now < entry.1)
-            .map(|entry| entry.0.clone()))
-    }
-
-    fn cache_set(
-        &mut self,
-        node: u32,
-        code: &str,
-        entry: Cached,
-        ttl: Duration,
-    ) -> Result<(), Down> {
-        self.call_cache("cache_set", node, code)?;
-        self.same(
-            "the TTL",
-            SECOND
-                * if entry == Cached::NoSuchLink {
-                    5
-                } else {
-                    3_600
-                },
-            ttl,
-        );
-        self.cache
-            .insert((node, code.into()), (entry, self.now + ttl));
-        Ok(())
-    }
-
-    fn cache_delete(&mut self, node: u32, code: &str) -> Result<(), Down> {
-        self.call_cache("cache_delete", node, code)?;
-        self.cache.remove(&(node, code.into()));
-        Ok(())
-    }
-
-    fn read_follower(&mut self, shard: u32, code: &str) -> Result<Option<String>, Down> {
-        self.call_shard("read_follower", shard, code)?;
-        Ok(self
-            .links
-            .get(code)
-            .filter(|link| link.1 <= self.now)
-            .map(|link| link.0.clone()))
-    }
-
-    fn read_leader(&mut self, shard: u32, code: &str) -> Result<Option<String>, Down> {
-        self.call_shard("read_leader", shard, code)?;
-        Ok(self.links.get(code).map(|link| link.0.clone()))
-    }
-
-    fn insert_link(&mut self, shard: u32, link: &Link) -> Result<(), Down> {
-        self.call_shard("insert_link", shard, &link.code)?;
-        let code = link.code.clone();
-        if self.early_click && !self.links.contains_key(&code) {
-            self.done.push(
-                "  just before insert_link, another server caches NoSuchLink for the code".into(),
-            );
-            let node = owner(&self.nodes, &code).unwrap();
-            self.cache.insert(
-                (node, code.clone()),
-                (Cached::NoSuchLink, self.now + 5 * SECOND),
-            );
-        }
-        self.links
-            .entry(code)
-            .or_insert((String::new(), self.now + SECOND))
-            .0 = link.url.clone();
-        self.works("the answer of insert_link")
-    }
-
-    fn find_record(&mut self, shard: u32, client: u32, key: &str) -> Result<Option<Link>, Down> {
-        self.call_shard("find_record", shard, key)?;
-        Ok(self.records.get(&(client, key.into())).cloned())
-    }
-
-    fn insert_record(
-        &mut self,
-        shard: u32,
-        client: u32,
-        key: &str,
-        link: Link,
-    ) -> Result<Link, Down> {
-        self.call_shard("insert_record", shard, key)?;
-        if let Some(rival) = &self.rival {
-            self.done.push(format!(
-                "  just before insert_record, another server records {rival:?}"
-            ));
-        }
-        let stored = self
-            .records
-            .entry((client, key.into()))
-            .or_insert(self.rival.take().unwrap_or(link))
-            .clone();
-        self.works("the answer of insert_record").map(|()| stored)
-    }
-
-    fn take_token(&mut self, client: u32) -> Result<(), Duration> {
-        let _ = self.call("take_token");
-        let full = self.buckets.entry(client).or_default();
-        let wait = full.saturating_sub(self.now + 20 * SECOND);
-        if !wait.is_zero() {
-            return Err(wait);
-        }
-        *full = self.now.max(*full) + 10 * SECOND;
-        Ok(())
-    }
-
-    fn new_code(&mut self) -> String {
-        let digits = b"0123456789ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz";
-        let (mut number, mut code) = (100_000 + self.codes, String::new());
-        self.codes += 1;
-        while number > 0 {
-            code.insert(0, char::from(digits[number % 62]));
-            number /= 62;
-        }
-        code
-    }
-}
-
 #[test]
 fn a_link_comes_from_the_follower_and_then_from_the_cache() {
     let mut world = World::with_link(true);
@@ -618,4 +320,302 @@ pub(super) fn serve() {
             "for k in a b c d; do curl -i -H \"Idempotency-Key: $k\" -d https://shop.test/$k {url}/; done",
         ],
     );
+}
+
+/// Formats the most recent calls for a failure message.
+fn last(done: &[String]) -> String {
+    let skipped = done.len().saturating_sub(12);
+    let calls = done[skipped..].join("\n");
+    match skipped {
+        0 => calls,
+        _ => format!("({skipped} earlier lines)\n{calls}"),
+    }
+}
+
+/// Simulates all the machines. Followers lag by one second. Each client has 3 tokens and gains one
+/// every 10 seconds.
+#[derive(Default)]
+struct World {
+    now: Duration,
+    nodes: Vec<u32>,
+    dead_node: Option<u32>,
+    /// Entries and their expiration times, keyed by node and code.
+    cache: BTreeMap<(u32, String), (Cached, Duration)>,
+    /// Maps each code to its URL and the time it reaches the follower.
+    links: BTreeMap<String, (String, Duration)>,
+    records: BTreeMap<(u32, String), Link>,
+    /// When each client's bucket will be full again.
+    buckets: BTreeMap<u32, Duration>,
+    codes: usize,
+    failing: Vec<&'static str>,
+    /// The record that another server stores just before ours.
+    rival: Option<Link>,
+    /// Whether someone requests a code just before its link is stored.
+    early_click: bool,
+    /// The calls made during the current request.
+    calls: Vec<&'static str>,
+    done: Vec<String>,
+}
+
+impl World {
+    fn new() -> Self {
+        Self {
+            nodes: vec![10, 11, 12, 13],
+            ..Self::default()
+        }
+    }
+
+    fn with_link(follower_has_it: bool) -> Self {
+        let mut world = Self::new();
+        let (at, who) = if follower_has_it {
+            (Duration::ZERO, "leader and follower have")
+        } else {
+            (SECOND, "only the leader has")
+        };
+        world.links.insert("tea".into(), (URL.into(), at));
+        world.done.push(format!("{who} the link \"tea\""));
+        world
+    }
+
+    #[track_caller]
+    fn same<T: Debug + PartialEq>(&self, what: &str, expected: T, got: T) {
+        assert!(
+            got == expected,
+            "{}\n{what}: expected {expected:?}, got {got:?}",
+            last(&self.done)
+        );
+    }
+
+    fn fail(&mut self, calls: &[&'static str]) {
+        self.done.push(format!("failing from now on: {calls:?}"));
+        self.failing = calls.to_vec();
+    }
+
+    fn works(&self, call: &str) -> Result<(), Down> {
+        if self.failing.contains(&call) {
+            Err(Down)
+        } else {
+            Ok(())
+        }
+    }
+
+    fn call(&mut self, call: &'static str) -> Result<(), Down> {
+        self.calls.push(call);
+        assert!(
+            self.calls.len() < 16,
+            "expected only a few calls per request, got {:?}",
+            self.calls
+        );
+        self.works(call)
+    }
+
+    fn call_cache(&mut self, call: &'static str, node: u32, code: &str) -> Result<(), Down> {
+        self.same("the cache node", owner(&self.nodes, code), Some(node));
+        self.call(call)?;
+        if self.dead_node == Some(node) {
+            Err(Down)
+        } else {
+            Ok(())
+        }
+    }
+
+    fn call_shard(&mut self, call: &'static str, shard: u32, text: &str) -> Result<(), Down> {
+        self.same(
+            &format!("the shard in {call} of {text:?}"),
+            shard_of(text),
+            shard,
+        );
+        self.call(call)
+    }
+
+    fn count(&self, call: &str) -> usize {
+        self.calls.iter().filter(|each| **each == call).count()
+    }
+
+    #[track_caller]
+    fn called(&self, expected: &[&str]) {
+        self.same("the calls", expected, &self.calls);
+    }
+
+    #[track_caller]
+    fn resolves(&mut self, code: &str, expected: Result<Option<&str>, Error>) {
+        self.done
+            .push(format!("at {:?}: resolve({code:?})", self.now));
+        self.calls.clear();
+        let got = resolve(self, code);
+        self.same("the result", expected.map(|url| url.map(String::from)), got);
+    }
+
+    fn create(&mut self, client: u32, key: &str, url: &str) -> Result<String, Error> {
+        self.done.push(format!(
+            "at {:?}: create({client}, {key:?}, {url:?})",
+            self.now
+        ));
+        self.calls.clear();
+        create(self, client, key, url)
+    }
+
+    /// Runs a create that must succeed, and checks that its record and link were stored.
+    #[track_caller]
+    fn creates(&mut self, client: u32, key: &str, url: &str) -> String {
+        let known = self.records.contains_key(&(client, key.into()));
+        let got = self.create(client, key, url);
+        self.same("the error", None, got.clone().err());
+        let code = got.unwrap();
+        self.same(
+            "tokens taken",
+            usize::from(!known),
+            self.count("take_token"),
+        );
+        self.same(
+            "the code in the record",
+            Some(&code),
+            self.records
+                .get(&(client, key.into()))
+                .map(|link| &link.code),
+        );
+        self.same(
+            "the URL that the leader has for the returned code",
+            Some(url),
+            self.links.get(&code).map(|link| link.0.as_str()),
+        );
+        self.same(
+            "whether the cache entry was deleted",
+            !self.nodes.is_empty(),
+            self.count("cache_delete") > 0,
+        );
+        code
+    }
+
+    #[track_caller]
+    fn refuses(&mut self, key: &str, url: &str, expected: Error) {
+        let got = self.create(1, key, url);
+        self.same("the result", Err(expected), got);
+        self.same("calls to cache_set", 0, self.count("cache_set"));
+    }
+}
+
+impl Services for World {
+    fn cache_nodes(&self) -> Vec<u32> {
+        self.nodes.clone()
+    }
+
+    fn cache_get(&mut self, node: u32, code: &str) -> Result<Option<Cached>, Down> {
+        self.call_cache("cache_get", node, code)?;
+        let entry = self.cache.get(&(node, code.into()));
+        Ok(entry
+            .filter(|entry| self.now < entry.1)
+            .map(|entry| entry.0.clone()))
+    }
+
+    fn cache_set(
+        &mut self,
+        node: u32,
+        code: &str,
+        entry: Cached,
+        ttl: Duration,
+    ) -> Result<(), Down> {
+        self.call_cache("cache_set", node, code)?;
+        self.same(
+            "the TTL",
+            SECOND
+                * if entry == Cached::NoSuchLink {
+                    5
+                } else {
+                    3_600
+                },
+            ttl,
+        );
+        self.cache
+            .insert((node, code.into()), (entry, self.now + ttl));
+        Ok(())
+    }
+
+    fn cache_delete(&mut self, node: u32, code: &str) -> Result<(), Down> {
+        self.call_cache("cache_delete", node, code)?;
+        self.cache.remove(&(node, code.into()));
+        Ok(())
+    }
+
+    fn read_follower(&mut self, shard: u32, code: &str) -> Result<Option<String>, Down> {
+        self.call_shard("read_follower", shard, code)?;
+        Ok(self
+            .links
+            .get(code)
+            .filter(|link| link.1 <= self.now)
+            .map(|link| link.0.clone()))
+    }
+
+    fn read_leader(&mut self, shard: u32, code: &str) -> Result<Option<String>, Down> {
+        self.call_shard("read_leader", shard, code)?;
+        Ok(self.links.get(code).map(|link| link.0.clone()))
+    }
+
+    fn insert_link(&mut self, shard: u32, link: &Link) -> Result<(), Down> {
+        self.call_shard("insert_link", shard, &link.code)?;
+        let code = link.code.clone();
+        if self.early_click && !self.links.contains_key(&code) {
+            self.done.push(
+                "  just before insert_link, another server caches NoSuchLink for the code".into(),
+            );
+            let node = owner(&self.nodes, &code).unwrap();
+            self.cache.insert(
+                (node, code.clone()),
+                (Cached::NoSuchLink, self.now + 5 * SECOND),
+            );
+        }
+        self.links
+            .entry(code)
+            .or_insert((String::new(), self.now + SECOND))
+            .0 = link.url.clone();
+        self.works("the answer of insert_link")
+    }
+
+    fn find_record(&mut self, shard: u32, client: u32, key: &str) -> Result<Option<Link>, Down> {
+        self.call_shard("find_record", shard, key)?;
+        Ok(self.records.get(&(client, key.into())).cloned())
+    }
+
+    fn insert_record(
+        &mut self,
+        shard: u32,
+        client: u32,
+        key: &str,
+        link: Link,
+    ) -> Result<Link, Down> {
+        self.call_shard("insert_record", shard, key)?;
+        if let Some(rival) = &self.rival {
+            self.done.push(format!(
+                "  just before insert_record, another server records {rival:?}"
+            ));
+        }
+        let stored = self
+            .records
+            .entry((client, key.into()))
+            .or_insert(self.rival.take().unwrap_or(link))
+            .clone();
+        self.works("the answer of insert_record").map(|()| stored)
+    }
+
+    fn take_token(&mut self, client: u32) -> Result<(), Duration> {
+        let _ = self.call("take_token");
+        let full = self.buckets.entry(client).or_default();
+        let wait = full.saturating_sub(self.now + 20 * SECOND);
+        if !wait.is_zero() {
+            return Err(wait);
+        }
+        *full = self.now.max(*full) + 10 * SECOND;
+        Ok(())
+    }
+
+    fn new_code(&mut self) -> String {
+        let digits = b"0123456789ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz";
+        let (mut number, mut code) = (100_000 + self.codes, String::new());
+        self.codes += 1;
+        while number > 0 {
+            code.insert(0, char::from(digits[number % 62]));
+            number /= 62;
+        }
+        code
+    }
 }

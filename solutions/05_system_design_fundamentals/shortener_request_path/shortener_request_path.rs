@@ -93,18 +93,23 @@ pub fn shard_of(text: &str) -> u32 {
 
 /// Returns the URL for a code, or `None` if there is no such link.
 pub fn resolve(services: &mut impl Services, code: &str) -> Result<Option<String>, Error> {
+    // The cache is only an optimization, so a node that is down counts as a miss.
     let node = cache_node(services, code);
     match node.and_then(|node| services.cache_get(node, code).unwrap_or(None)) {
         Some(Cached::Url(url)) => return Ok(Some(url)),
         Some(Cached::NoSuchLink) => return Ok(None),
         None => {}
     }
+
     let shard = shard_of(code);
     let url = match services.read_follower(shard, code) {
         // Links are immutable, so a link found on a follower is correct no matter how far it lags.
         Ok(Some(url)) => Some(url),
+        // A new link may not have replicated yet, so only the leader can rule it out.
         Ok(None) | Err(Down) => services.read_leader(shard, code)?,
     };
+
+    // Negative caching keeps repeated requests for an unknown code away from the leader.
     let (entry, ttl) = match &url {
         Some(url) => (Cached::Url(url.clone()), TTL),
         None => (Cached::NoSuchLink, NEGATIVE_TTL),
@@ -122,6 +127,8 @@ pub fn create(
     key: &str,
     url: &str,
 ) -> Result<String, Error> {
+    // Store the idempotency record before the link. If the request fails between the two writes,
+    // its retry finds the same code instead of creating a second link.
     let shard = shard_of(key);
     let link = match services.find_record(shard, client, key)? {
         Some(link) => link,
@@ -138,8 +145,11 @@ pub fn create(
     if link.url != url {
         return Err(Error::KeyReused);
     }
+
     // Retries do this too, because the first attempt may not have gotten this far.
     services.insert_link(shard_of(&link.code), &link)?;
+
+    // A lookup from before the link existed may have cached "no such link".
     if let Some(node) = cache_node(services, &link.code) {
         let _ = services.cache_delete(node, &link.code);
     }

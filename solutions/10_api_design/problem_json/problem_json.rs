@@ -7,6 +7,7 @@ use axum::{Json, Router};
 use serde_json::{Value, json};
 
 const PROBLEM: &str = "application/problem+json";
+const MAX_QUANTITY: u64 = 99;
 
 pub enum ApiError {
     /// JSON pointers to the invalid values.
@@ -29,16 +30,21 @@ fn problem(status: StatusCode, mut members: Value) -> Response {
 /// Returns a JSON pointer for each invalid value, or an empty list if the order is valid.
 pub fn validate(order: &Value) -> Vec<String> {
     if !order.is_object() {
+        // The empty pointer refers to the whole document.
         return vec![String::new()];
     }
+
+    // Collect every error, so that the user can fix the whole form at once.
     let mut pointers = Vec::new();
     if order["name"].as_str().is_none_or(str::is_empty) {
         pointers.push("/name".to_string());
     }
+
     match order["items"].as_object() {
         Some(items) if !items.is_empty() => {
-            for (item, count) in items {
-                if !matches!(count.as_u64(), Some(1..=99)) {
+            for (item, quantity) in items {
+                if !matches!(quantity.as_u64(), Some(1..=MAX_QUANTITY)) {
+                    // Escape `~` first, or the `~` of each new `~1` would be escaped again.
                     let item = item.replace('~', "~0").replace('/', "~1");
                     pointers.push(format!("/items/{item}"));
                 }
@@ -64,6 +70,7 @@ impl IntoResponse for ApiError {
                 json!({ "detail": format!("{item} is sold out") }),
             ),
             Self::Internal(cause) => {
+                // The cause may reveal queries or data, so it goes only to the log.
                 eprintln!("internal error: {cause}");
                 problem(StatusCode::INTERNAL_SERVER_ERROR, json!({}))
             }
@@ -73,21 +80,26 @@ impl IntoResponse for ApiError {
 
 /// Converts an error response in any other format to problem details.
 pub fn as_problem(response: Response) -> Response {
-    let kind = response
+    // Ignore parameters such as `; charset=utf-8`.
+    let media_type = response
         .headers()
         .get("content-type")
         .and_then(|value| value.to_str().ok()?.split(';').next())
         .map(str::trim);
-    if response.status().as_u16() < 400 || kind.is_some_and(|kind| kind == PROBLEM) {
+    let is_error = response.status().as_u16() >= 400;
+    if !is_error || media_type == Some(PROBLEM) {
         return response;
     }
-    let mut new = problem(response.status(), json!({}));
+
+    // Clients still need headers such as `Allow` and `Retry-After`. Unlike `insert`, `append`
+    // keeps every value of a repeated header.
+    let mut converted = problem(response.status(), json!({}));
     for (name, value) in response.headers() {
         if name != "content-type" && name != "content-length" {
-            new.headers_mut().append(name, value.clone());
+            converted.headers_mut().append(name, value.clone());
         }
     }
-    new
+    converted
 }
 
 /// Reserves inventory for the items in a valid order.

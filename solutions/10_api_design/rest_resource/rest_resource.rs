@@ -68,6 +68,7 @@ async fn read(State(store): State<Store>, Path(id): Path<u64>) -> Response {
 }
 
 async fn create(State(store): State<Store>, Json(draft): Json<Draft>) -> Response {
+    // Hold the lock until the bookmark is saved, so that a concurrent PUT can't take the new ID.
     let mut shelf = store.lock().unwrap();
     let id = shelf.new_id();
     save(&mut shelf, id, draft)
@@ -78,25 +79,29 @@ async fn replace(
     Path(id): Path<u64>,
     Json(draft): Json<Draft>,
 ) -> Response {
-    if draft.id.is_some_and(|named| named != id) {
+    if draft.id.is_some_and(|body_id| body_id != id) {
         return StatusCode::UNPROCESSABLE_ENTITY.into_response();
     }
     save(&mut store.lock().unwrap(), id, draft)
 }
 
 async fn remove(State(store): State<Store>, Path(id): Path<u64>) -> Response {
+    // A retry gets a 404, but DELETE is still idempotent, because the resulting state is the same.
     match store.lock().unwrap().bookmarks.remove(&id) {
         Some(_) => StatusCode::NO_CONTENT.into_response(),
         None => StatusCode::NOT_FOUND.into_response(),
     }
 }
 
+/// Creates the bookmark (201) or replaces all of it (204). Nothing of the old one is kept, so the
+/// result depends only on the request, and a PUT is safe to retry.
 fn save(shelf: &mut Shelf, id: u64, draft: Draft) -> Response {
     let Draft { url, title, .. } = draft;
     let bookmark = Bookmark { id, url, title };
     if shelf.bookmarks.insert(id, bookmark.clone()).is_some() {
         return StatusCode::NO_CONTENT.into_response();
     }
+
     let location = [("location", format!("/bookmarks/{id}"))];
     (StatusCode::CREATED, location, Json(&bookmark)).into_response()
 }
