@@ -4,6 +4,10 @@ use std::collections::{BTreeSet, HashMap};
 
 pub mod fake_redis;
 
+const TTL_SECONDS: u64 = 300;
+const MAX_JITTER_SECONDS: u64 = 60;
+const NEGATIVE_TTL_SECONDS: u64 = 30;
+
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize)]
 pub struct Product {
     pub id: u64,
@@ -28,6 +32,14 @@ pub fn decode(entry: &[u8]) -> Option<Option<Product>> {
     serde_json::from_slice(entry.strip_prefix(b"v2:")?).ok()
 }
 
+fn ttl_seconds(product: Option<&Product>) -> u64 {
+    match product {
+        // Jitter keeps products that were cached together from all expiring at the same time.
+        Some(product) => TTL_SECONDS + product.id % (MAX_JITTER_SECONDS + 1),
+        None => NEGATIVE_TTL_SECONDS,
+    }
+}
+
 pub struct ProductCache<C> {
     redis: C,
 }
@@ -46,35 +58,45 @@ impl<C: ConnectionLike> ProductCache<C> {
         if ids.is_empty() {
             return Ok(Vec::new());
         }
+
+        // MGET reads all of the keys in one round trip.
         let wanted: BTreeSet<u64> = ids.iter().copied().collect();
         let keys: Vec<_> = wanted.iter().map(|&id| key(id)).collect();
         let entries: RedisResult<Vec<Option<Vec<u8>>>> =
             redis::cmd("MGET").arg(&keys).query(&mut self.redis);
-        let mut known: HashMap<_, _> = wanted
-            .iter()
-            .zip(entries.unwrap_or_default())
-            .filter_map(|(&id, entry)| Some((id, decode(&entry?)?)))
-            .collect();
+
+        // If Redis is down, there are no entries, and every ID becomes a miss.
+        let mut known: HashMap<u64, Option<Product>> = HashMap::new();
+        for (&id, entry) in wanted.iter().zip(entries.unwrap_or_default()) {
+            if let Some(cached) = entry.as_deref().and_then(decode) {
+                known.insert(id, cached);
+            }
+        }
 
         let misses: Vec<_> = wanted
             .into_iter()
             .filter(|id| !known.contains_key(id))
             .collect();
         if !misses.is_empty() {
-            known.extend(load(&misses)?.into_iter().map(|p| (p.id, Some(p))));
+            for product in load(&misses)? {
+                known.insert(product.id, Some(product));
+            }
+
             let mut pipe = redis::pipe();
             for &id in &misses {
-                let product = known.entry(id).or_default().as_ref();
-                let ttl = if product.is_some() { 300 + id % 61 } else { 30 };
+                // An ID that `load` didn't return is cached as "no such product".
+                let product = known.entry(id).or_insert(None).as_ref();
+                // With a separate EXPIRE, a broken connection could leave a key without a TTL.
                 pipe.cmd("SET")
                     .arg(key(id))
                     .arg(encode(product))
                     .arg("EX")
-                    .arg(ttl);
+                    .arg(ttl_seconds(product));
             }
             // The result is correct whether or not it was cached.
             _ = pipe.exec(&mut self.redis);
         }
+
         Ok(ids.iter().map(|id| known[id].clone()).collect())
     }
 
@@ -84,6 +106,8 @@ impl<C: ConnectionLike> ProductCache<C> {
         id: u64,
         write: impl FnOnce() -> Result<(), DbError>,
     ) -> Result<(), DbError> {
+        // Write first, or a reader could cache the old row again between the DEL and the write.
+        // If the DEL fails, the TTL limits how long the entry stays stale.
         write()?;
         _ = redis::cmd("DEL").arg(key(id)).exec(&mut self.redis);
         Ok(())
