@@ -30,142 +30,6 @@ fn handler() -> Handler {
     })
 }
 
-/// Lambda's side of the connection.
-struct Lambda<'a> {
-    ours: &'a TcpStream,
-    theirs: &'a TcpStream,
-    last: String,
-    events: usize,
-}
-
-impl Lambda<'_> {
-    fn expect(&mut self, method: &str, path: &str) -> Request {
-        let (expected, request) = (
-            format!("{method} /2018-06-01/runtime{path}"),
-            Request::read(self.ours),
-        );
-        let got = request.as_ref().map_or("no request".into(), |r| {
-            format!("{} {}", r.method, r.target)
-        });
-        assert!(
-            got == expected,
-            "after {}: expected {expected}, got {got}",
-            self.last
-        );
-        request.unwrap()
-    }
-
-    fn next(&mut self, response: Response) {
-        self.expect("GET", "/invocation/next");
-        let timeout = self.theirs.read_timeout().unwrap();
-        assert!(
-            timeout.is_none(),
-            "while waiting for an event: expected no read timeout, got one"
-        );
-        self.last = format!(
-            "next returned {} {:?} {:.40}",
-            response.status,
-            response.headers,
-            String::from_utf8_lossy(&response.body)
-        );
-        response.write(self.ours).unwrap();
-    }
-
-    /// Expects a result or a failure of the given kind, and responds with `status`.
-    fn post(&mut self, path: &str, outcome: Result<Value, &str>, status: u16) {
-        let request = self.expect(
-            "POST",
-            &format!(
-                "{path}/{}",
-                if outcome.is_ok() { "response" } else { "error" }
-            ),
-        );
-        let got = serde_json::from_slice(&request.body).unwrap_or(json!("(not JSON)"));
-        let expected = outcome.unwrap_or_else(|kind| {
-            let header = request.header("Lambda-Runtime-Function-Error-Type");
-            assert!(
-                header == Some(kind),
-                "the error type header: expected {kind:?}, got {header:?}"
-            );
-            let free = got["errorMessage"]
-                .as_str()
-                .filter(|_| kind.starts_with("Runtime."));
-            json!({"errorType": kind, "errorMessage": free.unwrap_or(MESSAGE)})
-        });
-        assert!(
-            got == expected,
-            "after {}: expected the body {:.99}, got {:.99}",
-            self.last,
-            expected.to_string(),
-            got.to_string()
-        );
-        self.last = format!("POST {} got {status}", request.target);
-        Response::new(status, "{}").write(self.ours).unwrap();
-    }
-
-    fn invoke(&mut self, event: &[u8], outcome: Result<Value, &str>, status: u16) {
-        self.events += 1;
-        let id = format!("Id-{}", self.events);
-        self.next(
-            Response::new(200, event)
-                .with(ID, &id)
-                .with(DEADLINE, &LATER.to_string()),
-        );
-        self.post(&format!("/invocation/{id}"), outcome, status);
-    }
-
-    fn hang_up(&mut self, method: &str, path: &str) {
-        self.expect(method, path);
-        self.last = "the connection was closed".into();
-        self.ours.shutdown(Shutdown::Write).unwrap();
-    }
-}
-
-/// Runs a script, after which `run` must return without sending another request.
-fn play(expected: Exit, script: &dyn Fn(&mut Lambda)) {
-    let (ours, theirs) = loopback::pair();
-    ours.set_read_timeout(Some(loopback::DEADLINE)).unwrap();
-    theirs.set_read_timeout(None).unwrap();
-    let (api, starts) = (theirs.try_clone().unwrap(), expected != Exit::InitFailed);
-    let runtime = std::thread::spawn(move || {
-        let inits = std::cell::Cell::new(0);
-        let init = || {
-            inits.set(inits.get() + 1);
-            starts.then(handler).ok_or_else(failure)
-        };
-        let exit = catch_unwind(AssertUnwindSafe(|| run(&api, &init)));
-        let _ = api.shutdown(Shutdown::Write);
-        (exit.ok(), inits.get())
-    });
-    let mut lambda = Lambda {
-        ours: &ours,
-        theirs: &theirs,
-        last: "the start".into(),
-        events: 0,
-    };
-    script(&mut lambda);
-    if let Ok(got) = Request::read(&ours) {
-        panic!(
-            "after {}: expected {expected:?}, got a request for {}",
-            lambda.last, got.target
-        );
-    }
-    let (got, inits) = loopback::within("run", move || runtime.join().unwrap());
-    assert!(
-        got.as_ref() == Some(&expected),
-        "after {}: expected {expected:?}, got {got:?}",
-        lambda.last
-    );
-    assert!(inits == 1, "calls to init: expected 1, got {inits}");
-}
-
-fn session(script: &dyn Fn(&mut Lambda)) {
-    play(Exit::ApiFailed, &|lambda| {
-        script(lambda);
-        lambda.hang_up("GET", "/invocation/next");
-    });
-}
-
 #[test]
 fn handles_each_event_and_posts_the_result() {
     session(&|lambda| {
@@ -323,4 +187,140 @@ fn a_batch_reports_exactly_its_failed_records() {
 #[test]
 fn a_fifo_batch_stops_at_its_first_failure() {
     batches("jobs.fifo", true);
+}
+
+/// Lambda's side of the connection.
+struct Lambda<'a> {
+    ours: &'a TcpStream,
+    theirs: &'a TcpStream,
+    last: String,
+    events: usize,
+}
+
+impl Lambda<'_> {
+    fn expect(&mut self, method: &str, path: &str) -> Request {
+        let (expected, request) = (
+            format!("{method} /2018-06-01/runtime{path}"),
+            Request::read(self.ours),
+        );
+        let got = request.as_ref().map_or("no request".into(), |r| {
+            format!("{} {}", r.method, r.target)
+        });
+        assert!(
+            got == expected,
+            "after {}: expected {expected}, got {got}",
+            self.last
+        );
+        request.unwrap()
+    }
+
+    fn next(&mut self, response: Response) {
+        self.expect("GET", "/invocation/next");
+        let timeout = self.theirs.read_timeout().unwrap();
+        assert!(
+            timeout.is_none(),
+            "while waiting for an event: expected no read timeout, got one"
+        );
+        self.last = format!(
+            "next returned {} {:?} {:.40}",
+            response.status,
+            response.headers,
+            String::from_utf8_lossy(&response.body)
+        );
+        response.write(self.ours).unwrap();
+    }
+
+    /// Expects a result or a failure of the given kind, and responds with `status`.
+    fn post(&mut self, path: &str, outcome: Result<Value, &str>, status: u16) {
+        let request = self.expect(
+            "POST",
+            &format!(
+                "{path}/{}",
+                if outcome.is_ok() { "response" } else { "error" }
+            ),
+        );
+        let got = serde_json::from_slice(&request.body).unwrap_or(json!("(not JSON)"));
+        let expected = outcome.unwrap_or_else(|kind| {
+            let header = request.header("Lambda-Runtime-Function-Error-Type");
+            assert!(
+                header == Some(kind),
+                "the error type header: expected {kind:?}, got {header:?}"
+            );
+            let free = got["errorMessage"]
+                .as_str()
+                .filter(|_| kind.starts_with("Runtime."));
+            json!({"errorType": kind, "errorMessage": free.unwrap_or(MESSAGE)})
+        });
+        assert!(
+            got == expected,
+            "after {}: expected the body {:.99}, got {:.99}",
+            self.last,
+            expected.to_string(),
+            got.to_string()
+        );
+        self.last = format!("POST {} got {status}", request.target);
+        Response::new(status, "{}").write(self.ours).unwrap();
+    }
+
+    fn invoke(&mut self, event: &[u8], outcome: Result<Value, &str>, status: u16) {
+        self.events += 1;
+        let id = format!("Id-{}", self.events);
+        self.next(
+            Response::new(200, event)
+                .with(ID, &id)
+                .with(DEADLINE, &LATER.to_string()),
+        );
+        self.post(&format!("/invocation/{id}"), outcome, status);
+    }
+
+    fn hang_up(&mut self, method: &str, path: &str) {
+        self.expect(method, path);
+        self.last = "the connection was closed".into();
+        self.ours.shutdown(Shutdown::Write).unwrap();
+    }
+}
+
+/// Runs a script, after which `run` must return without sending another request.
+fn play(expected: Exit, script: &dyn Fn(&mut Lambda)) {
+    let (ours, theirs) = loopback::pair();
+    ours.set_read_timeout(Some(loopback::DEADLINE)).unwrap();
+    theirs.set_read_timeout(None).unwrap();
+    let (api, starts) = (theirs.try_clone().unwrap(), expected != Exit::InitFailed);
+    let runtime = std::thread::spawn(move || {
+        let inits = std::cell::Cell::new(0);
+        let init = || {
+            inits.set(inits.get() + 1);
+            starts.then(handler).ok_or_else(failure)
+        };
+        let exit = catch_unwind(AssertUnwindSafe(|| run(&api, &init)));
+        let _ = api.shutdown(Shutdown::Write);
+        (exit.ok(), inits.get())
+    });
+    let mut lambda = Lambda {
+        ours: &ours,
+        theirs: &theirs,
+        last: "the start".into(),
+        events: 0,
+    };
+    script(&mut lambda);
+    if let Ok(got) = Request::read(&ours) {
+        panic!(
+            "after {}: expected {expected:?}, got a request for {}",
+            lambda.last, got.target
+        );
+    }
+    let (got, inits) = loopback::within("run", move || runtime.join().unwrap());
+    assert!(
+        got.as_ref() == Some(&expected),
+        "after {}: expected {expected:?}, got {got:?}",
+        lambda.last
+    );
+    assert!(inits == 1, "calls to init: expected 1, got {inits}");
+}
+
+fn session(script: &dyn Fn(&mut Lambda)) {
+    play(Exit::ApiFailed, &|lambda| {
+        script(lambda);
+        lambda.hang_up("GET", "/invocation/next");
+    });
 }

@@ -23,17 +23,32 @@ pub fn member(text: &str) -> Option<(String, String)> {
     valid.then(|| (key.into(), value.into()))
 }
 
-fn hex(text: &str, most: usize) -> Option<u128> {
-    if text.len() > most || !text.bytes().all(|b| b.is_ascii_hexdigit()) {
+const VERSION_DIGITS: usize = 2;
+const TRACE_ID_DIGITS: usize = 32;
+const SPAN_ID_DIGITS: usize = 16;
+const FLAGS_DIGITS: usize = 2;
+const SAMPLED_FLAG: u128 = 0x01;
+const MAX_MEMBERS: usize = 32;
+
+fn parse_hex(text: &str, max_digits: usize) -> Option<u128> {
+    // `from_str_radix` alone would accept a leading `+`.
+    if text.len() > max_digits || !text.bytes().all(|b| b.is_ascii_hexdigit()) {
         return None;
     }
     u128::from_str_radix(text, 16).ok()
 }
 
-fn context(trace: &str, span: &str, flags: &str) -> Option<SpanContext> {
-    let (trace, span) = (hex(trace, 32)?, hex(span, 16)? as u64);
-    let sampled = hex(flags, 2)? & 1 == 1;
-    (trace != 0 && span != 0).then_some(SpanContext {
+/// Parses the fields that both formats have in common.
+fn parse_context(trace: &str, span: &str, flags: &str) -> Option<SpanContext> {
+    let trace = parse_hex(trace, TRACE_ID_DIGITS)?;
+    let span = parse_hex(span, SPAN_ID_DIGITS)? as u64;
+    if trace == 0 || span == 0 {
+        return None;
+    }
+
+    // The flags are a bit field, and other bits may be set too.
+    let sampled = parse_hex(flags, FLAGS_DIGITS)? & SAMPLED_FLAG != 0;
+    Some(SpanContext {
         trace,
         span,
         sampled,
@@ -45,15 +60,25 @@ pub fn parse_traceparent(value: &str) -> Option<SpanContext> {
     let [version, trace, span, flags, rest @ ..] = &parts[..] else {
         return None;
     };
-    for (part, width) in parts.iter().zip([2, 32, 16, 2]) {
+
+    let widths = [
+        VERSION_DIGITS,
+        TRACE_ID_DIGITS,
+        SPAN_ID_DIGITS,
+        FLAGS_DIGITS,
+    ];
+    for (part, width) in parts.iter().zip(widths) {
         if part.len() != width || part.contains(char::is_uppercase) {
             return None;
         }
     }
-    match hex(version, 2)? {
+
+    // The standard forbids version ff. Any other future version may append fields, and ignoring
+    // them keeps the trace intact when a caller upgrades before we do.
+    match parse_hex(version, VERSION_DIGITS)? {
         0xff => None,
         0 if !rest.is_empty() => None,
-        _ => context(trace, span, flags),
+        _ => parse_context(trace, span, flags),
     }
 }
 
@@ -61,23 +86,28 @@ pub fn parse_jaeger(value: &str) -> Option<SpanContext> {
     let [trace, span, parent, flags] = value.split(':').collect::<Vec<_>>()[..] else {
         return None;
     };
-    hex(parent, 16)?;
-    context(trace, span, flags)
+
+    // The parent is unused, but it must be well formed.
+    parse_hex(parent, SPAN_ID_DIGITS)?;
+    parse_context(trace, span, flags)
 }
 
 pub fn parse_tracestate(values: &[&str]) -> Pairs {
-    let mut state = Pairs::new();
     let texts = values
         .iter()
         .flat_map(|value| value.split(','))
         .map(|text| text.trim_matches([' ', '\t']));
+
+    let mut state = Pairs::new();
     for text in texts.filter(|text| !text.is_empty()) {
-        match member(text) {
-            Some(new) if state.len() < 32 && state.iter().all(|old| old.0 != new.0) => {
-                state.push(new)
-            }
-            _ => return Pairs::new(),
+        let Some((key, value)) = member(text) else {
+            return Pairs::new();
+        };
+        let is_duplicate = state.iter().any(|(existing, _)| *existing == key);
+        if is_duplicate || state.len() == MAX_MEMBERS {
+            return Pairs::new();
         }
+        state.push((key, value));
     }
     state
 }
@@ -85,41 +115,47 @@ pub fn parse_tracestate(values: &[&str]) -> Pairs {
 /// Extracts the context and state from a request's headers. The HTTP server has already trimmed the
 /// values.
 pub fn extract(headers: &[(&str, &str)]) -> Option<(SpanContext, Pairs)> {
-    let all = |name: &str| -> Vec<&str> {
+    let values_of = |wanted: &str| -> Vec<&str> {
         headers
             .iter()
-            .filter(|header| header.0.eq_ignore_ascii_case(name))
-            .map(|header| header.1)
+            .filter(|(name, _)| name.eq_ignore_ascii_case(wanted))
+            .map(|(_, value)| *value)
             .collect()
     };
-    if let [value] = all("traceparent")[..]
+
+    // Two `traceparent` headers are ambiguous, so the pattern matches exactly one.
+    if let [value] = values_of("traceparent")[..]
         && let Some(context) = parse_traceparent(value)
     {
-        return Some((context, parse_tracestate(&all("tracestate"))));
+        return Some((context, parse_tracestate(&values_of("tracestate"))));
     }
-    Some((parse_jaeger(all("uber-trace-id").first()?)?, Pairs::new()))
+
+    // The state belongs to the `traceparent`, so it doesn't apply to a Jaeger context.
+    let context = parse_jaeger(values_of("uber-trace-id").first()?)?;
+    Some((context, Pairs::new()))
 }
 
 /// Returns the three headers for an outgoing request, in any order. State values keep their case.
 pub fn inject(context: SpanContext, state: &[(String, String)], own: (&str, &str)) -> Pairs {
-    let (trace, span, flags) = (context.trace, context.span, u8::from(context.sampled));
-    let mut members: Vec<String> = state
-        .iter()
-        .filter(|(key, _)| key != own.0)
-        .take(31)
-        .map(|(key, value)| format!("{key}={value}"))
-        .collect();
-    members.insert(0, format!("{}={}", own.0, own.1));
+    let SpanContext { trace, span, .. } = context;
+    let flags = if context.sampled { SAMPLED_FLAG } else { 0 };
+    let traceparent = format!("00-{trace:032x}-{span:016x}-{flags:02x}");
+    let jaeger = format!("{trace:032x}:{span:016x}:0:{flags:02x}");
+
+    // The most recently updated member comes first, so truncating drops the oldest.
+    let (own_key, own_value) = own;
+    let mut members = vec![format!("{own_key}={own_value}")];
+    for (key, value) in state {
+        if key != own_key {
+            members.push(format!("{key}={value}"));
+        }
+    }
+    members.truncate(MAX_MEMBERS);
+
     vec![
-        (
-            "traceparent".into(),
-            format!("00-{trace:032x}-{span:016x}-{flags:02x}"),
-        ),
+        ("traceparent".into(), traceparent),
         ("tracestate".into(), members.join(",")),
-        (
-            "uber-trace-id".into(),
-            format!("{trace:032x}:{span:016x}:0:{flags:02x}"),
-        ),
+        ("uber-trace-id".into(), jaeger),
     ]
 }
 
