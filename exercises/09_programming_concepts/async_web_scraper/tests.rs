@@ -49,170 +49,6 @@ fn moved(status: u16, to: &str) -> Answer {
     }
 }
 
-fn describe(answer: &Answer) -> String {
-    if answer.status == 0 {
-        return "a broken connection".into();
-    }
-    let mut parts = vec![format!("status {}", answer.status)];
-    parts.extend(answer.location.iter().map(|to| format!("location {to:?}")));
-    parts.extend(
-        answer
-            .retry_after
-            .map(|delay| format!("retry_after {delay:?}")),
-    );
-    parts.push(match answer.body.trim() {
-        "" => format!("a body of {} bytes", answer.body.len()),
-        body => format!("the body {body}"),
-    });
-    if answer.cut_off {
-        parts.push("and then the connection breaks".into());
-    }
-    parts.join(", ")
-}
-
-fn describe_crawl(seed: &str, config: &Config, site: &[(&str, Answer)]) -> String {
-    const SHOWN: usize = 5;
-    let Config {
-        total, per_host, ..
-    } = config;
-    let mut text = format!("scrape from {seed} with total {total} and per_host {per_host}");
-    for (link, answer) in site.iter().take(SHOWN) {
-        text += &format!("\n{} responds with {}", short(&url(link)), describe(answer));
-    }
-    if site.len() > SHOWN {
-        text += &format!("\n... {} more ...", site.len() - SHOWN);
-    }
-    text
-}
-
-fn web(site: &[(&str, Answer)]) -> Web {
-    let web = Web::default();
-    for (link, answer) in site {
-        web.0
-            .lock()
-            .unwrap()
-            .answers
-            .entry(url(link).into())
-            .or_default()
-            .push_back(answer.clone());
-    }
-    web
-}
-
-fn runtime() -> tokio::runtime::Runtime {
-    tokio::runtime::Builder::new_current_thread()
-        .enable_time()
-        .start_paused(true)
-        .build()
-        .unwrap()
-}
-
-struct Run {
-    report: BTreeMap<String, Page>,
-    /// The times, in seconds, at which each URL was requested.
-    asked: BTreeMap<String, Vec<u64>>,
-    seconds: u64,
-    chunks: usize,
-    /// The most requests that were in flight at once, in total and to one host.
-    most: usize,
-    most_for_a_host: usize,
-}
-
-impl Run {
-    #[track_caller]
-    fn visited(&self, what: &str, urls: &str) {
-        let all = self
-            .asked
-            .iter()
-            .flat_map(|(url, times)| vec![url.as_str(); times.len()]);
-        same(
-            &format!("{what}\nthe requested URLs, sorted"),
-            Vec::from_iter(all).join(" "),
-            urls,
-        );
-    }
-
-    #[track_caller]
-    fn reported(&self, what: &str, url: &str, expected: Page) {
-        same(
-            &format!("{what}\nthe report's entry for {url}"),
-            self.report.get(url),
-            Some(&expected),
-        );
-    }
-
-    fn times(&self, url: &str) -> Vec<u64> {
-        self.asked.get(url).cloned().unwrap_or_default()
-    }
-}
-
-/// Each response takes one second unless it specifies otherwise.
-fn run_from(seed: &str, config: Config, site: &[(&str, Answer)]) -> Run {
-    runtime().block_on(async {
-        let (web, start) = (web(site), Instant::now());
-        let report = timeout(
-            Duration::from_secs(3600),
-            scrape(web.clone(), url(seed), config.clone()),
-        )
-        .await;
-        let script = web.0.lock().unwrap();
-        let scenario = describe_crawl(seed, &config, site);
-        let Ok(report) = report else {
-            panic!(
-                "{scenario}\nexpected scrape to finish, but it was still waiting after an hour \
-                 and {} requests",
-                script.requests.len()
-            )
-        };
-        let mut run = Run {
-            report: BTreeMap::new(),
-            asked: BTreeMap::new(),
-            seconds: start.elapsed().as_secs(),
-            chunks: script.chunks,
-            most: script.most,
-            most_for_a_host: script.most_for_a_host,
-        };
-        for (url, page) in report {
-            run.report.insert(short(&url), page);
-        }
-        for (url, at) in &script.requests {
-            run.asked
-                .entry(short(url))
-                .or_default()
-                .push((*at - start).as_secs());
-        }
-        same(
-            &format!("{scenario}\nthe report must list exactly the requested URLs"),
-            Vec::from_iter(run.report.keys()),
-            Vec::from_iter(run.asked.keys()),
-        );
-        run
-    })
-}
-
-fn run(config: Config, site: &[(&str, Answer)]) -> Run {
-    run_from("/", config, site)
-}
-
-/// Also checks rule 3, which the first part doesn't require yet.
-fn run_within_limits(config: Config, site: &[(&str, Answer)]) -> Run {
-    let run = run(config.clone(), site);
-    let scenario = describe_crawl("/", &config, site);
-    assert!(
-        run.most <= config.total,
-        "{scenario}\nexpected at most {} requests in flight, got {}",
-        config.total,
-        run.most
-    );
-    assert!(
-        run.most_for_a_host <= config.per_host,
-        "{scenario}\nexpected at most {} requests in flight to a host, got {}",
-        config.per_host,
-        run.most_for_a_host
-    );
-    run
-}
-
 #[test]
 fn each_page_is_read_once() {
     let run = run(
@@ -658,4 +494,168 @@ fn dropping_the_future_cancels_its_tasks() {
         runtime.metrics().num_alive_tasks(),
         0,
     );
+}
+
+fn describe(answer: &Answer) -> String {
+    if answer.status == 0 {
+        return "a broken connection".into();
+    }
+    let mut parts = vec![format!("status {}", answer.status)];
+    parts.extend(answer.location.iter().map(|to| format!("location {to:?}")));
+    parts.extend(
+        answer
+            .retry_after
+            .map(|delay| format!("retry_after {delay:?}")),
+    );
+    parts.push(match answer.body.trim() {
+        "" => format!("a body of {} bytes", answer.body.len()),
+        body => format!("the body {body}"),
+    });
+    if answer.cut_off {
+        parts.push("and then the connection breaks".into());
+    }
+    parts.join(", ")
+}
+
+fn describe_crawl(seed: &str, config: &Config, site: &[(&str, Answer)]) -> String {
+    const SHOWN: usize = 5;
+    let Config {
+        total, per_host, ..
+    } = config;
+    let mut text = format!("scrape from {seed} with total {total} and per_host {per_host}");
+    for (link, answer) in site.iter().take(SHOWN) {
+        text += &format!("\n{} responds with {}", short(&url(link)), describe(answer));
+    }
+    if site.len() > SHOWN {
+        text += &format!("\n... {} more ...", site.len() - SHOWN);
+    }
+    text
+}
+
+fn web(site: &[(&str, Answer)]) -> Web {
+    let web = Web::default();
+    for (link, answer) in site {
+        web.0
+            .lock()
+            .unwrap()
+            .answers
+            .entry(url(link).into())
+            .or_default()
+            .push_back(answer.clone());
+    }
+    web
+}
+
+fn runtime() -> tokio::runtime::Runtime {
+    tokio::runtime::Builder::new_current_thread()
+        .enable_time()
+        .start_paused(true)
+        .build()
+        .unwrap()
+}
+
+struct Run {
+    report: BTreeMap<String, Page>,
+    /// The times, in seconds, at which each URL was requested.
+    asked: BTreeMap<String, Vec<u64>>,
+    seconds: u64,
+    chunks: usize,
+    /// The most requests that were in flight at once, in total and to one host.
+    most: usize,
+    most_for_a_host: usize,
+}
+
+impl Run {
+    #[track_caller]
+    fn visited(&self, what: &str, urls: &str) {
+        let all = self
+            .asked
+            .iter()
+            .flat_map(|(url, times)| vec![url.as_str(); times.len()]);
+        same(
+            &format!("{what}\nthe requested URLs, sorted"),
+            Vec::from_iter(all).join(" "),
+            urls,
+        );
+    }
+
+    #[track_caller]
+    fn reported(&self, what: &str, url: &str, expected: Page) {
+        same(
+            &format!("{what}\nthe report's entry for {url}"),
+            self.report.get(url),
+            Some(&expected),
+        );
+    }
+
+    fn times(&self, url: &str) -> Vec<u64> {
+        self.asked.get(url).cloned().unwrap_or_default()
+    }
+}
+
+/// Each response takes one second unless it specifies otherwise.
+fn run_from(seed: &str, config: Config, site: &[(&str, Answer)]) -> Run {
+    runtime().block_on(async {
+        let (web, start) = (web(site), Instant::now());
+        let report = timeout(
+            Duration::from_secs(3600),
+            scrape(web.clone(), url(seed), config.clone()),
+        )
+        .await;
+        let script = web.0.lock().unwrap();
+        let scenario = describe_crawl(seed, &config, site);
+        let Ok(report) = report else {
+            panic!(
+                "{scenario}\nexpected scrape to finish, but it was still waiting after an hour \
+                 and {} requests",
+                script.requests.len()
+            )
+        };
+        let mut run = Run {
+            report: BTreeMap::new(),
+            asked: BTreeMap::new(),
+            seconds: start.elapsed().as_secs(),
+            chunks: script.chunks,
+            most: script.most,
+            most_for_a_host: script.most_for_a_host,
+        };
+        for (url, page) in report {
+            run.report.insert(short(&url), page);
+        }
+        for (url, at) in &script.requests {
+            run.asked
+                .entry(short(url))
+                .or_default()
+                .push((*at - start).as_secs());
+        }
+        same(
+            &format!("{scenario}\nthe report must list exactly the requested URLs"),
+            Vec::from_iter(run.report.keys()),
+            Vec::from_iter(run.asked.keys()),
+        );
+        run
+    })
+}
+
+fn run(config: Config, site: &[(&str, Answer)]) -> Run {
+    run_from("/", config, site)
+}
+
+/// Also checks rule 3, which the first part doesn't require yet.
+fn run_within_limits(config: Config, site: &[(&str, Answer)]) -> Run {
+    let run = run(config.clone(), site);
+    let scenario = describe_crawl("/", &config, site);
+    assert!(
+        run.most <= config.total,
+        "{scenario}\nexpected at most {} requests in flight, got {}",
+        config.total,
+        run.most
+    );
+    assert!(
+        run.most_for_a_host <= config.per_host,
+        "{scenario}\nexpected at most {} requests in flight to a host, got {}",
+        config.per_host,
+        run.most_for_a_host
+    );
+    run
 }

@@ -34,35 +34,40 @@ pub enum Page {
 }
 
 pub async fn scrape(web: Web, seed: Url, config: Config) -> BTreeMap<Url, Page> {
-    let hosts = config
+    let host_permits = config
         .hosts
         .iter()
         .map(|host| (host.clone(), Semaphore::new(config.per_host)))
         .collect();
     let crawl = Arc::new(Crawl {
         web,
-        hosts,
-        total: Semaphore::new(config.total),
+        host_permits,
+        total_permits: Semaphore::new(config.total),
         config,
     });
-    let (mut seen, mut report) = (BTreeSet::new(), BTreeMap::new());
+
+    let mut seen = BTreeSet::new();
+    let mut report = BTreeMap::new();
+    // Dropping a `JoinSet` aborts its tasks, so canceling `scrape` cancels the whole crawl.
     let mut tasks = JoinSet::new();
     let mut found = vec![seed];
     loop {
         for mut url in found {
             url.set_fragment(None);
-            if crawl.host(&url).is_some()
-                && seen.len() < crawl.config.max_pages
-                && seen.insert(url.clone())
-            {
+            let in_scope = crawl.host_semaphore(&url).is_some();
+            let below_limit = seen.len() < crawl.config.max_pages;
+            // Mark a URL as seen now, or another link could schedule it again during its visit.
+            if in_scope && below_limit && seen.insert(url.clone()) {
                 let crawl = crawl.clone();
                 tasks.spawn(async move { (crawl.visit(&url).await, url) });
             }
         }
-        let Some(ended) = tasks.join_next().await else {
+
+        // Any running task may find more links, so the crawl ends only when none is left.
+        let Some(finished) = tasks.join_next().await else {
             return report;
         };
-        let (visit, url) = ended.expect("visits don't panic");
+        let (visit, url) = finished.expect("visits don't panic");
         let (page, links) = visit.unwrap_or((Page::Broken, Vec::new()));
         found = links
             .iter()
@@ -72,32 +77,38 @@ pub async fn scrape(web: Web, seed: Url, config: Config) -> BTreeMap<Url, Page> 
     }
 }
 
+/// The state that all of a crawl's tasks share.
 struct Crawl {
     web: Web,
     config: Config,
-    total: Semaphore,
-    hosts: BTreeMap<String, Semaphore>,
+    total_permits: Semaphore,
+    host_permits: BTreeMap<String, Semaphore>,
 }
 
 impl Crawl {
     /// Returns the semaphore for the URL's host, or `None` if the URL is out of scope.
-    fn host(&self, url: &Url) -> Option<&Semaphore> {
-        self.hosts
-            .get(url.host_str()?)
-            .filter(|_| matches!(url.scheme(), "http" | "https"))
+    fn host_semaphore(&self, url: &Url) -> Option<&Semaphore> {
+        if !matches!(url.scheme(), "http" | "https") {
+            return None;
+        }
+        self.host_permits.get(url.host_str()?)
     }
 
+    /// Fetches a URL, retrying on 503 Service Unavailable. Returns the outcome and its links.
     async fn visit(&self, url: &Url) -> Result<(Page, Vec<String>), Broken> {
-        let host = self.host(url).expect("only known hosts are visited");
-        let (mut attempt, mut backoff) = (1, self.config.backoff);
+        let host = self.host_semaphore(url).expect("the URL is in scope");
+        let mut attempt = 1;
+        let mut backoff = self.config.backoff;
         loop {
             // Acquire the host permit first, so that waiting for a busy host doesn't block other
             // hosts.
-            let permits = (host.acquire().await, self.total.acquire().await);
+            let permits = (host.acquire().await, self.total_permits.acquire().await);
             let response = self.web.get(url).await?;
             if response.status != 503 || attempt >= self.config.attempts {
                 return self.read(response).await;
             }
+
+            // Release the connection and the permits, so that other URLs can run during the wait.
             let wait = response.retry_after.unwrap_or(backoff);
             drop((response, permits));
             tokio::time::sleep(wait).await;
@@ -112,6 +123,7 @@ impl Crawl {
                 let mut body = String::new();
                 while let Some(chunk) = response.chunk().await? {
                     body += &chunk;
+                    // Check after every chunk, because a body may never end.
                     if body.len() > self.config.max_bytes {
                         return Ok((Page::TooLarge, Vec::new()));
                     }
