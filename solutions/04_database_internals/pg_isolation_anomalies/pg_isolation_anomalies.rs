@@ -16,6 +16,9 @@ fn serializable<T>(
             .build_transaction()
             .isolation_level(IsolationLevel::Serializable)
             .start()?;
+
+        // The commit can also fail with a serialization failure. Retry the reads too, because they
+        // are now stale. After an error in `work`, dropping `tx` rolls it back.
         match work(&mut tx).and_then(|value| tx.commit().map(|()| value)) {
             Err(error) if error.code() == Some(&SqlState::T_R_SERIALIZATION_FAILURE) => {}
             result => return result,
@@ -33,6 +36,8 @@ pub fn deposit(client: &mut Client, account: i64, amount: i64) -> Result<(), Err
 }
 
 pub fn withdraw(client: &mut Client, account: i64, amount: i64) -> Result<bool, Error> {
+    // Withdrawals from two accounts update different rows, so even REPEATABLE READ lets both
+    // commit (write skew). SERIALIZABLE detects that each one changed what the other had read.
     serializable(client, |tx| {
         let sql = "SELECT sum(balance)::bigint FROM accounts
                    WHERE customer = (SELECT customer FROM accounts WHERE id = $1)";
@@ -40,6 +45,7 @@ pub fn withdraw(client: &mut Client, account: i64, amount: i64) -> Result<bool, 
         if total < amount {
             return Ok(false);
         }
+
         tx.execute(
             "UPDATE accounts SET balance = balance - $2 WHERE id = $1",
             &[&account, &amount],
@@ -49,12 +55,15 @@ pub fn withdraw(client: &mut Client, account: i64, amount: i64) -> Result<bool, 
 }
 
 pub fn open_account(client: &mut Client, customer: i64, account: i64) -> Result<bool, Error> {
+    // FOR UPDATE can't lock a row that doesn't exist yet (a phantom). SERIALIZABLE tracks the
+    // range that the query read, so it detects a concurrent insert.
     serializable(client, |tx| {
         let sql = "SELECT count(*) FROM accounts WHERE customer = $1";
         let count: i64 = tx.query_one(sql, &[&customer])?.get(0);
         if count >= MAX_ACCOUNTS {
             return Ok(false);
         }
+
         tx.execute(
             "INSERT INTO accounts VALUES ($1, $2, 0)",
             &[&account, &customer],
