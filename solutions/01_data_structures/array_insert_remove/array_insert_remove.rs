@@ -13,6 +13,8 @@ impl<T> DynArray<T> {
             self.out_of_range(i);
         }
         self.make_room();
+
+        // Shift from the back, so that each value moves into a slot that is already empty.
         for j in (i..self.len).rev() {
             let value = self.slots.take(j);
             self.slots.put(j + 1, value);
@@ -26,6 +28,8 @@ impl<T> DynArray<T> {
         if i >= self.len {
             self.out_of_range(i);
         }
+
+        // Shift from the front this time, because the empty slot is at `i`.
         let removed = self.slots.take(i);
         for j in i + 1..self.len {
             let value = self.slots.take(j);
@@ -42,6 +46,8 @@ impl<T> DynArray<T> {
         }
         let removed = self.slots.take(i);
         self.len -= 1;
+
+        // If the removed value was the last one, there is no gap to fill.
         if i < self.len {
             let value = self.slots.take(self.len);
             self.slots.put(i, value);

@@ -34,6 +34,7 @@ pub fn dfs(graph: &impl Graph) -> Vec<Interval> {
     };
     let mut times = vec![unknown; n];
     let mut clock = 0;
+
     // The path from the root to the current node: each node with its remaining neighbors.
     let mut path = vec![];
     for root in 0..n {
@@ -45,6 +46,9 @@ pub fn dfs(graph: &impl Graph) -> Vec<Interval> {
                 clock += 1;
                 path.push((node, graph.neighbors(node).iter()));
             }
+
+            // Resume where this node left off, as a recursive call would, so that each edge is
+            // examined once. The node is finished when it has no undiscovered neighbor left.
             let Some((node, rest)) = path.last_mut() else {
                 break;
             };

@@ -40,6 +40,8 @@ impl<T> DynArray<T> {
     /// Appends a value.
     pub fn push(&mut self, value: T) {
         if self.len == self.capacity() {
+            // Doubling makes a push amortized O(1), because n pushes move fewer than 2n values.
+            // The minimum lets an empty array grow, and skips the smallest sizes.
             self.move_to((self.capacity() * 2).max(4));
         }
         self.slots.put(self.len, value);
@@ -68,6 +70,7 @@ impl<T> DynArray<T> {
 
     /// Appends everything that `values` yields.
     pub fn extend_from(&mut self, values: impl IntoIterator<Item = T>) {
+        // `push` updates `len` each time, so nothing leaks if the iterator panics.
         for value in values {
             self.push(value);
         }
@@ -76,6 +79,7 @@ impl<T> DynArray<T> {
 
 impl<T> Drop for DynArray<T> {
     fn drop(&mut self) {
+        // `Slots` doesn't drop the values that are left in it.
         while self.pop().is_some() {}
     }
 }

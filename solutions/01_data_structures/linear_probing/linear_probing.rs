@@ -47,6 +47,7 @@ impl<K: Hash + Eq, V, S: BuildHasher> ProbeMap<K, V, S> {
     fn find(&self, hash: u64, key: &K) -> Result<usize, usize> {
         let mut i = home(hash, self.capacity());
         while let Some(entry) = self.slots.get(i) {
+            // Comparing the hashes first avoids most of the more expensive key comparisons.
             if entry.hash == hash && entry.key == *key {
                 return Ok(i);
             }
@@ -63,9 +64,12 @@ impl<K: Hash + Eq, V, S: BuildHasher> ProbeMap<K, V, S> {
 
     /// Stores a value and returns the key's previous value, if any.
     pub fn insert(&mut self, key: K, value: V) -> Option<V> {
+        // Keep the load factor at or below 3/4. Probe sequences then stay short, and `find` always
+        // reaches an empty slot.
         if (self.len + 1) * 4 > self.capacity() * 3 {
             self.grow();
         }
+
         let hash = self.hasher.hash_one(&key);
         match self.find(hash, &key) {
             Ok(i) => {
@@ -87,6 +91,7 @@ impl<K: Hash + Eq, V, S: BuildHasher> ProbeMap<K, V, S> {
         for i in 0..self.capacity() {
             if self.slots.get(i).is_some() {
                 let entry = self.slots.take(i);
+                // The home slot depends on the capacity, so each entry is placed again.
                 let mut free = home(entry.hash, capacity);
                 while larger.get(free).is_some() {
                     free = (free + 1) % capacity;

@@ -17,6 +17,7 @@ pub fn partition<T: Ord>(xs: &mut [T], pivot: usize) -> Range<usize> {
             }
             Ordering::Equal => next += 1,
             Ordering::Greater => {
+                // `next` stays, because the element that is swapped in hasn't been compared yet.
                 greater -= 1;
                 xs.swap(next, greater);
             }
@@ -32,6 +33,9 @@ pub fn quicksort<T: Ord>(xs: &mut [T]) {
         let equal = partition(rest, rest.len() / 2);
         let (front, greater) = rest.split_at_mut(equal.end);
         let less = &mut front[..equal.start];
+
+        // Recurse into the shorter side and loop on the longer one. Each call then gets at most
+        // half of the elements, so the stack depth is O(log n) even with bad pivots.
         let (shorter, longer) = if less.len() < greater.len() {
             (less, greater)
         } else {

@@ -42,6 +42,9 @@ impl DisjointSet {
         if a == b {
             return false;
         }
+
+        // Union by size: an element only gets deeper when its set at least doubles, so the height
+        // of a tree is O(log n).
         let (large, small) = if self.size[a] < self.size[b] {
             (b, a)
         } else {
@@ -78,8 +81,10 @@ pub fn first_connected(n: usize, log: &[LinkUp]) -> Option<u64> {
     if n <= 1 {
         return Some(0);
     }
+
     let mut log = log.to_vec();
     log.sort_by_key(|link| link.at);
+
     let mut groups = DisjointSet::new(n);
     log.into_iter()
         .find(|link| groups.union(link.a, link.b) && groups.sets() == 1)
