@@ -34,83 +34,6 @@ const ON_DAY: &str = "SELECT id FROM orders WHERE date_trunc('day', created_at) 
 const PENDING: &str =
     "SELECT id FROM orders WHERE status = 'pending' ORDER BY created_at, id LIMIT 10";
 
-type Params<'a> = &'a [(&'a (dyn ToSql + Sync), Type)];
-
-struct Json(Value);
-
-impl FromSql<'_> for Json {
-    fn from_sql(_: &Type, raw: &[u8]) -> Result<Self, Box<dyn Error + Sync + Send>> {
-        Ok(Self(serde_json::from_slice(raw)?))
-    }
-
-    fn accepts(ty: &Type) -> bool {
-        *ty == Type::JSON
-    }
-}
-
-fn shop(rows: &str) -> TestDb {
-    let indexes = indexes();
-    let db = TestDb::new(&format!("{SCHEMA} {rows}"));
-    if let Err(error) = db.call(|client| client.batch_execute(indexes)) {
-        panic!("creating your indexes failed: {error}");
-    }
-    db.run("ANALYZE orders");
-    db
-}
-
-/// Returns a plan node and all of its descendants.
-fn nodes(node: &Value) -> Vec<&Value> {
-    let children = node["Plans"].as_array().into_iter().flatten();
-    [node].into_iter().chain(children.flat_map(nodes)).collect()
-}
-
-/// Checks the result and the budgets of a query, and returns its plan.
-fn check(db: &TestDb, what: &str, sql: &str, original: &str, params: Params) -> Value {
-    let mut client = db.connect();
-    let mut query = |sql: &str| {
-        let rows = client.query_typed(sql, params);
-        rows.unwrap_or_else(|error| panic!("{what}: {}", describe(error)))
-    };
-    let ids = |rows: Vec<Row>| rows.iter().map(|row| row.get(0)).collect::<Vec<i64>>();
-    same(
-        &format!("IDs for {what}"),
-        ids(query(sql)),
-        ids(query(original)),
-    );
-
-    let Json(explained) =
-        query(&format!("EXPLAIN (ANALYZE, BUFFERS, FORMAT JSON) {sql}"))[0].get(0);
-    let plan = &explained[0]["Plan"];
-    let number = |node: &Value, key: &str| node[key].as_f64().unwrap_or(0.0);
-    // Row counts are averages per loop. A node's buffer counts include those of its children.
-    let scanned: f64 = nodes(plan)
-        .into_iter()
-        .filter(|node| node["Relation Name"].is_string())
-        .map(|node| {
-            let keys = [
-                "Actual Rows",
-                "Rows Removed by Filter",
-                "Rows Removed by Index Recheck",
-            ];
-            keys.map(|key| number(node, key)).iter().sum::<f64>() * number(node, "Actual Loops")
-        })
-        .sum();
-    let buffers = number(plan, "Shared Hit Blocks") + number(plan, "Shared Read Blocks");
-    if scanned > 40.0 || buffers > 30.0 {
-        // The plan varies between PostgreSQL versions, so it isn't part of the failure message.
-        println!("This plan scans {scanned} rows and accesses {buffers} buffers:");
-        let lines = query(&format!(
-            "EXPLAIN (ANALYZE, BUFFERS, COSTS OFF, TIMING OFF, SUMMARY OFF) {sql}"
-        ));
-        for line in lines {
-            println!("{}", line.get::<_, &str>(0));
-        }
-        panic!("{what}: the plan exceeds the budget of 40 rows and 30 buffers");
-    }
-    db.release(client);
-    plan.clone()
-}
-
 #[test]
 fn latest_orders_are_cheap_for_small_and_large_customers() {
     let db = shop(ORDERS);
@@ -257,4 +180,81 @@ fn results_match_the_originals_on_other_data() {
         compare("oldest_pending()".into(), oldest_pending(), PENDING, &[]);
     }
     db.release(client);
+}
+
+type Params<'a> = &'a [(&'a (dyn ToSql + Sync), Type)];
+
+struct Json(Value);
+
+impl FromSql<'_> for Json {
+    fn from_sql(_: &Type, raw: &[u8]) -> Result<Self, Box<dyn Error + Sync + Send>> {
+        Ok(Self(serde_json::from_slice(raw)?))
+    }
+
+    fn accepts(ty: &Type) -> bool {
+        *ty == Type::JSON
+    }
+}
+
+fn shop(rows: &str) -> TestDb {
+    let indexes = indexes();
+    let db = TestDb::new(&format!("{SCHEMA} {rows}"));
+    if let Err(error) = db.call(|client| client.batch_execute(indexes)) {
+        panic!("creating your indexes failed: {error}");
+    }
+    db.run("ANALYZE orders");
+    db
+}
+
+/// Returns a plan node and all of its descendants.
+fn nodes(node: &Value) -> Vec<&Value> {
+    let children = node["Plans"].as_array().into_iter().flatten();
+    [node].into_iter().chain(children.flat_map(nodes)).collect()
+}
+
+/// Checks the result and the budgets of a query, and returns its plan.
+fn check(db: &TestDb, what: &str, sql: &str, original: &str, params: Params) -> Value {
+    let mut client = db.connect();
+    let mut query = |sql: &str| {
+        let rows = client.query_typed(sql, params);
+        rows.unwrap_or_else(|error| panic!("{what}: {}", describe(error)))
+    };
+    let ids = |rows: Vec<Row>| rows.iter().map(|row| row.get(0)).collect::<Vec<i64>>();
+    same(
+        &format!("IDs for {what}"),
+        ids(query(sql)),
+        ids(query(original)),
+    );
+
+    let Json(explained) =
+        query(&format!("EXPLAIN (ANALYZE, BUFFERS, FORMAT JSON) {sql}"))[0].get(0);
+    let plan = &explained[0]["Plan"];
+    let number = |node: &Value, key: &str| node[key].as_f64().unwrap_or(0.0);
+    // Row counts are averages per loop. A node's buffer counts include those of its children.
+    let scanned: f64 = nodes(plan)
+        .into_iter()
+        .filter(|node| node["Relation Name"].is_string())
+        .map(|node| {
+            let keys = [
+                "Actual Rows",
+                "Rows Removed by Filter",
+                "Rows Removed by Index Recheck",
+            ];
+            keys.map(|key| number(node, key)).iter().sum::<f64>() * number(node, "Actual Loops")
+        })
+        .sum();
+    let buffers = number(plan, "Shared Hit Blocks") + number(plan, "Shared Read Blocks");
+    if scanned > 40.0 || buffers > 30.0 {
+        // The plan varies between PostgreSQL versions, so it isn't part of the failure message.
+        println!("This plan scans {scanned} rows and accesses {buffers} buffers:");
+        let lines = query(&format!(
+            "EXPLAIN (ANALYZE, BUFFERS, COSTS OFF, TIMING OFF, SUMMARY OFF) {sql}"
+        ));
+        for line in lines {
+            println!("{}", line.get::<_, &str>(0));
+        }
+        panic!("{what}: the plan exceeds the budget of 40 rows and 30 buffers");
+    }
+    db.release(client);
+    plan.clone()
 }

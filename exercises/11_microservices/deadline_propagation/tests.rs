@@ -24,99 +24,6 @@ fn ms(n: u64) -> Duration {
     Duration::from_millis(n)
 }
 
-struct Running(Log, usize, Instant);
-
-impl Running {
-    fn new(log: &Log, start: Instant, header: &str) -> Self {
-        let Some(told) = decode(header) else {
-            panic!(
-                "the header passed to `send`\nexpected: a timeout from `encode`\nactual:   {header:?}"
-            )
-        };
-        let mut all = log.lock().unwrap();
-        assert!(all.len() < 20, "expected a few attempts, got over 20");
-        all.push([start.elapsed().as_millis(), told.as_millis(), 0]);
-        Self(log.clone(), all.len() - 1, start)
-    }
-}
-
-impl Drop for Running {
-    fn drop(&mut self) {
-        if let Ok(mut all) = self.0.lock() {
-            all[self.1][2] = self.2.elapsed().as_millis();
-        }
-    }
-}
-
-fn describe(attempts: &[[u128; 3]]) -> String {
-    if attempts.is_empty() {
-        return "no attempts".into();
-    }
-    let lines = attempts.iter().map(|[start, timeout, end]| {
-        format!("an attempt from {start} to {end} ms, with a timeout header of {timeout} ms")
-    });
-    Vec::from_iter(lines).join("\n          ")
-}
-
-fn run(done: &str, begin: &dyn Fn(Log, Instant) -> Attempt, reply: Reply, attempts: &[[u128; 3]]) {
-    let runtime = tokio::runtime::Builder::new_current_thread()
-        .enable_time()
-        .start_paused(true)
-        .build()
-        .unwrap();
-    runtime.block_on(async {
-        let (log, start) = (Log::default(), Instant::now());
-        let got = timeout(ms(99_000), begin(log.clone(), start))
-            .await
-            .unwrap_or_else(|_| panic!("{done}\n`call` still had not returned after 99 s"));
-        let end = start.elapsed().as_millis();
-        sleep(ms(99_000)).await;
-        let seen = log.lock().unwrap().clone();
-        assert!(
-            seen == attempts,
-            "{done}\nexpected: {}\nactual:   {}",
-            describe(attempts),
-            describe(&seen)
-        );
-        same(&format!("{done}\nthe result of `call`"), reply, got);
-        same(
-            &format!("{done}\nthe time at which `call` returns, in ms"),
-            attempts.last().map_or(0, |a| a[2]),
-            end,
-        );
-    });
-}
-
-fn check(
-    left: u64,
-    tries: u32,
-    script: &'static [(u64, Reply)],
-    reply: Reply,
-    attempts: &[[u128; 3]],
-) {
-    let responses = script
-        .iter()
-        .map(|(takes, reply)| format!("{reply:?} after {takes} ms"));
-    let done = format!(
-        "`call` with {left} ms left, per_try 400 ms and {tries} tries\n\
-         the service responds with {}, and so on",
-        Vec::from_iter(responses).join(", then ")
-    );
-    let begin = |log: Log, start| -> Attempt {
-        let send = move |header: String| -> Attempt {
-            let running = Running::new(&log, start, &header);
-            let (takes, reply) = script[running.1 % script.len()];
-            Box::pin(async move {
-                sleep(ms(takes)).await;
-                drop(running);
-                reply
-            })
-        };
-        Box::pin(async move { call(Deadline(start + ms(left)), ms(400), tries, &send).await })
-    };
-    run(&done, &begin, reply, attempts);
-}
-
 #[test]
 fn deadline_starts_at_arrival_and_is_capped_by_the_limit() {
     let now = Instant::now() + ms(7_200_000);
@@ -266,4 +173,97 @@ fn sub_millisecond_timeout_is_propagated() {
         Ok(1500),
         &[],
     );
+}
+
+struct Running(Log, usize, Instant);
+
+impl Running {
+    fn new(log: &Log, start: Instant, header: &str) -> Self {
+        let Some(told) = decode(header) else {
+            panic!(
+                "the header passed to `send`\nexpected: a timeout from `encode`\nactual:   {header:?}"
+            )
+        };
+        let mut all = log.lock().unwrap();
+        assert!(all.len() < 20, "expected a few attempts, got over 20");
+        all.push([start.elapsed().as_millis(), told.as_millis(), 0]);
+        Self(log.clone(), all.len() - 1, start)
+    }
+}
+
+impl Drop for Running {
+    fn drop(&mut self) {
+        if let Ok(mut all) = self.0.lock() {
+            all[self.1][2] = self.2.elapsed().as_millis();
+        }
+    }
+}
+
+fn describe(attempts: &[[u128; 3]]) -> String {
+    if attempts.is_empty() {
+        return "no attempts".into();
+    }
+    let lines = attempts.iter().map(|[start, timeout, end]| {
+        format!("an attempt from {start} to {end} ms, with a timeout header of {timeout} ms")
+    });
+    Vec::from_iter(lines).join("\n          ")
+}
+
+fn run(done: &str, begin: &dyn Fn(Log, Instant) -> Attempt, reply: Reply, attempts: &[[u128; 3]]) {
+    let runtime = tokio::runtime::Builder::new_current_thread()
+        .enable_time()
+        .start_paused(true)
+        .build()
+        .unwrap();
+    runtime.block_on(async {
+        let (log, start) = (Log::default(), Instant::now());
+        let got = timeout(ms(99_000), begin(log.clone(), start))
+            .await
+            .unwrap_or_else(|_| panic!("{done}\n`call` still had not returned after 99 s"));
+        let end = start.elapsed().as_millis();
+        sleep(ms(99_000)).await;
+        let seen = log.lock().unwrap().clone();
+        assert!(
+            seen == attempts,
+            "{done}\nexpected: {}\nactual:   {}",
+            describe(attempts),
+            describe(&seen)
+        );
+        same(&format!("{done}\nthe result of `call`"), reply, got);
+        same(
+            &format!("{done}\nthe time at which `call` returns, in ms"),
+            attempts.last().map_or(0, |a| a[2]),
+            end,
+        );
+    });
+}
+
+fn check(
+    left: u64,
+    tries: u32,
+    script: &'static [(u64, Reply)],
+    reply: Reply,
+    attempts: &[[u128; 3]],
+) {
+    let responses = script
+        .iter()
+        .map(|(takes, reply)| format!("{reply:?} after {takes} ms"));
+    let done = format!(
+        "`call` with {left} ms left, per_try 400 ms and {tries} tries\n\
+         the service responds with {}, and so on",
+        Vec::from_iter(responses).join(", then ")
+    );
+    let begin = |log: Log, start| -> Attempt {
+        let send = move |header: String| -> Attempt {
+            let running = Running::new(&log, start, &header);
+            let (takes, reply) = script[running.1 % script.len()];
+            Box::pin(async move {
+                sleep(ms(takes)).await;
+                drop(running);
+                reply
+            })
+        };
+        Box::pin(async move { call(Deadline(start + ms(left)), ms(400), tries, &send).await })
+    };
+    run(&done, &begin, reply, attempts);
 }
