@@ -14,305 +14,6 @@ const CREATE: &str = "post /orders";
 const OPERATIONS: [&str; 4] = [HEALTH, READ, LIST, CREATE];
 const METHODS: &str = "get put post delete options head patch trace";
 
-type Node = &'static Value;
-
-fn document() -> Node {
-    static DOCUMENT: OnceLock<Value> = OnceLock::new();
-    DOCUMENT.get_or_init(|| {
-        let text = learner_files::read("openapi.yaml");
-        let mut yaml: yaml_serde::Value = yaml_serde::from_str(text)
-            .unwrap_or_else(|error| panic!("openapi.yaml is not valid YAML: {error}"));
-        yaml.apply_merge()
-            .expect("`<<` must be followed by a mapping");
-        let document =
-            serde_json::to_value(yaml).expect("the keys in openapi.yaml must be strings");
-        OPENAPI.note_unknown_keys(
-            "openapi.yaml",
-            "document",
-            &document,
-            Value::as_array,
-            Value::as_object,
-        );
-        document
-    })
-}
-
-/// Resolves the node if it is a `$ref`.
-fn follow(mut node: Node) -> Node {
-    for _ in 0..20 {
-        let Some(target) = node.get("$ref") else {
-            return node;
-        };
-        let pointer = target.as_str().and_then(|text| text.strip_prefix('#'));
-        let found =
-            pointer.and_then(|at| document().pointer(&at.replace("%7B", "{").replace("%7D", "}")));
-        node = found
-            .unwrap_or_else(|| panic!("cannot resolve $ref {target}: expected \"#/…\", in quotes"));
-    }
-    panic!("{node} is a circular reference")
-}
-
-fn members(node: &Value) -> Vec<(&str, &Value)> {
-    let mut all = Vec::new();
-    if let Value::Object(map) = node {
-        for (name, value) in map {
-            if !name.starts_with("x-") {
-                all.push((name.as_str(), value));
-            }
-        }
-    }
-    all
-}
-
-fn names(node: &Value) -> Vec<&str> {
-    members(node).iter().map(|member| member.0).collect()
-}
-
-fn items(node: &Value) -> &[Value] {
-    match node {
-        Value::Array(items) => items,
-        Value::Null => &[],
-        other => panic!("expected a list, got {other}"),
-    }
-}
-
-/// Returns the path item and the operation.
-fn find(operation: &str) -> (Node, Node) {
-    let (method, path) = operation.split_once(' ').unwrap();
-    let item = follow(&document()["paths"][path]);
-    assert!(
-        item[method].is_object(),
-        "the service has `{operation}`, but the document does not"
-    );
-    (item, &item[method])
-}
-
-/// Returns an operation's own parameters, plus the path-level parameters that it doesn't override.
-fn parameters(operation: &str) -> Vec<Node> {
-    let (item, own) = find(operation);
-    let mut all: Vec<Node> = Vec::new();
-    for owner in [item, own] {
-        for new in items(&owner["parameters"]) {
-            let new = follow(new);
-            all.retain(|old| old["name"] != new["name"] || old["in"] != new["in"]);
-            all.push(new);
-        }
-    }
-    all
-}
-
-struct Schema(boon::Schemas, boon::SchemaIndex);
-
-impl Schema {
-    fn of(place: &str, owner: Node) -> Self {
-        assert!(
-            !owner["schema"].is_null(),
-            "{place}: expected a `schema`, got none"
-        );
-        // Use the whole document as the root so that references resolve.
-        let mut root = document().clone();
-        root["allOf"] = Value::Array(vec![owner["schema"].clone()]);
-        let (mut schemas, mut compiler) = (boon::Schemas::new(), boon::Compiler::new());
-        compiler.use_loader(Box::new(boon::SchemeUrlLoader::new()));
-        compiler.add_resource("file:///openapi.yaml", root).unwrap();
-        let index = compiler
-            .compile("file:///openapi.yaml", &mut schemas)
-            .unwrap_or_else(|error| panic!("{place}: {error:#}"));
-        Self(schemas, index)
-    }
-
-    #[track_caller]
-    fn judges(&self, what: &str, value: &Value, valid: bool) {
-        match self.0.validate(value, self.1) {
-            Ok(()) => assert!(
-                valid,
-                "{what}\nexpected your schema to reject {value}, but it accepts it"
-            ),
-            Err(error) => assert!(
-                !valid,
-                "{what}\nexpected your schema to accept {:.300}, got: {:.600}",
-                value.to_string(),
-                error.to_string()
-            ),
-        }
-    }
-}
-
-thread_local! {
-    static API: Api = Api::new(api::app());
-}
-
-fn send(method: &str, target: &str, token: &str, body: Option<&Value>) -> Answer {
-    API.with(|api| {
-        let call = api
-            .call(method, target)
-            .header("authorization", &format!("Bearer {token}"));
-        match body {
-            Some(body) => call.json(body).send(),
-            None => call.send(),
-        }
-    })
-}
-
-fn get(target: &str) -> Answer {
-    send("GET", target, "demo", None)
-}
-
-fn post(body: &Value) -> Answer {
-    send("POST", "/orders", "demo", Some(body))
-}
-
-/// Returns actual responses that cover every status code of the operation.
-fn answers(operation: &str) -> Vec<Answer> {
-    match operation {
-        HEALTH => vec![get("/health")],
-        READ => vec![
-            get("/orders/1"),
-            get("/orders/2"),
-            get("/orders/3"),
-            get("/orders/x"),
-            send("GET", "/orders/1", "bad", None),
-            get("/orders/99"),
-        ],
-        LIST => vec![
-            get("/orders?limit=1"),
-            get("/orders?after=1&limit=2"),
-            get("/orders?after=99"),
-            get("/orders?limit=0"),
-            send("GET", "/orders", "bad", None),
-        ],
-        _ => vec![
-            post(&json!({"item": "a", "count": 1})),
-            post(&json!({"item": "a".repeat(40), "count": 99, "note": ""})),
-            send("POST", "/orders", "demo", None),
-            send("POST", "/orders", "bad", None),
-            post(&json!({})),
-        ],
-    }
-}
-
-fn response(operation: &str, answer: &Answer) -> Node {
-    let response = follow(&find(operation).1["responses"][answer.status.to_string()]);
-    assert!(
-        response.is_object(),
-        "{answer}\nbut `{operation}` does not list this status"
-    );
-    response
-}
-
-fn body_schema(operation: &str, answer: &Answer) -> Schema {
-    let place = format!("{operation}, {}", answer.status);
-    let (content, kind) = (
-        &response(operation, answer)["content"],
-        answer.header("content-type").unwrap(),
-    );
-    assert!(
-        names(content) == [kind],
-        "{place}: expected the media type {kind}, got {:?}",
-        names(content)
-    );
-    Schema::of(&place, &content[kind])
-}
-
-/// Returns copies of a value with one defect each, along with a description of the defect.
-fn damaged(name: &str, value: &Value) -> Vec<(String, Value)> {
-    let mut others = vec![json!(1.5)];
-    if !["note", "next"].contains(&name) {
-        others.push(Value::Null);
-    }
-    if !value.is_number() && name != "next" {
-        others.push(json!(7));
-    }
-    if name == "status" || (!value.is_string() && name != "note") {
-        others.push(json!("lost"));
-    }
-    if name == "status" {
-        others.extend(
-            [
-                "cancelled",
-                "canceled",
-                "pending",
-                "delivered",
-                "closed",
-                "refunded",
-                "unpaid",
-                "opened",
-            ]
-            .map(Value::from),
-        );
-    }
-    for other in [json!(true), json!([]), json!({})] {
-        if std::mem::discriminant(&other) != std::mem::discriminant(value) {
-            others.push(other);
-        }
-    }
-    let mut all = Vec::new();
-    for other in others {
-        all.push((format!("{name} replaced by {other}"), other));
-    }
-    for (member, inner) in members(value) {
-        let mut copy = value.clone();
-        for (fault, bad) in damaged(member, inner) {
-            copy[member] = bad;
-            all.push((fault, copy.clone()));
-        }
-        copy.as_object_mut().unwrap().remove(member);
-        all.push((format!("{member} omitted"), copy));
-    }
-    if value.is_object() {
-        for (extra, inner) in [
-            ("extra", json!(1)),
-            ("detail", json!("a")),
-            ("instance", json!("/a")),
-            ("total", json!(1)),
-        ] {
-            let mut copy = value.clone();
-            copy[extra] = inner;
-            all.push((format!("the extra property {extra}"), copy));
-        }
-    }
-    if let Some((last, before)) = value.as_array().and_then(|list| list.split_last()) {
-        for (fault, bad) in damaged("an order", last) {
-            all.push((fault, Value::Array([before, &[bad]].concat())));
-        }
-    }
-    all
-}
-
-/// Checks that an OpenAPI object has only the fields that the specification allows.
-fn fields(place: &str, node: Node, allowed: &str) {
-    for name in names(node) {
-        assert!(
-            allowed.split(' ').any(|known| known == name),
-            "{place}: got the field `{name}`, expected one of: {allowed}"
-        );
-    }
-}
-
-fn examples(owner: Node) -> Vec<Node> {
-    let mut all = Vec::from_iter(owner.get("example"));
-    for (_, example) in members(&owner["examples"]) {
-        all.extend(follow(example).get("value"));
-    }
-    all
-}
-
-fn examples_fit(place: &str, node: Node) {
-    if node.get("schema").is_some() {
-        for example in examples(node) {
-            Schema::of(place, node).judges(&format!("the example at {place}"), example, true);
-        }
-    }
-    for (name, inner) in members(node) {
-        examples_fit(&format!("{place} > {name}"), inner);
-    }
-    if let Value::Array(list) = node {
-        for inner in list {
-            examples_fit(place, inner);
-        }
-    }
-}
-
 #[test]
 fn documents_exactly_the_real_operations() {
     for operation in OPERATIONS {
@@ -627,4 +328,303 @@ fn examples_are_valid() {
         post(body).expect_status(201);
     }
     examples_fit("openapi.yaml", document());
+}
+
+type Node = &'static Value;
+
+fn document() -> Node {
+    static DOCUMENT: OnceLock<Value> = OnceLock::new();
+    DOCUMENT.get_or_init(|| {
+        let text = learner_files::read("openapi.yaml");
+        let mut yaml: yaml_serde::Value = yaml_serde::from_str(text)
+            .unwrap_or_else(|error| panic!("openapi.yaml is not valid YAML: {error}"));
+        yaml.apply_merge()
+            .expect("`<<` must be followed by a mapping");
+        let document =
+            serde_json::to_value(yaml).expect("the keys in openapi.yaml must be strings");
+        OPENAPI.note_unknown_keys(
+            "openapi.yaml",
+            "document",
+            &document,
+            Value::as_array,
+            Value::as_object,
+        );
+        document
+    })
+}
+
+/// Resolves the node if it is a `$ref`.
+fn follow(mut node: Node) -> Node {
+    for _ in 0..20 {
+        let Some(target) = node.get("$ref") else {
+            return node;
+        };
+        let pointer = target.as_str().and_then(|text| text.strip_prefix('#'));
+        let found =
+            pointer.and_then(|at| document().pointer(&at.replace("%7B", "{").replace("%7D", "}")));
+        node = found
+            .unwrap_or_else(|| panic!("cannot resolve $ref {target}: expected \"#/…\", in quotes"));
+    }
+    panic!("{node} is a circular reference")
+}
+
+fn members(node: &Value) -> Vec<(&str, &Value)> {
+    let mut all = Vec::new();
+    if let Value::Object(map) = node {
+        for (name, value) in map {
+            if !name.starts_with("x-") {
+                all.push((name.as_str(), value));
+            }
+        }
+    }
+    all
+}
+
+fn names(node: &Value) -> Vec<&str> {
+    members(node).iter().map(|member| member.0).collect()
+}
+
+fn items(node: &Value) -> &[Value] {
+    match node {
+        Value::Array(items) => items,
+        Value::Null => &[],
+        other => panic!("expected a list, got {other}"),
+    }
+}
+
+/// Returns the path item and the operation.
+fn find(operation: &str) -> (Node, Node) {
+    let (method, path) = operation.split_once(' ').unwrap();
+    let item = follow(&document()["paths"][path]);
+    assert!(
+        item[method].is_object(),
+        "the service has `{operation}`, but the document does not"
+    );
+    (item, &item[method])
+}
+
+/// Returns an operation's own parameters, plus the path-level parameters that it doesn't override.
+fn parameters(operation: &str) -> Vec<Node> {
+    let (item, own) = find(operation);
+    let mut all: Vec<Node> = Vec::new();
+    for owner in [item, own] {
+        for new in items(&owner["parameters"]) {
+            let new = follow(new);
+            all.retain(|old| old["name"] != new["name"] || old["in"] != new["in"]);
+            all.push(new);
+        }
+    }
+    all
+}
+
+struct Schema(boon::Schemas, boon::SchemaIndex);
+
+impl Schema {
+    fn of(place: &str, owner: Node) -> Self {
+        assert!(
+            !owner["schema"].is_null(),
+            "{place}: expected a `schema`, got none"
+        );
+        // Use the whole document as the root so that references resolve.
+        let mut root = document().clone();
+        root["allOf"] = Value::Array(vec![owner["schema"].clone()]);
+        let (mut schemas, mut compiler) = (boon::Schemas::new(), boon::Compiler::new());
+        compiler.use_loader(Box::new(boon::SchemeUrlLoader::new()));
+        compiler.add_resource("file:///openapi.yaml", root).unwrap();
+        let index = compiler
+            .compile("file:///openapi.yaml", &mut schemas)
+            .unwrap_or_else(|error| panic!("{place}: {error:#}"));
+        Self(schemas, index)
+    }
+
+    #[track_caller]
+    fn judges(&self, what: &str, value: &Value, valid: bool) {
+        match self.0.validate(value, self.1) {
+            Ok(()) => assert!(
+                valid,
+                "{what}\nexpected your schema to reject {value}, but it accepts it"
+            ),
+            Err(error) => assert!(
+                !valid,
+                "{what}\nexpected your schema to accept {:.300}, got: {:.600}",
+                value.to_string(),
+                error.to_string()
+            ),
+        }
+    }
+}
+
+thread_local! {
+    static API: Api = Api::new(api::app());
+}
+
+fn send(method: &str, target: &str, token: &str, body: Option<&Value>) -> Answer {
+    API.with(|api| {
+        let call = api
+            .call(method, target)
+            .header("authorization", &format!("Bearer {token}"));
+        match body {
+            Some(body) => call.json(body).send(),
+            None => call.send(),
+        }
+    })
+}
+
+fn get(target: &str) -> Answer {
+    send("GET", target, "demo", None)
+}
+
+fn post(body: &Value) -> Answer {
+    send("POST", "/orders", "demo", Some(body))
+}
+
+/// Returns actual responses that cover every status code of the operation.
+fn answers(operation: &str) -> Vec<Answer> {
+    match operation {
+        HEALTH => vec![get("/health")],
+        READ => vec![
+            get("/orders/1"),
+            get("/orders/2"),
+            get("/orders/3"),
+            get("/orders/x"),
+            send("GET", "/orders/1", "bad", None),
+            get("/orders/99"),
+        ],
+        LIST => vec![
+            get("/orders?limit=1"),
+            get("/orders?after=1&limit=2"),
+            get("/orders?after=99"),
+            get("/orders?limit=0"),
+            send("GET", "/orders", "bad", None),
+        ],
+        _ => vec![
+            post(&json!({"item": "a", "count": 1})),
+            post(&json!({"item": "a".repeat(40), "count": 99, "note": ""})),
+            send("POST", "/orders", "demo", None),
+            send("POST", "/orders", "bad", None),
+            post(&json!({})),
+        ],
+    }
+}
+
+fn response(operation: &str, answer: &Answer) -> Node {
+    let response = follow(&find(operation).1["responses"][answer.status.to_string()]);
+    assert!(
+        response.is_object(),
+        "{answer}\nbut `{operation}` does not list this status"
+    );
+    response
+}
+
+fn body_schema(operation: &str, answer: &Answer) -> Schema {
+    let place = format!("{operation}, {}", answer.status);
+    let (content, kind) = (
+        &response(operation, answer)["content"],
+        answer.header("content-type").unwrap(),
+    );
+    assert!(
+        names(content) == [kind],
+        "{place}: expected the media type {kind}, got {:?}",
+        names(content)
+    );
+    Schema::of(&place, &content[kind])
+}
+
+/// Returns copies of a value with one defect each, along with a description of the defect.
+fn damaged(name: &str, value: &Value) -> Vec<(String, Value)> {
+    let mut others = vec![json!(1.5)];
+    if !["note", "next"].contains(&name) {
+        others.push(Value::Null);
+    }
+    if !value.is_number() && name != "next" {
+        others.push(json!(7));
+    }
+    if name == "status" || (!value.is_string() && name != "note") {
+        others.push(json!("lost"));
+    }
+    if name == "status" {
+        others.extend(
+            [
+                "cancelled",
+                "canceled",
+                "pending",
+                "delivered",
+                "closed",
+                "refunded",
+                "unpaid",
+                "opened",
+            ]
+            .map(Value::from),
+        );
+    }
+    for other in [json!(true), json!([]), json!({})] {
+        if std::mem::discriminant(&other) != std::mem::discriminant(value) {
+            others.push(other);
+        }
+    }
+    let mut all = Vec::new();
+    for other in others {
+        all.push((format!("{name} replaced by {other}"), other));
+    }
+    for (member, inner) in members(value) {
+        let mut copy = value.clone();
+        for (fault, bad) in damaged(member, inner) {
+            copy[member] = bad;
+            all.push((fault, copy.clone()));
+        }
+        copy.as_object_mut().unwrap().remove(member);
+        all.push((format!("{member} omitted"), copy));
+    }
+    if value.is_object() {
+        for (extra, inner) in [
+            ("extra", json!(1)),
+            ("detail", json!("a")),
+            ("instance", json!("/a")),
+            ("total", json!(1)),
+        ] {
+            let mut copy = value.clone();
+            copy[extra] = inner;
+            all.push((format!("the extra property {extra}"), copy));
+        }
+    }
+    if let Some((last, before)) = value.as_array().and_then(|list| list.split_last()) {
+        for (fault, bad) in damaged("an order", last) {
+            all.push((fault, Value::Array([before, &[bad]].concat())));
+        }
+    }
+    all
+}
+
+/// Checks that an OpenAPI object has only the fields that the specification allows.
+fn fields(place: &str, node: Node, allowed: &str) {
+    for name in names(node) {
+        assert!(
+            allowed.split(' ').any(|known| known == name),
+            "{place}: got the field `{name}`, expected one of: {allowed}"
+        );
+    }
+}
+
+fn examples(owner: Node) -> Vec<Node> {
+    let mut all = Vec::from_iter(owner.get("example"));
+    for (_, example) in members(&owner["examples"]) {
+        all.extend(follow(example).get("value"));
+    }
+    all
+}
+
+fn examples_fit(place: &str, node: Node) {
+    if node.get("schema").is_some() {
+        for example in examples(node) {
+            Schema::of(place, node).judges(&format!("the example at {place}"), example, true);
+        }
+    }
+    for (name, inner) in members(node) {
+        examples_fit(&format!("{place} > {name}"), inner);
+    }
+    if let Value::Array(list) = node {
+        for inner in list {
+            examples_fit(place, inner);
+        }
+    }
 }

@@ -29,6 +29,100 @@ const ORIGINAL: [&str; 6] = [
     "SELECT count(*) FROM orders WHERE coupon LIKE :prefix || '%'",
 ];
 
+#[test]
+fn query_1_uses_range_scan_on_covering_index() {
+    for (customer, day) in [(101, "2025-02-01"), (7, "2025-09-05"), (1, "2025-01-01")] {
+        let plan = check(
+            1,
+            &format!("customer {customer} from {day}"),
+            &[(":customer", &customer), (":day", &day)],
+        );
+        assert!(
+            plan.contains("COVERING INDEX"),
+            "query 1: expected a COVERING INDEX, got `{plan}`"
+        );
+    }
+}
+
+#[test]
+fn query_2_does_not_sort() {
+    for customer in [7, 101, 1, 2] {
+        check(
+            2,
+            &format!("customer {customer}"),
+            &[(":customer", &customer)],
+        );
+    }
+}
+
+#[test]
+fn query_3_reads_only_its_day() {
+    for day in ["2025-01-31", "2025-09-07", "2024-12-31"] {
+        check(3, day, &[(":day", &day)]);
+    }
+}
+
+#[test]
+fn query_4_finds_late_pages_as_cheaply_as_early_ones() {
+    for seen in [10, 20, 5000, 5010, 9995, 10_000, 10_005] {
+        let sql = "SELECT created, id FROM orders ORDER BY created, id LIMIT 1 OFFSET :seen - 1";
+        let last = &run(sql, &[(":seen", &seen)]).values[0];
+        check(
+            4,
+            &format!("the page after {seen} rows"),
+            &[
+                (":seen", &seen),
+                (":last_created", &last[0]),
+                (":last_id", &last[1]),
+            ],
+        );
+    }
+}
+
+#[test]
+fn query_5_uses_a_partial_index() {
+    let plan = check(5, "failed orders", &[]);
+    let partial = texts(
+        "SELECT name FROM pragma_index_list('orders') WHERE partial",
+        &[],
+    );
+    assert!(
+        partial
+            .iter()
+            .any(|name| format!("{plan} ").contains(&format!("INDEX {name} "))),
+        "query 5: expected a partial index, got `{plan}`"
+    );
+}
+
+#[test]
+fn query_6_reads_only_its_prefix() {
+    for prefix in ["AB", "BA", "MZ", "ZZ", "CAX", "CAX2", "99"] {
+        check(6, prefix, &[(":prefix", &prefix)]);
+    }
+}
+
+#[test]
+fn adds_only_up_to_four_non_unique_indexes() {
+    let indexes = "SELECT name FROM pragma_index_list('orders')";
+    let got = texts(indexes, &[]).len();
+    assert!((1..=4).contains(&got), "expected 1 to 4 indexes, got {got}");
+    same(
+        "UNIQUE indexes",
+        vec![],
+        texts(&format!("{indexes} WHERE [unique]"), &[]),
+    );
+    let others =
+        "SELECT name FROM (SELECT * FROM sqlite_schema UNION SELECT * FROM sqlite_temp_schema)
+        WHERE type != 'index' AND name != 'orders' AND name NOT LIKE 'sqlite%'";
+    same("new tables, views and triggers", vec![], texts(others, &[]));
+    same(
+        "columns",
+        6,
+        texts("SELECT name FROM pragma_table_xinfo('orders')", &[]).len(),
+    );
+    same("changed rows", 0, tuned().changed);
+}
+
 type Parameters<'a> = &'a [(&'a str, &'a dyn ToSql)];
 
 struct Tuned {
@@ -145,98 +239,4 @@ fn check(number: usize, case: &str, parameters: Parameters) -> String {
         "{what}: expected no sorting, got `{plan}`"
     );
     plan
-}
-
-#[test]
-fn query_1_uses_range_scan_on_covering_index() {
-    for (customer, day) in [(101, "2025-02-01"), (7, "2025-09-05"), (1, "2025-01-01")] {
-        let plan = check(
-            1,
-            &format!("customer {customer} from {day}"),
-            &[(":customer", &customer), (":day", &day)],
-        );
-        assert!(
-            plan.contains("COVERING INDEX"),
-            "query 1: expected a COVERING INDEX, got `{plan}`"
-        );
-    }
-}
-
-#[test]
-fn query_2_does_not_sort() {
-    for customer in [7, 101, 1, 2] {
-        check(
-            2,
-            &format!("customer {customer}"),
-            &[(":customer", &customer)],
-        );
-    }
-}
-
-#[test]
-fn query_3_reads_only_its_day() {
-    for day in ["2025-01-31", "2025-09-07", "2024-12-31"] {
-        check(3, day, &[(":day", &day)]);
-    }
-}
-
-#[test]
-fn query_4_finds_late_pages_as_cheaply_as_early_ones() {
-    for seen in [10, 20, 5000, 5010, 9995, 10_000, 10_005] {
-        let sql = "SELECT created, id FROM orders ORDER BY created, id LIMIT 1 OFFSET :seen - 1";
-        let last = &run(sql, &[(":seen", &seen)]).values[0];
-        check(
-            4,
-            &format!("the page after {seen} rows"),
-            &[
-                (":seen", &seen),
-                (":last_created", &last[0]),
-                (":last_id", &last[1]),
-            ],
-        );
-    }
-}
-
-#[test]
-fn query_5_uses_a_partial_index() {
-    let plan = check(5, "failed orders", &[]);
-    let partial = texts(
-        "SELECT name FROM pragma_index_list('orders') WHERE partial",
-        &[],
-    );
-    assert!(
-        partial
-            .iter()
-            .any(|name| format!("{plan} ").contains(&format!("INDEX {name} "))),
-        "query 5: expected a partial index, got `{plan}`"
-    );
-}
-
-#[test]
-fn query_6_reads_only_its_prefix() {
-    for prefix in ["AB", "BA", "MZ", "ZZ", "CAX", "CAX2", "99"] {
-        check(6, prefix, &[(":prefix", &prefix)]);
-    }
-}
-
-#[test]
-fn adds_only_up_to_four_non_unique_indexes() {
-    let indexes = "SELECT name FROM pragma_index_list('orders')";
-    let got = texts(indexes, &[]).len();
-    assert!((1..=4).contains(&got), "expected 1 to 4 indexes, got {got}");
-    same(
-        "UNIQUE indexes",
-        vec![],
-        texts(&format!("{indexes} WHERE [unique]"), &[]),
-    );
-    let others =
-        "SELECT name FROM (SELECT * FROM sqlite_schema UNION SELECT * FROM sqlite_temp_schema)
-        WHERE type != 'index' AND name != 'orders' AND name NOT LIKE 'sqlite%'";
-    same("new tables, views and triggers", vec![], texts(others, &[]));
-    same(
-        "columns",
-        6,
-        texts("SELECT name FROM pragma_table_xinfo('orders')", &[]).len(),
-    );
-    same("changed rows", 0, tuned().changed);
 }
