@@ -65,41 +65,6 @@ fn model([users, reads, ratio, size, kept, meta, copies, peak, hot]: [f64; 9]) -
     ]
 }
 
-fn find(path: &str, file: &Value) -> Value {
-    path.split('.')
-        .try_fold(file, |value, key| value.get(key))
-        .unwrap_or_else(|| panic!("expected {path}, got none"))
-        .clone()
-}
-
-fn file() -> Value {
-    let file = read();
-    if find("how", &file)
-        .as_table()
-        .is_some_and(|how| how.is_empty())
-    {
-        todo!("step 1: write the five formulas, and then fill in the systems")
-    }
-    file
-}
-
-fn value(path: &str, file: &Value, powers: [i32; 2], names: &[(&str, Quantity)]) -> f64 {
-    let value = find(path, file);
-    let text = value.as_str().map_or(value.to_string(), String::from);
-    let got = eval(&text, names).unwrap_or_else(|error| panic!("{path}: {error}"));
-    assert!(
-        got.1 == powers,
-        "{path}: expected {}, got {}",
-        kind(powers),
-        kind(got.1)
-    );
-    assert!(
-        got.0 > 0.0 && got.0.is_finite(),
-        "{path}: expected a finite value above 0, got {text}"
-    );
-    got.0
-}
-
 #[test]
 fn each_formula_has_the_right_unit_and_factors() {
     let file = file();
@@ -255,4 +220,39 @@ fn web_crawler_estimates_are_consistent() {
         "web_crawler",
         "1e5 to 1e8, 5/day to 1000/day, 1 to 10, 10 kB to 2 MB, 30 day to 10 year",
     );
+}
+
+fn find(path: &str, file: &Value) -> Value {
+    path.split('.')
+        .try_fold(file, |value, key| value.get(key))
+        .unwrap_or_else(|| panic!("expected {path}, got none"))
+        .clone()
+}
+
+fn file() -> Value {
+    let file = read();
+    if find("how", &file)
+        .as_table()
+        .is_some_and(|how| how.is_empty())
+    {
+        todo!("step 1: write the five formulas, and then fill in the systems")
+    }
+    file
+}
+
+fn value(path: &str, file: &Value, powers: [i32; 2], names: &[(&str, Quantity)]) -> f64 {
+    let value = find(path, file);
+    let text = value.as_str().map_or(value.to_string(), String::from);
+    let got = eval(&text, names).unwrap_or_else(|error| panic!("{path}: {error}"));
+    assert!(
+        got.1 == powers,
+        "{path}: expected {}, got {}",
+        kind(powers),
+        kind(got.1)
+    );
+    assert!(
+        got.0 > 0.0 && got.0.is_finite(),
+        "{path}: expected a finite value above 0, got {text}"
+    );
+    got.0
 }

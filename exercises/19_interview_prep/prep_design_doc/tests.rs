@@ -6,6 +6,195 @@ use capacity::{Cluster, MAX_HIT, Machine, at_most, is_close, peak_per_second};
 use learner_files::{Layout, note};
 use toml::Value;
 
+#[test]
+fn the_requirements_are_stated() {
+    get("system").text();
+    demand();
+    get("clarify").get("availability").at_least(0.9999);
+    get("clarify").get("availability").up_to(1.0);
+    get("clarify").get("p99_ms").up_to(200.0);
+    for (_, requirement) in get("requirement").entries(3) {
+        requirement.text();
+    }
+}
+
+#[test]
+fn estimates_match_requirements() {
+    let demand = demand();
+    for (key, exact) in [
+        ("peak_reads", demand.reads),
+        ("peak_writes", demand.writes),
+        ("storage_gb", demand.stored),
+    ] {
+        let field = get("estimate").get(key);
+        field.expect(
+            is_close(field.number(), exact),
+            &format!("about {exact:.1}"),
+        );
+    }
+}
+
+#[test]
+fn flows_carry_all_traffic_from_a_balancer_to_a_table() {
+    let (parts, flows) = (parts(), flows());
+    for flow in &flows {
+        flow.get("endpoint").text();
+        names_requirements(&flow.get("serves"));
+        let path = flow.get("path");
+        let names = path.names();
+        let database = get("table").get(&flow.get("table").text()).get("database");
+        database.expect(
+            parts
+                .get(&database.text())
+                .is_some_and(|part| part.kind == "database"),
+            "the name of a database",
+        );
+        path.expect(parts[&names[0]].kind == "balancer", "a balancer first");
+        path.expect(
+            names.iter().any(|name| parts[name].kind == "service"),
+            "a service",
+        );
+        path.expect(
+            names.last() == Some(&database.text()),
+            "its table's database last",
+        );
+    }
+    for kind in ["read", "write"] {
+        let sum: f64 = flows
+            .iter()
+            .filter(|flow| flow.get("kind").text() == kind)
+            .map(|flow| flow.get("share").number())
+            .sum();
+        assert!(
+            (sum - 1.0).abs() < 0.002,
+            "the shares of the {kind} flows: expected a total of 1, got {sum:.3}"
+        );
+    }
+}
+
+#[test]
+fn flows_cover_every_component_and_requirement() {
+    let flows = flows();
+    for (table, list) in [("part", "path"), ("requirement", "serves")] {
+        for (name, _) in get(table).entries(3) {
+            assert!(
+                flows
+                    .iter()
+                    .any(|flow| flow.get(list).names().contains(&name)),
+                "{table}.{name}: expected a flow with it in `{list}`, got none"
+            );
+        }
+    }
+}
+
+#[test]
+fn each_machine_has_headroom_at_peak() {
+    let demand = demand();
+    for (name, part) in parts() {
+        let (reads, writes) = (part.reads * demand.reads, part.writes * demand.writes);
+        let load = part.cluster.load(reads, writes);
+        let limit = part.cluster.machine.safe_rate();
+        assert!(
+            at_most(load, limit),
+            "part.{name}: expected at most {limit:.0} requests per second per machine, got {load:.1}"
+        );
+    }
+}
+
+#[test]
+fn each_flow_meets_latency_and_availability_targets() {
+    let parts = parts();
+    let [wanted, limit] = ["availability", "p99_ms"].map(|key| get("clarify").get(key).number());
+    for flow in flows() {
+        let path = flow.get("path").names();
+        let p99: f64 = path
+            .iter()
+            .map(|name| parts[name].cluster.machine.p99_ms)
+            .sum();
+        assert!(
+            p99 <= limit,
+            "{}: expected a p99 of at most {limit} ms, got {p99}",
+            flow.path
+        );
+        let works: f64 = BTreeSet::from_iter(path)
+            .iter()
+            .map(|name| parts[name].cluster.availability())
+            .product();
+        assert!(
+            at_most(wanted, works),
+            "{}: expected an availability of {wanted}, got {works:.7}",
+            flow.path
+        );
+    }
+}
+
+#[test]
+fn the_data_fits() {
+    let (demand, parts) = (demand(), parts());
+    let room: f64 = parts
+        .values()
+        .filter(|part| part.kind == "database")
+        .map(|part| part.cluster.gb())
+        .sum();
+    assert!(
+        at_most(demand.stored, room),
+        "the databases: expected room for {:.1} GB, got {room}",
+        demand.stored
+    );
+    for (name, part) in parts {
+        let needed = part.cluster.working_set_gb(demand.read_daily * part.reads);
+        assert!(
+            at_most(needed, part.cluster.gb()),
+            "part.{name}: expected room for {needed:.1} GB, got {}",
+            part.cluster.gb()
+        );
+    }
+}
+
+#[test]
+fn no_query_needs_a_scan() {
+    for flow in flows() {
+        let table = get("table").get(&flow.get("table").text());
+        let by = BTreeSet::from_iter(flow.get("by").names());
+        let mut ways = vec![table.get("key").names()];
+        ways.extend(table.get("indexes").items().iter().map(Field::names));
+        let served = ways
+            .iter()
+            .any(|columns| by == columns.iter().take(by.len()).cloned().collect());
+        flow.get("by")
+            .expect(served, &format!("the leading columns of one of {ways:?}"));
+    }
+    for (_, table) in get("table").entries(1) {
+        table.get("key").names();
+    }
+}
+
+#[test]
+fn each_stateful_component_has_failure_mode() {
+    for (name, _) in get("failure").entries(0) {
+        if !parts().contains_key(&name) {
+            note(&format!(
+                "The tests ignore `failure.{name}`, because no component has that name."
+            ));
+        }
+    }
+    for (name, _) in parts().iter().filter(|(_, part)| part.cluster.gb() > 0.0) {
+        get("failure").get(name).text();
+    }
+}
+
+#[test]
+fn each_decision_has_alternative_cost_and_reason() {
+    for (_, decision) in get("decision").entries(2) {
+        let [chose, rejected, _] =
+            ["chose", "rejected", "price"].map(|key| decision.get(key).text().to_lowercase());
+        decision
+            .get("rejected")
+            .expect(chose != rejected, "a different option");
+        names_requirements(&decision.get("because"));
+    }
+}
+
 const LAYOUT: Layout = Layout(&[
     (
         "file",
@@ -269,193 +458,4 @@ fn names_requirements(list: &Field) {
         list.names().iter().all(|id| known.get(id).value.is_some()),
         "requirement IDs",
     );
-}
-
-#[test]
-fn the_requirements_are_stated() {
-    get("system").text();
-    demand();
-    get("clarify").get("availability").at_least(0.9999);
-    get("clarify").get("availability").up_to(1.0);
-    get("clarify").get("p99_ms").up_to(200.0);
-    for (_, requirement) in get("requirement").entries(3) {
-        requirement.text();
-    }
-}
-
-#[test]
-fn estimates_match_requirements() {
-    let demand = demand();
-    for (key, exact) in [
-        ("peak_reads", demand.reads),
-        ("peak_writes", demand.writes),
-        ("storage_gb", demand.stored),
-    ] {
-        let field = get("estimate").get(key);
-        field.expect(
-            is_close(field.number(), exact),
-            &format!("about {exact:.1}"),
-        );
-    }
-}
-
-#[test]
-fn flows_carry_all_traffic_from_a_balancer_to_a_table() {
-    let (parts, flows) = (parts(), flows());
-    for flow in &flows {
-        flow.get("endpoint").text();
-        names_requirements(&flow.get("serves"));
-        let path = flow.get("path");
-        let names = path.names();
-        let database = get("table").get(&flow.get("table").text()).get("database");
-        database.expect(
-            parts
-                .get(&database.text())
-                .is_some_and(|part| part.kind == "database"),
-            "the name of a database",
-        );
-        path.expect(parts[&names[0]].kind == "balancer", "a balancer first");
-        path.expect(
-            names.iter().any(|name| parts[name].kind == "service"),
-            "a service",
-        );
-        path.expect(
-            names.last() == Some(&database.text()),
-            "its table's database last",
-        );
-    }
-    for kind in ["read", "write"] {
-        let sum: f64 = flows
-            .iter()
-            .filter(|flow| flow.get("kind").text() == kind)
-            .map(|flow| flow.get("share").number())
-            .sum();
-        assert!(
-            (sum - 1.0).abs() < 0.002,
-            "the shares of the {kind} flows: expected a total of 1, got {sum:.3}"
-        );
-    }
-}
-
-#[test]
-fn flows_cover_every_component_and_requirement() {
-    let flows = flows();
-    for (table, list) in [("part", "path"), ("requirement", "serves")] {
-        for (name, _) in get(table).entries(3) {
-            assert!(
-                flows
-                    .iter()
-                    .any(|flow| flow.get(list).names().contains(&name)),
-                "{table}.{name}: expected a flow with it in `{list}`, got none"
-            );
-        }
-    }
-}
-
-#[test]
-fn each_machine_has_headroom_at_peak() {
-    let demand = demand();
-    for (name, part) in parts() {
-        let (reads, writes) = (part.reads * demand.reads, part.writes * demand.writes);
-        let load = part.cluster.load(reads, writes);
-        let limit = part.cluster.machine.safe_rate();
-        assert!(
-            at_most(load, limit),
-            "part.{name}: expected at most {limit:.0} requests per second per machine, got {load:.1}"
-        );
-    }
-}
-
-#[test]
-fn each_flow_meets_latency_and_availability_targets() {
-    let parts = parts();
-    let [wanted, limit] = ["availability", "p99_ms"].map(|key| get("clarify").get(key).number());
-    for flow in flows() {
-        let path = flow.get("path").names();
-        let p99: f64 = path
-            .iter()
-            .map(|name| parts[name].cluster.machine.p99_ms)
-            .sum();
-        assert!(
-            p99 <= limit,
-            "{}: expected a p99 of at most {limit} ms, got {p99}",
-            flow.path
-        );
-        let works: f64 = BTreeSet::from_iter(path)
-            .iter()
-            .map(|name| parts[name].cluster.availability())
-            .product();
-        assert!(
-            at_most(wanted, works),
-            "{}: expected an availability of {wanted}, got {works:.7}",
-            flow.path
-        );
-    }
-}
-
-#[test]
-fn the_data_fits() {
-    let (demand, parts) = (demand(), parts());
-    let room: f64 = parts
-        .values()
-        .filter(|part| part.kind == "database")
-        .map(|part| part.cluster.gb())
-        .sum();
-    assert!(
-        at_most(demand.stored, room),
-        "the databases: expected room for {:.1} GB, got {room}",
-        demand.stored
-    );
-    for (name, part) in parts {
-        let needed = part.cluster.working_set_gb(demand.read_daily * part.reads);
-        assert!(
-            at_most(needed, part.cluster.gb()),
-            "part.{name}: expected room for {needed:.1} GB, got {}",
-            part.cluster.gb()
-        );
-    }
-}
-
-#[test]
-fn no_query_needs_a_scan() {
-    for flow in flows() {
-        let table = get("table").get(&flow.get("table").text());
-        let by = BTreeSet::from_iter(flow.get("by").names());
-        let mut ways = vec![table.get("key").names()];
-        ways.extend(table.get("indexes").items().iter().map(Field::names));
-        let served = ways
-            .iter()
-            .any(|columns| by == columns.iter().take(by.len()).cloned().collect());
-        flow.get("by")
-            .expect(served, &format!("the leading columns of one of {ways:?}"));
-    }
-    for (_, table) in get("table").entries(1) {
-        table.get("key").names();
-    }
-}
-
-#[test]
-fn each_stateful_component_has_failure_mode() {
-    for (name, _) in get("failure").entries(0) {
-        if !parts().contains_key(&name) {
-            note(&format!(
-                "The tests ignore `failure.{name}`, because no component has that name."
-            ));
-        }
-    }
-    for (name, _) in parts().iter().filter(|(_, part)| part.cluster.gb() > 0.0) {
-        get("failure").get(name).text();
-    }
-}
-
-#[test]
-fn each_decision_has_alternative_cost_and_reason() {
-    for (_, decision) in get("decision").entries(2) {
-        let [chose, rejected, _] =
-            ["chose", "rejected", "price"].map(|key| decision.get(key).text().to_lowercase());
-        decision
-            .get("rejected")
-            .expect(chose != rejected, "a different option");
-        names_requirements(&decision.get("because"));
-    }
 }

@@ -128,6 +128,26 @@ const QUESTIONS: [Question; 20] = [
     ),
 ];
 
+#[test]
+fn request_rate_estimates_are_close() {
+    ask_five(1);
+}
+
+#[test]
+fn storage_estimates_are_close() {
+    ask_five(6);
+}
+
+#[test]
+fn bandwidth_estimates_are_close() {
+    ask_five(11);
+}
+
+#[test]
+fn latency_and_throughput_estimates_are_close() {
+    ask_five(16);
+}
+
 /// Returns the quantity that a unit measures, and its size in bytes, seconds or items.
 fn unit(name: &str) -> Option<(String, f64)> {
     if ["qps", "rps"].contains(&name.to_lowercase().as_str()) {
@@ -250,24 +270,4 @@ fn ask_five(first: usize) {
         }
     }
     assert!(faults.is_empty(), "{}", faults.join("\n"));
-}
-
-#[test]
-fn request_rate_estimates_are_close() {
-    ask_five(1);
-}
-
-#[test]
-fn storage_estimates_are_close() {
-    ask_five(6);
-}
-
-#[test]
-fn bandwidth_estimates_are_close() {
-    ask_five(11);
-}
-
-#[test]
-fn latency_and_throughput_estimates_are_close() {
-    ask_five(16);
 }

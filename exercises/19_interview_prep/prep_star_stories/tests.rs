@@ -58,111 +58,6 @@ const OTHER_PRINCIPLES: &[Tag] = &[
     ],
 ];
 
-/// Returns every entry, including those that only have a title and tags so far.
-fn entries() -> Vec<Story> {
-    let entries = read(FILE, learner_files::read("stories.toml"), true);
-    if !entries.iter().any(Story::is_started) {
-        let step = "step 1: fill in this template, and copy it for each additional story";
-        let line = entries.first().map_or(1, |entry| entry.line);
-        Finding::new(FILE, line, step.into()).todo();
-    }
-    entries
-}
-
-/// Returns the stories that have all four parts, so that only one test reports a missing part.
-fn stories() -> Vec<Story> {
-    entries().into_iter().filter(Story::is_complete).collect()
-}
-
-/// Ignores case, punctuation, spacing, plurals and minor words.
-fn normalize(tag: &str) -> String {
-    let tag = tag.to_lowercase().replace(['\'', '’'], "");
-    tag.split(|c: char| !c.is_alphanumeric())
-        .filter(|word| !["a", "and", "be", "for", "on", "the", "to"].contains(word))
-        .map(|word| word.trim_end_matches('s'))
-        .collect()
-}
-
-fn find(tags: &[Tag], written: &str) -> Option<&'static str> {
-    let written = normalize(written);
-    let is_match = |tag: &&Tag| tag.iter().any(|name| normalize(name) == written);
-    tags.iter().find(is_match).map(|tag| tag[0])
-}
-
-fn names(tags: &[Tag]) -> Vec<&'static str> {
-    tags.iter().map(|tag| tag[0]).collect()
-}
-
-/// Returns the topics that a story covers: its first two questions and its first two principles
-/// among those that need coverage.
-fn topics(story: &Story) -> Vec<&'static str> {
-    let first_two = |key, tags| {
-        let written = story.texts(key).into_iter();
-        written.filter_map(move |it| find(tags, it)).take(2)
-    };
-    first_two("questions", QUESTIONS)
-        .chain(first_two("principles", COVERED_PRINCIPLES))
-        .collect()
-}
-
-fn all_topics() -> Vec<&'static str> {
-    [names(QUESTIONS), names(COVERED_PRINCIPLES)].concat()
-}
-
-/// Returns the stories if there are `count` of them, and otherwise says what is left to write.
-fn at_least(count: usize) -> Vec<Story> {
-    let (stories, entries) = (stories(), entries());
-    if stories.len() >= count {
-        return stories;
-    }
-    let mut step = format!(
-        "step 1: you have written {} of {MIN_STORIES} stories.",
-        stories.len()
-    );
-    let covered: Vec<&str> = stories.iter().flat_map(topics).collect();
-    let mut open = all_topics();
-    open.retain(|topic| !covered.contains(topic));
-    if !open.is_empty() {
-        step += &format!(" Topics that still need a story: {}.", open.join(", "));
-    }
-    let known = [QUESTIONS, COVERED_PRINCIPLES].concat();
-    let mut tags =
-        (stories.iter()).flat_map(|it| [it.texts("questions"), it.texts("principles")].concat());
-    if tags.any(|tag| find(&known, tag).is_some_and(|topic| open.contains(&topic))) {
-        step += &format!(" {TAG_LIMIT}");
-    }
-    let next = entries.iter().find(|entry| !entry.is_complete());
-    let line = next.or(entries.last()).map_or(1, |entry| entry.line);
-    Finding::new(FILE, line, step).todo()
-}
-
-fn check_tags(story: &Story) -> Check {
-    let has = |key| !story.texts(key).is_empty();
-    story.ensure(has("title"), "title", "needs a title.")?;
-    let problem = format!(
-        "needs a tag in `questions`, such as {}.",
-        names(QUESTIONS).join(", ")
-    );
-    story.ensure(has("questions"), "questions", &problem)?;
-    let help = "`backlings read amazon` lists all 16.";
-    let problem = format!("needs a Leadership Principle in `principles`. {help}");
-    story.ensure(has("principles"), "principles", &problem)?;
-    let known = [COVERED_PRINCIPLES, OTHER_PRINCIPLES].concat();
-    story.texts("principles").into_iter().try_for_each(|tag| {
-        let problem = format!("is tagged \"{tag}\", which isn't a Leadership Principle. {help}");
-        story.ensure(find(&known, tag).is_some(), "principles", &problem)
-    })
-}
-
-/// Returns whether TODO or TBD starts a sentence or follows a bracket. Elsewhere, it may be part of
-/// the story, as in "I found a TODO comment".
-fn has_placeholder(text: &str) -> bool {
-    text.split(['.', '!', '?', '(', '[', '<']).any(|sentence| {
-        let mut words = sentence.trim_start().split(|c: char| !c.is_alphanumeric());
-        matches!(words.next(), Some("TODO" | "TBD"))
-    })
-}
-
 #[test]
 fn each_story_has_all_four_parts() {
     advise(&stories(), Story::check_length);
@@ -327,4 +222,109 @@ fn any_eight_topics_get_different_stories() {
             Finding::new(FILE, stories[stories.len() - 1].line, message).fail();
         }
     }
+}
+
+/// Returns every entry, including those that only have a title and tags so far.
+fn entries() -> Vec<Story> {
+    let entries = read(FILE, learner_files::read("stories.toml"), true);
+    if !entries.iter().any(Story::is_started) {
+        let step = "step 1: fill in this template, and copy it for each additional story";
+        let line = entries.first().map_or(1, |entry| entry.line);
+        Finding::new(FILE, line, step.into()).todo();
+    }
+    entries
+}
+
+/// Returns the stories that have all four parts, so that only one test reports a missing part.
+fn stories() -> Vec<Story> {
+    entries().into_iter().filter(Story::is_complete).collect()
+}
+
+/// Ignores case, punctuation, spacing, plurals and minor words.
+fn normalize(tag: &str) -> String {
+    let tag = tag.to_lowercase().replace(['\'', '’'], "");
+    tag.split(|c: char| !c.is_alphanumeric())
+        .filter(|word| !["a", "and", "be", "for", "on", "the", "to"].contains(word))
+        .map(|word| word.trim_end_matches('s'))
+        .collect()
+}
+
+fn find(tags: &[Tag], written: &str) -> Option<&'static str> {
+    let written = normalize(written);
+    let is_match = |tag: &&Tag| tag.iter().any(|name| normalize(name) == written);
+    tags.iter().find(is_match).map(|tag| tag[0])
+}
+
+fn names(tags: &[Tag]) -> Vec<&'static str> {
+    tags.iter().map(|tag| tag[0]).collect()
+}
+
+/// Returns the topics that a story covers: its first two questions and its first two principles
+/// among those that need coverage.
+fn topics(story: &Story) -> Vec<&'static str> {
+    let first_two = |key, tags| {
+        let written = story.texts(key).into_iter();
+        written.filter_map(move |it| find(tags, it)).take(2)
+    };
+    first_two("questions", QUESTIONS)
+        .chain(first_two("principles", COVERED_PRINCIPLES))
+        .collect()
+}
+
+fn all_topics() -> Vec<&'static str> {
+    [names(QUESTIONS), names(COVERED_PRINCIPLES)].concat()
+}
+
+/// Returns the stories if there are `count` of them, and otherwise says what is left to write.
+fn at_least(count: usize) -> Vec<Story> {
+    let (stories, entries) = (stories(), entries());
+    if stories.len() >= count {
+        return stories;
+    }
+    let mut step = format!(
+        "step 1: you have written {} of {MIN_STORIES} stories.",
+        stories.len()
+    );
+    let covered: Vec<&str> = stories.iter().flat_map(topics).collect();
+    let mut open = all_topics();
+    open.retain(|topic| !covered.contains(topic));
+    if !open.is_empty() {
+        step += &format!(" Topics that still need a story: {}.", open.join(", "));
+    }
+    let known = [QUESTIONS, COVERED_PRINCIPLES].concat();
+    let mut tags =
+        (stories.iter()).flat_map(|it| [it.texts("questions"), it.texts("principles")].concat());
+    if tags.any(|tag| find(&known, tag).is_some_and(|topic| open.contains(&topic))) {
+        step += &format!(" {TAG_LIMIT}");
+    }
+    let next = entries.iter().find(|entry| !entry.is_complete());
+    let line = next.or(entries.last()).map_or(1, |entry| entry.line);
+    Finding::new(FILE, line, step).todo()
+}
+
+fn check_tags(story: &Story) -> Check {
+    let has = |key| !story.texts(key).is_empty();
+    story.ensure(has("title"), "title", "needs a title.")?;
+    let problem = format!(
+        "needs a tag in `questions`, such as {}.",
+        names(QUESTIONS).join(", ")
+    );
+    story.ensure(has("questions"), "questions", &problem)?;
+    let help = "`backlings read amazon` lists all 16.";
+    let problem = format!("needs a Leadership Principle in `principles`. {help}");
+    story.ensure(has("principles"), "principles", &problem)?;
+    let known = [COVERED_PRINCIPLES, OTHER_PRINCIPLES].concat();
+    story.texts("principles").into_iter().try_for_each(|tag| {
+        let problem = format!("is tagged \"{tag}\", which isn't a Leadership Principle. {help}");
+        story.ensure(find(&known, tag).is_some(), "principles", &problem)
+    })
+}
+
+/// Returns whether TODO or TBD starts a sentence or follows a bracket. Elsewhere, it may be part of
+/// the story, as in "I found a TODO comment".
+fn has_placeholder(text: &str) -> bool {
+    text.split(['.', '!', '?', '(', '[', '<']).any(|sentence| {
+        let mut words = sentence.trim_start().split(|c: char| !c.is_alphanumeric());
+        matches!(words.next(), Some("TODO" | "TBD"))
+    })
 }
