@@ -28,77 +28,6 @@ fn rules() -> Rules {
 /// which it occurs. Each kind has its own instance and route.
 type Traffic = (&'static str, &'static str, f64, u32, Range<u64>);
 
-/// With `restart`, the counters for the last kind of traffic reset in minute 10.
-fn world(traffic: &[Traffic], restart: bool) -> Store {
-    let mut store = Store::default();
-    for (i, (job, status, seconds, each_minute, when)) in traffic.iter().enumerate() {
-        let target = format!("job='{job}',instance='{i}'");
-        store.load(&format!("up{{{target}}}"), MINUTE, "1x21");
-        let mut counter = |name: &str, le: &str, counts: bool| {
-            let series = labels(&format!(
-                "{name}{{{target},route='/{i}',status='{status}',le='{le}'}}"
-            ));
-            let mut value = 100_000;
-            for minute in ALWAYS {
-                if restart && minute == 10 && i + 1 == traffic.len() {
-                    value = 0;
-                }
-                if counts && when.contains(&minute) {
-                    value += each_minute;
-                }
-                store.append(&series, minute * MINUTE, value.into());
-            }
-        };
-        counter("http_requests_total", "", true);
-        counter("http_request_duration_seconds_count", "", true);
-        for le in ["0.5", "1.0", "+Inf"] {
-            counter(
-                "http_request_duration_seconds_bucket",
-                le,
-                *seconds <= le.parse().unwrap(),
-            );
-        }
-    }
-    store
-}
-
-/// Asserts that exactly these alerts fire, in exactly these minutes.
-#[track_caller]
-fn check(story: &str, mut store: Store, expected: &[(&str, Range<u64>)]) {
-    let mut rules = rules();
-    let mut got = BTreeMap::<String, Vec<u64>>::new();
-    for minute in ALWAYS {
-        let alerts = rules
-            .eval(&mut store, minute * MINUTE)
-            .unwrap_or_else(|error| panic!("rules.yml: {error}"));
-        for alert in alerts.iter().filter(|alert| alert.firing) {
-            let mut name = alert.labels["alertname"].clone();
-            if let Some(instance) = alert.labels.get("instance") {
-                name += &format!(" of {instance}");
-            }
-            got.entry(name).or_default().push(minute);
-        }
-    }
-    let expected: BTreeMap<String, Vec<u64>> = expected
-        .iter()
-        .map(|(name, when)| (name.to_string(), when.clone().collect()))
-        .collect();
-    assert!(
-        got == expected,
-        "{story}.\nFiring alerts, with the minutes in which they fire:\nexpected \
-         {expected:?}\n     got {got:?}"
-    );
-}
-
-fn ups(a: &str, b: &str) -> Store {
-    let mut store = Store::default();
-    store.load("up{job='shop',instance='a'}", MINUTE, a);
-    store.load("up{job='shop',instance='b'}", MINUTE, b);
-    store.load("up{job='shop-test',instance='c'}", MINUTE, "1x9 0x11");
-    store.load("up{job='workshop',instance='d'}", MINUTE, "1x9 0x11");
-    store
-}
-
 #[test]
 fn an_instance_that_stays_down_is_reported() {
     check(
@@ -288,4 +217,75 @@ fn each_alert_has_a_severity_and_a_summary() {
             "{name}: expected a `summary` annotation, got none"
         );
     }
+}
+
+/// With `restart`, the counters for the last kind of traffic reset in minute 10.
+fn world(traffic: &[Traffic], restart: bool) -> Store {
+    let mut store = Store::default();
+    for (i, (job, status, seconds, each_minute, when)) in traffic.iter().enumerate() {
+        let target = format!("job='{job}',instance='{i}'");
+        store.load(&format!("up{{{target}}}"), MINUTE, "1x21");
+        let mut counter = |name: &str, le: &str, counts: bool| {
+            let series = labels(&format!(
+                "{name}{{{target},route='/{i}',status='{status}',le='{le}'}}"
+            ));
+            let mut value = 100_000;
+            for minute in ALWAYS {
+                if restart && minute == 10 && i + 1 == traffic.len() {
+                    value = 0;
+                }
+                if counts && when.contains(&minute) {
+                    value += each_minute;
+                }
+                store.append(&series, minute * MINUTE, value.into());
+            }
+        };
+        counter("http_requests_total", "", true);
+        counter("http_request_duration_seconds_count", "", true);
+        for le in ["0.5", "1.0", "+Inf"] {
+            counter(
+                "http_request_duration_seconds_bucket",
+                le,
+                *seconds <= le.parse().unwrap(),
+            );
+        }
+    }
+    store
+}
+
+/// Asserts that exactly these alerts fire, in exactly these minutes.
+#[track_caller]
+fn check(story: &str, mut store: Store, expected: &[(&str, Range<u64>)]) {
+    let mut rules = rules();
+    let mut got = BTreeMap::<String, Vec<u64>>::new();
+    for minute in ALWAYS {
+        let alerts = rules
+            .eval(&mut store, minute * MINUTE)
+            .unwrap_or_else(|error| panic!("rules.yml: {error}"));
+        for alert in alerts.iter().filter(|alert| alert.firing) {
+            let mut name = alert.labels["alertname"].clone();
+            if let Some(instance) = alert.labels.get("instance") {
+                name += &format!(" of {instance}");
+            }
+            got.entry(name).or_default().push(minute);
+        }
+    }
+    let expected: BTreeMap<String, Vec<u64>> = expected
+        .iter()
+        .map(|(name, when)| (name.to_string(), when.clone().collect()))
+        .collect();
+    assert!(
+        got == expected,
+        "{story}.\nFiring alerts, with the minutes in which they fire:\nexpected \
+         {expected:?}\n     got {got:?}"
+    );
+}
+
+fn ups(a: &str, b: &str) -> Store {
+    let mut store = Store::default();
+    store.load("up{job='shop',instance='a'}", MINUTE, a);
+    store.load("up{job='shop',instance='b'}", MINUTE, b);
+    store.load("up{job='shop-test',instance='c'}", MINUTE, "1x9 0x11");
+    store.load("up{job='workshop',instance='d'}", MINUTE, "1x9 0x11");
+    store
 }

@@ -21,6 +21,140 @@ enum Twist {
     Quiet,
 }
 
+#[test]
+fn an_outage_pages_within_five_minutes() {
+    run("Everything fails", Twist::Plain, 5, &|_| FAILING).fires("page", 5);
+    run("All 3 requests per minute fail", Twist::Quiet, 5, &|_| {
+        [3.0, 3.0, 0.0]
+    })
+    .fires("page", 5);
+    run(
+        "One instance is down, and the other is failing",
+        Twist::OneDown,
+        5,
+        &|_| FAILING,
+    )
+    .fires("page", 5);
+}
+
+#[test]
+fn a_faster_burn_pages_sooner() {
+    for (rate, end) in [(100.0, 15), (20.0, 60), (8.0, 300)] {
+        for run in burns(rate, end, end) {
+            run.fires("page", end);
+        }
+    }
+}
+
+#[test]
+fn slow_burn_creates_ticket() {
+    for run in burns(3.0, 1560, 1560) {
+        run.silent("page", 0);
+        run.fires("ticket", 1560);
+    }
+    for run in burns(3.0, HISTORY, HISTORY) {
+        run.silent("page", 0);
+    }
+}
+
+#[test]
+fn burn_within_budget_does_not_alert() {
+    for run in burns(0.8, HISTORY, HISTORY) {
+        run.silent("page", 0);
+        run.silent("ticket", 0);
+    }
+}
+
+#[test]
+fn intermittent_outage_pages() {
+    let run = run(
+        "Everything fails in minutes 1, 11 and 21",
+        Twist::Plain,
+        30,
+        &|minute| if minute % 10 == 1 { FAILING } else { WELL },
+    );
+    assert!(
+        run.fired.iter().any(|each| each.1 == "page"),
+        "{}: expected a page by minute 30, got none",
+        run.story
+    );
+}
+
+#[test]
+fn page_resolves_after_recovery() {
+    for run in burns(100.0, 60, 95) {
+        run.silent("page", 95);
+    }
+    let story = "One instance is failing and slow in minutes 1 to 300, and another job is failing and \
+        slow throughout";
+    run(story, Twist::OtherJobFails, 335, &|minute| {
+        if minute <= 300 { [1e4; 3] } else { WELL }
+    })
+    .silent("page", 335);
+}
+
+#[test]
+fn brief_blip_does_not_page() {
+    run("30 bad seconds in minute 1", Twist::Plain, 10, &|minute| {
+        if minute == 1 { [1e4, 5e3, 5e3] } else { WELL }
+    })
+    .silent("page", 0);
+}
+
+#[test]
+fn no_page_without_customer_impact() {
+    for (story, twist) in [
+        ("One instance restarts", Twist::Restart),
+        ("One of two instances is down", Twist::OneDown),
+        (
+            "One instance gets 1 of 10,001 requests, all bad",
+            Twist::IdleAndBad,
+        ),
+    ] {
+        run(story, twist, 31, &|_| WELL).silent("page", 0);
+    }
+    run("There is no traffic", Twist::Plain, 90, &|_| [0.0; 3]).silent("page", 0);
+    for (story, twist) in [
+        ("Another job is failing and slow", Twist::OtherJobFails),
+        ("Another job is down", Twist::OtherJobDown),
+    ] {
+        let run = run(story, twist, 31, &|_| WELL);
+        run.silent("page", 0);
+        run.silent("ticket", 0);
+    }
+}
+
+#[test]
+fn pages_when_shop_is_down_or_missing() {
+    run("All instances are down", Twist::AllDown, 10, &|_| WELL).fires("page", 10);
+    run(
+        "The shop's series have disappeared",
+        Twist::Gone,
+        10,
+        &|_| WELL,
+    )
+    .fires("page", 10);
+}
+
+#[test]
+fn each_alert_has_a_severity_and_a_summary() {
+    for rule in rules().rules().iter().filter(|rule| !rule.records) {
+        let got = rule.labels.get("severity").map_or("none", String::as_str);
+        assert!(
+            matches!(got, "page" | "ticket"),
+            "{}: expected severity page or ticket, got {got}",
+            rule.name
+        );
+        assert!(
+            rule.annotations
+                .get("summary")
+                .is_some_and(|text| !text.trim().is_empty()),
+            "{}: expected a `summary` annotation, got none",
+            rule.name
+        );
+    }
+}
+
 fn rules() -> Rules {
     let rules = Rules::parse(learner_files::read("rules.yml"))
         .unwrap_or_else(|error| panic!("rules.yml: {error}"));
@@ -190,138 +324,4 @@ fn burns(rate: f64, until: i64, end: i64) -> [Run; 2] {
             if minute <= until { bad } else { WELL }
         })
     })
-}
-
-#[test]
-fn an_outage_pages_within_five_minutes() {
-    run("Everything fails", Twist::Plain, 5, &|_| FAILING).fires("page", 5);
-    run("All 3 requests per minute fail", Twist::Quiet, 5, &|_| {
-        [3.0, 3.0, 0.0]
-    })
-    .fires("page", 5);
-    run(
-        "One instance is down, and the other is failing",
-        Twist::OneDown,
-        5,
-        &|_| FAILING,
-    )
-    .fires("page", 5);
-}
-
-#[test]
-fn a_faster_burn_pages_sooner() {
-    for (rate, end) in [(100.0, 15), (20.0, 60), (8.0, 300)] {
-        for run in burns(rate, end, end) {
-            run.fires("page", end);
-        }
-    }
-}
-
-#[test]
-fn slow_burn_creates_ticket() {
-    for run in burns(3.0, 1560, 1560) {
-        run.silent("page", 0);
-        run.fires("ticket", 1560);
-    }
-    for run in burns(3.0, HISTORY, HISTORY) {
-        run.silent("page", 0);
-    }
-}
-
-#[test]
-fn burn_within_budget_does_not_alert() {
-    for run in burns(0.8, HISTORY, HISTORY) {
-        run.silent("page", 0);
-        run.silent("ticket", 0);
-    }
-}
-
-#[test]
-fn intermittent_outage_pages() {
-    let run = run(
-        "Everything fails in minutes 1, 11 and 21",
-        Twist::Plain,
-        30,
-        &|minute| if minute % 10 == 1 { FAILING } else { WELL },
-    );
-    assert!(
-        run.fired.iter().any(|each| each.1 == "page"),
-        "{}: expected a page by minute 30, got none",
-        run.story
-    );
-}
-
-#[test]
-fn page_resolves_after_recovery() {
-    for run in burns(100.0, 60, 95) {
-        run.silent("page", 95);
-    }
-    let story = "One instance is failing and slow in minutes 1 to 300, and another job is failing and \
-        slow throughout";
-    run(story, Twist::OtherJobFails, 335, &|minute| {
-        if minute <= 300 { [1e4; 3] } else { WELL }
-    })
-    .silent("page", 335);
-}
-
-#[test]
-fn brief_blip_does_not_page() {
-    run("30 bad seconds in minute 1", Twist::Plain, 10, &|minute| {
-        if minute == 1 { [1e4, 5e3, 5e3] } else { WELL }
-    })
-    .silent("page", 0);
-}
-
-#[test]
-fn no_page_without_customer_impact() {
-    for (story, twist) in [
-        ("One instance restarts", Twist::Restart),
-        ("One of two instances is down", Twist::OneDown),
-        (
-            "One instance gets 1 of 10,001 requests, all bad",
-            Twist::IdleAndBad,
-        ),
-    ] {
-        run(story, twist, 31, &|_| WELL).silent("page", 0);
-    }
-    run("There is no traffic", Twist::Plain, 90, &|_| [0.0; 3]).silent("page", 0);
-    for (story, twist) in [
-        ("Another job is failing and slow", Twist::OtherJobFails),
-        ("Another job is down", Twist::OtherJobDown),
-    ] {
-        let run = run(story, twist, 31, &|_| WELL);
-        run.silent("page", 0);
-        run.silent("ticket", 0);
-    }
-}
-
-#[test]
-fn pages_when_shop_is_down_or_missing() {
-    run("All instances are down", Twist::AllDown, 10, &|_| WELL).fires("page", 10);
-    run(
-        "The shop's series have disappeared",
-        Twist::Gone,
-        10,
-        &|_| WELL,
-    )
-    .fires("page", 10);
-}
-
-#[test]
-fn each_alert_has_a_severity_and_a_summary() {
-    for rule in rules().rules().iter().filter(|rule| !rule.records) {
-        let got = rule.labels.get("severity").map_or("none", String::as_str);
-        assert!(
-            matches!(got, "page" | "ticket"),
-            "{}: expected severity page or ticket, got {got}",
-            rule.name
-        );
-        assert!(
-            rule.annotations
-                .get("summary")
-                .is_some_and(|text| !text.trim().is_empty()),
-            "{}: expected a `summary` annotation, got none",
-            rule.name
-        );
-    }
 }

@@ -8,6 +8,137 @@ const MINUTE: u64 = 60_000;
 const START: u64 = 40 * 1440;
 const SHARE: &[(&str, f64)] = &[("percentunit", 1.0), ("percent", 100.0)];
 
+#[test]
+fn data_source_sets_scrape_interval() {
+    let source = source();
+    assert!(
+        source["type"] == "prometheus",
+        "expected the type prometheus, got {}",
+        source["type"]
+    );
+    let got = &source["jsonData"]["timeInterval"];
+    assert!(
+        got == "60s" || got == "1m" || got == "60000ms",
+        "jsonData.timeInterval: expected 60s or 1m, got {got}"
+    );
+}
+
+#[test]
+fn every_panel_uses_data_source() {
+    let source = source();
+    for panel in panels().iter().filter(|panel| panel["targets"].is_array()) {
+        for place in [
+            Some(&panel["datasource"]),
+            panel["targets"][0].get("datasource"),
+        ]
+        .into_iter()
+        .flatten()
+        {
+            let got = place.get("uid").unwrap_or(place);
+            assert!(
+                *got == source["uid"] && got != "",
+                "{}: expected the data source {}, got {got}",
+                panel["title"],
+                source["uid"]
+            );
+        }
+    }
+}
+
+#[test]
+fn allows_selecting_multiple_instances() {
+    let dashboard = dashboard();
+    let mut variables = dashboard["templating"]["list"]
+        .as_array()
+        .into_iter()
+        .flatten();
+    let variable = variables
+        .find(|each| each["name"] == "instance")
+        .expect("expected the variable `instance`, got none");
+    for (key, expected) in [
+        ("multi", Value::from(true)),
+        ("includeAll", true.into()),
+        ("type", "custom".into()),
+        ("query", "a,b,c".into()),
+    ] {
+        let got = &variable[key];
+        assert!(
+            *got == expected,
+            "{key} of the variable `instance`: expected {expected}, got {got}"
+        );
+    }
+}
+
+#[test]
+fn traffic_shows_requests_per_second() {
+    check(
+        "Traffic",
+        &[("reqps", 1.0)],
+        "sum(rate(http_requests_total{@}[#]))",
+    );
+}
+
+const ERRORS: &str =
+    "sum(rate(http_requests_total{@,status='5xx'}[#])) / sum(rate(http_requests_total{@}[#]))";
+#[test]
+fn errors_shows_ratio_of_all_requests() {
+    check("Errors", SHARE, ERRORS);
+}
+
+#[test]
+fn quantiles_are_taken_over_all_requests() {
+    for (title, q) in [("p50", 0.5), ("p99", 0.99)] {
+        let buckets = "sum by (le) (rate(http_request_duration_seconds_bucket{@}[#]))";
+        check(
+            title,
+            &[("s", 1.0), ("ms", 1000.0)],
+            &format!("histogram_quantile({q}, {buckets})"),
+        );
+    }
+}
+
+#[test]
+fn saturation_shows_ratio_of_busy_workers() {
+    check(
+        "Saturation",
+        SHARE,
+        "sum(workers_busy{@}) / sum(workers_max{@})",
+    );
+}
+
+#[test]
+fn budget_covers_thirty_days() {
+    check(
+        "Budget",
+        SHARE,
+        &format!("1 - {} / 0.001", ERRORS.replace('#', "30d")),
+    );
+}
+
+#[test]
+fn panels_fit_grid_without_overlapping() {
+    let mut seen: Vec<(Value, [i64; 4])> = Vec::new();
+    for panel in panels() {
+        let (title, place) = (&panel["title"], &panel["gridPos"]);
+        assert!(
+            panel["type"].as_str().is_some_and(|name| !name.is_empty()),
+            "{title}: expected a type, got none"
+        );
+        let [x, y, w, h] = ["x", "y", "w", "h"].map(|key| place[key].as_i64().unwrap_or(-1));
+        assert!(
+            x >= 0 && y >= 0 && w > 0 && h > 0 && x + w <= 24,
+            "{title}: expected a position within the 24 columns, got {place}"
+        );
+        for (other, [left, top, right, bottom]) in &seen {
+            assert!(
+                x >= *right || y >= *bottom || x + w <= *left || y + h <= *top,
+                "{title}: expected no overlap, but it overlaps {other}"
+            );
+        }
+        seen.push((title.clone(), [x, y, x + w, y + h]));
+    }
+}
+
 /// The keys that Grafana commonly exports. It skips any that it doesn't know.
 const LAYOUT: Layout = Layout(&[
     (
@@ -233,136 +364,5 @@ fn check(title: &str, units: &[(&str, f64)], model: &str) {
              minute {minute}, with $instance = {chosen} and $__rate_interval = \
              {window}:\nexpected [{expected:.5}] for the unit {unit}, got {got:.5?}"
         );
-    }
-}
-
-#[test]
-fn data_source_sets_scrape_interval() {
-    let source = source();
-    assert!(
-        source["type"] == "prometheus",
-        "expected the type prometheus, got {}",
-        source["type"]
-    );
-    let got = &source["jsonData"]["timeInterval"];
-    assert!(
-        got == "60s" || got == "1m" || got == "60000ms",
-        "jsonData.timeInterval: expected 60s or 1m, got {got}"
-    );
-}
-
-#[test]
-fn every_panel_uses_data_source() {
-    let source = source();
-    for panel in panels().iter().filter(|panel| panel["targets"].is_array()) {
-        for place in [
-            Some(&panel["datasource"]),
-            panel["targets"][0].get("datasource"),
-        ]
-        .into_iter()
-        .flatten()
-        {
-            let got = place.get("uid").unwrap_or(place);
-            assert!(
-                *got == source["uid"] && got != "",
-                "{}: expected the data source {}, got {got}",
-                panel["title"],
-                source["uid"]
-            );
-        }
-    }
-}
-
-#[test]
-fn allows_selecting_multiple_instances() {
-    let dashboard = dashboard();
-    let mut variables = dashboard["templating"]["list"]
-        .as_array()
-        .into_iter()
-        .flatten();
-    let variable = variables
-        .find(|each| each["name"] == "instance")
-        .expect("expected the variable `instance`, got none");
-    for (key, expected) in [
-        ("multi", Value::from(true)),
-        ("includeAll", true.into()),
-        ("type", "custom".into()),
-        ("query", "a,b,c".into()),
-    ] {
-        let got = &variable[key];
-        assert!(
-            *got == expected,
-            "{key} of the variable `instance`: expected {expected}, got {got}"
-        );
-    }
-}
-
-#[test]
-fn traffic_shows_requests_per_second() {
-    check(
-        "Traffic",
-        &[("reqps", 1.0)],
-        "sum(rate(http_requests_total{@}[#]))",
-    );
-}
-
-const ERRORS: &str =
-    "sum(rate(http_requests_total{@,status='5xx'}[#])) / sum(rate(http_requests_total{@}[#]))";
-#[test]
-fn errors_shows_ratio_of_all_requests() {
-    check("Errors", SHARE, ERRORS);
-}
-
-#[test]
-fn quantiles_are_taken_over_all_requests() {
-    for (title, q) in [("p50", 0.5), ("p99", 0.99)] {
-        let buckets = "sum by (le) (rate(http_request_duration_seconds_bucket{@}[#]))";
-        check(
-            title,
-            &[("s", 1.0), ("ms", 1000.0)],
-            &format!("histogram_quantile({q}, {buckets})"),
-        );
-    }
-}
-
-#[test]
-fn saturation_shows_ratio_of_busy_workers() {
-    check(
-        "Saturation",
-        SHARE,
-        "sum(workers_busy{@}) / sum(workers_max{@})",
-    );
-}
-
-#[test]
-fn budget_covers_thirty_days() {
-    check(
-        "Budget",
-        SHARE,
-        &format!("1 - {} / 0.001", ERRORS.replace('#', "30d")),
-    );
-}
-
-#[test]
-fn panels_fit_grid_without_overlapping() {
-    let mut seen: Vec<(Value, [i64; 4])> = Vec::new();
-    for panel in panels() {
-        let (title, place) = (&panel["title"], &panel["gridPos"]);
-        assert!(
-            panel["type"].as_str().is_some_and(|name| !name.is_empty()),
-            "{title}: expected a type, got none"
-        );
-        let [x, y, w, h] = ["x", "y", "w", "h"].map(|key| place[key].as_i64().unwrap_or(-1));
-        assert!(
-            x >= 0 && y >= 0 && w > 0 && h > 0 && x + w <= 24,
-            "{title}: expected a position within the 24 columns, got {place}"
-        );
-        for (other, [left, top, right, bottom]) in &seen {
-            assert!(
-                x >= *right || y >= *bottom || x + w <= *left || y + h <= *top,
-                "{title}: expected no overlap, but it overlaps {other}"
-            );
-        }
-        seen.push((title.clone(), [x, y, x + w, y + h]));
     }
 }
