@@ -37,7 +37,7 @@ impl Bitcask {
     fn alive(&self, range: Range<usize>, number: u64) -> io::Result<(Vec<u8>, Places)> {
         let mut bytes = Vec::new();
         let mut places = Vec::new();
-        let mut deleted = BTreeMap::new();
+        let mut tombstones = BTreeMap::new();
         for segment in &self.segments[range.clone()] {
             let old = segment.file.read()?;
             let mut end = 0;
@@ -45,9 +45,12 @@ impl Bitcask {
                 let start = end;
                 end += record.len;
                 let Some(value) = record.value else {
-                    deleted.insert(record.key.to_vec(), old[start..end].to_vec());
+                    tombstones.insert(record.key.to_vec(), old[start..end].to_vec());
                     continue;
                 };
+
+                // A record is live only if the index points to it. The segment alone isn't enough,
+                // because it may hold several values for one key.
                 let at = (end - value.len()) as u64;
                 let place = self.index.get(record.key);
                 if place.is_some_and(|place| (place.segment, place.at) == (segment.number, at)) {
@@ -58,9 +61,12 @@ impl Bitcask {
                 }
             }
         }
+
+        // An older segment may still hold a deleted key. Without the tombstone, `open` would bring
+        // that value back. A key that has been written again no longer needs one.
         if range.start > 0 {
-            deleted.retain(|key, _| !self.index.contains_key(key));
-            bytes.extend(deleted.into_values().flatten());
+            tombstones.retain(|key, _| !self.index.contains_key(key));
+            bytes.extend(tombstones.into_values().flatten());
         }
         Ok((bytes, places))
     }
@@ -70,14 +76,21 @@ impl Bitcask {
         assert!(range.start < range.end && range.end < self.segments.len());
         let number = self.next;
         let (bytes, places) = self.alive(range.clone(), number)?;
+
+        // The new segment and its directory entry must be durable before `SEGMENTS` refers to it.
+        // After a crash before that, `open` removes the file.
         let file = self.create()?;
         file.append(&bytes)?;
         file.sync()?;
         self.disk.sync_dir()?;
 
+        // It takes the place of the old segments, so that newer ones still override it. Update the
+        // index before the next call that can fail, so that `get` keeps working after an error.
         let merged = Segment { number, file };
         let old: Vec<Segment> = self.segments.splice(range, [merged]).collect();
         self.index.extend(places);
+
+        // The commit point. Until it succeeds, a restart still needs the old segments.
         self.publish()?;
 
         for segment in old {
