@@ -32,28 +32,48 @@ pub const PROTOCOL_ERROR: CloseCode = CloseCode(1002);
 pub const NOT_UTF8: CloseCode = CloseCode(1007);
 pub const TOO_BIG: CloseCode = CloseCode(1009);
 
+// The fields of a frame's first two bytes (RFC 6455, section 5.2).
+const FIN_BIT: u8 = 0x80;
+const RESERVED_BITS: u8 = 0x70;
+const OPCODE_BITS: u8 = 0x0f;
+const MASK_BIT: u8 = 0x80;
+const LEN_BITS: u8 = 0x7f;
+
+// These values of the length field mean that a 16-bit or 64-bit length follows.
+const LEN_16: u8 = 126;
+const LEN_64: u8 = 127;
+
+const MAX_CONTROL_PAYLOAD: u8 = 125;
+
 /// Serializes a frame, masking the payload if `mask` is provided.
 pub fn encode(frame: &Frame, mask: Option<[u8; 4]>) -> Vec<u8> {
-    let masked = if mask.is_some() { 0x80 } else { 0 };
-    let mut bytes = vec![u8::from(frame.fin) << 7 | frame.opcode];
+    let mask_bit = if mask.is_some() { MASK_BIT } else { 0 };
+    let fin_bit = if frame.fin { FIN_BIT } else { 0 };
+    let mut bytes = vec![fin_bit | frame.opcode];
+
     match frame.payload.len() {
-        len @ ..126 => bytes.push(masked + len as u8),
+        len @ ..126 => bytes.push(mask_bit | len as u8),
         len @ ..0x1_0000 => {
-            bytes.push(masked + 126);
+            bytes.push(mask_bit | LEN_16);
             bytes.extend((len as u16).to_be_bytes());
         }
         len => {
-            bytes.push(masked + 127);
+            bytes.push(mask_bit | LEN_64);
             bytes.extend((len as u64).to_be_bytes());
         }
     }
-    let mask = mask.inspect(|mask| bytes.extend(mask)).unwrap_or([0; 4]);
-    bytes.extend(apply(mask, &frame.payload));
+
+    if let Some(mask) = mask {
+        bytes.extend(mask);
+        bytes.extend(apply_mask(mask, &frame.payload));
+    } else {
+        bytes.extend(&frame.payload);
+    }
     bytes
 }
 
 /// Masks or unmasks a payload.
-fn apply(mask: [u8; 4], payload: &[u8]) -> impl Iterator<Item = u8> {
+fn apply_mask(mask: [u8; 4], payload: &[u8]) -> impl Iterator<Item = u8> {
     payload
         .iter()
         .zip(mask.into_iter().cycle())
@@ -84,40 +104,47 @@ fn parse_header(bytes: &[u8]) -> Result<Option<Header>, CloseCode> {
     let &[first, second, ref rest @ ..] = bytes else {
         return Ok(None);
     };
-    let (fin, opcode, short) = (first & 0x80 != 0, first & 0x0f, second & 0x7f);
-    let reserved = first & 0x70 != 0;
-    let masked = second & 0x80 != 0;
+    let fin = first & FIN_BIT != 0;
+    let opcode = first & OPCODE_BITS;
+    let len_field = second & LEN_BITS;
+
+    let reserved = first & RESERVED_BITS != 0;
+    let masked = second & MASK_BIT != 0;
     let known = matches!(opcode, CONTINUATION | TEXT | BINARY | CLOSE | PING | PONG);
-    let long_control = opcode >= CLOSE && (!fin || short > 125);
-    if reserved || !masked || !known || long_control {
+    let invalid_control = opcode >= CLOSE && (!fin || len_field > MAX_CONTROL_PAYLOAD);
+    if reserved || !masked || !known || invalid_control {
         return Err(PROTOCOL_ERROR);
     }
-    let long = match short {
-        126 => 2,
-        127 => 8,
+
+    let extended_size = match len_field {
+        LEN_16 => 2,
+        LEN_64 => 8,
         _ => 0,
     };
-    let Some((extended, rest)) = rest.split_at_checked(long) else {
+    let Some((extended, rest)) = rest.split_at_checked(extended_size) else {
         return Ok(None);
     };
     let extended = extended
         .iter()
         .fold(0, |n, &byte| (n << 8) + u64::from(byte));
-    let (len, least) = match short {
-        126 => (extended, 126),
-        127 => (extended, 0x1_0000),
-        _ => (u64::from(short), 0),
+
+    // Only the shortest encoding is valid, and the top bit of a 64-bit length must be 0.
+    let (len, min_len) = match len_field {
+        LEN_16 => (extended, 126),
+        LEN_64 => (extended, 0x1_0000),
+        _ => (u64::from(len_field), 0),
     };
-    if len < least || len > i64::MAX as u64 {
+    if len < min_len || len > i64::MAX as u64 {
         return Err(PROTOCOL_ERROR);
     }
+
     let Some(&mask) = rest.first_chunk() else {
         return Ok(None);
     };
     Ok(Some(Header {
         fin,
         opcode,
-        size: 2 + long + mask.len(),
+        size: 2 + extended_size + mask.len(),
         len,
         mask,
     }))
@@ -169,17 +196,22 @@ impl MessageReader {
         let Some(header) = parse_header(&self.buffer)? else {
             return Ok(None);
         };
+
+        // Check the announced length before the payload arrives, or a client could make us buffer
+        // any amount. The limit applies to the whole message, and control frames aren't part of it.
         if header.opcode < CLOSE {
-            let kept = self.message.as_ref().map_or(0, |(_, kept)| kept.len());
-            if header.len > (self.max - kept) as u64 {
+            let buffered = self.message.as_ref().map_or(0, |(_, data)| data.len());
+            if header.len > (self.max - buffered) as u64 {
                 return Err(TOO_BIG);
             }
         }
+
         let end = header.size + header.len as usize;
         if self.buffer.len() < end {
             return Ok(None);
         }
-        let payload = apply(header.mask, &self.buffer[header.size..end]).collect();
+
+        let payload = apply_mask(header.mask, &self.buffer[header.size..end]).collect();
         self.buffer.drain(..end);
         Ok(Some(Frame {
             fin: header.fin,
@@ -191,13 +223,14 @@ impl MessageReader {
     /// Processes a frame and returns the message or control frame that it completes, if any.
     fn accept(&mut self, frame: Frame) -> Result<Option<Incoming>, CloseCode> {
         let (opcode, payload) = match (frame.opcode, self.message.take()) {
-            (CONTINUATION, Some((opcode, mut kept))) => {
-                kept.extend(frame.payload);
-                (opcode, kept)
+            (CONTINUATION, Some((opcode, mut buffered))) => {
+                buffered.extend(frame.payload);
+                (opcode, buffered)
             }
             (TEXT | BINARY, None) => (frame.opcode, frame.payload),
             (CONTINUATION, None) | (TEXT | BINARY, Some(_)) => return Err(PROTOCOL_ERROR),
             (control, message) => {
+                // A control frame may arrive between two fragments, so the message continues.
                 self.message = message;
                 return match control {
                     PING => Ok(Some(Incoming::Ping(frame.payload))),
@@ -206,10 +239,13 @@ impl MessageReader {
                 };
             }
         };
+
         if !frame.fin {
             self.message = Some((opcode, payload));
             return Ok(None);
         }
+
+        // Validate UTF-8 only now, because a character may span two fragments.
         match opcode {
             TEXT => match String::from_utf8(payload) {
                 Ok(text) => Ok(Some(Incoming::Text(text))),
@@ -227,9 +263,12 @@ fn parse_close(payload: Vec<u8>) -> Result<Incoming, CloseCode> {
         [_] => return Err(PROTOCOL_ERROR),
         [high, low, reason @ ..] => (u16::from_be_bytes([*high, *low]), reason),
     };
+
+    // The other codes are reserved. For example, 1006 reports a lost connection and is never sent.
     if !matches!(code, 1000..=1003 | 1007..=1014 | 3000..=4999) {
         return Err(PROTOCOL_ERROR);
     }
+
     match std::str::from_utf8(reason) {
         Ok(reason) => Ok(Incoming::Close(Some((code, reason.to_string())))),
         Err(_) => Err(NOT_UTF8),
