@@ -16,6 +16,13 @@ pub const SENSITIVE: [&str; 4] = [
     "set-cookie",
 ];
 
+// The highest set bit of the first byte selects the representation (RFC 7541, section 6). The
+// bits below it are the prefix of an integer.
+const INDEXED: u8 = 0b1000_0000;
+const INCREMENTAL_INDEXING: u8 = 0b0100_0000;
+const SIZE_UPDATE: u8 = 0b0010_0000;
+const NEVER_INDEXED: u8 = 0b0001_0000;
+
 /// The static table plus the dynamic table for one direction of a connection.
 pub struct Table {
     /// The dynamic entries, newest first.
@@ -36,6 +43,7 @@ impl Table {
 
     /// Returns the entry at an index.
     pub fn get(&self, index: usize) -> Option<(&[u8], &[u8])> {
+        // Indexes start at 1, and the dynamic entries follow the static ones.
         if let Some((name, value)) = STATIC_ENTRIES.get(index.checked_sub(1)?) {
             return Some((name.as_bytes(), value.as_bytes()));
         }
@@ -56,6 +64,7 @@ impl Table {
     /// Evicts entries to make room, then inserts the new entry if it fits.
     pub fn insert(&mut self, header: Header) {
         let size = entry_size(&header);
+        // An entry that is larger than the whole table empties it, which is not an error.
         self.evict_to(self.max.saturating_sub(size));
         if size <= self.max {
             self.size += size;
@@ -111,22 +120,24 @@ impl Decoder {
         let octets = &mut block;
         let mut headers = Vec::new();
         while let Some(&first) = octets.first() {
-            if first >= 0x80 {
+            if first >= INDEXED {
                 let index = read_integer(octets, 7)?;
                 let (name, value) = self.table.get(index as usize).ok_or(Malformed)?;
                 headers.push((name.to_vec(), value.to_vec()));
-            } else if first >= 0x40 {
-                let header = self.literal(octets, 6)?;
+            } else if first >= INCREMENTAL_INDEXING {
+                let header = self.read_literal(octets, 6)?;
                 self.table.insert(header.clone());
                 headers.push(header);
-            } else if first >= 0x20 {
+            } else if first >= SIZE_UPDATE {
                 let size = read_integer(octets, 5)? as usize;
+                // A size update is valid only at the start of a block.
                 if !headers.is_empty() || size > self.limit {
                     return Err(Malformed);
                 }
                 self.table.resize(size);
             } else {
-                headers.push(self.literal(octets, 4)?);
+                // A literal without indexing, or a never-indexed one. Neither changes the table.
+                headers.push(self.read_literal(octets, 4)?);
             }
         }
         Ok(headers)
@@ -134,7 +145,7 @@ impl Decoder {
 
     /// Reads a literal header: an index with a `bits`-bit prefix, the name if that index is 0, and
     /// the value.
-    fn literal(&self, octets: &mut &[u8], bits: u32) -> Result<Header, Malformed> {
+    fn read_literal(&self, octets: &mut &[u8], bits: u32) -> Result<Header, Malformed> {
         let name = match read_integer(octets, bits)? {
             0 => read_string(octets)?,
             index => self.table.get(index as usize).ok_or(Malformed)?.0.to_vec(),
@@ -175,33 +186,41 @@ impl Encoder {
     pub fn encode(&mut self, headers: &[Header]) -> Vec<u8> {
         let mut out = Vec::new();
         if let Some((lowest, last)) = self.resized.take() {
+            // The peer needs the lowest size too, so that it evicts the same entries that we did.
             if lowest < last {
-                write_integer(lowest as u32, 5, 0x20, &mut out);
+                write_integer(lowest as u32, 5, SIZE_UPDATE, &mut out);
             }
-            write_integer(last as u32, 5, 0x20, &mut out);
+            write_integer(last as u32, 5, SIZE_UPDATE, &mut out);
         }
+
         for header in headers {
             let (name, value) = header;
             let sensitive = SENSITIVE.iter().any(|other| other.as_bytes() == name);
+
             let entries = (1..).map_while(|index| Some((index, self.table.get(index)?)));
-            let named = entries.filter(|(_, entry)| entry.0 == name);
-            let named: Vec<_> = named
-                .map(|(index, entry)| (index, entry.1 == value))
-                .collect();
-            if let Some((index, _)) = named.iter().find(|(_, equal)| *equal && !sensitive) {
-                write_integer(*index as u32, 7, 0x80, &mut out);
+            let same_name: Vec<_> = entries.filter(|(_, (other, _))| other == name).collect();
+            let exact_match = same_name.iter().find(|(_, (_, other))| other == value);
+            if let Some((index, _)) = exact_match
+                && !sensitive
+            {
+                write_integer(*index as u32, 7, INDEXED, &mut out);
                 continue;
             }
-            let index = named.first().map_or(0, |(index, _)| *index as u32);
+
+            // Write a literal. Index 0 means that the name follows as a string.
+            let index = same_name.first().map_or(0, |(index, _)| *index as u32);
             if sensitive {
-                write_integer(index, 4, 0x10, &mut out);
+                write_integer(index, 4, NEVER_INDEXED, &mut out);
             } else {
-                write_integer(index, 6, 0x40, &mut out);
+                write_integer(index, 6, INCREMENTAL_INDEXING, &mut out);
             }
             if index == 0 {
                 write_string(name, &mut out);
             }
             write_string(value, &mut out);
+
+            // Secrets stay out of the table. Otherwise, an attacker who can add headers could
+            // confirm a guess by seeing the block get shorter.
             if !sensitive {
                 self.table.insert(header.clone());
             }

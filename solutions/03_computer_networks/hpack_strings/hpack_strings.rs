@@ -5,18 +5,28 @@ use std::sync::LazyLock;
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Malformed;
 
+/// Set in a continuation byte if another one follows.
+const MORE: u8 = 0x80;
+/// The number of value bits in a continuation byte.
+const GROUP_BITS: u32 = 7;
+const MAX_CONTINUATION_BYTES: u32 = 5;
+/// The flag that marks a string as Huffman-coded.
+const HUFFMAN: u8 = 0x80;
+
 /// Appends an integer with a `bits`-bit prefix (1 to 8) and `flags` in the higher bits.
 pub fn write_integer(value: u32, bits: u32, flags: u8, out: &mut Vec<u8>) {
     let max = (1 << bits) - 1;
     if value < max {
-        out.push(flags + value as u8);
+        out.push(flags | value as u8);
         return;
     }
-    out.push(flags + max as u8);
+
+    // A prefix of all ones means that the remainder follows, least significant group first.
+    out.push(flags | max as u8);
     let mut rest = value - max;
-    while rest >= 0x80 {
-        out.push(0x80 + (rest % 0x80) as u8);
-        rest /= 0x80;
+    while rest >= 1 << GROUP_BITS {
+        out.push(MORE | rest as u8);
+        rest >>= GROUP_BITS;
     }
     out.push(rest as u8);
 }
@@ -26,18 +36,21 @@ pub fn read_integer(octets: &mut &[u8], bits: u32) -> Result<u32, Malformed> {
     let max = (1 << bits) - 1;
     let (&first, mut rest) = octets.split_first().ok_or(Malformed)?;
     let mut value = u64::from(first) & max;
+
     let mut shift = 0;
     let mut more = value == max;
     while more {
-        if shift == 35 {
+        // Limit the length as well as the value, because groups of zeros could go on forever.
+        if shift == MAX_CONTINUATION_BYTES * GROUP_BITS {
             return Err(Malformed);
         }
-        let (&group, behind) = rest.split_first().ok_or(Malformed)?;
-        value += u64::from(group & 0x7f) << shift;
-        shift += 7;
-        more = group >= 0x80;
-        rest = behind;
+        let (&group, tail) = rest.split_first().ok_or(Malformed)?;
+        value += u64::from(group & !MORE) << shift;
+        shift += GROUP_BITS;
+        more = group & MORE != 0;
+        rest = tail;
     }
+
     let value = u32::try_from(value).map_err(|_| Malformed)?;
     *octets = rest;
     Ok(value)
@@ -46,18 +59,21 @@ pub fn read_integer(octets: &mut &[u8], bits: u32) -> Result<u32, Malformed> {
 /// Huffman-encodes a string.
 pub fn huffman_encode(string: &[u8]) -> Vec<u8> {
     let mut out = Vec::new();
-    let (mut bits, mut count) = (0_u64, 0);
+    // The lowest `pending` bits of `bits` haven't been written yet.
+    let (mut bits, mut pending) = (0_u64, 0);
     for &octet in string {
         let (code, len) = CODES[usize::from(octet)];
-        bits = (bits << len) + u64::from(code);
-        count += len;
-        while count >= 8 {
-            count -= 8;
-            out.push((bits >> count) as u8);
+        bits = (bits << len) | u64::from(code);
+        pending += len;
+        while pending >= 8 {
+            pending -= 8;
+            out.push((bits >> pending) as u8);
         }
     }
-    if count > 0 {
-        out.push((bits << (8 - count)) as u8 + (0xff >> count));
+
+    // Pad the last byte with ones. They are the start of EOS, so they never decode to a byte.
+    if pending > 0 {
+        out.push((bits << (8 - pending)) as u8 | (0xff >> pending));
     }
     out
 }
@@ -68,16 +84,19 @@ pub fn huffman_decode(octets: &[u8]) -> Result<Vec<u8>, Malformed> {
     let (mut code, mut len) = (0, 0);
     for octet in octets {
         for bit in (0..8).rev() {
-            code = (code << 1) + u32::from(octet >> bit & 1);
+            code = (code << 1) | u32::from(octet >> bit & 1);
             len += 1;
+            // No code is a prefix of another, so the first match is the only one.
             if let Some(symbol) = SYMBOLS.get(&(code, len)) {
                 out.push(*symbol);
                 (code, len) = (0, 0);
             }
         }
     }
-    let padding = len < 8 && code == (1 << len) - 1;
-    padding.then_some(out).ok_or(Malformed)
+
+    // The leftover bits must be padding: less than a byte, and all ones.
+    let is_padding = len < 8 && code == (1 << len) - 1;
+    if is_padding { Ok(out) } else { Err(Malformed) }
 }
 
 /// Maps each (code, length) to its byte. EOS is left out, so input that contains it never matches.
@@ -91,7 +110,7 @@ static SYMBOLS: LazyLock<HashMap<(u32, u32), u8>> = LazyLock::new(|| {
 pub fn write_string(string: &[u8], out: &mut Vec<u8>) {
     let coded = huffman_encode(string);
     if coded.len() < string.len() {
-        write_integer(coded.len() as u32, 7, 0x80, out);
+        write_integer(coded.len() as u32, 7, HUFFMAN, out);
         out.extend(coded);
     } else {
         write_integer(string.len() as u32, 7, 0, out);
@@ -101,11 +120,12 @@ pub fn write_string(string: &[u8], out: &mut Vec<u8>) {
 
 /// Reads a string.
 pub fn read_string(octets: &mut &[u8]) -> Result<Vec<u8>, Malformed> {
-    let coded = *octets.first().ok_or(Malformed)? >= 0x80;
+    let coded = *octets.first().ok_or(Malformed)? & HUFFMAN != 0;
     let mut rest = *octets;
     let length = read_integer(&mut rest, 7)? as usize;
     let (string, rest) = rest.split_at_checked(length).ok_or(Malformed)?;
     *octets = rest;
+
     if coded {
         huffman_decode(string)
     } else {

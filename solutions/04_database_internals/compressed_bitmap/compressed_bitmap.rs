@@ -23,12 +23,15 @@ impl Bitmap {
             return;
         }
         self.len += 64 * count;
+
         let bit = group == u64::MAX;
         if group != 0 && !bit {
             self.words
                 .extend(std::iter::repeat_n(Word::Literal(group), count));
             return;
         }
+
+        // Extend a fill of the same bit, so that every bitmap has only one encoding.
         match self.words.last_mut() {
             Some(Word::Fill { bit: last, groups }) if *last == bit => *groups += count,
             _ => self.words.push(Word::Fill { bit, groups: count }),
@@ -39,22 +42,25 @@ impl Bitmap {
     pub fn push(&mut self, bit: bool, count: usize) {
         let group = if bit { u64::MAX } else { 0 };
         let mut count = count;
+
+        // Top up an incomplete last group first, because `append` needs a group boundary.
         let used = self.len % 64;
         if used > 0
             && let Some(Word::Literal(last)) = self.words.last_mut()
         {
             let added = count.min(64 - used);
-            let full = *last | (group & low_bits(added)) << used;
-            *last = full;
+            let updated = *last | (group & low_bits(added)) << used;
+            *last = updated;
             self.len += added;
             count -= added;
             if used + added == 64 {
                 // The last group is now complete and may have to become a fill.
                 self.words.pop();
                 self.len -= 64;
-                self.append(full, 1);
+                self.append(updated, 1);
             }
         }
+
         self.append(group, count / 64);
         let rest = count % 64;
         if rest > 0 {
@@ -70,24 +76,32 @@ impl Bitmap {
         let mut result = Bitmap::default();
         let mut left = self.words.iter().map(|word| word.run());
         let mut right = other.words.iter().map(|word| word.run());
-        let (mut a, mut b) = ((0, 0), (0, 0));
+
+        // The current run on each side: its bit pattern, and how many of its groups remain.
+        let (mut left_group, mut left_count) = (0, 0);
+        let (mut right_group, mut right_count) = (0, 0);
         while result.len < self.len {
-            if a.1 == 0 {
-                a = left.next().expect("the words cover the length");
+            if left_count == 0 {
+                (left_group, left_count) = left.next().expect("the words cover the length");
             }
-            if b.1 == 0 {
-                b = right.next().expect("the words cover the length");
+            if right_count == 0 {
+                (right_group, right_count) = right.next().expect("the words cover the length");
             }
-            let (group, groups) = (op(a.0, b.0), a.1.min(b.1));
+
+            // Neither pattern changes until the shorter run ends, so one call covers all of it.
+            let group = op(left_group, right_group);
+            let groups = left_count.min(right_count);
             let rest = self.len - result.len;
             if rest < 64 {
+                // `op` may have set bits past the end of the bitmap.
                 result.words.push(Word::Literal(group & low_bits(rest)));
                 result.len += rest;
             } else {
                 result.append(group, groups);
             }
-            a.1 -= groups;
-            b.1 -= groups;
+
+            left_count -= groups;
+            right_count -= groups;
         }
         result
     }
@@ -121,6 +135,7 @@ impl Bitmap {
             let (group, groups) = word.run();
             let bits = start..start + 64 * groups;
             start = bits.end;
+            // Skip a fill of zeros without visiting its bits.
             let bits = if group == 0 { 0..0 } else { bits };
             bits.filter(move |bit| group >> (bit % 64) & 1 == 1)
         })

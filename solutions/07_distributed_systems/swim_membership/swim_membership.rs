@@ -4,6 +4,7 @@ use std::collections::BTreeMap;
 pub const HELPERS: usize = 3;
 pub const MAX_UPDATES: usize = 4;
 pub const SUSPICION_PERIODS: u64 = 12;
+const RETRANSMIT_MULTIPLIER: u32 = 3;
 
 pub type NodeId = usize;
 
@@ -53,6 +54,7 @@ pub struct Swim {
     changed: Vec<u64>,
     /// How often each queued update has been sent.
     sent: BTreeMap<NodeId, u32>,
+    /// The nodes that haven't been probed yet in this round.
     round: Vec<NodeId>,
     unacknowledged: Option<Probe>,
 }
@@ -79,23 +81,35 @@ impl Swim {
 
     pub fn apply(&mut self, mut update: Update) {
         let current = self.members[update.node];
+        // Within one incarnation, `Suspect` overrides `Alive`, which is the order of the variants.
         let newer = (update.incarnation, update.status) > (current.incarnation, current.status);
+
         if update.node == self.id {
             if update.status != Status::Suspect || !newer {
                 return;
             }
+            // Refute the suspicion. Only a node itself increments its incarnation, so a higher one
+            // proves that it was alive after it was suspected.
             update.status = Status::Alive;
             update.incarnation += 1;
-        } else if current.status == Status::Dead || !(newer || update.status == Status::Dead) {
-            return;
+        } else {
+            // `Dead` is final, whatever its incarnation.
+            let overrides = newer || update.status == Status::Dead;
+            if current.status == Status::Dead || !overrides {
+                return;
+            }
         }
+
         self.members[update.node] = update;
         self.changed[update.node] = self.period;
         self.sent.insert(update.node, 0);
     }
 
     pub fn piggyback(&mut self) -> Vec<Update> {
-        let limit = 3 * (self.members.len() + 1).next_power_of_two().ilog2();
+        // Gossip reaches n nodes in O(log n) rounds. This rounds the logarithm up.
+        let limit = RETRANSMIT_MULTIPLIER * (self.members.len() + 1).next_power_of_two().ilog2();
+
+        // The updates that were sent least often are the most likely to be new to the receiver.
         let mut queue: Vec<_> = self.sent.iter_mut().collect();
         queue.sort_by_key(|(_, count)| **count);
         let mut updates = Vec::new();
@@ -103,6 +117,7 @@ impl Swim {
             *count += 1;
             updates.push(self.members[node]);
         }
+
         self.sent.retain(|_, count| *count < limit);
         updates
     }
@@ -115,14 +130,20 @@ impl Swim {
                 self.declare(node, Status::Dead);
             }
         }
+
+        // The target may only be slow, so it gets time to refute the suspicion.
         if let Some(failed) = self.unacknowledged.take() {
             self.declare(failed.target, Status::Suspect);
         }
+
+        // Unlike a random choice in each period, a shuffled round-robin puts an upper bound on the
+        // time until a failed node is probed.
         self.round
             .retain(|&node| self.members[node].status != Status::Dead);
         if self.round.is_empty() {
             self.round = self.shuffled(|member| member.status != Status::Dead);
         }
+
         let target = self.round.pop()?;
         let probe = Probe {
             origin: self.id,
@@ -141,6 +162,8 @@ impl Swim {
         let Some(probe) = self.unacknowledged else {
             return Vec::new();
         };
+
+        // Probe indirectly, because only our own link to the target may have failed.
         let helpers =
             self.shuffled(|member| member.status == Status::Alive && member.node != probe.target);
         helpers
@@ -160,6 +183,7 @@ impl Swim {
             Kind::PingReq => (probe.target, Kind::Ping),
             Kind::Ack if probe.origin != self.id => (probe.origin, Kind::Ack),
             Kind::Ack => {
+                // A late ACK for an earlier probe says nothing about the current one.
                 self.unacknowledged.take_if(|current| *current == probe);
                 return None;
             }
