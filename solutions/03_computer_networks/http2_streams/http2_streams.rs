@@ -28,6 +28,16 @@ const END_HEADERS: u8 = 0x4;
 const PADDED: u8 = 0x8;
 const PRIORITY_FLAG: u8 = 0x20;
 
+const FRAME_HEADER_LEN: usize = 9;
+const PRIORITY_LEN: usize = 5;
+const RST_STREAM_LEN: usize = 4;
+const SETTING_LEN: usize = 6;
+const PING_LEN: usize = 8;
+
+/// The highest bit of a stream ID is reserved.
+const STREAM_ID_MASK: u32 = 0x7fff_ffff;
+const HEADER_TABLE_SIZE: u16 = 1;
+
 /// Error codes (RFC 9113, section 7).
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[repr(u32)]
@@ -216,28 +226,31 @@ impl Conn {
     /// Reads the preface and then every complete frame.
     fn read(&mut self, events: &mut Vec<Event>) -> Result<(), Code> {
         if !self.greeted {
-            let there = self.input.len().min(PREFACE.len());
-            if self.input[..there] != PREFACE[..there] {
+            let received = self.input.len().min(PREFACE.len());
+            if self.input[..received] != PREFACE[..received] {
                 return Err(ProtocolError);
             }
-            if there < PREFACE.len() {
+            if received < PREFACE.len() {
                 return Ok(());
             }
-            self.input.drain(..there);
+            self.input.drain(..received);
             self.greeted = true;
         }
-        while let Some(head) = self.input.first_chunk::<9>() {
+
+        while let Some(head) = self.input.first_chunk::<FRAME_HEADER_LEN>() {
             let [a, b, c, kind, flags, stream @ ..] = *head;
             let length = u32::from_be_bytes([0, a, b, c]) as usize;
+            // Check the length first, so that we never wait for an oversized payload.
             if length > MAX_FRAME {
                 return Err(FrameSizeError);
             }
-            if self.input.len() < 9 + length {
+            if self.input.len() < FRAME_HEADER_LEN + length {
                 break;
             }
-            let payload = self.input[9..9 + length].to_vec();
-            self.input.drain(..9 + length);
-            let stream = u32::from_be_bytes(stream) & 0x7fff_ffff;
+
+            let payload = self.input[FRAME_HEADER_LEN..FRAME_HEADER_LEN + length].to_vec();
+            self.input.drain(..FRAME_HEADER_LEN + length);
+            let stream = u32::from_be_bytes(stream) & STREAM_ID_MASK;
             let frame = Frame {
                 kind,
                 flags,
@@ -254,18 +267,21 @@ impl Conn {
         if !self.settled && (frame.kind != SETTINGS || frame.flags & ACK != 0) {
             return Err(ProtocolError);
         }
-        let continued = match &self.block {
+
+        // All streams share one HPACK table, so no other frame may interrupt a header block.
+        let in_sequence = match &self.block {
             Some(block) => frame.kind == CONTINUATION && frame.stream == block.stream,
             None => frame.kind != CONTINUATION,
         };
-        let placed = match frame.kind {
+        let allowed_on_stream = match frame.kind {
             DATA | HEADERS | PRIORITY | RST_STREAM | CONTINUATION => frame.stream != 0,
             SETTINGS | PING | GOAWAY => frame.stream == 0,
             kind => kind != PUSH_PROMISE,
         };
-        if !continued || !placed {
+        if !in_sequence || !allowed_on_stream {
             return Err(ProtocolError);
         }
+
         match frame.kind {
             DATA => self.data(&frame, events),
             HEADERS => {
@@ -280,6 +296,7 @@ impl Conn {
             RST_STREAM => self.rst_stream(&frame, events),
             SETTINGS => self.settings(&frame),
             PING => self.ping(&frame),
+            // Ignoring unknown frame types is what allows the protocol to be extended.
             _ => Ok(()),
         }
     }
@@ -290,12 +307,15 @@ impl Conn {
             return Err(ProtocolError);
         };
         block.octets.extend(part);
+        // Without this limit, a CONTINUATION flood would exhaust our memory.
         if block.octets.len() > MAX_BLOCK {
             return Err(EnhanceYourCalm);
         }
         if flags & END_HEADERS == 0 {
             return Ok(());
         }
+
+        // Decode the block even if its stream is rejected, or the HPACK tables would diverge.
         let Block {
             stream,
             end,
@@ -304,6 +324,8 @@ impl Conn {
         let decoded = self.decoder.decode(octets);
         let headers = decoded.map_err(|_| CompressionError)?;
         self.block = None;
+
+        // `self.reset` is a stream error, while `Err` closes the whole connection.
         match self.streams.get(&stream) {
             Some(state) if state.ended => self.reset(stream, StreamClosed),
             Some(_) if end => {
@@ -317,10 +339,9 @@ impl Conn {
                 if self.streams.len() == MAX_STREAMS {
                     self.reset(stream, RefusedStream);
                 } else {
-                    let answered = false;
                     let state = Stream {
                         ended: end,
-                        answered,
+                        answered: false,
                     };
                     self.streams.insert(stream, state);
                     events.push(Event::Request {
@@ -330,16 +351,24 @@ impl Conn {
                     });
                 }
             }
+            // The client may have sent this frame before it received our RST_STREAM.
             None if self.reset.contains(&stream) => {}
             None => return Err(StreamClosed),
         }
         Ok(())
     }
 
+    /// Returns whether a stream hasn't been opened yet. Even IDs are for server push, which we
+    /// never use.
+    fn is_idle(&self, stream: u32) -> bool {
+        stream > self.last || stream.is_multiple_of(2)
+    }
+
     fn data(&mut self, frame: &Frame, events: &mut Vec<Event>) -> Result<(), Code> {
         let stream = frame.stream;
         let data = unpadded(frame)?.to_vec();
         let end = frame.flags & END_STREAM != 0;
+
         match self.streams.get(&stream) {
             Some(state) if state.ended => self.reset(stream, StreamClosed),
             Some(_) => {
@@ -348,7 +377,7 @@ impl Conn {
                     self.end(stream, |stream| &mut stream.ended);
                 }
             }
-            None if stream > self.last || stream.is_multiple_of(2) => return Err(ProtocolError),
+            None if self.is_idle(stream) => return Err(ProtocolError),
             None if self.reset.contains(&stream) => {}
             None => return Err(StreamClosed),
         }
@@ -357,15 +386,19 @@ impl Conn {
 
     fn rst_stream(&mut self, frame: &Frame, events: &mut Vec<Event>) -> Result<(), Code> {
         let stream = frame.stream;
-        if frame.payload.len() != 4 {
+        if frame.payload.len() != RST_STREAM_LEN {
             return Err(FrameSizeError);
         }
-        if stream > self.last || stream.is_multiple_of(2) {
+        if self.is_idle(stream) {
             return Err(ProtocolError);
         }
+
         if self.streams.remove(&stream).is_some() {
             events.push(Event::Reset { stream });
         }
+
+        // A reset stream no longer counts toward `MAX_STREAMS`, so a client could start unlimited
+        // work by opening and canceling streams (the Rapid Reset attack).
         self.resets += 1;
         if self.resets > MAX_RESETS {
             return Err(EnhanceYourCalm);
@@ -375,15 +408,19 @@ impl Conn {
 
     fn settings(&mut self, frame: &Frame) -> Result<(), Code> {
         let ack = frame.flags & ACK != 0;
-        if !frame.payload.len().is_multiple_of(6) || ack && !frame.payload.is_empty() {
+        if !frame.payload.len().is_multiple_of(SETTING_LEN) || (ack && !frame.payload.is_empty()) {
             return Err(FrameSizeError);
         }
+
         self.settled = true;
-        for setting in frame.payload.chunks(6) {
-            if let &[0, 1, a, b, c, d] = setting {
+        for setting in frame.payload.chunks(SETTING_LEN) {
+            if let &[high, low, a, b, c, d] = setting
+                && u16::from_be_bytes([high, low]) == HEADER_TABLE_SIZE
+            {
                 self.table_size(u32::from_be_bytes([a, b, c, d]));
             }
         }
+
         if !ack {
             self.send(SETTINGS, ACK, 0, &[]);
         }
@@ -391,7 +428,7 @@ impl Conn {
     }
 
     fn ping(&mut self, frame: &Frame) -> Result<(), Code> {
-        if frame.payload.len() != 8 {
+        if frame.payload.len() != PING_LEN {
             return Err(FrameSizeError);
         }
         if frame.flags & ACK == 0 {
@@ -416,8 +453,9 @@ fn unpadded(frame: &Frame) -> Result<&[u8], Code> {
         (padding, payload) = (usize::from(*first), rest);
     }
     if frame.kind == HEADERS && frame.flags & PRIORITY_FLAG != 0 {
-        payload = payload.get(5..).ok_or(FrameSizeError)?;
+        payload = payload.get(PRIORITY_LEN..).ok_or(FrameSizeError)?;
     }
+
     let length = payload.len().checked_sub(padding).ok_or(ProtocolError)?;
     Ok(&payload[..length])
 }

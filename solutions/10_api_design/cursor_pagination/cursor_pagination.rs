@@ -14,6 +14,9 @@ pub const SCHEMA: &str = "
     CREATE TABLE posts (id INTEGER PRIMARY KEY, topic TEXT NOT NULL, created_at INTEGER NOT NULL);
     CREATE INDEX posts_in_order ON posts (topic, created_at, id);";
 
+const DEFAULT_LIMIT: i64 = 20;
+const MAX_LIMIT: i64 = 100;
+
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Post {
     pub id: i64,
@@ -48,11 +51,12 @@ enum Cursor {
 }
 
 fn encode_cursor(key: &[u8], topic: &str, cursor: Cursor) -> String {
-    let place = match cursor {
+    let position = match cursor {
         Cursor::Behind(post) => format!("n.{}.{}", post.created_at, post.id),
         Cursor::Before(post) => format!("p.{}.{}", post.created_at, post.id),
     };
-    format!("{place}.{}", mac(key, &format!("{place} {topic}")))
+    // Sign the topic too, so that a cursor is valid only for the query that produced it.
+    format!("{position}.{}", mac(key, &format!("{position} {topic}")))
 }
 
 fn decode_cursor(key: &[u8], topic: &str, text: &str) -> Option<Cursor> {
@@ -67,49 +71,60 @@ fn decode_cursor(key: &[u8], topic: &str, text: &str) -> Option<Cursor> {
     } else {
         Cursor::Before(post)
     };
+
     // Re-encoding the cursor verifies both the signature and the canonical form.
     same(text, &encode_cursor(key, topic, cursor)).then_some(cursor)
 }
 
 pub fn list(db: &Connection, key: &[u8], query: &ListQuery) -> Result<Page, ListError> {
-    let (topic, limit) = (&query.topic, query.limit.unwrap_or(20));
-    if !(1..=100).contains(&limit) {
+    let topic = &query.topic;
+    let limit = query.limit.unwrap_or(DEFAULT_LIMIT);
+    if !(1..=MAX_LIMIT).contains(&limit) {
         return Err(ListError::BadLimit);
     }
     let cursor = match &query.cursor {
         Some(text) => Some(decode_cursor(key, topic, text).ok_or(ListError::BadCursor)?),
         None => None,
     };
+
+    // Keyset pagination: seek to the cursor in the index instead of skipping rows with OFFSET. The
+    // ID breaks ties between equal timestamps.
     let top = Post {
         id: i64::MAX,
         created_at: i64::MAX,
     };
-    let (from, compare, order) = match cursor {
+    let (from, operator, order) = match cursor {
         None => (top, "<=", "DESC"),
         Some(Cursor::Behind(post)) => (post, "<", "DESC"),
+        // Scan backward, so that LIMIT keeps the posts that are closest to the cursor.
         Some(Cursor::Before(post)) => (post, ">", "ASC"),
     };
     let sql = format!(
         "SELECT id, created_at FROM posts
-         WHERE topic = ?1 AND (created_at, id) {compare} (?2, ?3)
+         WHERE topic = ?1 AND (created_at, id) {operator} (?2, ?3)
          ORDER BY created_at {order}, id {order} LIMIT ?4"
     );
+
     // Fetch one extra post to find out whether there is another page.
     let mut posts = select(
         db,
         &sql,
         params![topic, from.created_at, from.id, limit + 1],
     );
-    let more = posts.len() > limit as usize;
+    let has_more = posts.len() > limit as usize;
     posts.truncate(limit as usize);
+
+    // The extra post tells us only about the direction of the scan. In the other direction is the
+    // page that the cursor came from.
     let (has_prev, has_next) = if let Some(Cursor::Before(_)) = cursor {
         posts.reverse();
-        (more, true)
+        (has_more, true)
     } else {
-        (cursor.is_some(), more)
+        (cursor.is_some(), has_more)
     };
-    let next = posts.last().filter(|_| has_next);
-    let prev = posts.first().filter(|_| has_prev);
+
+    let next = if has_next { posts.last() } else { None };
+    let prev = if has_prev { posts.first() } else { None };
     Ok(Page {
         next: next.map(|&post| encode_cursor(key, topic, Cursor::Behind(post))),
         prev: prev.map(|&post| encode_cursor(key, topic, Cursor::Before(post))),
@@ -170,7 +185,7 @@ async fn get_posts(
         .collect();
     let mut response = axum::Json(ids).into_response();
     let topic: String = url::form_urlencoded::byte_serialize(query.topic.as_bytes()).collect();
-    let limit = query.limit.unwrap_or(20);
+    let limit = query.limit.unwrap_or(DEFAULT_LIMIT);
     for (rel, cursor) in [("next", page.next), ("prev", page.prev)] {
         let Some(cursor) = cursor else { continue };
         let link = format!("</posts?topic={topic}&limit={limit}&cursor={cursor}>; rel=\"{rel}\"");

@@ -13,6 +13,7 @@ use blocks::{App, Session, harden, header, is_public, same, session_id};
 
 const OPEN: [&str; 3] = ["/signup", "/login", "/hooks/paid"];
 const SESSION_SECONDS: u64 = 3600;
+const MIN_PASSWORD_CHARS: usize = 15;
 /// In bytes. The `DefaultBodyLimit::max(n)` layer makes extractors reject bodies larger than n.
 const MAX_BODY: usize = 16 * 1024;
 
@@ -29,6 +30,8 @@ pub fn router(app: App, more: Router<App>) -> Router {
         .route("/import", post(import))
         .route("/hooks/paid", post(paid))
         .route("/admin/users", get(users))
+        // A layer wraps only what was added before it. So the routes come first, and `finish` comes
+        // last, where it also sees the responses of `guard`.
         .merge(more)
         .layer(DefaultBodyLimit::max(MAX_BODY))
         .layer(from_fn_with_state(app.clone(), guard))
@@ -37,12 +40,14 @@ pub fn router(app: App, more: Router<App>) -> Router {
 }
 
 async fn finish(State(app): State<App>, request: Request, next: Next) -> Response {
-    let asked = format!("{} {}", request.method(), request.uri().path());
+    // Don't log the query string, which may contain secrets.
+    let request_line = format!("{} {}", request.method(), request.uri().path());
     let mut response = next.run(request).await;
     harden(response.headers_mut());
+
     let status = response.status().as_u16();
     if status >= 400 {
-        app.log(format!("{asked} {status}"));
+        app.log(format!("{request_line} {status}"));
     }
     response
 }
@@ -50,15 +55,20 @@ async fn finish(State(app): State<App>, request: Request, next: Next) -> Respons
 /// Passes the session to the handlers, which extract it as `Extension<Session>`.
 async fn guard(State(app): State<App>, mut request: Request, next: Next) -> Reply {
     let (path, headers) = (request.uri().path(), request.headers());
+    // Deny by default, so that a new route is protected even if its author forgets to do that.
     if !OPEN.contains(&path) {
         let session = session_id(headers)
             .and_then(|id| app.session(id))
             .filter(|session| app.now() < session.started + SESSION_SECONDS)
             .ok_or(UNAUTHORIZED)?;
-        let reads = matches!(*request.method(), Method::GET | Method::HEAD);
-        if !reads && !same(header(headers, "x-csrf-token"), &session.csrf) {
+
+        // Cross-site request forgery (CSRF): another site may get the browser to send the cookie,
+        // but it can't read the token.
+        let is_safe_method = matches!(*request.method(), Method::GET | Method::HEAD);
+        if !is_safe_method && !same(header(headers, "x-csrf-token"), &session.csrf) {
             return Err(FORBIDDEN);
         }
+
         if path.starts_with("/admin/") && !session.admin {
             return Err(FORBIDDEN);
         }
@@ -91,6 +101,7 @@ impl IntoResponse for Failure {
     fn into_response(self) -> Response {
         match self {
             Self::Status(status) => status.into_response(),
+            // The database's message would reveal the schema.
             Self::Database(_) => {
                 (StatusCode::INTERNAL_SERVER_ERROR, "internal error").into_response()
             }
@@ -104,10 +115,13 @@ fn field<'a>(input: &'a Value, name: &str) -> Reply<&'a str> {
 
 async fn signup(State(app): State<App>, Json(body): Json<Value>) -> Reply<StatusCode> {
     let (name, password) = (field(&body, "name")?, field(&body, "password")?);
-    if password.chars().count() < 15 {
+    if password.chars().count() < MIN_PASSWORD_CHARS {
         return Err(INVALID);
     }
-    let user = (name, app.hash_password(password), false);
+
+    // Taking this from the request would let anyone become an admin (mass assignment).
+    let admin = false;
+    let user = (name, app.hash_password(password), admin);
     let sql = "INSERT OR IGNORE INTO users (name, password, admin) VALUES (?, ?, ?)";
     match app.db().execute(sql, user)? {
         0 => Ok(StatusCode::CONFLICT),
@@ -117,19 +131,25 @@ async fn signup(State(app): State<App>, Json(body): Json<Value>) -> Reply<Status
 
 async fn login(State(app): State<App>, headers: HeaderMap, Json(body): Json<Value>) -> Reply {
     let (name, password) = (field(&body, "name")?, field(&body, "password")?);
+    // Throttle before hashing, which is expensive by design.
     if !app.may_try(name) {
         return Err(TOO_MANY);
     }
+
     let sql = "SELECT id, admin, password FROM users WHERE name = ?";
     let found: Option<(i64, bool, String)> = app
         .db()
         .query_row(sql, [name], |row| row.try_into())
         .optional()?;
+
+    // Compute a hash even for an unknown name, or the response time would reveal which names exist.
     let stored = found.as_ref().map(|(_, _, stored)| stored.as_str());
     if !app.verify_password(stored, password) {
         return Err(UNAUTHORIZED);
     }
     let (user, admin, _) = found.ok_or(UNAUTHORIZED)?;
+
+    // Issue a new ID, because an attacker may have planted the old one (session fixation).
     if let Some(old) = session_id(&headers) {
         app.end_session(old);
     }
@@ -143,6 +163,7 @@ async fn login(State(app): State<App>, headers: HeaderMap, Json(body): Json<Valu
 }
 
 async fn logout(State(app): State<App>, who: Extension<Session>) -> Response {
+    // Clearing the cookie isn't enough, because a stolen copy would still work.
     app.end_session(&who.id);
     let forget = [("set-cookie", "sid=; Path=/; Max-Age=0")];
     (StatusCode::NO_CONTENT, forget).into_response()
@@ -162,11 +183,13 @@ fn authorize(app: &App, who: &Session, note: i64, need: Need) -> Reply<()> {
         .db()
         .query_row(sql, [who.user, note], |row| row.try_into());
     let (owner, shared): (i64, bool) = found.optional()?.ok_or(NOT_FOUND)?;
+
     if owner == who.user || (shared && need == Need::Read) {
         Ok(())
     } else if shared {
         Err(FORBIDDEN)
     } else {
+        // A 403 would reveal that the note exists.
         Err(NOT_FOUND)
     }
 }
@@ -179,6 +202,7 @@ fn save(app: &App, who: &Session, title: &str, text: &str) -> Reply {
         (who.user, title),
     )?;
     let id = change.last_insert_rowid();
+    // The ciphertext is bound to the ID, so it can't be decrypted if it's copied to another note.
     let stored = app.seal(id, text);
     change.execute("UPDATE notes SET text = ? WHERE id = ?", (stored, id))?;
     change.commit()?;
@@ -235,8 +259,10 @@ async fn file(
     Path((id, name)): Path<(i64, String)>,
 ) -> Reply<&'static str> {
     authorize(&app, &who, id, Need::Read)?;
-    let plain = |each: char| each.is_ascii_alphanumeric() || ".-_".contains(each);
-    if name.starts_with('.') || !name.chars().all(plain) {
+
+    // The allowlist prevents path traversal. `name` is already decoded, so it may contain a slash.
+    let is_allowed = |each: char| each.is_ascii_alphanumeric() || ".-_".contains(each);
+    if name.starts_with('.') || !name.chars().all(is_allowed) {
         return Err(INVALID);
     }
     app.read_file(&format!("/files/{id}"), &name)
@@ -248,6 +274,9 @@ async fn import(State(app): State<App>, who: Extension<Session>, Json(body): Jso
     if !matches!(url.scheme(), "http" | "https") {
         return Err(INVALID);
     }
+
+    // Prevent server-side request forgery (SSRF). Connect to an address that we have checked,
+    // because a second lookup could return a private one (DNS rebinding).
     let addresses = app.resolve(&url);
     if !addresses.iter().all(|ip| is_public(*ip)) {
         return Err(INVALID);
