@@ -24,6 +24,10 @@ const MAX_MESSAGE: usize = 65_536;
 /// The numbers of the two extensions.
 const SERVER_NAME: u16 = 0;
 const ALPN: u16 = 16;
+/// Every version of TLS has this major version in its records.
+const MAJOR_VERSION: u8 = 3;
+/// The type of a hostname in the server_name extension.
+const HOST_NAME: usize = 0;
 
 /// Classifies the input as a complete ClientHello, an incomplete one (`None`) or something else.
 pub fn peek_client_hello(bytes: &[u8]) -> Result<Option<ClientHello>, NotTls> {
@@ -38,36 +42,42 @@ fn message(bytes: &[u8]) -> Result<Option<Vec<u8>>, NotTls> {
     let mut message = Vec::new();
     let mut rest = bytes;
     loop {
+        // Don't wait for the whole header, because a client of another protocol may never send it.
         if rest.first().is_some_and(|&kind| kind != HANDSHAKE)
-            || rest.get(1).is_some_and(|&major| major != 3)
+            || rest.get(1).is_some_and(|&major| major != MAJOR_VERSION)
         {
             return Err(NotTls);
         }
-        let Some((&[_, _, _, high, low], behind)) = rest.split_first_chunk::<5>() else {
+
+        // A record's header has the type (1 byte), the version (2) and the length (2).
+        let Some((&[_, _, _, high, low], content)) = rest.split_first_chunk::<5>() else {
             return Ok(None);
         };
         let len = usize::from(u16::from_be_bytes([high, low]));
         if len == 0 || len > MAX_RECORD {
             return Err(NotTls);
         }
-        let there = len.min(behind.len());
-        message.extend_from_slice(&behind[..there]);
+
+        let received = len.min(content.len());
+        message.extend_from_slice(&content[..received]);
         // Check even if the record is incomplete, because its first bytes may be enough to decide.
-        if let Some(body) = whole(&message)? {
+        if let Some(body) = complete_body(&message)? {
             return Ok(Some(body));
         }
-        if there < len {
+        if received < len {
             return Ok(None);
         }
-        rest = &behind[len..];
+        rest = &content[len..];
     }
 }
 
 /// Returns the body of a message once it is complete.
-fn whole(message: &[u8]) -> Result<Option<Vec<u8>>, NotTls> {
+fn complete_body(message: &[u8]) -> Result<Option<Vec<u8>>, NotTls> {
     if message.first().is_some_and(|&kind| kind != CLIENT_HELLO) {
         return Err(NotTls);
     }
+
+    // A message's header has the type (1 byte) and the length (3).
     let Some((&[_, high, middle, low], body)) = message.split_first_chunk::<4>() else {
         return Ok(None);
     };
@@ -84,10 +94,13 @@ fn client_hello(mut body: Reader<'_>) -> Result<ClientHello, NotTls> {
         sni: None,
         alpn: Vec::new(),
     };
-    body.take(2 + 32)?;
-    body.counted(1)?;
-    body.counted(2)?;
-    body.counted(1)?;
+
+    let _version_and_random = body.take(2 + 32)?;
+    let _session_id = body.counted(1)?;
+    let _cipher_suites = body.counted(2)?;
+    let _compression_methods = body.counted(1)?;
+
+    // The extensions are optional before TLS 1.3.
     if body.is_empty() {
         return Ok(hello);
     }
@@ -95,10 +108,12 @@ fn client_hello(mut body: Reader<'_>) -> Result<ClientHello, NotTls> {
     if !body.is_empty() {
         return Err(NotTls);
     }
+
     let mut seen = BTreeSet::new();
     while !extensions.is_empty() {
         let number = extensions.number(2)?;
         let content = extensions.counted(2)?;
+        // With a duplicate, a proxy and its backend might each use a different value.
         if !seen.insert(number) {
             return Err(NotTls);
         }
@@ -117,16 +132,18 @@ fn server_name(mut content: Reader<'_>) -> Result<Option<String>, NotTls> {
     if !content.is_empty() {
         return Err(NotTls);
     }
+
     let mut found = None;
     while !list.is_empty() {
         let kind = list.number(1)?;
         let Reader(name) = list.counted(2)?;
-        if kind != 0 {
+        if kind != HOST_NAME {
             continue;
         }
         if name.is_empty() || !name.is_ascii() {
             return Err(NotTls);
         }
+
         let name = String::from_utf8_lossy(name).to_ascii_lowercase();
         if found.replace(name).is_some() {
             return Err(NotTls);
@@ -141,6 +158,7 @@ fn protocols(mut content: Reader<'_>) -> Result<Vec<Vec<u8>>, NotTls> {
     if !content.is_empty() {
         return Err(NotTls);
     }
+
     let mut found = Vec::new();
     while !list.is_empty() {
         let Reader(protocol) = list.counted(1)?;

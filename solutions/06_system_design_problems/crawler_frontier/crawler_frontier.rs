@@ -51,6 +51,7 @@ impl Robots {
                 .or_else(|| rules_for(text, "*"))
                 .unwrap_or_default(),
             400..500 => Vec::new(),
+            // After a server error, we don't know the rules, so assume that nothing is allowed.
             _ => vec![("/".into(), false)],
         };
         Self { rules }
@@ -61,6 +62,7 @@ impl Robots {
             .rules
             .iter()
             .filter(|(pattern, _)| begins_with(path, pattern));
+        // The longest pattern wins. `true` is greater than `false`, so `allow` wins a tie.
         let best = matching
             .map(|(pattern, allow)| (pattern.len(), *allow))
             .max();
@@ -70,24 +72,35 @@ impl Robots {
 
 /// Returns `None` if no group names the agent, which is different from a group with no rules.
 fn rules_for(text: &str, agent: &str) -> Option<Vec<(String, bool)>> {
-    let (mut rules, mut named, mut ours, mut in_rules) = (Vec::new(), false, false, false);
+    let mut rules = Vec::new();
+    let mut agent_found = false;
+    let mut group_applies = false;
+    let mut in_rules = false;
+
     for (name, value) in lines(text) {
         match name.as_str() {
             "user-agent" => {
-                ours = (ours && !in_rules) || value.eq_ignore_ascii_case(agent);
-                named |= ours;
-                in_rules = false;
+                // Consecutive `user-agent` lines share a group. One after a rule starts a new
+                // group.
+                if in_rules {
+                    group_applies = false;
+                    in_rules = false;
+                }
+                if value.eq_ignore_ascii_case(agent) {
+                    group_applies = true;
+                    agent_found = true;
+                }
             }
             "allow" | "disallow" => {
                 in_rules = true;
-                if ours && !value.is_empty() {
+                if group_applies && !value.is_empty() {
                     rules.push((value.into(), name == "allow"));
                 }
             }
             _ => {}
         }
     }
-    named.then_some(rules)
+    agent_found.then_some(rules)
 }
 
 /// The priority and the insertion order. The smallest rank is fetched first.
@@ -97,9 +110,11 @@ type Rank = (Reverse<u32>, usize);
 struct Host {
     /// A leased URL stays here until it is done, so an expired lease needs no cleanup.
     unfinished: BTreeMap<Rank, Url>,
-    taken: usize,
+    accepted: usize,
+    /// The earliest time of the next fetch: `DELAY` after the latest lease ends.
     ready_at: u64,
-    claim: Option<(u64, Rank)>,
+    /// The ID of the latest lease, which may have expired, and the rank of its URL.
+    lease: Option<(u64, Rank)>,
 }
 
 #[derive(Debug, PartialEq)]
@@ -115,7 +130,7 @@ pub struct Frontier {
     per_host: usize,
     seen: HashSet<Url>,
     hosts: BTreeMap<String, Host>,
-    claims: u64,
+    last_lease: u64,
 }
 
 impl Frontier {
@@ -133,15 +148,17 @@ impl Frontier {
             .hosts
             .entry(url.host_str().unwrap_or_default().into())
             .or_default();
-        let takes = robots.allows(&url[Position::BeforePath..])
-            && host.taken < self.per_host
+
+        // `insert` comes last, so that a rejected URL isn't marked as seen.
+        let is_accepted = robots.allows(&url[Position::BeforePath..])
+            && host.accepted < self.per_host
             && self.seen.insert(url.clone());
-        if takes {
-            host.taken += 1;
+        if is_accepted {
+            host.accepted += 1;
             host.unfinished
                 .insert((Reverse(priority), self.seen.len()), url);
         }
-        takes
+        is_accepted
     }
 
     pub fn next(&mut self, now: u64) -> Next {
@@ -149,6 +166,8 @@ impl Frontier {
             .hosts
             .values_mut()
             .filter_map(|host| Some((*host.unfinished.keys().next()?, host)));
+        // All ready hosts tie at `now`, so the rank decides between them. If no host is ready, this
+        // finds the one that will be ready first.
         let Some((rank, host)) = heads.min_by_key(|(rank, host)| (host.ready_at.max(now), *rank))
         else {
             return Next::Idle;
@@ -156,16 +175,19 @@ impl Frontier {
         if host.ready_at > now {
             return Next::WaitUntil(host.ready_at);
         }
-        self.claims += 1;
-        host.claim = Some((self.claims, rank));
+
+        self.last_lease += 1;
+        host.lease = Some((self.last_lease, rank));
+        // Assume that the lease will expire. `done` replaces this with an earlier time.
         host.ready_at = now + TIMEOUT + DELAY;
-        Next::Fetch(self.claims, host.unfinished[&rank].clone())
+        Next::Fetch(self.last_lease, host.unfinished[&rank].clone())
     }
 
     pub fn done(&mut self, claim: u64, now: u64) {
         for host in self.hosts.values_mut() {
-            let in_time = now + DELAY < host.ready_at;
-            if let Some((_, rank)) = host.claim.take_if(|held| held.0 == claim && in_time) {
+            // A lease expires `DELAY` before its host becomes ready.
+            let is_active = now + DELAY < host.ready_at;
+            if let Some((_, rank)) = host.lease.take_if(|(id, _)| *id == claim && is_active) {
                 host.unfinished.remove(&rank);
                 host.ready_at = now + DELAY;
             }
