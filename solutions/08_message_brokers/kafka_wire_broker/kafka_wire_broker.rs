@@ -3,9 +3,17 @@ pub mod codec;
 use std::collections::BTreeMap;
 use std::io::{self, Read, Write};
 use std::net::{SocketAddr, TcpListener};
+use std::ops::Range;
 use std::sync::Mutex;
 
 pub const MAX_FRAME: i32 = 1 << 20;
+
+const NO_ERROR: i16 = 0;
+const UNSUPPORTED_VERSION: i16 = 35;
+
+// The locations of two fields in a record batch's header.
+const BASE_OFFSET: Range<usize> = 0..8;
+const RECORD_COUNT: Range<usize> = 57..61;
 
 /// The discriminants are Kafka's error codes.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -33,21 +41,28 @@ pub fn connection(mut stream: impl Read + Write, broker: &Mutex<Broker>) -> io::
         let mut length = [0; 4];
         stream.read_exact(&mut length)?;
         let length = i32::from_be_bytes(length);
+        // The client controls the length, so check it before allocating.
         if !(0..=MAX_FRAME).contains(&length) {
             return Err(io::ErrorKind::InvalidData.into());
         }
+
         let mut frame = vec![0; length as usize];
         stream.read_exact(&mut frame)?;
-        if let Some(answer) = codec::handle(broker, &frame)? {
-            let length = (answer.len() as i32).to_be_bytes();
-            stream.write_all(&[&length[..], &answer].concat())?;
+        if let Some(response) = codec::handle(broker, &frame)? {
+            let length = (response.len() as i32).to_be_bytes();
+            stream.write_all(&[&length[..], &response].concat())?;
         }
     }
 }
 
 /// Returns the body of the ApiVersions response.
 pub fn api_versions(version: i16) -> Vec<u8> {
-    let code: i16 = if version == 0 { 0 } else { 35 };
+    let code = match version {
+        0 => NO_ERROR,
+        _ => UNSUPPORTED_VERSION,
+    };
+
+    // List the versions even after an error, so that a newer client can retry with one of them.
     let mut body = code.to_be_bytes().to_vec();
     body.extend((codec::SUPPORTED.len() as i32).to_be_bytes());
     for number in codec::SUPPORTED.as_flattened() {
@@ -74,8 +89,11 @@ impl Broker {
         mut batch: Vec<u8>,
     ) -> Result<i64, Code> {
         let base = self.end(topic, partition)?;
-        let count = i32::from_be_bytes([batch[57], batch[58], batch[59], batch[60]]);
-        batch[..8].copy_from_slice(&base.to_be_bytes());
+        let count = i32::from_be_bytes(batch[RECORD_COUNT].try_into().expect("four bytes"));
+        // The records' offsets are relative to this field, and the CRC doesn't cover it, so the
+        // rest of the batch can be stored as it is.
+        batch[BASE_OFFSET].copy_from_slice(&base.to_be_bytes());
+
         let log = self
             .topics
             .get_mut(topic)
@@ -86,11 +104,8 @@ impl Broker {
     }
 
     pub fn end(&self, topic: &str, partition: i32) -> Result<i64, Code> {
-        Ok(self
-            .log(topic, partition)?
-            .batches
-            .last()
-            .map_or(0, |(end, _)| *end))
+        let log = self.log(topic, partition)?;
+        Ok(log.batches.last().map_or(0, |(end, _)| *end))
     }
 
     pub fn fetch(
@@ -103,10 +118,14 @@ impl Broker {
         if !(0..=self.end(topic, partition)?).contains(&offset) {
             return Err(Code::OffsetOutOfRange);
         }
+
+        // The first batch may start before `offset`. The client skips the records that it has seen.
         let batches = &self.log(topic, partition)?.batches;
         let first = batches.partition_point(|(end, _)| *end <= offset);
+
         let mut bytes = Vec::new();
         for (_, batch) in &batches[first..] {
+            // Always return the first batch, or one large batch would block the consumer forever.
             if !bytes.is_empty() && bytes.len() + batch.len() > max_bytes {
                 break;
             }

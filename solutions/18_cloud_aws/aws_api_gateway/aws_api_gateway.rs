@@ -39,16 +39,18 @@ pub struct Backend<'a> {
 
 /// `path` starts with `/` and has no query string.
 pub fn route<'a>(keys: &[&'a str], method: &str, path: &str) -> Option<(&'a str, Params)> {
+    // Split before decoding, so that `%2F` stays inside its segment.
     let segments: Vec<_> = path.split('/').map(decode).collect();
-    let fitting = keys
+    let matching = keys
         .iter()
-        .filter_map(|&key| Some((key, fit(key, method, &segments)?)));
-    fitting.min_by_key(|&(key, _)| rank(key))
+        .filter_map(|&key| Some((key, match_route(key, method, &segments)?)));
+    matching.min_by_key(|&(key, _)| rank(key))
 }
 
+/// The kinds of segment in a pattern, from most to least specific.
 #[derive(PartialEq, Eq, PartialOrd, Ord)]
 enum Kind {
-    Text,
+    Literal,
     Parameter,
     Greedy,
 }
@@ -57,29 +59,41 @@ fn kind(part: &str) -> Kind {
     match part.as_bytes() {
         [b'{', .., b'+', b'}'] => Kind::Greedy,
         [b'{', .., b'}'] => Kind::Parameter,
-        _ => Kind::Text,
+        _ => Kind::Literal,
     }
 }
 
-/// The smallest rank wins.
-fn rank(key: &str) -> (bool, bool, Vec<Kind>, bool) {
-    let kinds: Vec<_> = key.split('/').map(kind).collect();
-    (
-        key == "$default",
-        kinds.contains(&Kind::Greedy),
-        kinds,
-        key.starts_with("ANY "),
-    )
+/// A route's precedence. The fields are compared in order, and the smallest rank wins.
+#[derive(PartialEq, Eq, PartialOrd, Ord)]
+struct Rank {
+    is_default: bool,
+    is_greedy: bool,
+    kinds: Vec<Kind>,
+    is_any_method: bool,
 }
 
-fn fit(key: &str, method: &str, mut segments: &[String]) -> Option<Params> {
+fn rank(key: &str) -> Rank {
+    let kinds: Vec<_> = key.split('/').map(kind).collect();
+    Rank {
+        is_default: key == "$default",
+        is_greedy: kinds.contains(&Kind::Greedy),
+        kinds,
+        is_any_method: key.starts_with("ANY "),
+    }
+}
+
+/// Returns the path parameters if the route matches the request.
+fn match_route(key: &str, method: &str, mut segments: &[String]) -> Option<Params> {
     let mut params = Params::new();
     if key == "$default" {
         return Some(params);
     }
-    let (_, pattern) = key
-        .split_once(' ')
-        .filter(|(verb, _)| [method, "ANY"].contains(verb))?;
+
+    let (verb, pattern) = key.split_once(' ')?;
+    if verb != method && verb != "ANY" {
+        return None;
+    }
+
     for part in pattern.split('/') {
         let count = if kind(part) == Kind::Greedy {
             segments.len()
@@ -87,7 +101,7 @@ fn fit(key: &str, method: &str, mut segments: &[String]) -> Option<Params> {
             1
         };
         let value = segments.split_off(..count)?.join("/");
-        if kind(part) != Kind::Text && !value.is_empty() {
+        if kind(part) != Kind::Literal && !value.is_empty() {
             params.insert(part.trim_matches(['{', '+', '}']).into(), value);
         } else if part != value {
             return None;
@@ -99,17 +113,19 @@ fn fit(key: &str, method: &str, mut segments: &[String]) -> Option<Params> {
 pub fn from_lambda(result: Result<Value, String>) -> Response {
     result
         .ok()
-        .and_then(response)
+        .and_then(parse_response)
         .unwrap_or_else(|| refusal(500))
 }
 
-fn response(result: Value) -> Option<Response> {
+/// Returns `None` if a field is present but invalid.
+fn parse_response(result: Value) -> Option<Response> {
     let Some(status) = result.get("statusCode") else {
         let body = result
             .as_str()
             .map_or_else(|| result.to_string(), String::from);
         return Some(Response::new(200, body).with("content-type", "application/json"));
     };
+
     let status = status.as_u64().filter(|n| (100..600).contains(n))?;
     let body = result.get("body").map_or(Some(""), Value::as_str)?;
     let mut response = Response::new(status as u16, body);
@@ -119,6 +135,7 @@ fn response(result: Value) -> Option<Response> {
     {
         response.body = BASE64_STANDARD.decode(body).ok()?;
     }
+
     if let Some(headers) = result.get("headers") {
         for (name, value) in headers.as_object()? {
             response = response.with(name, value.as_str()?);
@@ -132,10 +149,13 @@ fn response(result: Value) -> Option<Response> {
     Some(response)
 }
 
-/// Tracks the deficit in thousandths of a token, so a new bucket is full.
+/// Buckets count thousandths of a token, so each millisecond refills exactly `per_second` of them.
+const TOKEN: u64 = 1_000;
+
+/// A token bucket. It tracks the deficit, so a new bucket is full.
 #[derive(Clone, Copy, Default)]
 struct Bucket {
-    missing: u64,
+    deficit: u64,
     at: u64,
 }
 
@@ -143,8 +163,8 @@ impl Bucket {
     /// Returns the bucket with one token removed, if it has one.
     fn take(self, limit: Limit, now: u64) -> Option<Self> {
         let refill = (now - self.at).saturating_mul(limit.per_second.into());
-        let missing = self.missing.saturating_sub(refill) + 1_000;
-        (missing <= u64::from(limit.burst) * 1_000).then_some(Self { missing, at: now })
+        let deficit = self.deficit.saturating_sub(refill) + TOKEN;
+        (deficit <= u64::from(limit.burst) * TOKEN).then_some(Self { deficit, at: now })
     }
 }
 
@@ -178,7 +198,10 @@ impl Gateway {
     fn admit(&mut self, request: &Request, now: u64, backend: &Backend) -> Result<Value, u16> {
         let (key, params) =
             route(&self.config.keys, &request.method, request.path()).ok_or(404_u16)?;
+
+        // Throttle first, so that a flood of requests doesn't reach the authorizer.
         self.take_tokens(key, now).ok_or(429_u16)?;
+
         let value = |name: &&str| {
             request
                 .header(name)
@@ -187,16 +210,18 @@ impl Gateway {
         };
         let identity: Option<Vec<_>> = self.config.identity.iter().map(value).collect();
         let identity = identity.ok_or(401_u16)?;
+
         let event = event(request, key, &params);
         let allowed = match self.answers.get(&identity) {
             Some(&(at, allowed)) if now - at < self.config.ttl => allowed,
             _ => {
+                // A denial is cached, but a failure isn't, because it may be temporary.
                 let allowed = (backend.authorizer)(&event).map_err(|_| 500_u16)?;
                 self.answers.insert(identity, (now, allowed));
                 allowed
             }
         };
-        allowed.then_some(event).ok_or(403)
+        if allowed { Ok(event) } else { Err(403) }
     }
 
     fn take_tokens(&mut self, key: &'static str, now: u64) -> Option<()> {
@@ -205,6 +230,8 @@ impl Gateway {
             let bucket = self.buckets.entry(key).or_default();
             *bucket = bucket.take(limit, now)?;
         }
+
+        // Spend the stage's token only now, or one throttled route would starve the others.
         self.stage = stage;
         Some(())
     }
