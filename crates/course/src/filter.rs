@@ -128,43 +128,41 @@ impl Filter {
         min_exact_names: usize,
         parse_search_term: fn(&str, &Course) -> Result<Condition, FilterError>,
     ) -> Result<Self, FilterError> {
-        let mut words = distinct(words.iter().map(AsRef::as_ref));
-
-        // A word that matches nothing may be an exercise's standard name, which is always exact.
+        let mut conditions = Vec::new();
+        let mut exact_words = Vec::new();
+        let mut exact_names = HashSet::new();
         let mut has_standard_name = false;
-        for word in &mut words {
-            if word.contains('=')
-                || course.exercise(word).is_some()
-                || parse_search_term(word, course).is_ok()
-            {
+
+        for word in distinct(words.iter().map(AsRef::as_ref)) {
+            if let Some((key, values)) = word.split_once('=') {
+                conditions.push(condition(key, values, course)?);
                 continue;
             }
-            let found = standard_names::find(course, word).map_err(|error| FilterError(error.0))?;
-            let Some(exercise) = found else {
-                // The word's error is reported below.
-                break;
-            };
-            *word = &exercise.name;
-            has_standard_name = true;
+            if let Some(exercise) = course.exercise(word) {
+                exact_words.push(word);
+                exact_names.insert(exercise.name.clone());
+                continue;
+            }
+
+            match parse_search_term(word, course) {
+                Ok(condition) => conditions.push(condition),
+                // A word that matches nothing may be a standard name, which is always exact.
+                Err(no_match) => {
+                    let exercise = standard_names::find(course, word)
+                        .map_err(|error| FilterError(error.0))?
+                        .ok_or(no_match)?;
+                    exact_names.insert(exercise.name.clone());
+                    has_standard_name = true;
+                }
+            }
         }
 
-        let exact_names: HashSet<String> = words
-            .iter()
-            .filter_map(|word| course.exercise(word))
-            .map(|exercise| exercise.name.clone())
-            .collect();
-
-        let mut conditions = Vec::new();
         if has_standard_name || exact_names.len() >= min_exact_names {
-            words.retain(|word| course.exercise(word).is_none());
             conditions.push(Condition::OneOf(exact_names));
-        }
-
-        for word in words {
-            conditions.push(match word.split_once('=') {
-                Some((key, values)) => condition(key, values, course)?,
-                None => parse_search_term(word, course)?,
-            });
+        } else {
+            for word in exact_words {
+                conditions.push(parse_search_term(word, course)?);
+            }
         }
         Ok(Self { conditions })
     }
