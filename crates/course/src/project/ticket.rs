@@ -69,15 +69,30 @@ impl Course {
             return Ok(None);
         }
 
-        let is_test = |file: &File| {
-            let mut parts = file.name.split('/');
-            parts.any(|part| part.starts_with("test") || part.ends_with("_test.go"))
-        };
         let code = self
             .solution(exercise)?
             .into_iter()
             .filter(|file| !is_test(file));
         let tests = self.stub(exercise)?.into_iter().filter(is_test);
         Ok(Some(code.chain(tests).collect()))
+    }
+}
+
+/// Must agree with the kit's `learner-tests`, which runs these files against the original code.
+fn is_test(file: &File) -> bool {
+    let mut parts = file.name.split('/');
+    parts.any(|part| part.starts_with("test") || part.ends_with("_test.go") || part == "apitest")
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn the_helpers_of_tests_count_as_tests() {
+        for name in ["tests/client.py", "store_test.go", "apitest/helpers.go"] {
+            assert!(is_test(&File::new(name, "")), "{name}");
+        }
+        assert!(!is_test(&File::new("latest.go", "")));
     }
 }
