@@ -37,6 +37,9 @@ pub enum WrongAnswerError {
     /// The file contains no diff.
     #[error("there is no unified diff below the header (`--- a/FILE`, `+++ b/FILE`, `@@ … @@`)")]
     NoDiff,
+    /// The diff creates a file or removes one.
+    #[error("it adds or deletes a file, but a wrong answer can only change the solution's files")]
+    AddsOrDeletesFile,
     /// The diff is malformed.
     #[error("the diff for {file} is malformed: {what}")]
     Malformed {
@@ -74,9 +77,13 @@ impl WrongAnswer {
     /// Parses the contents of a wrong answer's file.
     ///
     /// # Errors
-    /// Fails if a header line or the diff is missing.
+    /// Fails if a header line or the diff is missing, or if the diff adds or deletes a file.
     pub fn parse(name: &str, text: &str) -> Result<Self, WrongAnswerError> {
         let text = text.replace("\r\n", "\n");
+
+        if text.contains("\n--- /dev/null") || text.contains("\n+++ /dev/null") {
+            return Err(WrongAnswerError::AddsOrDeletesFile);
+        }
 
         // The diff begins with a line that starts with `--- a/`.
         let (head, body) = match text.find("--- a/") {
@@ -364,6 +371,20 @@ mod tests {
             parse("why: a\nhint: b\n--- a/x.rs\nno\n"),
             WrongAnswerError::NoDiff
         );
+    }
+
+    #[test]
+    fn diff_that_adds_or_deletes_a_file_is_rejected() {
+        let addition = "--- /dev/null\n+++ b/z.rs\n@@ -0,0 +1 @@\n+one\n";
+        let deletion = "--- a/y.rs\n+++ /dev/null\n@@ -1,2 +0,0 @@\n-one\n-two\n";
+
+        for change in [addition, deletion] {
+            let as_first = DIFF.replace("--- a/", &format!("{change}--- a/"));
+            for text in [as_first, format!("{DIFF}{change}")] {
+                let parsed = WrongAnswer::parse("x", &text);
+                assert_eq!(parsed, Err(WrongAnswerError::AddsOrDeletesFile), "{text}");
+            }
+        }
     }
 
     #[test]
