@@ -129,6 +129,28 @@ fn dev_check_wants_each_commit_to_pass_its_part_and_to_be_needed() {
 }
 
 #[test]
+fn dev_check_forgets_the_pass_of_a_commit_that_fails_in_a_sample() {
+    let project = course(&["uno", "uno eins", "uno eins one"]);
+    let marker = project.course_dir().with_file_name("broken");
+    let tests = project
+        .course_dir()
+        .join("exercises/01_basics/one/tests.rs");
+    let guard = format!("assert!(!std::path::Path::new({marker:?}).exists());\nlet dir");
+    let guarded = fs::read_to_string(&tests)
+        .unwrap()
+        .replace("let dir", &guard);
+    write(&tests, &guarded);
+
+    let dir = project.course_dir().display().to_string();
+    let check = ["--track", &dir, "dev", "check", "--parts"];
+    project.succeed(&check);
+
+    write(&marker, "");
+    project.fail(1, &[&check[..], &["--sample=seed"]].concat());
+    project.fail(1, &check);
+}
+
+#[test]
 fn only_the_current_part_is_shown_and_counted() {
     let project = learner();
     let text = project.succeed(&SHOW_PART);

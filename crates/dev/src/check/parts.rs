@@ -271,6 +271,8 @@ impl<'a> StageCheck<'a> {
 
         if findings.is_empty() {
             self.confirmed.passes.insert(trial.key);
+        } else {
+            self.confirmed.passes.remove(&trial.key);
         }
         for mut finding in findings {
             finding.what = format!("part {}: {}", commit.part, finding.what);
