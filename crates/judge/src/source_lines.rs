@@ -9,12 +9,8 @@ pub(crate) const STOPPED_IN_LOOP: &str = "Your code was stopped in this loop:";
 
 /// Returns a file's text, if it is code in the runner's language.
 pub(crate) fn code(file: &File, runner: Runner) -> Option<&str> {
-    let extension = match runner {
-        Runner::Rust => ".rs",
-        Runner::Python => ".py",
-        Runner::Go => ".go",
-    };
-    if !file.name.ends_with(extension) {
+    let (_, extension) = file.name.rsplit_once('.')?;
+    if extension != runner.extension() {
         return None;
     }
 

@@ -8,7 +8,7 @@ use crate::File;
 const HEADING: &str = "# Part ";
 
 /// Returns whether `changes` is a series, rather than one diff for the whole stage.
-pub fn is_series(changes: &str) -> bool {
+pub(super) fn is_series(changes: &str) -> bool {
     changes.starts_with(HEADING)
 }
 
