@@ -54,6 +54,24 @@ fn undo_and_restore_name_the_cause_and_earlier_operations_stay_reachable() {
     }
 }
 
+#[cfg(unix)]
+#[test]
+fn restoring_an_unreadable_snapshot_by_its_id_fails() {
+    let project = project();
+    project.mark_done("first");
+    project.succeed(&["reset", "first"]);
+    let list = project.succeed(&["restore", "first", "--list"]);
+    let id = list.split_whitespace().next().unwrap();
+
+    // Unlike missing permissions, a broken link can't be read by root either.
+    let link = only_snapshot(&project, "01_basics/first").join("notes.md");
+    std::os::unix::fs::symlink("nowhere", link).unwrap();
+
+    let error = project.fail(3, &["restore", "first", "--version", id]);
+    assert_has(&error, "cannot read");
+    assert!(!project.is_done("first"));
+}
+
 #[test]
 fn resetting_a_part_names_its_missing_snapshot() {
     let project = with_parts();

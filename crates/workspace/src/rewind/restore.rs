@@ -138,11 +138,12 @@ fn restore_files(
     store: &mut Store,
 ) -> Result<Saved, ResetError> {
     let Some(project) = ProjectCode::edited_in(copy) else {
+        // This comes first, because an unreadable snapshot would seem to equal the current files.
+        let files = load_snapshot(copy.exercise, snapshot, store)?;
         if !differs_from_current(copy, store)(snapshot) {
             return Ok(Saved::default());
         }
 
-        let files = load_snapshot(copy.exercise, snapshot, store)?;
         let edited_files =
             files::edited_files(copy.workspace, copy.exercise, &files::base_files(copy));
         return Ok(files::write_exercise_files(
