@@ -5,6 +5,10 @@ use super::*;
 const FOLDER: &str = "01_structures/stack";
 
 fn test_code(store: &mut Store, second: i64, passed_tests: usize) {
+    test_code_with(store, second, passed_tests, "// same");
+}
+
+fn test_code_with(store: &mut Store, second: i64, passed_tests: usize, other_file: &str) {
     let tested = Tested {
         exercise: "stack".into(),
         at: at(second),
@@ -16,7 +20,7 @@ fn test_code(store: &mut Store, second: i64, passed_tests: usize) {
         bypassed: Default::default(),
     };
     let edited = format!("// {second}");
-    let files = [("src/edited.rs", &*edited), ("same.rs", "// same")];
+    let files = [("src/edited.rs", &*edited), ("other.rs", other_file)];
     let contents = SnapshotContents::of(&files);
     store.keep_revision(FOLDER, &tested, &contents).unwrap();
 }
@@ -46,6 +50,24 @@ fn autosave_keeps_the_last_minutes_and_the_best_revision() {
     assert!(store.snapshots(FOLDER).unwrap().is_empty());
 }
 
+#[test]
+fn the_oldest_revisions_beyond_64_mib_are_deleted_except_for_the_best() {
+    const FILE_BYTES: usize = 15 << 20;
+
+    let state_dir = TestDir::new();
+    let mut store = state_dir.open();
+    for (second, passed_tests) in (0..).zip([7, 3, 3, 3, 3]) {
+        let large_file = format!("{second}").repeat(FILE_BYTES);
+        test_code_with(&mut store, second, passed_tests, &large_file);
+    }
+
+    let revisions = store.revisions(FOLDER).unwrap();
+    let times = Vec::from_iter(revisions.iter().map(|it| it.tested.at));
+    assert_eq!(times, [4, 3, 2, 0].map(at));
+    let dirs = fs::read_dir(state_dir.path("local/revisions").join(FOLDER));
+    assert_eq!(dirs.unwrap().count(), 4 + 1, "the index is the only file");
+}
+
 #[cfg(unix)]
 #[test]
 fn a_file_that_has_not_changed_is_stored_once() {
@@ -68,5 +90,5 @@ fn a_file_that_has_not_changed_is_stored_once() {
             .nlink()
     };
     assert_eq!(revisions.len(), 3);
-    assert_eq!([links("same.rs"), links("src/edited.rs")], [3, 1]);
+    assert_eq!([links("other.rs"), links("src/edited.rs")], [3, 1]);
 }
