@@ -44,7 +44,7 @@ pub struct Effort {
     pub seconds: u64,
     /// The number of attempts across all rounds, including the passing ones.
     pub attempts: u32,
-    /// The number of hints shown.
+    /// The most hints that were ever unlocked, so one that is shown again in a review counts once.
     pub hints: u32,
     /// The number of hints that the learner has unlocked, which a review or a reset may hide again.
     unlocked: u32,

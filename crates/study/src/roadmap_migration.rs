@@ -13,13 +13,13 @@ use jiff::Timestamp;
 use super::roadmap::{keep_places, offered_blocks, weeks};
 use super::{Completion, is_optional};
 
-/// Adapts the progress to the current roadmaps. `was_installed` rules out the exercises that a
-/// workspace from an even earlier release has never had.
+/// Adapts the progress to the current roadmaps. `was_offered` rules out the exercises that the
+/// learner has never had, because of their languages or an even earlier release.
 pub fn migrate(
     course: &Course,
     progress: &mut Progress,
     former: &FormerRoadmaps,
-    was_installed: impl Fn(&Exercise) -> bool,
+    was_offered: impl Fn(&Exercise) -> bool,
 ) {
     let revision = progress.roadmap_revision;
     progress.roadmap_revision = Some(former.revision);
@@ -52,7 +52,7 @@ pub fn migrate(
             block.exercises = names
                 .into_iter()
                 .filter_map(|name| course.exercise(name))
-                .filter(|exercise| was_installed(exercise))
+                .filter(|exercise| was_offered(exercise))
                 .collect();
         }
         keep_places(course, &previous_places, &mut old_blocks);

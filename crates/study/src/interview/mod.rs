@@ -20,6 +20,6 @@ pub use design::{Answer, Material, Report, Rubric, SHEET, closest_passages};
 pub use draw::{draw, draw_practical};
 pub use hidden_help::hide_help;
 pub use neutral_file::{neutral_file, neutral_problem};
-pub use neutral_stub::{go as neutral_go, neutral_stub, python as neutral_python};
+pub use neutral_stub::{go as neutral_go, python as neutral_python};
 pub use record::{Help, Mock, MockKind, Problem};
 pub use timer::Stopwatch;

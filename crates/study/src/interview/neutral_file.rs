@@ -2,7 +2,8 @@
 
 use backlings_course::{Course, CourseError, Exercise, Runner};
 
-use super::{neutral_go, neutral_python, neutral_stub};
+use super::neutral_stub::neutral_stub;
+use super::{neutral_go, neutral_python};
 
 /// Returns the neutral stub's problem statement as Markdown.
 pub fn neutral_problem(course: &Course, exercise: &Exercise) -> Result<String, CourseError> {

@@ -52,7 +52,7 @@ impl Layout {
     }
 
     /// Returns whether a version is installed even if it has never been selected.
-    pub(crate) fn always_has(&self, version: &Exercise) -> bool {
+    pub(super) fn always_has(&self, version: &Exercise) -> bool {
         *self == Self::Full && version.subdirectory().is_none()
     }
 
@@ -71,7 +71,7 @@ impl Layout {
     /// Returns whether an exercise's directory can do without a file, given that the judge reads its
     /// own copy. That applies to test code in a language that the learner doesn't use, such as the
     /// `tests.rs` of a SQL exercise, and to the modules that only the shared Python kit imports.
-    pub(crate) fn omits(&self, version: &Exercise, name: &str) -> bool {
+    pub(super) fn omits(&self, version: &Exercise, name: &str) -> bool {
         let is_helper_part = version.is_from_python_kit(name) && HELPER_PARTS.contains(&name);
         if version.hides(name) || (is_helper_part && *self != Self::Full) {
             return true;

@@ -11,10 +11,10 @@ use crate::{WorkingCopy, Workspace};
 pub const PYTHON_KIT: &str = "python_kit";
 
 /// An exercise's files before the learner's changes.
-pub struct StartingFiles {
-    pub files: Vec<File>,
+pub(crate) struct StartingFiles {
+    pub(crate) files: Vec<File>,
     /// Whether they come from a newer course than the loaded one.
-    pub newer: bool,
+    pub(crate) newer: bool,
 }
 
 /// Returns a version's original files as they belong in this workspace.

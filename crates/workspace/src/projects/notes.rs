@@ -37,7 +37,7 @@ pub(crate) fn is_note(name: &str) -> bool {
 
 impl Notes {
     /// Returns `new` with the notes that it must leave in the `current` project.
-    pub(crate) fn carry_over(
+    pub(super) fn carry_over(
         self,
         course: &Course,
         stage: &Exercise,

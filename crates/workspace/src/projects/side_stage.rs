@@ -62,7 +62,7 @@ impl<'a> ProjectCode<'a> {
     ) -> Result<Option<&'a Exercise>, StateError> {
         let later = later_stages(self.course, self.stage);
         let mut has_moved_on = self.is_past(store.progress());
-        store.replay(|entry| {
+        store.history(|entry| {
             has_moved_on |=
                 !entry.verdict.is_empty() && later.iter().any(|it| it.name == entry.exercise);
         })?;

@@ -16,16 +16,15 @@ mod undo;
 
 pub use code_id::{CodeChoice, CodeId};
 pub use earlier_code::{
-    Comparison, EarlierCode, Origin, compare, describe_code, earlier_code, edited_test_snapshots,
-    find_earlier_code, missing_snapshots_note, version_to_restore,
+    compare, describe_code, earlier_code, edited_test_snapshots, find_earlier_code,
+    missing_snapshots_note, version_to_restore,
 };
 pub use interview::reset_for_interview;
 pub use reset::{
     Reset, ResetCode, added_files_note, reset, reset_part, reset_selected, reset_stage_to,
 };
 pub use reset_selection::{is_reset_filter, select_to_reset};
-pub use restore::{Restored, restore};
-pub use results::ResultChanges;
+pub use restore::restore;
 pub use review::{queue_review, reset_for_review, review};
 pub use start_over::start_over;
-pub use undo::{Reversal, Reversed, next_reversal, reversals};
+pub use undo::{Reversed, next_reversal, reversals};

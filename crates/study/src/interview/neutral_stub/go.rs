@@ -6,7 +6,7 @@ use backlings_course::steps::GO_STEP;
 pub const NEUTRAL_STEP: &str = "panic(\"step 1: write your solution\")";
 
 /// Returns `stub` without the messages of its steps.
-pub fn neutral_stub(stub: &str) -> String {
+pub(crate) fn neutral_stub(stub: &str) -> String {
     let neutral = |line: &str| {
         let (before, rest) = line.split_once(GO_STEP)?;
         let (_, after) = rest.rsplit_once("\")")?;

@@ -19,7 +19,7 @@ const NUDGE: &str = "//! Before you start";
 
 /// Returns `stub` without its steps, its partial implementations and the private helpers and
 /// collection imports that only those used. Anything that `tests` may need is kept.
-pub fn neutral_stub(stub: &str, tests: &str) -> String {
+pub(crate) fn neutral_stub(stub: &str, tests: &str) -> String {
     let mut text = without_nudge(stub);
 
     // Each pass edits from the end to the start, so that the remaining ranges stay valid.

@@ -6,7 +6,7 @@ use backlings_course::steps;
 pub const NEUTRAL_STEP: &str = "raise NotImplementedError\n";
 
 /// Returns `stub` without the messages of its steps.
-pub fn neutral_stub(stub: &str) -> String {
+pub(crate) fn neutral_stub(stub: &str) -> String {
     let mut text = stub.to_string();
     for (arguments, _) in steps::not_implemented_calls(stub).into_iter().rev() {
         text.replace_range(arguments, "");

@@ -64,7 +64,7 @@ impl<'a> CargoPackages<'a> {
     }
 
     /// Installs the course's kit in the workspace.
-    pub(crate) fn install_kit(&self) -> anyhow::Result<()> {
+    pub(super) fn install_kit(&self) -> anyhow::Result<()> {
         backlings_judge::install_kit(self.course.bundle(), &self.workspace.state().join("kit"))
     }
 
@@ -90,7 +90,7 @@ impl<'a> CargoPackages<'a> {
 
     /// Writes all packages. Joined packages are removed, because a newer course may need crates
     /// that aren't on this machine. Returns notes about the files that were saved.
-    pub(crate) fn write_packages(&self) -> anyhow::Result<Vec<String>> {
+    pub(super) fn write_packages(&self) -> anyhow::Result<Vec<String>> {
         let workspace = self.workspace;
         let (registry_packages, offline_packages): (Vec<_>, Vec<_>) = self
             .packages()
