@@ -1,6 +1,6 @@
 //! Applies the ignore files that Git would, even before the workspace has a repository.
 
-use std::collections::HashSet;
+use std::collections::{HashMap, HashSet};
 use std::fs;
 use std::path::PathBuf;
 
@@ -20,6 +20,8 @@ pub(super) struct IgnoreFiles {
     prefix: String,
     rules: Rules,
     loaded_dirs: HashSet<String>,
+    /// The results of [`Self::ignores`], because hundreds of snapshots can have the same paths.
+    results: HashMap<String, bool>,
     /// The files that were looked for, whether or not they exist.
     pub(super) consulted: Vec<PathBuf>,
 }
@@ -55,8 +57,14 @@ impl IgnoreFiles {
 
     /// Returns whether a path in the workspace is ignored. That of a directory ends with a slash.
     pub(super) fn ignores(&mut self, path: &str) -> bool {
-        let path = self.load_rules_for(path);
-        self.rules.ignores(&path)
+        if let Some(&is_ignored) = self.results.get(path) {
+            return is_ignored;
+        }
+
+        let path_from_top = self.load_rules_for(path);
+        let is_ignored = self.rules.ignores(&path_from_top);
+        self.results.insert(path.into(), is_ignored);
+        is_ignored
     }
 
     /// Returns whether a `!` rule includes a path.
