@@ -213,6 +213,28 @@ fn the_short_roadmap_ends_with_the_current_block() {
 }
 
 #[test]
+fn lists_of_exercises_add_the_title_to_a_name_that_uses_other_words() {
+    let context = &Learner::new("mid", &[Rust]).context;
+    let guide = context.course.guide().unwrap();
+    let skills = crate::checklist::Checklists::new(context, &guide, Some("skills")).unwrap();
+    let roadmap = RoadmapJson::new(context, "mid");
+
+    for (lines, label) in [
+        (
+            crate::checklist::lines(&skills, true),
+            "fewest_edits \"Edit",
+        ),
+        (
+            crate::roadmap::text::lines(context, &roadmap, None, true),
+            "small_shop \"",
+        ),
+    ] {
+        let text = backlings_base::text::one_line(&lines.join(" "));
+        assert!(text.contains(label), "{text}");
+    }
+}
+
+#[test]
 fn the_calendar_has_a_day_for_each_part() {
     let mut learner = Learner::new("junior", &[Rust]);
     learner.schedule(date(2027, 1, 4), "7");

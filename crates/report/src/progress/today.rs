@@ -185,7 +185,7 @@ impl Today {
 
     fn add_weak_subjects(&mut self, subjects: &[WeakSubjectJson<'_>]) {
         if subjects.is_empty() {
-            return self.add(Priority::Medium, "Weak spots", "None so far");
+            return self.add(Priority::Medium, "Weak spots", "None right now");
         }
 
         for (index, (subject, priority)) in subjects.iter().zip(SUBJECTS).enumerate() {

@@ -2,7 +2,7 @@
 
 use backlings_base::logging::LogError;
 use backlings_base::text::first_few;
-use backlings_course::{PlanGuide, Roadmap};
+use backlings_course::{Course, PlanGuide, Roadmap, standard_names};
 use backlings_judge::needs::missing_software;
 use backlings_study::labs::SkippedLabs;
 use backlings_study::outline::outline;
@@ -193,7 +193,7 @@ fn add_details(page: &mut Page, context: &Context, roadmap: &RoadmapJson<'_>) {
             title => title,
         });
         for block in phase {
-            add_block(page, block);
+            add_block(page, &context.course, block);
         }
     }
 
@@ -343,7 +343,7 @@ fn add_block_heading(page: &mut Page, block: &BlockJson<'_>) {
     page.wrapped(block.why, "    ", "    ");
 }
 
-fn add_block(page: &mut Page, block: &BlockJson<'_>) {
+fn add_block(page: &mut Page, course: &Course, block: &BlockJson<'_>) {
     add_block_heading(page, block);
     if block.steps.total > 0 {
         page.bar("    ", block.steps);
@@ -370,7 +370,7 @@ fn add_block(page: &mut Page, block: &BlockJson<'_>) {
         ("topics", topics.join(", ")),
         ("focus", block.focus.join(", ")),
         ("estimated time", estimate),
-        ("optional", block.optional_exercises.join(", ")),
+        ("optional", labels(course, &block.optional_exercises)),
     ] {
         let label = style.paint(Tone::Dim, format!("    {label}: "));
         page.wrapped(&fact, &label, "      ");
@@ -387,12 +387,21 @@ fn add_block(page: &mut Page, block: &BlockJson<'_>) {
     for goal in &block.practice {
         page.lines.push(format!("    {}", goal.text(&style)));
         if goal.done < goal.needed && goal.exercises.len() <= MAX_NAMED {
-            page.painted(Tone::Dim, &goal.exercises.join(", "), "        ");
+            page.painted(Tone::Dim, &labels(course, &goal.exercises), "        ");
         }
         if let Some(command) = goal.mock_command() {
             page.painted(Tone::Info, &command, "        ");
         }
     }
+}
+
+/// Lists exercises, and adds the title to any name that uses other words.
+fn labels(course: &Course, names: &[&str]) -> String {
+    let labels: Vec<_> = names
+        .iter()
+        .map(|name| standard_names::label_in(course, name))
+        .collect();
+    labels.join(", ")
 }
 
 /// Formats a date, omitting the year if `other` is in the same year.

@@ -4,7 +4,7 @@ use backlings_study::skills::{SkillProgress, Skills};
 use backlings_ui::html::escape;
 use backlings_ui::skills as words;
 
-use super::{heading, rule};
+use super::{exercise_list, heading, rule};
 
 pub(crate) fn bars(skills: &Skills) -> String {
     let heading = escape(&heading(skills));
@@ -27,9 +27,8 @@ fn item(skill: &SkillProgress) -> String {
     let mut labels = Vec::new();
     let mut lists = String::new();
     for (outcome, label) in words::breakdown(&skill.counts) {
-        let exercises = skill.exercises.iter().filter(|it| it.outcome == outcome);
-        let names: Vec<_> = exercises.map(|it| escape(&it.exercise)).collect();
-        lists += &format!("<li>{label}: {}</li>\n", names.join(", "));
+        let exercises = escape(&exercise_list(skill, outcome));
+        lists += &format!("<li>{label}: {exercises}</li>\n");
         labels.push(label);
     }
 

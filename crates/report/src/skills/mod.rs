@@ -3,7 +3,8 @@
 pub(crate) mod html;
 pub(crate) mod text;
 
-use backlings_study::skills::{MIN_ALONE_PERCENT, Skills};
+use backlings_course::standard_names;
+use backlings_study::skills::{MIN_ALONE_PERCENT, Outcome, SkillProgress, Skills};
 
 /// Returns the heading of the report.
 fn heading(skills: &Skills) -> String {
@@ -11,6 +12,17 @@ fn heading(skills: &Skills) -> String {
         level, met, total, ..
     } = skills;
     format!("Skills for {level} roles: {met} of {total} met")
+}
+
+/// Lists the skill's exercises that have this outcome.
+fn exercise_list(skill: &SkillProgress, outcome: Outcome) -> String {
+    let labels: Vec<_> = skill
+        .exercises
+        .iter()
+        .filter(|it| it.outcome == outcome)
+        .map(|it| standard_names::label(&it.exercise, &it.title))
+        .collect();
+    labels.join(", ")
 }
 
 /// Says what it takes to meet a skill, and what that is worth.

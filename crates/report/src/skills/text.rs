@@ -4,7 +4,7 @@ use backlings_base::text;
 use backlings_study::skills::{Action, SkillProgress, Skills};
 use backlings_ui::{Tone, skills as words};
 
-use super::{heading, rule};
+use super::{exercise_list, heading, rule};
 use crate::goal_table::{GoalTable, Row, pattern};
 use crate::page::Page;
 
@@ -57,9 +57,8 @@ fn add_exercises(page: &mut Page, skill: &SkillProgress, indent: &str) {
     page.wrapped(&skill.goal, indent, indent);
 
     for (outcome, count) in words::breakdown(&skill.counts) {
-        let exercises = skill.exercises.iter().filter(|it| it.outcome == outcome);
-        let names: Vec<_> = exercises.map(|it| it.exercise.as_str()).collect();
-        page.painted(Tone::Dim, &format!("{count}: {}", names.join(", ")), indent);
+        let exercises = exercise_list(skill, outcome);
+        page.painted(Tone::Dim, &format!("{count}: {exercises}"), indent);
     }
 }
 

@@ -1,6 +1,7 @@
 //! Renders the page's first screen, which has the same facts as the end of the text report.
 
 use backlings_base::text::{count, minutes};
+use backlings_course::standard_names;
 use backlings_study::agenda::{Agenda, Focus};
 use backlings_ui::week::View;
 use backlings_ui::{Style, agenda as words, recap};
@@ -50,10 +51,12 @@ fn next_steps(agenda: &Agenda) -> String {
 fn reviews(agenda: &Agenda) -> String {
     let mut items = Vec::new();
     for review in &agenda.reviews_begun {
-        items.push(format!("{} (in progress)", review.name));
+        let label = standard_names::label(&review.name, &review.title);
+        items.push(format!("{label} (in progress)"));
     }
     for review in &agenda.reviews_today {
-        items.push(format!("{} ({})", review.name, minutes(review.minutes)));
+        let label = standard_names::label(&review.name, &review.title);
+        items.push(format!("{label} ({})", minutes(review.minutes)));
     }
     let mut body = short_list(&items, SHOWN_ITEMS);
 
