@@ -22,11 +22,13 @@ impl EffectRunner {
         let previous = course
             .previous_stage(stage)
             .filter(|it| !progress.has_passed_own_tests(&it.name));
+
+        let project = ProjectCode::new(workspace, course, stage);
         CodeOffers {
-            start: ProjectCode::new(workspace, course, stage).starting_code(progress),
-            patch: ProjectCode::new(workspace, course, stage).patch_offer(progress),
+            start: project.starting_code(progress),
+            patch: project.patch_offer(progress),
             part_solutions: parts_with_solution(self.working_copy(item), progress),
-            take: ProjectCode::new(workspace, course, stage).smallest_take_command(progress),
+            take: project.smallest_take_command(progress),
             take_previous: previous.and_then(take),
         }
     }

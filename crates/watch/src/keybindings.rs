@@ -185,7 +185,7 @@ pub fn name(key: Key) -> String {
 }
 
 /// The key bindings for the other screens, with their descriptions.
-pub const OTHERS: &[(&str, &[(&str, &str)])] = &[
+const OTHERS: &[(&str, &[(&str, &str)])] = &[
     (
         "In the exercise list",
         &[

@@ -14,7 +14,7 @@ const INDENT: &str = "              ";
 const MAX_DISTANCE: usize = 8;
 /// Longer instructions for reproducing a failure would hide the exchange.
 const SHORT_REPLAY_ROWS: usize = 4;
-/// Starts the line that `workspace::annotate` adds to name the rules that a test checks.
+/// Starts the line that `feedback::annotate` adds to name the rules that a test checks.
 const RULE_REFERENCE: &str = "See rule";
 /// The labels of the sections that describe a test's circumstances instead of its failure.
 const ASIDES: [&str; 6] = [

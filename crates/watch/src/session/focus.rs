@@ -17,7 +17,7 @@ impl Session {
     }
 
     /// Returns the name of the failing test that the learner can focus on.
-    pub(crate) fn failure_to_focus(&self) -> Option<&str> {
+    pub(super) fn failure_to_focus(&self) -> Option<&str> {
         if self.is_not_started() || self.passed.is_some() {
             return None;
         }

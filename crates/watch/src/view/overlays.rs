@@ -175,7 +175,7 @@ fn list_counts(session: &Session, list: &List) -> String {
     }
 }
 
-/// Returns the number of exercises that are started but unfinished.
+/// Returns the width of the list's status column.
 fn status_width(session: &Session) -> usize {
     let started = session.agenda.iter().flat_map(|agenda| &agenda.unfinished);
     match started.map(|exercise| exercise.state().len()).max() {
@@ -184,6 +184,7 @@ fn status_width(session: &Session) -> usize {
     }
 }
 
+/// Returns the number of exercises that are started but unfinished.
 fn started_count(session: &Session) -> usize {
     session
         .agenda
