@@ -4,6 +4,7 @@ mod focus;
 mod interview;
 mod keys;
 mod lists;
+mod own_main;
 mod pager;
 mod parts;
 mod passes;
