@@ -424,6 +424,7 @@ impl Session {
         self.farewell = listing.farewell;
         self.interview = listing.interview.map(|it| it.starting_at(self.now));
         self.unlisted.clear();
+        self.main = None;
         self.agenda = None;
         self.agenda_panel = AgendaPanel::Closed;
         self.deferred_notice = None;
