@@ -1,10 +1,13 @@
+use std::io::{self, BufReader, ErrorKind, Write};
+use std::net::TcpStream;
 use std::sync::{Arc, Mutex};
 use std::thread;
 use std::time::Duration;
 
-use blackbox::{Database, Launch, PATIENCE, Service, TempDir, json, lock, poll};
+use blackbox::wire::http::{read_body, read_response_head};
+use blackbox::{Database, Launch, PATIENCE, Service, TempDir, advise, json, lock, poll};
 use conduit_api::{
-    Authenticate, EnvDefault, ExpectError, article_fields, create_article, create_comment,
+    Authenticate, EnvDefault, ExpectError, User, article_fields, create_article, create_comment,
     current_user, dotenv_sets, login, new_article, register, registration, user_fields,
     user_update, with,
 };
@@ -231,6 +234,89 @@ fn requests_wait_when_the_pool_is_exhausted() {
             );
         }
     });
+}
+
+#[test]
+fn requests_wait_in_a_burst_without_a_deadlock() {
+    // This exceeds FastAPI's 40 threads, but fits in the usual accept queue of 128.
+    const BURST: usize = 100;
+    let database = Database::create();
+    let launch = Launch::new()
+        .env("DATABASE_POOL_SIZE", "1")
+        // In later stages, the default timeout could end a request's wait on a slow machine.
+        .env("DATABASE_TIMEOUT_MS", "60000");
+    let service = start(&database, launch);
+    let ada = register(&service, "ada");
+    current_user(&service, &ada).send().expect_status(200);
+
+    thread::scope(|scope| {
+        // A blocked write holds the only connection, so the reads pile up however fast the service is.
+        let mut locks = block_writes(&service, &database);
+        scope.spawn(|| user_update(&service, &ada, json!({"bio": "Hi"})).attempt());
+        poll(PATIENCE, || (locks.waiting() > 0).then_some(()));
+        service.note(&format!(
+            "The test then sent GET /api/user {BURST} times at once, and released the locks."
+        ));
+        let clients = (0..BURST).map(|_| begin_read(&service, &ada)).collect();
+        drop(locks);
+
+        expect_burst_to_succeed(&service, clients);
+    });
+}
+
+/// Sends `GET /api/user` without waiting for the response.
+fn begin_read(service: &Service, user: &User) -> TcpStream {
+    let request = format!(
+        "GET /api/user HTTP/1.1\r\nHost: {}\r\nConnection: close\r\nAuthorization: Token {}\r\n\r\n",
+        service.address(),
+        user.token
+    );
+    let Ok(mut client) = service.connect() else {
+        service.fail("the service stopped accepting connections in a burst. Is its listen backlog below 128?");
+    };
+    // If the service has closed the connection, reading reports that.
+    client.write_all(request.as_bytes()).ok();
+    client
+}
+
+/// The responses may come in any order and take any time in total, as long as they keep coming.
+fn expect_burst_to_succeed(service: &Service, mut clients: Vec<TcpStream>) {
+    let _advice = advise(
+        "If every thread waits for the pool, a request that holds a connection can't finish.\n\
+         For FastAPI, see \"Thread pool deadlock\" in `backlings read conduit_frameworks`.",
+    );
+    while !clients.is_empty() {
+        let Some(index) = poll(PATIENCE, || clients.iter().position(is_readable)) else {
+            service.fail(
+                "expected a burst of requests to take turns with one database connection, \
+                 but the service stopped responding",
+            );
+        };
+
+        let outcome = match read_status(clients.swap_remove(index)) {
+            Ok(200) => continue,
+            Ok(status) => format!("status {status}"),
+            Err(_) => "no valid response".into(),
+        };
+        service.fail(&format!(
+            "expected every request in a burst to wait for the pool and get 200, but one got {outcome}"
+        ));
+    }
+}
+
+/// Reads the body too, because closing the connection early would reset it.
+fn read_status(client: TcpStream) -> io::Result<u16> {
+    let mut reader = BufReader::new(client);
+    let (status, headers) = read_response_head(&mut reader)?;
+    read_body(&mut reader, &headers)?;
+    Ok(status)
+}
+
+fn is_readable(client: &TcpStream) -> bool {
+    client.set_nonblocking(true).ok();
+    let peeked = client.peek(&mut [0]);
+    client.set_nonblocking(false).ok();
+    !peeked.is_err_and(|error| error.kind() == ErrorKind::WouldBlock)
 }
 
 #[test]
