@@ -208,7 +208,7 @@ impl Session {
     }
 
     /// Dismisses the previous exercise's pass screen if the action applies to the current exercise.
-    /// A reset applies to the exercise on screen, so it returns to that one.
+    /// Resetting and showing output apply to the exercise on screen, so they return to that one.
     fn dismiss_pass_for(&mut self, action: Action) -> Vec<Effect> {
         if !self.is_previous_pass_shown() {
             return Vec::new();
@@ -219,7 +219,6 @@ impl Session {
             Action::Hint
                 | Action::Chapter
                 | Action::Run
-                | Action::ShowOutput
                 | Action::Undo
                 | Action::Join
                 | Action::Open
@@ -227,7 +226,7 @@ impl Session {
 
         if applies_to_current {
             self.go_on()
-        } else if action == Action::Reset {
+        } else if matches!(action, Action::Reset | Action::ShowOutput) {
             self.go(self.shown_item())
         } else {
             Vec::new()

@@ -64,6 +64,19 @@ fn saving_the_passed_exercise_returns_to_it() {
 }
 
 #[test]
+fn asking_for_the_output_of_passing_tests_returns_to_the_passed_exercise() {
+    let mut play = TestSession::new(&[false, false]);
+    passed(&mut play);
+
+    play.keys("d");
+    assert_eq!(play.session.current.item, 0);
+    assert!(play.session.show_output);
+
+    play.judged(VerdictKind::Passed);
+    assert_eq!(play.session.current.item, 0, "the rerun doesn't advance");
+}
+
+#[test]
 fn a_key_dismisses_the_pass_screen_without_skipping() {
     for key in [Key::Enter, Key::Char(' '), Key::Char('n'), Key::Escape] {
         let mut play = TestSession::new(&[false, false, false]);
