@@ -11,6 +11,10 @@ const LONG: u32 = 600;
 const BOOK: u32 = 2600;
 const MARGIN: u32 = 5;
 
+/// The lengths of the drafts that repeat one word. The longer one fits in a body of 1 MiB.
+const FEW_WORDS: u32 = 200;
+const MANY_WORDS: u32 = 120_000;
+
 fn check<'a>(service: &'a Service, text: &str) -> Request<'a> {
     service
         .post("/api/style-check")
@@ -30,6 +34,11 @@ fn draft(sections: u32, revision: u32) -> String {
         )
     };
     (0..sections).map(section).collect()
+}
+
+/// Returns a paragraph that repeats a word, so that two rules match each repetition.
+fn repetition(words: u32, revision: u32) -> String {
+    format!("{}{revision}", "utilize ".repeat(words as usize))
 }
 
 /// Returns the suggestions for a first revision. `line` maps its line numbers to the expected ones.
@@ -78,6 +87,36 @@ fn cost_of_checking(service: &Service, text: &str, limit: Duration) -> Duration 
         }
     }
     service.fail("a long draft got no response")
+}
+
+/// Returns the average CPU time for the revisions of a short draft.
+fn average_cost(service: &Service, revision: impl Fn(u32) -> String) -> Duration {
+    // The clock is coarse, so a faster machine needs more requests for a precise average.
+    let before = service.cpu_time();
+    let (mut requests, mut spent) = (0, Duration::ZERO);
+    while spent < Duration::from_millis(100) {
+        for _ in 0..10 {
+            requests += 1;
+            check(service, &revision(requests))
+                .send()
+                .expect_status(200);
+        }
+        spent = service.cpu_time().saturating_sub(before);
+    }
+    spent / requests
+}
+
+fn expect_similar_cost(service: &Service, text: &str, expected: Duration, about: &str) {
+    let cost = cost_of_checking(service, text, expected * MARGIN);
+    if cost > expected * MARGIN {
+        println!(
+            "The same text took {expected:.0?} of CPU time in short drafts, and {cost:.0?} in one draft.\n\
+             The test stops measuring at {MARGIN} times the first figure."
+        );
+        service.fail(&format!(
+            "{about} takes over 5 times as much CPU time per word as a short one"
+        ));
+    }
 }
 
 #[test]
@@ -150,33 +189,12 @@ fn a_long_draft_is_checked_in_full_at_a_similar_cost_per_word() {
     register(&service, "ada");
     check(&service, &draft(SHORT, 0)).send().expect_status(200);
 
-    // The clock is coarse, so a faster machine needs more requests for a precise average.
-    let before = service.cpu_time();
-    let (mut requests, mut spent) = (0, Duration::ZERO);
-    while spent < Duration::from_millis(100) {
-        for _ in 0..10 {
-            requests += 1;
-            check(&service, &draft(SHORT, requests))
-                .send()
-                .expect_status(200);
-        }
-        spent = service.cpu_time().saturating_sub(before);
-    }
+    let short_cost = average_cost(&service, |revision| draft(SHORT, revision));
     service.checkpoint();
     service.note("Send a long draft, as the report describes.");
 
     let check_in_full = |text: &str, sections, about| {
-        let expected = spent * sections / (requests * SHORT);
-        let cost = cost_of_checking(&service, text, expected * MARGIN);
-        if cost > expected * MARGIN {
-            println!(
-                "The same text took {expected:.0?} of CPU time in short drafts, and {cost:.0?} in one draft.\n\
-                 The test stops measuring at {MARGIN} times the first figure."
-            );
-            service.fail(&format!(
-                "{about} takes over 5 times as much CPU time per word as a short one"
-            ));
-        }
+        expect_similar_cost(&service, text, short_cost * sections / SHORT, about);
         let request = check(&service, text).about(&format!("with {about}"));
         request.send().expect_status(200)
     };
@@ -201,5 +219,19 @@ fn a_long_draft_is_checked_in_full_at_a_similar_cost_per_word() {
     response.expect(
         response.array("/suggestions") == suggestions(LONG, |_| 1),
         "expected the same suggestions as with line breaks",
+    );
+
+    // Cheap quadratic work, such as searching a list of positions, only shows with far more
+    // suggestions, and without the queries for mentions.
+    let short_cost = average_cost(&service, |revision| repetition(FEW_WORDS, revision));
+    service.checkpoint();
+    service.note(&format!(
+        "Send a draft that repeats \"utilize\" {MANY_WORDS} times on one line."
+    ));
+    expect_similar_cost(
+        &service,
+        &repetition(MANY_WORDS, 0),
+        short_cost * MANY_WORDS / FEW_WORDS,
+        "a long draft with a suggestion for every word",
     );
 }
