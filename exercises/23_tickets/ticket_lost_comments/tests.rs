@@ -37,19 +37,21 @@ impl<'a> App<'a> {
     /// Sends a request, and handles the response as a browser's `fetch` does.
     fn send(&mut self, mut method: &str, suffix: &str, mut body: Option<Value>) -> Response {
         let mut path = format!("{}{suffix}", self.link);
+        let mut about = "";
         if method == "GET"
             && let Some(target) = self.cache.get(&path)
         {
             self.service
                 .note("The app then used a redirect from its cache.");
             path = target.clone();
+            about = "from a redirect that the app had cached";
         }
         for _ in 0..5 {
             let mut request = self.service.request(method, &path).by(&self.user);
             if let Some(body) = &body {
                 request = request.json(body.clone());
             }
-            let response = request.send();
+            let response = request.about(about).send();
             let status = response.status();
             let (301..=303 | 307 | 308, Some(location)) = (status, response.header("Location"))
             else {
@@ -59,8 +61,9 @@ impl<'a> App<'a> {
             if method == "GET" && is_cacheable(&response) {
                 self.cache.insert(path, target.into());
             }
-            if status == 303 || (status < 303 && method == "POST") {
+            if (status == 303 && method != "GET") || (status < 303 && method == "POST") {
                 (method, body) = ("GET", None);
+                about = "after a redirect turned the app's write into a GET";
             }
             path = target.into();
         }
