@@ -21,45 +21,51 @@ impl Graph for Vec<Vec<usize>> {
 
 /// Returns the nodes reachable from `start` in breadth-first order, nearest first.
 pub fn bfs_order(graph: &impl Graph, start: usize) -> Vec<usize> {
-    let mut found = vec![false; graph.node_count()];
+    let mut visited = vec![false; graph.node_count()];
     let mut order = vec![];
     let mut queue = VecDeque::from([start]);
-    found[start] = true;
+    visited[start] = true;
+
     while let Some(node) = queue.pop_front() {
         order.push(node);
         for &next in graph.neighbors(node) {
             // Mark a node when it is enqueued, not when it is dequeued, so that it is enqueued only
             // once.
-            if !found[next] {
-                found[next] = true;
+            if !visited[next] {
+                visited[next] = true;
                 queue.push_back(next);
             }
         }
     }
+
     order
 }
 
 /// Returns the nodes reachable from `start` in depth-first order, finishing each branch before the
 /// next.
 pub fn dfs_order(graph: &impl Graph, start: usize) -> Vec<usize> {
-    let mut entered = vec![false; graph.node_count()];
+    let mut visited = vec![false; graph.node_count()];
     let mut order = vec![start];
-    // The path from `start` to the current node, stored as each node's remaining neighbors.
+    // This stack is the path from `start` to the current node. It holds iterators so that a node
+    // resumes at its next neighbor when the search returns to it, as after a recursive call.
     let mut path = vec![graph.neighbors(start).iter()];
-    entered[start] = true;
+    visited[start] = true;
+
     while let Some(rest) = path.last_mut() {
         match rest.next() {
             None => {
+                // This node has no neighbors left, so backtrack to its parent.
                 path.pop();
             }
-            Some(&next) if entered[next] => {}
+            Some(&next) if visited[next] => {}
             Some(&next) => {
-                entered[next] = true;
+                visited[next] = true;
                 order.push(next);
                 path.push(graph.neighbors(next).iter());
             }
         }
     }
+
     order
 }
 

@@ -22,7 +22,8 @@ impl<K: Hash + Eq + Clone, V> LruCache<K, V> {
 
     /// Returns the value for `key` without changing the order of the entries.
     pub fn peek(&self, key: &K) -> Option<&V> {
-        let (_, value) = self.entries.get(*self.slots.get(key)?)?;
+        let slot = *self.slots.get(key)?;
+        let (_, value) = self.entries.get(slot)?;
         Some(value)
     }
 
@@ -37,6 +38,7 @@ impl<K: Hash + Eq + Clone, V> LruCache<K, V> {
     /// Evicts and returns the least recently used entry.
     fn evict(&mut self) -> Option<(K, V)> {
         let (key, value) = self.entries.pop_oldest()?;
+        // The list stores the key too, so that eviction can remove the map entry in O(1) time.
         self.slots.remove(&key);
         Some((key, value))
     }
@@ -49,15 +51,18 @@ impl<K: Hash + Eq + Clone, V> LruCache<K, V> {
             let (_, old) = self.entries.get_mut(slot)?;
             return Some((key, std::mem::replace(old, value)));
         }
+
         if self.capacity == 0 {
             return Some((key, value));
         }
+
         // Evict first, so that the new entry reuses the freed slot.
         let evicted = if self.slots.len() == self.capacity {
             self.evict()
         } else {
             None
         };
+
         let slot = self.entries.push((key.clone(), value));
         self.slots.insert(key, slot);
         evicted
