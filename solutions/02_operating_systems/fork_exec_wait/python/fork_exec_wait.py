@@ -7,6 +7,7 @@ from dataclasses import dataclass
 from typing import NoReturn
 
 SIGNAL_MASK = 0x7F
+EXIT_CODE_SHIFT = 8
 EXEC_FAILED = 127  # The exit code that shells use for a command that can't be found.
 
 
@@ -34,8 +35,10 @@ def outcome(status: int) -> Exited | Killed:
     The lowest 7 bits are the signal that killed it, and bit 7 is set if it dumped core (saved its
     memory to a file). If the signal is 0, bits 8 to 15 are the exit code.
     """
-    number = status & SIGNAL_MASK
-    return Killed(number) if number else Exited(status >> 8)
+    signal_number = status & SIGNAL_MASK
+    if signal_number != 0:
+        return Killed(signal_number)
+    return Exited(status >> EXIT_CODE_SHIFT)
 
 
 def spawn(argv: list[str], env: dict[str, str], cwd: str) -> int:
@@ -56,8 +59,8 @@ def spawn(argv: list[str], env: dict[str, str], cwd: str) -> int:
 
     # The caller never learns this PID, so reap the child here, or it would stay a zombie.
     os.waitpid(pid, 0)
-    call, number = report.decode().split()
-    raise SpawnError(call, int(number))
+    call, error_number = report.decode().split()
+    raise SpawnError(call, int(error_number))
 
 
 def run_child(argv: list[str], env: dict[str, str], cwd: str, pipe: int) -> NoReturn:
@@ -69,12 +72,13 @@ def run_child(argv: list[str], env: dict[str, str], cwd: str, pipe: int) -> NoRe
         signal.signal(signal.SIGPIPE, signal.SIG_DFL)
         os.execve(argv[0], argv, env)
     except (OSError, ValueError) as error:
-        number = error.errno if isinstance(error, OSError) else errno.EINVAL
-        os.write(pipe, f"{call} {number}".encode())
+        error_number = error.errno if isinstance(error, OSError) else errno.EINVAL
+        os.write(pipe, f"{call} {error_number}".encode())
     finally:
         # `sys.exit` would raise an exception and run the parent's cleanup code in the child.
         os._exit(EXEC_FAILED)
 
 
 def wait(pid: int) -> Exited | Killed:
-    return outcome(os.waitpid(pid, 0)[1])
+    _, status = os.waitpid(pid, 0)
+    return outcome(status)

@@ -116,4 +116,9 @@ class Proposer:
             return None
 
         self.accepted_by.add(acceptor)
-        return self.proposed if len(self.accepted_by) == self.quorum else None
+
+        # The value is chosen as soon as a majority has accepted this ballot. Comparing with `==`
+        # reports it only once, whereas `>=` would report it again for every later acceptor.
+        if len(self.accepted_by) == self.quorum:
+            return self.proposed
+        return None

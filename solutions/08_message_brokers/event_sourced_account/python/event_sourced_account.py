@@ -77,10 +77,14 @@ def apply(account: Account, event: Event) -> Account:
 
 
 def decide(account: Account, command: Command) -> list[Event]:
-    incoming = command.type in ("deposit", "transfer_in")
-    required = "new" if command.type == "open" else "active"
-    # A frozen account can still receive money.
-    if account.status != required and not (incoming and account.status == "frozen"):
+    if command.type == "open":
+        allowed_statuses = {"new"}
+    elif command.type in ("deposit", "transfer_in"):
+        # A frozen account can still receive money.
+        allowed_statuses = {"active", "frozen"}
+    else:
+        allowed_statuses = {"active"}
+    if account.status not in allowed_statuses:
         raise WrongStatus
 
     if command.type == "open":
@@ -94,14 +98,18 @@ def decide(account: Account, command: Command) -> list[Event]:
 
     if command.amount <= 0:
         raise BadAmount
-    if incoming:
-        return [Event("deposited" if command.type == "deposit" else "received", command.amount)]
+    if command.type == "deposit":
+        return [Event("deposited", command.amount)]
+    if command.type == "transfer_in":
+        return [Event("received", command.amount)]
 
     if command.type == "withdraw":
         events = [Event("withdrew", command.amount)]
     else:
         events = [Event("sent", command.amount), Event("fee_charged", FEE)]
-    if sum(event.amount for event in events) > account.balance:
+
+    total_debit = sum(event.amount for event in events)
+    if total_debit > account.balance:
         raise InsufficientFunds
     return events
 
@@ -109,6 +117,7 @@ def decide(account: Account, command: Command) -> list[Event]:
 def handle(stream: Stream, command_id: int, command: Command) -> Account:
     conflicts = 0
     while True:
+        # Only the events are stored, so replay them to rebuild the account's current state.
         history = stream.load()
         account = reduce(apply, (event for _, event in history), Account())
 

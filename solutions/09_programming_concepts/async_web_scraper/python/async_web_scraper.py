@@ -2,6 +2,7 @@ from __future__ import annotations
 
 import asyncio
 from dataclasses import dataclass
+from http import HTTPStatus
 from typing import Literal
 from urllib.parse import urldefrag, urljoin, urlsplit
 
@@ -33,7 +34,7 @@ class Page:
 async def read_page(response: Response, max_bytes: int) -> tuple[Page, list[str]]:
     if response.status in REDIRECTS and response.location is not None:
         return Page("redirect"), [response.location]
-    if response.status != 200:
+    if response.status != HTTPStatus.OK:
         return Page("status", status=response.status), []
 
     # Check the size while reading, because a body can be arbitrarily large.
@@ -79,12 +80,16 @@ class Crawler:
                 return Page("broken")
 
             is_last_attempt = attempt + 1 == self.config.attempts
-            if page.status != 503 or is_last_attempt:
+            if page.status != HTTPStatus.SERVICE_UNAVAILABLE or is_last_attempt:
                 break
 
-            # Back off outside the semaphores, so that a waiting URL holds no slot.
+            # The server's Retry-After takes precedence over exponential backoff, even if it is 0.
             delay = response.retry_after
-            await asyncio.sleep(self.config.backoff * 2**attempt if delay is None else delay)
+            if delay is None:
+                delay = self.config.backoff * 2**attempt
+
+            # Back off outside the semaphores, so that a waiting URL holds no slot.
+            await asyncio.sleep(delay)
 
         for link in found:
             self.discover(url, link)

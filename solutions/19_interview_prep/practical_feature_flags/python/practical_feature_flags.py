@@ -106,11 +106,18 @@ class Flags:
         # people's changes to the remaining settings survive.
         old = found.at(base)
         current = found.current()
-        edits = {key: form.get(key) for key in old | form if form.get(key) != old.get(key)}
+        edits: Values = {}
+        for key in old | form:
+            original = old.get(key)
+            ours = form.get(key)
+            if ours == original:
+                continue
 
-        # An edit conflicts if someone else has changed the same setting to a different value.
-        if any(current.get(key) not in (old.get(key), value) for key, value in edits.items()):
-            return False
+            # An edit conflicts if someone else has changed the same setting to a different value.
+            theirs = current.get(key)
+            if theirs != original and theirs != ours:
+                return False
+            edits[key] = ours
 
         found.commit(edits)
         return True
@@ -125,12 +132,15 @@ class Flags:
 
     def revert(self, flag: str, version: int) -> int:
         found = self.flags.get(flag)
+        # Version 1 created the flag, so version 2 is the first with an earlier state to restore.
         if found is None or not 2 <= version <= len(found.log):
             return 0
 
+        before = found.at(version - 1)  # All the settings as of the previous version.
+        changes = found.log[version - 1]  # This version's own entry, because the log is 0-indexed.
+
         # A revert is a new version, and it skips the settings that have changed again since.
-        before = found.at(version - 1)
-        settings = [key for key in found.log[version - 1] if found.last_change(key) == version]
+        settings = [key for key in changes if found.last_change(key) == version]
         found.commit({key: before.get(key) for key in settings})
         return len(settings)
 
