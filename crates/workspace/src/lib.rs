@@ -2,7 +2,7 @@
 //! goes through this crate.
 //!
 //! [`Workspace`], [`WorkingCopy`] and [`Context`] say where things are. Each public module does one
-//! job with them, and `ARCHITECTURE.md` lists the order in which the modules may use each other.
+//! job with them, and `tests/repository/architecture.rs` lists which modules may use which.
 
 pub mod answers;
 pub mod export;
