@@ -94,10 +94,18 @@ impl RevisionsDir {
     /// Adds a revision, and removes those that are no longer needed. The caller must hold the lock.
     pub(crate) fn add(&self, tested: &Tested, contents: &SnapshotContents<'_>) -> io::Result<()> {
         let mut index = self.index();
-        if let Some(newest) = index.first()
+        if let Some(newest) = index.first_mut()
             && newest.tested.hash == tested.hash
             && newest.tested.exercise == tested.exercise
         {
+            // The earlier run may have selected only some of the tests.
+            if tested.passed_tests > newest.tested.passed_tests {
+                newest.tested = Tested {
+                    at: newest.tested.at,
+                    ..tested.clone()
+                };
+                self.write_index(&index)?;
+            }
             return Ok(());
         }
 
@@ -113,7 +121,7 @@ impl RevisionsDir {
         index.insert(0, revision);
 
         prune(&mut index);
-        replace_without_sync(&RealDisk, &self.0.join(INDEX), &serde_json::to_vec(&index)?)?;
+        self.write_index(&index)?;
         self.remove_all_except(&index)
     }
 
@@ -171,6 +179,10 @@ impl RevisionsDir {
 
     fn index(&self) -> Vec<Indexed> {
         read_cache(&self.0.join(INDEX)).unwrap_or_default()
+    }
+
+    fn write_index(&self, index: &[Indexed]) -> io::Result<()> {
+        replace_without_sync(&RealDisk, &self.0.join(INDEX), &serde_json::to_vec(index)?)
     }
 
     fn path_of(&self, number: u64) -> PathBuf {

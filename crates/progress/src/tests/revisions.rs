@@ -51,6 +51,19 @@ fn autosave_keeps_the_last_minutes_and_the_best_revision() {
 }
 
 #[test]
+fn code_that_is_tested_again_keeps_its_best_result() {
+    let state_dir = TestDir::new();
+    let mut store = state_dir.open();
+    for passed_tests in [0, 7, 1] {
+        test_code(&mut store, 0, passed_tests);
+    }
+
+    let revisions = store.revisions(FOLDER).unwrap();
+    let results = Vec::from_iter(revisions.iter().map(|it| it.tested.passed_tests));
+    assert_eq!(results, [7]);
+}
+
+#[test]
 fn the_oldest_revisions_beyond_64_mib_are_deleted_except_for_the_best() {
     const FILE_BYTES: usize = 15 << 20;
 
