@@ -1,76 +1,49 @@
 //! Compiles an exercise, runs its tests and returns a verdict. Watch mode and all other commands
 //! share this code path.
 
-mod artifacts;
+mod cache;
 mod cleanup;
-pub mod clippy;
-mod compile;
+mod context;
 mod deps;
-pub mod disk_use;
-mod driver;
-mod environment_error;
 pub mod external;
 pub mod failed_line;
-mod failure_order;
 mod file_notes;
-pub mod fingerprint;
-mod first_builds;
-mod foreground;
-pub mod formatting;
-mod go;
-mod inventory;
 pub mod labs;
+mod languages;
 mod left_out;
-pub mod line_buffer;
-pub mod linters;
-mod lookup;
-pub mod markers;
 mod mistakes;
-pub mod needs;
-mod own_main;
-mod part_order;
-mod parts;
-mod pass_cache;
+mod pipeline;
 pub mod prebuilt;
 pub mod project;
-mod python;
-mod reproduction;
-mod request;
-mod rerun;
 mod runner;
-pub mod rust_source;
-mod rustc;
-mod sections;
-pub mod self_test;
-pub mod server;
-mod source_lines;
 mod sources;
-mod standalone;
-mod toolchain;
+mod toolchains;
 mod trace;
-pub mod untrusted;
 mod verdict;
 
+pub use cache::fingerprint::Fingerprints;
+pub use cache::passes::PassCache;
+pub use cache::{disk_use, fingerprint};
+pub use context::plan::{StageScope, TestFilter, TestPlan};
+pub use context::reproduction::Invocation;
+pub use context::request::Request;
+pub use context::untrusted;
+pub use context::untrusted::Confirmed;
 pub use deps::cargo_config::group_env;
 pub use deps::install_kit;
-pub use environment_error::{INSTALL_C_TOOLCHAIN, JudgeError};
-pub use fingerprint::Fingerprints;
-pub use go::GoToolchain;
-pub use inventory::keep_inventory;
+pub use external::inventory::keep_inventory;
+pub use external::line_buffer;
+pub use labs::needs;
+pub use labs::needs::{needed_servers, unavailable};
 pub use mistakes::certainty::Certainty;
-pub use needs::{needed_servers, unavailable};
-pub use own_main::{MainRun, OwnMain};
-pub use pass_cache::PassCache;
-pub use pass_cache::recheck::{Rechecked, recheck};
+pub use pipeline::linters::{self, clippy};
+pub use pipeline::own_main::{MainRun, OwnMain};
+pub use pipeline::recheck::{Rechecked, recheck};
+pub use pipeline::server::ServerBuild;
+pub use pipeline::{self_test, server};
 pub use project::{ProjectExercise, Service};
-pub use python::Python;
-pub use reproduction::Invocation;
-pub use request::Request;
 pub use runner::failure::BACKTRACE_NOTE;
-pub use runner::plan::{StageScope, TestFilter, TestPlan};
 pub use runner::test_limits;
-pub use sections::{Section, SectionKind};
-pub use server::ServerBuild;
 pub use sources::project::tree::ProjectTree;
 pub use sources::project::{
     Listing as ProjectListing, PROJECT_JOURNAL, PROJECT_STAGING, config as project_config,
@@ -79,8 +52,13 @@ pub use sources::project::{
 pub use sources::ticket::TicketDirs;
 pub use sources::walk::all_files;
 pub use sources::{Sources, Unreadable, added_files};
-pub use toolchain::{Overrides, Toolchain, clean_env, set_env};
-pub use untrusted::Confirmed;
+pub use sources::{formatting, rust_source};
+pub use toolchains::go::for_exercises::GoToolchain;
+pub use toolchains::python::Python;
+pub use toolchains::rust::{Overrides, Toolchain, clean_env, set_env};
+pub use verdict::environment_error::{INSTALL_C_TOOLCHAIN, JudgeError};
+pub use verdict::markers;
+pub use verdict::sections::{Section, SectionKind};
 pub use verdict::{
     Diagnostic, EnvironmentError, Failure, Frame, KnownMistake, Level, TestOutput, TimeLimit,
     Trace, TraceKind, Verdict, VerdictKind,
@@ -90,22 +68,23 @@ use std::io;
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
+use context::foreground::Foreground;
+use context::plan::COMPLETE;
+use context::untrusted::Trust;
 use deps::Groups;
-use first_builds::FirstBuilds;
-use foreground::Foreground;
+use deps::first_builds::FirstBuilds;
 use labs::Servers;
-use lookup::Lookup;
+use pipeline::self_test::triage::{self, Triage};
 use prebuilt::Executable;
-
-use runner::plan::COMPLETE;
-use self_test::triage;
-use self_test::triage::Triage;
-use self_test::workarounds::Workarounds;
-use untrusted::Trust;
+use toolchains::lookup::Lookup;
+use toolchains::rust::workarounds::Workarounds;
 
 use backlings_base::fs_util;
 use backlings_base::supervise::{Cancel, Cancelled, Supervisor};
 use backlings_course::{Course, Exercise, LabServer, Runner};
+use languages::{driver, go, python, rust};
+use pipeline::rerun;
+use toolchains::rust::rustc;
 
 /// The name of the cache in the state directory.
 const CACHE: &str = "cache";
@@ -239,7 +218,7 @@ impl Request<'_> {
     }
 
     fn judge_standalone(&self, times: u32) -> Result<Vec<Verdict>, Cancelled> {
-        let mut verdicts = self.with_triage(|verdict| standalone::attempt(self, times, verdict))?;
+        let mut verdicts = self.with_triage(|verdict| rust::attempt(self, times, verdict))?;
         for verdict in &mut verdicts {
             verdict.catch(self_test::solution::check(self, verdict))?;
         }

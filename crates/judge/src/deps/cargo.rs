@@ -10,13 +10,12 @@ use backlings_base::sync::lock;
 use serde::Deserialize;
 
 use super::build::Build;
-use super::cargo_config;
-use super::cargo_config::Place;
+use super::cargo_config::{self, Place};
+use super::first_builds::State;
 use crate::EnvironmentError;
-use crate::artifacts::Artifacts;
-use crate::environment_error::{INSTALL_C_TOOLCHAIN, is_offline, remedy};
-use crate::first_builds::State;
-use crate::line_buffer::by_line;
+use crate::external::line_buffer::by_line;
+use crate::toolchains::rust::artifacts::Artifacts;
+use crate::verdict::environment_error::{INSTALL_C_TOOLCHAIN, is_offline, remedy};
 
 /// A build that takes longer than this is considered stuck.
 const WALL: Duration = Duration::from_secs(30 * 60);
@@ -186,7 +185,7 @@ pub(crate) struct Message {
     #[serde(default)]
     linked_paths: Vec<String>,
     pub(crate) executable: Option<PathBuf>,
-    pub(crate) message: Option<crate::rustc::Message>,
+    pub(crate) message: Option<crate::toolchains::rust::rustc::Message>,
 }
 
 #[derive(Deserialize)]

@@ -4,6 +4,7 @@
 mod build;
 pub(super) mod cargo;
 pub(super) mod cargo_config;
+pub(crate) mod first_builds;
 
 use std::collections::HashMap;
 use std::fs;
@@ -16,13 +17,13 @@ use backlings_base::sync::lock;
 use backlings_course::{Bundle, ContentHash, CourseError, Group};
 use serde::{Deserialize, Serialize};
 
-use super::artifacts::Artifacts;
-use super::environment_error::shown_cache;
-use super::first_builds::{Dependencies, FirstBuilds, State, take_turn};
-use super::self_test::canary::Canary;
-use super::sources::staging;
-use super::{Dependent, EnvironmentError, JudgeError, Request, Toolchain, cleanup};
+use crate::context::staging;
+use crate::toolchains::rust::artifacts::Artifacts;
+use crate::toolchains::rust::canary::Canary;
+use crate::verdict::environment_error::shown_cache;
+use crate::{Dependent, EnvironmentError, JudgeError, Request, Toolchain, cleanup};
 use build::Build;
+use first_builds::{Dependencies, FirstBuilds, State, take_turn};
 
 /// Builds and caches the dependency groups of one course.
 pub(super) struct Groups {

@@ -1,6 +1,8 @@
 //! Finds and runs third-party programs, for labs and for `run --real`.
 
 pub mod daemon;
+pub(crate) mod inventory;
+pub mod line_buffer;
 pub mod tool;
 
 use std::ffi::OsString;
@@ -9,7 +11,7 @@ use std::io;
 use std::net::{Ipv4Addr, TcpListener};
 use std::time::Duration;
 
-use super::EnvironmentError;
+use crate::EnvironmentError;
 
 /// The supervisor needs a wall-clock limit, but a server runs until the learner stops it.
 pub const NO_TIME_LIMIT: Duration = Duration::from_secs(365 * 24 * 60 * 60);

@@ -2,7 +2,8 @@
 
 use backlings_course::File;
 
-use crate::{Frame, markers};
+use crate::Frame;
+use crate::verdict::markers;
 
 /// No answer is longer, and the limit keeps a huge file from slowing down a save.
 const MAX_LINES: usize = 5_000;

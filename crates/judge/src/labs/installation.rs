@@ -9,8 +9,9 @@ use backlings_base::sync::lock;
 use backlings_course::LabServer;
 
 use super::{kafka, postgres, rabbitmq};
+use crate::EnvironmentError;
+use crate::external::inventory;
 use crate::external::tool::{Program, Tool, Version, tool};
-use crate::{EnvironmentError, inventory};
 
 /// If this variable is set, only the directories that it lists are searched for servers.
 const SEARCH_PATH: &str = "BACKLINGS_SERVER_PATH";

@@ -7,6 +7,7 @@
 mod installation;
 mod instance;
 mod kafka;
+pub mod needs;
 mod postgres;
 mod rabbitmq;
 mod recipe;
@@ -24,9 +25,8 @@ use backlings_base::supervise::{Cancel, Cancelled, Job, Supervisor};
 use backlings_base::sync::lock;
 use backlings_course::LabServer;
 
-use super::external::secret;
-use super::{EnvironmentError, JudgeError, JudgeStep, Verdict, VerdictKind};
-use crate::Request;
+use crate::external::secret;
+use crate::{EnvironmentError, JudgeError, JudgeStep, Request, Verdict, VerdictKind};
 use instance::Instance;
 
 /// Returns a random password that is short enough for a URL to fit on one line of the screen.

@@ -3,8 +3,8 @@
 
 use backlings_course::ExpectedFailure;
 
-use super::normalize;
-use crate::markers::{OPERATION_LIMIT, PYTHON_TIME_LIMIT};
+use crate::verdict::markers::{OPERATION_LIMIT, PYTHON_TIME_LIMIT};
+use crate::verdict::normalize;
 use crate::{Failure, KnownMistake, Verdict};
 
 /// How the kits report that code needed too much time, memory or work.

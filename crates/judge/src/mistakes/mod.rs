@@ -1,15 +1,13 @@
 //! Recognizes a known mistake from the tests that fail and their messages.
 
 pub(super) mod certainty;
-pub(super) mod context;
-pub(super) mod normalize;
 
 use backlings_course::project::config::ProjectConfig;
 use backlings_course::{Course, Exercise, ExpectedFailure, ExpectedFailures, steps};
 
-use super::{Certainty, KnownMistake, Sources, Verdict};
-use crate::Request;
-use crate::markers::{PARTIAL_SOLUTION, TODO_PREFIX};
+use crate::verdict::context;
+use crate::verdict::markers::{PARTIAL_SOLUTION, TODO_PREFIX};
+use crate::{Certainty, KnownMistake, Request, Sources, Verdict};
 
 /// Returns the known mistake that the sources clearly match, if any. A missing or unreadable record
 /// of wrong answers is not the learner's fault, so it yields no hint instead of an error.

@@ -8,7 +8,7 @@ use std::ops::Range;
 
 use proc_macro2::{TokenStream, TokenTree};
 
-use crate::rust_source::tokens::is_punct;
+use crate::sources::rust_source::tokens::is_punct;
 
 /// Makes `source` work inside `module`, and read the files of the `answer` at run time. Source that
 /// can't be tokenized is returned unchanged, so that the compiler reports the error.

@@ -17,7 +17,7 @@ use super::adapt::adapt;
 use super::prefix::PREFIX_VARIABLE;
 use super::program::{self, VERSION};
 use super::{can_be_prebuilt, module_of};
-use crate::artifacts::Artifacts;
+use crate::toolchains::rust::artifacts::Artifacts;
 use crate::{Judge, Sources, cleanup};
 
 const ROOT: &str = concat!(include_str!("main.rs.in"), include_str!("embedded.rs.in"));

@@ -17,8 +17,9 @@ use std::path::{Path, PathBuf};
 
 use backlings_course::{Course, CourseError, Exercise, ExerciseKind, File, Runner};
 
-use crate::toolchain::Overrides;
-use crate::{Diagnostic, EnvironmentError, Judge, Level, Verdict, fingerprint, set_env};
+use crate::cache::fingerprint;
+use crate::toolchains::rust::Overrides;
+use crate::{Diagnostic, EnvironmentError, Judge, Level, Verdict, set_env};
 use prefix::PREFIX_VARIABLE;
 use program::Program;
 

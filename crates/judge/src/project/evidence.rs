@@ -2,7 +2,8 @@
 
 use super::build::Build;
 use crate::trace::{CpuUse, LearnerCode, Output, usual_reasons_for_hang};
-use crate::{Failure, Section, SectionKind, Trace, markers};
+use crate::verdict::markers;
+use crate::{Failure, Section, SectionKind, Trace};
 
 /// How much of a log the details keep, once the error has been found.
 const FIRST_LINES: usize = 15;
@@ -134,7 +135,7 @@ mod tests {
     use std::path::Path;
 
     use super::*;
-    use crate::sections;
+    use crate::verdict::sections;
 
     fn summary(details: &str) -> Option<String> {
         let report = Report {

@@ -6,67 +6,42 @@
 //! They also arrange any replicas, workers and faults, which the judge knows nothing about.
 
 mod build;
-mod build_lock;
 mod cache;
-mod cargo;
-mod changes;
-mod checkout;
-mod command;
-mod deferral;
-mod environment;
 mod evidence;
 mod exercise;
-mod failed_stages;
-mod first_build;
-mod freshness;
-pub(crate) mod go;
-mod go_progress;
-mod learner_tests;
-mod lock_files;
-mod packages;
-mod previous;
-mod registries;
-mod regressions;
-mod repetition;
-mod runtime_switches;
-mod sample;
 mod selection;
 mod service;
-mod slow_start;
-mod soak;
-#[cfg(unix)]
-mod stack_dumps;
-mod stage_tests;
-mod start_id;
 mod symptoms;
-mod system;
-mod ticket;
-mod triage;
+pub(crate) mod testing;
 
+pub use crate::toolchains::go::Go;
+pub use build::changes::{
+    Cause, cause_of_change, changed_data_file, has_edits, only_tests_changed,
+};
+pub use build::lock_files::is_lock_file;
 pub use cache::project_cache;
-pub use changes::{Cause, cause_of_change, changed_data_file, has_edits, only_tests_changed};
-pub(crate) use environment::from_shell;
-pub use environment::{overridden_variables, relative_path_variables};
 pub use exercise::ProjectExercise;
-pub use go::Go;
-pub use lock_files::is_lock_file;
 pub use service::Service;
-pub use start_id::{START_ID, is_mixed_start};
-pub use system::build_project;
-pub(crate) use system::build_system;
+pub(crate) use service::environment::from_shell;
+pub use service::environment::{overridden_variables, relative_path_variables};
+pub use service::start_id::{START_ID, is_mixed_start};
+pub use testing::system::build_project;
+pub(crate) use testing::system::build_system;
 
 use backlings_course::project::config::ProjectConfig;
 
-use super::labs::with_servers;
-use super::needs::missing_software;
-use super::part_order::test_in_order;
-use super::{Diagnostic, Judge, JudgeError, Sources, Verdict, mistakes, needed_servers};
+use crate::labs::needs::missing_software;
+use crate::labs::with_servers;
+use crate::runner::part_order::test_in_order;
+use crate::{Diagnostic, Judge, JudgeError, Sources, Verdict, mistakes, needed_servers};
 use build::Build;
-use build_lock::BuildLock;
+use build::build_lock::BuildLock;
 use exercise::StageRequest;
-use regressions::test_stages;
 use selection::Selection;
-use stage_tests::test_service;
+use service::{learner_tests, slow_start, triage};
+use testing::regressions::test_stages;
+use testing::stage_tests::test_service;
+use testing::{deferral, soak, ticket};
 
 /// Builds the project once and runs the stage's tests `times` times. The earlier stages' tests
 /// follow the first run, if it passes. If the result is `None`, `build_verdict` says why.

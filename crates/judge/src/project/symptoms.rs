@@ -6,7 +6,7 @@ use backlings_course::project::frameworks::{FRAMEWORKS, HASHERS, HASHING_VARIABL
 use backlings_course::{Course, Exercise};
 
 use super::build::Build;
-use crate::markers::{ACTUAL_STATUS, REPRODUCTION_HEADING, RESPONSE_LABEL};
+use crate::verdict::markers::{ACTUAL_STATUS, REPRODUCTION_HEADING, RESPONSE_LABEL};
 use crate::{Certainty, KnownMistake, Verdict, VerdictKind};
 
 /// Programs that use whichever Python comes first in `PATH`, unlike `uv run` or a script.

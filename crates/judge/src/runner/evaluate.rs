@@ -4,10 +4,10 @@ use std::mem::take;
 
 use backlings_course::Exercise;
 
-use super::plan::TestPlan;
-use super::report::TestResult;
 use super::results::{MAX_SIMULATOR_NOTES, Results};
 use super::{PRINTED_TOO_MUCH, failure};
+use crate::context::plan::TestPlan;
+use crate::toolchains::rust::libtest::report::TestResult;
 use crate::{Failure, TestOutput, Verdict, VerdictKind};
 
 impl Verdict {

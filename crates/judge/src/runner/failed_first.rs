@@ -8,9 +8,9 @@ use std::thread;
 
 use backlings_base::supervise::{LimitExceeded, Termination};
 
-use super::plan::libtest_names;
 use super::results::Run;
 use super::{Budget, TestRunner, failure};
+use crate::context::plan::libtest_names;
 use crate::{EnvironmentError, JudgeError, JudgeStep};
 
 impl TestRunner<'_> {

@@ -5,7 +5,8 @@ use std::time::Duration;
 use backlings_base::supervise::{ExitKind, LimitExceeded, Outcome, Termination};
 use backlings_course::{Exercise, ExerciseLimits};
 
-use crate::{EnvironmentError, Failure, TimeLimit, VerdictKind, markers};
+use crate::verdict::markers;
+use crate::{EnvironmentError, Failure, TimeLimit, VerdictKind};
 
 /// The start of the line that Rust prints after the first panic message.
 pub const BACKTRACE_NOTE: &str = "note: run with `RUST_BACKTRACE=1`";

@@ -1,15 +1,10 @@
 //! Runs a test binary under supervision, and identifies the responsible test if the run hangs or
 //! crashes.
 
-mod backtrace;
-pub(crate) mod binary;
 mod evaluate;
 mod failed_first;
 pub(super) mod failure;
-pub(super) mod libtest;
-mod libtest_text;
-pub(super) mod plan;
-pub(super) mod report;
+pub(crate) mod part_order;
 mod results;
 
 use std::collections::HashSet;
@@ -23,13 +18,13 @@ use backlings_base::supervise::{
 };
 use backlings_course::{Exercise, ExerciseLimits};
 
-use super::labs::{self, Endpoint};
-use super::toolchain::{clean_env, set_env};
-use super::{EnvironmentError, JudgeError, JudgeStep, prebuilt};
+use crate::context::plan::{self, TestPlan};
+use crate::labs::{self, Endpoint};
+use crate::toolchains::rust::libtest::report::TestResult;
+use crate::toolchains::rust::libtest::{self, Format, Reader};
+use crate::toolchains::rust::{clean_env, set_env};
+use crate::{EnvironmentError, JudgeError, JudgeStep, prebuilt};
 use failure::AbnormalExit;
-use libtest::{Format, Reader};
-use plan::TestPlan;
-use report::TestResult;
 pub(crate) use results::Results;
 use results::{KEEP, Run, append_capped};
 

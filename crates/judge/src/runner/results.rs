@@ -6,8 +6,8 @@ use std::time::Duration;
 use backlings_base::supervise::Outcome;
 
 use super::failure::AbnormalExit;
-use super::report::{Report, TestResult};
-use crate::markers::SIMULATOR_NOTE;
+use crate::toolchains::rust::libtest::report::{Report, TestResult};
+use crate::verdict::markers::SIMULATOR_NOTE;
 
 /// The maximum number of simulator notes in a verdict.
 pub(super) const MAX_SIMULATOR_NOTES: usize = 8;

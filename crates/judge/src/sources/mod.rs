@@ -1,10 +1,13 @@
 //! Reads the learner's files for an exercise. They are read once, so that a verdict reflects a
 //! consistent set of files.
 
+pub mod formatting;
 pub(super) mod project;
-pub(super) mod staging;
+pub mod rust_source;
+pub(crate) mod source_lines;
 pub(crate) mod ticket;
 mod unreadable;
+pub(crate) mod used_files;
 pub(super) mod walk;
 
 pub use unreadable::Unreadable;
@@ -95,8 +98,8 @@ pub fn added_files<E>(
 ) -> Result<Vec<File>, E> {
     match exercise.runner() {
         Runner::Rust => read(&|_| false),
-        Runner::Python => crate::python::used_files(exercise, own, read),
-        Runner::Go => crate::go::used_files(own, read),
+        Runner::Python => used_files::python::used_files(exercise, own, read),
+        Runner::Go => crate::languages::go::used_files(own, read),
     }
 }
 

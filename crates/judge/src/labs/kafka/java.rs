@@ -6,8 +6,9 @@ use std::process::Command;
 
 use backlings_base::supervise;
 
+use crate::EnvironmentError;
+use crate::external::inventory;
 use crate::external::tool::{Program, Tool, Version, tool};
-use crate::{EnvironmentError, inventory};
 
 const JAVA: Tool = tool(
     &["java"],

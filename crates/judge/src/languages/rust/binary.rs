@@ -1,0 +1,92 @@
+//! Runs a test binary with the judge's settings, and fills in the verdict.
+
+use backlings_base::supervise::Launch;
+use backlings_course::Course;
+
+use super::backtrace;
+use super::compile::Built;
+use crate::context::untrusted::{self, Trust};
+use crate::prebuilt::{self, Executable};
+use crate::runner::{Expected, TestRunner};
+use crate::toolchains::rust::libtest::Format;
+use crate::{JudgeError, JudgeStep, Request, Verdict};
+
+/// Runs the tests and records the results in `verdict`. `built` is the build that produced the
+/// binary, if that contains the learner's code.
+pub(crate) fn test(
+    request: &Request<'_>,
+    binary: &Executable,
+    built: Option<&Built>,
+    verdict: &mut Verdict,
+) -> Result<(), JudgeError> {
+    let judge = request.judge;
+    let course = request.course;
+    let exercise = request.exercise;
+    let cancel = request.cancel;
+
+    let scratch = judge.cache_dir("tmp")?;
+    let format = judge.workarounds().format;
+    let endpoints = verdict.endpoints.clone();
+    let data = built.and_then(|built| built.stage.data.as_deref());
+    let is_trusted = judge.trust == Trust::Trusted;
+
+    let launch = Launch {
+        free_startups: exercise.edits_project(),
+        ..Launch::default()
+    };
+    let supervisor = untrusted::test_supervisor(judge, exercise, data).with_launch(launch);
+
+    cancel.with_child(|stop| {
+        let tests = TestRunner {
+            supervisor: &supervisor,
+            binary: &binary.path,
+            exercise,
+            endpoints: &endpoints,
+            env: &binary.env,
+            seed: judge.seed,
+            runs_learner_tests: is_trusted,
+            backtrace: false,
+            format,
+            scratch: &scratch,
+            data,
+            plan: &judge.plan,
+            cancel,
+            stop,
+        };
+        request.report(JudgeStep::Testing { done: 0, total: 0 });
+
+        let list_expected = || required_tests(course, &tests);
+        let add_commands = |failure: &mut _| judge.invocation.add_commands(failure, exercise);
+        let on_step = &mut |mut step| {
+            if let JudgeStep::Failed(failure) = &mut step {
+                add_commands(failure);
+            }
+            request.report(step);
+        };
+        let (results, expected) = tests.run(&list_expected, on_step)?;
+        verdict.fill(results, &expected, &judge.plan, exercise);
+
+        if let Some(built) = built
+            && is_trusted
+        {
+            backtrace::trace(request, built, &tests, verdict)?;
+        }
+        verdict.failures.iter_mut().for_each(add_commands);
+        if judge.uses_prebuilt_tests {
+            prebuilt::relocate(verdict, &judge.groups.kit);
+        }
+        Ok(())
+    })
+}
+
+fn required_tests(course: &Course, tests: &TestRunner<'_>) -> Expected {
+    match tests.format {
+        Format::Json => tests.list_required_tests(),
+        // The text format doesn't say which file defines a test, so this reads `tests.rs`.
+        Format::Plain => {
+            let names = course.apparent_tests(tests.exercise)?;
+            let prefix = tests.exercise.test_prefix();
+            Ok(names.iter().map(|name| format!("{prefix}{name}")).collect())
+        }
+    }
+}

@@ -1,0 +1,69 @@
+//! Splits a stage's run in two, so that the learner only waits for its own tests. The soak tests and
+//! the earlier stages' tests are deferred to a run in the background.
+
+use super::failed_stages::FailedStages;
+use super::regressions::test_stages;
+use super::soak;
+use crate::project::exercise::StageRequest;
+use crate::project::service::Service;
+use crate::{JudgeError, StageScope, Verdict};
+
+/// Returns whether the run can end with this verdict of the stage's own tests.
+pub(crate) fn applies(request: &StageRequest<'_>, verdict: &Verdict) -> bool {
+    let stage = &request.stage;
+    let is_wanted = request.judge.plan.stage_scope == StageScope::OwnTests;
+    if !is_wanted || !stage.is_stage() || !verdict.passed() || verdict.filter.is_some() {
+        return false;
+    }
+
+    // If the earlier stages' tests are the last part, making them pass is this stage's own work.
+    if stage.parts.of_regression_tests().is_some() {
+        return false;
+    }
+    !stage.regression_stages(request.course).is_empty() || !soak::tests(request, verdict).is_empty()
+}
+
+/// Makes a passing verdict provisional. The tests that failed last time run first, so that a learner
+/// who is fixing a regression isn't sent on after every save.
+pub(crate) fn defer(
+    request: &StageRequest<'_>,
+    service: &Service,
+    verdict: &mut Verdict,
+) -> Result<(), JudgeError> {
+    let failed_stages = FailedStages::load(request);
+    let mut stages = request.stage.regression_stages(request.course);
+    stages.retain(|stage| failed_stages.contains(stage));
+
+    let mut retried = verdict.clone();
+    if failed_stages.contains(&request.stage) {
+        soak::test(request, service, &mut retried)?;
+    }
+    if retried.passed() {
+        test_stages(request, &stages, service, &mut retried)?;
+    }
+
+    if retried.passed() {
+        verdict.has_deferred_tests = true;
+    } else {
+        *verdict = retried;
+    }
+    Ok(())
+}
+
+/// Takes over the results of the provisional pass that this run completes. Returns `false` if there
+/// is none for exactly this code.
+pub(crate) fn resume(request: &StageRequest<'_>, verdict: &mut Verdict) -> bool {
+    let StageScope::Background(Some(pass)) = &request.judge.plan.stage_scope else {
+        return false;
+    };
+    if pass.exercise != verdict.exercise || pass.hash != verdict.hash {
+        return false;
+    }
+
+    *verdict = Verdict {
+        has_deferred_tests: false,
+        endpoints: std::mem::take(&mut verdict.endpoints),
+        ..Verdict::clone(pass)
+    };
+    true
+}

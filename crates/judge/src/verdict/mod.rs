@@ -1,0 +1,422 @@
+//! The types that describe the result of judging an exercise.
+
+pub(crate) mod context;
+pub(crate) mod environment_error;
+pub(crate) mod failure_order;
+pub mod markers;
+pub(crate) mod normalize;
+pub(crate) mod parts;
+pub(crate) mod sections;
+
+use std::collections::{BTreeMap, BTreeSet};
+use std::time::Duration;
+
+use backlings_course::{ContentHash, ExpectedFailure, Parts, Runner, VerdictName};
+
+use crate::labs::Endpoint;
+use crate::{Certainty, Sources, TestFilter};
+use sections::Section;
+
+/// The result of judging one set of sources.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct Verdict {
+    /// The exercise's name.
+    pub exercise: String,
+    /// The toolchain that ran the tests.
+    pub runner: Runner,
+    /// Whether the tests ran the service in a project.
+    pub of_project: bool,
+    /// The exercise's parts.
+    pub parts: Parts,
+    /// The hash of the sources that were judged.
+    pub hash: ContentHash,
+    /// The sources that were judged, if they aren't the ones that were submitted. For example, a
+    /// project's build can update its lock file.
+    pub updated_sources: Option<Box<Sources>>,
+    /// The overall result.
+    pub kind: VerdictKind,
+    /// The tests required for a pass, as listed by the compiled binary, in `tests.rs` order.
+    pub expected: Vec<String>,
+    /// The tests that passed, in `tests.rs` order.
+    pub passed: Vec<String>,
+    /// The tests that failed, in `tests.rs` order.
+    pub failures: Vec<Failure>,
+    /// If set, only these tests ran, so the verdict doesn't show that the exercise is done.
+    pub filter: Option<TestFilter>,
+    /// Whether a stage's soak and regression tests were left for a later run.
+    pub has_deferred_tests: bool,
+    /// The number of tests without a result because the run stopped at a test's own deadline.
+    pub unfinished: usize,
+    /// The output of the passing tests that printed something, if it was requested.
+    pub printed: Vec<TestOutput>,
+    /// Compiler messages, errors first.
+    pub diagnostics: Vec<Diagnostic>,
+    /// The known mistake that the sources clearly match, if any.
+    pub known_mistake: Option<KnownMistake>,
+    /// How to fix the first compiler error or failure, if the course has advice for it.
+    pub remedy: Option<String>,
+    /// The URLs of the server that a lab's tests ran against.
+    pub endpoints: Vec<Endpoint>,
+    /// Additional notes to show the learner.
+    pub notes: Vec<String>,
+    /// Output that libtest did not capture, possibly truncated.
+    pub output: String,
+    /// The wall-clock time spent compiling.
+    pub compile: Duration,
+    /// The wall-clock time spent running tests.
+    pub run: Duration,
+    /// The CPU time of the tests, which doesn't depend on the machine's load.
+    pub cpu: Duration,
+}
+
+/// The overall result of a verdict.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum VerdictKind {
+    /// Every expected test ran and passed.
+    Passed,
+    /// At least one test failed.
+    TestsFailed,
+    /// The code does not compile, or Python can't load it.
+    CompileFailed,
+    /// The tests exceeded a time limit.
+    TimedOut {
+        /// The limit.
+        after: Duration,
+        /// Which limit was exceeded.
+        time: TimeLimit,
+        /// The test that did not finish, if known.
+        test: Option<String>,
+    },
+    /// The tests were terminated by a signal or exited early.
+    Crashed {
+        /// A description, such as "stack overflow".
+        how: String,
+        /// The test that crashed, if known.
+        test: Option<String>,
+    },
+    /// The tests exceeded the memory limit.
+    OutOfMemory {
+        /// The limit, in bytes.
+        limit: u64,
+        /// The test that used too much memory, if known.
+        test: Option<String>,
+    },
+    /// The tests exceeded the output limit.
+    TooMuchOutput {
+        /// The test that printed too much, if known.
+        test: Option<String>,
+    },
+    /// Some required tests were missing, ignored or replaced.
+    Tampered {
+        /// A description of the problem.
+        what: String,
+    },
+    /// None of the required tests ran, because the learner emptied the file or deleted
+    /// `mod tests;`.
+    NoTests {
+        /// A description of the problem and how to fix it.
+        what: String,
+    },
+    /// An environment error. It is not the learner's fault and does not count as an attempt.
+    Environment {
+        /// What went wrong.
+        what: String,
+        /// The suggested action.
+        help: String,
+    },
+}
+
+/// The types of time limits.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum TimeLimit {
+    /// CPU time, summed over all threads and processes.
+    Cpu,
+    /// The idle timeout: time spent using almost no CPU.
+    Idle,
+    /// Wall-clock time.
+    Wall,
+}
+
+impl Default for VerdictKind {
+    fn default() -> Self {
+        Self::NoTests {
+            what: String::new(),
+        }
+    }
+}
+
+impl VerdictKind {
+    /// Returns the stable name used in JSON, the history and the documentation.
+    pub fn name(&self) -> &'static str {
+        self.without_details().as_str()
+    }
+
+    pub fn without_details(&self) -> VerdictName {
+        match self {
+            Self::Passed => VerdictName::Passed,
+            Self::TestsFailed => VerdictName::TestsFailed,
+            Self::CompileFailed => VerdictName::CompileFailed,
+            Self::TimedOut { .. } => VerdictName::TimedOut,
+            Self::Crashed { .. } => VerdictName::Crashed,
+            Self::OutOfMemory { .. } => VerdictName::OutOfMemory,
+            Self::TooMuchOutput { .. } => VerdictName::TooMuchOutput,
+            Self::Tampered { .. } => VerdictName::Tampered,
+            Self::NoTests { .. } => VerdictName::NoTests,
+            Self::Environment { .. } => VerdictName::Environment,
+        }
+    }
+}
+
+impl Verdict {
+    /// Adds the results of more tests. The first verdict that isn't a pass decides the kind.
+    pub(crate) fn append(&mut self, other: Self) {
+        if self.passed() {
+            self.kind = other.kind;
+            self.output = other.output;
+        }
+        self.expected.extend(other.expected);
+        self.passed.extend(other.passed);
+        self.failures.extend(other.failures);
+        self.unfinished += other.unfinished;
+    }
+
+    /// Creates a verdict without results, from the exercise's name and the hash of its sources.
+    pub fn empty(exercise: &str, hash: ContentHash) -> Self {
+        Self {
+            exercise: exercise.into(),
+            hash,
+            ..Self::default()
+        }
+    }
+
+    /// Records why the code doesn't build.
+    pub(crate) fn reject(&mut self, diagnostics: Vec<Diagnostic>) {
+        self.kind = VerdictKind::CompileFailed;
+        self.diagnostics = diagnostics;
+    }
+
+    /// Makes this a verdict about `sources`.
+    pub(crate) fn update_sources(&mut self, sources: &Sources) {
+        if self.hash != sources.hash {
+            self.hash = sources.hash;
+            self.updated_sources = Some(Box::new(sources.clone()));
+        }
+    }
+
+    /// Turns this into an environment error, and discards the results because the failure isn't the
+    /// learner's fault.
+    pub(crate) fn blame(&mut self, EnvironmentError { what, help }: EnvironmentError) {
+        self.kind = VerdictKind::Environment { what, help };
+        self.failures.clear();
+        self.diagnostics.clear();
+        self.known_mistake = None;
+    }
+
+    /// Summarizes how the sources failed, for comparison with the expected failures of wrong
+    /// answers.
+    pub fn failure_summary(&self) -> ExpectedFailure {
+        let open = self.expected.iter();
+        let open = open.filter(|test| !self.passed.contains(test));
+        let text = self.failures.iter();
+        let text = text.map(|failure| (failure.test.clone(), normalize::hash(&failure.message)));
+        ExpectedFailure::new(self.kind.name(), open.cloned().collect())
+            .with_messages(text.collect())
+    }
+
+    /// Returns the hashes by which a record may know each failing test's message. There can be two,
+    /// because a message's form depends on which test failed first.
+    pub fn message_hashes(&self) -> BTreeMap<String, BTreeSet<String>> {
+        self.failures
+            .iter()
+            .map(|failure| (failure.test.clone(), context::hashes(failure)))
+            .collect()
+    }
+
+    /// Returns whether the exercise passed or, with a filter, whether the selected tests did.
+    pub fn passed(&self) -> bool {
+        self.kind == VerdictKind::Passed
+    }
+
+    /// Returns whether a stage has passed its own tests, but isn't done until the deferred ones pass.
+    pub fn is_provisional(&self) -> bool {
+        self.passed() && self.has_deferred_tests
+    }
+
+    /// Returns whether this verdict counts as an attempt. Passing only some of the tests doesn't,
+    /// so it is never recorded.
+    pub fn counts(&self) -> bool {
+        match self.kind {
+            VerdictKind::Environment { .. } => false,
+            VerdictKind::Passed => self.filter.is_none(),
+            _ => !self.hit_simulator_limit(),
+        }
+    }
+
+    /// Returns whether a test failed because a simulator can't run a file that may be valid.
+    pub(crate) fn hit_simulator_limit(&self) -> bool {
+        let mut failures = self.failures.iter();
+        failures.any(|failure| failure.message.contains(markers::SIMULATOR_LIMITATION))
+    }
+}
+
+/// A problem outside the learner's code that prevents an exercise from being judged.
+#[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
+#[error("{what}\n{help}")]
+pub struct EnvironmentError {
+    /// What went wrong.
+    pub what: String,
+    /// The suggested action.
+    pub help: String,
+}
+
+impl EnvironmentError {
+    /// Creates an error from a description of the problem and a suggested action.
+    pub fn new(what: impl Into<String>, remedy: impl Into<String>) -> Self {
+        Self {
+            what: what.into(),
+            help: remedy.into(),
+        }
+    }
+}
+
+/// A wrong answer that the learner's code matches.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct KnownMistake {
+    /// The wrong answer's name.
+    pub name: String,
+    /// A one-sentence explanation of the mistake.
+    pub why: String,
+    /// A hint for a learner who made this mistake.
+    pub hint: String,
+    /// How sure it is that the learner made it.
+    pub certainty: Certainty,
+}
+
+/// A test that failed.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct Failure {
+    /// The test's name, without `tests::`.
+    pub test: String,
+    /// The panic message.
+    pub message: String,
+    /// Where it panicked: `exercises/…/NAME.rs:12:5`.
+    pub location: Option<String>,
+    /// The test's output without the panic, possibly truncated.
+    pub output: String,
+    /// A Python traceback, or what a stage's test printed to explain the failure, such as the request
+    /// and the response.
+    pub details: String,
+    /// What the language's runtime reported about the learner's code.
+    pub trace: Option<Box<Trace>>,
+}
+
+impl Failure {
+    /// Returns the line of the learner's code that the trace names, or else where the test failed.
+    pub fn learner_location(&self) -> Option<String> {
+        let frame = self.trace.as_ref().and_then(|trace| trace.frame.as_ref());
+        frame.map(Frame::location).or_else(|| self.location.clone())
+    }
+
+    /// Splits the details into the request, the response, the log and so on.
+    pub fn sections(&self) -> Vec<Section<'_>> {
+        sections::parse(&self.details)
+    }
+
+    /// Returns whether the test failed because it reached a `todo!`.
+    pub fn is_todo(&self) -> bool {
+        self.message.starts_with(markers::TODO_PREFIX)
+    }
+
+    /// Returns the input that the test was checking, such as `max_area([])`, if it reported one.
+    pub fn context(&self) -> Option<&str> {
+        let context = if let Some((_, input)) = self.message.split_once(markers::TIMEOUT_CONTEXT) {
+            input
+        } else if let Some((input, results)) = self.message.split_once(markers::EXPECTED)
+            && results.contains(markers::ACTUAL)
+        {
+            input
+        } else {
+            let mut lines = self.output.lines();
+            lines.find_map(|line| line.strip_prefix(markers::CONTEXT_LINE))?
+        };
+
+        (!context.is_empty()).then_some(context)
+    }
+}
+
+/// An error or a hang in the learner's program, and where in their code it happened.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Trace {
+    pub kind: TraceKind,
+    /// What happened, such as `KeyError: 'email'`. It can have a few lines.
+    pub summary: String,
+    /// The innermost stack frame that is in the learner's code.
+    pub frame: Option<Frame>,
+}
+
+/// What a [`Trace`] reports.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum TraceKind {
+    /// An exception, a panic or a logged error.
+    Error,
+    /// A warning from the runtime, such as a coroutine that was never awaited.
+    Warning,
+    /// Code that was still waiting or running when the test gave up.
+    Hang,
+}
+
+/// A line of the learner's code in a stack trace.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Frame {
+    /// The file's path from the workspace's root, with forward slashes.
+    pub path: String,
+    /// The line's number, starting at 1.
+    pub line: usize,
+    /// The line's text, without its indentation.
+    pub code: String,
+}
+
+impl Frame {
+    /// Returns `path:line`.
+    pub fn location(&self) -> String {
+        format!("{}:{}", self.path, self.line)
+    }
+}
+
+/// The output of a test that passed.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct TestOutput {
+    /// The test's name, without `tests::`.
+    pub test: String,
+    /// Everything that it printed, possibly truncated.
+    pub output: String,
+}
+
+/// The severity of a compiler message.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub enum Level {
+    /// An error that prevents compilation.
+    Error,
+    /// A warning.
+    Warning,
+}
+
+/// A compiler message.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Diagnostic {
+    /// The severity.
+    pub level: Level,
+    /// The message as rustc renders it, with ANSI colors.
+    pub rendered: String,
+    /// `path:line:column` of the first primary span.
+    pub location: Option<String>,
+}
+
+impl Diagnostic {
+    /// Returns rustc's error code, such as `E0308`, if this is an error that has one.
+    pub fn code(&self) -> Option<String> {
+        let title = console::strip_ansi_codes(self.rendered.lines().next()?);
+        let (code, _) = title.strip_prefix("error[")?.split_once(']')?;
+        Some(code.to_string())
+    }
+}

@@ -1,0 +1,39 @@
+//! Works out which part of a long exercise the learner has reached.
+
+use crate::{Failure, Verdict};
+
+impl Verdict {
+    /// Returns the number of the part that a test belongs to. The learner's own tests have none.
+    pub fn part_of(&self, test: &str) -> Option<usize> {
+        if self.of_project && test.contains("::") {
+            return self.parts.of_regression_tests();
+        }
+        let part = self.parts.of_test(test)?;
+        // The tests aren't known until the code compiles.
+        (self.expected.is_empty() || self.expected.iter().any(|it| it == test)).then_some(part)
+    }
+
+    /// Returns the number of the first part that doesn't pass, if all tests were meant to run.
+    pub fn current_part(&self) -> Option<usize> {
+        if self.parts.is_empty() || self.filter.is_some() || !self.counts() {
+            return None;
+        }
+        let open = self.expected.iter().filter(|it| !self.passed.contains(it));
+        open.filter_map(|test| self.part_of(test)).min()
+    }
+
+    /// Returns the number of parts before the [current](Self::current_part) one.
+    pub fn passed_parts(&self) -> Option<usize> {
+        self.current_part().map(|number| number - 1)
+    }
+
+    /// Returns the failures to work on now, which leaves out those of the later parts.
+    pub fn current_failures(&self) -> impl Iterator<Item = &Failure> {
+        let part = |failure: &Failure| self.part_of(&failure.test);
+        // This is after the current part if a later test's timeout stopped the run.
+        let first = self.failures.iter().filter_map(part).min();
+        let shows_all = self.current_part().is_none();
+        let failures = self.failures.iter();
+        failures.filter(move |failure| shows_all || part(failure) <= first)
+    }
+}
