@@ -10,11 +10,10 @@ use backlings_base::logging::LogError;
 use serde::Serialize;
 use serde::de::DeserializeOwned;
 
-use super::paths::Paths;
-use super::{conflict_copies, lock};
 use crate::error::{Notice, StateError};
-use crate::files::disk::{Lock, RealDisk};
-use crate::files::{atomic_write, git_merge};
+use crate::file_io::disk::{Lock, RealDisk};
+use crate::file_io::paths::Paths;
+use crate::file_io::{atomic_write, conflict_copies, git_merge, lock};
 
 /// A larger file is treated as corrupted.
 const MAX_BYTES: u64 = 1024 * 1024;

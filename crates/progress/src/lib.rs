@@ -1,80 +1,55 @@
-//! Crash-safe storage of the learner's progress.
+//! Crash-safe storage of the learner's progress in the `.backlings` directory, whose files
+//! `docs/history.md` describes. This crate identifies exercises only by name and directory, and never
+//! loads the course.
 //!
-//! A [`Store`] manages these files in the `.backlings` directory:
+//! Each module uses only those below it:
 //!
-//! | File | Contents |
+//! | Module | Job |
 //! | --- | --- |
-//! | `history.jsonl` | An append-only log of every verdict and every change to the progress. |
-//! | `progress.toml` | The result of replaying the history up to some line. Replaced atomically. |
-//! | `progress.toml.bak` | The previous contents of `progress.toml`. |
-//! | `quiz.jsonl` | An append-only log of quiz ratings, managed by `QuizLog`. |
-//! | `attempts/TOPIC/NAME/TIME/` | Snapshots of files that passed or were about to be replaced. |
-//! | `local/` | What stays on this computer: the effects of browsing, and recently tested revisions. |
-//! | `lock` | Locked while any of the other files is written. |
-//!
-//! A change is written in this order: snapshot, history, progress file. Readers apply the history's
-//! newer lines, so they see the change even if the writer crashed before the last step.
-//!
-//! Each record names the one that it builds on, so work on two computers forms two branches, which
-//! `history::graph` merges. Everything else that is derived from the history follows `history::order`.
-//! The records of a command that can be undone form an [`Operation`].
-//!
-//! Smaller state, such as the record of a mock interview, is kept in a `StateFile`, which shares the
-//! lock. A sync program's conflict copy of any of these files is merged and then renamed.
-//!
-//! This module identifies exercises only by name and directory. It never loads the course.
+//! | `store` | [`Store`], through which other crates read the progress and change it in transactions. |
+//! | `spaced_repetition` | Ratings and due dates of reviews and quiz cards. |
+//! | `history_views` | Statistics and the undo log, which are derived from the history. |
+//! | `progress_file` | The format of `progress.toml`, and loading and recovering it. |
+//! | `history` | The append-only log, its records and its branches. |
+//! | `snapshots` | Saved copies of the learner's code. |
+//! | `auxiliary_files` | [`StateFile`], for small state outside the history, such as a mock interview's record. |
+//! | `model` | [`Progress`] in memory, and how to compare and merge two of them. |
+//! | `file_io` | Paths, locking, atomic writes and conflict copies. |
+//! | `error` | Errors and notices. |
 
-mod activity;
-mod change;
-mod done;
+mod auxiliary_files;
 mod error;
-mod files;
-mod fsrs;
+mod file_io;
 mod history;
-mod id;
-mod interview_plan;
-mod languages;
-mod legacy;
-mod merge;
-mod operation;
-mod part_number;
-mod passed_parts;
-mod quiz_log;
-mod rating;
-mod record_index;
-mod revisions;
-mod saved_code;
+mod history_views;
+mod model;
+mod progress_file;
 mod snapshots;
 mod spaced_repetition;
-mod state;
-mod storage;
 mod store;
-mod summary;
-mod undo_log;
 
 #[cfg(test)]
 mod tests;
 
-pub use activity::{Activity, Round};
+pub use auxiliary_files::{StateData, StateDir, StateFile, dir_copy_notices};
 pub use error::{Notice, StateError};
-pub use files::atomic_write::{replace, write_atomically};
-pub use files::disk::{Disk, Item, Lock, RealDisk, Stat, sync_tree};
-pub use files::git_merge::{is_marker as is_conflict_marker, toml_sides};
+pub use file_io::atomic_write::{replace, write_atomically};
+pub use file_io::disk::{Disk, Item, Lock, RealDisk, Stat, sync_tree};
+pub use file_io::git_merge::{is_marker as is_conflict_marker, toml_sides};
+pub use file_io::lock::locks_work;
+pub use file_io::paths::Paths as StatePaths;
+pub use history::operation::{Operation, OperationKind};
+pub use history::saved_code::Results;
 pub use history::{Entry, Event};
-pub use interview_plan::{Adjustment, InterviewPlan, Task, TaskKind};
-pub use languages::Languages;
-pub use operation::{Operation, OperationKind};
-pub use part_number::PartNumber;
-pub use passed_parts::{PartCounts, current_count, original_count, part_counts};
-pub use quiz_log::{CardSchedule, QuizLog, RatedCard};
-pub use rating::Rating;
-pub use revisions::{Revision, Tested};
-pub use saved_code::Results;
+pub use history_views::activity::{Activity, Round};
+pub use history_views::undo_log::{Direction, LaterWork, UndoLog, Undoable};
+pub use model::interview_plan::{Adjustment, InterviewPlan, Task, TaskKind};
+pub use model::languages::Languages;
+pub use model::passed_parts::{PartCounts, PartNumber, current_count, original_count, part_counts};
+pub use model::{FirstProject, KeptPlaces, Names, Progress, Schedule};
+pub use snapshots::revisions::{Revision, Tested};
 pub use snapshots::{Damage, Snapshot, SnapshotContents};
+pub use spaced_repetition::quiz_log::{CardSchedule, QuizLog, RatedCard};
+pub use spaced_repetition::rating::Rating;
 pub use spaced_repetition::{Due, due};
-pub use state::{FirstProject, KeptPlaces, Names, Progress, Schedule};
-pub use storage::lock::locks_work;
-pub use storage::paths::Paths as StatePaths;
-pub use storage::state_file::{StateData, StateDir, StateFile, dir_copy_notices};
 pub use store::{Code, Passed, SnapshotLog, Store, WasReset};
-pub use undo_log::{Direction, LaterWork, UndoLog, Undoable};

@@ -1,8 +1,14 @@
-//! Reads the history in terms of today's course, in which exercises may have new names.
+//! Reads the date and the history in the learner's time zone, and under the exercises' current names.
 
 use backlings_course::Course;
 use backlings_progress::{Activity, Names, StateError, Store};
+use jiff::civil::Date;
 use jiff::tz::TimeZone;
+
+/// Returns today's date in the local time zone.
+pub fn today() -> Date {
+    jiff::Zoned::now().date()
+}
 
 /// Aggregates the history in local time, under the exercises' current names.
 pub fn activity(course: &Course, store: &Store) -> Result<Activity, StateError> {

@@ -1,87 +1,71 @@
 //! Decides which exercises a learner gets, and in which order. It combines the course with the
 //! learner's progress and the installed lab servers, and never changes the learner's code.
+//!
+//! Each module uses only those below it:
+//!
+//! | Module | Job |
+//! | --- | --- |
+//! | `agenda` | What there is to do today and this week. |
+//! | `mock_interview` | Drawing, timing and scoring mock interviews. |
+//! | `interview_plan` | The daily tasks that lead up to an interview. |
+//! | `assessment` | The placement test, skills and interview readiness. |
+//! | `next_exercise` | [`Sequence`], and the choices and projects that change what comes next. |
+//! | `reviews` | Due reviews, quiz cards and weak subjects. |
+//! | `schedule` | A roadmap's dates and the learner's pace. |
+//! | `roadmap` | The order of a learner's exercises and chapters. |
+//! | `completion` | Counting the exercises, parts and steps that are done. |
+//! | `inclusion` | Whether an exercise counts, given the learner's languages, skips and servers. |
+//! | `activity` | The date and the history in local time. |
+//! | `note` | The messages that accompany a result. |
 
 mod activity;
 pub mod agenda;
-pub mod catch_up;
-mod choices;
+mod assessment;
 pub mod compiler_errors;
 mod completion;
-mod entry_stages;
-#[cfg(test)]
-mod fixture;
 mod inclusion;
-pub mod interview;
-pub mod labs;
-mod learner_speed;
+pub mod interview_plan;
+pub mod mock_interview;
+mod next_exercise;
 pub mod note;
-pub mod outline;
-mod parts;
-pub mod placement;
-pub mod plan;
-pub mod practice;
-mod project;
-pub mod quiz;
-pub mod readiness;
-pub mod reading;
-pub mod recap;
 pub mod remedy;
-mod review_budget;
-mod review_questions;
 pub mod reviews;
 mod roadmap;
-pub mod roadmap_migration;
 mod schedule;
-mod sequence;
-pub mod servers;
-pub mod skills;
-mod step;
-pub mod unfinished;
-pub mod weak_subjects;
-pub mod week;
 
-pub use activity::{activity, current_names};
-pub use choices::{follow_languages, set_skipped, set_warm_up, warm_up_language};
+#[cfg(test)]
+mod fixture;
+
+pub use activity::{activity, current_names, today};
 pub use completion::Completion;
-use inclusion::is_in_language;
+pub use completion::parts::{open_part, passed_parts, revealed_parts};
+pub use completion::step::{Step, StepPart};
 pub use inclusion::{
     Optional, is_for_other_learners, is_optional, is_skipped, other_language, problem_language,
     teaches_other_language, why_optional,
 };
-pub use learner_speed::LearnerSpeed;
-pub use parts::{open_part, passed_parts, revealed_parts};
-pub use project::{
+pub use next_exercise::arrival_note;
+pub use next_exercise::choices::{follow_languages, set_skipped, set_warm_up, warm_up_language};
+pub use next_exercise::project::{
     credited_stages, current_project, open_stage, project_note, reached_stage, set_first_project,
 };
-pub use review_questions::review_questions;
+pub use next_exercise::sequence::{
+    Sequence, advance_sequence, current_exercise, follow_sequence, restart_sequence,
+    resume_sequence,
+};
+pub use reviews::review_questions::review_questions;
 pub use roadmap::{
     blocks, comes_first, first_project, for_learner, is_in_roadmap, main_project,
     offered_exercises, roadmap_exercises, roadmap_order, suggested_topics,
 };
+pub use schedule::learner_speed::LearnerSpeed;
 pub use schedule::{Pace, Schedule, ScheduleStatus, ScheduledBlock, reschedule};
-pub use sequence::{
-    Sequence, advance_sequence, current_exercise, follow_sequence, restart_sequence,
-    resume_sequence,
-};
-pub use step::{Step, StepPart};
 
-use backlings_course::{Course, Exercise};
-use backlings_progress::Progress;
-use jiff::civil::Date;
-
-/// Returns a note for watch mode if the roadmap alone wouldn't have led to `exercise`, or if the
-/// learner is behind on a project.
-pub fn arrival_note(
-    course: &Course,
-    progress: &Progress,
-    exercise: &Exercise,
-) -> Option<note::Note> {
-    project::detour_note(course, progress, exercise)
-        .or_else(|| servers::passed_over_note(course, progress, exercise))
-        .or_else(|| catch_up::behind_note(course, progress, exercise))
-}
-
-/// Returns today's date in the local time zone.
-pub fn today() -> Date {
-    jiff::Zoned::now().date()
-}
+pub use agenda::{recap, unfinished, week};
+pub use assessment::{placement, practice, readiness, skills};
+pub use inclusion::labs;
+pub use interview_plan as plan;
+pub use mock_interview as interview;
+pub use next_exercise::{catch_up, servers};
+pub use reviews::{quiz, weak_subjects};
+pub use roadmap::{migration as roadmap_migration, outline, reading};

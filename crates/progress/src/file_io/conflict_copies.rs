@@ -5,9 +5,9 @@
 
 use std::path::{Path, PathBuf};
 
+use super::atomic_write::{self, parent_dir};
+use super::disk::{Disk, Item};
 use crate::error::{Notice, StateError};
-use crate::files::atomic_write::{self, parent_dir};
-use crate::files::disk::{Disk, Item};
 
 /// These words mark a copy that the learner made, which is left alone.
 const MANUAL_LABELS: [&str; 5] = ["backup", "bak", "copy", "old", "orig"];

@@ -5,9 +5,9 @@ use std::io;
 use std::path::Path;
 use std::time::{Duration, Instant};
 
+use super::atomic_write;
+use super::disk::{Disk, Lock};
 use crate::error::StateError;
-use crate::files::atomic_write;
-use crate::files::disk::{Disk, Lock};
 
 /// How long a writer waits for the lock by default. A write only takes milliseconds.
 pub(crate) const DEFAULT_TIMEOUT: Duration = Duration::from_secs(3);

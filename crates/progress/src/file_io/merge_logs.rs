@@ -7,9 +7,9 @@ use std::path::Path;
 use jiff::Timestamp;
 use serde::Deserialize;
 
+use super::disk::Disk;
+use super::{atomic_write, git_merge};
 use crate::error::StateError;
-use crate::files::disk::Disk;
-use crate::files::{atomic_write, git_merge};
 
 /// The size limit of a log that is read into memory, which is enough for over a million lines.
 const MAX_BYTES: u64 = 256 * 1024 * 1024;

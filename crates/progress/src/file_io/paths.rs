@@ -3,8 +3,8 @@
 use std::io;
 use std::path::{Path, PathBuf};
 
-use crate::files::atomic_write;
-use crate::files::disk::Disk;
+use super::atomic_write;
+use super::disk::Disk;
 
 /// The paths in one state directory.
 #[derive(Clone, Debug)]

@@ -2,7 +2,7 @@
 
 use super::record::Record;
 use super::{Entry, Event};
-use crate::state::Progress;
+use crate::model::Progress;
 
 impl Progress {
     /// Applies a record of the history, whether it is new or replayed.

@@ -10,10 +10,10 @@ use serde_json::Value;
 
 use super::Unreadable;
 use super::record::Record;
-use crate::change::{Change, Key, json};
-use crate::files::disk::Disk;
-use crate::merge::{Side, three_way};
-use crate::state::Progress;
+use crate::file_io::disk::Disk;
+use crate::model::Progress;
+use crate::model::change::{Change, Key, json};
+use crate::model::merge::{Side, three_way};
 
 /// The records that have an ID. Each one comes after its parents.
 #[derive(Default)]

@@ -2,7 +2,7 @@
 
 use std::io::{self, BufRead, BufReader, Read};
 
-use crate::files::git_merge;
+use crate::file_io::git_merge;
 
 /// The maximum line length, which leaves room for a year's interview plan. Longer lines are skipped
 /// without being buffered.

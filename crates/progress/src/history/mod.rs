@@ -3,9 +3,12 @@
 
 mod apply;
 pub(crate) mod graph;
+pub(crate) mod id;
 mod lines;
+pub(crate) mod operation;
 pub(crate) mod order;
 pub(crate) mod record;
+pub(crate) mod saved_code;
 
 use std::borrow::Cow;
 use std::collections::HashSet;
@@ -18,11 +21,11 @@ use backlings_course::VerdictName;
 use jiff::Timestamp;
 use serde::{Deserialize, Serialize};
 
-use super::done::Done;
-use super::files::atomic_write;
-use super::files::disk::Disk;
-use super::id::{ID_LENGTH, id_of};
-use super::state::Names;
+use crate::file_io::atomic_write;
+use crate::file_io::disk::Disk;
+use crate::model::Names;
+use crate::model::done::Done;
+use id::{ID_LENGTH, id_of};
 use lines::Lines;
 pub(crate) use lines::Unreadable;
 use record::{Details, Record};
@@ -438,7 +441,7 @@ mod tests {
 
     use super::lines::MAX_LINE_BYTES;
     use super::*;
-    use crate::files::disk::RealDisk;
+    use crate::file_io::disk::RealDisk;
 
     fn entry(number: i64) -> Entry<'static> {
         let at = Timestamp::from_second(number).unwrap();

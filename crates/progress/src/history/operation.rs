@@ -4,7 +4,7 @@
 use jiff::Timestamp;
 use serde::{Deserialize, Serialize};
 
-use crate::id::id_of;
+use super::id::id_of;
 
 /// One run of a command that can be undone.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]

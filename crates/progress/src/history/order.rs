@@ -15,10 +15,10 @@ use std::path::Path;
 use jiff::Timestamp;
 use serde::{Deserialize, Serialize};
 
+use super::id::id_of;
 use super::lines::Lines;
 use super::{Line, has_details, length, parse, read_distinct};
-use crate::files::disk::Disk;
-use crate::id::id_of;
+use crate::file_io::disk::Disk;
 
 /// A line without an ID is shorter than this.
 const MAX_UNLINKED_BYTES: u64 = 1024;

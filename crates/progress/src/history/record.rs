@@ -5,11 +5,11 @@ use serde::{Deserialize, Serialize};
 use serde_json::Value;
 
 use super::Entry;
-use crate::change::{Change, json};
-use crate::id::id_of;
-use crate::operation::{Operation, OperationKind};
-use crate::part_number::PartNumber;
-use crate::saved_code::SavedCode;
+use super::id::id_of;
+use super::operation::{Operation, OperationKind};
+use super::saved_code::SavedCode;
+use crate::model::change::{Change, json};
+use crate::model::passed_parts::PartNumber;
 
 /// The event of a record that is about no exercise, and only has [`Details`].
 const CHANGE: &str = "change";

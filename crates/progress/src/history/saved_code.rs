@@ -5,9 +5,9 @@ use std::collections::{BTreeMap, BTreeSet};
 use backlings_course::Exercise;
 use serde::{Deserialize, Serialize};
 
-use crate::done::Done;
-use crate::passed_parts::{self, PartCounts};
-use crate::state::{Names, Progress};
+use crate::model::done::Done;
+use crate::model::passed_parts::{self, PartCounts};
+use crate::model::{Names, Progress};
 
 #[derive(Clone, Debug, Serialize, Deserialize)]
 pub(crate) struct SavedCode {

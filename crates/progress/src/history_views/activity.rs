@@ -12,11 +12,11 @@ use jiff::tz::TimeZone;
 use jiff::{SignedDuration, Timestamp, ToSpan};
 use serde::{Deserialize, Serialize};
 
-use super::change::Key;
-use super::history::record::Details;
-use super::history::{Entry, Event, Line};
-use super::part_number::PartNumber;
-use super::state::Names;
+use crate::history::record::Details;
+use crate::history::{Entry, Event, Line};
+use crate::model::Names;
+use crate::model::change::Key;
+use crate::model::passed_parts::PartNumber;
 
 /// A gap between events that is longer than this counts as a break.
 const PAUSE: SignedDuration = SignedDuration::from_mins(20);
@@ -354,5 +354,5 @@ impl Effort {
 }
 
 #[cfg(test)]
-#[path = "tests/activity.rs"]
+#[path = "../tests/activity.rs"]
 mod tests;

@@ -6,11 +6,11 @@ use std::path::Path;
 
 use serde::{Deserialize, Serialize};
 
-use crate::files::disk::Disk;
+use super::undo_log::{self, LastWork};
+use crate::file_io::disk::Disk;
 use crate::history::record::{Details, Record};
 use crate::history::{self, Line};
-use crate::state::Names;
-use crate::undo_log::{self, LastWork};
+use crate::model::Names;
 
 #[derive(Default, Serialize, Deserialize)]
 pub(crate) struct RecordIndex {

@@ -9,14 +9,14 @@ use jiff::Timestamp;
 use jiff::tz::TimeZone;
 use serde::{Deserialize, Serialize};
 
-use crate::activity::Activity;
-use crate::files::atomic_write::{self, log_unless_missing, replace_without_sync};
-use crate::files::disk::{Disk, RealDisk};
+use super::activity::Activity;
+use super::record_index::{Place, RecordIndex};
+use crate::file_io::atomic_write::{self, log_unless_missing, replace_without_sync};
+use crate::file_io::disk::{Disk, RealDisk};
 use crate::history::order::{self, Frontier};
 use crate::history::record::Record;
 use crate::history::{self, Line};
-use crate::record_index::{Place, RecordIndex};
-use crate::state::Names;
+use crate::model::Names;
 
 const CACHE_FILE: &str = "activity.json";
 

@@ -11,12 +11,12 @@ use serde::de::DeserializeOwned;
 use serde::{Deserialize, Serialize};
 use serde_json::Value;
 
-use crate::change::{Change, Key, json};
+use crate::history::operation::{Operation, OperationKind};
 use crate::history::record::{Details, Record};
 use crate::history::{Entry, Event};
-use crate::operation::{Operation, OperationKind};
-use crate::passed_parts::with_current_name;
-use crate::state::{Names, Progress};
+use crate::model::change::{Change, Key, json};
+use crate::model::passed_parts::with_current_name;
+use crate::model::{Names, Progress};
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Direction {

@@ -12,11 +12,11 @@ pub struct Done {
     pub hash: String,
     /// Unknown keys from other releases, preserved on write.
     #[serde(flatten)]
-    pub(super) other: toml::Table,
+    pub(crate) other: toml::Table,
 }
 
 impl Done {
-    pub(super) fn new(at: Timestamp, hash: &str) -> Self {
+    pub(crate) fn new(at: Timestamp, hash: &str) -> Self {
         Self {
             at,
             hash: hash.to_string(),

@@ -1,4 +1,4 @@
-//! The learner's interview plan as plain data. `study::plan` decides what goes into it.
+//! The learner's interview plan as plain data. `study::interview_plan` decides what goes into it.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -43,7 +43,7 @@ pub struct InterviewPlan {
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub adjustment: Option<Adjustment>,
     /// The tasks, ordered by date.
-    #[serde(default, rename = "task", with = "crate::legacy::stored_tasks")]
+    #[serde(default, rename = "task", with = "crate::model::legacy::stored_tasks")]
     pub tasks: Vec<Task>,
 }
 
@@ -214,7 +214,7 @@ impl InterviewPlan {
     }
 
     /// Updates the tasks that refer to a renamed exercise.
-    pub(super) fn rename(&mut self, old: &str, new: &str) {
+    pub(crate) fn rename(&mut self, old: &str, new: &str) {
         for task in &mut self.tasks {
             let names_exercise =
                 task.kind.is_exercise() || matches!(task.kind, TaskKind::Review | TaskKind::Draft);

@@ -12,23 +12,23 @@ const DEFAULT: &[Language] = &[Language::KNOWN[0]];
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Languages {
     /// The languages that the learner has chosen, starting with the one they prefer.
-    pub(super) order: Vec<Language>,
+    pub(crate) order: Vec<Language>,
     /// The language of the projects' starters, if the learner has chosen one.
-    pub(super) project: Option<Language>,
+    pub(crate) project: Option<Language>,
     /// The exercises that were switched individually, keyed by name.
-    pub(super) exercises: BTreeMap<String, Language>,
+    pub(crate) exercises: BTreeMap<String, Language>,
     /// A language at the end of `order` that an earlier release included without asking.
-    pub(super) implied: Option<Language>,
-    pub(super) held_back: Option<HeldBack>,
+    pub(crate) implied: Option<Language>,
+    pub(crate) held_back: Option<HeldBack>,
 }
 
 /// The coding exercises that a language has gained since the learner chose it. They are *held back*:
 /// the learner keeps their current versions until they accept the offer to switch.
 #[derive(Clone, Copy, Debug, PartialEq)]
-pub(super) struct HeldBack {
-    pub(super) language: Language,
+pub(crate) struct HeldBack {
+    pub(crate) language: Language,
     /// The lowest [`Exercise::since_revision`] among them.
-    pub(super) since_revision: u32,
+    pub(crate) since_revision: u32,
 }
 
 impl Languages {
@@ -165,18 +165,18 @@ impl Languages {
         self.exercises.insert(exercise.into(), language);
     }
 
-    pub(super) fn is_unset(&self) -> bool {
+    pub(crate) fn is_unset(&self) -> bool {
         *self == Self::default()
     }
 
-    pub(super) fn rename(&mut self, old: &str, new: &str) {
+    pub(crate) fn rename(&mut self, old: &str, new: &str) {
         if let Some(language) = self.exercises.remove(old) {
             self.exercises.entry(new.into()).or_insert(language);
         }
     }
 
     /// Merges in a later copy, which wins if both have a value.
-    pub(super) fn merge(&mut self, mut later: Self) {
+    pub(crate) fn merge(&mut self, mut later: Self) {
         if !later.order.is_empty() {
             // In this copy, the learner may already have added or removed the implied language.
             let has_decided = !self.order.is_empty() && self.implied.is_none();

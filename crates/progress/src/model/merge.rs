@@ -3,10 +3,10 @@
 use serde::Deserialize;
 use serde_json::Value;
 
-use crate::change::{Change, Key, diff, json};
-use crate::done::Done;
-use crate::languages::Languages;
-use crate::state::Progress;
+use super::Progress;
+use super::change::{Change, Key, diff, json};
+use super::done::Done;
+use super::languages::Languages;
 
 /// One of the two sides of a merge.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

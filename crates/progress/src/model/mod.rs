@@ -1,5 +1,13 @@
 //! The learner's progress as plain data, without any I/O.
 
+pub(crate) mod change;
+pub(crate) mod done;
+pub(crate) mod interview_plan;
+pub(crate) mod languages;
+pub(crate) mod legacy;
+pub(crate) mod merge;
+pub(crate) mod passed_parts;
+
 use std::collections::{BTreeMap, BTreeSet};
 
 use backlings_course::{DaysOff, Hours};
@@ -7,10 +15,10 @@ use jiff::Timestamp;
 use jiff::civil::Date;
 use serde::{Deserialize, Serialize};
 
-use super::done::Done;
-use super::interview_plan::InterviewPlan;
-use super::languages::Languages;
-use super::passed_parts::PartCounts;
+use done::Done;
+use interview_plan::InterviewPlan;
+use languages::Languages;
+use passed_parts::PartCounts;
 
 /// Maps former exercise names to current ones.
 pub type Names = BTreeMap<String, String>;
@@ -39,7 +47,10 @@ pub struct Progress {
     #[serde(skip_serializing_if = "std::ops::Not::not")]
     pub warm_up: bool,
     /// The project whose stages the learner has chosen to do before their roadmap.
-    #[serde(flatten, serialize_with = "crate::legacy::project_keys::serialize")]
+    #[serde(
+        flatten,
+        serialize_with = "crate::model::legacy::project_keys::serialize"
+    )]
     pub first_project: Option<FirstProject>,
     /// The names of the exercises that the learner has marked as known.
     #[serde(skip_serializing_if = "BTreeSet::is_empty")]
@@ -217,7 +228,7 @@ impl Progress {
     }
 
     /// Marks an exercise as done. Passing again with the same files changes nothing, except during
-    /// a review. [`super::Store::pass`] also saves a snapshot and counts the attempt.
+    /// a review. [`crate::Store::pass`] also saves a snapshot and counts the attempt.
     pub fn pass(&mut self, name: &str, at: Timestamp, hash: &str) {
         self.skipped.remove(name);
         let repeated = self.review.remove(name).is_some();

@@ -10,11 +10,19 @@
 use std::collections::BTreeMap;
 
 use backlings_course::{Course, Divisions, Exercise};
+use serde::{Deserialize, Serialize};
 
-use crate::state::{Names, Progress};
+use super::{Names, Progress};
 
 /// Numbers of leading parts that have passed, keyed by exercise and division.
 pub type PartCounts = BTreeMap<String, usize>;
+
+/// One of an exercise's parts, as in "part 2 of 5". The count tells the divisions of an exercise apart.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
+pub struct PartNumber {
+    pub number: usize,
+    pub of: usize,
+}
 
 const SEPARATOR: char = '/';
 

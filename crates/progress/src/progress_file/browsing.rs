@@ -5,12 +5,12 @@ use backlings_base::logging::LogError;
 use jiff::Timestamp;
 use serde::{Deserialize, Serialize};
 
-use super::paths::Paths;
-use crate::change::Change;
 use crate::error::StateError;
-use crate::files::atomic_write;
-use crate::files::disk::Disk;
-use crate::state::Progress;
+use crate::file_io::atomic_write;
+use crate::file_io::disk::Disk;
+use crate::file_io::paths::Paths;
+use crate::model::Progress;
+use crate::model::change::Change;
 
 /// A larger file is ignored.
 const MAX_BYTES: u64 = 16 * 1024 * 1024;

@@ -6,10 +6,10 @@ use serde::de::DeserializeOwned;
 use toml::Spanned;
 use toml::de::{DeTable, DeValue, ValueDeserializer};
 
-use crate::done::Done;
-use crate::id::id_of;
-use crate::legacy::project_keys::ProjectKeys;
-use crate::state::Progress;
+use crate::history::id::id_of;
+use crate::model::Progress;
+use crate::model::done::Done;
+use crate::model::legacy::project_keys::ProjectKeys;
 
 /// The format version that is written, and the newest one that can be read.
 const VERSION: i64 = 1;
@@ -370,7 +370,7 @@ impl Parser {
 mod tests {
 
     use super::*;
-    use crate::state::{FirstProject, Schedule};
+    use crate::model::{FirstProject, Schedule};
 
     fn sample() -> Progress {
         let mut progress = Progress {

@@ -1,10 +1,10 @@
 //! Finds the changes that only a progress file has. An earlier release or the learner may have edited
 //! the file, or part of the history may be lost.
 
-use crate::change::{Change, Key, diff};
 use crate::history::graph::Graph;
-use crate::merge::Side;
-use crate::state::Progress;
+use crate::model::Progress;
+use crate::model::change::{Change, Key, diff};
+use crate::model::merge::Side;
 
 use super::format::Stored;
 

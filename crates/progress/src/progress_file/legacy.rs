@@ -3,13 +3,13 @@
 use std::io;
 use std::path::{Path, PathBuf};
 
-use crate::files::disk::Disk;
+use super::ProgressFile;
+use super::format::Stored;
+use crate::file_io::conflict_copies;
+use crate::file_io::disk::Disk;
+use crate::file_io::paths::Paths;
 use crate::history;
-use crate::state::Progress;
-use crate::storage::conflict_copies;
-use crate::storage::format::Stored;
-use crate::storage::paths::Paths;
-use crate::storage::progress_file::ProgressFile;
+use crate::model::Progress;
 
 /// Returns the progress of a workspace that only releases up to 0.14 have written to. There, the file
 /// has the last word. Returns `None` if it doesn't say which of the history's lines it reflects.

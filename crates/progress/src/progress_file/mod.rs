@@ -1,16 +1,24 @@
-//! Reads `progress.toml` or a copy of it, in whatever condition it is.
+//! `progress.toml`, which caches the result of replaying the history.
+//!
+//! [`ProgressFile`] reads the file or a copy of it, in whatever condition it is. [`recover`] combines it
+//! with the history and with the changes from [`browsing`].
+
+pub(crate) mod browsing;
+pub(crate) mod format;
+mod import;
+pub(crate) mod legacy;
+pub(crate) mod recover;
 
 use std::io;
 use std::path::Path;
 
-use super::format::{self, Parsed, Stored};
-use super::import::Import;
 use crate::error::StateError;
-use crate::files::atomic_write;
-use crate::files::disk::Disk;
-use crate::files::git_merge;
+use crate::file_io::disk::Disk;
+use crate::file_io::{atomic_write, git_merge};
 use crate::history::graph::Graph;
-use crate::state::Progress;
+use crate::model::Progress;
+use format::{Parsed, Stored};
+use import::Import;
 
 /// A larger progress file is treated as corrupted. For comparison, 100 exercises take 10 kB.
 const MAX_FILE_BYTES: u64 = 16 * 1024 * 1024;

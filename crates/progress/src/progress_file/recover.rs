@@ -9,18 +9,16 @@ use std::path::Path;
 use backlings_base::text::count;
 
 use super::browsing::Browsing;
-use super::format;
 use super::import::Import;
-use super::paths::Paths;
-use super::progress_file::ProgressFile;
-use crate::change::{Change, diff};
+use super::{ProgressFile, format, legacy};
 use crate::error::StateError;
-use crate::files::atomic_write;
-use crate::files::disk::{Disk, Stat};
+use crate::file_io::atomic_write;
+use crate::file_io::disk::{Disk, Stat};
+use crate::file_io::paths::Paths;
 use crate::history::{self, graph::Graph};
-use crate::legacy;
-use crate::merge::Side;
-use crate::state::Progress;
+use crate::model::Progress;
+use crate::model::change::{Change, diff};
+use crate::model::merge::Side;
 
 /// The progress recovered from all files on disk.
 #[derive(Clone, Debug)]
@@ -195,9 +193,8 @@ impl Loaded {
         if !replay.has_every_change
             && let ProgressFile::Good { stored, .. } = &self.file
         {
-            upgraded_progress =
-                legacy::progress_file::upgrade(disk, paths, stored, self.seen.history_bytes())
-                    .map_err(StateError::io("read", &paths.history))?;
+            upgraded_progress = legacy::upgrade(disk, paths, stored, self.seen.history_bytes())
+                .map_err(StateError::io("read", &paths.history))?;
         }
         if let Some(progress) = upgraded_progress {
             self.progress = progress;

@@ -1,5 +1,7 @@
 //! Snapshots of the learner's files, taken when they pass and before they are replaced.
 
+pub(crate) mod revisions;
+
 use std::collections::BTreeMap;
 use std::path::{Component, Path, PathBuf};
 use std::{io, iter};
@@ -9,9 +11,9 @@ use backlings_base::logging::LogError;
 use jiff::{SignedDuration, Timestamp};
 use serde::{Deserialize, Serialize};
 
-use super::error::StateError;
-use super::files::atomic_write;
-use super::files::disk::Disk;
+use crate::error::StateError;
+use crate::file_io::atomic_write;
+use crate::file_io::disk::Disk;
 
 /// The directory of all snapshots, in the state directory.
 pub(super) const DIR: &str = "attempts";

@@ -13,10 +13,10 @@ use backlings_base::fs_util::{create_parent, entries, read_cache};
 use jiff::Timestamp;
 use serde::{Deserialize, Serialize};
 
-use crate::files::atomic_write::replace_without_sync;
-use crate::files::disk::RealDisk;
-use crate::passed_parts::PartCounts;
-use crate::snapshots::{META, Meta, Snapshot, SnapshotContents};
+use super::{META, Meta, Snapshot, SnapshotContents};
+use crate::file_io::atomic_write::replace_without_sync;
+use crate::file_io::disk::RealDisk;
+use crate::model::passed_parts::PartCounts;
 
 const INDEX: &str = "index.json";
 

@@ -1,6 +1,6 @@
 //! The formulas of FSRS 5, with its default weights and a desired retention of 90%.
 
-use crate::rating::Rating;
+use super::rating::Rating;
 
 const W: [f64; 17] = [
     0.4072, 1.1829, 3.1262, 15.4722, 7.2102, 0.5316, 1.0651, 0.0234, 1.616, 0.1544, 1.0824, 1.9813,

@@ -5,13 +5,17 @@
 //! steps. FSRS needs a recall rating for each review. For exercises, we derive it from the
 //! history. In the quiz, the learner chooses it.
 
+mod fsrs;
+pub(crate) mod quiz_log;
+pub(crate) mod rating;
+
 use jiff::civil::{self, Date};
 use jiff::tz::TimeZone;
 use jiff::{SignedDuration, Timestamp, ToSpan};
 
-use super::activity::{Activity, Effort};
-use super::fsrs::Memory;
-use super::rating::Rating;
+use crate::history_views::activity::{Activity, Effort};
+use fsrs::Memory;
+use rating::Rating;
 
 /// How far in the future a rating may be, because two machines' clocks or time zones differ.
 pub(super) const MAX_SKEW: SignedDuration = SignedDuration::from_hours(24);
@@ -150,5 +154,5 @@ fn trusted_times(times: &[Timestamp], now: Timestamp) -> Vec<Option<Timestamp>> 
 }
 
 #[cfg(test)]
-#[path = "tests/spaced_repetition.rs"]
+#[path = "../tests/spaced_repetition.rs"]
 mod tests;

@@ -12,14 +12,13 @@ use jiff::tz::TimeZone;
 use jiff::{SignedDuration, Timestamp};
 use serde::{Deserialize, Serialize};
 
-use super::error::{Notice, StateError};
-use super::files::disk::{Disk, RealDisk};
-use super::files::{atomic_write, git_merge};
-use super::history::append;
 use super::rating::Rating;
-use super::spaced_repetition::{MAX_SKEW, next_due};
-use super::storage::state_file::StateDir;
-use super::storage::{conflict_copies, merge_logs};
+use super::{MAX_SKEW, next_due};
+use crate::auxiliary_files::StateDir;
+use crate::error::{Notice, StateError};
+use crate::file_io::disk::{Disk, RealDisk};
+use crate::file_io::{atomic_write, conflict_copies, git_merge, merge_logs};
+use crate::history::append;
 
 const FILE: &str = "quiz.jsonl";
 

@@ -6,7 +6,7 @@
 use jiff::SignedDuration;
 use serde::{Deserialize, Serialize};
 
-use crate::activity::Round;
+use crate::history_views::activity::Round;
 
 /// How well the learner remembered something. The variants describe how a round of work on an
 /// exercise is rated.

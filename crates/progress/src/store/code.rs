@@ -12,10 +12,10 @@ use super::{Passed, Store};
 use crate::error::{Notice, StateError};
 use crate::history::Entry;
 use crate::history::record::{Details, Record};
-use crate::passed_parts::{counts_of, exercise_of, raise};
-use crate::saved_code::{Results, SavedCode};
+use crate::history::saved_code::{Results, SavedCode};
+use crate::model::passed_parts::{counts_of, exercise_of, raise};
+use crate::model::{Names, Progress};
 use crate::snapshots::{self, Damage, Snapshot, SnapshotContents};
-use crate::state::{Names, Progress};
 
 /// The learner's code for an exercise or a project.
 pub struct Code<'a> {

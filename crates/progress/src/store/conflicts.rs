@@ -4,14 +4,12 @@
 use std::path::Path;
 
 use super::Store;
-use crate::change::diff;
 use crate::error::{Notice, StateError};
-use crate::files::atomic_write;
-use crate::legacy;
-use crate::merge::Side;
-use crate::state::Progress;
-use crate::storage::progress_file::ProgressFile;
-use crate::storage::{conflict_copies, merge_logs};
+use crate::file_io::{atomic_write, conflict_copies, merge_logs};
+use crate::model::Progress;
+use crate::model::change::diff;
+use crate::model::merge::Side;
+use crate::progress_file::{ProgressFile, legacy};
 
 impl Store {
     /// Rewrites the files without Git's conflict markers, and adds a notice.
@@ -53,7 +51,7 @@ impl Store {
         let progress = self.paths.progress.clone();
         let history_copies = conflict_copies::of_file(disk, &history);
         let mut progress_copies = conflict_copies::of_file(disk, &progress);
-        progress_copies.extend(legacy::progress_file::rejected_merges(disk, &progress));
+        progress_copies.extend(legacy::rejected_merges(disk, &progress));
 
         // The history goes first, because it shows what is news in a copy of the progress.
         for (original, copies) in [(history, history_copies), (progress, progress_copies)] {

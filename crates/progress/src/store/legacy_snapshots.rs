@@ -2,12 +2,12 @@
 
 use jiff::Timestamp;
 
-use crate::done::Done;
+use super::Store;
 use crate::error::StateError;
 use crate::history::record::Record;
 use crate::history::{Entry, Event};
-use crate::state::{Names, Progress};
-use crate::store::Store;
+use crate::model::done::Done;
+use crate::model::{Names, Progress};
 
 impl Store {
     /// Logs that an unfinished snapshot was restored, with the parts that had passed when its files

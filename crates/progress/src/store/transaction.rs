@@ -2,13 +2,13 @@
 
 use serde_json::Value;
 
-use crate::change::{Change, diff};
+use crate::history::operation::Scope;
 use crate::history::order::Unlinked;
 use crate::history::record::{Details, Record};
 use crate::history::{Entry, Event};
-use crate::operation::Scope;
-use crate::state::Progress;
-use crate::storage::recover::Loaded;
+use crate::model::Progress;
+use crate::model::change::{Change, diff};
+use crate::progress_file::recover::Loaded;
 
 /// New records, and the progress that they lead to.
 pub(super) struct Transaction {

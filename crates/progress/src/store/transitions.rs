@@ -3,10 +3,10 @@
 use jiff::Timestamp;
 
 use super::Store;
-use crate::done::Done;
 use crate::error::StateError;
 use crate::history::{self, Entry, Event};
-use crate::state::{Names, Progress};
+use crate::model::done::Done;
+use crate::model::{Names, Progress};
 
 /// An exercise whose code was reset.
 pub struct WasReset {

@@ -5,15 +5,15 @@ use serde::Serialize;
 
 use super::Store;
 use super::transaction::Transaction;
-use crate::change::{Change, Key, diff, json};
 use crate::error::StateError;
+use crate::history::operation::{Operation, Scope};
 use crate::history::record::{Details, Record};
 use crate::history::{Entry, Event};
-use crate::merge::Side;
-use crate::operation::{Operation, Scope};
-use crate::passed_parts::exercise_of;
-use crate::state::{Names, Progress};
-use crate::undo_log::{self, Direction, UndoLog, Undoable};
+use crate::history_views::undo_log::{self, Direction, UndoLog, Undoable};
+use crate::model::change::{Change, Key, diff, json};
+use crate::model::merge::Side;
+use crate::model::passed_parts::exercise_of;
+use crate::model::{Names, Progress};
 
 impl Store {
     /// Makes every change that `work` writes a step of `operation`. Inside another operation, the steps

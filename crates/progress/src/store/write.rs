@@ -8,16 +8,16 @@ use backlings_base::logging::LogError;
 use super::Store;
 use super::transaction::Transaction;
 use crate::error::{Notice, StateError};
-use crate::files::atomic_write;
-use crate::files::disk::Lock;
+use crate::file_io::disk::Lock;
+use crate::file_io::{atomic_write, lock};
+use crate::history;
+use crate::history::operation::Scope;
 use crate::history::order::Unlinked;
-use crate::operation::Scope;
-use crate::state::Progress;
-use crate::storage::format::{self, Stored};
-use crate::storage::lock;
-use crate::storage::progress_file::ProgressFile;
-use crate::storage::recover::{self, Loaded, Stamp};
-use crate::{history, summary};
+use crate::history_views::summary;
+use crate::model::Progress;
+use crate::progress_file::ProgressFile;
+use crate::progress_file::format::{self, Stored};
+use crate::progress_file::recover::{self, Loaded, Stamp};
 
 /// How many bytes of history may accumulate before the progress file is brought up to date. This limits
 /// how much has to be replayed at startup.

@@ -5,9 +5,9 @@ use std::time::Duration;
 use jiff::civil::date;
 
 use super::*;
-use crate::files::disk::RealDisk;
+use crate::file_io::disk::RealDisk;
 use crate::history;
-use crate::summary::Summarizer;
+use crate::history_views::summary::Summarizer;
 
 fn at(time: &str) -> Timestamp {
     format!("2026-01-{time}:00Z").parse().unwrap()

@@ -95,7 +95,7 @@ fn an_earlier_releases_reset_removes_subdivided_parts_that_its_progress_file_kee
     let (_, ending) = checksums.split_once(' ').unwrap();
     let text = text.replace("long = 1\n", "long = 1\n\"long/6\" = 5\n");
     let text = format!("subdivisions_history_bytes = {bytes_before}\n{text}");
-    let checksum = storage::format::checksum(text.as_bytes());
+    let checksum = progress_file::format::checksum(text.as_bytes());
     state_dir.write(
         "progress.toml",
         format!("{text}# checksums: {checksum} {ending}"),
@@ -112,7 +112,9 @@ fn a_reset_on_one_computer_only_loses_to_a_subdivided_part_that_passed_since() {
     pass_subdivided(&mut further, 5);
     let was_reset = Progress::default();
 
-    let merged = |ours, theirs| merge::three_way(&base, ours, theirs, |_, _| merge::Side::Ours);
+    let merged = |ours, theirs| {
+        model::merge::three_way(&base, ours, theirs, |_, _| model::merge::Side::Ours)
+    };
     assert_eq!(merged(&was_reset, &further), further);
     assert_eq!(merged(&further, &was_reset), further);
     assert_eq!(merged(&base, &was_reset), was_reset);

@@ -1,7 +1,7 @@
 //! Tests of ratings and review scheduling.
 
 use super::*;
-use crate::activity::Round;
+use crate::history_views::activity::Round;
 
 /// The estimate of every exercise.
 const MINUTES: u32 = 15;

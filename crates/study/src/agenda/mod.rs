@@ -1,17 +1,21 @@
 //! The learner's agenda: how far they are, and what there is to do today.
 
+pub mod recap;
+pub mod unfinished;
+pub mod week;
+
 use backlings_course::{Course, Guide};
 use backlings_progress::{Activity, Due, Progress, Task, TaskKind};
 use jiff::civil::Date;
 use jiff::tz::TimeZone;
 
-use super::plan::Status;
-use super::recap::Recap;
-use super::reviews::{Reviews, reviewed_for};
-use super::skills::Skills;
-use super::unfinished::{Unfinished, unfinished};
-use super::week::Week;
-use super::{Completion, Schedule, Sequence};
+use crate::assessment::skills::Skills;
+use crate::interview_plan::Status;
+use crate::reviews::{Reviews, reviewed_for};
+use crate::{Completion, Schedule, Sequence};
+use recap::Recap;
+use unfinished::{Unfinished, unfinished};
+use week::Week;
 
 /// This many days without study make a break.
 const BREAK_DAYS: usize = 7;

@@ -6,8 +6,8 @@ use backlings_base::text::count;
 use backlings_course::{Course, Exercise};
 use backlings_progress::Progress;
 
-use super::outline::{Entry, State, Unit, outline};
-use super::{Completion, today};
+use crate::roadmap::outline::{Entry, State, Unit, outline};
+use crate::{Completion, today};
 
 /// What the learner did in a week, or in their whole roadmap.
 #[derive(Clone, Debug, Default)]

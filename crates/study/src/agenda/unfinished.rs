@@ -6,7 +6,7 @@ use backlings_course::{Course, Exercise};
 use backlings_progress::{Activity, Progress};
 use jiff::Timestamp;
 
-use super::roadmap_exercises;
+use crate::roadmap_exercises;
 
 /// An exercise that is pending, and has passed a part or has the learner's code.
 #[derive(Clone, Debug)]

@@ -4,10 +4,11 @@ use backlings_course::Course;
 use backlings_progress::Progress;
 use jiff::civil::Date;
 
-use super::outline::{Content, Entry, State, outline};
 use super::recap::Recap;
-use super::schedule::{Schedule, ScheduleStatus};
-use super::{Completion, Sequence, Step, catch_up, current_exercise};
+use crate::next_exercise::catch_up;
+use crate::roadmap::outline::{Content, Entry, State, outline};
+use crate::schedule::{Schedule, ScheduleStatus};
+use crate::{Completion, Sequence, Step, current_exercise};
 
 /// How many exercises the view looks ahead.
 const LOOKAHEAD: usize = 6;

@@ -3,7 +3,7 @@
 use backlings_course::{Course, Exercise, Practice};
 use backlings_progress::Progress;
 
-use super::is_optional;
+use crate::is_optional;
 
 /// One set of exercises that meet a practice goal.
 #[derive(Debug)]

@@ -3,7 +3,7 @@
 use backlings_course::{Course, Exercise, Metric};
 use backlings_progress::Progress;
 
-use super::is_optional;
+use crate::is_optional;
 
 /// Returns the exercises that a metric requires, each one replaced by the substitute or the equivalent
 /// that applies to the learner. Those that remain outside their languages are included.

@@ -4,7 +4,7 @@ use backlings_course::{Course, Exercise, Guide, Skill};
 use backlings_progress::{Activity, Progress};
 use serde::Serialize;
 
-use super::{Sequence, is_optional, is_skipped, offered_exercises};
+use crate::{Sequence, is_optional, is_skipped, offered_exercises};
 
 /// The share of a skill's exercises that the learner has to solve without seeing the solution.
 pub const MIN_ALONE_PERCENT: usize = 75;

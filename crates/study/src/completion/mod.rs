@@ -1,10 +1,13 @@
 //! Counts the learner's progress.
 
+pub(crate) mod parts;
+pub(crate) mod step;
+
 use backlings_course::Exercise;
 use backlings_progress::Progress;
 
-use super::Step;
-use super::inclusion::is_included;
+use crate::inclusion::is_included;
+use step::Step;
 
 /// The count that every screen shows as the learner's progress. It includes the warm-up if they
 /// chose it, but no skipped or optional exercises, labs without a server or mock interviews.

@@ -1,5 +1,7 @@
 //! Decides whether an exercise counts for a learner, given their languages, skips and servers.
 
+pub mod labs;
+
 use backlings_course::{Course, Exercise, Language, Section};
 use backlings_judge::unavailable;
 use backlings_progress::{Languages, Progress};

@@ -30,7 +30,7 @@ use backlings_course::Exercise;
 use backlings_progress::{Adjustment, InterviewPlan, Task, TaskKind};
 use jiff::civil::Date;
 
-use crate::is_in_language;
+use crate::inclusion::is_in_language;
 
 impl Planner<'_> {
     /// Keeps the plan's completed tasks and plans the remaining days from scratch.

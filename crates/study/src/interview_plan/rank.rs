@@ -11,9 +11,9 @@ use backlings_course::{
 };
 use backlings_progress::{InterviewPlan, Languages, Progress, TaskKind};
 
+use crate::assessment::readiness::requirements;
 use crate::inclusion::{is_chapter_for, teaches_its_language};
 use crate::problem_language;
-use crate::readiness::requirements;
 
 /// The factor for essential sections and exercises.
 const ESSENTIAL: f64 = 4.0;

@@ -4,7 +4,7 @@ use backlings_course::Calendar;
 use backlings_progress::{InterviewPlan, Task, TaskKind};
 
 use super::Planner;
-use crate::is_in_language;
+use crate::inclusion::is_in_language;
 
 /// Returns a task for each failed problem that hasn't been passed since. They start on the study day
 /// after the mock interview, one per day. A problem that was passed before is a review.

@@ -252,7 +252,8 @@ fn every_chapter_before_the_last_exercise_is_offered_on_the_way_to_one() {
     });
     let Learner { course, progress } = &learner;
     let exercises = plan.exercises().filter_map(|name| course.exercise(name));
-    let offered = exercises.flat_map(|it| crate::reading::leading_to(course, progress, it));
+    let offered =
+        exercises.flat_map(|it| crate::roadmap::reading::leading_to(course, progress, it));
     let offered = Vec::from_iter(offered.map(|section| section.id.as_str()));
     let last = plan
         .tasks

@@ -4,8 +4,8 @@ use backlings_course::Difficulty::{self, Easy, Hard, Medium};
 use backlings_course::{Course, Exercise, Level};
 use backlings_progress::{Activity, Progress};
 
-use crate::inclusion::POOL;
-use crate::{is_in_language, problem_language, today};
+use crate::inclusion::{POOL, is_in_language};
+use crate::{problem_language, today};
 
 /// The maximum number of problems in one interview.
 const MAX_PROBLEMS: usize = 3;

@@ -3,10 +3,10 @@
 use backlings_course::{Course, Exercise};
 use backlings_progress::Progress;
 
-use super::entry_stages::{entry_stages, entry_stages_in};
-use super::inclusion::is_included;
-use super::note::Note;
-use super::{Sequence, blocks, roadmap_order};
+use crate::inclusion::is_included;
+use crate::note::Note;
+use crate::roadmap::entry_stages::{entry_stages, entry_stages_in};
+use crate::{Sequence, blocks, roadmap_order};
 
 /// Returns the entry stage that the learner could skip ahead to from `current`: the next one in its
 /// own project, or another project's in the same block. At the start of a block, the latter wins.

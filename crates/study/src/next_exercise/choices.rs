@@ -3,7 +3,7 @@
 use backlings_course::{Course, Exercise, Language};
 use backlings_progress::Progress;
 
-use super::{Sequence, advance_sequence, follow_sequence, is_optional, restart_sequence};
+use crate::{Sequence, advance_sequence, follow_sequence, is_optional, restart_sequence};
 
 /// Returns the language that the course's warm-up teaches.
 pub fn warm_up_language(course: &Course) -> Language {

@@ -3,9 +3,9 @@
 use backlings_course::{Course, Exercise};
 use backlings_progress::{FirstProject, Progress};
 
-use super::inclusion::is_included;
-use super::note::Note;
-use super::{
+use crate::inclusion::is_included;
+use crate::note::Note;
+use crate::{
     Sequence, comes_first, first_project, is_in_roadmap, main_project, offered_exercises,
     restart_sequence,
 };

@@ -7,9 +7,9 @@ use backlings_course::{Course, Exercise};
 use backlings_judge::unavailable;
 use backlings_progress::Progress;
 
-use super::entry_stages::entry_stages;
-use super::inclusion::is_included;
-use super::{Completion, Step, roadmap_exercises, today};
+use crate::inclusion::is_included;
+use crate::roadmap::entry_stages::entry_stages;
+use crate::{Completion, Step, roadmap_exercises, today};
 
 /// The steps that a learner takes, in order. It is plain data, so reading it never accesses the
 /// course, the disk or the clock.

@@ -6,8 +6,8 @@ use backlings_judge::EnvironmentError;
 use backlings_judge::needs::{missing_products, missing_software};
 use backlings_progress::Progress;
 
-use super::note::Note;
-use super::{roadmap_exercises, today};
+use crate::note::Note;
+use crate::{roadmap_exercises, today};
 
 /// The pending exercises that need a server or a program which this machine doesn't have.
 pub struct Waiting<'c>(Vec<&'c Exercise>);

@@ -1,4 +1,8 @@
-//! Decides which exercises are up for review.
+//! Decides which exercises are up for review. The submodules choose the other material to revisit.
+
+pub mod quiz;
+pub(crate) mod review_questions;
+pub mod weak_subjects;
 
 use backlings_course::Course;
 use backlings_judge::unavailable;
@@ -6,8 +10,10 @@ use backlings_progress::{Activity, Due, Progress, Task, TaskKind};
 use jiff::civil::Date;
 use jiff::tz::TimeZone;
 
-pub use super::review_budget::DAILY_MINUTES;
-use super::weak_subjects::{Remedy, weak_subjects};
+use weak_subjects::{Remedy, weak_subjects};
+
+/// The most that a day's suggested reviews add up to, in estimated minutes.
+pub const DAILY_MINUTES: u32 = 45;
 
 /// The next review of every exercise that can be reviewed, earliest first.
 pub struct Reviews<'a> {

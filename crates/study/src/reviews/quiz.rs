@@ -7,7 +7,7 @@ use backlings_progress::{Activity, CardSchedule, Progress, QuizLog};
 use jiff::civil::Date;
 use jiff::tz::TimeZone;
 
-use super::teaches_other_language;
+use crate::teaches_other_language;
 
 /// The length of a default session.
 const DEFAULT_CARDS: usize = 10;

@@ -4,7 +4,8 @@ use backlings_base::text::escape_markdown;
 use backlings_course::{Course, CourseError, Section, Topic, questions};
 use backlings_progress::Progress;
 
-use super::{Optional, reading, why_optional};
+use crate::roadmap::reading;
+use crate::{Optional, why_optional};
 
 const MAX_TERMS: usize = 4;
 

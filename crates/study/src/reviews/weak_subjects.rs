@@ -6,7 +6,7 @@ use backlings_course::{Course, Exercise};
 use backlings_judge::unavailable;
 use backlings_progress::{Activity, Progress, Round};
 
-use super::review_budget::DAILY_MINUTES;
+use super::DAILY_MINUTES;
 
 const MAX_SUBJECTS: usize = 3;
 /// Seeing a solution counts as much as this many hints.

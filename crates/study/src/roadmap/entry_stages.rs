@@ -6,8 +6,8 @@ use std::collections::HashSet;
 use backlings_course::{Course, Exercise};
 use backlings_progress::Progress;
 
-use super::inclusion::is_included;
-use super::roadmap::blocks;
+use super::blocks;
+use crate::inclusion::is_included;
 
 /// Returns the entry stages of the learner's roadmap.
 pub(crate) fn entry_stages<'c>(course: &'c Course, progress: &Progress) -> Vec<&'c Exercise> {

@@ -10,8 +10,8 @@ use backlings_course::{BlockExercises, Course, Exercise, FormerRoadmaps, Languag
 use backlings_progress::{KeptPlaces, Progress};
 use jiff::Timestamp;
 
-use super::roadmap::{keep_places, offered_blocks, weeks};
-use super::{Completion, is_optional};
+use super::{keep_places, offered_blocks, weeks};
+use crate::{Completion, is_optional};
 
 /// Adapts the progress to the current roadmaps. `was_offered` rules out the exercises that the
 /// learner has never had, because of their languages or an even earlier release.

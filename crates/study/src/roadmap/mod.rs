@@ -1,11 +1,16 @@
 //! A roadmap's exercises as one learner gets them, in order and by block.
 
+pub(crate) mod entry_stages;
+pub mod migration;
+pub mod outline;
+pub mod reading;
+
 use std::collections::HashSet;
 
 use backlings_course::{BlockExercises, Course, Exercise, Filter};
 use backlings_progress::{FirstProject, KeptPlaces, Progress};
 
-use super::{is_for_other_learners, is_optional};
+use crate::{is_for_other_learners, is_optional};
 
 /// Returns [`roadmap_order`] without the [optional](is_optional) exercises.
 pub fn roadmap_exercises<'c>(course: &'c Course, progress: &Progress) -> Vec<&'c Exercise> {

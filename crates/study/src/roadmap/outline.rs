@@ -7,8 +7,9 @@ use backlings_base::text::capitalized;
 use backlings_course::{Block, Course, Exercise, FULL_ROADMAP, Section};
 use backlings_progress::Progress;
 
-use super::inclusion::is_included;
-use super::{Completion, Step, comes_first, is_optional, is_skipped, reading, roadmap_order};
+use super::reading;
+use crate::inclusion::is_included;
+use crate::{Completion, Step, comes_first, is_optional, is_skipped, roadmap_order};
 
 /// A stretch of a roadmap under one heading: a block of weeks, a topic, or a project that comes first.
 #[derive(Debug, Default)]

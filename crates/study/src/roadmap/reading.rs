@@ -7,9 +7,9 @@ use backlings_course::language_tabs::{Passage, passages};
 use backlings_course::{Block, BlockExercises, BlockStep, Course, Exercise, Language, Section};
 use backlings_progress::{InterviewPlan, Progress, Task, TaskKind};
 
-use super::inclusion::is_chapter_for;
-use super::roadmap::offered_blocks;
-use super::{comes_first, is_for_other_learners, is_optional, is_skipped, today};
+use super::offered_blocks;
+use crate::inclusion::is_chapter_for;
+use crate::{comes_first, is_for_other_learners, is_optional, is_skipped, today};
 
 /// Something to do on a roadmap.
 #[derive(Clone, Copy, Debug)]
@@ -43,7 +43,7 @@ impl<'c> Step<'c> {
     }
 }
 
-/// Returns the same blocks as [`super::blocks`], with each chapter in the place of its exercises if
+/// Returns the same blocks as [`crate::blocks`], with each chapter in the place of its exercises if
 /// none of them is left.
 pub fn steps<'c>(course: &'c Course, progress: &Progress, roadmap: &str) -> Vec<BlockSteps<'c>> {
     let blocks = offered_blocks(course, progress, roadmap);

@@ -4,9 +4,10 @@ use std::sync::LazyLock;
 
 use backlings_course::{Difficulty, Language};
 
+use super::reading;
 use super::*;
+use crate::Step;
 use crate::fixture::{course, course_for, course_in, learner};
-use crate::{Step, reading};
 
 const ROADMAPS: [&str; 3] = ["junior", "mid", "senior"];
 
@@ -196,7 +197,7 @@ fn every_practice_goal_can_be_met() {
     for_each_learner(|label, course, progress| {
         let blocks = blocks(course, progress, &progress.roadmap);
         for goal in blocks.iter().flat_map(|it| &it.block.unwrap().practice) {
-            let best = crate::practice::best_alternative(course, progress, goal);
+            let best = crate::assessment::practice::best_alternative(course, progress, goal);
             assert!(best.is_open(progress), "{label}: {}", goal.line);
         }
     });

@@ -1,5 +1,7 @@
 //! Assigns dates to a roadmap's blocks and compares the learner's progress with that schedule.
 
+pub(crate) mod learner_speed;
+
 use std::collections::HashSet;
 use std::fmt;
 
@@ -8,7 +10,8 @@ use backlings_course::{Calendar, Course, DaysOff, Hours};
 use backlings_progress::Progress;
 use jiff::civil::Date;
 
-use super::{Step, blocks, is_skipped, reading, today};
+use crate::roadmap::reading;
+use crate::{Step, blocks, is_skipped, today};
 
 /// The dates of the learner's roadmap. It is empty if they haven't set a schedule.
 #[derive(Clone, Debug, Default)]

@@ -7,7 +7,7 @@ use backlings_course::Language::{self, Go, Python, Rust};
 use serde::{Deserialize, Deserializer, Serialize, Serializer};
 
 use crate::Languages;
-use crate::languages::HeldBack;
+use crate::model::languages::HeldBack;
 
 /// The revision of the roadmaps that added the coding problems in Go.
 const GO_PROBLEMS: u32 = 2;

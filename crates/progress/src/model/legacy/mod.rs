@@ -4,7 +4,5 @@
 //! earlier release may share the workspace from another computer.
 
 mod language_keys;
-pub(crate) mod progress_file;
 pub(crate) mod project_keys;
-mod snapshot_results;
 pub(crate) mod stored_tasks;

@@ -2,7 +2,7 @@
 
 use serde::Serializer;
 
-use crate::state::FirstProject;
+use crate::model::FirstProject;
 
 #[derive(Default)]
 pub(crate) struct ProjectKeys {

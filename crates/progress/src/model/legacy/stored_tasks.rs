@@ -6,7 +6,7 @@
 
 use serde::{Deserialize, Deserializer, Serializer};
 
-use crate::interview_plan::{Task, TaskKind};
+use crate::model::interview_plan::{Task, TaskKind};
 
 const PREFIXES: [(TaskKind, &str); 3] = [
     (TaskKind::Draft, "draft:"),

@@ -8,7 +8,7 @@ use backlings_base::text;
 use backlings_course::{Course, Design, Scope, Step, unknown};
 
 use super::passages::ANSWER_HEADING;
-use crate::interview::{Answer, Material, SHEET};
+use crate::mock_interview::{Answer, Material, SHEET};
 
 /// The width of the text in generated Markdown files.
 const FILE_COLUMNS: usize = 80;
