@@ -1,0 +1,300 @@
+//! Answers "what do I do today, and why?" for a learner who follows their roadmap.
+
+use backlings_course::Course;
+use backlings_progress::Progress;
+use jiff::civil::Date;
+
+use super::recap::Recap;
+use crate::next_exercise::catch_up;
+use crate::roadmap::outline::{Content, Entry, State, outline};
+use crate::schedule::{Schedule, ScheduleStatus};
+use crate::{Completion, Sequence, Step, current_exercise};
+
+/// How many exercises the view looks ahead.
+const LOOKAHEAD: usize = 6;
+
+/// Where the learner is on their roadmap, and what comes next.
+#[derive(Clone, Debug, Default)]
+pub struct Week {
+    /// The week of the learner's next step. It depends on their progress rather than on the date.
+    pub number: Option<u32>,
+    /// The number of weeks in the roadmap.
+    pub total: u32,
+    pub theme: String,
+    pub why: String,
+    /// The steps of the week or, without a `number`, of the theme.
+    pub steps: Completion,
+    /// The week before, if the learner has just come to its end.
+    pub previous: Option<Recap>,
+    /// The estimate for the rest of the week or, without a `number`, of the theme.
+    pub minutes_left: u32,
+    /// The steps that are still pending in earlier weeks.
+    pub left_behind: Vec<Step>,
+    pub upcoming: Vec<Upcoming>,
+    pub pace: Option<ScheduleStatus>,
+    /// The stage whose starting code the learner could take to skip ahead.
+    pub stage_ahead: Option<String>,
+}
+
+/// A step, or the chapters before one.
+#[derive(Clone, Debug)]
+pub struct Upcoming {
+    /// The title of the exercise or of the first chapter.
+    pub title: String,
+    pub kind: UpcomingKind,
+    pub minutes: u32,
+    pub week: Option<u32>,
+    /// The day by which the schedule expects it.
+    pub due: Option<Date>,
+}
+
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum UpcomingKind {
+    Step(Step),
+    /// This many chapters.
+    Reading(usize),
+}
+
+impl Week {
+    /// Describes the week of the learner's next step. Returns `None` if no step of the roadmap is pending.
+    pub fn of(
+        course: &Course,
+        progress: &Progress,
+        schedule: &Schedule,
+        today: Date,
+    ) -> Option<Self> {
+        let units = outline(course, progress);
+        let entries: Vec<_> = units.iter().flat_map(|unit| &unit.entries).collect();
+        let current = current_exercise(course, progress)?;
+        let next_names = next_exercises(course, progress);
+
+        let next_name = next_names.first()?;
+        let (unit, next_entry) = units.iter().find_map(|unit| {
+            let entry = unit
+                .entries
+                .iter()
+                .find(|entry| is_pending_in(entry, next_name))?;
+            Some((unit, entry))
+        })?;
+
+        let minutes_left = units
+            .iter()
+            .filter(|other| other.heading() == unit.heading())
+            .flat_map(|other| &other.entries)
+            .filter(|entry| entry.week == next_entry.week && entry.state == State::Pending)
+            .map(|entry| entry.minutes)
+            .sum();
+        let left_behind = entries
+            .iter()
+            .filter(|entry| entry.week.is_some() && entry.week < next_entry.week)
+            .filter(|entry| entry.state == State::Pending)
+            .filter_map(|entry| entry.step().cloned())
+            .collect();
+        let last_weeks = units.iter().rev().find_map(|unit| unit.weeks.as_ref());
+
+        let steps = unit.completion(next_entry.week);
+        // The previous week is recapped until the first step of this one has passed.
+        let previous = match next_entry.week {
+            Some(week) if steps.done == 0 => Recap::of_week_before(&units, week),
+            _ => None,
+        };
+
+        Some(Self {
+            number: next_entry.week,
+            steps,
+            previous,
+            left_behind,
+            total: last_weeks.map_or(0, |weeks| *weeks.end()),
+            theme: unit.theme.clone(),
+            why: unit.why.clone(),
+            minutes_left,
+            upcoming: next_names
+                .iter()
+                .flat_map(|it| upcoming(&entries, it, schedule))
+                .collect(),
+            pace: schedule.status(progress, today),
+            stage_ahead: catch_up::stage_ahead(course, progress, current).map(|it| it.name.clone()),
+        })
+    }
+}
+
+/// Returns the roadmap's next exercises, as they would come if the learner passed each one.
+pub fn next_exercises(course: &Course, progress: &Progress) -> Vec<String> {
+    let mut sequence = Sequence::of_roadmap(course, progress);
+    let place = progress
+        .place_before_review()
+        .or(progress.current.as_deref());
+    let current = place.unwrap_or_default();
+    let is_pending = sequence.contains(current) && !sequence.has_passed_own_tests(current);
+    let all = std::iter::successors(Some(current.to_string()), |last| {
+        if sequence.contains(last) {
+            sequence.done.insert(last.clone());
+        }
+        Some(sequence.next(Some(last))?.exercise.clone())
+    });
+    all.skip(usize::from(!is_pending)).take(LOOKAHEAD).collect()
+}
+
+fn is_pending_in(entry: &Entry<'_>, exercise: &str) -> bool {
+    entry.state == State::Pending && entry.step().is_some_and(|it| it.exercise == exercise)
+}
+
+/// Returns an exercise's pending steps, and before them the unread chapters since the previous step.
+/// Those are merged, except for the last one, so that they can't crowd out the steps.
+fn upcoming(entries: &[&Entry<'_>], exercise: &str, schedule: &Schedule) -> Vec<Upcoming> {
+    let first_step = entries.iter().position(|it| is_pending_in(it, exercise));
+    let (before, after) = entries.split_at(first_step.unwrap_or(0));
+
+    let previous_step = before.iter().rposition(|it| it.step().is_some());
+    let chapters_start = previous_step.map_or(0, |index| index + 1);
+    let mut chapters = before[chapters_start..].to_vec();
+    chapters.retain(|it| it.state == State::Pending);
+
+    let mut items = Vec::new();
+    if let Some((last_chapter, earlier_chapters)) = chapters.split_last() {
+        if !earlier_chapters.is_empty() {
+            items.push(merge(earlier_chapters, schedule));
+        }
+        items.push(merge(&[last_chapter], schedule));
+    }
+    for step in after.iter().take_while(|it| is_pending_in(it, exercise)) {
+        items.push(merge(&[step], schedule));
+    }
+    items
+}
+
+/// Describes one step, or one or more chapters, as a single item.
+fn merge(entries: &[&Entry<'_>], schedule: &Schedule) -> Upcoming {
+    let first = entries[0];
+    let (title, kind) = match &first.content {
+        Content::Chapter(section) => (&section.title, UpcomingKind::Reading(entries.len())),
+        Content::Step(exercise, step) => (&exercise.title, UpcomingKind::Step(step.clone())),
+    };
+
+    Upcoming {
+        title: title.clone(),
+        kind,
+        minutes: entries.iter().map(|it| it.minutes).sum(),
+        week: first.week,
+        due: first.step().and_then(|step| schedule.due_date(step)),
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use backlings_course::Language::{self, Go, Python, Rust};
+    #[cfg(unix)]
+    use jiff::Timestamp;
+
+    use super::*;
+    use crate::fixture::{course, learner};
+
+    fn on(roadmap: &str, language: Language) -> Progress {
+        let mut progress = learner(&[language]);
+        progress.set_roadmap(roadmap);
+        progress
+    }
+
+    #[cfg(unix)]
+    fn week(progress: &Progress) -> Option<Week> {
+        Week::of(course(), progress, &Schedule::default(), Date::MIN)
+    }
+
+    #[cfg(unix)]
+    fn first_step(week: Week) -> Option<Step> {
+        week.upcoming.into_iter().find_map(|it| match it.kind {
+            UpcomingKind::Step(step) => Some(step),
+            UpcomingKind::Reading(_) => None,
+        })
+    }
+
+    #[test]
+    fn a_review_does_not_change_the_next_steps() {
+        let mut progress = Progress::default();
+        progress.set_roadmap("junior");
+        progress.pass("two_sum", jiff::Timestamp::UNIX_EPOCH, "");
+        progress.set_current("smooth_weighted_rr");
+        let before = next_exercises(course(), &progress);
+
+        progress
+            .review
+            .insert("two_sum".into(), jiff::Timestamp::UNIX_EPOCH);
+        progress.set_current("two_sum");
+        assert_eq!(next_exercises(course(), &progress), before);
+    }
+
+    #[test]
+    fn the_outline_has_the_sequences_steps_in_ascending_weeks() {
+        for roadmap in ["junior", "mid", "senior", "full"] {
+            for language in [Rust, Python, Go] {
+                let mut progress = on(roadmap, language);
+                progress.warm_up = language == Rust;
+                crate::set_first_project(
+                    course(),
+                    &mut progress,
+                    (language == Python).then_some("respd"),
+                );
+                let units = outline(course(), &progress);
+                let entries = || units.iter().flat_map(|it| &it.entries);
+                let sequence = Sequence::of(course(), &progress);
+                assert!(
+                    entries().filter_map(Entry::step).eq(sequence.steps()),
+                    "{roadmap} {language}"
+                );
+                assert!(entries().filter_map(|it| it.week).is_sorted());
+            }
+        }
+    }
+
+    #[test]
+    #[cfg(unix)]
+    fn passing_or_skipping_a_weeks_steps_leads_to_the_next_week() {
+        let mut progress = on("junior", Rust);
+        let units = outline(course(), &progress);
+        for number in 1..=16 {
+            assert_eq!(week(&progress).unwrap().number, Some(number));
+            let entries = units
+                .iter()
+                .flat_map(|it| &it.entries)
+                .filter(|it| it.week == Some(number));
+            for Step { exercise, part, .. } in entries.filter_map(Entry::step) {
+                match part {
+                    Some(it) if it.number < it.total => {
+                        progress.pass_parts_of(course().exercise(exercise).unwrap(), it.number);
+                    }
+                    _ if number == 2 => progress.set_skipped(exercise, true),
+                    _ => progress.pass(exercise, Timestamp::UNIX_EPOCH, "ab"),
+                }
+            }
+        }
+        assert!(week(&progress).is_none());
+        progress.reopen("two_sum");
+        progress.reopen("conduit_tokens");
+        progress.set_skipped("two_sum", false);
+        progress.set_current("conduit_tokens");
+        assert_eq!(week(&progress).unwrap().left_behind.len(), 1);
+    }
+
+    #[test]
+    #[cfg(unix)]
+    fn work_outside_the_weeks_has_a_theme_but_no_number() {
+        let place = |progress: &Progress| week(progress).map(|it| (it.number, it.theme)).unwrap();
+        let mut progress = on("mid", Rust);
+        crate::set_warm_up(course(), &mut progress, true);
+        assert_eq!(
+            place(&progress),
+            (None, course().warm_up().unwrap().title.clone())
+        );
+        crate::set_first_project(course(), &mut progress, Some("respd"));
+        assert_eq!(place(&progress), (None, "The respd project".into()));
+        progress.pass_parts_of(course().exercise("respd_protocol").unwrap(), 1);
+        assert_eq!(
+            first_step(week(&progress).unwrap())
+                .unwrap()
+                .part
+                .unwrap()
+                .number,
+            2
+        );
+    }
+}
