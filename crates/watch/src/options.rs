@@ -7,7 +7,7 @@ use backlings_study::agenda::Agenda;
 use backlings_study::interview::Mock;
 use backlings_workspace::setup::Settings;
 
-use super::session::End;
+use crate::session::End;
 
 /// How the session is shown.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]

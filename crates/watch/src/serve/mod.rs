@@ -3,6 +3,7 @@
 mod alert_webhook;
 mod http;
 mod monitoring;
+mod saves;
 mod web_client;
 
 use std::net::{Ipv4Addr, SocketAddr, TcpStream};
@@ -23,9 +24,9 @@ use backlings_ui::verdict::{self, Viewport};
 use backlings_ui::{Mark, Style, invocation, output, sanitize};
 use backlings_workspace::{Workspace, files};
 
-use super::WorkspaceGuard;
-use super::saves::Saves;
+use crate::workspace_guard::WorkspaceGuard;
 use monitoring::Monitor;
+use saves::Saves;
 
 /// How often to check for Ctrl-C while waiting for a save.
 pub const QUIT_INTERVAL: Duration = Duration::from_millis(50);

@@ -21,8 +21,8 @@ use backlings_base::text;
 use backlings_study::Completion;
 use backlings_ui::{Mark, Tone, bar};
 
-use super::keybindings::{self, Action, FOOTER};
-use super::session::{Notice, Overlay, Question, Session};
+use crate::keybindings::{self, Action, FOOTER};
+use crate::session::{Notice, Overlay, Question, Session};
 use line::{fit_keys, justify, rule};
 pub(crate) use transcript::Transcript;
 

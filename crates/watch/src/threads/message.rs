@@ -5,16 +5,16 @@ use std::sync::mpsc::Sender;
 
 use backlings_ui::keyboard::Input;
 
-use super::session::{Event, Judged};
-use super::stage_check::Report;
-use super::watcher::FsEvent;
+use crate::effects::stage_check::Report;
+use crate::file_watcher::FsEvent;
+use crate::session::{Event, Judged};
 
 /// Accompanies a key. The next key isn't read until this is dropped, so that the reader can't steal
 /// input from an editor that the key opened in this terminal.
-pub(super) type KeyHandled = Sender<()>;
+pub(crate) type KeyHandled = Sender<()>;
 
 /// A message from a background thread to the event loop.
-pub(super) enum Message {
+pub(crate) enum Message {
     Input(Input, KeyHandled),
     #[cfg_attr(not(unix), expect(dead_code, reason = "only Unix has signals"))]
     Resized,
@@ -33,7 +33,7 @@ pub(super) enum Message {
 
 impl Message {
     /// Whether the message reports on the work on an item of the current list.
-    pub(super) fn is_about_work(&self) -> bool {
+    pub(crate) fn is_about_work(&self) -> bool {
         matches!(
             self,
             Self::Work(_) | Self::PartPassed(..) | Self::Judged(..)

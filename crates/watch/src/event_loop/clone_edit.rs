@@ -6,8 +6,9 @@ use backlings_study::note::Audience;
 use backlings_ui::note;
 use backlings_workspace::feedback;
 
-use super::session::{Event, Overlay, Question};
-use super::{Presentation, Watch};
+use super::Watch;
+use crate::options::Presentation;
+use crate::session::{Event, Overlay, Question};
 
 impl Watch {
     /// Tells the learner if they have saved the exercise in the course's clone instead of their

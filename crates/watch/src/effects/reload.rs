@@ -8,12 +8,13 @@ use backlings_progress::Progress;
 use backlings_study::{Sequence, current_exercise, first_project, today};
 use backlings_workspace::{Context, answers, planning};
 
-use super::effects::EffectRunner;
-use super::exercise_list::ExerciseList;
+use super::EffectRunner;
+use super::interview;
 use super::mode::Mode;
-use super::session::{Event, Listing, Notice, Reload};
-use super::worker::Worker;
-use super::{WatchError, interview};
+use crate::exercise_list::ExerciseList;
+use crate::options::WatchError;
+use crate::session::{Event, Listing, Notice, Reload};
+use crate::threads::worker::Worker;
 
 /// Replaces the course's farewell message if the exercises come from an interview plan.
 const PLAN_FINISHED: &str = "You've finished every exercise in your interview plan. Run \
@@ -24,7 +25,7 @@ const PLAN_FINISHED: &str = "You've finished every exercise in your interview pl
 pub type Reopen<'a> = &'a dyn Fn() -> anyhow::Result<Context>;
 
 /// Lists the exercises of a mode. It begins at `start`, or else at the sequence's next step.
-pub(super) fn list(
+pub(crate) fn list(
     course: Arc<Course>,
     progress: &Progress,
     mode: &Mode,
@@ -84,7 +85,7 @@ fn first_item(
 impl EffectRunner {
     /// Checks off new passes in the index, and returns any notes. This runs on a tick rather than
     /// after a verdict, so that no save waits for it.
-    pub(super) fn update_index(&self) -> Vec<String> {
+    pub(crate) fn update_index(&self) -> Vec<String> {
         planning::refresh_index(&self.workspace, self.course(), &self.store)
             .log_error("updating the index")
             .unwrap_or_default()
@@ -134,7 +135,7 @@ impl EffectRunner {
 
     /// Lists the exercises again while the learner is at `current_name`, and queues the notices
     /// about that. No work on the old list is running afterward.
-    pub(super) fn reload(
+    pub(crate) fn reload(
         &mut self,
         mut reason: Reload,
         current_name: String,

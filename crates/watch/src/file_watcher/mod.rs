@@ -26,7 +26,7 @@ use backlings_judge::project::{Cause, cause_of_change};
 use backlings_judge::{Sources, Unreadable};
 use backlings_workspace::STATE;
 
-use super::exercise_list::ExerciseList;
+use crate::exercise_list::ExerciseList;
 
 /// The interval between scans while file system events are working.
 const SCAN_INTERVAL: Duration = Duration::from_secs(1);

@@ -10,37 +10,37 @@ use backlings_course::{Course, Exercise};
 use backlings_judge::Judge;
 use backlings_workspace::Workspace;
 
-use super::exercise_list::ExerciseList;
 use super::message::Message;
+use crate::exercise_list::ExerciseList;
 
 /// What a background thread works with.
 #[derive(Clone)]
-pub(super) struct Shared {
-    pub(super) judge: Judge,
-    pub(super) workspace: Workspace,
-    pub(super) list: Arc<ExerciseList>,
-    pub(super) tx: Sender<Message>,
+pub(crate) struct Shared {
+    pub(crate) judge: Judge,
+    pub(crate) workspace: Workspace,
+    pub(crate) list: Arc<ExerciseList>,
+    pub(crate) tx: Sender<Message>,
 }
 
 impl Shared {
-    pub(super) fn exercise(&self, item: usize) -> (&Course, &Exercise) {
+    pub(crate) fn exercise(&self, item: usize) -> (&Course, &Exercise) {
         (self.list.course(), self.list.exercise(item))
     }
 
     /// Sending fails only during shutdown.
-    pub(super) fn send(&self, message: Message) {
+    pub(crate) fn send(&self, message: Message) {
         let _ = self.tx.send(message);
     }
 }
 
 /// A running task. Dropping it cancels the task and waits for it.
-pub(super) struct BackgroundTask {
+pub(crate) struct BackgroundTask {
     cancel: Cancel,
     thread: Option<JoinHandle<()>>,
 }
 
 impl BackgroundTask {
-    pub(super) fn spawn(
+    pub(crate) fn spawn(
         name: &str,
         work: impl FnOnce(&Cancel) + Send + 'static,
     ) -> io::Result<Self> {
@@ -51,7 +51,7 @@ impl BackgroundTask {
     }
 
     /// Cancels the task without waiting for it.
-    pub(super) fn cancel(&self) {
+    pub(crate) fn cancel(&self) {
         self.cancel.cancel();
     }
 }

@@ -5,10 +5,10 @@ use backlings_base::supervise::Cancel;
 use backlings_judge::Sources;
 use backlings_ops::real_tools::Request;
 
-use super::background::BackgroundTask;
-use super::effects::EffectRunner;
-use super::message::Message;
-use super::session::{Event, Notice};
+use super::EffectRunner;
+use crate::session::{Event, Notice};
+use crate::threads::background::BackgroundTask;
+use crate::threads::message::Message;
 
 impl EffectRunner {
     /// Starts checking an item, and returns the event that says so or explains why not.

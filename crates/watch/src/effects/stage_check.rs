@@ -16,19 +16,19 @@ use backlings_study::project_note;
 use backlings_workspace::WorkingCopy;
 use backlings_workspace::judging::{self, Occasion};
 
-use super::Presentation;
-use super::background::{BackgroundTask, Shared};
-use super::effects::EffectRunner;
-use super::message::Message;
-use super::session::{CheckEvent, Event, Judged, Notice};
-use super::worker::explained;
+use super::EffectRunner;
+use crate::options::Presentation;
+use crate::session::{CheckEvent, Event, Judged, Notice};
+use crate::threads::background::{BackgroundTask, Shared};
+use crate::threads::message::Message;
+use crate::threads::worker::explained;
 
 /// A check without a result, for example after an edit that was undone, is tried once more.
 const MAX_ATTEMPTS: usize = 2;
 
 /// The check that is running, and what is kept from earlier runs.
 #[derive(Default)]
-pub(super) struct StageChecks {
+pub(crate) struct StageChecks {
     running: Option<Running>,
     /// The previous check's thread. The screen doesn't wait while that stops its servers.
     ending: Option<BackgroundTask>,
@@ -49,7 +49,7 @@ struct Running {
 }
 
 /// What a check's thread reports.
-pub(super) enum Report {
+pub(crate) enum Report {
     Progress {
         done: usize,
         total: usize,
@@ -104,7 +104,7 @@ impl EffectRunner {
     }
 
     /// Stops a check that no longer applies, and starts one if a stage is ready for it.
-    pub(super) fn update_check(&mut self) -> Option<Event> {
+    pub(crate) fn update_check(&mut self) -> Option<Event> {
         let Some(Running { stage, sources, .. }) = &self.checks.running else {
             return self.start_check();
         };
@@ -157,7 +157,7 @@ impl EffectRunner {
     }
 
     /// Turns a report of check `id` into events, unless that check has been stopped.
-    pub(super) fn check_reported(&mut self, id: u64, report: Report) -> Vec<Event> {
+    pub(crate) fn check_reported(&mut self, id: u64, report: Report) -> Vec<Event> {
         let Some(running) = self.checks.running.take_if(|running| running.id == id) else {
             return Vec::new();
         };

@@ -11,10 +11,10 @@ use backlings_workspace::incidents;
 use backlings_workspace::projects::{self, FilesToEdit, ProjectCode};
 use backlings_workspace::reading::{chapter, diff_for_reading, problem, record_reading};
 
-use super::effects::EffectRunner;
-use super::message::Message;
+use super::EffectRunner;
 use super::mode::Mode;
-use super::session::{Chapter, Details, Event, Notice, Source};
+use crate::session::{Chapter, Details, Event, Notice, Source};
+use crate::threads::message::Message;
 
 impl EffectRunner {
     pub(super) fn chapter_of(&mut self, item: usize) -> Option<Event> {

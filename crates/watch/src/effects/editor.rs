@@ -12,9 +12,9 @@ use backlings_workspace::projects::{FilesToEdit, ProjectCode};
 use backlings_workspace::setup::AutoOpen;
 use backlings_workspace::{feedback, reading};
 
-use super::effects::EffectRunner;
-use super::message::Message;
-use super::session::{Event, Notice};
+use super::EffectRunner;
+use crate::session::{Event, Notice};
+use crate::threads::message::Message;
 
 /// The name under which the tip about `--auto-open` is stored.
 const AUTO_OPEN_TIP: &str = "auto_open";
@@ -24,7 +24,7 @@ const FOCUS_TIP: &str = "editor_focus";
 impl EffectRunner {
     /// Opens an item in the editor. `error` is the location of its first error. Returns any notice
     /// and, for a terminal editor, the result of reentering full-screen mode.
-    pub(super) fn open(
+    pub(crate) fn open(
         &self,
         item: usize,
         error: Option<&str>,
@@ -39,18 +39,18 @@ impl EffectRunner {
         (warning.or_else(|| self.auto_open_tip(&editor)), back)
     }
 
-    pub(super) fn editor(&self) -> Result<Editor, NoEditor> {
+    pub(crate) fn editor(&self) -> Result<Editor, NoEditor> {
         Editor::find(self.options.edit_command.as_deref())
     }
 
-    pub(super) fn no_editor(&self, file: &Path, error: &NoEditor) -> Notice {
+    pub(crate) fn no_editor(&self, file: &Path, error: &NoEditor) -> Notice {
         let file = self.workspace.display_path(file);
         Notice::warn(format!("Couldn't open {file}: {error}."))
     }
 
     /// Runs an editor's `command` for `file`. Returns any warning and, for a terminal editor, the
     /// result of reentering full-screen mode.
-    pub(super) fn launch(
+    pub(crate) fn launch(
         &self,
         editor: &Editor,
         command: Command,
@@ -67,7 +67,7 @@ impl EffectRunner {
     }
 
     /// Opens an item that the learner has just reached, if their settings say so.
-    pub(super) fn open_automatically(&mut self, item: usize) -> Option<Notice> {
+    pub(crate) fn open_automatically(&mut self, item: usize) -> Option<Notice> {
         let is_wanted = match self.options.settings.auto_open {
             AutoOpen::Never => false,
             AutoOpen::InEditor => {

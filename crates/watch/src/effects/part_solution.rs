@@ -8,8 +8,8 @@ use backlings_ui::note;
 use backlings_workspace::projects::ProjectCode;
 use backlings_workspace::reading::{PartSolution, part_solution};
 
-use super::effects::EffectRunner;
-use super::session::{Event, Source};
+use super::EffectRunner;
+use crate::session::{Event, Source};
 
 impl EffectRunner {
     /// Loads a part's solution, and records that the learner has seen it.

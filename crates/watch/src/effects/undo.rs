@@ -6,8 +6,8 @@ use backlings_workspace::files::Saved;
 use backlings_workspace::rewind;
 use jiff::Timestamp;
 
-use super::effects::EffectRunner;
-use super::session::{Event, Notice, Question, Reload, ResetSize};
+use super::EffectRunner;
+use crate::session::{Event, Notice, Question, Reload, ResetSize};
 
 impl EffectRunner {
     pub(super) fn reset(&mut self, item: usize, size: ResetSize) -> Result<Vec<Event>> {

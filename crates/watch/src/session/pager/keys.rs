@@ -1,7 +1,8 @@
 //! Handles the keys that belong to the pager: searching, scrolling and handing its text to the editor.
 
-use super::{Effect, Overlay, Pager, Session, Source};
+use super::{Pager, Source};
 use crate::keybindings::Key;
+use crate::session::{Effect, Overlay, Session};
 
 /// The pager's text in a form that an editor can show. It reveals no more than the pager does.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -17,7 +18,7 @@ pub enum Document {
 
 impl Session {
     /// Handles a key, and puts the pager back on the screen if it stays open.
-    pub(super) fn pager_key(&mut self, mut pager: Pager, key: Key) -> Vec<Effect> {
+    pub(in crate::session) fn pager_key(&mut self, mut pager: Pager, key: Key) -> Vec<Effect> {
         if pager.search_key(key, self.page()) || pager.scroll(key, self.page()) {
             self.overlay = Some(Overlay::Pager(pager));
             return Vec::new();

@@ -6,7 +6,7 @@
 use std::time::Duration;
 
 use super::Watch;
-use super::session::{Event, Session};
+use crate::session::{Event, Session};
 
 /// How long the learner has to stay at an exercise that they may only be browsing past.
 const BROWSING_PAUSE: Duration = Duration::from_millis(1500);

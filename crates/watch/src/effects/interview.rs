@@ -9,10 +9,10 @@ use backlings_study::interview::{Help, Mock, Problem};
 use backlings_workspace::interviews::Mocks;
 use jiff::SignedDuration;
 
-use super::effects::EffectRunner;
-use super::exercise_list::ExerciseList;
+use super::EffectRunner;
 use super::mode::Mode;
-use super::session::{End, Event, Interview, InterviewProblem, Reload};
+use crate::exercise_list::ExerciseList;
+use crate::session::{End, Event, Interview, InterviewProblem, Reload};
 
 /// Returns the session's state for a new or resumed interview.
 pub(super) fn state(mock: &Mock, list: &ExerciseList, sequence: &Sequence) -> Interview {

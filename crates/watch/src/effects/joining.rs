@@ -8,8 +8,8 @@ use backlings_study::note::Note;
 use backlings_workspace::projects::{MAP, ProjectCode};
 use backlings_workspace::reading::parts_with_solution;
 
-use super::effects::EffectRunner;
-use super::session::{CodeOffers, Event, Notice, Question, Reload, Source};
+use super::EffectRunner;
+use crate::session::{CodeOffers, Event, Notice, Question, Reload, Source};
 
 impl EffectRunner {
     pub(super) fn code_offers(&self, item: usize) -> CodeOffers {

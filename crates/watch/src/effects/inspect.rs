@@ -6,10 +6,10 @@ use backlings_ops::evidence::{CollectError, Request};
 use backlings_ui::dashboard::html;
 use backlings_workspace::incidents;
 
-use super::background::{BackgroundTask, Shared};
-use super::effects::EffectRunner;
-use super::message::Message;
-use super::session::{Event, Inspection, Notice};
+use super::EffectRunner;
+use crate::session::{Event, Inspection, Notice};
+use crate::threads::background::{BackgroundTask, Shared};
+use crate::threads::message::Message;
 
 impl EffectRunner {
     /// Starts collecting an item's evidence. Returns an event only if that is impossible.

@@ -1,9 +1,15 @@
 //! A scrollable view of a long text.
 
+mod keys;
+mod search;
+
 use backlings_ops::real_tools::Report;
 use backlings_ui::{Style, Tone, sanitize};
 
 use crate::keybindings::Key;
+pub use keys::Document;
+pub use search::Search;
+pub(crate) use search::unstyled;
 
 /// The pager's content, which is kept so that it can be rendered again after a resize.
 #[derive(Clone, Debug, PartialEq)]
@@ -46,7 +52,7 @@ pub struct Pager {
     /// The index of the first visible line.
     pub top: usize,
     /// The search, from `/` until Esc.
-    pub search: Option<super::Search>,
+    pub search: Option<Search>,
 }
 
 impl Pager {

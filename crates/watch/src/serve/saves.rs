@@ -9,8 +9,8 @@ use backlings_base::logging::LogError;
 use backlings_course::{Course, Exercise};
 use backlings_ops::serve::own_data_dir;
 
-use super::exercise_list::ExerciseList;
-use super::watcher::{Change, FileWatcher, FsEvent};
+use crate::exercise_list::ExerciseList;
+use crate::file_watcher::{Change, FileWatcher, FsEvent};
 
 /// Watches one exercise.
 pub(super) struct Saves {

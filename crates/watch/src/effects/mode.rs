@@ -3,7 +3,7 @@
 use backlings_study::interview::{Mock, Stopwatch};
 
 /// What watch mode runs.
-pub(super) enum Mode {
+pub(crate) enum Mode {
     Course {
         /// The number of stored interviews that were already looked at.
         mocks_seen: usize,
@@ -18,7 +18,7 @@ pub(super) enum Mode {
 
 impl Mode {
     /// Starts timing an interview.
-    pub(super) fn interview(mock: Mock, interrupted: Option<String>) -> Self {
+    pub(crate) fn interview(mock: Mock, interrupted: Option<String>) -> Self {
         Self::Interview {
             stopwatch: Stopwatch::start(&mock),
             mock: Box::new(mock),
@@ -26,7 +26,7 @@ impl Mode {
         }
     }
 
-    pub(super) fn mock(&self) -> Option<&Mock> {
+    pub(crate) fn mock(&self) -> Option<&Mock> {
         match self {
             Self::Course { .. } => None,
             Self::Interview { mock, .. } => Some(mock),

@@ -9,9 +9,9 @@ use backlings_course::Course;
 use backlings_progress::Store;
 use backlings_workspace::{Workspace, files, update};
 
-use super::background::Shared;
-use super::message::Message;
-use super::session::{Event, Notice};
+use crate::session::{Event, Notice};
+use crate::threads::background::Shared;
+use crate::threads::message::Message;
 
 /// Moves renamed exercises to their new directories so that they can be watched, and returns a
 /// notice that lists them.

@@ -17,10 +17,10 @@ use backlings_workspace::{WorkingCopy, feedback, reading};
 
 use super::background::{BackgroundTask, Shared};
 use super::message::Message;
-use super::session::{Checked, Event, Judged};
+use crate::session::{Checked, Event, Judged};
 
 /// A job for the thread.
-pub(super) enum Job {
+pub(crate) enum Job {
     /// Judge these sources for an item.
     Judge {
         id: u64,
@@ -37,7 +37,7 @@ pub(super) enum Job {
 }
 
 /// A handle to the thread.
-pub(super) struct Worker {
+pub(crate) struct Worker {
     queue: Arc<Queue>,
     /// Dropping this waits for the thread.
     _thread: BackgroundTask,
@@ -58,7 +58,7 @@ struct QueueState {
 
 impl Worker {
     /// Starts the thread.
-    pub(super) fn start(shared: Shared) -> std::io::Result<Self> {
+    pub(crate) fn start(shared: Shared) -> std::io::Result<Self> {
         let queue = Arc::new(Queue::default());
         let worker = WorkerThread {
             queue: Arc::clone(&queue),
@@ -69,19 +69,19 @@ impl Worker {
     }
 
     /// Submits a job, canceling any running or queued work.
-    pub(super) fn submit(&self, job: Job) {
+    pub(crate) fn submit(&self, job: Job) {
         self.cancel();
         self.enqueue(job);
     }
 
     /// Adds a job that starts once the others are done.
-    pub(super) fn enqueue(&self, job: Job) {
+    pub(crate) fn enqueue(&self, job: Job) {
         self.queue.lock().jobs.push_back(job);
         self.queue.ready.notify_one();
     }
 
     /// Cancels all running and queued work.
-    pub(super) fn cancel(&self) {
+    pub(crate) fn cancel(&self) {
         let mut state = self.queue.lock();
         state.jobs.clear();
         state.running.cancel();
@@ -355,7 +355,7 @@ impl WorkerThread {
 }
 
 /// Adds what the session shows with a verdict: notes for the learner, and a pass's explanation.
-pub(super) fn explained(
+pub(crate) fn explained(
     copy: WorkingCopy<'_>,
     mut verdict: Verdict,
     sources: Sources,

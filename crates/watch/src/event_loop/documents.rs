@@ -8,8 +8,8 @@ use backlings_ui::markdown;
 use backlings_workspace::{incidents, reading};
 
 use super::Watch;
-use super::effects::EffectRunner;
-use super::session::{Document, Event};
+use crate::effects::EffectRunner;
+use crate::session::{Document, Event};
 
 /// A file that was written for the editor to show.
 struct ReadingCopy {

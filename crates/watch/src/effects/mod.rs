@@ -1,5 +1,19 @@
 //! Performs the session's effects on the workspace, the progress store, the judge and the editor.
 
+mod agenda;
+mod editor;
+mod inspect;
+mod interview;
+mod joining;
+pub(crate) mod mode;
+mod part_solution;
+mod reading;
+mod real_check;
+pub(crate) mod reload;
+pub(crate) mod stage_check;
+mod undo;
+mod versions;
+
 use std::io;
 use std::sync::Arc;
 use std::sync::mpsc::Sender;
@@ -17,19 +31,20 @@ use backlings_ui::terminal::{Terminal, with_default_stop};
 use backlings_workspace::files::Saved;
 use backlings_workspace::judging::{self, Occasion};
 use backlings_workspace::projects::TicketRepository;
-use backlings_workspace::{WorkingCopy, Workspace, answers, feedback, git, reading, rewind, setup};
+use backlings_workspace::reading::record_tip;
+use backlings_workspace::{WorkingCopy, Workspace, answers, feedback, git, rewind, setup};
 use jiff::Timestamp;
 
-use super::Options;
-use super::background::{BackgroundTask, Shared};
-use super::exercise_list::ExerciseList;
-use super::input::Signals;
-use super::message::Message;
-use super::mode::Mode;
-use super::session::{CheckEvent, Effect, Event, Judged, Notice, Purpose, Reload};
-use super::stage_check::StageChecks;
-use super::watcher::FileWatcher;
-use super::worker::{Job, Worker};
+use crate::exercise_list::ExerciseList;
+use crate::file_watcher::FileWatcher;
+use crate::options::Options;
+use crate::session::{CheckEvent, Effect, Event, Judged, Notice, Purpose, Reload};
+use crate::threads::background::{BackgroundTask, Shared};
+use crate::threads::input::Signals;
+use crate::threads::message::Message;
+use crate::threads::worker::{Job, Worker};
+use mode::Mode;
+use stage_check::StageChecks;
 
 /// Runs the session's effects and owns the resources they need.
 pub(super) struct EffectRunner {
@@ -158,7 +173,7 @@ impl EffectRunner {
             }
             Effect::RecordTip(tip) => {
                 // If this fails, the tip appears once more.
-                reading::record_tip(&self.workspace, tip.name()).log_error("recording a tip");
+                record_tip(&self.workspace, tip.name()).log_error("recording a tip");
             }
             Effect::CopyEdit(item) => return self.copy_edit(item),
             Effect::Reset(item, size) => return self.reset(item, size),

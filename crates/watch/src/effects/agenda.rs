@@ -12,11 +12,11 @@ use backlings_study::recap::Recap;
 use backlings_ui::{agenda, prompt};
 use backlings_workspace::{planning, rewind};
 
-use super::effects::EffectRunner;
-use super::session::{End, Event, Notice, Practice, Purpose, Reload};
+use super::EffectRunner;
+use crate::session::{End, Event, Notice, Practice, Purpose, Reload};
 
 impl EffectRunner {
-    pub(super) fn agenda(&self) -> anyhow::Result<Agenda> {
+    pub(crate) fn agenda(&self) -> anyhow::Result<Agenda> {
         planning::agenda(&self.workspace, self.course(), &self.store)
     }
 
@@ -89,7 +89,7 @@ impl EffectRunner {
     /// Runs the command as a child process, like a terminal editor, so that it gets the keys and
     /// Ctrl-C to itself. The exercises are then reloaded, because any of them may have
     /// changed.
-    pub(super) fn practice(&mut self, practice: &Practice) -> Event {
+    pub(crate) fn practice(&mut self, practice: &Practice) -> Event {
         let (ran, back) = self.with_terminal_released(|| self.run_command(practice));
         match (ran, back) {
             (_, Err(_)) => Event::Leave(End::TerminalClosed),

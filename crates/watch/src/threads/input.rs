@@ -9,13 +9,13 @@ use backlings_base::sync;
 use backlings_ui::keyboard;
 
 use super::message::Message;
-use super::session::{End, Event};
+use crate::session::{End, Event};
 
 /// Starts the thread that reads keys. It sends each one and waits until it has been handled.
 ///
 /// # Errors
 /// Fails if the thread can't be spawned.
-pub(super) fn send_keys_to(tx: Sender<Message>) -> io::Result<()> {
+pub(crate) fn send_keys_to(tx: Sender<Message>) -> io::Result<()> {
     let read = move || {
         while let Ok(input) = keyboard::read() {
             let (handled, dropped) = channel();
@@ -29,13 +29,13 @@ pub(super) fn send_keys_to(tx: Sender<Message>) -> io::Result<()> {
 }
 
 /// Listens for signals. A second termination signal during shutdown exits immediately.
-pub(super) struct Signals {
+pub(crate) struct Signals {
     editor_active: Arc<AtomicBool>,
 }
 
 impl Signals {
     /// Ignores SIGINT while an editor has the terminal, because Ctrl-C is meant for the editor.
-    pub(super) fn set_editor_active(&self, editor_active: bool) {
+    pub(crate) fn set_editor_active(&self, editor_active: bool) {
         self.editor_active.store(editor_active, Ordering::SeqCst);
     }
 
@@ -44,10 +44,10 @@ impl Signals {
     /// # Errors
     /// Fails if the handlers can't be registered or the thread can't be spawned.
     #[cfg(unix)]
-    pub(super) fn start(tx: Sender<Message>) -> io::Result<Self> {
+    pub(crate) fn start(tx: Sender<Message>) -> io::Result<Self> {
         use signal_hook::consts::{SIGCONT, SIGHUP, SIGINT, SIGTERM, SIGTSTP, SIGWINCH};
 
-        use super::session::Signal;
+        use crate::session::Signal;
 
         let editor_active = Arc::new(AtomicBool::new(false));
         let ignore_sigint = Arc::clone(&editor_active);
@@ -89,7 +89,7 @@ impl Signals {
     /// # Errors
     /// Never fails.
     #[cfg(not(unix))]
-    pub(super) fn start(_: Sender<Message>) -> io::Result<Self> {
+    pub(crate) fn start(_: Sender<Message>) -> io::Result<Self> {
         Ok(Self {
             editor_active: Arc::new(AtomicBool::new(false)),
         })

@@ -3,8 +3,8 @@
 use backlings_course::Language;
 use backlings_workspace::answers;
 
-use super::effects::EffectRunner;
-use super::session::{Event, Notice, Reload};
+use super::EffectRunner;
+use crate::session::{Event, Notice, Reload};
 
 impl EffectRunner {
     /// Returns whether the learner's work is in another version than the listed one. A version that
@@ -21,7 +21,7 @@ impl EffectRunner {
     }
 
     /// Moves to the version that was saved, or explains why it isn't tested.
-    pub(super) fn saved_other_version(&self, item: usize, language: Language) -> Option<Event> {
+    pub(crate) fn saved_other_version(&self, item: usize, language: Language) -> Option<Event> {
         if self.has_changed_version(item) {
             return Some(if item == self.current {
                 Event::Outdated(Reload::Version)
