@@ -1,18 +1,14 @@
-//! The exercises that watch mode steps through. An *item* is an index into this list.
+//! The exercises whose files are watched, in order. An *item* is an index into this list.
 
 use std::collections::{HashMap, HashSet};
-use std::net::{Ipv4Addr, SocketAddr};
 use std::sync::{Arc, Mutex, MutexGuard};
 
 use backlings_base::sync::lock;
-use backlings_course::{Course, Exercise, ExerciseKind, FULL_ROADMAP};
-use backlings_ops::serve::DEFAULT_PORT;
+use backlings_course::{Course, Exercise, FULL_ROADMAP};
 use backlings_progress::Progress;
 use backlings_study::Sequence;
 use backlings_study::interview::Mock;
 use backlings_study::outline::outline;
-
-use super::session::{Chapter, Item, Kind, Stage};
 
 /// The exercises on the learner's roadmap, in order, followed by any others that they switched to.
 #[derive(Debug)]
@@ -102,15 +98,15 @@ impl ExerciseList {
         exercise.filter(|exercise| !self.interview && exercise.topic_dir == topic)
     }
 
-    /// Appends an exercise and returns its display data.
-    pub(super) fn add(&self, name: &str, progress: &Progress) -> Option<Item> {
+    /// Appends an exercise and returns it.
+    pub(super) fn add(&self, name: &str) -> Option<&Exercise> {
         let position = self
             .course
             .exercises()
             .iter()
             .position(|exercise| exercise.name == name)?;
         self.indices().push(position);
-        Some(self.describe(&self.course.exercises()[position], progress))
+        Some(&self.course.exercises()[position])
     }
 
     pub(super) fn course(&self) -> &Course {
@@ -160,53 +156,8 @@ impl ExerciseList {
         sequence
     }
 
-    /// Returns the exercise's chapter, if it has one.
-    fn chapter(&self, exercise: &Exercise) -> Option<Chapter> {
-        let section = self.course.section_of(exercise)?;
-        let path = section.chapter_path(self.course.topic(exercise));
-        self.course.bundle().contains(&path).then(|| section.into())
-    }
-
-    fn kind(&self, exercise: &Exercise, progress: &Progress) -> Kind {
-        match &exercise.kind {
-            ExerciseKind::Code(_) | ExerciseKind::Files => Kind::Stub,
-            ExerciseKind::Incident(_) => Kind::Incident,
-            ExerciseKind::Stage(it) => {
-                Kind::Stage(self.stage(exercise, &it.tests.project, progress))
-            }
-            ExerciseKind::Ticket(_) => Kind::Ticket,
-        }
-    }
-
-    fn stage(&self, exercise: &Exercise, project: &str, progress: &Progress) -> Stage {
-        let earlier = self.course.earlier_stages(exercise);
-        let credited = backlings_study::credited_stages(&self.course, progress, exercise);
-        let address = SocketAddr::from((Ipv4Addr::LOCALHOST, DEFAULT_PORT));
-        let client = self
-            .course
-            .project_of(exercise)
-            .and_then(|it| it.client_command(address));
-
-        Stage {
-            number: (!exercise.is_side_stage()).then_some(earlier.len() + 1),
-            total: self.course.stages(project).len(),
-            comes_first: backlings_study::comes_first(&self.course, progress, exercise),
-            is_bypassed: progress.is_bypassed(&exercise.name),
-            earlier: credited.iter().map(|it| it.name.clone()).collect(),
-            project: project.into(),
-            client,
-        }
-    }
-
-    /// Returns the display data for every item.
-    pub(super) fn items(&self, progress: &Progress) -> Vec<Item> {
-        (0..self.len())
-            .map(|item| self.describe(self.exercise(item), progress))
-            .collect()
-    }
-
-    /// Returns the display data for the rest of the course, which a search also covers.
-    pub(super) fn unlisted(&self, progress: &Progress) -> Vec<Item> {
+    /// Returns the rest of the course, or nothing during a mock interview.
+    pub(super) fn unlisted(&self) -> Vec<&Exercise> {
         if self.interview {
             return Vec::new();
         }
@@ -216,39 +167,19 @@ impl ExerciseList {
             .iter()
             .enumerate()
             .filter(|(index, _)| !listed.contains(index))
-            .map(|(_, exercise)| self.describe(exercise, progress))
+            .map(|(_, exercise)| exercise)
             .collect()
     }
 
-    fn describe(&self, exercise: &Exercise, progress: &Progress) -> Item {
-        // In an interview, the concepts and the chapter would give away the pattern.
-        let mut concepts = Vec::new();
-        let mut chapter = None;
-        if !self.interview {
-            concepts = exercise.concepts.clone();
-            chapter = self.chapter(exercise);
-        }
+    pub(super) fn is_interview(&self) -> bool {
+        self.interview
+    }
 
-        let weeks = match self.weeks.get(&exercise.name) {
+    /// Returns the heading of the exercise's week, which is empty for an extra.
+    pub(super) fn week_heading(&self, exercise: &Exercise) -> String {
+        match self.weeks.get(&exercise.name) {
             Some(heading) if self.sequence.contains(&exercise.name) => heading.clone(),
             _ => String::new(),
-        };
-
-        Item {
-            name: exercise.name.clone(),
-            title: exercise.title.clone(),
-            other_titles: exercise.other_titles.clone(),
-            topic: self.course.topic(exercise).title.clone(),
-            concepts,
-            chapter,
-            weeks,
-            other_language: backlings_study::other_language(progress, exercise),
-            difficulty: exercise.difficulty,
-            minutes: exercise.minutes,
-            path: exercise.edit_path(),
-            files: exercise.files.clone(),
-            kind: self.kind(exercise, progress),
-            hints: exercise.hints.clone(),
         }
     }
 }

@@ -1,9 +1,11 @@
 //! Performs the session's effects on the workspace, the progress store, the judge and the editor.
 
 mod agenda;
+pub(crate) mod documents;
 mod editor;
 mod inspect;
 mod interview;
+pub(crate) mod items;
 mod joining;
 pub(crate) mod mode;
 mod part_solution;
@@ -122,8 +124,10 @@ impl EffectRunner {
             Effect::Watch(item) => events = self.watch(item),
             Effect::Judge(id, item, plan) => events = self.judge(id, item, plan),
             Effect::Add(name) => {
-                let item = self.exercise_list.add(&name, self.progress());
-                events.extend(item.map(|item| Event::Added(Box::new(item))));
+                if let Some(exercise) = self.exercise_list.add(&name) {
+                    let item = items::describe(&self.exercise_list, exercise, self.progress());
+                    events.push(Event::Added(Box::new(item)));
+                }
             }
             Effect::Check(id, mut items) => {
                 items.retain(|&item| self.can_recheck(item));

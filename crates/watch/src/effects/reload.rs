@@ -8,9 +8,8 @@ use backlings_progress::Progress;
 use backlings_study::{Sequence, current_exercise, first_project, today};
 use backlings_workspace::{Context, answers, planning};
 
-use super::EffectRunner;
-use super::interview;
 use super::mode::Mode;
+use super::{EffectRunner, interview, items};
 use crate::exercise_list::ExerciseList;
 use crate::options::WatchError;
 use crate::session::{Event, Listing, Notice, Reload};
@@ -50,7 +49,7 @@ pub(crate) fn list(
     };
 
     let listing = Listing {
-        items: list.items(progress),
+        items: items::listed(&list, progress),
         current,
         interview: mode
             .mock()

@@ -20,7 +20,7 @@ use super::EffectRunner;
 use crate::options::Presentation;
 use crate::session::{CheckEvent, Event, Judged, Notice};
 use crate::threads::background::{BackgroundTask, Shared};
-use crate::threads::message::Message;
+use crate::threads::message::{Message, Report};
 use crate::threads::worker::explained;
 
 /// A check without a result, for example after an edit that was undone, is tried once more.
@@ -46,16 +46,6 @@ struct Running {
     stage: Exercise,
     sources: Sources,
     task: BackgroundTask,
-}
-
-/// What a check's thread reports.
-pub(crate) enum Report {
-    Progress {
-        done: usize,
-        total: usize,
-    },
-    /// The check has ended. It has no verdict if the learner has edited the project.
-    Ended(Option<Arc<Judged>>),
 }
 
 impl StageChecks {

@@ -22,10 +22,10 @@ use backlings_ui::{Screen, Style};
 use backlings_workspace::reading::seen_tips;
 use backlings_workspace::{Context, answers, git};
 
-use crate::effects::EffectRunner;
 use crate::effects::mode::Mode;
 use crate::effects::reload::{self, Reopen};
 use crate::effects::stage_check::StageChecks;
+use crate::effects::{EffectRunner, items};
 use crate::file_watcher::{Change, FileWatcher};
 use crate::options::{Options, Presentation, Summary, WatchError};
 use crate::session::{Effect, End, Event, Judged, Notice, Purpose, Reload, Session, Start, Tip};
@@ -218,7 +218,7 @@ impl Watch {
     fn begin(&mut self, purpose: Purpose) {
         let schedule_status = self.runner.begin();
         self.event(schedule_status);
-        let unlisted = self.runner.exercise_list.unlisted(self.runner.progress());
+        let unlisted = items::unlisted(&self.runner.exercise_list, self.runner.progress());
         self.event(Event::Unlisted(unlisted));
         self.perform(vec![Effect::LoadAgenda(purpose)]);
     }

@@ -5,7 +5,6 @@ use std::sync::mpsc::Sender;
 
 use backlings_ui::keyboard::Input;
 
-use crate::effects::stage_check::Report;
 use crate::file_watcher::FsEvent;
 use crate::session::{Event, Judged};
 
@@ -39,4 +38,14 @@ impl Message {
             Self::Work(_) | Self::PartPassed(..) | Self::Judged(..)
         )
     }
+}
+
+/// What a stage check's thread reports.
+pub(crate) enum Report {
+    Progress {
+        done: usize,
+        total: usize,
+    },
+    /// The check has ended. It has no verdict if the learner has edited the project.
+    Ended(Option<Arc<Judged>>),
 }
