@@ -1,8 +1,6 @@
 //! The key bindings. The help screen is generated from these tables.
 
-use backlings_base::text;
 pub use backlings_ui::keyboard::Key;
-use backlings_ui::{Style, Tone};
 
 /// What a key does on the main screen.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -101,7 +99,7 @@ pub const FOOTER: [(Action, &str); 7] = [
 
 /// The main screen's bindings, under their headings on the help screen.
 #[rustfmt::skip]
-const MAIN: &[(&str, &[Binding])] = &[
+pub const MAIN: &[(&str, &[Binding])] = &[
     ("Every day", &[
         binding(&[Key::Char('o')], Action::Open, "open your editor at the first error or missing code"),
         binding(&[Key::Char('h')], Action::Hint, "show the next hint (each reveals more)"),
@@ -185,7 +183,7 @@ pub fn name(key: Key) -> String {
 }
 
 /// The key bindings for the other screens, with their descriptions.
-const OTHERS: &[(&str, &[(&str, &str)])] = &[
+pub const OTHERS: &[(&str, &[(&str, &str)])] = &[
     (
         "In the exercise list",
         &[
@@ -211,45 +209,6 @@ const OTHERS: &[(&str, &[(&str, &str)])] = &[
         ],
     ),
 ];
-
-/// Renders the help screen.
-pub fn help(width: usize, style: &Style) -> Vec<String> {
-    const KEYS_WIDTH: usize = 16;
-    const OWN_INPUT: &str = "In a code exercise, add a `main` function (Rust, Go) or an \
-        `if __name__ == \"__main__\":` block (Python). It runs after the tests on every save.";
-
-    let describe_keys = |keys: &str, help: &str| {
-        let keys = style.paint(Tone::Info, text::pad(keys, KEYS_WIDTH));
-        let indent = format!("  {:KEYS_WIDTH$} ", "");
-        text::wrap(help, width, &format!("  {keys} "), &indent)
-    };
-
-    let mut lines = Vec::new();
-    for (title, bindings) in MAIN {
-        lines.push(style.paint(Tone::Strong, title));
-        for binding in *bindings {
-            let names: Vec<String> = binding.keys.iter().map(|&key| name(key)).collect();
-            lines.extend(describe_keys(&names.join(" "), binding.help));
-        }
-        lines.push(String::new());
-    }
-
-    lines.push(style.paint(Tone::Strong, "Trying your own input"));
-    lines.extend(text::wrap(OWN_INPUT, width, "  ", "  "));
-    lines.push(String::new());
-
-    for (title, entries) in OTHERS {
-        lines.push(style.paint(Tone::Strong, title));
-        for (keys, help) in *entries {
-            lines.extend(describe_keys(keys, help));
-        }
-        lines.push(String::new());
-    }
-
-    // No blank line follows the last group.
-    lines.pop();
-    lines
-}
 
 #[cfg(test)]
 mod tests {

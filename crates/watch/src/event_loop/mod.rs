@@ -78,6 +78,7 @@ pub fn run(mut context: Context, options: Options, reopen: Reopen<'_>) -> anyhow
         tips: Tip::ALL.into_iter().filter(is_unseen).collect(),
         style: Style::stdout(),
         size: Terminal::size(),
+        layout: &view::ScreenLayout,
     });
 
     let (tx, messages) = mpsc::channel();

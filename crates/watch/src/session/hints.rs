@@ -1,9 +1,7 @@
 //! Helps a learner who is stuck: shows hints, and offers the solution after the last one.
 
-use backlings_base::text::capitalized;
 use backlings_course::hints;
 use backlings_study::compiler_errors::hint_for_error;
-use backlings_ui::{Tone, markdown};
 use backlings_workspace::feedback;
 
 use super::{Effect, Notice, Overlay, Question, Session};
@@ -56,7 +54,7 @@ impl Session {
         Vec::new()
     }
 
-    fn offered_hints(&self) -> Vec<usize> {
+    pub(crate) fn offered_hints(&self) -> Vec<usize> {
         hints::offered(&self.item().hints, self.open_part())
     }
 
@@ -67,46 +65,17 @@ impl Session {
         seen.copied().rfind(|index| offered.contains(index))
     }
 
-    /// Renders the hint with this index.
-    pub(crate) fn hint(&self, index: usize, width: usize) -> Vec<String> {
-        let all = &self.item().hints;
-        let Some(hint) = all.get(index) else {
-            return Vec::new();
-        };
-
-        let title = capitalized(&hints::label(all, index, self.open_part()));
-        let text = hint.text_for(self.current.details.stack);
-        let mut lines = vec![self.style.strong(Tone::Info, title)];
-        lines.extend(markdown::lines(&text, width, &self.style));
-        lines
-    }
-
-    /// Renders the hints shown so far, oldest first, leaving out those for other parts.
-    pub(super) fn hint_lines(&self, width: usize) -> Vec<String> {
-        let offered = self.offered_hints();
-
-        let mut lines = Vec::new();
-        for &index in self.current.hints.iter().filter(|it| offered.contains(it)) {
-            lines.extend(self.hint(index, width));
-            lines.push(String::new());
-        }
-        lines
-    }
-
     /// Scrolls the details to the hint that was on screen, if their first page cuts it off.
     pub(super) fn scroll_to_shown_hint(&mut self) {
         let page = self.page();
         if self.is_hint_shown()
             && let Some(index) = self.latest_hint()
-            && let hint = self.hint(index, self.size.width)
+            && let Some(Overlay::Pager(pager)) = &self.overlay
+            && let Some(rows) = self.layout.hint_rows(self, index, pager)
+            && rows.end > page
             && let Some(Overlay::Pager(pager)) = &mut self.overlay
-            && let Some(top) = pager
-                .lines
-                .iter()
-                .position(|line| Some(line) == hint.first())
-            && top + hint.len() > page
         {
-            pager.top = top;
+            pager.top = rows.start;
             pager.clamp(page);
         }
     }

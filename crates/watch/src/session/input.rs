@@ -27,7 +27,8 @@ impl Session {
         }
 
         // A key dismisses the notice. But one in the footer may be cut off, so the details repeat it.
-        let keeps_notice = action == Some(Action::Everything) && self.footer_notice().is_some();
+        let keeps_notice =
+            action == Some(Action::Everything) && self.layout.is_notice_in_footer(self);
         if !keeps_notice {
             self.notice = None;
         }

@@ -1,8 +1,6 @@
 //! Shows an incident's dashboard in the pager.
 
 use backlings_ops::evidence::{Dashboard, Response};
-use backlings_ui::response::Replay;
-use backlings_ui::{Mark, dashboard, invocation, sanitize};
 
 use super::{Effect, Notice, Overlay, Session, Source};
 
@@ -70,37 +68,6 @@ impl Session {
         match &mut pager.source {
             Source::Dashboard(shown, inspection) if *shown == item => Some(inspection),
             _ => None,
-        }
-    }
-
-    pub(super) fn dashboard_lines(&self, item: usize, inspection: &Inspection) -> Vec<String> {
-        let width = self.size.width;
-        let style = &self.style;
-
-        match inspection {
-            Inspection::Running => vec!["Running the workload against your code.".into()],
-            Inspection::Ready {
-                replay,
-                dir,
-                has_traces,
-            } => {
-                let name = &self.items[item].name;
-                let (dashboard, response) = &**replay;
-                let replay = Replay {
-                    name,
-                    dashboard,
-                    response,
-                    width,
-                    style,
-                };
-                let mut lines = replay.overview();
-                lines.extend(dashboard::next_steps(name, dir, *has_traces, width, style));
-                lines
-            }
-            Inspection::Failed(why) => {
-                let why = format!("{} {}", style.sign(Mark::Failed), invocation::message(why));
-                sanitize::lines(&why, style).collect()
-            }
         }
     }
 }

@@ -1,7 +1,7 @@
 //! The state of watch mode, as a reducer that doesn't access the terminal, files or the clock.
 //!
 //! [`Session::update`] takes an event and returns the effects for the event loop to perform.
-//! [`super::view`] renders the state.
+//! The view renders the state, and tells the session what fits through [`Layout`].
 
 mod agenda;
 mod current;
@@ -33,13 +33,11 @@ use std::path::PathBuf;
 use std::sync::Arc;
 use std::time::Duration;
 
-use backlings_base::text;
 use backlings_course::Afterword;
-use backlings_judge::{Failure, JudgeStep, VerdictKind};
+use backlings_judge::{Failure, JudgeStep, Verdict, VerdictKind};
 use backlings_study::Sequence;
 use backlings_study::agenda::{Agenda, MockChoice, Review};
-use backlings_ui::verdict::{self, Viewport};
-use backlings_ui::{Size, Style, Tone, markdown, sanitize};
+use backlings_ui::{Size, Style};
 
 pub use agenda::{AgendaPanel, Practice, Purpose};
 use current::Current;
@@ -47,6 +45,7 @@ pub use current::Details;
 pub use event::{Chapter, Checked, Effect, End, Event, Item, Judged, Kind, Reload, Signal};
 pub use inspect::Inspection;
 pub use interview::{Debrief, Interview, InterviewProblem};
+pub use layout::Layout;
 pub use list::{List, Picked, Show};
 pub use notice::Notice;
 pub(crate) use pager::unstyled;
@@ -83,8 +82,8 @@ pub(super) enum Work {
 #[derive(Clone, Debug)]
 pub(super) struct Pass {
     pub(super) item: usize,
-    /// The rendered verdict, without its warnings.
-    pub(super) lines: Vec<String>,
+    /// The verdict, without its warnings.
+    pub(super) verdict: Verdict,
     /// The Markdown that says how to see its last part work.
     pub(super) how_to_try: Option<String>,
     /// The exercise's explanation (`after.md`).
@@ -158,6 +157,7 @@ pub struct Session {
     pub(super) advance: bool,
     pub(super) style: Style,
     pub(super) size: Size,
+    layout: &'static dyn Layout,
     pub(super) now: Duration,
     pub(super) work: Work,
     pub(super) passed: Option<Pass>,
@@ -216,6 +216,8 @@ pub struct Start {
     pub style: Style,
     /// The terminal's size.
     pub size: Size,
+    /// The view's layout.
+    pub layout: &'static dyn Layout,
 }
 
 impl Session {
@@ -238,6 +240,7 @@ impl Session {
             advance: start.advance,
             style: start.style,
             size: start.size,
+            layout: start.layout,
             now: Duration::ZERO,
             work: Work::Idle,
             passed: None,
@@ -269,7 +272,11 @@ impl Session {
             None => self.dispatch(event),
         };
         effects.extend(self.advance_interview());
-        if self.notice.is_none() && self.overlay.is_none() && self.deferred_notice_fits() {
+        if self.notice.is_none()
+            && self.overlay.is_none()
+            && let Some(deferred) = &self.deferred_notice
+            && self.layout.notice_fits(self, deferred)
+        {
             self.notice = self.deferred_notice.take();
         }
         effects
@@ -510,136 +517,5 @@ impl Session {
     /// Whether the pass screen is still open although the session has advanced to the next exercise.
     pub(crate) fn is_previous_pass_shown(&self) -> bool {
         self.passed.as_ref().is_some_and(|pass| pass.moved)
-    }
-
-    fn open_pager(&mut self, source: Source, title: String) {
-        let pager = Pager {
-            source,
-            title,
-            lines: Vec::new(),
-            top: 0,
-            search: None,
-        };
-        self.overlay = Some(Overlay::Pager(pager));
-        self.refresh_pager();
-    }
-
-    /// Renders the pager's lines again after its content or the terminal width has changed.
-    fn refresh_pager(&mut self) {
-        let lines = match &self.overlay {
-            Some(Overlay::Pager(pager)) => self.pager_lines(&pager.source),
-            _ => return,
-        };
-        let page = self.page();
-        if let Some(Overlay::Pager(pager)) = &mut self.overlay {
-            pager.lines = lines;
-            pager.clamp(page);
-        }
-    }
-
-    fn pager_lines(&self, source: &Source) -> Vec<String> {
-        let width = self.size.width;
-        let lines = match source {
-            Source::Help => crate::keybindings::help(width, &self.style),
-            Source::Chapter(text)
-            | Source::Map(text)
-            | Source::Statement(text)
-            | Source::Answer(text) => markdown::lines(text, width, &self.style),
-            Source::After => self.pass_lines(),
-            Source::Everything => self.detail_lines(),
-            Source::Reference { notes, diff } => {
-                let mut lines = text::wrap(&notes.join(" "), width, "", "");
-                lines.push(String::new());
-                // A tab would move the cursor without erasing the previous screen.
-                let diff = diff.replace('\t', "    ");
-                lines.extend(backlings_ui::diff::lines(&diff, &self.style));
-                lines
-            }
-            Source::RealCheck(report) => self.real_check_lines(report.as_deref()),
-            Source::Dashboard(item, inspection) => self.dashboard_lines(*item, inspection),
-            Source::PartSolution(files) => {
-                pager::solution(files, self.item().files.len() > 1, &self.style)
-            }
-            Source::Solution(files) => {
-                pager::solution(files, self.shown_incident().is_some(), &self.style)
-            }
-        };
-
-        lines
-            .iter()
-            .flat_map(|line| text::fold_hanging(line, width))
-            .collect()
-    }
-
-    /// Renders the pass in full, with its explanation and the compiler's warnings.
-    fn pass_lines(&self) -> Vec<String> {
-        let Some(pass) = &self.passed else {
-            return Vec::new();
-        };
-
-        let mut lines = self.main_details();
-        lines.extend(pass.lines.clone());
-        lines.extend(self.after_lines());
-        for warning in &pass.warnings {
-            lines.push(String::new());
-            lines.extend(sanitize::lines(warning.trim_end(), &self.style));
-        }
-        lines
-    }
-
-    /// Renders the notice, the hints so far and the whole verdict.
-    fn detail_lines(&self) -> Vec<String> {
-        let width = self.size.width;
-
-        let mut lines = Vec::new();
-        if let Some(notice) = &self.notice {
-            lines.extend(notice.lines(width, &self.style));
-            lines.push(String::new());
-        }
-        lines.extend(self.hint_lines(width));
-        lines.extend(self.main_details());
-
-        match &self.current.verdict {
-            Some(judged) => {
-                let viewport = Viewport {
-                    width: Some(width),
-                    ..Viewport::UNBOUNDED
-                };
-                lines.extend(verdict::lines(&judged.verdict, viewport, &self.style));
-            }
-            None => lines.push("No results yet.".into()),
-        }
-
-        // The explanation of an earlier exercise doesn't belong with this one's verdict.
-        if !self.is_previous_pass_shown() {
-            lines.extend(self.after_lines());
-        }
-        lines
-    }
-
-    /// Renders the explanation and the linter's suggestions.
-    fn after_lines(&self) -> Vec<String> {
-        let Some(pass) = &self.passed else {
-            return Vec::new();
-        };
-
-        let mut lines = vec![String::new()];
-        lines.extend(markdown::lines(
-            &pass.after.text,
-            self.size.width,
-            &self.style,
-        ));
-
-        if pass.after.answer.is_some() {
-            lines.extend([
-                String::new(),
-                self.style.paint(Tone::Info, "Press y for the answer."),
-            ]);
-        }
-        for message in &pass.advice {
-            lines.push(String::new());
-            lines.extend(sanitize::lines(message.trim_end(), &self.style));
-        }
-        lines
     }
 }

@@ -1,8 +1,7 @@
 //! Short messages at the bottom of the screen.
 
-use backlings_base::text;
 use backlings_study::note::{Audience, Note};
-use backlings_ui::{Mark, Style, Tone, invocation, sanitize};
+use backlings_ui::Tone;
 
 /// A message that stays on screen until the next key press or save.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -52,17 +51,5 @@ impl Notice {
             }
         }
         self
-    }
-
-    /// Renders the message, wrapped to `width`.
-    pub(crate) fn lines(&self, width: usize, style: &Style) -> Vec<String> {
-        let mark = match self.tone {
-            Tone::Good => Mark::Passed,
-            Tone::Warn | Tone::Bad => Mark::Attention,
-            _ => Mark::Bullet,
-        };
-        let sign = format!("{} ", style.paint(self.tone, style.mark(mark)));
-        let message = sanitize::one_line(&invocation::message(&self.text), &Style::plain());
-        text::wrap(&message, width, &sign, "  ")
     }
 }

@@ -63,16 +63,4 @@ impl Session {
         };
         self.main.as_ref().filter(|main| main.item == item)
     }
-
-    /// Renders the whole result, followed by a blank line.
-    pub(super) fn main_details(&self) -> Vec<String> {
-        let Some(run) = self.shown_main().and_then(|main| main.run.as_ref()) else {
-            return Vec::new();
-        };
-
-        let mut lines =
-            backlings_ui::own_main::lines(run, self.size.width, usize::MAX, &self.style);
-        lines.push(String::new());
-        lines
-    }
 }

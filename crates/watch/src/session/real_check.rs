@@ -1,7 +1,6 @@
 //! Shows the check with the real tool in the pager.
 
-use backlings_ops::real_tools::{Outcome, Report};
-use backlings_ui::real_report;
+use backlings_ops::real_tools::Report;
 
 use super::{Notice, Overlay, Session, Source};
 
@@ -21,17 +20,6 @@ impl Session {
             self.notice = Some(Notice::info(format!(
                 "The real tool finished checking {name}. Press e to run it again."
             )));
-        }
-    }
-
-    pub(super) fn real_check_lines(&self, report: Option<&Report>) -> Vec<String> {
-        match report {
-            Some(report) => {
-                // After a failure, the full output would push the error off the screen.
-                let everything = report.outcome == Outcome::Passed;
-                real_report::lines(report, everything, Some(self.size.width), &self.style)
-            }
-            None => vec!["Running the real tool. This can take a minute.".into()],
         }
     }
 }

@@ -74,7 +74,7 @@ impl Session {
         let index = self.tips.iter().position(|&tip| self.is_useful(tip))?;
         let runner = self.current.verdict.as_ref().map(|it| it.verdict.runner);
         let notice = Notice::info(self.tips[index].text(runner.unwrap_or_default()));
-        if !is_quiet || !self.tip_fits(&notice) {
+        if !is_quiet || !self.layout.tip_fits(self, &notice) {
             return None;
         }
         self.notice = Some(notice);

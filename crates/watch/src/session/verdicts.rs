@@ -5,16 +5,12 @@ use std::sync::Arc;
 use backlings_base::text::count;
 use backlings_course::{Afterword, ContentHash};
 use backlings_judge::{JudgeStep, TestPlan, VerdictKind};
-use backlings_ui::verdict::{self, Viewport};
 use backlings_workspace::judging::Occasion;
 
 use super::{
     AgendaPanel, Checked, Current, Effect, Judged, Notice, Overlay, Pass, Session, Source, Work,
 };
 
-/// The maximum number of rows for the verdict on the pass screen: the headline, notes and
-/// any output.
-pub(super) const PASS_ROWS: usize = 8;
 /// The maximum number of exercises to list in a notice before adding "and N more".
 const MAX_NAMES: usize = 5;
 
@@ -210,7 +206,7 @@ impl Session {
         }
 
         // Hide the hint to make room for the compiler errors or the first failure.
-        if is_compile_error || !self.hint_fits() {
+        if is_compile_error || !self.layout.hint_fits(self) {
             self.current.hint_dismissed = true;
         }
         Vec::from_iter(self.show_tip())
@@ -262,12 +258,6 @@ impl Session {
     }
 
     pub(super) fn pass_screen(&self, item: usize, judged: &Judged, is_first_pass: bool) -> Pass {
-        let viewport = Viewport {
-            width: None,
-            height: Some(PASS_ROWS + verdict::note_table_rows(&judged.verdict)),
-            more: "",
-        };
-
         // The warnings are only shown on request.
         let mut verdict = judged.verdict.clone();
         let warnings = std::mem::take(&mut verdict.diagnostics);
@@ -281,7 +271,7 @@ impl Session {
 
         Pass {
             item,
-            lines: verdict::lines(&verdict, viewport, &self.style),
+            verdict,
             how_to_try: how_to_try.map(String::from),
             after: Afterword::parse(&judged.after),
             warnings: warnings

@@ -12,14 +12,14 @@ use backlings_ui::verdict::{self, Viewport};
 use backlings_ui::{Mark, Style, Tone, agenda, invocation, markdown, sanitize};
 
 use super::status::status;
-use super::{own_main, part_pass, pass, stage_check};
+use super::{hints, layout, notice, own_main, part_pass, pass, stage_check};
 use crate::keybindings::{self, Action};
 use crate::session::{AgendaPanel, Chapter, Kind, Notice, Overlay, Question, Session, Work};
 
 /// Returns the number of rows that show the first failure in full, along with whatever is below it.
 pub(super) fn wanted_rows(session: &Session) -> usize {
     let height = session.size.height;
-    let main = session.failure_rows();
+    let main = layout::failure_rows(session);
     if main == 0 || session.debrief().is_some() {
         return 0;
     }
@@ -38,7 +38,9 @@ pub(super) fn lines(session: &Session, rows: usize) -> Vec<String> {
         return [cover, below].concat();
     }
 
-    let room = rows.saturating_sub(session.failure_rows()).min(rows / 2);
+    let room = rows
+        .saturating_sub(layout::failure_rows(session))
+        .min(rows / 2);
     let mut bottom = super::agenda::lines(session, room.saturating_sub(below.len()));
     bottom.extend(below);
 
@@ -86,7 +88,7 @@ fn error_and_statement(session: &Session, rows: usize) -> Vec<String> {
     let mut lines = verdict_body(session, rows);
     if session.is_extra(session.item()) {
         let way_back = "You can skip this exercise. Press n to return to your roadmap.";
-        lines.extend(Notice::info(way_back).lines(session.size.width, &session.style));
+        lines.extend(notice::full_width(session, &Notice::info(way_back)));
     }
 
     lines.push(String::new());
@@ -107,10 +109,10 @@ fn bottom(session: &Session, rows: usize) -> Vec<String> {
 
     let mut notice_lines = Vec::new();
     if let Some(notice) = &session.notice
-        && session.footer_notice().is_none()
+        && layout::footer_notice(session).is_none()
     {
         notice_lines.push(String::new());
-        notice_lines.extend(notice.lines(width, style));
+        notice_lines.extend(notice::lines(notice, width, style));
     }
 
     notice_lines.extend(stage_check::line(session));
@@ -197,7 +199,7 @@ fn skip_ahead_question(session: &Session, stage: &str) -> String {
 fn hint(session: &Session, index: usize, rows: usize) -> Vec<String> {
     let style = &session.style;
 
-    let mut lines = session.hint(index, session.size.width);
+    let mut lines = hints::lines(session, index);
     if let Some(title) = lines.first_mut() {
         title.push_str(&style.paint(Tone::Dim, " (Esc to dismiss)"));
     }
@@ -373,12 +375,12 @@ fn statement(session: &Session, rows: usize) -> Vec<String> {
 
 fn starting_code_offer(session: &Session) -> Option<Vec<String>> {
     let note = Note::StartingCode(session.current.details.code_offers.start.clone()?);
-    Some(Notice::note(&note).lines(session.size.width, &session.style))
+    Some(notice::full_width(session, &Notice::note(&note)))
 }
 
 fn patch_offer(session: &Session) -> Option<Vec<String>> {
     let note = Note::Patch(session.current.details.code_offers.patch.clone()?);
-    Some(Notice::note(&note).lines(session.size.width, &session.style))
+    Some(notice::full_width(session, &Notice::note(&note)))
 }
 
 fn builds_on(previous: &str) -> String {
@@ -388,7 +390,10 @@ fn builds_on(previous: &str) -> String {
 /// Like [`previous_stage_warning`], but short enough to stay above a failure, which it may explain.
 fn previous_stage_reminder(session: &Session) -> Option<Vec<String>> {
     let previous = session.sequence.blocked_by(&session.item().name)?;
-    Some(Notice::warn(builds_on(previous)).lines(session.size.width, &session.style))
+    Some(notice::full_width(
+        session,
+        &Notice::warn(builds_on(previous)),
+    ))
 }
 
 /// Renders a warning if the current item is a stage whose predecessor is pending.
@@ -401,7 +406,7 @@ fn previous_stage_warning(session: &Session) -> Option<Vec<String>> {
              `backlings run {previous}` records the pass."
         );
     }
-    Some(Notice::warn(warning).lines(session.size.width, &session.style))
+    Some(notice::full_width(session, &Notice::warn(warning)))
 }
 
 /// Renders the instructions for an incident that hasn't been started, above its failing tests.
@@ -448,13 +453,13 @@ fn verdict_body(session: &Session, rows: usize) -> Vec<String> {
     }
 
     if let Some(remark) = stage_check::remark(session)
-        && remark.len() + session.failure_rows() <= rows
+        && remark.len() + layout::failure_rows(session) <= rows
     {
         lines.extend(remark);
     } else if let Some(offer) = starting_code_offer(session) {
         lines.extend(offer);
     } else if let Some(warning) = previous_stage_warning(session)
-        && warning.len() + session.failure_rows() <= rows
+        && warning.len() + layout::failure_rows(session) <= rows
     {
         lines.extend(warning);
     } else if let Some(reminder) = previous_stage_reminder(session) {

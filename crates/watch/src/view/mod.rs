@@ -5,9 +5,14 @@ mod body;
 mod debrief;
 mod file;
 mod header;
+mod help;
+mod hints;
+mod layout;
 mod line;
+mod notice;
 mod overlays;
 mod own_main;
+mod pager_text;
 mod part_pass;
 mod pass;
 mod stage_check;
@@ -23,6 +28,7 @@ use backlings_ui::{Mark, Tone, bar};
 
 use crate::keybindings::{self, Action, FOOTER};
 use crate::session::{Notice, Overlay, Question, Session};
+pub(crate) use layout::ScreenLayout;
 use line::{fit_keys, justify, rule};
 pub(crate) use transcript::Transcript;
 
@@ -57,21 +63,21 @@ pub fn frame(session: &Session) -> Vec<String> {
 /// Renders the header, the body and the footer, which together fill the screen.
 fn main_frame(session: &Session) -> Vec<String> {
     let height = session.size.height;
-    let (header_rows, footer) = if let Some(notice) = session.footer_notice() {
+    let (header_rows, footer) = if let Some(notice) = layout::footer_notice(session) {
         // The notice may grow into any rows that the first failure doesn't need.
-        let (header_rows, footer_rows) = session.margins(height);
-        let spare_rows = height.saturating_sub(header_rows + session.failure_rows());
+        let (header_rows, footer_rows) = layout::margins(session, height);
+        let spare_rows = height.saturating_sub(header_rows + layout::failure_rows(session));
         let notice_rows = spare_rows.max(footer_rows);
         (header_rows, notice_footer(session, notice, notice_rows))
     } else {
-        let (header_rows, footer_rows) = session.margins(body::wanted_rows(session));
+        let (header_rows, footer_rows) = layout::margins(session, body::wanted_rows(session));
         (header_rows, footer(session, footer_rows))
     };
     let body_rows = height - header_rows - footer.len();
 
     // The file's path goes in the footer if that has a row for it, and otherwise in the header.
     // After a pass, the header has to name the exercise that passed instead.
-    let is_path_in_footer = footer.len() > 1 && session.footer_notice().is_none();
+    let is_path_in_footer = footer.len() > 1 && layout::footer_notice(session).is_none();
     let is_path_in_header = !is_path_in_footer && session.passed.is_none();
 
     let mut lines = header::lines(session, header_rows, is_path_in_header);
@@ -122,14 +128,18 @@ fn notice_footer(session: &Session, notice: &Notice, rows: usize) -> Vec<String>
     let style = &session.style;
     let width = session.size.width;
 
-    let whole = notice.lines(width, style);
+    let whole = notice::lines(notice, width, style);
     if whole.len() <= rows {
         return whole;
     }
 
     let key = keybindings::key_name(Action::Everything);
     let more = format!(" {} ({key} for more)", style.mark(Mark::Cut));
-    let mut lines = notice.lines(width.saturating_sub(text::width(&more)).max(1), style);
+    let mut lines = notice::lines(
+        notice,
+        width.saturating_sub(text::width(&more)).max(1),
+        style,
+    );
     lines.truncate(rows);
     if let Some(last) = lines.last_mut() {
         last.push_str(&style.paint(Tone::Dim, more));

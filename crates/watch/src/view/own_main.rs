@@ -2,6 +2,7 @@
 
 use backlings_ui::{Tone, own_main};
 
+use super::layout;
 use crate::session::Session;
 
 /// The rows that the output can take from a failure: its title and three more.
@@ -13,7 +14,7 @@ pub(super) fn lines(session: &Session, rows: usize) -> Vec<String> {
     let Some(main) = session.shown_main() else {
         return Vec::new();
     };
-    let spare_rows = rows.saturating_sub(session.failure_rows());
+    let spare_rows = rows.saturating_sub(layout::failure_rows(session));
     let height = spare_rows.max(MIN_ROWS).min(rows / 2);
 
     let mut lines = match &main.run {

@@ -1,10 +1,15 @@
 //! Renders a pass: the verdict, as much of the explanation as fits, and what comes next.
 
 use backlings_base::text::{self, count};
+use backlings_ui::verdict::{self, Viewport};
 use backlings_ui::{Mark, Tone, markdown};
 
 use super::status::status;
 use crate::session::{Pass, Session};
+
+/// The maximum number of rows for the verdict on the pass screen: the headline, notes and
+/// any output.
+pub(super) const PASS_ROWS: usize = 8;
 
 /// How much of the explanation is on screen.
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -19,8 +24,7 @@ enum Fit {
 pub(super) fn lines(session: &Session, pass: &Pass, rows: usize) -> Vec<String> {
     let width = session.size.width;
 
-    let mut lines: Vec<String> = pass
-        .lines
+    let mut lines: Vec<String> = verdict_lines(session, pass)
         .iter()
         .flat_map(|line| text::fold_hanging(line, width))
         .collect();
@@ -44,6 +48,16 @@ pub(super) fn lines(session: &Session, pass: &Pass, rows: usize) -> Vec<String> 
     lines.truncate(rows_above_next);
     lines.extend(next_up);
     lines
+}
+
+/// Renders the verdict of a pass, without wrapping it.
+pub(super) fn verdict_lines(session: &Session, pass: &Pass) -> Vec<String> {
+    let viewport = Viewport {
+        width: None,
+        height: Some(PASS_ROWS + verdict::note_table_rows(&pass.verdict)),
+        more: "",
+    };
+    verdict::lines(&pass.verdict, viewport, &session.style)
 }
 
 /// Renders as much of the explanation as fits in `rows`, leaving room for the offers below it.

@@ -3,6 +3,7 @@
 use backlings_judge::Verdict;
 use backlings_ui::{Mark, Style, Tone, sanitize};
 
+use super::{layout, notice};
 use crate::session::{Notice, Session};
 
 /// Renders the one line about a check that has failed or is running.
@@ -12,8 +13,8 @@ pub(super) fn line(session: &Session) -> Option<String> {
     }
 
     // The learner's own failure needs the row more.
-    let rows = session.failure_rows() + 1;
-    let (above, below) = session.margins(rows);
+    let rows = layout::failure_rows(session) + 1;
+    let (above, below) = layout::margins(session, rows);
     if above + rows + below > session.size.height {
         return None;
     }
@@ -66,5 +67,5 @@ pub(super) fn remark(session: &Session) -> Option<Vec<String>> {
     } else {
         return None;
     };
-    Some(Notice::info(text).lines(session.size.width, &session.style))
+    Some(notice::full_width(session, &Notice::info(text)))
 }

@@ -8,6 +8,7 @@ use backlings_study::note::{Audience, Note};
 use backlings_ui::verdict::{self, Viewport};
 use backlings_ui::{Style, markdown, note, output, own_main, sanitize};
 
+use super::pass;
 use super::stage_check::describe_failure;
 use crate::session::{Judged, Pass, Session, Work};
 
@@ -157,7 +158,7 @@ fn update<T: PartialEq>(remembered: &mut T, value: T) -> bool {
 fn pass_lines(session: &Session, pass: &Pass) -> Vec<String> {
     let name = &session.items[pass.item].name;
 
-    let mut lines = pass.lines.clone();
+    let mut lines = pass::verdict_lines(session, pass);
     if let Some(how_to_try) = &pass.how_to_try {
         lines.extend(prose(how_to_try, session));
     }

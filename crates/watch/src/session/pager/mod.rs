@@ -4,8 +4,8 @@ mod keys;
 mod search;
 
 use backlings_ops::real_tools::Report;
-use backlings_ui::{Style, Tone, sanitize};
 
+use super::{Overlay, Session};
 use crate::keybindings::Key;
 pub use keys::Document;
 pub use search::Search;
@@ -83,21 +83,29 @@ impl Pager {
     }
 }
 
-/// Renders the solution's files one after another.
-pub(super) fn solution(
-    files: &[(String, String)],
-    always_name_files: bool,
-    style: &Style,
-) -> Vec<String> {
-    let mut lines = Vec::new();
-    for (name, source) in files {
-        if !lines.is_empty() {
-            lines.push(String::new());
-        }
-        if files.len() > 1 || always_name_files {
-            lines.push(style.paint(Tone::Strong, name));
-        }
-        lines.extend(sanitize::lines(source, &Style::plain()));
+impl Session {
+    pub(super) fn open_pager(&mut self, source: Source, title: String) {
+        let pager = Pager {
+            source,
+            title,
+            lines: Vec::new(),
+            top: 0,
+            search: None,
+        };
+        self.overlay = Some(Overlay::Pager(pager));
+        self.refresh_pager();
     }
-    lines
+
+    /// Replaces the pager's lines after its content or the terminal width has changed.
+    pub(super) fn refresh_pager(&mut self) {
+        let lines = match &self.overlay {
+            Some(Overlay::Pager(pager)) => self.layout.pager_lines(self, &pager.source),
+            _ => return,
+        };
+        let page = self.page();
+        if let Some(Overlay::Pager(pager)) = &mut self.overlay {
+            pager.lines = lines;
+            pager.clamp(page);
+        }
+    }
 }

@@ -139,6 +139,7 @@ impl TestSession {
             tips: Vec::new(),
             style: Style::plain(),
             size: Size::new(80, 24),
+            layout: &crate::view::ScreenLayout,
         };
         let (session, effects) = Session::new(start);
         assert_eq!(

@@ -1,0 +1,186 @@
+//! Renders the texts that the pager shows.
+
+use backlings_base::text;
+use backlings_ops::real_tools::{Outcome, Report};
+use backlings_ui::response::Replay;
+use backlings_ui::verdict::{self, Viewport};
+use backlings_ui::{Mark, Style, Tone, dashboard, invocation, markdown, real_report, sanitize};
+
+use super::{help, hints, notice, pass};
+use crate::session::{Inspection, Session, Source};
+
+/// Renders the whole text, wrapped to the screen.
+pub(super) fn lines(session: &Session, source: &Source) -> Vec<String> {
+    let width = session.size.width;
+    let lines = match source {
+        Source::Help => help::lines(width, &session.style),
+        Source::Chapter(text)
+        | Source::Map(text)
+        | Source::Statement(text)
+        | Source::Answer(text) => markdown::lines(text, width, &session.style),
+        Source::After => pass_lines(session),
+        Source::Everything => detail_lines(session),
+        Source::Reference { notes, diff } => {
+            let mut lines = text::wrap(&notes.join(" "), width, "", "");
+            lines.push(String::new());
+            // A tab would move the cursor without erasing the previous screen.
+            let diff = diff.replace('\t', "    ");
+            lines.extend(backlings_ui::diff::lines(&diff, &session.style));
+            lines
+        }
+        Source::RealCheck(report) => real_check_lines(session, report.as_deref()),
+        Source::Dashboard(item, inspection) => dashboard_lines(session, *item, inspection),
+        Source::PartSolution(files) => {
+            solution(files, session.item().files.len() > 1, &session.style)
+        }
+        Source::Solution(files) => {
+            solution(files, session.shown_incident().is_some(), &session.style)
+        }
+    };
+
+    lines
+        .iter()
+        .flat_map(|line| text::fold_hanging(line, width))
+        .collect()
+}
+
+/// Renders the pass in full, with its explanation and the compiler's warnings.
+fn pass_lines(session: &Session) -> Vec<String> {
+    let Some(pass) = &session.passed else {
+        return Vec::new();
+    };
+
+    let mut lines = main_details(session);
+    lines.extend(pass::verdict_lines(session, pass));
+    lines.extend(after_lines(session));
+    for warning in &pass.warnings {
+        lines.push(String::new());
+        lines.extend(sanitize::lines(warning.trim_end(), &session.style));
+    }
+    lines
+}
+
+/// Renders the notice, the hints so far and the whole verdict.
+fn detail_lines(session: &Session) -> Vec<String> {
+    let width = session.size.width;
+
+    let mut lines = Vec::new();
+    if let Some(notice) = &session.notice {
+        lines.extend(notice::lines(notice, width, &session.style));
+        lines.push(String::new());
+    }
+    lines.extend(hints::seen(session));
+    lines.extend(main_details(session));
+
+    match &session.current.verdict {
+        Some(judged) => {
+            let viewport = Viewport {
+                width: Some(width),
+                ..Viewport::UNBOUNDED
+            };
+            lines.extend(verdict::lines(&judged.verdict, viewport, &session.style));
+        }
+        None => lines.push("No results yet.".into()),
+    }
+
+    // The explanation of an earlier exercise doesn't belong with this one's verdict.
+    if !session.is_previous_pass_shown() {
+        lines.extend(after_lines(session));
+    }
+    lines
+}
+
+/// Renders the explanation and the linter's suggestions.
+fn after_lines(session: &Session) -> Vec<String> {
+    let Some(pass) = &session.passed else {
+        return Vec::new();
+    };
+
+    let mut lines = vec![String::new()];
+    lines.extend(markdown::lines(
+        &pass.after.text,
+        session.size.width,
+        &session.style,
+    ));
+
+    if pass.after.answer.is_some() {
+        lines.extend([
+            String::new(),
+            session.style.paint(Tone::Info, "Press y for the answer."),
+        ]);
+    }
+    for message in &pass.advice {
+        lines.push(String::new());
+        lines.extend(sanitize::lines(message.trim_end(), &session.style));
+    }
+    lines
+}
+
+/// Renders the whole result of the learner's `main`, followed by a blank line.
+fn main_details(session: &Session) -> Vec<String> {
+    let Some(run) = session.shown_main().and_then(|main| main.run.as_ref()) else {
+        return Vec::new();
+    };
+
+    let mut lines =
+        backlings_ui::own_main::lines(run, session.size.width, usize::MAX, &session.style);
+    lines.push(String::new());
+    lines
+}
+
+fn real_check_lines(session: &Session, report: Option<&Report>) -> Vec<String> {
+    match report {
+        Some(report) => {
+            // After a failure, the full output would push the error off the screen.
+            let everything = report.outcome == Outcome::Passed;
+            real_report::lines(report, everything, Some(session.size.width), &session.style)
+        }
+        None => vec!["Running the real tool. This can take a minute.".into()],
+    }
+}
+
+fn dashboard_lines(session: &Session, item: usize, inspection: &Inspection) -> Vec<String> {
+    let width = session.size.width;
+    let style = &session.style;
+
+    match inspection {
+        Inspection::Running => vec!["Running the workload against your code.".into()],
+        Inspection::Ready {
+            replay,
+            dir,
+            has_traces,
+        } => {
+            let name = &session.items[item].name;
+            let (dashboard, response) = &**replay;
+            let replay = Replay {
+                name,
+                dashboard,
+                response,
+                width,
+                style,
+            };
+            let mut lines = replay.overview();
+            lines.extend(dashboard::next_steps(name, dir, *has_traces, width, style));
+            lines
+        }
+        Inspection::Failed(why) => {
+            let why = format!("{} {}", style.sign(Mark::Failed), invocation::message(why));
+            sanitize::lines(&why, style).collect()
+        }
+    }
+}
+
+/// Renders the solution's files one after another.
+fn solution(files: &[(String, String)], always_name_files: bool, style: &Style) -> Vec<String> {
+    let mut lines = Vec::new();
+    for (name, source) in files {
+        if !lines.is_empty() {
+            lines.push(String::new());
+        }
+        if files.len() > 1 || always_name_files {
+            lines.push(style.paint(Tone::Strong, name));
+        }
+        lines.extend(sanitize::lines(source, &Style::plain()));
+    }
+    lines
+}
