@@ -153,29 +153,9 @@ impl Session {
         true
     }
 
-    /// Whether the action is disabled during a mock interview. Undoing a reset would bring back the
-    /// learner's earlier solution.
+    /// Whether the action is disabled because a mock interview is running.
     pub(crate) fn is_disabled(&self, action: Action) -> bool {
-        use Action::{
-            Agenda, Chapter, Check, Mock, PlanTask, Project, Quiz, Reset, Review, Solution, Undo,
-        };
-        self.interview.is_some()
-            && matches!(
-                action,
-                Chapter
-                    | Solution
-                    | Review
-                    | Action::QueueReview
-                    | Action::ResumeSchedule
-                    | Check
-                    | Reset
-                    | Undo
-                    | Agenda
-                    | PlanTask
-                    | Project
-                    | Quiz
-                    | Mock
-            )
+        self.interview.is_some() && !is_allowed_in_interview(action)
     }
 
     /// Returns the time remaining in a mock interview.
@@ -285,5 +265,44 @@ impl Session {
         let mut effects = vec![Effect::RecordHintUse(self.current.item)];
         effects.extend(self.next_hint());
         effects
+    }
+}
+
+/// Whether a mock interview allows the action. Undoing a reset would bring back the learner's earlier
+/// solution.
+fn is_allowed_in_interview(action: Action) -> bool {
+    match action {
+        Action::Hint
+        | Action::Next
+        | Action::Previous
+        | Action::Join
+        | Action::List
+        | Action::Run
+        | Action::Focus
+        | Action::ShowOutput
+        | Action::Everything
+        | Action::Answer
+        | Action::RealCheck
+        | Action::Inspect
+        | Action::Open
+        | Action::GoToSaved
+        | Action::Continue
+        | Action::Help
+        | Action::Quit
+        | Action::Suspend
+        | Action::Redraw => true,
+        Action::Chapter
+        | Action::Project
+        | Action::Solution
+        | Action::Reset
+        | Action::Undo
+        | Action::Agenda
+        | Action::Review
+        | Action::QueueReview
+        | Action::ResumeSchedule
+        | Action::Quiz
+        | Action::PlanTask
+        | Action::Mock
+        | Action::Check => false,
     }
 }
