@@ -2,8 +2,6 @@
 
 use backlings_base::exit::UsageError;
 
-use crate::Course;
-
 /// No name, title or term has this many bytes, so longer input isn't compared with any of them.
 pub(crate) const MAX_SEARCH_BYTES: usize = 200;
 
@@ -18,7 +16,7 @@ pub fn is_name(name: &str) -> bool {
 }
 
 /// Returns whether `name` is a plain file name, without a directory or a leading dot.
-pub(super) fn is_file_name(name: &str) -> bool {
+pub(crate) fn is_file_name(name: &str) -> bool {
     !name.is_empty()
         && !name.starts_with('.')
         && name
@@ -67,13 +65,6 @@ pub fn unknown<'a>(what: &str, name: &str, known: impl IntoIterator<Item = &'a s
 /// Describes a reference to something that the course doesn't have.
 pub(crate) fn dangling(place: &str, what: &str, name: &str) -> String {
     format!("{place} refers to the {what} \"{name}\", which does not exist")
-}
-
-impl Course {
-    /// Returns the names of all exercises, without their aliases.
-    pub fn exercise_names(&self) -> impl Iterator<Item = &str> {
-        self.exercises().iter().map(|it| it.name.as_str())
-    }
 }
 
 #[cfg(test)]

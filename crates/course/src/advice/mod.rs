@@ -9,7 +9,8 @@ use std::sync::OnceLock;
 use backlings_base::logging::LogError;
 use serde::Deserialize;
 
-use crate::{Bundle, Course, CourseError};
+use crate::{Bundle, CourseError};
+
 pub use evidence::{Evidence, mentions};
 pub use rule::{Remedy, Rule};
 
@@ -76,35 +77,30 @@ pub(crate) struct Advice {
     parsed: [OnceLock<Vec<Rule>>; RuleSet::ALL.len()],
 }
 
-impl Course {
-    /// Takes the rules from another course's files. They are about languages and libraries, so the
-    /// official ones suit every course.
-    #[must_use]
-    pub fn with_advice_from(mut self, bundle: Bundle) -> Self {
-        self.advice = Advice {
+impl Advice {
+    pub(crate) fn from_bundle(bundle: Bundle) -> Self {
+        Self {
             source: Some(bundle),
-            ..Advice::default()
-        };
-        self
+            ..Self::default()
+        }
     }
 
-    /// Reads one file of rules.
-    ///
-    /// # Errors
-    /// Fails if the file is missing or malformed.
-    pub fn read_advice(&self, set: RuleSet) -> Result<Vec<Rule>, CourseError> {
-        let bundle = self.advice.source.as_ref().unwrap_or(&self.bundle);
+    pub(crate) fn read(&self, own_files: &Bundle, set: RuleSet) -> Result<Vec<Rule>, CourseError> {
+        let bundle = self.source.as_ref().unwrap_or(own_files);
         let file: RuleFile = bundle.toml(set.path())?;
         Ok(file.rule)
     }
 
-    /// Returns the remedy of the first rule that matches. Rules for a language that the learner has
-    /// no file in are skipped.
-    pub fn remedy(&self, sets: &[RuleSet], evidence: &Evidence<'_>) -> Option<Remedy> {
+    pub(crate) fn remedy(
+        &self,
+        own_files: &Bundle,
+        sets: &[RuleSet],
+        evidence: &Evidence<'_>,
+    ) -> Option<Remedy> {
         sets.iter().find_map(|&set| {
             let code = evidence.code(|file| set.covers(file))?;
-            let rules = self.advice.parsed[set as usize].get_or_init(|| {
-                self.read_advice(set)
+            let rules = self.parsed[set as usize].get_or_init(|| {
+                self.read(own_files, set)
                     .log_error("reading the advice")
                     .unwrap_or_default()
             });

@@ -23,9 +23,9 @@ pub struct Rule {
     failing_line: Vec<String>,
     /// One of these phrases must be on a line of the learner's code.
     #[serde(default)]
-    code: Vec<String>,
+    pub(crate) code: Vec<String>,
     /// A regular expression that the same line must match. The remedy then names that line.
-    pattern: Option<String>,
+    pub(crate) pattern: Option<String>,
     /// None of these phrases may be in the learner's code.
     #[serde(default)]
     without_code: Vec<String>,
@@ -95,8 +95,7 @@ impl Rule {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::advice::RuleSet;
-    use crate::{Course, File};
+    use crate::File;
 
     fn remedy(conditions: &str, error: &str, code: &str) -> Option<String> {
         let rule = format!("{conditions}\nremedy = 'Fix it.'\nexample = {{}}");
@@ -128,36 +127,5 @@ mod tests {
         let code = "\u{feff}\"\"\"Title\r\nn = 1\r\n\"\"\"\r\nm = 1\r\n  n = 2\r\n";
         let found = remedy("code = ['=']\npattern = '^n = .$'", "", code);
         assert_eq!(found.as_deref(), Some("a.py:5: Fix it."));
-    }
-
-    #[test]
-    fn the_official_rules_are_complete_and_fit_in_two_rows() {
-        let course = Course::in_repository();
-        for set in RuleSet::ALL {
-            for rule in course.read_advice(set).unwrap() {
-                assert!(rule.remedy.chars().count() <= 170, "{rule:?}");
-                assert!(!rule.example.is_empty(), "{rule:?}");
-                if let Some(pattern) = &rule.pattern {
-                    assert!(
-                        Regex::new(pattern).is_ok() && !rule.code.is_empty(),
-                        "{rule:?}"
-                    );
-                }
-                if let Some(chapter) = &rule.chapter {
-                    assert!(course.section(chapter).is_some(), "{rule:?}");
-                }
-            }
-        }
-    }
-
-    #[test]
-    fn the_official_rules_find_no_mistake_in_a_correct_query_or_script() {
-        let course = Course::in_repository();
-        for exercise in course.exercises().iter().filter(|it| !it.edits_project()) {
-            let files = course.solution(exercise).unwrap();
-            let evidence = Evidence::new("wrong result", "", &files, false);
-            let remedy = course.remedy(&[RuleSet::Sql, RuleSet::Jq], &evidence);
-            assert_eq!(remedy, None, "{}", exercise.name);
-        }
     }
 }

@@ -1,11 +1,15 @@
 //! Access to a course's files, which are either embedded in the binary or stored in a directory.
 
+pub(crate) mod embedded;
+pub(crate) mod error;
+pub(crate) mod escape;
+pub(crate) mod hash;
+pub(crate) mod toml_reader;
+
 use std::borrow::Cow;
 use std::path::{Path, PathBuf};
 
-use super::ContentHash;
-use super::embedded::Embedded;
-use super::error::CourseError;
+use crate::{ContentHash, CourseError, Embedded};
 
 /// A file of the course.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -138,7 +142,7 @@ impl Bundle {
 
     /// Reads and deserializes a TOML file.
     pub fn toml<T: serde::de::DeserializeOwned>(&self, path: &str) -> Result<T, CourseError> {
-        let (read, faults) = super::toml_reader::read(&self.describe(path), &self.text(path)?);
+        let (read, faults) = toml_reader::read(&self.describe(path), &self.text(path)?);
         match read {
             Some(value) if faults.is_empty() => Ok(value),
             _ => Err(CourseError::All(faults)),

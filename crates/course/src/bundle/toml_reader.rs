@@ -12,11 +12,11 @@ use serde::de::{DeserializeOwned, Deserializer, IntoDeserializer, Visitor};
 use toml::Spanned;
 use toml::de::{DeTable, DeValue};
 
-use super::{CourseError, escape_controls, names};
+use crate::{CourseError, escape_controls, names};
 
 /// Returns the deserialized value, with placeholders for invalid fields, and the errors in source
 /// order. The value is `None` if the file can't be parsed at all.
-pub(super) fn read<T: DeserializeOwned>(file: &str, text: &str) -> (Option<T>, Vec<CourseError>) {
+pub(crate) fn read<T: DeserializeOwned>(file: &str, text: &str) -> (Option<T>, Vec<CourseError>) {
     let (table, syntax_errors) = DeTable::parse_recoverable(text);
     let root = Spanned::new(table.span(), DeValue::Table(table.into_inner()));
     let diagnostics = Diagnostics::default();

@@ -1,6 +1,7 @@
 //! Separates an afterword (`after.md`) from the answer to its follow-up question.
 
-use crate::language_tabs::{BlockKind, blocks};
+use super::language_tabs::{BlockKind, blocks};
+use crate::{Course, Exercise};
 
 /// How the first paragraph of an answer begins.
 const ANSWER_LABEL: &str = "**Answer.**";
@@ -60,6 +61,16 @@ impl Afterword {
             ),
             None => self.text.clone(),
         }
+    }
+}
+
+impl Course {
+    /// Returns the text to show after an exercise passes, or an empty string if there is none.
+    pub fn after(&self, exercise: &Exercise) -> String {
+        self.bundle
+            .file(&exercise.afterword_dir(), "after.md")
+            .map(|file| String::from_utf8_lossy(&file.bytes).into_owned())
+            .unwrap_or_default()
     }
 }
 

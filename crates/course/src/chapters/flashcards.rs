@@ -6,7 +6,8 @@ use backlings_base::text::one_line;
 use serde::Serialize;
 
 use super::glossary::add_terms;
-use super::{Course, CourseError, Section, Term, Topic, escape_controls, questions};
+use super::questions;
+use crate::{Course, CourseError, Section, Term, Topic, escape_controls};
 
 /// Where a flashcard comes from.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize)]

@@ -2,7 +2,7 @@
 
 use backlings_base::text::one_line;
 
-use super::{Course, CourseError, Section, Term, names};
+use crate::{Course, CourseError, Section, Term, names};
 
 impl Course {
     /// Returns all terms: first the guide's entries, then the terms defined in chapters, in course

@@ -1,58 +1,8 @@
-//! Looks up sections and reads their chapters.
+//! Finds the chapter that explains a term, and reads chapters.
 
-use std::collections::HashMap;
-
-use super::{Course, CourseError, Exercise, Guide, Section, Topic, bare_term};
-
-/// Builds an index of the sections by id.
-pub(super) fn places(topics: &[Topic]) -> HashMap<String, (usize, usize)> {
-    let mut places = HashMap::new();
-    for (topic_index, topic) in topics.iter().enumerate() {
-        for (index, section) in topic.sections.iter().enumerate() {
-            places.insert(section.id.clone(), (topic_index, index));
-        }
-    }
-    places
-}
-
-fn index_by_exercise(topics: &[Topic]) -> HashMap<String, usize> {
-    let count = topics.iter().map(|topic| topic.exercises.len()).sum();
-
-    let mut sections = HashMap::with_capacity(count);
-    for topic in topics {
-        for (index, section) in topic.sections.iter().enumerate() {
-            for name in section.exercises() {
-                sections.insert(name.clone(), index);
-            }
-        }
-    }
-    sections
-}
+use crate::{Course, CourseError, Guide, Section, Topic, bare_term, escape_controls};
 
 impl Course {
-    /// Returns every section with its topic, in course order.
-    pub fn sections(&self) -> impl Iterator<Item = (&Topic, &Section)> {
-        let topics = self.topics().iter();
-        topics.flat_map(|topic| topic.sections.iter().map(move |section| (topic, section)))
-    }
-
-    /// Finds a section by id.
-    pub fn section(&self, id: &str) -> Option<(&Topic, &Section)> {
-        let &(topic, index) = self.section_places.get(id)?;
-        let topic = &self.topics()[topic];
-        Some((topic, &topic.sections[index]))
-    }
-
-    /// Returns the section that lists an exercise, if there is one.
-    pub fn section_of(&self, exercise: &Exercise) -> Option<&Section> {
-        let sections = self
-            .lookups
-            .sections
-            .get_or_init(|| index_by_exercise(self.topics()));
-        let index = *sections.get(&exercise.name)?;
-        self.topic(exercise).sections.get(index)
-    }
-
     /// Finds the section whose chapter explains a term, ignoring case.
     ///
     /// The lookup tries current and former names first, then the same names without their
@@ -118,7 +68,7 @@ impl Course {
             return Ok(None);
         }
         Ok(Some(
-            super::escape_controls(&self.bundle().text(&path)?).into_owned(),
+            escape_controls(&self.bundle().text(&path)?).into_owned(),
         ))
     }
 }

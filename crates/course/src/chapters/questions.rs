@@ -5,7 +5,7 @@ use std::ops::Range;
 use backlings_base::text::one_line;
 use pulldown_cmark::{Event, HeadingLevel, Parser, Tag, TagEnd};
 
-use super::escape_controls;
+use crate::escape_controls;
 
 /// The level 2 heading of the questions about a whole topic.
 pub(crate) const INTERVIEW: &str = "Interview questions";

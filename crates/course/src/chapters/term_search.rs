@@ -1,7 +1,7 @@
 //! Searches the glossary by whole words, best match first.
 
-use super::names::MAX_SEARCH_BYTES;
-use super::{Course, Exercise, Term, bare_term};
+use crate::names::MAX_SEARCH_BYTES;
+use crate::{Course, Exercise, Term, bare_term};
 
 /// The minimum query length for prefix matching.
 const MIN_PREFIX: usize = 4;

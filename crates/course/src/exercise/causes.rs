@@ -6,7 +6,7 @@
 use borsh::{BorshDeserialize, BorshSerialize};
 
 use super::{Exercise, ExerciseKind};
-use crate::{Course, CourseError, File, is_name};
+use crate::{File, is_name};
 
 /// The name of the file that holds the seed.
 pub const SEED: &str = "seed.txt";
@@ -24,7 +24,7 @@ pub struct Causes {
 
 impl Causes {
     /// Checks the `causes` key. `file_names` contains the names in `files` and `given`.
-    pub(super) fn new<'a>(
+    pub(crate) fn new<'a>(
         names: Vec<String>,
         mut file_names: impl Iterator<Item = &'a String>,
     ) -> Result<Self, String> {
@@ -53,7 +53,7 @@ impl Causes {
     }
 }
 
-fn seed_file(seed: u64) -> File {
+pub(crate) fn seed_file(seed: u64) -> File {
     let text = format!(
         "# This number selects the incident's cause. `backlings reset` draws another one.\n{seed}\n"
     );
@@ -113,7 +113,7 @@ impl Exercise {
             .collect()
     }
 
-    fn variant(&self, cause: usize) -> Self {
+    pub(crate) fn variant(&self, cause: usize) -> Self {
         Self {
             kind: ExerciseKind::Incident(Causes {
                 names: self.causes().into(),
@@ -146,41 +146,5 @@ impl Exercise {
                 return seed_file(seed);
             }
         }
-    }
-}
-
-impl Course {
-    /// Reads one of the files that the learner edits from `dir`. The seed selects the exercise's
-    /// cause.
-    pub(crate) fn own_file(
-        &self,
-        exercise: &Exercise,
-        dir: &str,
-        name: &str,
-    ) -> Result<File, CourseError> {
-        if exercise.is_seed(name) {
-            return Ok(seed_file(exercise.cause() as u64));
-        }
-        self.bundle.file(dir, name)
-    }
-
-    /// Returns the solutions for the other causes, as named wrong answers with this cause's seed.
-    pub fn other_fixes(
-        &self,
-        exercise: &Exercise,
-    ) -> Result<Vec<(String, Vec<File>)>, CourseError> {
-        let own = exercise.cause();
-
-        let mut fixes = Vec::new();
-        for (cause, name) in exercise.causes().iter().enumerate() {
-            if cause == own {
-                continue;
-            }
-            let mut files = self.solution(&exercise.variant(cause))?;
-            files.retain(|file| file.name != SEED);
-            files.push(seed_file(own as u64));
-            fixes.push((format!("{OTHER_FIX}{name}"), files));
-        }
-        Ok(fixes)
     }
 }

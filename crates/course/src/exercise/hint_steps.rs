@@ -86,7 +86,7 @@ fn infer(hints: &[Hint], steps: &OpenSteps) -> Vec<Vec<u32>> {
 }
 
 /// Finds references such as "step 2", "steps 1, 2 and 4" and "steps 2 to 5".
-pub(super) fn numbered_steps(hint: &str) -> BTreeSet<u32> {
+pub(crate) fn numbered_steps(hint: &str) -> BTreeSet<u32> {
     let mut steps = BTreeSet::new();
     let mut in_list = false;
     let mut in_range = false;

@@ -9,7 +9,7 @@ use serde::de::{self, MapAccess, Visitor};
 use serde::{Deserialize, Deserializer};
 
 use crate::Language;
-use crate::project::Stack;
+use crate::languages::stack::Stack;
 
 /// An entry of `hints` in `exercise.toml`. The progress refers to a hint by its index.
 #[derive(Clone, Debug, Default, PartialEq, Eq, BorshSerialize, BorshDeserialize)]
@@ -104,7 +104,7 @@ pub fn label(hints: &[Hint], index: usize, part: Option<usize>) -> String {
 }
 
 /// Says what is wrong if a hint names a part that doesn't exist, or has no text for some learners.
-pub(super) fn error(hints: &[Hint], parts: usize, is_stage: bool) -> Option<String> {
+pub(crate) fn error(hints: &[Hint], parts: usize, is_stage: bool) -> Option<String> {
     for (hint, number) in hints.iter().zip(1..) {
         if let Some(part) = hint.parts.iter().find(|it| !(1..=parts).contains(it)) {
             return Some(format!(

@@ -5,10 +5,10 @@
 
 use borsh::{BorshDeserialize, BorshSerialize};
 
+use super::Exercise;
 use super::causes::Causes;
-use super::{Exercise, Runner};
-use crate::Language;
-use crate::project::Shortcut;
+use super::shortcut::Shortcut;
+use crate::{Language, Runner};
 
 /// What the learner works on.
 #[derive(Clone, Debug, BorshSerialize, BorshDeserialize)]

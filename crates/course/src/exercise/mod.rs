@@ -1,59 +1,36 @@
 //! An exercise: the metadata that every kind has, and its [kind](ExerciseKind).
 
-pub(super) mod cache;
 pub mod causes;
-mod code_version;
-pub(crate) mod container_check;
-mod definitions;
+pub(crate) mod complexity;
+pub(crate) mod conventions;
 mod difficulty;
-mod divisions;
-pub(super) mod expected_failures;
-mod files_version;
-pub mod go;
-mod hint_conditions;
 pub mod hint_steps;
 pub mod hints;
 pub mod incident;
-mod includes;
 mod kind;
-pub(super) mod lab;
 mod limits;
-pub(super) mod load;
 mod needs;
-mod part_outline;
-mod part_rules;
-mod part_solution;
-mod parts;
-mod paths;
-mod practical;
-mod problem_markdown;
-pub mod problem_text;
-pub mod python;
-pub(super) mod real_check;
-mod runner;
-pub(super) mod server;
-mod spec;
-pub(super) mod sql_files;
+pub(crate) mod parts;
+pub(crate) mod paths;
+pub(crate) mod real_tools;
+pub(crate) mod shortcut;
 pub mod steps;
-pub(super) mod test_names;
 mod versions;
-pub(super) mod wrong_answer;
 
 use std::collections::BTreeMap;
 
 use borsh::{BorshDeserialize, BorshSerialize};
 use serde::Deserialize;
 
+use crate::{Complexity, LabServer, Language, RealCheck};
+
 pub use difficulty::Difficulty;
-pub use divisions::Divisions;
 pub use hints::Hint;
 pub use kind::{ExerciseKind, ProjectTests, Stage, Ticket};
 pub use limits::ExerciseLimits;
 pub use needs::{Needs, Utility};
+pub use parts::divisions::Divisions;
 pub use parts::{Part, Parts};
-pub use runner::Runner;
-
-use super::{Complexity, LabServer, Language, RealCheck};
 
 /// A mutant that behaves exactly like the solution, so no test can catch it.
 #[derive(Clone, Debug, PartialEq, Eq, Deserialize, BorshSerialize, BorshDeserialize)]
@@ -70,9 +47,9 @@ pub struct EquivalentMutant {
 pub struct Exercise {
     /// The name, which is unique in the course and matches `[a-z][a-z0-9_]*`.
     pub name: String,
-    /// An index into [`super::Course::topics`].
+    /// An index into [`crate::Course::topics`].
     pub topic_index: usize,
-    /// An index into [`super::Course::groups`].
+    /// An index into [`crate::Course::groups`].
     pub group_index: usize,
     /// The name of the topic's directory, such as `01_data_structures`.
     pub topic_dir: String,
@@ -139,13 +116,13 @@ pub struct Exercise {
     /// Every server that the tests need: a lab's, or those of a stage and the stages before it.
     pub(crate) servers: Vec<LabServer>,
     /// See [`Needs::programs`].
-    programs: Vec<Utility>,
+    pub(crate) programs: Vec<Utility>,
     /// See [`Self::language`].
     pub(crate) language: Language,
     /// See [`Self::subdirectory`].
-    has_subdirectory: bool,
+    pub(crate) has_subdirectory: bool,
     /// The same exercise in other languages. Use [`Self::in_language`] to switch to one.
-    other_versions: BTreeMap<Language, Self>,
+    pub(crate) other_versions: BTreeMap<Language, Self>,
 }
 
 impl Exercise {
@@ -157,7 +134,7 @@ impl Exercise {
     }
 }
 
-fn is_error_code(word: &str) -> bool {
+pub(crate) fn is_error_code(word: &str) -> bool {
     let digits = word.strip_prefix('E').unwrap_or_default();
     digits.len() == 4 && digits.bytes().all(|byte| byte.is_ascii_digit())
 }

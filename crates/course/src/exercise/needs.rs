@@ -4,8 +4,8 @@
 use borsh::{BorshDeserialize, BorshSerialize};
 use serde::Deserialize;
 
-use super::{Exercise, ExerciseKind, Runner};
-use crate::{LabServer, Language};
+use super::{Exercise, ExerciseKind};
+use crate::{LabServer, Language, Runner};
 
 /// A command-line program that an exercise's tests run from the `PATH`.
 #[derive(

@@ -1,7 +1,13 @@
 //! The paths of an exercise's files, which are the same in the course and in a workspace.
 
 use super::{Exercise, ExerciseKind};
-use crate::project::{PROJECTS, STATEMENT, TICKETS};
+
+/// The workspace directory that holds the learner's projects.
+pub const PROJECTS: &str = "projects";
+/// The workspace directory that holds the tickets' working copies.
+pub const TICKETS: &str = "tickets";
+/// The name of the provided file that holds a stage's problem statement.
+pub const STATEMENT: &str = "README.md";
 
 impl Exercise {
     /// Returns the directory of this version's files, such as

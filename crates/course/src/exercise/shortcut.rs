@@ -3,7 +3,8 @@
 use borsh::{BorshDeserialize, BorshSerialize};
 use serde::Deserialize;
 
-use crate::{Exercise, Language};
+use super::Exercise;
+use crate::Language;
 
 /// The `patch` table in a stage's `exercise.toml`.
 #[derive(Clone, Debug, PartialEq, Eq, Deserialize, BorshSerialize, BorshDeserialize)]

@@ -2,7 +2,8 @@
 
 use std::ops::Range;
 
-use super::{Exercise, Runner};
+use super::Exercise;
+use crate::Runner;
 
 /// Starts the comment that marks a step in a stub that has no `todo!`.
 pub const TODO_COMMENT: &str = "TODO step ";

@@ -5,13 +5,12 @@
 
 use std::mem;
 
-use super::{Exercise, Runner};
-use crate::lookups::Lookups;
-use crate::{Course, Language};
+use super::Exercise;
+use crate::{Language, Runner};
 
 impl Exercise {
     /// Combines an exercise's versions, and selects the first one.
-    pub(super) fn from_versions(mut versions: Vec<Self>) -> Self {
+    pub(crate) fn from_versions(mut versions: Vec<Self>) -> Self {
         let mut first = versions.remove(0);
         let others = versions.into_iter().map(|it| (it.language(), it));
         first.other_versions = others.collect();
@@ -113,26 +112,11 @@ impl Exercise {
         versions.flat_map(|version| version.variants()).collect()
     }
 
-    fn select(&mut self, language: Language) {
+    pub(crate) fn select(&mut self, language: Language) {
         if let Some(mut selected) = self.other_versions.remove(&language) {
             selected.other_versions = mem::take(&mut self.other_versions);
             let previous = mem::replace(self, selected);
             self.other_versions.insert(previous.language(), previous);
-        }
-    }
-}
-
-impl Course {
-    /// Replaces each exercise with its version in the language that `choose` returns. An exercise
-    /// that has no such version gets the first of its [languages](Exercise::languages).
-    pub fn select_languages<L: Into<Option<Language>>>(&mut self, choose: impl Fn(&Exercise) -> L) {
-        self.lookups = Lookups::default();
-
-        for exercise in &mut self.exercises {
-            let chosen = choose(exercise)
-                .into()
-                .filter(|it| exercise.has_version(*it));
-            exercise.select(chosen.unwrap_or_else(|| exercise.languages()[0]));
         }
     }
 }

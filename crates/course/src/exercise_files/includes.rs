@@ -4,8 +4,7 @@
 //! only `same_as!(NAME);` expands to that exercise's file of the same name, in the same
 //! language if it has that version.
 
-use super::{problem_text, python};
-use crate::{Course, CourseError, Exercise, File, Runner, names};
+use crate::{Course, CourseError, Exercise, File, Runner, names, problem_text, python};
 
 impl Course {
     /// Reads one of an exercise's provided files and expands its includes.

@@ -4,10 +4,9 @@ use std::collections::BTreeSet;
 
 use backlings_base::text::is_word_break;
 
-use super::definitions::{self, Definition};
-use super::hint_steps::numbered_steps;
-use super::{Part, problem_text, steps};
-use crate::{Course, CourseError, Exercise, File};
+use crate::exercise::hint_steps::numbered_steps;
+use crate::languages::definitions::{self, Definition};
+use crate::{Course, CourseError, Exercise, File, Part, problem_text, steps};
 
 impl Course {
     /// Returns the solution's code for one part, without the problem statement: the file that the part is

@@ -1,14 +1,15 @@
 //! `guide.toml`, the study material that accompanies the exercises: companies, checklists, skills,
 //! readiness metrics, mock interviews and the glossary.
 
+pub(crate) mod plan;
+pub(crate) mod skills;
+
 use std::collections::BTreeMap;
 
 use serde::{Deserialize, Serialize};
 
-use super::filter::COMPANIES;
-use super::{Course, CourseError, Exercise, Practice};
-use crate::filter::matches_any;
-use crate::names;
+use crate::roadmap::filter::matches_any;
+use crate::{COMPANIES, Course, CourseError, Exercise, PlanGuide, Practice, SkillSet, names};
 
 const FILE: &str = "guide.toml";
 
@@ -23,7 +24,7 @@ pub struct Guide {
     #[serde(rename = "checklist")]
     pub checklists: Vec<Checklist>,
     /// The skills of each roadmap that has any, keyed by its name.
-    pub skills: BTreeMap<String, super::SkillSet>,
+    pub skills: BTreeMap<String, SkillSet>,
     /// Metrics for interview readiness, which cover the whole course.
     #[serde(rename = "metric")]
     pub metrics: Vec<Metric>,
@@ -39,7 +40,7 @@ pub struct Guide {
     #[serde(rename = "design")]
     pub designs: Vec<Design>,
     /// What interview plans draw on. Without it, the course doesn't support them.
-    pub plan: Option<super::PlanGuide>,
+    pub plan: Option<PlanGuide>,
     /// Ignored. The key is still accepted because existing courses set it.
     pub everyday: Vec<String>,
     /// Maps the old name of a term to its current name. Old names still work in lookups but are
@@ -293,14 +294,6 @@ impl Course {
             ));
         }
         errors
-    }
-
-    pub(super) fn practice_errors(&self, place: &str, items: &[Practice]) -> Vec<String> {
-        let describe = |item: &Practice| {
-            let error = self.practice_error(item)?;
-            Some(format!("{place}, \"{}\": {error}", item.line))
-        };
-        items.iter().filter_map(describe).collect()
     }
 }
 

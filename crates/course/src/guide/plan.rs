@@ -4,7 +4,8 @@ use std::collections::BTreeMap;
 
 use serde::{Deserialize, Serialize};
 
-use super::{Course, Guide};
+use super::Guide;
+use crate::Course;
 use crate::names::dangling;
 
 /// The seniority of the position that the learner is interviewing for.

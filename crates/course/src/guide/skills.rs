@@ -5,9 +5,10 @@ use std::collections::HashSet;
 
 use serde::Deserialize;
 
-use super::{Course, Exercise, Guide};
-use crate::filter::matches_any;
+use super::Guide;
 use crate::names::dangling;
+use crate::roadmap::filter::matches_any;
+use crate::{Course, Exercise};
 
 /// The skills of one roadmap.
 #[derive(Clone, Debug, Deserialize)]

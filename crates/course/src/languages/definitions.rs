@@ -26,21 +26,21 @@ const NAMING_KEYWORDS: [&str; 12] = [
 
 /// A definition, with the comments and attributes above it.
 #[derive(Debug)]
-pub(super) struct Definition<'s> {
+pub(crate) struct Definition<'s> {
     /// The name by which other code uses it. Imports have none, and an `impl` block has its type's.
-    pub(super) name: Option<&'s str>,
+    pub(crate) name: Option<&'s str>,
     /// The type that it is a method of.
-    pub(super) owner: Option<&'s str>,
+    pub(crate) owner: Option<&'s str>,
     /// The trait that its `impl` block implements.
-    pub(super) implements: Option<&'s str>,
+    pub(crate) implements: Option<&'s str>,
     /// The index of its `impl` or `class`, whose own lines end at its first method.
-    pub(super) parent: Option<usize>,
+    pub(crate) parent: Option<usize>,
     /// The indices of its lines.
-    pub(super) lines: Range<usize>,
+    pub(crate) lines: Range<usize>,
 }
 
 /// Returns the definitions in a file's lines, in order.
-pub(super) fn find<'s>(lines: &[&'s str]) -> Vec<Definition<'s>> {
+pub(crate) fn find<'s>(lines: &[&'s str]) -> Vec<Definition<'s>> {
     let is_sql = lines.iter().any(|line| line.starts_with(QUERY_HEADING));
 
     let mut found: Vec<Definition<'_>> = Vec::new();
@@ -75,7 +75,7 @@ pub(super) fn find<'s>(lines: &[&'s str]) -> Vec<Definition<'s>> {
 }
 
 /// Returns the text of the `selected` definitions. A method's parent must be selected too.
-pub(super) fn excerpt(
+pub(crate) fn excerpt(
     lines: &[&str],
     definitions: &[Definition<'_>],
     selected: &[usize],

@@ -47,7 +47,7 @@ pub fn header<'t>(file: &str, source: &'t str) -> &'t str {
 }
 
 /// Adds paragraphs to the end of a file's leading comment or docstring, if it has one.
-pub(super) fn extend_header(
+pub(crate) fn extend_header(
     file: &str,
     source: &str,
     paragraphs: &[String],

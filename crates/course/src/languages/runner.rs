@@ -136,7 +136,7 @@ impl Runner {
         self.conventions().tests_file.replace("NAME", exercise)
     }
 
-    pub(super) fn test_prefix(self) -> &'static str {
+    pub(crate) fn test_prefix(self) -> &'static str {
         self.conventions().test_prefix
     }
 }

@@ -3,8 +3,10 @@
 use serde::Deserialize;
 
 use super::spec::{hint_steps_error, limits_error};
-use super::{Exercise, ExerciseKind, ExerciseLimits, Hint, Parts, Runner, hints, python, steps};
-use crate::{Bundle, Complexity, CourseError, names};
+use crate::{
+    Bundle, Complexity, CourseError, Exercise, ExerciseKind, ExerciseLimits, Hint, Parts, Runner,
+    hints, names, python, steps,
+};
 
 /// The contents of `LANGUAGE/exercise.toml`. Everything else is shared with the other versions.
 #[derive(Deserialize)]

@@ -3,22 +3,13 @@
 use std::collections::HashMap;
 
 use super::spec::Spec;
-use super::{Exercise, ExerciseKind, Runner, code_version, files_version, practical, python};
+use super::{code_version, files_version};
+use crate::exercise::parts::practical;
 use crate::manifest::Manifest;
 use crate::project::ticket;
-use crate::{Bundle, CourseError, Language};
-
-/// An exercise that is listed in the manifest but failed to load.
-#[derive(Debug, thiserror::Error)]
-#[error("{name} is skipped until the course author fixes it: {error}")]
-pub struct BrokenExercise {
-    /// The exercise's name.
-    pub name: String,
-    /// An index into [`crate::Course::topics`].
-    pub topic_index: usize,
-    /// Why it failed to load.
-    pub error: CourseError,
-}
+use crate::{
+    BrokenExercise, Bundle, CourseError, Exercise, ExerciseKind, Language, Runner, python,
+};
 
 /// Loads every exercise in the manifest. An error in one doesn't affect the others.
 pub(crate) fn read_each(

@@ -4,9 +4,8 @@
 use toml::Table;
 
 use super::spec::Spec;
-use super::{Exercise, ExerciseKind};
 use crate::manifest::Manifest;
-use crate::{Bundle, Course, CourseError, Language};
+use crate::{Bundle, CourseError, Exercise, ExerciseKind, Language};
 
 /// The keys that a version may set.
 const OWN_KEYS: [&str; 13] = [
@@ -82,20 +81,4 @@ fn merge(mut keys: Table, own: Table) -> Result<Spec, String> {
     keys.insert("kind".into(), ExerciseKind::Files.name().into());
     keys.try_into()
         .map_err(|error| backlings_base::text::one_line(&error.to_string()))
-}
-
-impl Course {
-    /// Returns the course directory that has a version's tests, or one of its provided files. In a
-    /// workspace, all of them are in the version's own directory.
-    pub fn source_dir(&self, version: &Exercise, file: &str) -> String {
-        let is_in = |dir: String| self.bundle.contains(&format!("{dir}/{file}"));
-        let may_share =
-            version.has_subdirectory && !version.kind.has_own_root() || version.is_on_call();
-        let is_shared = may_share && !is_in(version.dir()) && is_in(version.shared_dir());
-        if is_shared || version.is_scenarios(file) {
-            version.shared_dir()
-        } else {
-            version.dir()
-        }
-    }
 }

@@ -4,15 +4,16 @@ use std::collections::BTreeMap;
 
 use serde::Deserialize;
 
-use super::causes::{self, Causes};
-use super::divisions::Divisions;
-use super::{
-    Difficulty, EquivalentMutant, Exercise, ExerciseKind, ExerciseLimits, Hint, Parts,
-    ProjectTests, Runner, Stage, Ticket, Utility, hints, is_error_code,
-};
+use crate::exercise::causes::Causes;
+use crate::exercise::paths::STATEMENT;
+use crate::exercise::shortcut::Shortcut;
+use crate::exercise::{EquivalentMutant, is_error_code};
 use crate::manifest::Manifest;
-use crate::project::{STATEMENT, Shortcut};
-use crate::{Bundle, Complexity, LabServer, Language, RealCheck, names};
+use crate::{
+    Bundle, Complexity, Difficulty, Divisions, Exercise, ExerciseKind, ExerciseLimits, Hint,
+    LabServer, Language, Parts, ProjectTests, RealCheck, Runner, Stage, Ticket, Utility, causes,
+    hints, names,
+};
 
 const PROJECT: &str = "`kind = \"stage\"` and `project` must be used together";
 

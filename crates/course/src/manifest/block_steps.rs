@@ -1,11 +1,10 @@
 //! Blocks that list their exercises and chapters one by one, so that subjects can be interleaved.
 
-use std::collections::{HashMap, HashSet};
+use std::collections::HashMap;
 
 use serde::Deserialize;
 
-use super::Roadmap;
-use crate::{Course, Section, Topic, names};
+use crate::{Roadmap, Section, Topic};
 
 /// An entry in a block's `steps`.
 #[derive(Clone, Debug, Deserialize)]
@@ -89,46 +88,4 @@ pub(crate) fn derive_sections(roadmaps: &mut [Roadmap], topics: &[Topic]) -> Vec
         }
     }
     errors
-}
-
-impl Course {
-    /// Reports the steps that don't exist, are repeated or come before something they build on.
-    pub(super) fn step_errors(&self, roadmap: &Roadmap) -> Vec<String> {
-        let order: Vec<_> = self
-            .all_exercises_by_block(&roadmap.name)
-            .into_iter()
-            .flat_map(|block| block.exercises)
-            .collect();
-        let position = |name: &str| order.iter().position(|exercise| exercise.name == name);
-
-        let mut errors = Vec::new();
-        let mut add = |what| errors.push(format!("roadmap \"{}\": {what}", roadmap.name));
-
-        let mut seen_names = HashSet::new();
-        let steps = roadmap.blocks().flat_map(|block| &block.steps);
-        for name in steps.filter_map(BlockStep::exercise) {
-            let Some(exercise) = self.exercise(name) else {
-                let hint = names::hint(name, self.exercises().iter().map(|it| it.name.as_str()));
-                add(format!("there is no exercise \"{name}\"{hint}"));
-                continue;
-            };
-
-            if !seen_names.insert(name) {
-                add(format!("\"{name}\" is listed twice; remove one"));
-            }
-
-            let mut prerequisites: Vec<&String> = exercise.prerequisites.iter().collect();
-            if let Some(stage) = self.previous_stage(exercise) {
-                prerequisites.push(&stage.name);
-            }
-            for prerequisite in prerequisites {
-                if position(prerequisite) > position(name) {
-                    add(format!(
-                        "\"{prerequisite}\" prepares for \"{name}\", so list it earlier"
-                    ));
-                }
-            }
-        }
-        errors
-    }
 }

@@ -25,7 +25,7 @@ pub struct Group {
 
 impl Group {
     /// Returns the default group, for exercises that don't specify one.
-    pub(super) fn core() -> Self {
+    pub(crate) fn core() -> Self {
         Self {
             name: "core".into(),
             about: "the standard library".into(),

@@ -2,8 +2,6 @@
 
 use serde::{Deserialize, Serialize};
 
-use super::Course;
-
 /// A rule that a course enables in `house_rules`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
@@ -25,16 +23,4 @@ pub enum HouseRule {
     Terms,
     /// The tests run quickly against the solution.
     Speed,
-}
-
-impl Course {
-    /// Returns the rules that the course enables. `None` means that all rules apply.
-    pub fn house_rules(&self) -> Option<&[HouseRule]> {
-        self.manifest.house_rules.as_deref()
-    }
-
-    /// Returns whether a rule applies to this course.
-    pub fn enforces(&self, rule: HouseRule) -> bool {
-        self.house_rules().is_none_or(|rules| rules.contains(&rule))
-    }
 }

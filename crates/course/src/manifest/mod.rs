@@ -1,15 +1,19 @@
 //! Parses and validates `info.toml`, which defines the structure and order of a course.
 
+pub(crate) mod block_steps;
+pub(crate) mod group;
+pub(crate) mod house_rules;
+pub(crate) mod project;
+pub(crate) mod roadmap;
+pub(crate) mod topic;
+
 use std::collections::HashSet;
 
 use serde::Deserialize;
 
-use super::error::CourseError;
-use super::project::Project;
-use super::roadmap::Roadmap;
-use super::roadmap::steps;
-use super::topic::Topic;
-use super::{Bundle, FULL_ROADMAP, Group, HouseRule, names, toml_reader};
+use crate::bundle::toml_reader;
+use crate::{Bundle, CourseError, FULL_ROADMAP, Group, HouseRule, Roadmap, Topic, names};
+use project::Project;
 
 /// The newest supported format version.
 const FORMAT_VERSION: i64 = 1;
@@ -18,27 +22,27 @@ const PATH: &str = "info.toml";
 /// The contents of `info.toml`.
 #[derive(Debug, Deserialize)]
 #[serde(deny_unknown_fields)]
-pub(super) struct Manifest {
+pub(crate) struct Manifest {
     format_version: i64,
-    pub(super) name: String,
-    pub(super) house_rules: Option<Vec<HouseRule>>,
+    pub(crate) name: String,
+    pub(crate) house_rules: Option<Vec<HouseRule>>,
     /// The id of the topic that new learners are offered before their roadmap.
-    pub(super) warm_up: Option<String>,
+    pub(crate) warm_up: Option<String>,
     #[serde(default)]
-    pub(super) messages: Messages,
+    pub(crate) messages: Messages,
     #[serde(default)]
-    pub(super) lints: Lints,
+    pub(crate) lints: Lints,
     #[serde(default, rename = "group")]
-    pub(super) groups: Vec<Group>,
+    pub(crate) groups: Vec<Group>,
     #[serde(default, rename = "project")]
-    pub(super) projects: Vec<Project>,
+    pub(crate) projects: Vec<Project>,
     #[serde(rename = "topic")]
-    pub(super) topics: Vec<Topic>,
+    pub(crate) topics: Vec<Topic>,
     #[serde(default, rename = "roadmap")]
-    pub(super) roadmaps: Vec<Roadmap>,
+    pub(crate) roadmaps: Vec<Roadmap>,
     /// The file's path, for error messages.
     #[serde(skip)]
-    pub(super) place: String,
+    pub(crate) place: String,
 }
 
 /// The welcome and farewell messages.
@@ -54,14 +58,14 @@ pub struct Messages {
 /// The course's rustc lint settings.
 #[derive(Debug, Default, Deserialize)]
 #[serde(deny_unknown_fields, default)]
-pub(super) struct Lints {
+pub(crate) struct Lints {
     /// The lints that are allowed in exercises.
-    pub(super) allow: Vec<String>,
+    pub(crate) allow: Vec<String>,
 }
 
 impl Manifest {
     /// Reads and validates `info.toml`.
-    pub(super) fn read(bundle: &Bundle) -> Result<Self, CourseError> {
+    pub(crate) fn read(bundle: &Bundle) -> Result<Self, CourseError> {
         let place = bundle.describe(PATH);
         let (manifest, mut errors) = toml_reader::read::<Self>(&place, &bundle.text(PATH)?);
         let Some(mut manifest) = manifest else {
@@ -85,7 +89,8 @@ impl Manifest {
             group.add_declared_crates();
         }
 
-        let mut inconsistencies = steps::derive_sections(&mut manifest.roadmaps, &manifest.topics);
+        let mut inconsistencies =
+            block_steps::derive_sections(&mut manifest.roadmaps, &manifest.topics);
         inconsistencies.extend(manifest.validate());
         if !errors.is_empty() {
             // A missing name has already been reported, so don't also report its empty placeholder.

@@ -1,18 +1,8 @@
 //! Detects what a learner's project is built with, which decides the hints that they see.
 
 use super::config::ProjectConfig;
+use crate::languages::stack::Stack;
 use crate::{File, Language};
-
-/// The language and the framework of a learner's code.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub enum Stack {
-    /// The project names no language.
-    #[default]
-    Unknown,
-    /// This language, without a framework that has hints of its own.
-    Language(Language),
-    FastApi,
-}
 
 impl Stack {
     /// Detects the stack from a project's files.

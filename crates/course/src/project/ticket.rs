@@ -61,25 +61,10 @@ impl Course {
         let branch = commits.iter().position(|it| it.branch.is_some());
         Ok(branch.map(|index| commits.swap_remove(index - 1).files))
     }
-
-    /// Returns the fix with the original tests, if the ticket asks for a regression test. If that
-    /// passes, the original tests already fail on the original code.
-    pub fn untested_fix(&self, exercise: &Exercise) -> Result<Option<Vec<File>>, CourseError> {
-        if !exercise.asks_for_regression_test() {
-            return Ok(None);
-        }
-
-        let code = self
-            .solution(exercise)?
-            .into_iter()
-            .filter(|file| !is_test(file));
-        let tests = self.stub(exercise)?.into_iter().filter(is_test);
-        Ok(Some(code.chain(tests).collect()))
-    }
 }
 
 /// Must agree with the kit's `learner-tests`, which runs these files against the original code.
-fn is_test(file: &File) -> bool {
+pub(crate) fn is_test(file: &File) -> bool {
     let mut parts = file.name.split('/');
     parts.any(|part| part.starts_with("test") || part.ends_with("_test.go") || part == "apitest")
 }

@@ -6,8 +6,8 @@ use std::ops::RangeInclusive;
 
 use backlings_base::exit::UsageError;
 
-use super::{Course, Difficulty, Exercise, Language, names, standard_names};
-use crate::Topic;
+use super::standard_names;
+use crate::{Course, Difficulty, Exercise, Language, Topic, names};
 
 /// The valid filter keys.
 const KEYS: [&str; 12] = [

@@ -4,7 +4,7 @@ use std::collections::HashSet;
 
 use serde::Deserialize;
 
-use super::{Course, CourseError};
+use crate::{Course, CourseError};
 
 const FILE: &str = "placement.toml";
 /// The most wrong choices that a question can have, which keeps it on one screen.

@@ -2,8 +2,7 @@
 
 use backlings_base::text;
 
-use super::{Part, problem_text};
-use crate::{Exercise, File};
+use crate::{Exercise, File, Part, problem_text};
 
 const INTRODUCTION: &str = "The tests take you through these parts, in order:";
 

@@ -1,8 +1,7 @@
 //! Decides whether a wrong answer's hint can be true of the learner's code. Two mistakes may fail the
 //! same tests with the same messages, so the failures alone don't settle that.
 
-use super::problem_text;
-use crate::{File, Language, WrongAnswer};
+use crate::{File, Language, WrongAnswer, problem_text};
 
 impl WrongAnswer {
     /// Returns the key and the text of the header's `if:` and `unless:` lines.

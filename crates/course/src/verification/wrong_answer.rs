@@ -1,8 +1,7 @@
 //! Wrong answers. Each is a diff against the solution, with a description of the mistake and a
 //! hint.
 
-use super::problem_text;
-use crate::{File, Language};
+use crate::{File, Language, problem_text};
 
 /// A wrong answer, stored in `solutions/…/wrong/NAME.diff`.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -108,7 +107,7 @@ impl WrongAnswer {
     }
 
     /// Returns whether the diff changes this file.
-    pub(super) fn changes(&self, file: &str) -> bool {
+    pub(crate) fn changes(&self, file: &str) -> bool {
         self.diffs.iter().any(|it| it.file == file)
     }
 

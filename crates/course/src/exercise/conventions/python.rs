@@ -1,7 +1,6 @@
 //! The conventions of Python versions, and their kit.
 
-use super::{Exercise, Runner};
-use crate::Bundle;
+use crate::{Bundle, Exercise, Runner};
 
 /// The name of the test helper. An exercise gets a copy if its tests import it.
 pub const HELPER: &str = "practice.py";
@@ -47,16 +46,16 @@ impl Exercise {
 
 /// The kit's modules that a course has. One with an older copy of the helper has neither its parts
 /// nor the prelude.
-pub(super) struct Kit(Vec<&'static str>);
+pub(crate) struct Kit(Vec<&'static str>);
 
 impl Kit {
-    pub(super) fn of(bundle: &Bundle) -> Self {
+    pub(crate) fn of(bundle: &Bundle) -> Self {
         let is_in_course = |module: &&str| bundle.contains(&format!("{KIT}/{module}"));
         Self(modules().filter(is_in_course).collect())
     }
 
     /// Returns the modules that a version gets, given the sources of its stub and its tests.
-    pub(super) fn needed_by(&self, stub: &str, tests: &str) -> Vec<&'static str> {
+    pub(crate) fn needed_by(&self, stub: &str, tests: &str) -> Vec<&'static str> {
         let imported = import_lines(tests);
         let has_helper = imports(&imported, HELPER);
         let mut needed = Vec::new();

@@ -1,4 +1,4 @@
-//! Extracts test names from source code, for callers that have no compiled test binary.
+//! Extracts test names from Rust code, for callers that have no compiled test binary.
 
 use backlings_base::text::is_word_break;
 

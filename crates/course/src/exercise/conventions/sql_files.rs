@@ -1,6 +1,6 @@
 //! The conventional names of the files in SQL exercises.
 
-use super::Exercise;
+use crate::Exercise;
 
 /// The file of named queries, each of which is tested separately.
 const QUERIES: &str = "queries.sql";

@@ -48,7 +48,7 @@ impl Divisions {
     }
 
     /// Says what is wrong if a division doesn't subdivide the one before it.
-    pub(super) fn error(&self) -> Option<String> {
+    pub(crate) fn error(&self) -> Option<String> {
         let size = self.current_size;
         let current: Vec<usize> = (1..=size).collect();
         let successors = self.former.iter().skip(1).chain([&current]);

@@ -1,5 +1,8 @@
 //! The ordered parts of a long exercise, each of which has its own tests.
 
+pub(crate) mod divisions;
+pub(crate) mod practical;
+
 use std::collections::BTreeSet;
 use std::fmt;
 use std::ops::Deref;
@@ -36,7 +39,7 @@ pub struct Part {
 /// An exercise's parts, which are numbered from 1. Most exercises have none.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Deserialize, BorshSerialize, BorshDeserialize)]
 #[serde(transparent)]
-pub struct Parts(pub(super) Vec<Part>);
+pub struct Parts(pub(crate) Vec<Part>);
 
 /// Formats the title, followed by the minutes if it has any.
 impl fmt::Display for Part {

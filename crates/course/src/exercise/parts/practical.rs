@@ -1,14 +1,13 @@
-//! Practical problems, whose requirements are revealed one [part](super::parts) at a time.
+//! Practical problems, whose requirements are revealed one [part](super) at a time.
 //!
 //! The statement has the first part, and the provided file `parts.md` has the others. The names of a
 //! part's tests start with its number, as in `part_2_splits_an_order`.
 
 use std::collections::BTreeSet;
 
-use super::parts::{Part, Parts};
-use crate::{Bundle, Course, CourseError, Exercise, escape_controls};
+use crate::{Bundle, CourseError, Exercise, Part, Parts, escape_controls};
 
-const FILE: &str = "parts.md";
+pub(crate) const FILE: &str = "parts.md";
 const HEADING: &str = "\n## Part ";
 
 impl Exercise {
@@ -18,21 +17,10 @@ impl Exercise {
     }
 }
 
-impl Course {
-    /// Returns whether a provided file stays out of minimal workspaces, because it shows what is
-    /// coming. A stub that refers to the file needs it.
-    pub fn withholds(&self, exercise: &Exercise, name: &str) -> bool {
-        let stub = || self.bundle().text(&exercise.main_path());
-        name == FILE && exercise.is_practical() && stub().is_ok_and(|it| !it.contains(FILE))
-    }
-
-    /// Returns the Markdown of each part of a practical problem after the first.
-    pub fn later_parts(&self, exercise: &Exercise) -> Result<Vec<String>, CourseError> {
-        later_parts(self.bundle(), exercise)
-    }
-}
-
-fn later_parts(bundle: &Bundle, exercise: &Exercise) -> Result<Vec<String>, CourseError> {
+pub(crate) fn later_parts(
+    bundle: &Bundle,
+    exercise: &Exercise,
+) -> Result<Vec<String>, CourseError> {
     if !exercise.is_practical() {
         return Ok(Vec::new());
     }
@@ -45,7 +33,7 @@ fn later_parts(bundle: &Bundle, exercise: &Exercise) -> Result<Vec<String>, Cour
 }
 
 /// Derives a practical problem's parts from its headings.
-pub(super) fn parts(bundle: &Bundle, exercise: &Exercise) -> Result<Parts, CourseError> {
+pub(crate) fn parts(bundle: &Bundle, exercise: &Exercise) -> Result<Parts, CourseError> {
     let mut texts = vec![escape_controls(&bundle.text(&exercise.main_path())?).into_owned()];
     texts.extend(later_parts(bundle, exercise)?);
 

@@ -49,7 +49,7 @@ pub struct HttpCheck {
 }
 
 impl ContainerCheck {
-    pub(super) fn validate(&self) -> Result<(), String> {
+    pub(crate) fn validate(&self) -> Result<(), String> {
         let mut requests = self.requests.iter().chain([&self.health, &self.in_flight]);
         if requests.any(|request| !request.path.starts_with('/')) {
             return Err("every `path` in `real` must start with a slash".into());

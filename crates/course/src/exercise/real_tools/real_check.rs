@@ -94,7 +94,7 @@ impl RealCheck {
 
     /// Checks that the settings refer only to the exercise's `files` and to directories inside the
     /// configuration.
-    pub(super) fn validate(&self, files: &[&String], edits_project: bool) -> Result<(), String> {
+    pub(crate) fn validate(&self, files: &[&String], edits_project: bool) -> Result<(), String> {
         if self.project_file().is_some() != edits_project {
             return Err(
                 "a stage needs `real.file` or the \"container\" check, and other \

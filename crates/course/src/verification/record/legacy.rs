@@ -4,7 +4,7 @@
 use std::collections::BTreeMap;
 
 use super::Record;
-use crate::exercise::expected_failures::Messages;
+use crate::verification::expected_failures::Messages;
 use crate::{Bundle, ContentHash, CourseError, ExpectedFailures};
 
 /// The files of a record in the old format, relative to the variant's solution directory.
