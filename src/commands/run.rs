@@ -4,6 +4,7 @@ use anyhow::Context as _;
 use backlings_base::exit::{Exit, UsageError, bail_usage};
 use backlings_base::supervise::Cancel;
 use backlings_course::{Exercise, RealCheck};
+use backlings_diagnosis::judge_and_explain;
 use backlings_judge::{Sources, TestFilter, TestPlan, Verdict, VerdictKind, disk_use};
 use backlings_ops::real_tools::{Outcome, Report, Request};
 use backlings_progress::Progress;
@@ -12,6 +13,7 @@ use backlings_study::open_part;
 use backlings_ui::status_line::StepLine;
 use backlings_ui::verdict::{self, Viewport};
 use backlings_ui::{Style, note, output, real_report};
+use backlings_workspace::feedback::Annotations;
 use backlings_workspace::interviews::Mocks;
 use backlings_workspace::judging::{self, Occasion, Recorded};
 use backlings_workspace::{Context, WorkingCopy, answers, feedback, projects, setup};
@@ -112,7 +114,7 @@ pub(crate) fn run(global: &Global, options: &Options) -> anyhow::Result<Exit> {
         output::lines(recap)?;
     }
 
-    disk_use::evict_old_builds(&context.judge()?, &Cancel::new());
+    disk_use::evict_old_builds(context.judge()?.cache(), &Cancel::new());
     Ok(attempt.exit())
 }
 
@@ -265,7 +267,8 @@ fn judge(
     let line = StepLine::stderr()
         .announcing_builds(is_text)
         .announcing_steps(is_text && exercise.edits_project());
-    let verdict = judge.judge(
+    let verdict = judge_and_explain(
+        &judge,
         &context.course,
         exercise,
         sources,
@@ -309,11 +312,18 @@ fn annotate_and_record(
         .notes
         .extend(judging::restore_provided_files(working_copy, store));
 
-    let mut notes = feedback::annotate(workspace, course, exercise, sources, verdict, audience);
+    let Annotations {
+        mut notes,
+        error_help,
+    } = feedback::annotate(working_copy, sources, verdict, audience);
     if options.real {
         notes.retain(|note| !matches!(note, Note::RealCheck { .. }));
     }
-    notes.extend(version_note);
+    verdict
+        .notes
+        .extend(note::render_all(&notes, error_help.as_ref(), audience));
+
+    let mut notes = Vec::from_iter(version_note);
     if options.test.is_some() && verdict.passed() {
         let exercise = exercise.name.clone();
         notes.push(Note::Filtered { exercise });

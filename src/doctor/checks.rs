@@ -278,7 +278,7 @@ pub(crate) fn workspace(opened: Option<anyhow::Result<Context>>) -> Finding {
 pub(crate) fn cache(workspace: &Workspace) -> Option<Finding> {
     let supervisor = Supervisor::from_current_exe().log_error("finding our own executable")?;
     let judge = Judge::new(supervisor, workspace.root(), &workspace.state());
-    let size = disk_use::cache_size(&judge);
+    let size = disk_use::cache_size(judge.cache());
     let detail = format!(
         "{} in {} ({} of dependencies)",
         format_size(size.total),

@@ -6,10 +6,12 @@ use std::sync::{Mutex, OnceLock};
 
 use anyhow::Result;
 use backlings_base::logging::LogError as _;
+use backlings_base::supervise::Cancel;
 use backlings_base::supervise::run_parallel;
 use backlings_base::sync::lock;
 use backlings_course::{ContentHash, Course, Exercise, Language};
-use backlings_judge::{Confirmed, Fingerprints, Judge, Sources, Verdict, fingerprint, untrusted};
+use backlings_diagnosis::explain;
+use backlings_judge::{Confirmed, Fingerprints, Judge, Sources, Verdict, fingerprint};
 
 use super::answer::equivalents;
 use super::journal::Header;
@@ -261,7 +263,7 @@ impl Grader<'_> {
         sources: &Sources,
         worker: &str,
     ) -> Result<(Verdict, Confirmed), String> {
-        untrusted::judge(
+        let (mut verdict, confirmed) = backlings_judge::submission::judge(
             self.judge,
             self.course,
             exercise,
@@ -269,7 +271,12 @@ impl Grader<'_> {
             worker,
             self.sandboxed,
         )
-        .map_err(|error| error.to_string())
+        .map_err(|error| error.to_string())?;
+
+        let cancel = Cancel::new();
+        let request = self.judge.request(self.course, exercise, sources, &cancel);
+        explain(&request, &mut verdict);
+        Ok((verdict, confirmed))
     }
 }
 

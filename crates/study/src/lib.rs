@@ -21,14 +21,12 @@
 mod activity;
 pub mod agenda;
 mod assessment;
-pub mod compiler_errors;
 mod completion;
 mod inclusion;
 pub mod interview_plan;
 pub mod mock_interview;
 mod next_exercise;
 pub mod note;
-pub mod remedy;
 pub mod reviews;
 mod roadmap;
 mod schedule;

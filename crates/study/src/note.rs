@@ -40,11 +40,6 @@ pub enum Note {
     Server(String),
     /// The same for its replica.
     Replica(String),
-    /// There is more help for the first compiler error.
-    CompilerError {
-        code: Option<String>,
-        help: ErrorHelp,
-    },
     /// A result doesn't count, because the project has the course's code for this stage.
     Bypassed { stage: String },
     /// A pass doesn't count, because the learner is looking at an old commit or has stashed their work.
@@ -82,18 +77,6 @@ pub enum Note {
     AddedFilesKept { dir: String },
     /// Those files still keep the tests from running.
     AddedFilesUnreadable { error: String },
-}
-
-/// Where to learn more about a compiler error.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub enum ErrorHelp {
-    /// One of this exercise's hints is about the error.
-    Hint { exercise: String },
-    /// A chapter, another exercise or both teach it.
-    Lesson {
-        chapter: Option<String>,
-        exercise: Option<String>,
-    },
 }
 
 /// The offer of the code that a stage builds on.

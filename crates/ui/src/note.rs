@@ -2,9 +2,16 @@
 
 use backlings_base::paths;
 use backlings_base::text::count;
-use backlings_study::note::{
-    Audience, CatchUp, ErrorHelp, JoinReason, Note, PatchOffer, StartingCode,
-};
+use backlings_diagnosis::{ErrorHelp, HelpSource};
+use backlings_study::note::{Audience, CatchUp, JoinReason, Note, PatchOffer, StartingCode};
+
+/// Returns the text of a verdict's notes, followed by the help with its compiler error.
+pub fn render_all(notes: &[Note], help: Option<&ErrorHelp>, audience: Audience) -> Vec<String> {
+    let notes = notes.iter().map(|note| render(note, audience));
+    notes
+        .chain(help.map(|help| error_help(help, audience)))
+        .collect()
+}
 
 /// Returns the text of a note.
 pub fn render(note: &Note, audience: Audience) -> String {
@@ -47,10 +54,6 @@ pub fn render(note: &Note, audience: Audience) -> String {
         ),
         Note::Server(command) => format!("Server: `{command}`"),
         Note::Replica(command) => format!("Replica: `{command}`"),
-        Note::CompilerError { code, help } => match code {
-            Some(code) => format!("{code}: {}", error_help(help, audience)),
-            None => error_help(help, audience),
-        },
         Note::Bypassed { stage } => format!(
             "This result doesn't count, because you took the course's code for {stage}. To do the \
              stage yourself, get your code back with `backlings restore {stage}`, or start over \
@@ -147,12 +150,20 @@ fn press_or_run(audience: Audience, key: char, subcommand: &str) -> String {
 }
 
 fn error_help(help: &ErrorHelp, audience: Audience) -> String {
-    match help {
-        ErrorHelp::Hint { exercise } => {
+    let source = help_source(&help.source, audience);
+    match &help.code {
+        Some(code) => format!("{code}: {source}"),
+        None => source,
+    }
+}
+
+fn help_source(source: &HelpSource, audience: Audience) -> String {
+    match source {
+        HelpSource::Hint { exercise } => {
             let ask = press_or_run(audience, 'h', &format!("hint {exercise}"));
             format!("{ask} for a hint about this error.")
         }
-        ErrorHelp::Lesson { chapter, exercise } => {
+        HelpSource::Lesson { chapter, exercise } => {
             let chapter = chapter.iter().map(|id| format!("`backlings read {id}`"));
             let exercise = exercise.iter().map(|name| format!("the exercise {name}"));
             let places: Vec<String> = chapter.chain(exercise).collect();
@@ -201,18 +212,18 @@ mod tests {
 
     #[test]
     fn watch_mode_gets_a_key_and_the_command_line_gets_a_command() {
-        let note = Note::CompilerError {
+        let help = ErrorHelp {
             code: Some("E0382".into()),
-            help: ErrorHelp::Hint {
+            source: HelpSource::Hint {
                 exercise: "moves".into(),
             },
         };
         assert_eq!(
-            render(&note, Audience::Watch),
+            error_help(&help, Audience::Watch),
             "E0382: Press h for a hint about this error."
         );
         assert_eq!(
-            render(&note, Audience::CommandLine),
+            error_help(&help, Audience::CommandLine),
             "E0382: Run `backlings hint moves` for a hint about this error."
         );
     }

@@ -101,12 +101,12 @@ fn error(ending: &Verdict) -> Option<String> {
 
 /// Returns the file's name, the line's number and, if it is known, the code.
 fn place(failure: &Failure) -> Option<String> {
-    let location = failure.learner_location()?;
-    let name = location.rsplit('/').next()?;
+    let mut location = failure.learner_location()?;
+    location.path = location.file_name().into();
 
     match failure.trace.as_ref().and_then(|it| it.frame.as_ref()) {
-        Some(frame) => Some(format!("{name}: {}", frame.code)),
-        None => Some(name.into()),
+        Some(frame) => Some(format!("{location}: {}", frame.code)),
+        None => Some(location.to_string()),
     }
 }
 

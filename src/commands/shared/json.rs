@@ -167,7 +167,7 @@ impl FailureJson {
         Self {
             test: failure.test.clone(),
             message: failure.message.clone(),
-            location: failure.location.clone(),
+            location: failure.location.as_ref().map(ToString::to_string),
             context: failure.context().map(str::to_string),
             details: failure.details.clone(),
         }

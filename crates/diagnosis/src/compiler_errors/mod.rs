@@ -8,11 +8,30 @@ use backlings_course::advice::mentions;
 use backlings_course::{Course, Exercise, Hint};
 use backlings_judge::{Diagnostic, Level, Verdict, VerdictKind};
 
-use crate::note::{ErrorHelp, Note};
 pub use relocate::relocate_errors;
 
 /// Each of these codes covers many unrelated mistakes.
 const BROAD_CODES: [&str; 4] = ["E0277", "E0308", "E0425", "E0599"];
+
+/// Further help with a verdict's first compiler error.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct ErrorHelp {
+    /// rustc's code for the error, such as `E0382`.
+    pub code: Option<String>,
+    pub source: HelpSource,
+}
+
+/// Where to learn more about a compiler error.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum HelpSource {
+    /// One of this exercise's hints is about the error.
+    Hint { exercise: String },
+    /// A chapter, another exercise or both teach it.
+    Lesson {
+        chapter: Option<String>,
+        exercise: Option<String>,
+    },
+}
 
 /// Returns the index of the hint for the first error that a hint is about.
 pub fn hint_for_error(hints: &[Hint], verdict: &Verdict) -> Option<usize> {
@@ -53,15 +72,15 @@ pub(crate) fn further_help(
     exercise: &Exercise,
     verdict: &Verdict,
     chapter: Option<&str>,
-) -> Option<Note> {
+) -> Option<ErrorHelp> {
     let error = errors(verdict).next()?;
 
-    let help = if best_hint(&exercise.hints, error).is_some() {
-        ErrorHelp::Hint {
+    let source = if best_hint(&exercise.hints, error).is_some() {
+        HelpSource::Hint {
             exercise: exercise.name.clone(),
         }
     } else if let Some((_, section)) = chapter.and_then(|id| course.section(id)) {
-        ErrorHelp::Lesson {
+        HelpSource::Lesson {
             chapter: Some(section.id.clone()),
             exercise: None,
         }
@@ -69,15 +88,15 @@ pub(crate) fn further_help(
         lesson(course, exercise, error)?
     };
 
-    Some(Note::CompilerError {
+    Some(ErrorHelp {
         code: error.code(),
-        help,
+        source,
     })
 }
 
 /// Points to the exercise that teaches an error, and to its chapter. If that exercise has hints
 /// for the error's code, they say which of its causes it covers.
-fn lesson(course: &Course, current: &Exercise, error: &Diagnostic) -> Option<ErrorHelp> {
+fn lesson(course: &Course, current: &Exercise, error: &Diagnostic) -> Option<HelpSource> {
     let code = error.code()?;
     let teaches = |exercise: &&Exercise| {
         let has_hints = exercise.hints.iter().any(|hint| hint.text.contains(&code));
@@ -88,5 +107,5 @@ fn lesson(course: &Course, current: &Exercise, error: &Diagnostic) -> Option<Err
 
     let chapter = course.section_of(exercise).map(|it| it.id.clone());
     let exercise = (exercise.name != current.name).then(|| exercise.name.clone());
-    (chapter.is_some() || exercise.is_some()).then_some(ErrorHelp::Lesson { chapter, exercise })
+    (chapter.is_some() || exercise.is_some()).then_some(HelpSource::Lesson { chapter, exercise })
 }

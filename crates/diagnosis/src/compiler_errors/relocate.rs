@@ -3,7 +3,7 @@
 
 use backlings_base::text::{has_word, is_word_break};
 use backlings_course::{Course, Exercise, File, Runner};
-use backlings_judge::{Diagnostic, Level, Sources, Verdict};
+use backlings_judge::{Diagnostic, Level, Location, Sources, Verdict};
 
 use super::errors;
 
@@ -62,7 +62,7 @@ impl<'a> Files<'a> {
             return;
         };
         let text = console::strip_ansi_codes(&error.rendered).into_owned();
-        let reported_own_line = first_mention(&location, self.own);
+        let reported_own_line = self.line_at(&location, self.own);
         let mentioned_own_line = first_mention(&text, self.own);
 
         // Go reports a name that is declared twice in whichever file comes later in the alphabet.
@@ -76,15 +76,16 @@ impl<'a> Files<'a> {
                 provided_file.name
             );
             error.rendered = format!("{title}\n{}\n    {advice}", self.show(own_line));
-            error.location = Some(self.path(own_line));
+            error.location = Some(self.location(own_line));
             return;
         }
         if reported_own_line.is_some() {
             return;
         }
 
-        let provided_line =
-            first_mention(&location, self.original).or_else(|| first_mention(&text, self.original));
+        let provided_line = self
+            .line_at(&location, self.original)
+            .or_else(|| first_mention(&text, self.original));
         let cause = mentioned_own_line.or_else(|| self.changed_declaration(&text, provided_line));
         if let Some(own_line) = cause {
             self.point_to(own_line, &location, error);
@@ -92,7 +93,7 @@ impl<'a> Files<'a> {
     }
 
     /// Moves an error to `line`. Its `old_location` stays in the text as the place of use.
-    fn point_to(&self, line: Line<'_>, old_location: &str, error: &mut Diagnostic) {
+    fn point_to(&self, line: Line<'_>, old_location: &Location, error: &mut Diagnostic) {
         let (title, details) = error
             .rendered
             .split_once('\n')
@@ -103,7 +104,7 @@ impl<'a> Files<'a> {
         );
 
         error.rendered = format!("{title}\n{}\n{details}", self.show(line));
-        error.location = Some(self.path(line));
+        error.location = Some(self.location(line));
     }
 
     /// Returns a file that `text` mentions and that isn't the learner's.
@@ -165,8 +166,17 @@ impl<'a> Files<'a> {
         changes
     }
 
-    fn path(&self, line: Line<'_>) -> String {
-        format!("{}/{}:{}", self.dir, line.file.name, line.number)
+    /// Returns the line that a location means, if it is in one of the `files`.
+    fn line_at(&self, location: &Location, files: &'a [File]) -> Option<Line<'a>> {
+        let name = location.path_from(self.dir)?;
+        Some(Line {
+            file: files.iter().find(|file| file.name == name)?,
+            number: location.line?,
+        })
+    }
+
+    fn location(&self, line: Line<'_>) -> Location {
+        Location::new(&line.file.name, line.number).under(self.dir)
     }
 
     /// Formats a line like the location of a Go or Python error.
@@ -176,7 +186,7 @@ impl<'a> Files<'a> {
             .lines()
             .nth(line.number.saturating_sub(1))
             .unwrap_or_default();
-        format!("  at {}\n    {:.200}", self.path(line), code.trim())
+        format!("  at {}\n    {:.200}", self.location(line), code.trim())
     }
 }
 
@@ -307,7 +317,7 @@ mod tests {
         let mut error = Diagnostic {
             level: Level::Error,
             rendered: format!("error: {message}\n  at exercises/a/{place}\n    code"),
-            location: Some(format!("exercises/a/{place}")),
+            location: Some(format!("exercises/a/{place}").into()),
         };
         files.relocate(&mut error);
         error
@@ -323,7 +333,7 @@ mod tests {
             let message =
                 format!("Node redeclared in this block\n    ./{other}: other declaration of Node");
             let error = relocated(name, &answer, &message, reported);
-            assert_eq!(error.location, Some(format!("exercises/a/{name}:7")));
+            assert_eq!(error.location, Some(format!("exercises/a/{name}:7").into()));
             assert!(
                 error
                     .rendered
@@ -338,7 +348,7 @@ mod tests {
             .replace("other()", "other(n int)")
             .replace(") *Node", ") int");
         let error = relocated("a.go", &answer, "cannot use reverse", "provided.go:5:35");
-        assert_eq!(error.location.unwrap(), "exercises/a/a.go:5");
+        assert_eq!(error.location.unwrap().to_string(), "exercises/a/a.go:5");
     }
 
     #[test]
@@ -347,7 +357,10 @@ mod tests {
         let reformatted = STUB.replace("(list *Node)", "(\n\tlist *Node,\n)");
         for answer in [renamed, reformatted] {
             let error = relocated("a.go", &answer, "undefined: reverse", "provided.go:5:35");
-            assert_eq!(error.location.unwrap(), "exercises/a/provided.go:5:35");
+            assert_eq!(
+                error.location.unwrap().to_string(),
+                "exercises/a/provided.go:5:35"
+            );
         }
     }
 }

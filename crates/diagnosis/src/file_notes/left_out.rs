@@ -1,5 +1,5 @@
 //! Explains a failure that is about a file next to a Python or Go answer, which the tests didn't get
-//! because it doesn't count as part of the answer. See [`crate::added_files`].
+//! because it doesn't count as part of the answer. See [`backlings_judge::added_files`].
 
 use std::fs;
 use std::path::Path;
@@ -7,8 +7,7 @@ use std::path::Path;
 use backlings_base::fs_util::entries;
 use backlings_base::text::{has_word, is_word_break};
 use backlings_course::{Exercise, Runner};
-
-use crate::{Sources, Verdict};
+use backlings_judge::{Sources, Verdict};
 
 /// A larger file isn't searched for a missing declaration.
 const MAX_SOURCE_BYTES: u64 = 1 << 20;

@@ -3,6 +3,8 @@
 //!
 //! Whatever depends on a file's meaning, such as an unknown key, is left to the exercise's tests.
 
+mod left_out;
+
 use std::collections::HashSet;
 use std::path::Path;
 
@@ -12,8 +14,7 @@ use backlings_course::project::config::{CONFIG, ProjectConfig};
 use backlings_course::{
     Exercise, ExerciseKind, File, Language, did_you_mean, is_schema_file, problem_text,
 };
-
-use crate::{Sources, Verdict, VerdictKind, left_out};
+use backlings_judge::{Sources, Verdict, VerdictKind};
 
 const MAX_NOTES: usize = 4;
 /// The formats that are checked wherever they appear. A project may also have documents and data.

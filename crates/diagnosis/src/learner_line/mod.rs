@@ -5,14 +5,17 @@
 //! differ between learners.
 
 mod dockerfile;
+mod relocate;
 mod search;
 mod sql;
 mod terraform;
 mod yaml;
 
-use backlings_course::{Exercise, File};
+pub use relocate::relocate_failure;
 
-use crate::{Diagnostic, Failure, Frame, Sources, Trace, TraceKind, Verdict};
+use backlings_course::{Exercise, File};
+use backlings_judge::{Diagnostic, Failure, Frame, Location, Sources, Trace, TraceKind, Verdict};
+
 use search::{Line, Text};
 
 /// The files that the simulators read, apart from Dockerfiles.
@@ -24,7 +27,7 @@ const TELLING_WARNINGS: [&str; 2] = ["futures do nothing unless", "iterators are
 const MAX_MESSAGE_BYTES: usize = 4096;
 
 /// Gives a frame to each failure that points to a line of the learner's but has none yet.
-pub fn add_frames(exercise: &Exercise, sources: &Sources, verdict: &mut Verdict) {
+pub(crate) fn add_frames(exercise: &Exercise, sources: &Sources, verdict: &mut Verdict) {
     let dir = exercise.code_dir();
     let files = &sources.files;
     let warning = telling_warning(&verdict.diagnostics, &dir, files);
@@ -75,14 +78,11 @@ fn telling_warning(diagnostics: &[Diagnostic], dir: &str, files: &[File]) -> Opt
     })
 }
 
-/// Returns the frame for a `path:line`, if that is in one of the learner's `files` in `dir`.
-fn frame_at(location: &str, dir: &str, files: &[File]) -> Option<Frame> {
-    let (name, position) = location
-        .strip_prefix(dir)?
-        .strip_prefix('/')?
-        .split_once(':')?;
+/// Returns the frame for a location, if that is in one of the learner's `files` in `dir`.
+fn frame_at(location: &Location, dir: &str, files: &[File]) -> Option<Frame> {
+    let name = location.path_from(dir)?;
     let text = Text::new(files.iter().find(|file| file.name == name)?);
-    let line = text.line(search::leading_number(position)?)?;
+    let line = text.line(location.line?)?;
     Some(line.frame(dir))
 }
 

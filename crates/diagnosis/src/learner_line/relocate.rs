@@ -1,40 +1,22 @@
-//! Finds the line of the learner's code to show with a failure, or to open in the editor.
+//! Moves a failure from the test that noticed it to the learner's function or script.
+
+use std::path::Path;
 
 use backlings_base::paths;
 use backlings_base::text::is_word_break;
 use backlings_course::{Course, Exercise, steps};
-use backlings_judge::{Failure, Sources};
-
-use crate::WorkingCopy;
-use crate::projects::ProjectCode;
-
-/// Returns the `path:line` of the first code that the learner has yet to write.
-pub fn missing_code(copy: WorkingCopy<'_>) -> Option<String> {
-    let exercise = copy.exercise;
-    let paths = if let Some(project) = ProjectCode::edited_in(copy) {
-        vec![project.file_to_open()]
-    } else {
-        let dir = exercise.dir();
-        Vec::from_iter(exercise.files.iter().map(|name| format!("{dir}/{name}")))
-    };
-    paths.iter().find_map(|path| {
-        let bytes = std::fs::read(copy.workspace.root().join(path)).ok()?;
-        let text = String::from_utf8_lossy(&bytes);
-        let step = steps::in_file(exercise, path, &text)
-            .first()
-            .map(|it| it.line);
-        let line = step.or_else(|| find_line(&text, is_unnumbered_step))?;
-        Some(format!("{path}:{line}"))
-    })
-}
+use backlings_judge::{Failure, Location, Sources};
 
 /// Prepares a failure for display. A wrong result points to the function that returned it, a
 /// stage's test points to its rules, and a line that is of no use to the learner is left out.
 /// JSON keeps the original location.
-pub fn relocate_failure(copy: WorkingCopy<'_>, sources: &Sources, failure: &mut Failure) {
-    let course = copy.course;
-    let exercise = copy.exercise;
-
+pub fn relocate_failure(
+    workspace: &Path,
+    course: &Course,
+    exercise: &Exercise,
+    sources: &Sources,
+    failure: &mut Failure,
+) {
     if let Some(rules) = broken_rules(course, exercise, &failure.test) {
         let mut lines: Vec<&str> = failure.details.trim_end().lines().collect();
         lines.push(&rules);
@@ -49,7 +31,7 @@ pub fn relocate_failure(copy: WorkingCopy<'_>, sources: &Sources, failure: &mut 
     let is_in_learners_code = sources
         .files
         .iter()
-        .any(|file| location.starts_with(&format!("{dir}/{}:", file.name)));
+        .any(|file| location.path_from(&dir) == Some(file.name.as_str()));
     if is_in_learners_code {
         return;
     }
@@ -60,26 +42,30 @@ pub fn relocate_failure(copy: WorkingCopy<'_>, sources: &Sources, failure: &mut 
         failure.location = Some(function);
     } else if let Some(script) = failed_script(exercise, sources, failure) {
         failure.location = Some(script);
-    } else if !is_useful(copy, location, sources) {
+    } else if !is_useful(workspace, exercise, location, sources) {
         failure.location = None;
     }
 }
 
 /// Returns whether the learner has a location's file, and a reason to read it.
-fn is_useful(copy: WorkingCopy<'_>, location: &str, sources: &Sources) -> bool {
-    let exercise = copy.exercise;
-    let Some((stem, _)) = location.split_once(".rs:") else {
+fn is_useful(
+    workspace: &Path,
+    exercise: &Exercise,
+    location: &Location,
+    sources: &Sources,
+) -> bool {
+    if !location.path.ends_with(".rs") {
         return true;
-    };
+    }
     let is_in_rust = sources.files.iter().any(|it| it.name.ends_with(".rs"));
     // A SQL exercise's messages have the line of the learner's own file.
     let is_beside_answer =
-        stem.starts_with(&exercise.code_dir()) && !exercise.main_file().ends_with(".sql");
-    (is_in_rust || is_beside_answer) && copy.workspace.root().join(format!("{stem}.rs")).is_file()
+        location.path.starts_with(&exercise.code_dir()) && !exercise.main_file().ends_with(".sql");
+    (is_in_rust || is_beside_answer) && workspace.join(&location.path).is_file()
 }
 
 /// Returns the line of bash's error in the script that a failure names, or else its first command.
-fn failed_script(exercise: &Exercise, sources: &Sources, failure: &Failure) -> Option<String> {
+fn failed_script(exercise: &Exercise, sources: &Sources, failure: &Failure) -> Option<Location> {
     if exercise.edits_project() {
         return None;
     }
@@ -98,9 +84,12 @@ fn failed_script(exercise: &Exercise, sources: &Sources, failure: &Failure) -> O
     let line = match reported_line {
         // bash reports an unexpected end of file after the last line.
         Some(line) => line.min(line_count),
-        None => find_line(&text, is_command).unwrap_or(line_count.max(1)),
+        None => text
+            .lines()
+            .position(is_command)
+            .map_or(line_count.max(1), |index| index + 1),
     };
-    Some(format!("{}/{}:{line}", exercise.dir(), script.name))
+    Some(Location::new(&script.name, line).under(&exercise.dir()))
 }
 
 /// Returns the number in the first `SCRIPT: line NUMBER:` of some output.
@@ -127,23 +116,14 @@ fn broken_rules(course: &Course, exercise: &Exercise, test: &str) -> Option<Stri
     ))
 }
 
-/// Recognizes the gaps in a project's starter and in a mock interview's stub.
-fn is_unnumbered_step(line: &str) -> bool {
-    let code = line.trim_start_matches([' ', '\t', '/', '#', '-']);
-    ["TODO", "raise NotImplementedError"]
-        .iter()
-        .any(|marker| code.starts_with(marker))
-        || code.contains(" starts here.")
-}
-
-/// Returns the `path:line` of the learner's function that a test called with `input`. That is the
+/// Returns the location of the learner's function that a test called with `input`. That is the
 /// only one that the stub left to write, or else the one that `input` names.
 fn called_function(
     course: &Course,
     exercise: &Exercise,
     sources: &Sources,
     input: &str,
-) -> Option<String> {
+) -> Option<Location> {
     let name = exercise.main_file();
     let path = exercise.main_path();
     let answer = sources.files.iter().find(|it| it.name == name)?;
@@ -168,7 +148,7 @@ fn called_function(
     };
 
     let line = only_definition(&answer.text(), function)?;
-    Some(format!("{path}:{line}"))
+    Some(Location::new(path, line))
 }
 
 /// Returns the last of `functions` that `input` calls, or else the last one that it mentions. An
@@ -204,10 +184,6 @@ fn defined_function(line: &str) -> Option<&str> {
         .skip_while(|word| ["pub", "const", "async"].contains(word));
     words.next().filter(|word| ["fn", "def"].contains(word))?;
     words.next()?.split(is_word_break).next()
-}
-
-fn find_line(text: &str, matches: impl Fn(&str) -> bool) -> Option<usize> {
-    text.lines().position(matches).map(|index| index + 1)
 }
 
 #[cfg(test)]

@@ -1,9 +1,8 @@
 //! Searches a file of any format for the line numbers and the values in a message.
 
 use backlings_course::File;
-
-use crate::Frame;
-use crate::verdict::markers;
+use backlings_judge::Frame;
+use backlings_judge::markers;
 
 /// No answer is longer, and the limit keeps a huge file from slowing down a save.
 const MAX_LINES: usize = 5_000;

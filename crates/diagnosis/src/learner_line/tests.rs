@@ -1,7 +1,8 @@
 //! Tests with the simulators' real messages.
 
+use backlings_judge::Level;
+
 use super::*;
-use crate::Level;
 
 /// Checks the line that each message points to. Zero stands for none.
 #[track_caller]

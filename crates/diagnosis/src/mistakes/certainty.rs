@@ -2,77 +2,8 @@
 //! algorithm fails the same test with the same message, and so does every service that loses data.
 
 use backlings_course::ExpectedFailure;
-
-use crate::verdict::markers::{OPERATION_LIMIT, PYTHON_TIME_LIMIT};
-use crate::verdict::normalize;
-use crate::{Failure, KnownMistake, Verdict};
-
-/// How the kits report that code needed too much time, memory or work.
-const OVER_LIMIT: [&str; 12] = [
-    PYTHON_TIME_LIMIT,
-    OPERATION_LIMIT,
-    "of CPU time",
-    "didn't return in time",
-    "exceeded the limit of ",
-    "expected: at most ",
-    "steps on the large database",
-    "allocated more than ",
-    "made more than ",
-    "read more than ",
-    "actual:   called ",
-    "too slow",
-];
-
-/// How the kits report that there was no result to compare.
-const NO_RESULT: [&str; 10] = [
-    "timed out",
-    "didn't return",
-    "deadlock",
-    "no response",
-    "closed the connection",
-    "exited with ",
-    "assertion failed: ",
-    "RecursionError",
-    "stack overflow",
-    "overflowed its stack",
-];
-
-/// Results with so few possible values that unrelated mistakes produce the same one.
-const COARSE_RESULT: [&str; 8] = [
-    "expected status ",
-    "wrong exit status",
-    "actual:   true",
-    "actual:   false",
-    "actual:   True",
-    "actual:   False",
-    "left: true",
-    "left: false",
-];
-
-/// How the kits report an exception, a panic or a missing return value.
-const CRASH: [&str; 4] = ["raised ", "panicked", "panic: ", "actual:   None"];
-
-/// How sure it is that the learner made a [`KnownMistake`].
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Certainty {
-    /// The wrong results or the code point to this mistake.
-    Likely,
-    /// Other mistakes have the same symptom.
-    Possible,
-    /// The code only exceeds a limit, so the hint quotes the statement's rule and names no cause.
-    RuleOnly,
-}
-
-impl KnownMistake {
-    /// Returns the hint, after a label that says how far to trust it.
-    pub fn labeled(&self) -> String {
-        match self.certainty {
-            Certainty::Likely => format!("Likely cause: {}", self.hint),
-            Certainty::Possible => format!("Possible cause: {}", self.hint),
-            Certainty::RuleOnly => self.hint.clone(),
-        }
-    }
-}
+use backlings_judge::markers::{COARSE_RESULT, CRASH, NO_RESULT, OVER_LIMIT};
+use backlings_judge::{Certainty, Failure, Verdict, hashing};
 
 /// Judges a match by the failures that the learner shares with the `known` wrong answer.
 pub(super) fn of_match(
@@ -86,13 +17,13 @@ pub(super) fn of_match(
         .filter(|failure| known.tests.contains(&failure.test) && !failure.is_todo())
         .collect();
 
-    if !shared.is_empty() && shared.iter().all(|failure| says(failure, &OVER_LIMIT)) {
+    if !shared.is_empty() && shared.iter().all(|failure| failure.says(&OVER_LIMIT)) {
         return Certainty::RuleOnly;
     }
 
     let is_telling = |failure: &&Failure| {
         let is_like_stub =
-            stub.messages.get(&failure.test) == Some(&normalize::hash(&failure.message));
+            stub.messages.get(&failure.test) == Some(&hashing::hash(&failure.message));
         !is_like_stub && is_specific(failure, verdict)
     };
     if shared.iter().any(is_telling) {
@@ -104,28 +35,19 @@ pub(super) fn of_match(
 
 /// Returns whether a failure's message would probably differ for another mistake.
 fn is_specific(failure: &Failure, verdict: &Verdict) -> bool {
-    if says(failure, &OVER_LIMIT) || says(failure, &NO_RESULT) || says(failure, &COARSE_RESULT) {
+    if failure.says(&OVER_LIMIT) || failure.says(&NO_RESULT) || failure.says(&COARSE_RESULT) {
         return false;
     }
 
     // A crash only says something if it takes a particular input, such as an empty list.
     let depends_on_input = failure.context().is_some() && !verdict.passed.is_empty();
-    depends_on_input || !says(failure, &CRASH)
-}
-
-/// Returns whether the code needed too much time, memory or work.
-pub(crate) fn is_over_limit(failure: &Failure) -> bool {
-    says(failure, &OVER_LIMIT)
-}
-
-fn says(failure: &Failure, phrases: &[&str]) -> bool {
-    phrases
-        .iter()
-        .any(|phrase| failure.message.contains(phrase))
+    depends_on_input || !failure.says(&CRASH)
 }
 
 #[cfg(test)]
 mod tests {
+    use backlings_judge::markers::PYTHON_TIME_LIMIT;
+
     use super::*;
 
     const WRONG_VALUE: &str = "f([1, 2])\nexpected: 3\nactual:   2";
@@ -138,7 +60,7 @@ mod tests {
             ..Failure::default()
         });
         Verdict {
-            kind: crate::VerdictKind::TestsFailed,
+            kind: backlings_judge::VerdictKind::TestsFailed,
             expected: failures.clone().map(|failure| failure.test).collect(),
             failures: failures.collect(),
             ..Verdict::default()

@@ -1,17 +1,16 @@
 //! Recognizes a known mistake from the tests that fail and their messages.
 
-pub(super) mod certainty;
+mod certainty;
+pub(crate) mod symptoms;
 
 use backlings_course::project::config::ProjectConfig;
 use backlings_course::{Course, Exercise, ExpectedFailure, ExpectedFailures, steps};
-
-use crate::verdict::context;
-use crate::verdict::markers::{PARTIAL_SOLUTION, TODO_PREFIX};
-use crate::{Certainty, KnownMistake, Request, Sources, Verdict};
+use backlings_judge::markers::{PARTIAL_SOLUTION, TODO_PREFIX};
+use backlings_judge::{Certainty, KnownMistake, Request, Sources, Verdict, hashing};
 
 /// Returns the known mistake that the sources clearly match, if any. A missing or unreadable record
 /// of wrong answers is not the learner's fault, so it yields no hint instead of an error.
-pub(super) fn recognize_mistake(request: &Request<'_>, verdict: &Verdict) -> Option<KnownMistake> {
+pub(crate) fn recognize_mistake(request: &Request<'_>, verdict: &Verdict) -> Option<KnownMistake> {
     let course = request.course;
     let exercise = request.exercise;
     let sources = request.sources;
@@ -116,7 +115,7 @@ fn recognize_in_record(
     verdict: &Verdict,
 ) -> Option<String> {
     let name = recognize(&signatures, verdict).or_else(|| {
-        context::align(&mut signatures, &verdict.failures);
+        hashing::align(&mut signatures, &verdict.failures);
         recognize(&signatures, verdict)
     });
     if name.is_some() || !exercise.varies {
@@ -191,13 +190,13 @@ mod tests {
     #[test]
     fn a_similar_wrong_answer_has_to_fail_the_test_that_is_shown() {
         let verdict = |tests: &[&str]| {
-            let failures = tests.iter().map(|&test| crate::Failure {
+            let failures = tests.iter().map(|&test| backlings_judge::Failure {
                 test: test.into(),
                 message: "expected a different body".into(),
                 ..Default::default()
             });
             Verdict {
-                kind: crate::VerdictKind::TestsFailed,
+                kind: backlings_judge::VerdictKind::TestsFailed,
                 expected: tests.iter().map(|&test| test.into()).collect(),
                 failures: failures.collect(),
                 ..Verdict::default()

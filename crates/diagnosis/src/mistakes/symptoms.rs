@@ -4,19 +4,19 @@ use std::path::Path;
 
 use backlings_course::project::frameworks::{FRAMEWORKS, HASHERS, HASHING_VARIABLE};
 use backlings_course::{Course, Exercise};
+use backlings_judge::markers::{ACTUAL_STATUS, REPRODUCTION_HEADING, RESPONSE_LABEL};
+use backlings_judge::{Certainty, KnownMistake, Verdict, VerdictKind};
 
-use super::build::Build;
-use crate::verdict::markers::{ACTUAL_STATUS, REPRODUCTION_HEADING, RESPONSE_LABEL};
-use crate::{Certainty, KnownMistake, Verdict, VerdictKind};
+use crate::project::Project;
 
 /// Programs that use whichever Python comes first in `PATH`, unlike `uv run` or a script.
 const PYTHON_PROGRAMS: [&str; 5] = ["python", "fastapi", "flask", "gunicorn", "uvicorn"];
 
 /// Returns a common mistake that the first failure and the project's code both point to.
-pub(super) fn recognize(
+pub(crate) fn recognize(
     course: &Course,
     stage: &Exercise,
-    build: &Build,
+    project: &Project<'_>,
     verdict: &Verdict,
 ) -> Option<KnownMistake> {
     let has_timed_out = matches!(verdict.kind, VerdictKind::TimedOut { .. });
@@ -25,7 +25,7 @@ pub(super) fn recognize(
         .is_some_and(|project| project.env.contains_key(HASHING_VARIABLE));
     if has_timed_out
         && allows_fast_hashing
-        && let Some(mistake) = slow_hashing(build)
+        && let Some(mistake) = slow_hashing(project)
     {
         return Some(mistake);
     }
@@ -37,16 +37,16 @@ pub(super) fn recognize(
         .split_whitespace()
         .collect::<Vec<_>>()
         .join(" ");
-    missing_module(build, &report)
-        .or_else(|| quoted_json_string(build, &failure.message, &report))
-        .or_else(|| hidden_traceback(build, &report))
-        .or_else(|| late_header(build, &failure.message))
+    missing_module(project, &report)
+        .or_else(|| quoted_json_string(project, &failure.message, &report))
+        .or_else(|| hidden_traceback(project, &report))
+        .or_else(|| late_header(project, &failure.message))
 }
 
 /// Returns the text of the project's source files.
-fn code(build: &Build) -> String {
+fn code(project: &Project<'_>) -> String {
     let extensions = [".py", ".rs", ".go", ".js", ".ts"];
-    let files = build.files.iter();
+    let files = project.files.iter();
     files
         .filter(|file| extensions.iter().any(|it| file.name.ends_with(it)))
         .map(|file| file.text())
@@ -54,8 +54,8 @@ fn code(build: &Build) -> String {
 }
 
 /// Recognizes a service that hashes passwords at full cost in the tests.
-fn slow_hashing(build: &Build) -> Option<KnownMistake> {
-    let code = code(build).to_lowercase();
+fn slow_hashing(project: &Project<'_>) -> Option<KnownMistake> {
+    let code = code(project).to_lowercase();
     let reads_variable = code.contains(&HASHING_VARIABLE.to_lowercase());
     let hashes_passwords = HASHERS.iter().any(|hasher| code.contains(hasher));
     if reads_variable || !hashes_passwords {
@@ -81,7 +81,7 @@ fn slow_hashing(build: &Build) -> Option<KnownMistake> {
 }
 
 /// Recognizes a framework's error page when the log has no traceback.
-fn hidden_traceback(build: &Build, report: &str) -> Option<KnownMistake> {
+fn hidden_traceback(project: &Project<'_>, report: &str) -> Option<KnownMistake> {
     let is_logged = ["File \"", "Error: "].iter().any(|it| report.contains(it));
     if is_logged {
         return None;
@@ -91,7 +91,7 @@ fn hidden_traceback(build: &Build, report: &str) -> Option<KnownMistake> {
         .iter()
         .map(|framework| &framework.hidden_traceback);
     let symptom = symptoms.find(|symptom| report.contains(symptom.error_page))?;
-    if code(build).contains(symptom.setting) {
+    if code(project).contains(symptom.setting) {
         return None;
     }
 
@@ -104,10 +104,14 @@ fn hidden_traceback(build: &Build, report: &str) -> Option<KnownMistake> {
 }
 
 /// Recognizes Go code that sets the header that a failure is about after calling `WriteHeader`.
-fn late_header(build: &Build, message: &str) -> Option<KnownMistake> {
+fn late_header(project: &Project<'_>, message: &str) -> Option<KnownMistake> {
     let message = message.to_lowercase();
 
-    for file in build.files.iter().filter(|file| file.name.ends_with(".go")) {
+    for file in project
+        .files
+        .iter()
+        .filter(|file| file.name.ends_with(".go"))
+    {
         let Ok(code) = str::from_utf8(&file.bytes) else {
             continue;
         };
@@ -178,7 +182,7 @@ fn header_set_by(line: &str) -> Option<&str> {
 }
 
 /// Recognizes a Python import error in a failure's report.
-fn missing_module(build: &Build, report: &str) -> Option<KnownMistake> {
+fn missing_module(project: &Project<'_>, report: &str) -> Option<KnownMistake> {
     let (_, after_phrase) = report.split_once("No module named ")?;
     let module = after_phrase
         .split_whitespace()
@@ -186,7 +190,7 @@ fn missing_module(build: &Build, report: &str) -> Option<KnownMistake> {
         .trim_matches(['\'', ';']);
     let package = module.split('.').next()?;
 
-    let is_in_project = build.files.iter().any(|file| {
+    let is_in_project = project.files.iter().any(|file| {
         let path = file.name.strip_suffix(".py").unwrap_or_default();
         path.split('/').any(|part| part == package)
     });
@@ -195,7 +199,7 @@ fn missing_module(build: &Build, report: &str) -> Option<KnownMistake> {
          project's directory."
             .into()
     } else {
-        installation_advice(&build.dir, build.config.start.first()?)
+        installation_advice(&project.dir, project.config.start.first()?)
     };
     Some(KnownMistake {
         certainty: Certainty::Likely,
@@ -236,7 +240,7 @@ fn installation_advice(dir: &Path, program: &str) -> String {
 
 /// Looks for `to_string()` on a field that the failed request sent. The extra quotes either show in
 /// the response, or make the service reject that field.
-fn quoted_json_string(build: &Build, message: &str, report: &str) -> Option<KnownMistake> {
+fn quoted_json_string(project: &Project<'_>, message: &str, report: &str) -> Option<KnownMistake> {
     let (request, response) = report.split_once(RESPONSE_LABEL)?;
     let response = response.split(REPRODUCTION_HEADING).next()?;
 
@@ -250,7 +254,7 @@ fn quoted_json_string(build: &Build, message: &str, report: &str) -> Option<Know
         request.contains(&key) && (is_failed_login || is_invalid_field)
     };
 
-    let mut sources = build
+    let mut sources = project
         .files
         .iter()
         .filter(|file| file.name.starts_with("src/") && file.name.ends_with(".rs"));

@@ -7,8 +7,7 @@ use backlings_course::{Course, Exercise, File};
 use backlings_judge::{Certainty, Diagnostic, Failure, Sources, TraceKind, Verdict};
 use console::strip_ansi_codes;
 
-use crate::compiler_errors::{errors, further_help};
-use crate::note::Note;
+use crate::compiler_errors::{ErrorHelp, errors, further_help};
 
 const FOR_COMPILER_ERRORS: [RuleSet; 3] = [RuleSet::Rustc, RuleSet::Python, RuleSet::Go];
 
@@ -18,13 +17,13 @@ const FOR_PROGRAMS: [RuleSet; 4] = [RuleSet::Python, RuleSet::Go, RuleSet::Sqlit
 /// These don't apply to a project, whose migrations and scripts have little to do with a given failure.
 const FOR_SCRIPTS: [RuleSet; 2] = [RuleSet::Sql, RuleSet::Jq];
 
-/// Gives the verdict a remedy if a rule matches, and returns a note on where to learn more.
-pub fn advise(
+/// Gives the verdict a remedy if a rule matches, and returns where to learn more.
+pub(crate) fn add(
     course: &Course,
     exercise: &Exercise,
     sources: &Sources,
     verdict: &mut Verdict,
-) -> Option<Note> {
+) -> Option<ErrorHelp> {
     if verdict.remedy.is_some() {
         return None;
     }
@@ -40,9 +39,9 @@ pub fn advise(
     };
 
     let chapter = remedy.as_ref().and_then(|it| it.chapter.as_deref());
-    let note = further_help(course, exercise, verdict, chapter);
+    let help = further_help(course, exercise, verdict, chapter);
     keep_best_explanation(verdict, remedy);
-    note
+    help
 }
 
 /// Chooses between a remedy and a known mistake, so that the two never contradict each other.
@@ -119,16 +118,13 @@ impl Advisor<'_> {
     /// Returns the learner's line of code that a failure points to.
     fn failing_line(&self, failure: &Failure) -> Option<&str> {
         let location = failure.learner_location()?;
-        let dir = format!("{}/", self.exercise.code_dir());
-        let mut parts = location.strip_prefix(&dir)?.split(':');
-        let name = parts.next()?;
-        let number: usize = parts.next()?.parse().ok()?;
+        let name = location.path_from(&self.exercise.code_dir())?;
 
         let file = self.files.iter().find(|file| file.name == name)?;
         str::from_utf8(&file.bytes)
             .ok()?
             .lines()
-            .nth(number.checked_sub(1)?)
+            .nth(location.line?.checked_sub(1)?)
     }
 
     fn evidence(&self, error: &str, details: &str) -> Evidence<'_> {

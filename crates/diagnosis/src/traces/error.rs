@@ -1,7 +1,8 @@
 //! Chooses among the errors in a program's output.
 
+use backlings_judge::{Trace, TraceKind};
+
 use super::learner_code::SourceLine;
-use crate::{Trace, TraceKind};
 
 const MAX_SUMMARY_CHARS: usize = 500;
 

@@ -2,8 +2,9 @@
 //!
 //! A healthy service also has threads that wait, such as its accept loop and its timers.
 
+use backlings_judge::{Trace, TraceKind};
+
 use super::learner_code::SourceLine;
-use crate::{Trace, TraceKind};
 
 /// The most stacks that are read from one dump.
 pub(super) const MAX_STACKS: usize = 256;

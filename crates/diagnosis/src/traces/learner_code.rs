@@ -5,8 +5,7 @@ use std::fmt;
 use std::path::Path;
 
 use backlings_course::File;
-
-use crate::Frame;
+use backlings_judge::{Frame, Location};
 
 const MAX_CODE_CHARS: usize = 300;
 
@@ -58,21 +57,20 @@ impl<'a> LearnerCode<'a> {
 
     /// Looks up `path:line` or `path:line:column`.
     pub(crate) fn locate(&self, location: &str) -> Option<SourceLine<'a>> {
-        let (path, number) = split_number(location)?;
-        let (path, number) = split_number(path).unwrap_or((path, number));
-        self.line(path, number)
+        let location = Location::from(location);
+        self.line(&location.path, location.line?)
     }
 
     /// Looks up `name:line`, if only one directory has a file of that name.
     pub(super) fn locate_by_name(&self, location: &str) -> Option<SourceLine<'a>> {
-        let (name, number) = split_number(location)?;
+        let location = Location::from(location);
         let mut paths = self
             .files
             .keys()
-            .filter(|path| Path::new(path).ends_with(name));
+            .filter(|path| Path::new(path).ends_with(&location.path));
 
         match (paths.next(), paths.next()) {
-            (Some(path), None) => self.line(path, number),
+            (Some(path), None) => self.line(path, location.line?),
             _ => None,
         }
     }
@@ -125,9 +123,4 @@ impl fmt::Display for SourceLine<'_> {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         write!(f, "{}:{}", self.file.name, self.number)
     }
-}
-
-fn split_number(location: &str) -> Option<(&str, usize)> {
-    let (rest, number) = location.rsplit_once(':')?;
-    Some((rest, number.parse().ok()?))
 }

@@ -3,6 +3,10 @@
 //! Each runtime's file parses that runtime's formats. All of them see every log, because a project
 //! doesn't have to say which language it is in.
 
+pub(crate) mod exercise;
+pub(crate) mod service;
+use backlings_judge::Trace;
+
 mod error;
 mod go;
 mod hang;
@@ -15,11 +19,9 @@ mod structured;
 #[cfg(test)]
 mod tests;
 
-pub(crate) use hang::CpuUse;
-pub(crate) use learner_code::LearnerCode;
-pub(crate) use rust::usual_reasons_for_hang;
-
-use crate::Trace;
+use hang::CpuUse;
+use learner_code::LearnerCode;
+use rust::usual_reasons_for_hang;
 
 /// How much is read at each end of the output.
 const KEPT_BYTES: usize = 128 << 10;

@@ -1,9 +1,10 @@
 //! Picks a line from a log that has no stack trace in a known format.
 
+use backlings_judge::Trace;
+
 use super::error::Reported;
 use super::learner_code::LearnerCode;
 use super::structured;
-use crate::Trace;
 
 /// Older lines are unlikely to be about the failure.
 const RECENT_LINES: usize = 20;

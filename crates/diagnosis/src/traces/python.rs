@@ -1,4 +1,4 @@
-//! Parses Python's tracebacks and warnings, and the stacks that `project/sitecustomize.py` prints.
+//! Parses Python's tracebacks and warnings, and the stacks that the judge's `sitecustomize.py` prints.
 
 use super::error::Reported;
 use super::hang::{Activity, CpuUse, MAX_STACKS, Role, Stack};

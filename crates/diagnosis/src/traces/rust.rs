@@ -1,9 +1,10 @@
 //! Parses Rust's panics, and the error that `main` returns.
 
+use backlings_judge::{Trace, TraceKind};
+
 use super::error::Reported;
 use super::hang::CpuUse;
 use super::learner_code::LearnerCode;
-use crate::{Trace, TraceKind};
 
 pub(super) fn is_panic(line: &str) -> bool {
     panic_location(line).is_some()

@@ -1,9 +1,10 @@
 //! Reads the log and the stacks in the report of a stage's failure.
 
-use super::build::Build;
-use crate::trace::{CpuUse, LearnerCode, Output, usual_reasons_for_hang};
-use crate::verdict::markers;
-use crate::{Failure, Section, SectionKind, Trace};
+use backlings_judge::markers;
+use backlings_judge::{Failure, Section, SectionKind, Trace};
+
+use super::{CpuUse, LearnerCode, Output, usual_reasons_for_hang};
+use crate::project::Project;
 
 /// How much of a log the details keep, once the error has been found.
 const FIRST_LINES: usize = 15;
@@ -11,13 +12,13 @@ const LAST_LINES: usize = 35;
 const MAX_LINE_BYTES: usize = 1000;
 
 /// Fills in the failure's trace, and shortens its details to what a person would read.
-pub(super) fn interpret(failure: &mut Failure, build: &Build) {
-    let code = LearnerCode::new(&build.dir, &build.shown_dir, &build.files);
+pub(crate) fn interpret(failure: &mut Failure, project: &Project<'_>) {
+    let code = LearnerCode::new(&project.dir, &project.shown_dir, project.files);
     let report = Report {
         message: &failure.message,
         sections: failure.sections(),
         code: &code,
-        is_rust: build.config.uses_cargo(),
+        is_rust: project.config.uses_cargo(),
     };
 
     let trace = report.trace();
@@ -135,12 +136,15 @@ mod tests {
     use std::path::Path;
 
     use super::*;
-    use crate::verdict::sections;
 
     fn summary(details: &str) -> Option<String> {
+        let failure = Failure {
+            details: details.into(),
+            ..Failure::default()
+        };
         let report = Report {
             message: "",
-            sections: sections::parse(details),
+            sections: failure.sections(),
             code: &LearnerCode::new(Path::new("/app"), "app", &[]),
             is_rust: true,
         };

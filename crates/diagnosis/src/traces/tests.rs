@@ -4,12 +4,12 @@ use std::fs;
 use std::path::Path;
 
 use backlings_course::File;
+use backlings_judge::Trace;
 
 use super::{CpuUse, LearnerCode, Output};
-use crate::Trace;
 
 fn sample(name: &str) -> String {
-    let dir = Path::new(env!("CARGO_MANIFEST_DIR")).join("src/trace/samples");
+    let dir = Path::new(env!("CARGO_MANIFEST_DIR")).join("src/traces/samples");
     fs::read_to_string(dir.join(format!("{name}.txt"))).unwrap()
 }
 
@@ -58,7 +58,7 @@ fn a_chained_exception_names_its_cause() {
         "{trace:?}"
     );
     assert_eq!(
-        trace.frame.unwrap().location(),
+        trace.frame.unwrap().location().to_string(),
         "projects/chat/server.py:41"
     );
 }

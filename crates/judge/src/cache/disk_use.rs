@@ -13,9 +13,8 @@ use backlings_base::logging::LogError;
 use backlings_base::supervise::Cancel;
 use walkdir::WalkDir;
 
-use crate::context::staging;
-use crate::languages::rust::compile::{BINARIES, INCREMENTAL};
-use crate::{Judge, cleanup};
+use super::{BINARIES, DEPENDENCIES, INCREMENTAL, locks};
+use crate::cleanup;
 
 /// The number of exercises whose build outputs are kept.
 const KEPT_BUILDS: usize = 8;
@@ -31,11 +30,11 @@ pub struct CacheSize {
 /// Deletes the build outputs of all but the most recently judged exercises. This can take a
 /// while, so call it after showing a verdict. Errors are ignored, because the next call tries
 /// again.
-pub fn evict_old_builds(judge: &Judge, cancel: &Cancel) {
+pub fn evict_old_builds(cache: &Path, cancel: &Cancel) {
     let mut builds = Vec::new();
-    for (name, paths) in build_outputs(judge) {
+    for (name, paths) in build_outputs(cache) {
         // Anything that doesn't belong to an exercise may be a running compiler's temporary file.
-        if let Some(last_used) = staging::last_used(&judge.cache, &name) {
+        if let Some(last_used) = locks::last_used(cache, &name) {
             builds.push((Reverse(last_used), name, paths));
         }
     }
@@ -46,7 +45,7 @@ pub fn evict_old_builds(judge: &Judge, cancel: &Cancel) {
             return;
         }
         // Skip an exercise that another thread or process is judging.
-        if let Some(_lock) = staging::try_lock(&judge.cache, name) {
+        if let Some(_lock) = locks::try_lock(cache, name) {
             log::debug!("evicting the build of {name}, which is not among the last {KEPT_BUILDS}");
             for path in paths {
                 remove(path);
@@ -56,10 +55,10 @@ pub fn evict_old_builds(judge: &Judge, cancel: &Cancel) {
 }
 
 /// Returns the files and directories that rustc has written, grouped by exercise name.
-fn build_outputs(judge: &Judge) -> HashMap<String, Vec<PathBuf>> {
+fn build_outputs(cache: &Path) -> HashMap<String, Vec<PathBuf>> {
     let mut outputs: HashMap<_, Vec<_>> = HashMap::new();
     for dir in [BINARIES, INCREMENTAL] {
-        for path in entries(&judge.cache.join(dir)) {
+        for path in entries(&cache.join(dir)) {
             if let Some(name) = path.file_prefix() {
                 let name = name.to_string_lossy().into_owned();
                 outputs.entry(name).or_default().push(path);
@@ -70,15 +69,15 @@ fn build_outputs(judge: &Judge) -> HashMap<String, Vec<PathBuf>> {
 }
 
 /// Measures the cache by visiting every file in it.
-pub fn cache_size(judge: &Judge) -> CacheSize {
+pub fn cache_size(cache: &Path) -> CacheSize {
     let mut size = CacheSize {
         total: 0,
         dependencies: 0,
     };
-    for path in entries(&judge.cache) {
+    for path in entries(cache) {
         let bytes = tree_size(&path);
         size.total += bytes;
-        if judge.groups.target.file_name() == path.file_name() {
+        if path.ends_with(DEPENDENCIES) {
             size.dependencies += bytes;
         }
     }

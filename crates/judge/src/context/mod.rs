@@ -2,6 +2,7 @@
 //! [`Request`](crate::Request), the staging directory and the sandbox.
 
 pub(crate) mod foreground;
+pub(crate) mod judge;
 pub(crate) mod plan;
 pub(crate) mod reproduction;
 pub(crate) mod request;

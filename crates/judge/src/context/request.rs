@@ -2,20 +2,23 @@
 
 use std::cell::RefCell;
 use std::rc::Rc;
+use std::sync::Arc;
 use std::time::Duration;
 
 use backlings_base::supervise::{Cancel, Cancelled};
-use backlings_course::{Course, Exercise, File};
+use backlings_course::{Course, Exercise, File, Group};
 
-use crate::{Judge, JudgeError, JudgeStep, Sources, Verdict};
+use crate::deps::first_builds::Dependencies;
+use crate::toolchains::rust::artifacts::Artifacts;
+use crate::{Dependent, Judge, JudgeError, JudgeStep, Sources, Toolchain, Verdict};
 
 /// An answer to an exercise that is to be built or tested.
 #[derive(Clone)]
 pub struct Request<'a> {
-    pub(crate) judge: &'a Judge,
-    pub(crate) course: &'a Course,
-    pub(crate) exercise: &'a Exercise,
-    pub(crate) sources: &'a Sources,
+    pub judge: &'a Judge,
+    pub course: &'a Course,
+    pub exercise: &'a Exercise,
+    pub sources: &'a Sources,
     pub(crate) cancel: &'a Cancel,
     /// If set, this source takes the place of a code exercise's tests.
     pub(crate) tests: Option<&'a str>,
@@ -73,6 +76,32 @@ impl<'a> Request<'a> {
             ));
         }
         Ok(files)
+    }
+
+    /// Returns a dependency group's artifacts, and waits for their build if necessary.
+    pub(crate) fn dependencies(
+        &self,
+        group: &Group,
+        toolchain: &Toolchain,
+    ) -> Result<Arc<Artifacts>, JudgeError> {
+        let groups = &self.judge.groups;
+        groups.artifacts(
+            group,
+            self.course.bundle(),
+            toolchain,
+            self.cancel,
+            &*self.on,
+        )
+    }
+
+    /// Waits until the dependencies of a project or a Go exercise are built.
+    pub(crate) fn wait_for(
+        &self,
+        build: &impl Dependencies,
+        dependent: &Dependent,
+    ) -> Result<(), JudgeError> {
+        let builds = &self.judge.first_builds;
+        builds.wait(build, dependent, self.cancel, &*self.on)
     }
 
     pub(crate) fn report(&self, step: JudgeStep) {

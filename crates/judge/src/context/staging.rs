@@ -3,19 +3,17 @@
 //! It mirrors the workspace layout, so paths in compiler messages and panics match the learner's
 //! files.
 
-use std::path::{Path, PathBuf};
-use std::time::{Duration, SystemTime};
-use std::{fs, io};
+use std::fs;
+use std::path::PathBuf;
+use std::time::SystemTime;
 
 use backlings_base::fs_util;
 use backlings_base::logging::LogError;
-use backlings_base::supervise::Cancel;
 use backlings_course::File;
 
-use crate::{JudgeError, JudgeStep, Request};
-
-/// The cache subdirectory that corresponds to the workspace root.
-const STAGE: &str = "stage";
+use crate::cache::STAGE;
+use crate::cache::locks::{lock, lock_file};
+use crate::{JudgeError, JudgeStep, Request, cleanup};
 
 /// A staged exercise. While it exists, no other process can stage the same exercise, provided the
 /// file system supports locking.
@@ -58,7 +56,7 @@ impl Stage {
         files.extend(course_files);
 
         let names: Vec<&str> = files.iter().map(|file| file.name.as_str()).collect();
-        clean(&dir, "", &names)?;
+        cleanup::remove_others(&dir, "", &names)?;
         for file in files {
             fs_util::write(&dir.join(&file.name), &file.bytes)?;
         }
@@ -70,73 +68,5 @@ impl Stage {
             is_locked,
             _lock: lock,
         })
-    }
-}
-
-/// Returns when the exercise `name` was last staged, or `None` if it never was.
-pub(crate) fn last_used(cache: &Path, name: &str) -> Option<SystemTime> {
-    fs::metadata(lock_file(cache, name)).ok()?.modified().ok()
-}
-
-/// Keeps the exercise `name` from being staged until the returned file is closed. Returns `None` if
-/// it is staged right now, or if the file system doesn't support locking.
-pub fn try_lock(cache: &Path, name: &str) -> Option<fs::File> {
-    let path = lock_file(cache, name);
-    let file = fs::File::options().write(true).open(path).ok()?;
-    file.try_lock().is_ok().then_some(file)
-}
-
-fn lock_file(cache: &Path, name: &str) -> PathBuf {
-    cache.join(STAGE).join(format!("{name}.lock"))
-}
-
-/// Removes everything in `dir` except `files` and the directories that contain them.
-pub fn clean(dir: &Path, prefix: &str, files: &[&str]) -> io::Result<()> {
-    for entry in fs::read_dir(dir)? {
-        let entry = entry?;
-        let name = format!("{prefix}{}", entry.file_name().to_string_lossy());
-        let inner = format!("{name}/");
-        if !entry.file_type()?.is_dir() {
-            // Also remove symlinks that a test left behind, because we would write through them.
-            if !entry.file_type()?.is_file() || !files.contains(&name.as_str()) {
-                fs::remove_file(entry.path())?;
-            }
-        } else if files.iter().any(|file| file.starts_with(&inner)) {
-            clean(&entry.path(), &inner, files)?;
-        } else {
-            fs::remove_dir_all(entry.path())?;
-        }
-    }
-    Ok(())
-}
-
-/// Opens and locks the lock file. Returns the file and whether locking is supported.
-pub(crate) fn lock(
-    path: &Path,
-    cancel: &Cancel,
-    waiting: &mut dyn FnMut(),
-) -> Result<(fs::File, bool), JudgeError> {
-    const PAUSE: Duration = Duration::from_millis(10);
-    let file = fs::File::options()
-        .create(true)
-        .truncate(false)
-        .write(true)
-        .open(path)?;
-
-    loop {
-        match file.try_lock() {
-            Ok(()) => return Ok((file, true)),
-            Err(fs::TryLockError::WouldBlock) => waiting(),
-            // Continue without a lock. That matters only if the same exercise is judged twice
-            // concurrently.
-            Err(fs::TryLockError::Error(error)) => {
-                log::warn!("continuing without a lock on {}: {error}", path.display());
-                return Ok((file, false));
-            }
-        }
-        if cancel.is_cancelled() {
-            return Err(JudgeError::Cancelled);
-        }
-        std::thread::sleep(PAUSE);
     }
 }

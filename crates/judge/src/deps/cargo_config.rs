@@ -8,8 +8,9 @@ use std::ffi::OsString;
 use std::path::{Path, PathBuf};
 
 use super::build::Build;
+use crate::set_env;
 use crate::toolchains::rust::workarounds::linker_variable;
-use crate::toolchains::rust::{Toolchain, clean_env, set_env};
+use crate::toolchains::rust::{Toolchain, clean_env};
 
 /// Where to run cargo, which determines the config files it finds.
 pub struct Place {

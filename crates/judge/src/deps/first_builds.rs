@@ -10,7 +10,7 @@ use std::time::Duration;
 use backlings_base::supervise::Cancel;
 use backlings_base::sync::{self, lock};
 
-use crate::{Dependent, EnvironmentError, JudgeError, JudgeStep, Request};
+use crate::{Dependent, EnvironmentError, JudgeError, JudgeStep};
 
 /// What has to be built once before the learner's code.
 pub(crate) trait Dependencies: Clone + Send + 'static {
@@ -112,12 +112,13 @@ impl FirstBuilds {
         &self,
         build: &impl Dependencies,
         dependent: &Dependent,
-        request: &Request<'_>,
+        cancel: &Cancel,
+        report: &dyn Fn(JudgeStep),
     ) -> Result<(), JudgeError> {
-        self.follow(build, request.cancel, &mut |state| match state {
-            State::Waiting => request.report(JudgeStep::Waiting),
-            State::Blocked => request.report(JudgeStep::WaitingForCargo),
-            State::Building { done, total, name } => request.report(JudgeStep::Dependencies {
+        self.follow(build, cancel, &mut |state| match state {
+            State::Waiting => report(JudgeStep::Waiting),
+            State::Blocked => report(JudgeStep::WaitingForCargo),
+            State::Building { done, total, name } => report(JudgeStep::Dependencies {
                 of: dependent.clone(),
                 done,
                 total,

@@ -17,11 +17,11 @@ use backlings_base::sync::lock;
 use backlings_course::{Bundle, ContentHash, CourseError, Group};
 use serde::{Deserialize, Serialize};
 
-use crate::context::staging;
+use crate::cache::{DEPENDENCIES, locks};
 use crate::toolchains::rust::artifacts::Artifacts;
 use crate::toolchains::rust::canary::Canary;
 use crate::verdict::environment_error::shown_cache;
-use crate::{Dependent, EnvironmentError, JudgeError, Request, Toolchain, cleanup};
+use crate::{Dependent, EnvironmentError, JudgeError, JudgeStep, Toolchain, cleanup};
 use build::Build;
 use first_builds::{Dependencies, FirstBuilds, State, take_turn};
 
@@ -59,38 +59,6 @@ struct Record {
     artifacts: Artifacts,
 }
 
-impl Request<'_> {
-    /// Returns the group's artifacts, building them if necessary. If the wait is canceled, the
-    /// build continues in the background.
-    pub(crate) fn dependencies(
-        &self,
-        group: &Group,
-        toolchain: &Toolchain,
-    ) -> Result<Arc<Artifacts>, JudgeError> {
-        if group.crates.is_empty() {
-            return Ok(Arc::default());
-        }
-
-        let groups = &self.judge.groups;
-        // After a successful wait, the next iteration finds the artifacts.
-        loop {
-            let build = groups.plan(group, self.course.bundle(), toolchain)?;
-            if let Some(artifacts) = build.artifacts.get() {
-                return Ok(Arc::clone(artifacts));
-            }
-
-            groups.builds.make_way_for(&build);
-            let dependent = Dependent::Group(group.name.clone());
-            let result = groups.builds.wait(&build, &dependent, self);
-            if let Err(JudgeError::Environment(_)) = result {
-                // The cause may be in the kit, so the next attempt installs that again.
-                lock(&groups.planned).remove(&group.name);
-            }
-            result?;
-        }
-    }
-}
-
 impl Groups {
     pub(super) fn new(supervisor: Supervisor, kit: &Path, cache: &Path) -> Self {
         // Cargo and rustc run in other directories, so the paths must be absolute.
@@ -101,11 +69,43 @@ impl Groups {
             supervisor,
             kit,
             records: cache.join("groups"),
-            target: cache.join("deps"),
+            target: cache.join(DEPENDENCIES),
             cache,
             planned: Mutex::default(),
             builds: FirstBuilds::default(),
             build_lock: Arc::default(),
+        }
+    }
+
+    /// Returns the group's artifacts, building them if necessary. If the wait is canceled, the
+    /// build continues in the background.
+    pub(crate) fn artifacts(
+        &self,
+        group: &Group,
+        bundle: &Bundle,
+        toolchain: &Toolchain,
+        cancel: &Cancel,
+        report: &dyn Fn(JudgeStep),
+    ) -> Result<Arc<Artifacts>, JudgeError> {
+        if group.crates.is_empty() {
+            return Ok(Arc::default());
+        }
+
+        // After a successful wait, the next iteration finds the artifacts.
+        loop {
+            let build = self.plan(group, bundle, toolchain)?;
+            if let Some(artifacts) = build.artifacts.get() {
+                return Ok(Arc::clone(artifacts));
+            }
+
+            self.builds.make_way_for(&build);
+            let dependent = Dependent::Group(group.name.clone());
+            let result = self.builds.wait(&build, &dependent, cancel, report);
+            if let Err(JudgeError::Environment(_)) = result {
+                // The cause may be in the kit, so the next attempt installs that again.
+                lock(&self.planned).remove(&group.name);
+            }
+            result?;
         }
     }
 
@@ -254,7 +254,7 @@ impl Dependencies for Arc<GroupBuild> {
         let _thread_lock = lock(&self.lock);
         // Cargo has a lock of its own, but with `--quiet`, it doesn't say that it is waiting.
         let path = self.cargo.target.with_extension("lock");
-        let _process_lock = take_turn(state, |on| staging::lock(&path, quit, on))?;
+        let _process_lock = take_turn(state, |on| locks::lock(&path, quit, on))?;
 
         let canary = &self.canary;
         let mut build = self.cargo.clone();
@@ -358,7 +358,7 @@ pub fn install_kit(bundle: &Bundle, kit: &Path) -> anyhow::Result<()> {
 fn write_kit(kit: &Path, files: &[KitFile]) -> std::io::Result<()> {
     if kit.is_dir() {
         let names: Vec<&str> = files.iter().map(|(path, _)| path.as_str()).collect();
-        staging::clean(kit, "kit/", &names)?;
+        cleanup::remove_others(kit, "kit/", &names)?;
     }
 
     for (path, bytes) in files {

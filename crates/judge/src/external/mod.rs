@@ -1,11 +1,13 @@
 //! Finds and runs third-party programs, for labs and for `run --real`.
 
 pub mod daemon;
+pub(crate) mod env;
 pub(crate) mod inventory;
 pub mod line_buffer;
 pub mod tool;
 
-use std::ffi::OsString;
+pub use env::empty_env;
+
 use std::hash::{BuildHasher as _, RandomState};
 use std::io;
 use std::net::{Ipv4Addr, TcpListener};
@@ -15,22 +17,6 @@ use crate::EnvironmentError;
 
 /// The supervisor needs a wall-clock limit, but a server runs until the learner stops it.
 pub const NO_TIME_LIMIT: Duration = Duration::from_secs(365 * 24 * 60 * 60);
-
-/// The only variables that a program inherits. Version managers and scripts need `PATH`, and
-/// Windows programs need the others.
-const INHERITED: [&str; 3] = ["PATH", "PATHEXT", "SYSTEMROOT"];
-
-/// Returns the overrides that hide the learner's environment variables from a job.
-pub fn empty_env() -> Vec<(OsString, Option<OsString>)> {
-    let inherited = |name: &OsString| INHERITED.iter().any(|it| name.eq_ignore_ascii_case(it));
-    // The supervisor replaces these with the job's own temporary directory.
-    let temporary = |name: &OsString| ["TMPDIR", "TMP", "TEMP"].iter().any(|it| name == it);
-    let names = std::env::vars_os().map(|(name, _)| name);
-    names
-        .filter(|name| !inherited(name) && !temporary(name))
-        .map(|name| (name, None))
-        .collect()
-}
 
 /// Returns 32 random hexadecimal digits, for use as a password.
 pub fn secret() -> String {

@@ -10,16 +10,8 @@ use super::recipe::Preparation;
 use super::script::Script;
 use super::{kafka, postgres, rabbitmq, redis};
 use crate::external::daemon::Daemon;
+use crate::verdict::Endpoint;
 use crate::{EnvironmentError, JudgeError};
-
-/// A URL that a lab's tests connect to.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Endpoint {
-    /// The environment variable that passes the URL to the tests.
-    pub variable: &'static str,
-    /// The URL, including the password if there is one.
-    pub url: String,
-}
 
 /// A server that is starting or running. Dropping it stops the server and deletes its data.
 pub(super) struct Instance {

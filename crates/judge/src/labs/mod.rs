@@ -17,16 +17,16 @@ mod script;
 use std::ffi::OsString;
 use std::sync::{Mutex, MutexGuard};
 
+pub use crate::verdict::Endpoint;
 pub use installation::{client_command, find_program, find_server};
-pub use instance::Endpoint;
 pub use script::Script;
 
-use backlings_base::supervise::{Cancel, Cancelled, Job, Supervisor};
+use backlings_base::supervise::{Cancel, Job, Supervisor};
 use backlings_base::sync::lock;
 use backlings_course::LabServer;
 
 use crate::external::secret;
-use crate::{EnvironmentError, JudgeError, JudgeStep, Request, Verdict, VerdictKind};
+use crate::{EnvironmentError, JudgeError, JudgeStep};
 use instance::Instance;
 
 /// Returns a random password that is short enough for a URL to fit on one line of the screen.
@@ -152,7 +152,7 @@ impl Lease<'_> {
 
     /// Stops a server that can't be reset, because runaway tests may have filled its memory.
     /// Returns whether it was stopped.
-    fn stop_unless_resettable(&mut self) -> bool {
+    pub(crate) fn stop_unless_resettable(&mut self) -> bool {
         self.instance.take_if(|it| !it.can_reset()).is_some()
     }
 }
@@ -164,7 +164,7 @@ impl Drop for Lease<'_> {
 }
 
 /// Waits until all servers are ready for a test run, and returns their URLs.
-fn ready(
+pub(crate) fn ready(
     leases: &mut [Lease<'_>],
     cancel: &Cancel,
     on: &mut dyn FnMut(JudgeStep),
@@ -174,47 +174,6 @@ fn ready(
         endpoints.extend(lease.ready(cancel, on)?);
     }
     Ok(endpoints)
-}
-
-/// Runs `test` once the servers are ready, with their URLs in the verdict.
-pub(super) fn with_servers(
-    request: &Request<'_>,
-    leases: &mut [Lease<'_>],
-    verdict: &mut Verdict,
-    test: impl FnOnce(&mut Verdict) -> Result<(), JudgeError>,
-) -> Result<(), Cancelled> {
-    let started = ready(leases, request.cancel, &mut |step| request.report(step));
-    let Some(endpoints) = verdict.catch(started)? else {
-        return Ok(());
-    };
-
-    verdict.endpoints = endpoints;
-    let tested = test(verdict);
-    verdict.catch(tested)?;
-    if verdict.passed() {
-        return Ok(());
-    }
-
-    for lease in leases {
-        // Tests that lost their server say nothing about the learner's code.
-        if let Err(error) = lease.check() {
-            verdict.blame(error);
-            verdict.endpoints.clear();
-            continue;
-        }
-
-        let hit_limit = matches!(
-            verdict.kind,
-            VerdictKind::TimedOut { .. } | VerdictKind::OutOfMemory { .. }
-        );
-        if hit_limit {
-            let was_stopped = lease.stop_unless_resettable();
-            if was_stopped {
-                verdict.endpoints.clear();
-            }
-        }
-    }
-    Ok(())
 }
 
 /// Passes the URLs to a job that runs tests, and hides every inherited variable that could point a

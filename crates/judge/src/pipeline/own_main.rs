@@ -7,8 +7,8 @@ use backlings_base::supervise::Cancelled;
 use backlings_course::{Course, Exercise, ExerciseKind, File, Runner, go};
 
 use super::rerun::hangs;
+use crate::cache::BINARIES;
 use crate::context::plan::COMPLETE;
-use crate::languages::rust::compile::BINARIES;
 use crate::runner::PRINTED_TOO_MUCH;
 use crate::sources::source_lines;
 use crate::{Request, Sources, TestFilter, TestPlan, Verdict, VerdictKind, cleanup};
@@ -89,7 +89,7 @@ impl Request<'_> {
         request.tests = Some(&test);
 
         let mut ending = request.judge_repeatedly(1)?.remove(0);
-        hangs::locate(&request, &mut ending)?;
+        ending.rerun.hang = hangs::locate(&request, &ending)?;
         if ending.notes.iter().any(|note| note == PRINTED_TOO_MUCH) {
             ending.kind = VerdictKind::TooMuchOutput { test: None };
         }
@@ -97,8 +97,10 @@ impl Request<'_> {
 
         let passed = ending.printed.iter().map(|test| &test.output);
         let failed = ending.failures.iter().map(|test| &test.output);
+        let stopped = ending.rerun.hang.iter().map(|test| &test.output);
         let parts: Vec<&str> = passed
             .chain(failed)
+            .chain(stopped)
             .chain([&ending.output])
             .map(|output| output.trim_end())
             .filter(|output| !output.is_empty())

@@ -10,8 +10,7 @@ use super::self_test::triage::{self, Triage};
 use crate::context::staging::Stage;
 use crate::languages::rust::compile;
 use crate::project::{self, ProjectExercise};
-use crate::toolchains::rust::Overrides;
-use crate::{Request, Service, Verdict, cleanup, needed_servers};
+use crate::{Overrides, Request, Service, Verdict, cleanup, needed_servers};
 
 /// The test binary of a server, an incident or a stage. Until it is run or dropped, no other process
 /// can judge the exercise.

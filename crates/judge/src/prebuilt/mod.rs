@@ -6,6 +6,7 @@
 
 mod adapt;
 mod build;
+mod fallback;
 mod prefix;
 mod program;
 
@@ -18,8 +19,7 @@ use std::path::{Path, PathBuf};
 use backlings_course::{Course, CourseError, Exercise, ExerciseKind, File, Runner};
 
 use crate::cache::fingerprint;
-use crate::toolchains::rust::Overrides;
-use crate::{Diagnostic, EnvironmentError, Judge, Level, Verdict, set_env};
+use crate::{Diagnostic, EnvironmentError, Judge, Level, Location, Overrides, Verdict, set_env};
 use prefix::PREFIX_VARIABLE;
 use program::Program;
 
@@ -96,9 +96,9 @@ fn module_of(course: &Course, exercise: &Exercise) -> Result<String, CourseError
 pub(crate) fn relocate(verdict: &mut Verdict, kit: &Path) {
     for location in verdict.failures.iter_mut().flat_map(|it| &mut it.location) {
         if let Ok(program) = Program::installed()
-            && let Some(rest) = location.strip_prefix(&program.kit)
+            && let Some(rest) = location.path.strip_prefix(&program.kit)
         {
-            *location = format!("{}{rest}", kit.display());
+            location.path = format!("{}{rest}", kit.display());
         }
     }
 }
@@ -148,7 +148,7 @@ pub(crate) fn encoding_errors(exercise: &Exercise, files: &[File]) -> Vec<Diagno
         Diagnostic {
             level: Level::Error,
             rendered: format!("error: {path} is not UTF-8; save it with that encoding\n"),
-            location: Some(format!("{path}:1:1")),
+            location: Some(Location::new(path, 1).with_column(1)),
         }
     };
     invalid.map(describe).collect()

@@ -7,11 +7,9 @@
 
 mod build;
 mod cache;
-mod evidence;
 mod exercise;
 mod selection;
 mod service;
-mod symptoms;
 pub(crate) mod testing;
 
 pub use crate::toolchains::go::Go;
@@ -19,7 +17,7 @@ pub use build::changes::{
     Cause, cause_of_change, changed_data_file, has_edits, only_tests_changed,
 };
 pub use build::lock_files::is_lock_file;
-pub use cache::project_cache;
+pub use cache::{project_cache, project_dir};
 pub use exercise::ProjectExercise;
 pub use service::Service;
 pub(crate) use service::environment::from_shell;
@@ -31,9 +29,9 @@ pub(crate) use testing::system::build_system;
 use backlings_course::project::config::ProjectConfig;
 
 use crate::labs::needs::missing_software;
-use crate::labs::with_servers;
 use crate::runner::part_order::test_in_order;
-use crate::{Diagnostic, Judge, JudgeError, Sources, Verdict, mistakes, needed_servers};
+use crate::runner::with_servers::with_servers;
+use crate::{Diagnostic, Judge, JudgeError, Sources, Verdict, needed_servers};
 use build::Build;
 use build::build_lock::BuildLock;
 use exercise::StageRequest;
@@ -91,7 +89,7 @@ pub(crate) fn attempt(
     Ok(Some(verdicts))
 }
 
-/// Runs the stage's tests, and looks for the cause of a failure.
+/// Runs the stage's tests, and rules out the machine if they fail.
 fn test_once(
     request: &StageRequest<'_>,
     selection: &Selection,
@@ -115,16 +113,14 @@ fn test_once(
     if !defers && !selection.has_two_steps() {
         soak::test(request, service, verdict)?;
     }
-    verdict.known_mistake = symptoms::recognize(course, stage, &service.build, verdict)
-        .or_else(|| mistakes::recognize_mistake(request, verdict));
 
     if is_first_run && verdict.passed() && verdict.filter.is_none() {
+        verdict.passed_own_tests = true;
         if defers {
             deferral::defer(request, service, verdict)?;
         } else {
             test_stages(request, &stage.regression_stages(course), service, verdict)?;
         }
-        verdict.known_mistake = symptoms::recognize(course, stage, &service.build, verdict);
     }
 
     triage::failed_tests(

@@ -219,6 +219,7 @@ fn panic_before_exit(test: &str, text: &str) -> Option<Failure> {
         location: Some(panic.location),
         output: panic.rest,
         details: String::new(),
+        stack: None,
         trace: None,
     })
 }

@@ -10,7 +10,7 @@ use backlings_base::supervise::{LimitExceeded, Termination};
 
 use super::results::Run;
 use super::{Budget, TestRunner, failure};
-use crate::context::plan::libtest_names;
+use crate::verdict::filter::libtest_names;
 use crate::{EnvironmentError, JudgeError, JudgeStep};
 
 impl TestRunner<'_> {

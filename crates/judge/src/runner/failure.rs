@@ -6,7 +6,7 @@ use backlings_base::supervise::{ExitKind, LimitExceeded, Outcome, Termination};
 use backlings_course::{Exercise, ExerciseLimits};
 
 use crate::verdict::markers;
-use crate::{EnvironmentError, Failure, TimeLimit, VerdictKind};
+use crate::{EnvironmentError, Failure, Location, TimeLimit, VerdictKind};
 
 /// The start of the line that Rust prints after the first panic message.
 pub const BACKTRACE_NOTE: &str = "note: run with `RUST_BACKTRACE=1`";
@@ -165,6 +165,7 @@ pub fn failure(test: String, output: &str, reason: Option<String>) -> Failure {
             location: Some(panic.location),
             output: without_library_notices(&panic.rest),
             details: String::new(),
+            stack: None,
             trace: None,
         };
     }
@@ -216,8 +217,7 @@ pub(crate) fn is_deadline(message: &str) -> bool {
 #[derive(Debug, PartialEq, Eq)]
 pub struct Panic {
     pub message: String,
-    /// `path:line:column`, with forward slashes on every platform.
-    pub location: String,
+    pub location: Location,
     /// The output with this panic removed.
     pub rest: String,
 }
@@ -243,7 +243,7 @@ pub fn panic(text: &str) -> Option<Panic> {
     let after = &text[fatal.end..];
     Some(Panic {
         message: fatal.message.to_string(),
-        location: origin.location.replace('\\', "/"),
+        location: origin.location.replace('\\', "/").into(),
         rest: format!("{before}{after}").trim().to_string(),
     })
 }
@@ -375,7 +375,7 @@ mod tests {
     fn parses_a_panic() {
         let text = "printed\n\nthread 'tests::a' (42) panicked at exercises/x/tests.rs:12:5:\nassertion `left == right` failed: sum\n  left: 1\n right: 2\nnote: run with `RUST_BACKTRACE=1` environment variable to display a backtrace\nafter\n";
         let panic = panic(text).unwrap();
-        assert_eq!(panic.location, "exercises/x/tests.rs:12:5");
+        assert_eq!(panic.location, "exercises/x/tests.rs:12:5".into());
         assert_eq!(
             panic.message,
             "assertion `left == right` failed: sum\n  left: 1\n right: 2"
@@ -388,8 +388,8 @@ mod tests {
         let text = "thread 'worker' panicked at a.rs:1:1:\nfirst\nthread 'tests::a' panicked at b.rs:2:2:\nsecond\n";
         let panic = panic(text).unwrap();
         assert_eq!(
-            (panic.message.as_str(), panic.location.as_str()),
-            ("first", "a.rs:1:1")
+            (panic.message.as_str(), panic.location),
+            ("first", "a.rs:1:1".into())
         );
         assert!(panic.rest.contains("second"));
     }
@@ -399,8 +399,8 @@ mod tests {
         let text = "thread 'tests::a' (7) panicked at x.rs:1:1:\nindex 4 is out of range\nnote: run with `RUST_BACKTRACE=1` environment variable to display a backtrace\n\nthread 'tests::a' (7) panicked at tests.rs:2:2:\nthe array must be as it was\n";
         let panic = panic(text).unwrap();
         assert_eq!(
-            (panic.message.as_str(), panic.location.as_str()),
-            ("the array must be as it was", "tests.rs:2:2")
+            (panic.message.as_str(), panic.location),
+            ("the array must be as it was", "tests.rs:2:2".into())
         );
         assert!(panic.rest.contains("index 4 is out of range"));
     }

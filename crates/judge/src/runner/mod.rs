@@ -6,6 +6,7 @@ mod failed_first;
 pub(super) mod failure;
 pub(crate) mod part_order;
 mod results;
+pub(crate) mod with_servers;
 
 use std::collections::HashSet;
 use std::ffi::OsString;
@@ -20,10 +21,10 @@ use backlings_course::{Exercise, ExerciseLimits};
 
 use crate::context::plan::{self, TestPlan};
 use crate::labs::{self, Endpoint};
+use crate::toolchains::rust::clean_env;
 use crate::toolchains::rust::libtest::report::TestResult;
 use crate::toolchains::rust::libtest::{self, Format, Reader};
-use crate::toolchains::rust::{clean_env, set_env};
-use crate::{EnvironmentError, JudgeError, JudgeStep, prebuilt};
+use crate::{EnvironmentError, JudgeError, JudgeStep, prebuilt, set_env};
 use failure::AbnormalExit;
 pub(crate) use results::Results;
 use results::{KEEP, Run, append_capped};

@@ -4,7 +4,7 @@
 pub mod formatting;
 pub(super) mod project;
 pub mod rust_source;
-pub(crate) mod source_lines;
+pub mod source_lines;
 pub(crate) mod ticket;
 mod unreadable;
 pub(crate) mod used_files;
@@ -15,18 +15,9 @@ pub use unreadable::Unreadable;
 use std::io;
 use std::path::Path;
 
-use backlings_course::{ContentHash, Exercise, File, Runner};
+use backlings_course::{Exercise, File, Runner};
 
-/// The learner's code for one exercise.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Sources {
-    /// The exercise's editable files, plus any that the learner added to its directory. In Python,
-    /// only those that the answer uses count. Names are relative paths with `/` separators. Files
-    /// provided by the course are not included.
-    pub files: Vec<File>,
-    /// A hash of the files' names and contents.
-    pub hash: ContentHash,
-}
+use crate::Sources;
 
 impl Sources {
     /// Reads an exercise's directory in a workspace or, for a stage, the whole project.
@@ -72,16 +63,6 @@ impl Sources {
 
         Ok(Self::from_files(files))
     }
-
-    /// Creates sources from files outside a workspace, such as a solution.
-    pub fn from_files(files: Vec<File>) -> Self {
-        let hash = ContentHash::of(
-            files
-                .iter()
-                .map(|file| (file.name.as_str(), file.bytes.as_slice())),
-        );
-        Self { files, hash }
-    }
 }
 
 /// Returns the files that the learner has added to the answer whose editable files are `own`.
@@ -99,7 +80,7 @@ pub fn added_files<E>(
     match exercise.runner() {
         Runner::Rust => read(&|_| false),
         Runner::Python => used_files::python::used_files(exercise, own, read),
-        Runner::Go => crate::languages::go::used_files(own, read),
+        Runner::Go => used_files::go::used_files(own, read),
     }
 }
 

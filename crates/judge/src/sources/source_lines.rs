@@ -2,13 +2,10 @@
 
 use backlings_course::{File, Runner};
 
-use crate::trace::LearnerCode;
-use crate::{Frame, Request, Sources, Trace, TraceKind};
-
-pub(crate) const STOPPED_IN_LOOP: &str = "Your code was stopped in this loop:";
+use crate::Sources;
 
 /// Returns a file's text, if it is code in the runner's language.
-pub(crate) fn code(file: &File, runner: Runner) -> Option<&str> {
+pub fn code(file: &File, runner: Runner) -> Option<&str> {
     let (_, extension) = file.name.rsplit_once('.')?;
     if extension != runner.extension() {
         return None;
@@ -69,73 +66,8 @@ pub(crate) fn rewrite(
     Sources::from_files(files)
 }
 
-/// Returns the frame at `FILE:LINE`, relative to the exercise's directory, if that file is the
-/// learner's.
-pub(crate) fn frame(request: &Request<'_>, location: &str) -> Option<Frame> {
-    let dir = request.exercise.dir();
-    let code = LearnerCode::new(&request.judge.dir.join(&dir), &dir, &request.sources.files);
-    Some(code.locate(location)?.frame())
-}
-
-/// Describes code that was stopped at these locations, which start with the innermost. A loop may be
-/// stopped on any of its lines, so this names its first line too.
-pub(crate) fn hang(request: &Request<'_>, locations: &[String]) -> Option<Trace> {
-    let frame = locations.iter().find_map(|it| frame(request, it))?;
-    let enclosing_loop = locations.iter().find_map(|location| {
-        let lines = lines_up_to(request, location)?;
-        enclosing_loop(&lines)
-    });
-
-    let summary = match enclosing_loop {
-        Some(line) if line == frame.line => STOPPED_IN_LOOP.into(),
-        Some(line) => format!("Your code was stopped here, inside the loop on line {line}:"),
-        None => "Your code was stopped here:".into(),
-    };
-    Some(Trace {
-        kind: TraceKind::Hang,
-        summary,
-        frame: Some(frame),
-    })
-}
-
-/// Returns the lines of the learner's file up to `FILE:LINE`.
-fn lines_up_to<'a>(request: &Request<'a>, location: &str) -> Option<Vec<&'a str>> {
-    let mut parts = location.split(':');
-    let name = parts.next()?;
-    let number = parts.next()?.parse().ok()?;
-
-    let file = request.sources.files.iter().find(|it| it.name == name)?;
-    let text = code(file, request.exercise.runner())?;
-    Some(text.lines().take(number).collect())
-}
-
-/// Returns the number of the line that starts the loop around the last of `lines`. A loop over a
-/// collection usually ends, so it only counts if there is no other.
-fn enclosing_loop(lines: &[&str]) -> Option<usize> {
-    let mut depth = usize::MAX;
-    let mut over_collection = None;
-
-    for (index, line) in lines.iter().enumerate().rev() {
-        let statement = line.trim();
-        let is_code = !statement.is_empty() && !statement.starts_with(['#', '/']);
-        if !is_code || indentation(line) >= depth {
-            continue;
-        }
-        depth = indentation(line);
-
-        match loop_keyword(statement) {
-            Some("for") if statement.contains(" in ") || statement.contains(" range ") => {
-                over_collection.get_or_insert(index + 1);
-            }
-            Some(_) => return Some(index + 1),
-            None => {}
-        }
-    }
-    over_collection
-}
-
 /// Returns `for`, `while` or `loop`, if a statement starts such a loop.
-pub(crate) fn loop_keyword(statement: &str) -> Option<&str> {
+pub fn loop_keyword(statement: &str) -> Option<&str> {
     let unlabeled = match statement.split_once(": ") {
         Some((label, rest)) if label.starts_with('\'') => rest,
         _ => statement,
@@ -148,7 +80,7 @@ pub(crate) fn loop_keyword(statement: &str) -> Option<&str> {
     }
 }
 
-fn indentation(line: &str) -> usize {
+pub fn indentation(line: &str) -> usize {
     line.len() - line.trim_start().len()
 }
 
@@ -167,21 +99,6 @@ mod tests {
         ] {
             let in_main = marking_main(code, runner).filter(|(_, is_in_main)| *is_in_main);
             assert_eq!(in_main.count(), expected, "{code}");
-        }
-    }
-
-    #[test]
-    fn finds_the_loop_that_may_never_end() {
-        for (code, expected) in [
-            ("while a:\n  if b:\n\n# note\n    c()", Some(1)),
-            ("while a:\n  for b in c:\n    d()", Some(1)),
-            ("for i < n {\n\tfor j < n {\n\t\tj--", Some(2)),
-            ("def f():\n  for a in b:\n    b.append(a)", Some(2)),
-            ("'outer: loop {", Some(1)),
-            ("while a:\n  b()\nloop = c()", None),
-        ] {
-            let lines: Vec<&str> = code.lines().collect();
-            assert_eq!(enclosing_loop(&lines), expected, "{code}");
         }
     }
 }

@@ -6,8 +6,7 @@ use std::time::Duration;
 
 use backlings_base::supervise::{Cancel, ExitKind, Job, Limits, Supervisor, Termination};
 
-use super::rust::Overrides;
-use crate::{EnvironmentError, JudgeError};
+use crate::{EnvironmentError, JudgeError, Overrides};
 
 /// Go may have to compile its runtime first.
 const WALL: Duration = Duration::from_secs(120);

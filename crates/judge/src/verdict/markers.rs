@@ -147,3 +147,50 @@ pub const EXIT_STATUS: &str = "exited with status ";
 
 /// Starts the commands at the end of `blackbox`'s report. Hints don't treat them as part of the response.
 pub const REPRODUCTION_HEADING: &str = "To reproduce";
+
+// Kinds of failures, which decide how much a match with a known mistake means
+
+/// How the kits report that code needed too much time, memory or work.
+pub const OVER_LIMIT: [&str; 12] = [
+    PYTHON_TIME_LIMIT,
+    OPERATION_LIMIT,
+    "of CPU time",
+    "didn't return in time",
+    "exceeded the limit of ",
+    "expected: at most ",
+    "steps on the large database",
+    "allocated more than ",
+    "made more than ",
+    "read more than ",
+    "actual:   called ",
+    "too slow",
+];
+
+/// How the kits report that there was no result to compare.
+pub const NO_RESULT: [&str; 10] = [
+    "timed out",
+    "didn't return",
+    "deadlock",
+    "no response",
+    "closed the connection",
+    "exited with ",
+    "assertion failed: ",
+    "RecursionError",
+    "stack overflow",
+    "overflowed its stack",
+];
+
+/// Results with so few possible values that unrelated mistakes produce the same one.
+pub const COARSE_RESULT: [&str; 8] = [
+    "expected status ",
+    "wrong exit status",
+    "actual:   true",
+    "actual:   false",
+    "actual:   True",
+    "actual:   False",
+    "left: true",
+    "left: false",
+];
+
+/// How the kits report an exception, a panic or a missing return value.
+pub const CRASH: [&str; 4] = ["raised ", "panicked", "panic: ", "actual:   None"];

@@ -1,21 +1,29 @@
 //! The types that describe the result of judging an exercise.
 
-pub(crate) mod context;
 pub(crate) mod environment_error;
+pub(crate) mod evidence;
+pub(crate) mod explanation;
 pub(crate) mod failure_order;
+pub(crate) mod filter;
+pub mod hashing;
+pub(crate) mod location;
 pub mod markers;
-pub(crate) mod normalize;
 pub(crate) mod parts;
 pub(crate) mod sections;
+pub(crate) mod sources;
+pub(crate) mod step;
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::time::Duration;
 
 use backlings_course::{ContentHash, ExpectedFailure, Parts, Runner, VerdictName};
 
-use crate::labs::Endpoint;
-use crate::{Certainty, Sources, TestFilter};
+use evidence::{Rerun, Stack};
+use explanation::{Frame, KnownMistake, Trace};
+use filter::TestFilter;
+use location::Location;
 use sections::Section;
+use sources::Sources;
 
 /// The result of judging one set of sources.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -45,12 +53,16 @@ pub struct Verdict {
     pub filter: Option<TestFilter>,
     /// Whether a stage's soak and regression tests were left for a later run.
     pub has_deferred_tests: bool,
+    /// Whether a stage passed its own tests, so that any failure comes from the tests that follow them.
+    pub passed_own_tests: bool,
     /// The number of tests without a result because the run stopped at a test's own deadline.
     pub unfinished: usize,
     /// The output of the passing tests that printed something, if it was requested.
     pub printed: Vec<TestOutput>,
     /// Compiler messages, errors first.
     pub diagnostics: Vec<Diagnostic>,
+    /// What the judge found out about a test that exceeded a limit.
+    pub rerun: Rerun,
     /// The known mistake that the sources clearly match, if any.
     pub known_mistake: Option<KnownMistake>,
     /// How to fix the first compiler error or failure, if the course has advice for it.
@@ -209,7 +221,6 @@ impl Verdict {
         self.kind = VerdictKind::Environment { what, help };
         self.failures.clear();
         self.diagnostics.clear();
-        self.known_mistake = None;
     }
 
     /// Summarizes how the sources failed, for comparison with the expected failures of wrong
@@ -218,7 +229,7 @@ impl Verdict {
         let open = self.expected.iter();
         let open = open.filter(|test| !self.passed.contains(test));
         let text = self.failures.iter();
-        let text = text.map(|failure| (failure.test.clone(), normalize::hash(&failure.message)));
+        let text = text.map(|failure| (failure.test.clone(), hashing::hash(&failure.message)));
         ExpectedFailure::new(self.kind.name(), open.cloned().collect())
             .with_messages(text.collect())
     }
@@ -228,7 +239,7 @@ impl Verdict {
     pub fn message_hashes(&self) -> BTreeMap<String, BTreeSet<String>> {
         self.failures
             .iter()
-            .map(|failure| (failure.test.clone(), context::hashes(failure)))
+            .map(|failure| (failure.test.clone(), hashing::hashes(failure)))
             .collect()
     }
 
@@ -279,19 +290,6 @@ impl EnvironmentError {
     }
 }
 
-/// A wrong answer that the learner's code matches.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub struct KnownMistake {
-    /// The wrong answer's name.
-    pub name: String,
-    /// A one-sentence explanation of the mistake.
-    pub why: String,
-    /// A hint for a learner who made this mistake.
-    pub hint: String,
-    /// How sure it is that the learner made it.
-    pub certainty: Certainty,
-}
-
 /// A test that failed.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Failure {
@@ -300,19 +298,21 @@ pub struct Failure {
     /// The panic message.
     pub message: String,
     /// Where it panicked: `exercises/…/NAME.rs:12:5`.
-    pub location: Option<String>,
+    pub location: Option<Location>,
     /// The test's output without the panic, possibly truncated.
     pub output: String,
     /// A Python traceback, or what a stage's test printed to explain the failure, such as the request
     /// and the response.
     pub details: String,
-    /// What the language's runtime reported about the learner's code.
+    /// What a Python or Go driver reported about the learner's code.
+    pub stack: Option<Box<Stack>>,
+    /// The error or the hang in the learner's code, once the failure has been explained.
     pub trace: Option<Box<Trace>>,
 }
 
 impl Failure {
     /// Returns the line of the learner's code that the trace names, or else where the test failed.
-    pub fn learner_location(&self) -> Option<String> {
+    pub fn learner_location(&self) -> Option<Location> {
         let frame = self.trace.as_ref().and_then(|trace| trace.frame.as_ref());
         frame.map(Frame::location).or_else(|| self.location.clone())
     }
@@ -325,6 +325,11 @@ impl Failure {
     /// Returns whether the test failed because it reached a `todo!`.
     pub fn is_todo(&self) -> bool {
         self.message.starts_with(markers::TODO_PREFIX)
+    }
+
+    /// Returns whether the message contains one of the `phrases`.
+    pub fn says(&self, phrases: &[&str]) -> bool {
+        phrases.iter().any(|phrase| self.message.contains(phrase))
     }
 
     /// Returns the input that the test was checking, such as `max_area([])`, if it reported one.
@@ -341,45 +346,6 @@ impl Failure {
         };
 
         (!context.is_empty()).then_some(context)
-    }
-}
-
-/// An error or a hang in the learner's program, and where in their code it happened.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Trace {
-    pub kind: TraceKind,
-    /// What happened, such as `KeyError: 'email'`. It can have a few lines.
-    pub summary: String,
-    /// The innermost stack frame that is in the learner's code.
-    pub frame: Option<Frame>,
-}
-
-/// What a [`Trace`] reports.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum TraceKind {
-    /// An exception, a panic or a logged error.
-    Error,
-    /// A warning from the runtime, such as a coroutine that was never awaited.
-    Warning,
-    /// Code that was still waiting or running when the test gave up.
-    Hang,
-}
-
-/// A line of the learner's code in a stack trace.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Frame {
-    /// The file's path from the workspace's root, with forward slashes.
-    pub path: String,
-    /// The line's number, starting at 1.
-    pub line: usize,
-    /// The line's text, without its indentation.
-    pub code: String,
-}
-
-impl Frame {
-    /// Returns `path:line`.
-    pub fn location(&self) -> String {
-        format!("{}:{}", self.path, self.line)
     }
 }
 
@@ -408,8 +374,8 @@ pub struct Diagnostic {
     pub level: Level,
     /// The message as rustc renders it, with ANSI colors.
     pub rendered: String,
-    /// `path:line:column` of the first primary span.
-    pub location: Option<String>,
+    /// The start of the first primary span.
+    pub location: Option<Location>,
 }
 
 impl Diagnostic {
@@ -419,4 +385,13 @@ impl Diagnostic {
         let (code, _) = title.strip_prefix("error[")?.split_once(']')?;
         Some(code.to_string())
     }
+}
+
+/// A URL that a lab's tests connect to.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Endpoint {
+    /// The environment variable that passes the URL to the tests.
+    pub variable: &'static str,
+    /// The URL, including the password if there is one.
+    pub url: String,
 }

@@ -164,8 +164,8 @@ fn neovim_comes_before_the_editor_around_it() {
     assert!(command.starts_with("path/nvim|"), "{command}");
     assert!(command.contains("socket|--remote-expr|"), "{command}");
 
-    let location = Location::start("/it's.rs".into());
-    let arguments = Syntax::NeovimExpression.arguments(&location);
+    let position = Position::start("/it's.rs".into());
+    let arguments = Syntax::NeovimExpression.arguments(&position);
     assert!(arguments[1].to_str().unwrap().contains("('/it''s.rs')"));
 }
 

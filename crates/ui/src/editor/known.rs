@@ -2,7 +2,7 @@
 
 use std::ffi::OsString;
 
-use super::{Location, fill_template};
+use super::{Position, fill_template};
 
 /// The launchers of the JetBrains IDEs in which the course's languages can be written.
 pub(super) const JETBRAINS: [&str; 5] = ["rustrover", "pycharm", "goland", "idea", "clion"];
@@ -35,7 +35,7 @@ pub(super) enum Interface {
     Unknown,
 }
 
-/// How an editor's arguments name a location.
+/// How an editor's arguments name a position.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Syntax {
     /// Arguments with placeholders, separated by spaces.
@@ -54,8 +54,8 @@ const SUFFIX: &str = "{file}:{line}:{column}";
 const OPTIONS: &str = "--line {line} --column {column} {file}";
 
 impl Syntax {
-    /// Returns the arguments that open a location.
-    pub(super) fn arguments(self, location: &Location) -> Vec<OsString> {
+    /// Returns the arguments that open a position.
+    pub(super) fn arguments(self, position: &Position) -> Vec<OsString> {
         let template = match self {
             Self::Template(template) => template,
             Self::VsCode => "-g {file}:{line}:{column}",
@@ -63,11 +63,11 @@ impl Syntax {
             Self::JetBrains => OPTIONS,
             Self::Vim => PLUS,
             Self::NeovimExpression => {
-                return vec!["--remote-expr".into(), neovim_expression(location).into()];
+                return vec!["--remote-expr".into(), neovim_expression(position).into()];
             }
         };
         let arguments = template.split(' ');
-        arguments.map(|it| fill_template(it, location)).collect()
+        arguments.map(|it| fill_template(it, position)).collect()
     }
 
     /// Returns the argument that compares the two files after it.
@@ -81,9 +81,9 @@ impl Syntax {
     }
 }
 
-/// Opens a location next to the terminal. `--remote` would replace the terminal, and takes no line.
-fn neovim_expression(location: &Location) -> String {
-    let path = location.path.to_string_lossy().replace('\'', "''");
+/// Opens a position next to the terminal. `--remote` would replace the terminal, and takes no line.
+fn neovim_expression(position: &Position) -> String {
+    let path = position.path.to_string_lossy().replace('\'', "''");
     let commands = [
         "'stopinsert'",
         "'let g:backlings_terminal = &buftype ==# \"terminal\" ? win_getid() : -1'",
@@ -95,7 +95,7 @@ fn neovim_expression(location: &Location) -> String {
         "'call win_execute(g:backlings_terminal, \"call cursor(line(''$''), 1)\")'",
         "'unlet g:backlings_terminal'",
         &format!("'drop ' .. fnameescape('{path}')"),
-        &format!("'call cursor({}, {})'", location.line, location.column),
+        &format!("'call cursor({}, {})'", position.line, position.column),
     ];
     format!("execute([{}])", commands.join(", "))
 }

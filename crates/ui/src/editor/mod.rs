@@ -16,6 +16,8 @@ use std::ffi::{OsStr, OsString};
 use std::path::{Path, PathBuf};
 use std::process::Command;
 
+use backlings_judge::Location;
+
 use command_line::split;
 pub use host::Host;
 use known::{Interface, Syntax};
@@ -25,18 +27,18 @@ use system::System;
 /// The variable that stands in for `--edit-cmd`.
 const COMMAND_VARIABLE: &str = "BACKLINGS_EDIT_CMD";
 
-/// A position in a file.
+/// Where the editor puts its cursor.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Location {
+pub struct Position {
     /// The file's absolute path.
     pub path: PathBuf,
     /// The line number, starting at 1.
-    pub line: u32,
+    pub line: usize,
     /// The column number, starting at 1.
-    pub column: u32,
+    pub column: usize,
 }
 
-impl Location {
+impl Position {
     /// The start of a file.
     pub fn start(path: PathBuf) -> Self {
         Self {
@@ -46,17 +48,12 @@ impl Location {
         }
     }
 
-    /// Parses `path:line` or `path:line:column`. The path is relative to `root`.
-    pub fn parse(root: &Path, text: &str) -> Option<Self> {
-        let (rest, last) = text.rsplit_once(':')?;
-        let (path, line, column) = match rest.rsplit_once(':') {
-            Some((path, line)) => (path, line, last),
-            None => (rest, last, "1"),
-        };
+    /// Returns the position of a location in the workspace at `root`, if it has a line.
+    pub fn of(root: &Path, location: &Location) -> Option<Self> {
         Some(Self {
-            path: root.join(path),
-            line: line.parse().ok()?,
-            column: column.parse().ok()?,
+            path: root.join(&location.path),
+            line: location.line?,
+            column: location.column.unwrap_or(1),
         })
     }
 }
@@ -209,10 +206,10 @@ impl Editor {
         }
     }
 
-    /// Returns the command that opens a location.
-    pub fn open(&self, location: &Location) -> Command {
+    /// Returns the command that opens a position.
+    pub fn open(&self, position: &Position) -> Command {
         let mut command = command_line::program(&self.program);
-        command.args(self.arguments(location));
+        command.args(self.arguments(position));
         command
     }
 
@@ -234,13 +231,13 @@ impl Editor {
         Some(command)
     }
 
-    /// Fills in the command's placeholders, and adds the location if they don't cover it.
-    fn arguments(&self, location: &Location) -> Vec<OsString> {
+    /// Fills in the command's placeholders, and adds the position if they don't cover it.
+    fn arguments(&self, position: &Position) -> Vec<OsString> {
         let has_placeholder = |text: &str| self.args.iter().any(|arg| arg.contains(text));
         let mut arguments: Vec<OsString> = self
             .args
             .iter()
-            .map(|arg| fill_template(arg, location))
+            .map(|arg| fill_template(arg, position))
             .collect();
         if has_placeholder("{file}") {
             return arguments;
@@ -248,12 +245,12 @@ impl Editor {
 
         let ends_options = self.args.iter().any(|arg| arg == "--");
         if has_placeholder("{line}") || ends_options {
-            arguments.push(location.path.clone().into());
+            arguments.push(position.path.clone().into());
             return arguments;
         }
 
         let has_goto = self.args.iter().any(|arg| arg == "-g" || arg == "--goto");
-        for argument in self.syntax.arguments(location) {
+        for argument in self.syntax.arguments(position) {
             let is_duplicate = has_goto && argument == "-g";
             if !is_duplicate {
                 arguments.push(argument);
@@ -271,12 +268,12 @@ fn expand_tilde(program: String) -> String {
     }
 }
 
-fn fill_template(arg: &str, location: &Location) -> OsString {
+fn fill_template(arg: &str, position: &Position) -> OsString {
     let arg = arg
-        .replace("{line}", &location.line.to_string())
-        .replace("{column}", &location.column.to_string());
+        .replace("{line}", &position.line.to_string())
+        .replace("{column}", &position.column.to_string());
     let parts: Vec<&OsStr> = arg.split("{file}").map(OsStr::new).collect();
-    parts.join(location.path.as_os_str())
+    parts.join(position.path.as_os_str())
 }
 
 #[cfg(test)]

@@ -24,13 +24,13 @@ pub(super) fn choose_below(
 }
 
 pub(super) fn words(editor: &Editor) -> String {
-    let location = Location {
+    let position = Position {
         path: "/w/my file.rs".into(),
         line: 12,
         column: 5,
     };
     let args = editor
-        .arguments(&location)
+        .arguments(&position)
         .into_iter()
         .map(|arg| arg.into_string().unwrap());
     let all: Vec<String> = std::iter::once(editor.program.clone())
@@ -146,11 +146,11 @@ fn only_an_editor_that_can_compare_files_is_asked_to() {
 }
 
 #[test]
-fn parses_compiler_locations() {
-    let location = Location::parse(Path::new("/w"), "exercises/a/a.rs:12:5").unwrap();
-    assert_eq!(location.path, Path::new("/w/exercises/a/a.rs"));
-    assert_eq!((location.line, location.column), (12, 5));
-    for text in ["a.rs", "a.rs:x:5", ":"] {
-        assert_eq!(Location::parse(Path::new("/w"), text), None);
+fn only_a_location_with_a_line_has_a_position() {
+    let position = Position::of(Path::new("/w"), &"exercises/a/a.rs:12:5".into()).unwrap();
+    assert_eq!(position.path, Path::new("/w/exercises/a/a.rs"));
+    assert_eq!((position.line, position.column), (12, 5));
+    for text in ["a.rs", "a.rs:x", ":"] {
+        assert_eq!(Position::of(Path::new("/w"), &text.into()), None);
     }
 }

@@ -30,9 +30,11 @@ enum Part {
 
 /// Wraps and ranks the message.
 pub(super) fn rows(diagnostic: &Diagnostic, format: Format<'_>) -> Vec<Row> {
-    let location = diagnostic.location.as_deref();
+    let printed_location = diagnostic.location.as_ref().map(ToString::to_string);
+    let location = printed_location.as_deref();
     let mut reader = Reader {
         location,
+        reported_line: diagnostic.location.as_ref().and_then(|it| it.line),
         part: Part::Title,
         rows_in_part: 0,
         has_suggestion: false,
@@ -74,7 +76,9 @@ fn complete_path(line: &mut String, location: &str) {
 
 /// Follows a message from one part to the next.
 struct Reader<'a> {
+    /// The error's location, as the message prints it.
     location: Option<&'a str>,
+    reported_line: Option<usize>,
     part: Part,
     rows_in_part: usize,
     has_suggestion: bool,
@@ -160,7 +164,7 @@ impl Reader<'_> {
 
     /// Ranks a source line by its annotations. rustc marks the error itself with `^`.
     fn rank_in_snippet(&self, text: &str, group: &[String]) -> Rank {
-        let reported = self.location.and_then(line_of);
+        let reported = self.reported_line;
         let number = text
             .split_once(" |")
             .and_then(|it| it.0.trim().parse().ok());
@@ -231,10 +235,6 @@ fn is_empty_gutter(text: &str) -> bool {
 fn is_removal(text: &str) -> bool {
     text.trim_start_matches(|it: char| it.is_ascii_digit())
         .starts_with(" - ")
-}
-
-fn line_of(location: &str) -> Option<usize> {
-    location.split(':').find_map(|part| part.parse().ok())
 }
 
 fn lines<'a>(diagnostic: &'a Diagnostic, style: &'a Style) -> impl Iterator<Item = String> + 'a {

@@ -1,7 +1,7 @@
 //! Renders failed tests and unimplemented steps.
 
 use backlings_base::text::{self, count};
-use backlings_judge::Failure;
+use backlings_judge::{Failure, Location};
 
 use super::rows::{Ranking, Row, Tier, demote_after, join, ranked};
 use super::wrapping::Format;
@@ -178,10 +178,11 @@ fn location(failure: &Failure, format: Format<'_>) -> Vec<Row> {
     let Some(location) = failure.learner_location() else {
         return Vec::new();
     };
+    let printed = location.to_string();
     let place = format
         .style
-        .paint(Tone::Dim, format!("at {}", plain(&location)));
-    let place = format.location_line(&format!("    {place}"), &location);
+        .paint(Tone::Dim, format!("at {}", plain(&printed)));
+    let place = format.location_line(&format!("    {place}"), &printed);
     if is_in_tests(&location) {
         return format.rows(Tier::Extra.at(1), &place);
     }
@@ -212,9 +213,9 @@ fn location(failure: &Failure, format: Format<'_>) -> Vec<Row> {
 }
 
 /// Whether a location is in an exercise's tests, in any language.
-fn is_in_tests(location: &str) -> bool {
-    let file = location.rsplit(['/', '\\']).next().unwrap_or(location);
-    file.starts_with("tests.rs:") || file.starts_with("test_") || file.contains("_test.go:")
+fn is_in_tests(location: &Location) -> bool {
+    let file = location.file_name();
+    file == "tests.rs" || file.starts_with("test_") || file.ends_with("_test.go")
 }
 
 fn plain(text: &str) -> String {

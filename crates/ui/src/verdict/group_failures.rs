@@ -51,6 +51,7 @@ mod tests {
             location: Some(location.into()),
             output: String::new(),
             details: String::new(),
+            stack: None,
             trace: None,
         }
     }

@@ -5,8 +5,9 @@ use std::path::Path;
 use std::process::Command;
 
 use backlings_base::logging::LogError;
+use backlings_judge::Location;
 use backlings_study::open_part;
-use backlings_ui::editor::{Editor, EditorError, Host, Location, NoEditor, Running};
+use backlings_ui::editor::{Editor, EditorError, Host, NoEditor, Position, Running};
 use backlings_ui::prompt;
 use backlings_workspace::projects::{FilesToEdit, ProjectCode};
 use backlings_workspace::setup::AutoOpen;
@@ -27,15 +28,15 @@ impl EffectRunner {
     pub(crate) fn open(
         &self,
         item: usize,
-        error: Option<&str>,
+        error: Option<&Location>,
     ) -> (Option<Notice>, Option<io::Result<()>>) {
-        let location = self.location(item, error);
+        let position = self.position(item, error);
         let editor = match self.editor() {
             Ok(editor) => editor,
-            Err(error) => return (Some(self.no_editor(&location.path, &error)), None),
+            Err(error) => return (Some(self.no_editor(&position.path, &error)), None),
         };
 
-        let (warning, back) = self.launch(&editor, editor.open(&location), &location.path);
+        let (warning, back) = self.launch(&editor, editor.open(&position), &position.path);
         (warning.or_else(|| self.auto_open_tip(&editor)), back)
     }
 
@@ -79,16 +80,16 @@ impl EffectRunner {
             return None;
         }
 
-        let location = self.location(item, None);
+        let position = self.position(item, None);
         let warning = match self.editor() {
             Ok(editor) if editor.has_own_window() => {
-                self.open_window(&editor, editor.open(&location), &location.path)
+                self.open_window(&editor, editor.open(&position), &position.path)
             }
             Ok(_) | Err(NoEditor::Unknown) => Some(Notice::warn(
                 "`--auto-open` needs an editor with its own window: use your editor's terminal or \
                  `--edit-cmd`. For a terminal editor, press o.",
             )),
-            Err(error) => Some(self.no_editor(&location.path, &error)),
+            Err(error) => Some(self.no_editor(&position.path, &error)),
         };
         if warning.is_some() {
             // The next exercise would only repeat the warning.
@@ -105,21 +106,21 @@ impl EffectRunner {
     }
 
     /// Chooses where to open an item. Missing code comes before an error in the tests.
-    fn location(&self, item: usize, error: Option<&str>) -> Location {
+    fn position(&self, item: usize, error: Option<&Location>) -> Position {
         let root = self.workspace.root();
         let course = self.course();
         let exercise = self.exercise(item);
 
-        let tests = format!("{}/{}:", exercise.dir(), exercise.tests_file());
-        let error_outside_tests = error.filter(|error| !error.starts_with(&tests));
+        let tests = format!("{}/{}", exercise.dir(), exercise.tests_file());
+        let error_outside_tests = error.filter(|error| error.path != tests);
         let missing_code = feedback::missing_code(self.working_copy(item));
 
-        let candidates = [error_outside_tests, missing_code.as_deref(), error];
+        let candidates = [error_outside_tests, missing_code.as_ref(), error];
         for candidate in candidates.into_iter().flatten() {
-            if let Some(location) = Location::parse(root, candidate)
-                && location.path.is_file()
+            if let Some(position) = Position::of(root, candidate)
+                && position.path.is_file()
             {
-                return location;
+                return position;
             }
         }
 
@@ -127,7 +128,7 @@ impl EffectRunner {
         let file = open_part(&self.store, exercise)
             .and_then(|part| files.to_open(part))
             .unwrap_or_else(|| ProjectCode::new(&self.workspace, course, exercise).file_to_open());
-        Location::start(root.join(file))
+        Position::start(root.join(file))
     }
 
     fn auto_open_tip(&self, editor: &Editor) -> Option<Notice> {

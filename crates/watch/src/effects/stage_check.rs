@@ -9,6 +9,7 @@ use std::sync::Arc;
 use backlings_base::logging::LogError;
 use backlings_base::supervise::Cancel;
 use backlings_course::{ContentHash, Exercise};
+use backlings_diagnosis::judge_and_explain;
 use backlings_judge::project::has_edits;
 use backlings_judge::{JudgeStep, Sources, Verdict};
 use backlings_study::note::Note;
@@ -229,9 +230,8 @@ fn check(
     };
 
     let judge = shared.judge.for_run(cancel);
-    let mut verdict = judge
-        .judge(course, stage, &sources, cancel, &mut on_step)
-        .ok()?;
+    let mut verdict =
+        judge_and_explain(&judge, course, stage, &sources, cancel, &mut on_step).ok()?;
     // The servers stop along with the check.
     verdict.endpoints.clear();
 

@@ -1,6 +1,6 @@
 //! Opens the pager's text in the editor: prose as Markdown, and a solution as a diff.
 
-use backlings_ui::editor::Location;
+use backlings_ui::editor::Position;
 
 use super::Watch;
 use crate::effects::documents::ReadingCopy;
@@ -27,7 +27,7 @@ impl Watch {
 
         let answer = copy.answer.as_ref();
         let diff = answer.and_then(|answer| editor.diff(&copy.path, answer));
-        let command = diff.unwrap_or_else(|| editor.open(&Location::start(copy.path.clone())));
+        let command = diff.unwrap_or_else(|| editor.open(&Position::start(copy.path.clone())));
 
         let (warning, back) = self.runner.launch(&editor, command, &copy.path);
         self.events(warning.map(Event::Notice));

@@ -535,7 +535,7 @@ impl Watch {
                 }
                 Effect::Open(item, location) => {
                     self.arrivals.settle(&self.session);
-                    let (notice, reentry) = self.runner.open(item, location.as_deref());
+                    let (notice, reentry) = self.runner.open(item, location.as_ref());
                     self.events(notice.map(Event::Notice));
                     if let Some(reentry) = reentry {
                         self.resumed(reentry);

@@ -5,7 +5,7 @@ use std::time::Duration;
 
 use backlings_base::logging::Milestone;
 use backlings_course::{ContentHash, Difficulty, Hint, Language};
-use backlings_judge::{JudgeStep, MainRun, OwnMain, Sources, TestPlan, Verdict};
+use backlings_judge::{JudgeStep, Location, MainRun, OwnMain, Sources, TestPlan, Verdict};
 use backlings_ops::real_tools::Report;
 use backlings_progress::PartNumber;
 use backlings_study::Sequence;
@@ -119,10 +119,10 @@ impl Item {
 
     /// Returns whether a test that fails at `place` points to the cause. Tests that only see the
     /// symptoms don't.
-    pub fn is_cause(&self, place: &str) -> bool {
+    pub fn is_cause(&self, place: &Location) -> bool {
         match self.kind {
             Kind::Stub => true,
-            Kind::Incident => !place.contains("/tests.rs:"),
+            Kind::Incident => place.file_name() != "tests.rs",
             Kind::Stage(_) | Kind::Ticket => false,
         }
     }
@@ -394,7 +394,7 @@ pub enum Effect {
     /// Hand the terminal to the quiz or a mock interview.
     Practice(super::Practice),
     /// Open this item in the editor, at `path:line:column` if given.
-    Open(usize, Option<String>),
+    Open(usize, Option<Location>),
     /// Open the pager's text in the editor.
     OpenDocument(super::Document),
     /// Suspend the process.

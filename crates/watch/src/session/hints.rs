@@ -1,7 +1,7 @@
 //! Helps a learner who is stuck: shows hints, and offers the solution after the last one.
 
 use backlings_course::hints;
-use backlings_study::compiler_errors::hint_for_error;
+use backlings_diagnosis::hint_for_error;
 use backlings_workspace::feedback;
 
 use super::{Effect, Notice, Overlay, Question, Session};

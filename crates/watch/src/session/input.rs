@@ -1,6 +1,6 @@
 //! Handles key presses.
 
-use backlings_judge::Level;
+use backlings_judge::{Level, Location};
 
 use super::{
     AgendaPanel, Effect, End, List, Notice, Overlay, Picked, Practice, Purpose, Question, Session,
@@ -337,7 +337,7 @@ impl Session {
     }
 
     /// Returns the location of the first error or failed test. Missing code doesn't count.
-    pub(super) fn location(&self) -> Option<String> {
+    pub(super) fn location(&self) -> Option<Location> {
         if self.is_not_started() {
             return None;
         }
@@ -360,11 +360,11 @@ impl Session {
                 && (has_frame || self.item().is_cause(&location))
                 && self
                     .file_of_part()
-                    .is_none_or(|file| has_frame || location.starts_with(&file))
+                    .is_none_or(|file| has_frame || location.path == file)
             {
                 return Some(location);
             }
         }
-        self.file_of_part().map(|file| format!("{file}:1"))
+        self.file_of_part().map(|file| Location::new(file, 1))
     }
 }

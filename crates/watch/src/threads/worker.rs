@@ -7,12 +7,14 @@ use std::sync::{Arc, Condvar, Mutex, MutexGuard, PoisonError};
 use backlings_base::supervise::{Cancel, cores, run_parallel};
 use backlings_base::sync::lock;
 use backlings_course::{Exercise, Runner};
+use backlings_diagnosis::{explain, judge_and_explain, relocate_failure};
 use backlings_judge::{
     Fingerprints, JudgeStep, OwnMain, PassCache, Rechecked, Sources, TestPlan, Unreadable, Verdict,
     VerdictKind, disk_use, linters, needed_servers,
 };
 use backlings_study::note::Audience;
 use backlings_ui::note;
+use backlings_workspace::feedback::Annotations;
 use backlings_workspace::{WorkingCopy, feedback, reading};
 
 use super::background::{BackgroundTask, Shared};
@@ -154,7 +156,7 @@ impl WorkerThread {
                     self.shared.send(Message::Judged(id, judged));
 
                     self.prepare(item);
-                    disk_use::evict_old_builds(&self.shared.judge, &cancel);
+                    disk_use::evict_old_builds(self.shared.judge.cache(), &cancel);
                 }
                 Job::Check { id, items } => {
                     log::info!("check {id} of {} exercises started", items.len());
@@ -165,7 +167,7 @@ impl WorkerThread {
                     }
                     self.shared.send(Message::Work(Event::Checked(id, results)));
                     self.shared.judge.servers().keep_only(&servers);
-                    disk_use::evict_old_builds(&self.shared.judge, &cancel);
+                    disk_use::evict_old_builds(self.shared.judge.cache(), &cancel);
                 }
                 Job::Advise(item, judged) => self.advise(item, &judged.sources, &cancel),
                 Job::RunMain(item, judged) => self.run_main(item, &judged.sources, &cancel),
@@ -192,7 +194,7 @@ impl WorkerThread {
                 return self.shared.send(Message::PartPassed(id, Arc::new(judged)));
             }
             if let JudgeStep::Failed(failure) = &mut step {
-                feedback::relocate_failure(copy, &sources, failure);
+                relocate_failure(copy.workspace.root(), course, exercise, &sources, failure);
             }
             if last_step.as_ref() != Some(&step) {
                 last_step = Some(step.clone());
@@ -203,7 +205,9 @@ impl WorkerThread {
         let name = &exercise.name;
         log::info!("run {id} of {name} started");
         let judge = self.shared.judge.with_plan(plan);
-        let Ok(verdict) = judge.judge(course, exercise, &sources, cancel, &mut on_step) else {
+        let Ok(verdict) =
+            judge_and_explain(&judge, course, exercise, &sources, cancel, &mut on_step)
+        else {
             log::info!("run {id} of {name} was canceled");
             return None;
         };
@@ -275,7 +279,8 @@ impl WorkerThread {
     fn run_main(&self, item: usize, sources: &Sources, cancel: &Cancel) {
         let (course, exercise) = self.shared.exercise(item);
         let request = self.shared.judge.request(course, exercise, sources, cancel);
-        if let Ok(run) = request.run_main() {
+        if let Ok(mut run) = request.run_main() {
+            explain(&request, &mut run.ending);
             let event = Event::MainRan(item, Arc::new(run));
             self.shared.send(Message::Work(event));
         }
@@ -367,17 +372,10 @@ pub(crate) fn explained(
     } = copy;
     let audience = Audience::Watch;
 
-    let notes = feedback::annotate(
-        workspace,
-        course,
-        exercise,
-        &sources,
-        &mut verdict,
-        audience,
-    );
-    for note in &notes {
-        verdict.notes.push(note::render(note, audience));
-    }
+    let Annotations { notes, error_help } =
+        feedback::annotate(copy, &sources, &mut verdict, audience);
+    let rendered = note::render_all(&notes, error_help.as_ref(), audience);
+    verdict.notes.extend(rendered);
 
     let finished_hints = feedback::finished_hints(course, exercise, &sources, &verdict);
     let mut after = String::new();

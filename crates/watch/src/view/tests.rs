@@ -238,7 +238,7 @@ fn a_long_failure_takes_the_rows_of_the_hint_the_header_and_the_footer() {
     play.event(Event::Saved);
     let mut long = verdict(VerdictKind::TestsFailed, "v");
     long.failures[0].details = "curl\n".repeat(14);
-    long.failures[0].location = Some(format!("exercises/{}/python/b.py:20", "b".repeat(70)));
+    long.failures[0].location = Some(format!("exercises/{}/python/b.py:20", "b".repeat(70)).into());
     play.judgement(Some(long), Some(hash("v")));
     play.event(Event::DeferredNotice(Notice::info(
         "An update is available.",

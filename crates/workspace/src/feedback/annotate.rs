@@ -1,43 +1,48 @@
 //! Prepares a verdict for display, in the same way for `run` and for watch mode.
 
-use backlings_course::{Course, Exercise};
+use backlings_course::Exercise;
+use backlings_diagnosis::{ErrorHelp, advise, relocate_errors};
 use backlings_judge::labs::client_command;
-use backlings_judge::{Sources, Verdict, failed_line};
-use backlings_study::compiler_errors::relocate_errors;
+use backlings_judge::{Sources, Verdict};
 use backlings_study::note::{Audience, Note};
-use backlings_study::remedy::advise;
 
 use super::clone_edit::clone_edit;
-use super::locations::relocate_failure;
 use super::stray_copy::stray_copy_note;
-use crate::{WorkingCopy, Workspace};
+use crate::WorkingCopy;
+
+/// What to show with a verdict.
+pub struct Annotations {
+    pub notes: Vec<Note>,
+    pub error_help: Option<ErrorHelp>,
+}
 
 /// Points a verdict's failures to the learner's code, and returns the notes to show with it. A
 /// script keeps the original locations of failed tests, and gets no suggestions.
 pub fn annotate(
-    workspace: &Workspace,
-    course: &Course,
-    exercise: &Exercise,
+    copy: WorkingCopy<'_>,
     sources: &Sources,
     verdict: &mut Verdict,
     audience: Audience,
-) -> Vec<Note> {
-    let copy = WorkingCopy::new(workspace, course, exercise);
+) -> Annotations {
+    let WorkingCopy {
+        workspace,
+        course,
+        exercise,
+    } = copy;
     let mut notes = Vec::new();
 
     notes.extend(stray_copy_note(copy, sources));
     relocate_errors(course, exercise, sources, verdict);
     if audience == Audience::Script {
-        return notes;
+        return Annotations {
+            notes,
+            error_help: None,
+        };
     }
 
     // Watch mode offers to copy the edit instead.
     if audience == Audience::CommandLine {
         notes.extend(clone_edit(copy).map(|edit| edit.note()));
-    }
-    failed_line::add_frames(exercise, sources, verdict);
-    for failure in &mut verdict.failures {
-        relocate_failure(copy, sources, failure);
     }
 
     if verdict.passed() {
@@ -50,8 +55,8 @@ pub fn annotate(
         notes.extend(connection_notes(exercise, verdict));
     }
 
-    notes.extend(advise(course, exercise, sources, verdict));
-    notes
+    let error_help = advise(workspace.root(), course, exercise, sources, verdict);
+    Annotations { notes, error_help }
 }
 
 /// Says how to connect to the servers that a lab's tests ran against.

@@ -9,9 +9,9 @@ use std::ops::Range;
 
 use backlings_base::supervise::Cancel;
 use backlings_course::{Course, Exercise, Language, hint_steps, hints};
+use backlings_diagnosis::hint_for_error;
 use backlings_judge::{Failure, JudgeStep, Sources, TestPlan, Verdict, VerdictKind};
 use backlings_progress::{StateData, StateError, StateFile, Store};
-use backlings_study::compiler_errors::hint_for_error;
 use backlings_study::open_part;
 use jiff::Timestamp;
 use serde::{Deserialize, Serialize};

@@ -4,6 +4,7 @@ use std::collections::BTreeSet;
 
 use backlings_base::supervise::{Cancel, run_parallel};
 use backlings_course::{Exercise, Runner};
+use backlings_diagnosis::explain;
 use backlings_judge::{Fingerprints, JudgeStep, PassCache, Rechecked, disk_use};
 use backlings_study::labs::SkippedLabs;
 use backlings_study::note::Note;
@@ -104,6 +105,10 @@ pub fn recheck(
             key,
         } = &mut outcome
         {
+            explain(
+                &judge.request(course, exercise, sources, &Cancel::new()),
+                verdict,
+            );
             verdict.notes.append(&mut notes[index]);
             let recorded = record(
                 WorkingCopy::new(workspace, course, exercise),
@@ -123,7 +128,7 @@ pub fn recheck(
             outcome = Rechecked::Unreadable(files::explain_missing(workspace, exercise, error));
         }
         if matches!(outcome, Rechecked::Judged { .. }) {
-            disk_use::evict_old_builds(&judge, &Cancel::new());
+            disk_use::evict_old_builds(judge.cache(), &Cancel::new());
         }
 
         on_done(exercise);

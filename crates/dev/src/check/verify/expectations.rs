@@ -295,7 +295,7 @@ pub fn names(exercise: &Exercise, verdict: &Verdict) -> Option<Finding> {
         .diagnostics
         .iter()
         .filter_map(|diagnostic| diagnostic.location.as_ref())
-        .any(|location| location.starts_with(&place));
+        .any(|location| location.path == place);
     let fails_elsewhere = verdict.kind == VerdictKind::CompileFailed && !has_error_in_tests;
     if verdict.passed() || fails_elsewhere {
         return None;

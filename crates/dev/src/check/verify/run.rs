@@ -2,6 +2,7 @@
 
 use backlings_base::supervise::{Cancel, run_parallel};
 use backlings_course::{Course, Exercise};
+use backlings_diagnosis::explain;
 use backlings_judge::{Judge, Sources, Verdict};
 
 use super::style;
@@ -73,6 +74,10 @@ fn judge_item(course: &Course, judge: &Judge, item: &Item<'_>) -> Option<RunOutp
         while recorded.needs_another_run(&TargetResult::of_runs(&verdicts)?) {
             verdicts.extend(request.judge_repeatedly(1).ok()?);
         }
+    }
+
+    for verdict in &mut verdicts {
+        explain(&request, verdict);
     }
     Some(RunOutput::Verdicts(verdicts))
 }

@@ -5,7 +5,7 @@ use std::process::Command;
 
 use backlings_base::supervise::Cancel;
 use backlings_course::{Course, CourseError, Exercise};
-use backlings_judge::{Judge, JudgeError, Sources, clippy};
+use backlings_judge::{Judge, JudgeError, Location, Sources, clippy};
 
 use super::expectations::format_diagnostic;
 use crate::check::finding::{Finding, Rule};
@@ -122,7 +122,7 @@ fn clippy(
         // The finding has the location, so remove it from the message.
         let location = message.location.take();
         let message_place = match location {
-            Some(location) => location_in_solution(course, exercise, &location),
+            Some(location) => location_in_solution(course, exercise, location).to_string(),
             None => place.clone(),
         };
         let what = format_diagnostic(&message);
@@ -132,14 +132,13 @@ fn clippy(
 }
 
 /// Maps a location back to the solution, which was compiled at the stub's path.
-fn location_in_solution(course: &Course, exercise: &Exercise, location: &str) -> String {
-    let dir = exercise.dir();
-    for file in &exercise.files {
-        if location.starts_with(&format!("{dir}/{file}:")) {
-            return location.replace(&dir, &course.solution_dir_of(exercise, file));
-        }
+fn location_in_solution(course: &Course, exercise: &Exercise, mut location: Location) -> Location {
+    if let Some(name) = location.path_from(&exercise.dir())
+        && exercise.files.iter().any(|file| file == name)
+    {
+        location.path = format!("{}/{name}", course.solution_dir_of(exercise, name));
     }
-    location.into()
+    location
 }
 
 #[cfg(test)]

@@ -1,20 +1,18 @@
-//! Judges untrusted code from a clean state, with the compiler and the tests in the sandbox.
+//! Confines untrusted code to the sandbox, and keeps it from faking a pass.
 
 mod instrument;
-mod receipts;
-
-pub use receipts::Confirmed;
+pub(crate) mod receipts;
 
 use std::io;
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
-use backlings_base::supervise::{Cancel, Sandbox, Supervisor, remove_dir};
-use backlings_course::{Course, Exercise, File, Runner};
+use backlings_base::supervise::{Sandbox, Supervisor};
+use backlings_course::{Exercise, File};
 
 use super::staging::Stage;
+use crate::Judge;
 use crate::labs::needs::find_program;
-use crate::{EnvironmentError, Judge, Sources, Verdict};
 use receipts::Receipts;
 
 /// Code appended to `tests.rs` to detect redefined assertions. A `macro_rules!` above `mod tests;`
@@ -43,52 +41,6 @@ pub(crate) enum Trust {
     },
     /// Untrusted Python or Go code, whose tests write no receipts.
     Unconfirmed { sandboxed: bool },
-}
-
-/// Judges a submission in the private directory of `worker`, which no concurrent call may
-/// share. The directory is removed before and after, so submissions can't see each other's
-/// files. A pass is final only if the confirmed tests are [complete](Confirmed::is_complete).
-///
-/// # Errors
-/// Fails if there is no usable toolchain, or the files can't be prepared.
-pub fn judge(
-    judge: &Judge,
-    course: &Course,
-    exercise: &Exercise,
-    sources: &Sources,
-    worker: &str,
-    sandboxed: bool,
-) -> Result<(Verdict, Confirmed), EnvironmentError> {
-    // A missing toolchain is the grader's problem, so it must not become a verdict.
-    judge.compiler(exercise.runner())?;
-
-    let mut judge = judge.for_worker(worker);
-    remove_dir(&judge.cache);
-    judge.trust = match exercise.runner() {
-        Runner::Python | Runner::Go => Trust::Unconfirmed { sandboxed },
-        Runner::Rust => {
-            let tests = course.tests(exercise)?;
-            let tests = tests.text();
-            let receipts = Receipts::new(judge.cache.join("receipts"), exercise, &tests)?;
-            Trust::Untrusted {
-                sandboxed,
-                receipts: Arc::new(receipts),
-            }
-        }
-    };
-
-    let Ok(mut verdict) = judge.judge(course, exercise, sources, &Cancel::new(), &mut |_| {})
-    else {
-        remove_dir(&judge.cache);
-        return Err(EnvironmentError::new("judging was canceled", "try again"));
-    };
-
-    let confirmed = match &judge.trust {
-        Trust::Untrusted { receipts, .. } => receipts.check(exercise, &mut verdict),
-        _ => Confirmed::as_reported(&verdict),
-    };
-    remove_dir(&judge.cache);
-    Ok((verdict, confirmed))
 }
 
 /// Returns the supervisor for compiling the code. In the sandbox, the compiler can write only

@@ -45,7 +45,7 @@ pub struct Confirmed {
 
 impl Receipts {
     /// Generates a key and creates `dir`. `tests` is the source of the course's `tests.rs`.
-    pub(super) fn new(dir: PathBuf, exercise: &Exercise, tests: &str) -> io::Result<Self> {
+    pub(crate) fn new(dir: PathBuf, exercise: &Exercise, tests: &str) -> io::Result<Self> {
         fs::create_dir_all(&dir)?;
         // Unlike `fastrand`, this is seeded by the operating system, and one value doesn't reveal
         // the others.
@@ -84,7 +84,7 @@ impl Receipts {
     }
 
     /// Corrects `verdict` if it counts a test as passed that should have a receipt but doesn't.
-    pub(super) fn check(&self, exercise: &Exercise, verdict: &mut Verdict) -> Confirmed {
+    pub(crate) fn check(&self, exercise: &Exercise, verdict: &mut Verdict) -> Confirmed {
         let confirmed_tests: BTreeSet<String> = verdict
             .passed
             .iter()
@@ -129,7 +129,7 @@ impl Receipts {
 impl Confirmed {
     /// Takes the verdict's word for tests that can't write receipts. They are still compared with
     /// the reference solution's.
-    pub(super) fn as_reported(verdict: &Verdict) -> Self {
+    pub(crate) fn as_reported(verdict: &Verdict) -> Self {
         Self {
             tests: verdict.passed.iter().cloned().collect(),
             listed: verdict.expected.clone(),

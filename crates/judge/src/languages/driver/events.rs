@@ -5,10 +5,9 @@ use std::time::Duration;
 
 use serde::Deserialize;
 
-use crate::sources::source_lines;
 use crate::toolchains::rust::libtest::report::TestResult;
 use crate::verdict::markers::TODO_PREFIX;
-use crate::{Diagnostic, Failure, JudgeStep, Level, Request, Trace, TraceKind};
+use crate::{Diagnostic, Failure, JudgeStep, Level, Location, Request, Stack};
 
 /// How many bytes from each end of a test's output to retain.
 const KEEP_OUTPUT: usize = 16 << 10;
@@ -24,7 +23,7 @@ enum Event {
     /// The code doesn't compile, or importing the tests failed.
     LoadError {
         title: String,
-        location: String,
+        location: Location,
         code: String,
     },
     Notes {
@@ -50,46 +49,10 @@ enum Event {
         message: String,
         is_todo: bool,
         traceback: String,
-        location: Option<String>,
-        trace: Option<Cause>,
+        location: Option<Location>,
+        trace: Option<Box<Stack>>,
     },
     Finished,
-}
-
-/// What made a test fail, other than a wrong result. The locations start with the innermost.
-#[derive(Deserialize)]
-#[serde(tag = "kind", rename_all = "snake_case")]
-enum Cause {
-    Error {
-        summary: String,
-        locations: Vec<String>,
-    },
-    Warning {
-        summary: String,
-        locations: Vec<String>,
-    },
-    Hang {
-        locations: Vec<String>,
-    },
-}
-
-impl Cause {
-    fn into_trace(self, request: &Request<'_>) -> Option<Trace> {
-        let (kind, summary, locations) = match self {
-            Self::Error { summary, locations } => (TraceKind::Error, summary, locations),
-            Self::Warning { summary, locations } => (TraceKind::Warning, summary, locations),
-            Self::Hang { locations } => return source_lines::hang(request, &locations),
-        };
-
-        let frame = locations
-            .iter()
-            .find_map(|it| source_lines::frame(request, it));
-        Some(Trace {
-            kind,
-            summary,
-            frame,
-        })
-    }
 }
 
 /// Everything that one run has reported.
@@ -128,7 +91,7 @@ impl Report {
         };
 
         let exercise = request.exercise;
-        let in_workspace = |location: String| format!("{}/{location}", exercise.dir());
+        let in_workspace = |location: Location| location.under(&exercise.dir());
         match event {
             Event::Ready => self.is_ready = true,
             Event::Unready => self.is_ready = false,
@@ -191,7 +154,8 @@ impl Report {
                     location: location.map(in_workspace),
                     output: self.output.trim_end().into(),
                     details: traceback,
-                    trace: trace.and_then(|it| it.into_trace(request)).map(Box::new),
+                    stack: trace,
+                    trace: None,
                 };
                 on(JudgeStep::Failed(failure.clone()));
                 self.end(name, TestResult::Described(failure));

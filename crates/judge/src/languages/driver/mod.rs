@@ -14,10 +14,9 @@ use backlings_course::Exercise;
 use crate::external::line_buffer::LineBuffer;
 use crate::runner::part_order::test_in_order;
 use crate::runner::{self, Results, failure};
-use crate::toolchains::rust::Overrides;
 use crate::verdict::environment_error::remedy;
 use crate::verdict::markers::PYTHON_TIME_LIMIT;
-use crate::{EnvironmentError, JudgeError, JudgeStep, Request, Verdict, mistakes};
+use crate::{EnvironmentError, JudgeError, JudgeStep, Overrides, Request, Verdict};
 
 /// The events of one run of a driver, and how its process ended.
 pub(crate) type Run = Result<(Report, Outcome), JudgeError>;
@@ -37,7 +36,6 @@ pub(crate) fn verdicts(
         let mut verdict = request.new_verdict();
         let tested = test_in_order(request, &mut verdict, &test);
         verdict.catch(tested)?;
-        verdict.known_mistake = mistakes::recognize_mistake(request, &verdict);
         Ok(verdict)
     };
     (0..times).map(judge).collect()

@@ -10,10 +10,10 @@ use backlings_base::sync::lock;
 use backlings_course::{ContentHash, Course, File, go};
 
 use super::BUILD_LIMITS;
-use crate::context::staging;
+use crate::cache::locks;
 use crate::deps::first_builds::{Dependencies, State, take_turn};
 use crate::verdict::environment_error::remedy;
-use crate::{EnvironmentError, GoToolchain, Judge, JudgeError, set_env};
+use crate::{EnvironmentError, GoToolchain, Judge, JudgeError, cleanup, set_env};
 
 /// The kit, and the package that `go test` adds to every test binary.
 const PACKAGES: [&str; 2] = ["./...", "testing/internal/testdeps"];
@@ -114,12 +114,12 @@ impl Dependencies for Kit {
     fn build(&self, is_early: bool, quit: &Cancel, state: &Mutex<State>) -> Result<(), JudgeError> {
         fs_util::create_dir_all(&self.dir)?;
         let path = self.dir.with_extension("lock");
-        let _lock = take_turn(state, |on| staging::lock(&path, quit, on))?;
+        let _lock = take_turn(state, |on| locks::lock(&path, quit, on))?;
         if self.is_built() {
             return Ok(());
         }
 
-        staging::clean(&self.dir, "", &[])?;
+        cleanup::remove_others(&self.dir, "", &[])?;
         for file in &self.files {
             fs_util::write(&self.dir.join(&file.name), &file.bytes)?;
         }

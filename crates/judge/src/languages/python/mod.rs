@@ -6,10 +6,9 @@
 use std::ffi::OsString;
 
 use super::driver;
-use crate::Python;
 use crate::context::staging::Stage;
 use crate::context::untrusted;
-use crate::{JudgeStep, Request, TestFilter};
+use crate::{JudgeStep, Python, Request, TestFilter};
 
 const RUN_TESTS: &str = include_str!("run_tests.py");
 

@@ -26,7 +26,7 @@ pub(crate) fn trace(
 ) -> Result<(), Cancelled> {
     let exercise_dir = format!("{}/", request.exercise.dir());
     let is_outside = |failure: &Failure| match &failure.location {
-        Some(location) => !location.starts_with(&exercise_dir),
+        Some(location) => !location.path.starts_with(&exercise_dir),
         None => false,
     };
     let mut failures: Vec<&mut Failure> = verdict
@@ -47,7 +47,7 @@ pub(crate) fn trace(
         let name = format!("{}{}", request.exercise.test_prefix(), failure.test);
         let text = traced.backtrace(&name)?;
         if let Some(location) = location_in(&text, &exercise_dir) {
-            failure.location = Some(location);
+            failure.location = Some(location.into());
         }
     }
 

@@ -4,6 +4,7 @@ use std::path::Path;
 use std::sync::Arc;
 use std::time::Duration;
 
+use crate::cache::{BINARIES, INCREMENTAL};
 use crate::context::staging::Stage;
 use crate::context::untrusted::{self, Trust};
 use crate::prebuilt::{self, Executable};
@@ -11,11 +12,6 @@ use crate::toolchains::rust::artifacts::Artifacts;
 use crate::toolchains::rust::rustc::{self, Compilation, Compiled, Output};
 use crate::verdict::environment_error::shown_cache;
 use crate::{EnvironmentError, JudgeError, JudgeStep, Request, Toolchain, Verdict, cleanup};
-
-/// The cache subdirectory that holds test binaries.
-pub(crate) const BINARIES: &str = "bin";
-/// The cache subdirectory that holds rustc's incremental compilation state.
-pub(crate) const INCREMENTAL: &str = "incremental";
 
 /// An exercise that is ready to be tested.
 pub(crate) struct Built {

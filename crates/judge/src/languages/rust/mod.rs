@@ -5,9 +5,9 @@ pub(crate) mod binary;
 pub(crate) mod compile;
 
 use crate::labs::needs::unsupported;
-use crate::labs::with_servers;
 use crate::runner::part_order::test_in_order;
-use crate::{JudgeError, Request, Verdict, mistakes};
+use crate::runner::with_servers::with_servers;
+use crate::{JudgeError, Request, Verdict};
 
 /// Compiles the code once and runs the tests `times` times. Each verdict starts from
 /// `build_verdict`. The result is `None` if the build fails.
@@ -36,7 +36,6 @@ pub(crate) fn attempt(
         with_servers(request, &mut leases, &mut verdict, |verdict| {
             test_in_order(request, verdict, &test)
         })?;
-        verdict.known_mistake = mistakes::recognize_mistake(request, &verdict);
         verdicts.push(verdict);
     }
     Ok(Some(verdicts))

@@ -24,11 +24,12 @@ pub(crate) fn advice(
 
     let messages = lints(&judge.request(course, exercise, sources, cancel)).ok()?;
     let is_in_learners_file = |message: &Diagnostic| {
-        let location = message.location.as_deref().unwrap_or_default();
+        let location = message.location.as_ref();
+        let name = location.and_then(|it| it.path_from(&exercise.dir()));
         exercise
             .files
             .iter()
-            .any(|file| location.starts_with(&format!("{}/{file}:", exercise.dir())))
+            .any(|file| Some(file.as_str()) == name)
     };
     Some(messages.into_iter().filter(is_in_learners_file).collect())
 }

@@ -11,8 +11,7 @@ use backlings_base::logging::LogError;
 use backlings_base::supervise::{Cancel, Job, Limits};
 use backlings_course::{Course, Exercise, File, Runner, go};
 
-use crate::toolchains::rust::Overrides;
-use crate::{Diagnostic, Judge, Level, Request, Sources, set_env};
+use crate::{Diagnostic, Judge, Level, Location, Overrides, Request, Sources, set_env};
 
 /// Ruff's rules for likely bugs and needless code. Its defaults vary by version, and include layout.
 pub const RUFF_RULES: &str = "F,E7,B,C4,PIE,PLE,RET,SIM";
@@ -146,17 +145,15 @@ fn finding(linter: &str, line: &str, dir: &str, files: &[File]) -> Option<Diagno
         return None;
     }
 
-    let place = place.trim_start_matches(['.', '/', '\\']);
-    let (name, position) = place.split_once(':')?;
+    let place = Location::from(place.trim_start_matches(['.', '/', '\\']));
 
-    let file = files.iter().find(|file| file.name == name)?;
-    let number: usize = position.split(':').next()?.parse().ok()?;
+    let file = files.iter().find(|file| file.name == place.path)?;
     let text = file.text();
-    let code = text.lines().nth(number.checked_sub(1)?)?.trim();
+    let code = text.lines().nth(place.line?.checked_sub(1)?)?.trim();
 
     // Ruff marks what it could fix itself.
     let message = message.replace(" [*]", "");
-    let location = format!("{dir}/{place}");
+    let location = place.under(dir);
     Some(Diagnostic {
         level: Level::Warning,
         rendered: format!("{linter}: {message}\n  at {location}\n    {code}"),

@@ -13,7 +13,9 @@ use super::prints;
 use crate::runner::failure::is_deadline;
 use crate::sources::source_lines;
 use crate::verdict::markers::{BLOCKED, CONTEXT_LINE};
-use crate::{Failure, Request, Sources, TimeLimit, Trace, TraceKind, Verdict, VerdictKind};
+use crate::{
+    Failure, Hang, HangState, Location, Request, Sources, Stack, TimeLimit, Verdict, VerdictKind,
+};
 
 /// How long a Python or Go test gets to reach the place where it hangs.
 const STOP_AFTER: Duration = Duration::from_millis(1500);
@@ -23,23 +25,22 @@ const STOP_SOON: Duration = Duration::from_millis(300);
 const RERUN_SECONDS: u32 = 3;
 
 const LOOP_PANIC: &str = "backlings stopped this loop";
-const RUST_BLOCKED: &str = "Look for a Mutex that is locked again while its guard is alive, a `recv` \
-    whose Sender is never dropped, or a Condvar that is never notified.";
-const RUST_BUSY: &str = "Look for a loop whose condition never changes, or a recursion that solves \
-    the same subproblem many times.";
 
-/// Adds the place of a hang to the verdict, if it has one that the kit couldn't locate.
-pub(crate) fn locate(request: &Request<'_>, verdict: &mut Verdict) -> Result<(), Cancelled> {
+/// Returns the place of the verdict's hang, if it has one that the kit couldn't locate.
+pub(crate) fn locate(
+    request: &Request<'_>,
+    verdict: &Verdict,
+) -> Result<Option<Box<Hang>>, Cancelled> {
     let is_rust = request.exercise.runner() == Runner::Rust;
     let sources = request.sources;
 
-    let failure = match &verdict.kind {
+    let hang = match &verdict.kind {
         VerdictKind::TestsFailed if is_rust => return locate_deadline(request, verdict),
         VerdictKind::TimedOut {
             time: TimeLimit::Idle,
             test: Some(test),
             ..
-        } if is_rust => Some(hung(test, None, usual_reasons(RUST_BLOCKED))),
+        } if is_rust => Some(Hang::new(test, HangState::Blocked)),
         VerdictKind::TimedOut {
             test: Some(test), ..
         } => stop(request, sources, test, STOP_AFTER)?,
@@ -52,39 +53,39 @@ pub(crate) fn locate(request: &Request<'_>, verdict: &mut Verdict) -> Result<(),
         _ => None,
     };
 
-    if let Some(mut failure) = failure
-        && !verdict.failures.iter().any(|it| it.test == failure.test)
-    {
-        // The verdict already has what the first run printed, unless libtest held it back.
-        if !verdict.output.is_empty() {
-            failure.output.clear();
-        }
-        verdict.failures.push(failure);
+    let Some(mut hang) = hang else {
+        return Ok(None);
+    };
+    if verdict.failures.iter().any(|it| it.test == hang.test) {
+        return Ok(None);
     }
-    Ok(())
+
+    // The verdict already has what the first run printed, unless libtest held it back.
+    if !verdict.output.is_empty() {
+        hang.output.clear();
+    }
+    Ok(Some(Box::new(hang)))
 }
 
-/// Adds a trace to a Rust test that exceeded its own deadline, whose message already has the input.
-fn locate_deadline(request: &Request<'_>, verdict: &mut Verdict) -> Result<(), Cancelled> {
+/// Locates a Rust test that exceeded its own deadline, whose failure already has the input and the output.
+fn locate_deadline(
+    request: &Request<'_>,
+    verdict: &Verdict,
+) -> Result<Option<Box<Hang>>, Cancelled> {
     let Some(first) = verdict
         .first_failure()
         .filter(|it| is_deadline(&it.message))
     else {
-        return Ok(());
+        return Ok(None);
     };
-    let test = first.test.clone();
 
-    let trace = if first.message.contains(BLOCKED) {
-        usual_reasons(RUST_BLOCKED)
+    let state = if first.message.contains(BLOCKED) {
+        HangState::Blocked
     } else {
-        let stopped = stop(request, request.sources, &test, STOP_SOON)?;
-        let trace = stopped.and_then(|failure| failure.trace);
-        trace.map_or_else(|| usual_reasons(RUST_BUSY), |trace| *trace)
+        let stopped = stop(request, request.sources, &first.test, STOP_SOON)?;
+        stopped.map_or(HangState::Busy, |hang| hang.state)
     };
-    if let Some(failure) = verdict.failures.iter_mut().find(|it| it.test == test) {
-        failure.trace = Some(Box::new(trace));
-    }
-    Ok(())
+    Ok(Some(Box::new(Hang::new(&first.test, state))))
 }
 
 /// Reruns a test, and describes where it was stopped. Returns `None` if it ends in any other way.
@@ -93,7 +94,7 @@ fn stop(
     sources: &Sources,
     test: &str,
     after: Duration,
-) -> Result<Option<Failure>, Cancelled> {
+) -> Result<Option<Hang>, Cancelled> {
     let mut exercise = request.exercise.clone();
     exercise.limits.seconds = RERUN_SECONDS;
     let mut request = request.clone();
@@ -110,7 +111,7 @@ fn stop(
 
     request.stop_after = Some(after);
     let failure = super::run_test(&request, sources, test)?.failures.pop();
-    Ok(failure.and_then(|failure| stopped_by_driver(&request, &failure)))
+    Ok(failure.and_then(|failure| stopped_by_driver(&failure)))
 }
 
 /// Makes a Rust loop that starts on this line panic once it has run for [`STOP_SOON`].
@@ -129,62 +130,30 @@ fn guard_loop(line: &str) -> Option<String> {
     ))
 }
 
-fn stopped_loop(request: &Request<'_>, failure: &Failure) -> Option<Failure> {
+fn stopped_loop(request: &Request<'_>, failure: &Failure) -> Option<Hang> {
     if !failure.message.contains(LOOP_PANIC) {
         return None;
     }
-    let location = in_exercise(request, failure.location.as_ref()?)?;
-    let trace = Trace {
-        kind: TraceKind::Hang,
-        summary: source_lines::STOPPED_IN_LOOP.into(),
-        frame: Some(source_lines::frame(request, location)?),
-    };
+    let location = failure.location.as_ref()?;
+    let start = Location::new(location.path_from(&request.exercise.dir())?, location.line?);
 
     let printed = failure.output.split(CONTEXT_LINE).next()?;
-    Some(Failure {
+    Some(Hang {
+        input: failure.context().unwrap_or_default().into(),
         output: printed.trim_end().into(),
-        ..hung(&failure.test, failure.context(), trace)
+        ..Hang::new(&failure.test, HangState::InLoop(start))
     })
 }
 
-fn stopped_by_driver(request: &Request<'_>, failure: &Failure) -> Option<Failure> {
-    let mut trace = *failure
-        .trace
-        .clone()
-        .filter(|it| it.kind == TraceKind::Hang)?;
-    // The rerun may have had other code on that line.
-    let location = trace.frame?.location();
-    trace.frame = source_lines::frame(request, in_exercise(request, &location)?);
-
-    let input = failure.context().unwrap_or(&failure.message);
-    Some(hung(&failure.test, Some(input), trace))
-}
-
-fn in_exercise<'a>(request: &Request<'_>, location: &'a str) -> Option<&'a str> {
-    location.strip_prefix(&format!("{}/", request.exercise.dir()))
-}
-
-/// Returns the failure of a test that ended the whole run.
-fn hung(test: &str, input: Option<&str>, trace: Trace) -> Failure {
-    let message = match input {
-        Some(input) if !input.is_empty() => format!("{CONTEXT_LINE}{input}"),
-        _ => "the test didn't finish".into(),
+fn stopped_by_driver(failure: &Failure) -> Option<Hang> {
+    let Stack::Hang { locations } = failure.stack.as_deref()? else {
+        return None;
     };
-    Failure {
-        test: test.into(),
-        message,
-        location: trace.frame.as_ref().map(|frame| frame.location()),
-        trace: Some(Box::new(trace)),
-        ..Failure::default()
-    }
-}
 
-fn usual_reasons(summary: &str) -> Trace {
-    Trace {
-        kind: TraceKind::Hang,
-        summary: summary.into(),
-        frame: None,
-    }
+    Some(Hang {
+        input: failure.context().unwrap_or(&failure.message).into(),
+        ..Hang::new(&failure.test, HangState::At(locations.clone()))
+    })
 }
 
 #[cfg(test)]

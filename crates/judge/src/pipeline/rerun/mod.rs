@@ -1,4 +1,4 @@
-//! Runs a test that exceeded a limit once more, to find out why. A rerun adds to the explanation of
+//! Runs a test that exceeded a limit once more, to find out why. A rerun adds evidence about
 //! a failure and never changes the result, and code within its limits never pays for one.
 
 pub(crate) mod hangs;
@@ -8,20 +8,21 @@ use backlings_base::supervise::Cancelled;
 use backlings_course::ExerciseKind;
 
 use crate::context::plan::COMPLETE;
-use crate::{Request, Sources, TestFilter, TestPlan, Verdict};
+use crate::{Request, Rerun, Sources, TestFilter, TestPlan, Verdict};
 
-/// Explains an exceeded limit, if a learner is waiting for the verdict of a code exercise.
-pub(crate) fn explain(request: &Request<'_>, verdict: &mut Verdict) -> Result<(), Cancelled> {
+/// Looks into an exceeded limit, if a learner is waiting for the verdict of a code exercise.
+pub(crate) fn investigate(request: &Request<'_>, verdict: &Verdict) -> Result<Rerun, Cancelled> {
     let is_learners = request.judge.plan.interactive && request.judge.stage_starts.is_some();
     if !is_learners || !matches!(request.exercise.kind, ExerciseKind::Code(_)) {
-        return Ok(());
+        return Ok(Rerun::default());
     }
 
-    let is_caused_by_printing = prints::blame(request, verdict)?;
-    if !is_caused_by_printing {
-        hangs::locate(request, verdict)?;
-    }
-    Ok(())
+    let prints = prints::suspects(request, verdict)?;
+    let hang = match &prints {
+        Some(prints) if prints.are_cause => None,
+        _ => hangs::locate(request, verdict)?,
+    };
+    Ok(Rerun { prints, hang })
 }
 
 /// Judges other sources with a single test, without reporting any progress.

@@ -1,12 +1,11 @@
 //! Finds out whether the learner's debug output is what makes a test exceed a limit.
 
 use backlings_base::supervise::Cancelled;
-use backlings_base::text;
 use backlings_course::Runner;
 
-use crate::mistakes::certainty;
+use crate::markers::OVER_LIMIT;
 use crate::sources::source_lines;
-use crate::{Failure, Request, Sources, TimeLimit, Verdict, VerdictKind};
+use crate::{Failure, Location, Prints, Request, Sources, TimeLimit, Verdict, VerdictKind};
 
 /// Words that suggest a limit in a test's own message. A false match only costs a rerun.
 const LIMIT_WORDS: [&str; 9] = [
@@ -21,9 +20,11 @@ const LIMIT_WORDS: [&str; 9] = [
     "limit",
 ];
 
-/// Adds what is known about the print statements to a verdict. Returns whether they are the cause
-/// of its first failure.
-pub(super) fn blame(request: &Request<'_>, verdict: &mut Verdict) -> Result<bool, Cancelled> {
+/// Returns the print statements, if they may be why the verdict's first failure exceeded a limit.
+pub(super) fn suspects(
+    request: &Request<'_>,
+    verdict: &Verdict,
+) -> Result<Option<Prints>, Cancelled> {
     match verdict.kind {
         VerdictKind::TestsFailed => confirm(request, verdict),
         // A rerun of an infinite loop would use up the whole limit again.
@@ -32,65 +33,51 @@ pub(super) fn blame(request: &Request<'_>, verdict: &mut Verdict) -> Result<bool
             ..
         }
         | VerdictKind::OutOfMemory { .. }
-        | VerdictKind::TooMuchOutput { .. } => {
-            if let Some(prints) = describe_prints(request) {
-                let note = format!("Printing counts toward the limits, so try without {prints}.");
-                verdict.notes.push(note);
-            }
-            Ok(false)
-        }
-        _ => Ok(false),
+        | VerdictKind::TooMuchOutput { .. } => Ok(find_prints(request)),
+        _ => Ok(None),
     }
 }
 
-/// Reruns the first failing test without the print statements, and blames them if it passes.
-fn confirm(request: &Request<'_>, verdict: &mut Verdict) -> Result<bool, Cancelled> {
+/// Reruns the first failing test without the print statements, and returns them if it passes.
+fn confirm(request: &Request<'_>, verdict: &Verdict) -> Result<Option<Prints>, Cancelled> {
     let Some(failure) = verdict.first_failure().filter(|it| may_be_over_limit(it)) else {
-        return Ok(false);
+        return Ok(None);
     };
-    let Some(prints) = describe_prints(request) else {
-        return Ok(false);
+    let Some(mut prints) = find_prints(request) else {
+        return Ok(None);
     };
     if !super::run_test(request, &silenced(request), &failure.test)?.passed() {
-        return Ok(false);
+        return Ok(None);
     }
 
-    verdict.known_mistake = None;
-    verdict.remedy = Some(format!(
-        "This test passes if you remove {prints}. Printing counts toward its limits."
-    ));
-    Ok(true)
+    prints.are_cause = true;
+    Ok(Some(prints))
 }
 
 fn may_be_over_limit(failure: &Failure) -> bool {
-    let has_limit_word = LIMIT_WORDS.iter().any(|it| failure.message.contains(it));
-    !failure.is_todo() && (has_limit_word || certainty::is_over_limit(failure))
+    !failure.is_todo() && (failure.says(&LIMIT_WORDS) || failure.says(&OVER_LIMIT))
 }
 
-/// Names the print statements outside `main`, as in "the print on line 7", if there are any.
-fn describe_prints(request: &Request<'_>) -> Option<String> {
+fn find_prints(request: &Request<'_>) -> Option<Prints> {
     let runner = request.exercise.runner();
 
-    let mut places = Vec::new();
+    let mut locations = Vec::new();
     for file in &request.sources.files {
         let code = source_lines::code(file, runner).unwrap_or_default();
         for (index, (line, is_in_main)) in source_lines::marking_main(code, runner).enumerate() {
-            if is_in_main || silence(line.trim_start(), runner).is_none() {
-                continue;
+            if !is_in_main && silence(line.trim_start(), runner).is_some() {
+                locations.push(Location::new(&file.name, index + 1));
             }
-            let mut place = (index + 1).to_string();
-            if file.name != request.exercise.main_file() {
-                place += &format!(" of {}", file.name);
-            }
-            places.push(place);
         }
     }
 
-    match places.as_slice() {
-        [] => None,
-        [only] => Some(format!("the print on line {only}")),
-        several => Some(format!("the prints on lines {}", text::first_few(several))),
+    if locations.is_empty() {
+        return None;
     }
+    Some(Prints {
+        locations,
+        are_cause: false,
+    })
 }
 
 /// Returns the sources with print statements that neither print nor evaluate their arguments.

@@ -7,7 +7,7 @@ use backlings_base::fs_util;
 use backlings_base::supervise::Cancel;
 
 use crate::JudgeError;
-use crate::context::staging;
+use crate::cache::locks;
 
 /// While this value exists, no other backlings process builds the project.
 pub(crate) struct BuildLock {
@@ -22,7 +22,7 @@ impl BuildLock {
         waiting: &mut dyn FnMut(),
     ) -> Result<Self, JudgeError> {
         fs_util::create_parent(state)?;
-        let (file, _) = staging::lock(&state.with_extension("lock"), cancel, waiting)?;
+        let (file, _) = locks::lock(&state.with_extension("lock"), cancel, waiting)?;
         Ok(Self { _file: file })
     }
 

@@ -9,11 +9,10 @@ use backlings_course::project::config::CONFIG;
 use super::{Build, Built, Place, Progress};
 use crate::deps::cargo::Message;
 use crate::external::line_buffer::by_line;
-use crate::toolchains::rust::Overrides;
 use crate::toolchains::rust::rustc::{self, Compiled};
 use crate::toolchains::rust::workarounds::linker_variable;
 use crate::verdict::environment_error::is_offline;
-use crate::{Diagnostic, EnvironmentError, JudgeError, clean_env, set_env};
+use crate::{Diagnostic, EnvironmentError, JudgeError, Overrides, clean_env, set_env};
 
 impl Build {
     /// Runs a cargo command that compiles.
@@ -70,8 +69,8 @@ impl Build {
         };
 
         for location in diagnostics.iter_mut().flat_map(|it| &mut it.location) {
-            if Path::new(location).is_relative() {
-                *location = format!("{}/{location}", self.shown_dir);
+            if Path::new(&location.path).is_relative() {
+                *location = location.under(&self.shown_dir);
             }
         }
         Ok(Built {

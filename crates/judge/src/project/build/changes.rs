@@ -271,7 +271,7 @@ pub fn cause_of_change(
     [before, now]: [&Sources; 2],
     data_dir: Option<&Path>,
 ) -> Cause {
-    let state = own_state(&state.join(crate::CACHE), stage);
+    let state = own_state(&state.join(crate::cache::CACHE), stage);
     // Check this first, because a run updates the record before it releases the lock.
     let is_running = BuildLock::is_held(&state);
     let record = Record::load(&state);

@@ -19,17 +19,17 @@ use backlings_base::paths;
 use backlings_base::supervise::{
     Cancel, ExitKind, Job, Limits, Outcome, Stream, Supervisor, Termination,
 };
-use backlings_course::project::PROJECTS;
 use backlings_course::project::config::{CONFIG, ProjectConfig};
-use backlings_course::{Exercise, File, Language, is_name};
+use backlings_course::{Exercise, File, Language};
 
+use super::cache::{checkouts, project_dir};
 use super::exercise::ProjectExercise;
 use crate::toolchains::go::{self, Go};
-use crate::toolchains::rust::Overrides;
 use crate::toolchains::sample::shell_settings;
 use crate::verdict::environment_error::resource_remedy;
 use crate::{
-    Diagnostic, EnvironmentError, Judge, JudgeError, Level, Sources, Toolchain, cleanup, set_env,
+    Diagnostic, EnvironmentError, Judge, JudgeError, Level, Location, Overrides, Sources,
+    Toolchain, cleanup, set_env,
 };
 use build_lock::BuildLock;
 use changes::{BUILDS_TO_CLASSIFY, Tracker, own_state};
@@ -117,39 +117,24 @@ impl Built {
 }
 
 impl Build {
-    /// Plans a build. The learner's project is built in place, and any other code in a checkout in
-    /// the cache.
+    /// Plans a build in the [project's directory](project_dir).
     pub(super) fn new(
         judge: &Judge,
         stage: &ProjectExercise<'_>,
         sources: &Sources,
         config: ProjectConfig,
     ) -> Result<Self, EnvironmentError> {
-        // A course's tickets are built in the same directories as its stages.
-        let project = &stage.tests.project;
-        let checkouts = judge
-            .groups
-            .cache
-            .join(PROJECTS)
-            .join(project)
-            .join("build");
-
-        let (place, dir, state) = if judge.stage_starts.is_some() {
+        let dir = project_dir(judge, stage, &config);
+        let (place, state) = if judge.stage_starts.is_some() {
             // An earlier release built a copy of the project here, which can take gigabytes.
-            cleanup::remove_dir(&checkouts);
+            cleanup::remove_dir(&checkouts(judge, stage));
             let place = Place::Own {
                 workspace: judge.dir.clone(),
                 stage: Box::new(Exercise::clone(stage)),
             };
-            let state = own_state(&judge.groups.cache, stage);
-            (place, judge.dir.join(stage.code_dir()), state)
+            (place, own_state(&judge.groups.cache, stage))
         } else {
-            let language = config
-                .language
-                .map(Language::name)
-                .filter(|name| is_name(name));
-            let dir = checkouts.join(language.unwrap_or("other"));
-            (Place::Checkout, dir.clone(), dir)
+            (Place::Checkout, dir.clone())
         };
 
         let toolchain = match judge.toolchain() {
@@ -451,6 +436,6 @@ pub(super) fn error(rendered: String, project: Option<&str>) -> Diagnostic {
     Diagnostic {
         level: Level::Error,
         rendered,
-        location: project.map(|dir| format!("{dir}/{CONFIG}:1:1")),
+        location: project.map(|dir| Location::new(CONFIG, 1).with_column(1).under(dir)),
     }
 }

@@ -9,8 +9,7 @@ use super::Service;
 use super::previous::Revision;
 use super::runtime_switches::RUNTIME_SWITCHES;
 use crate::project::build::command::Command;
-use crate::toolchains::rust::Overrides;
-use crate::{Request, set_env};
+use crate::{Overrides, Request, set_env};
 
 /// The environment variable that holds the name of the stage whose tests are running.
 const STAGE_VARIABLE: &str = "BACKLINGS_STAGE";

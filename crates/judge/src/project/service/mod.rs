@@ -96,7 +96,7 @@ impl Service {
         }
 
         let dependent = Dependent::Project(stage.tests.project.clone());
-        judge.first_builds.wait(&build, &dependent, request)?;
+        request.wait_for(&build, &dependent)?;
         let lock = BuildLock::acquire(&build.state, cancel, &mut || {
             request.report(JudgeStep::Waiting)
         })?;

@@ -9,8 +9,7 @@ use backlings_base::logging::LogError;
 use tempfile::NamedTempFile;
 
 use crate::project::build::Build;
-use crate::set_env;
-use crate::toolchains::rust::Overrides;
+use crate::{Overrides, set_env};
 
 const SIGNAL_VARIABLE: &str = "BACKLINGS_STACK_SIGNAL";
 const PYTHON_PATH: &str = "PYTHONPATH";

@@ -9,9 +9,10 @@ use backlings_base::{fs_util, paths};
 use super::runtime_switches::RUNTIME_SWITCHES;
 use crate::project::build::{Build, Place};
 use crate::toolchains::go::{self, Go};
-use crate::toolchains::rust::Overrides;
 use crate::toolchains::sample::{Sample, shell_settings};
-use crate::{Diagnostic, EnvironmentError, JudgeError, Level, Verdict, VerdictKind, set_env};
+use crate::{
+    Diagnostic, EnvironmentError, JudgeError, Level, Overrides, Verdict, VerdictKind, set_env,
+};
 
 /// The working directory is left out of the path, because the learner may have a `json.py`.
 const PYTHON_SAMPLE: &str = "import os, sys

@@ -62,6 +62,7 @@ pub(crate) fn resume(request: &StageRequest<'_>, verdict: &mut Verdict) -> bool 
 
     *verdict = Verdict {
         has_deferred_tests: false,
+        passed_own_tests: false,
         endpoints: std::mem::take(&mut verdict.endpoints),
         ..Verdict::clone(pass)
     };

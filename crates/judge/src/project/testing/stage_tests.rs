@@ -8,13 +8,11 @@ use backlings_course::{ContentHash, Exercise};
 use crate::languages::rust::{binary, compile};
 use crate::prebuilt::Executable;
 use crate::project::cache::project_cache;
-use crate::project::evidence;
 use crate::project::exercise::StageRequest;
 use crate::project::selection::Selection;
 use crate::project::service::{Service, environment, previous};
 use crate::{
-    EnvironmentError, JudgeError, JudgeStep, Request, TestFilter, Verdict, VerdictKind, cleanup,
-    deps, set_env,
+    EnvironmentError, JudgeError, Request, TestFilter, Verdict, VerdictKind, cleanup, deps, set_env,
 };
 
 /// The environment variable with the directory for the scripts that reproduce failures.
@@ -86,18 +84,7 @@ pub(crate) fn run(
         &project_cache(request.judge, request.exercise),
     );
 
-    let interpreting = Request::clone(request).reporting(|mut step| {
-        if let JudgeStep::Failed(failure) = &mut step {
-            evidence::interpret(failure, &service.build);
-        }
-        request.report(step);
-    });
-    binary::test(&interpreting, &binary, None, verdict)?;
-
-    for failure in &mut verdict.failures {
-        evidence::interpret(failure, &service.build);
-    }
-    Ok(())
+    binary::test(request, &binary, None, verdict)
 }
 
 /// Returns the stage's test binary, with the variables that tell it how to start `service` and, if

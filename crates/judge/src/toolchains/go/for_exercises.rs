@@ -5,8 +5,7 @@ use std::path::{Path, PathBuf};
 
 use super::{Go, INSTALL, LOCAL, OFFLINE};
 use crate::external::tool::Version;
-use crate::toolchains::rust::Overrides;
-use crate::{EnvironmentError, INSTALL_C_TOOLCHAIN, set_env};
+use crate::{EnvironmentError, INSTALL_C_TOOLCHAIN, Overrides, set_env};
 
 /// The first release with `testing/synctest`.
 const MINIMUM: Version = Version(1, 25, 0);

@@ -15,10 +15,9 @@ use backlings_base::supervise::{self, Cancel, Supervisor};
 use backlings_course::File;
 use backlings_course::project::config::ProjectConfig;
 
-use super::rust::Overrides;
 use super::sample::{Sample, shell_settings};
 use crate::external::tool::Version;
-use crate::{EnvironmentError, INSTALL_C_TOOLCHAIN, JudgeError, set_env};
+use crate::{EnvironmentError, INSTALL_C_TOOLCHAIN, JudgeError, Overrides, set_env};
 
 pub(crate) const INSTALL: &str = "install Go from https://go.dev/dl, and put it first on your PATH";
 /// The first release with all the flags that are used here.

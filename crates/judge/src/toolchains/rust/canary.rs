@@ -10,13 +10,13 @@ use backlings_base::logging::LogError;
 use backlings_base::supervise::{Cancel, Job, Limits, Supervisor, Termination};
 
 use super::artifacts::Artifacts;
+use super::clean_env;
 use super::libtest::report::{Report, TestResult};
 use super::libtest::{self, Format, Reader};
 use super::rustc::{self, Compilation, Compiled, Output};
 use super::workarounds::{Workarounds, configured_linkers};
-use super::{clean_env, set_env};
 use crate::verdict::environment_error::{INSTALL_C_TOOLCHAIN, remedy};
-use crate::{EnvironmentError, JudgeError, Toolchain};
+use crate::{EnvironmentError, JudgeError, Toolchain, set_env};
 
 /// The canary needs only milliseconds, but a heavily loaded machine may take much longer.
 const WALL: Duration = Duration::from_secs(20);

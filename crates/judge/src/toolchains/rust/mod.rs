@@ -7,7 +7,6 @@ pub(crate) mod libtest;
 pub(crate) mod rustc;
 pub(crate) mod workarounds;
 
-use std::ffi::{OsStr, OsString};
 use std::path::{Path, PathBuf};
 use std::process::Command;
 use std::time::UNIX_EPOCH;
@@ -15,8 +14,8 @@ use std::time::UNIX_EPOCH;
 use backlings_base::supervise::{is_timeout, probe};
 use serde::{Deserialize, Serialize};
 
-use crate::EnvironmentError;
 use crate::external::tool::Version;
+use crate::{EnvironmentError, Overrides};
 
 /// The oldest supported compiler, from `rust-version` in Cargo.toml.
 const MIN_VERSION: &str = env!("CARGO_PKG_RUST_VERSION");
@@ -231,9 +230,6 @@ const KEPT: [&str; 9] = [
     "RUSTUP_",
 ];
 
-/// Environment variables to set (`Some`) or remove (`None`). The last entry for a name wins.
-pub type Overrides = Vec<(OsString, Option<OsString>)>;
-
 /// Returns environment overrides that unset every variable that could make cargo, rustc or the
 /// tests behave differently than on other machines.
 pub fn clean_env() -> Overrides {
@@ -247,12 +243,6 @@ fn affects_build(name: &str) -> bool {
     let prefixes = ["CARGO", "RUST", "SEEDED_"];
     prefixes.iter().any(|theirs| name.starts_with(theirs))
         && (name == "CARGO_UNSTABLE_BUILD_STD" || !KEPT.iter().any(|kept| name.starts_with(kept)))
-}
-
-/// Sets a variable in a list of overrides from [`clean_env`].
-pub fn set_env(env: &mut Overrides, name: &str, value: impl AsRef<OsStr>) {
-    env.retain(|(known, _)| known != name);
-    env.push((name.into(), Some(value.as_ref().into())));
 }
 
 #[cfg(test)]

@@ -13,10 +13,10 @@ use backlings_base::supervise::{
 use serde::Deserialize;
 
 use super::artifacts::Artifacts;
-use super::{clean_env, set_env};
+use super::clean_env;
 use crate::external::line_buffer::by_line;
 use crate::verdict::environment_error::{INSTALL_C_TOOLCHAIN, remedy, shown_cache};
-use crate::{Diagnostic, EnvironmentError, JudgeError, Level};
+use crate::{Diagnostic, EnvironmentError, JudgeError, Level, Location, set_env};
 
 /// A compiler that takes longer than this is considered stuck.
 const WALL: Duration = Duration::from_secs(120);
@@ -417,7 +417,7 @@ fn diagnostic(message: Message) -> Option<Diagnostic> {
     let primary = message.spans.iter().find(|span| span.is_primary);
     let location = primary.map(|span| {
         let file = span.file_name.replace('\\', "/");
-        format!("{file}:{}:{}", span.line_start, span.column_start)
+        Location::new(file, span.line_start).with_column(span.column_start)
     });
 
     // On Windows, rustc mixes separators, as in `exercises/a/b\tests.rs`.
@@ -465,7 +465,7 @@ mod tests {
             panic!()
         };
         assert_eq!(found.len(), 2);
-        assert_eq!(found[0].location.as_deref(), Some("exercises/a/b/b.rs:3:9"));
+        assert_eq!(found[0].location, Some("exercises/a/b/b.rs:3:9".into()));
         assert_eq!(
             (found[0].level, found[1].level),
             (Level::Error, Level::Warning)
@@ -484,7 +484,7 @@ mod tests {
             .replace("b/b.rs", r"b\\b.rs")
             .replace("error[E0308]", r"--> exercises/a/b\\b.rs:3:9 '\\n'");
         let found = diagnostics(text(&json));
-        assert_eq!(found[0].location.as_deref(), Some("exercises/a/b/b.rs:3:9"));
+        assert_eq!(found[0].location, Some("exercises/a/b/b.rs:3:9".into()));
         assert_eq!(found[0].rendered, r"--> exercises/a/b/b.rs:3:9 '\n'");
     }
 

@@ -8,13 +8,13 @@ use std::collections::BTreeSet;
 
 use backlings_course::ExpectedFailures;
 
-use super::markers::{CONTEXT_LINE, SIMULATION_TRACE};
-use super::normalize::{hash, hash_with_transcript};
+use super::{hash, hash_with_transcript};
 use crate::Failure;
+use crate::markers::{CONTEXT_LINE, SIMULATION_TRACE};
 
 /// Rewrites the recorded hashes as if the tests had failed in the same order as in this run, and as
 /// if this release had recorded them.
-pub(crate) fn align(signatures: &mut ExpectedFailures, failures: &[Failure]) {
+pub fn align(signatures: &mut ExpectedFailures, failures: &[Failure]) {
     for failure in failures {
         let other = other_form(failure);
         let forms = other.iter().chain([&failure.message]);

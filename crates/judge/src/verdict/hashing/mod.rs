@@ -1,5 +1,10 @@
-//! Removes the parts of a failure message that vary between runs. The remainder distinguishes known
+//! Hashes a failure message without the parts that vary between runs. The hash distinguishes known
 //! mistakes that fail the same tests.
+
+mod context;
+
+pub use context::align;
+pub(super) use context::hashes;
 
 use backlings_course::ContentHash;
 

@@ -29,6 +29,7 @@ fn failure(name: &str) -> Failure {
         location: Some("exercises/01_x/y/y.rs:41:9".into()),
         output: String::new(),
         details: String::new(),
+        stack: None,
         trace: None,
     }
 }
@@ -44,7 +45,7 @@ fn error(number: usize, level: Level) -> Diagnostic {
         rendered: format!(
             "\x1b[31m{word}\x1b[0m: number {number}\n --> y.rs:{number}:1\n  |\n  = note\n\n"
         ),
-        location: Some(format!("y.rs:{number}:1")),
+        location: Some(format!("y.rs:{number}:1").into()),
     }
 }
 

@@ -2,7 +2,7 @@
 
 use std::collections::{BTreeMap, HashSet};
 
-use backlings_judge::KnownMistake;
+use backlings_judge::{KnownMistake, Location};
 use serde::Deserialize;
 
 use super::*;
@@ -32,7 +32,7 @@ struct Case {
 struct Entry {
     test: String,
     message: String,
-    location: Option<String>,
+    location: Option<Location>,
     details: String,
     output: String,
 }
@@ -49,6 +49,7 @@ impl Case {
             message: it.message,
             location: it.location,
             details: it.details,
+            stack: None,
             trace: None,
             output: it.output,
         };

@@ -62,11 +62,11 @@ fn the_editor_opens_at_the_first_error() {
     let mut play = TestSession::new(&[false]);
     assert_eq!(play.keys("o"), ["Open(0, None)"]);
     play.judgement(Some(broken()), Some(hash("v")));
-    let location = "exercises/01_data_structures/b/b.rs:12:5";
+    let location = backlings_judge::Location::from("exercises/01_data_structures/b/b.rs:12:5");
     assert_eq!(play.keys("o"), [format!("Open(0, Some({location:?}))")]);
     play.keys("r");
     play.judged(VerdictKind::TestsFailed);
-    let location = "exercises/01_data_structures/b/tests.rs:41:9";
+    let location = backlings_judge::Location::from("exercises/01_data_structures/b/tests.rs:41:9");
     assert_eq!(play.keys("o"), [format!("Open(0, Some({location:?}))")]);
 }
 

@@ -78,6 +78,7 @@ fn failure() -> Failure {
         location: Some("exercises/01_data_structures/b/tests.rs:41:9".into()),
         output: String::new(),
         details: String::new(),
+        stack: None,
         trace: None,
     }
 }

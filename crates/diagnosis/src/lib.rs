@@ -1,0 +1,16 @@
+//! Explains why an answer failed, from the evidence in the judge's verdict. It runs nothing, and never
+//! changes whether the answer passes. Start reading in `explain.rs`.
+
+mod compiler_errors;
+mod explain;
+mod file_notes;
+mod learner_line;
+mod limits;
+mod mistakes;
+mod project;
+mod remedy;
+mod traces;
+
+pub use compiler_errors::{ErrorHelp, HelpSource, hint_for_error, relocate_errors};
+pub use explain::{advise, explain, judge_and_explain};
+pub use learner_line::relocate_failure;

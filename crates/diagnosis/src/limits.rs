@@ -1,0 +1,95 @@
+//! Explains an exceeded limit from what the judge's rerun found: print statements, or a hang.
+
+use backlings_base::text;
+use backlings_course::Exercise;
+use backlings_judge::markers::CONTEXT_LINE;
+use backlings_judge::{
+    Failure, Frame, Hang, HangState, Prints, Request, Trace, TraceKind, Verdict,
+};
+
+use crate::traces::exercise::{self, STOPPED_IN_LOOP};
+
+const RUST_BLOCKED: &str = "Look for a Mutex that is locked again while its guard is alive, a `recv` \
+    whose Sender is never dropped, or a Condvar that is never notified.";
+const RUST_BUSY: &str = "Look for a loop whose condition never changes, or a recursion that solves \
+    the same subproblem many times.";
+
+pub(crate) fn explain(request: &Request<'_>, verdict: &mut Verdict) {
+    let rerun = std::mem::take(&mut verdict.rerun);
+    if let Some(prints) = rerun.prints {
+        blame_prints(request.exercise, &prints, verdict);
+    }
+    if let Some(hang) = rerun.hang {
+        add_hang(request, *hang, verdict);
+    }
+}
+
+fn blame_prints(exercise: &Exercise, prints: &Prints, verdict: &mut Verdict) {
+    let named = name_prints(exercise, prints);
+    if prints.are_cause {
+        verdict.known_mistake = None;
+        verdict.remedy = Some(format!(
+            "This test passes if you remove {named}. Printing counts toward its limits."
+        ));
+    } else {
+        let note = format!("Printing counts toward the limits, so try without {named}.");
+        verdict.notes.push(note);
+    }
+}
+
+/// Names the print statements, as in "the print on line 7".
+fn name_prints(exercise: &Exercise, prints: &Prints) -> String {
+    let mut places = Vec::new();
+    for location in &prints.locations {
+        let mut place = location.line.unwrap_or_default().to_string();
+        if location.path != exercise.main_file() {
+            place += &format!(" of {}", location.path);
+        }
+        places.push(place);
+    }
+
+    match places.as_slice() {
+        [only] => format!("the print on line {only}"),
+        several => format!("the prints on lines {}", text::first_few(several)),
+    }
+}
+
+/// Gives the test's failure a trace. A test that ended the whole run has no failure yet, and gets one.
+fn add_hang(request: &Request<'_>, hang: Hang, verdict: &mut Verdict) {
+    let Some(trace) = trace(request, &hang.state) else {
+        return;
+    };
+    if let Some(failure) = verdict.failures.iter_mut().find(|it| it.test == hang.test) {
+        failure.trace = Some(Box::new(trace));
+        return;
+    }
+
+    let message = if hang.input.is_empty() {
+        "the test didn't finish".into()
+    } else {
+        format!("{CONTEXT_LINE}{}", hang.input)
+    };
+    verdict.failures.push(Failure {
+        test: hang.test,
+        message,
+        location: trace.frame.as_ref().map(Frame::location),
+        output: hang.output,
+        trace: Some(Box::new(trace)),
+        ..Failure::default()
+    });
+}
+
+fn trace(request: &Request<'_>, state: &HangState) -> Option<Trace> {
+    let (summary, frame) = match state {
+        HangState::Blocked => (RUST_BLOCKED, None),
+        HangState::Busy => (RUST_BUSY, None),
+        HangState::InLoop(start) => (STOPPED_IN_LOOP, Some(exercise::frame(request, start)?)),
+        HangState::At(locations) => return exercise::hang(request, locations),
+    };
+
+    Some(Trace {
+        kind: TraceKind::Hang,
+        summary: summary.into(),
+        frame,
+    })
+}
