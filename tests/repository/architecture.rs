@@ -7,20 +7,92 @@ use std::process::Command;
 
 use super::{files, root, succeed};
 
-/// The directories in `crates`, from the highest layer to the lowest.
-const LAYERS: [&[&str]; 6] = [
+/// Names in layers, from the highest to the lowest. Each one may only use those in lower layers.
+type Layers = &'static [&'static [&'static str]];
+
+/// The directories in `crates`.
+const LAYERS: Layers = &[
     &["watch", "dev", "grade", "report"],
     &["ui", "workspace"],
-    &["study", "ops"],
+    &["diagnosis", "study", "ops"],
     &["judge", "progress"],
     &["course"],
     &["base"],
 ];
 
-const WORKSPACE_SOURCES: &str = "crates/workspace/src";
+/// The top-level modules of the crates that are grouped by job.
+const MODULE_LAYERS: [(&str, Layers); 7] = [
+    ("course", COURSE),
+    ("diagnosis", DIAGNOSIS),
+    ("judge", JUDGE),
+    ("progress", PROGRESS),
+    ("study", STUDY),
+    ("watch", WATCH),
+    ("workspace", WORKSPACE),
+];
 
-/// The modules of the `workspace` crate, from the highest layer to the lowest.
-const WORKSPACE_LAYERS: [&[&str]; 9] = [
+const COURSE: Layers = &[
+    &["chapters"],
+    &["exercise_files", "guide", "load", "verification"],
+    &["project", "roadmap", "statement"],
+    &["course"],
+    &["manifest"],
+    &["advice", "exercise"],
+    &["languages"],
+    &["bundle"],
+    &["names"],
+];
+
+const DIAGNOSIS: Layers = &[
+    &["explain"],
+    &["limits"],
+    &["mistakes", "remedy", "traces"],
+    &["compiler_errors", "file_notes", "learner_line", "project"],
+];
+
+const JUDGE: Layers = &[
+    &["pipeline"],
+    &["project"],
+    &["languages"],
+    &["runner"],
+    &["prebuilt"],
+    &["context"],
+    &["deps"],
+    &["cache"],
+    &["sources"],
+    &["labs", "toolchains"],
+    &["external"],
+    &["cleanup", "verdict"],
+];
+
+const PROGRESS: Layers = &[
+    &["spaced_repetition", "store"],
+    &["history_views", "progress_file"],
+    &["auxiliary_files", "history", "snapshots"],
+    &["file_io"],
+    &["error", "model"],
+];
+
+const STUDY: Layers = &[
+    &["agenda", "mock_interview"],
+    &["interview_plan"],
+    &["assessment"],
+    &["next_exercise", "reviews", "schedule"],
+    &["roadmap"],
+    &["completion"],
+    &["activity", "inclusion", "note"],
+];
+
+const WATCH: Layers = &[
+    &["event_loop"],
+    &["effects"],
+    &["options", "threads", "view"],
+    &["serve", "session"],
+    &["file_watcher"],
+    &["exercise_list", "keybindings", "workspace_guard"],
+];
+
+const WORKSPACE: Layers = &[
     &["judging", "legacy", "repair"],
     &[
         "export",
@@ -39,13 +111,11 @@ const WORKSPACE_LAYERS: [&[&str]; 9] = [
     &["workspace"],
 ];
 
-/// The items that the `workspace` crate exports at its root, each with its module.
-const WORKSPACE_ROOT_ITEMS: [(&str, &str); 5] = [
-    ("Context", "context"),
-    ("new_judge", "context"),
-    ("WorkingCopy", "working_copy"),
-    ("Workspace", "workspace"),
-    ("STATE", "workspace"),
+/// The types that the whole `workspace` crate shares, each with its file.
+const WORKSPACE_TYPES: [(&str, &str); 3] = [
+    ("Context", "context.rs"),
+    ("WorkingCopy", "working_copy.rs"),
+    ("Workspace", "workspace.rs"),
 ];
 
 /// Modules that the rest of their crate must not use, each with the crate's source directory.
@@ -53,7 +123,7 @@ const TOP_MODULES: [(&str, &str); 5] = [
     ("src", "cli"),
     ("crates/report/src", "book"),
     ("crates/ui/src", "editor"),
-    ("crates/study/src", "interview"),
+    ("crates/watch/src", "serve"),
     ("crates/base/src", "supervise"),
 ];
 
@@ -111,74 +181,107 @@ fn the_top_modules_of_a_crate_are_not_used_by_the_rest_of_it() {
     assert!(violations.is_empty(), "{violations:#?}");
 }
 
-#[test]
-fn the_judges_modules_for_servers_and_projects_import_one_way() {
-    let order = ["server", "project", "needs", "labs", "external"];
-    let mut paths = BTreeSet::new();
-    files("crates/judge/src", &mut paths);
-    for (index, module) in order.iter().enumerate() {
-        let inside = format!("crates/judge/src/{module}");
-        let own = Vec::from_iter(paths.iter().filter(|path| path.starts_with(&inside)));
-        assert!(!own.is_empty(), "{inside}");
-        for path in own {
-            let text = fs::read_to_string(root().join(path)).unwrap();
-            let uses = |it: &&&str| text.contains(&format!("crate::{it}"));
-            assert_eq!(order[..index].iter().find(uses), None, "in {path}");
-        }
-    }
+/// Returns a file's code without its comment lines and its inline tests.
+fn code_of(path: &str) -> String {
+    let text = fs::read_to_string(root().join(path)).unwrap();
+    let lines = text
+        .lines()
+        .take_while(|line| *line != "mod tests {")
+        .filter(|line| !line.trim_start().starts_with("//"));
+    Vec::from_iter(lines).join("\n")
 }
 
-/// Returns the code of the `workspace` crate's modules without comment lines, by path within
-/// [`WORKSPACE_SOURCES`].
-fn workspace_sources() -> BTreeMap<String, String> {
+/// Returns the code of a crate's modules, by path within its `src`. Tests may use any module, so
+/// they are left out.
+fn module_sources(name: &str) -> BTreeMap<String, String> {
+    let dir = format!("crates/{name}/src");
     let mut paths = BTreeSet::new();
-    files(WORKSPACE_SOURCES, &mut paths);
+    files(&dir, &mut paths);
 
     let mut sources = BTreeMap::new();
     for path in &paths {
-        let name = &path[WORKSPACE_SOURCES.len() + 1..];
-        if !name.ends_with(".rs") || ["lib.rs", "fixture.rs"].contains(&name) {
-            continue;
+        let inner = &path[dir.len() + 1..];
+        let is_module = inner.ends_with(".rs") && inner != "lib.rs";
+        let is_test = inner
+            .split(['/', '.'])
+            .any(|name| ["fixture", "tests", "panel_tests"].contains(&name));
+        if is_module && !is_test {
+            sources.insert(inner.to_string(), code_of(path));
+        }
+    }
+    sources
+}
+
+fn words(code: &str) -> impl Iterator<Item = &str> {
+    code.split(|it: char| !it.is_alphanumeric() && it != '_')
+        .filter(|word| !word.is_empty())
+}
+
+/// Returns the module behind each name that a crate's `lib.rs` exports.
+fn reexports(lib: &str) -> BTreeMap<&str, &str> {
+    let mut modules = BTreeMap::new();
+    for statement in lib.split("pub use ").skip(1) {
+        let import = statement.split(';').next().unwrap();
+        let module = words(import).next().unwrap();
+
+        for path in import.split(',') {
+            if let Some(name) = words(path).filter(|word| *word != "self").last() {
+                modules.insert(name, module);
+            }
+        }
+    }
+    modules
+}
+
+#[test]
+fn reexports_are_found_in_groups_and_under_other_names() {
+    let lib = "pub use cache::keys::{self, Key};\npub use labs::{\n    run as run_lab,\n};";
+
+    assert_eq!(
+        Vec::from_iter(reexports(lib)),
+        [("Key", "cache"), ("keys", "cache"), ("run_lab", "labs")]
+    );
+}
+
+/// Returns the first name of each path in `import`, which may be a group in braces.
+fn first_names(import: &str) -> Vec<&str> {
+    if !import.starts_with('{') {
+        return Vec::from_iter(words(import).next());
+    }
+
+    let mut names = Vec::new();
+    let mut depth = 0;
+    for (index, character) in import.char_indices() {
+        match character {
+            '{' => depth += 1,
+            '}' => depth -= 1,
+            _ => {}
+        }
+        if depth == 0 {
+            break;
         }
 
-        let text = fs::read_to_string(root().join(path)).unwrap();
-        let code = text.lines().filter(|it| !it.trim_start().starts_with("//"));
-        sources.insert(name.to_string(), Vec::from_iter(code).join("\n"));
+        let rest = import[index + character.len_utf8()..].trim_start();
+        if depth == 1 && ['{', ','].contains(&character) && !rest.starts_with('}') {
+            names.extend(words(rest).next());
+        }
     }
-    assert!(sources.contains_key("workspace.rs"));
-    sources
+    names
 }
 
 /// Returns the names that `code` takes from the root of its crate.
 fn names_from_crate_root<'c>(path: &str, code: &'c str) -> Vec<&'c str> {
     let depth = path.trim_end_matches("/mod.rs").split('/').count();
     let relative_root = "super::".repeat(depth);
-    let imports = code
-        .split("crate::")
-        .skip(1)
-        .chain(code.split(&relative_root).skip(1));
 
-    let mut names = Vec::new();
-    for import in imports {
-        let paths = match import.strip_prefix('{') {
-            Some(group) => group.split(';').next().unwrap().split(',').collect(),
-            None => vec![import],
-        };
-        for path in paths {
-            names.extend(
-                path.trim_start()
-                    .split(|it: char| !it.is_alphanumeric() && it != '_')
-                    .next(),
-            );
-        }
-    }
-    names
+    let absolute = code.split("crate::").skip(1);
+    let relative = code.split(&relative_root).skip(1);
+    absolute.chain(relative).flat_map(first_names).collect()
 }
 
 #[test]
 fn imports_are_found_in_groups_and_in_relative_paths() {
-    let code =
-        "use crate::{\n    Context, files::Saved};\nuse super::setup;\ncrate::rewind::undo();";
+    let code = "use crate::{\n    Context, files::{Saved, git},\n};\nuse super::setup;\ncrate::rewind::undo();";
 
     assert_eq!(
         names_from_crate_root("update/mod.rs", code),
@@ -190,46 +293,54 @@ fn imports_are_found_in_groups_and_in_relative_paths() {
     );
 }
 
-#[test]
-fn the_workspaces_modules_use_only_lower_layers() {
-    let layer_of = |module: &str| WORKSPACE_LAYERS.iter().position(|it| it.contains(&module));
-    let root_items = BTreeMap::from(WORKSPACE_ROOT_ITEMS);
+/// Describes each import in a crate that doesn't lead to a lower layer.
+fn upward_imports(name: &str, layers: Layers) -> Vec<String> {
+    let layer_of = |module: &str| layers.iter().position(|it| it.contains(&module));
+    let lib = code_of(&format!("crates/{name}/src/lib.rs"));
+    let reexports = reexports(&lib);
 
     let mut violations = Vec::new();
-    for (path, code) in workspace_sources() {
+    let mut modules = BTreeSet::new();
+    for (path, code) in module_sources(name) {
         let module = path.split(['/', '.']).next().unwrap();
         let Some(own_layer) = layer_of(module) else {
-            panic!("add {module} to `WORKSPACE_LAYERS` in {}", file!());
+            panic!("add {name}::{module} to its crate's layers in {}", file!());
         };
+        modules.insert(module.to_string());
 
-        for name in names_from_crate_root(&path, &code) {
-            let used = root_items.get(name).copied().unwrap_or(name);
+        for imported in names_from_crate_root(&path, &code) {
+            let used = reexports.get(imported).copied().unwrap_or(imported);
             if used != module && layer_of(used).is_some_and(|layer| layer <= own_layer) {
-                violations.push(format!("{path} uses {used}, which isn't in a lower layer"));
+                violations.push(format!(
+                    "crates/{name}/src/{path} uses {used}, which isn't in a lower layer"
+                ));
             }
         }
+    }
+    assert_eq!(modules.len(), layers.concat().len(), "{name}: {modules:?}");
+    violations
+}
+
+#[test]
+fn modules_use_only_lower_layers_of_their_crate() {
+    let mut violations = Vec::new();
+    for (name, layers) in MODULE_LAYERS {
+        violations.extend(upward_imports(name, layers));
     }
     assert!(violations.is_empty(), "{violations:#?}");
 }
 
 #[test]
 fn the_workspaces_shared_types_are_each_implemented_in_one_file() {
-    let root_items = BTreeMap::from(WORKSPACE_ROOT_ITEMS);
+    let types = BTreeMap::from(WORKSPACE_TYPES);
 
-    for (path, code) in workspace_sources() {
+    for (path, code) in module_sources("workspace") {
         for line in code
             .lines()
             .filter(|it| it.starts_with("impl") && !it.contains(" for "))
         {
-            for module in line
-                .split([' ', '<', ':'])
-                .filter_map(|word| root_items.get(word))
-            {
-                assert_eq!(
-                    path,
-                    format!("{module}.rs"),
-                    "write a function instead of `{line}`"
-                );
+            for file in words(line).filter_map(|word| types.get(word)) {
+                assert_eq!(path, *file, "write a function instead of `{line}`");
             }
         }
     }
