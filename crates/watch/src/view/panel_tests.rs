@@ -152,7 +152,8 @@ fn the_editor_opens_at_the_line_where_a_service_crashed() {
     fail(&mut play, server_error());
 
     let effects = play.keys("o").concat();
-    assert!(effects.contains("conduit/articles.py:31"), "{effects}");
+    let place = r#"conduit/articles.py", line: Some(31)"#;
+    assert!(effects.contains(place), "{effects}");
 }
 
 #[test]
