@@ -2,14 +2,11 @@
 
 use std::collections::HashMap;
 
-use super::spec::Spec;
-use super::{code_version, files_version};
+use super::spec::{Spec, version};
 use crate::exercise::parts::practical;
 use crate::manifest::Manifest;
 use crate::project::ticket;
-use crate::{
-    BrokenExercise, Bundle, CourseError, Exercise, ExerciseKind, Language, Runner, python,
-};
+use crate::{BrokenExercise, Bundle, CourseError, Exercise, ExerciseKind, Language, python};
 
 /// Loads every exercise in the manifest. An error in one doesn't affect the others.
 pub(crate) fn read_each(
@@ -73,12 +70,13 @@ fn read(
     let path = format!("{dir}/exercise.toml");
     let spec: Spec = bundle.toml(&path)?;
     let exercise = spec
+        .clone()
         .into_exercise(bundle, manifest, topic_index, name, &dir)
         .map_err(|what| bundle.wrong(&path, what))?;
 
     let mut versions = match &exercise.kind {
         ExerciseKind::Code(_) | ExerciseKind::Files | ExerciseKind::Incident(_) => {
-            versions(bundle, manifest, python_kit, exercise)?
+            versions(bundle, manifest, python_kit, &spec, exercise)?
         }
         ExerciseKind::Ticket(ticket) => ticket::versions(bundle, &exercise, ticket),
         ExerciseKind::Stage(_) => vec![exercise],
@@ -98,18 +96,13 @@ fn versions(
     bundle: &Bundle,
     manifest: &Manifest,
     python_kit: &python::Kit,
+    spec: &Spec,
     base: Exercise,
 ) -> Result<Vec<Exercise>, CourseError> {
     let mut versions = Vec::new();
     for language in Language::for_versions().filter(|language| *language != base.language) {
-        let is_files_version = language == Language::Any || !base.kind.has_own_root();
-        if is_files_version {
-            versions.extend(files_version::version(bundle, manifest, &base, language)?);
-        } else if !base.is_incident()
-            && let Some(runner @ (Runner::Python | Runner::Go)) = Runner::of(language)
-        {
-            versions.extend(code_version::version(bundle, python_kit, &base, runner)?);
-        }
+        let version = version::read(bundle, manifest, python_kit, spec, &base, language)?;
+        versions.extend(version);
     }
 
     let has_file = |name: &str| bundle.contains(&format!("{}/{name}", base.dir()));

@@ -1,9 +1,7 @@
 //! Loads a course, and parses and validates each `exercise.toml`.
 
 mod cache;
-mod code_version;
 mod exercises;
-mod files_version;
 mod spec;
 
 use std::collections::HashMap;

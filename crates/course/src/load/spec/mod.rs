@@ -1,5 +1,9 @@
 //! Validates an `exercise.toml`, and turns it into an [`Exercise`].
 
+#[cfg(test)]
+mod tests;
+pub(super) mod version;
+
 use std::collections::BTreeMap;
 
 use serde::Deserialize;
@@ -30,7 +34,7 @@ enum KindKey {
 }
 
 /// The contents of `exercise.toml`.
-#[derive(Deserialize)]
+#[derive(Clone, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub(super) struct Spec {
     title: String,
@@ -364,7 +368,7 @@ fn check_file_name(name: &str) -> Result<(), String> {
     Ok(())
 }
 
-pub(super) fn limits_error(minutes: u32, limits: ExerciseLimits) -> Option<String> {
+fn limits_error(minutes: u32, limits: ExerciseLimits) -> Option<String> {
     if minutes == 0 || limits.seconds == 0 || limits.memory_mb == 0 {
         return Some(
             "`minutes`, `limits.seconds` and `limits.memory_mb` must be greater than 0".into(),
@@ -373,7 +377,7 @@ pub(super) fn limits_error(minutes: u32, limits: ExerciseLimits) -> Option<Strin
     None
 }
 
-pub(super) fn hint_steps_error(hints: &[Hint], steps: &[Vec<u32>]) -> Option<String> {
+fn hint_steps_error(hints: &[Hint], steps: &[Vec<u32>]) -> Option<String> {
     if !steps.is_empty() && steps.len() != hints.len() {
         return Some("`hint_steps` must have one list of step numbers for each hint".into());
     }
