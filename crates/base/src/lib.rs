@@ -3,6 +3,7 @@
 pub mod attributes;
 pub mod clutter;
 pub mod dir_handle;
+pub mod encoding;
 pub mod exit;
 pub mod file_manager;
 pub mod fs_util;

@@ -6,6 +6,7 @@ use std::io;
 use std::marker::PhantomData;
 use std::path::{Path, PathBuf};
 
+use backlings_base::encoding::without_bom;
 use backlings_base::logging::LogError;
 use serde::Serialize;
 use serde::de::DeserializeOwned;
@@ -218,7 +219,7 @@ impl<T: StateData> StateFile<T> {
 
     fn parse(&self, bytes: &[u8]) -> Result<T, String> {
         let text = std::str::from_utf8(bytes).map_err(|_| "it is not valid UTF-8")?;
-        let text = text.trim_start_matches('\u{feff}').trim();
+        let text = without_bom(text).trim();
         if text.is_empty() {
             return Err("it is empty".into());
         }

@@ -2,6 +2,7 @@
 
 use std::cell::OnceCell;
 
+use backlings_base::encoding::without_bom;
 use backlings_base::text::one_line;
 
 use crate::{File, problem_text};
@@ -112,7 +113,7 @@ impl<'a> Code<'a> {
 
 fn lines_of(file: &File) -> Vec<Line<'_>> {
     let text = str::from_utf8(&file.bytes).unwrap_or_default();
-    let text = searched_part(text.trim_start_matches('\u{feff}'));
+    let text = searched_part(without_bom(text));
     let statement_lines = problem_text::header(&file.name, text).lines().count();
     let is_comment = |line: &str| ["//", "#", "-- "].iter().any(|it| line.starts_with(it));
 

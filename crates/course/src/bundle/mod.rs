@@ -9,6 +9,8 @@ pub(crate) mod toml_reader;
 use std::borrow::Cow;
 use std::path::{Path, PathBuf};
 
+use backlings_base::encoding::{BOM, without_bom};
+
 use crate::{ContentHash, CourseError, Embedded};
 
 /// A file of the course.
@@ -133,8 +135,8 @@ impl Bundle {
             Cow::Borrowed(bytes) => Cow::Borrowed(str::from_utf8(bytes).map_err(|_| not_utf8())?),
             Cow::Owned(bytes) => Cow::Owned(String::from_utf8(bytes).map_err(|_| not_utf8())?),
         };
-        if text.starts_with('\u{feff}') || text.contains('\r') {
-            let text = text.trim_start_matches('\u{feff}');
+        if text.starts_with(BOM) || text.contains('\r') {
+            let text = without_bom(&text);
             return Ok(Cow::Owned(text.replace("\r\n", "\n")));
         }
         Ok(text)

@@ -1,5 +1,6 @@
 //! `backlings.toml`, the file in a project that says how to build and start it.
 
+use backlings_base::encoding::without_bom;
 use serde::{Deserialize, Deserializer};
 
 use crate::{File, LabServer, Language};
@@ -65,7 +66,7 @@ impl ProjectConfig {
         let file = files.iter().find(|file| file.name == CONFIG);
         let bytes = &file.ok_or(ConfigError::Missing)?.bytes;
         let text = str::from_utf8(bytes).map_err(|_| ConfigError::NotUtf8)?;
-        let text = text.trim_start_matches('\u{feff}');
+        let text = without_bom(text);
 
         let table: toml::Table = text.parse().map_err(Box::new)?;
         if let Some(key) = WORKSPACE_SETTINGS

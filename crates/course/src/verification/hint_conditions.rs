@@ -1,6 +1,8 @@
 //! Decides whether a wrong answer's hint can be true of the learner's code. Two mistakes may fail the
 //! same tests with the same messages, so the failures alone don't settle that.
 
+use backlings_base::encoding::without_bom;
+
 use crate::{File, Language, WrongAnswer, problem_text};
 
 impl WrongAnswer {
@@ -50,7 +52,7 @@ impl WrongAnswer {
 /// Returns a file's text without its statement and the lines that are only a comment.
 fn without_comments(file: &File) -> String {
     let text = file.text();
-    let text = text.trim_start_matches('\u{feff}');
+    let text = without_bom(&text);
     let lines = text[problem_text::header(&file.name, text).len()..].lines();
 
     let is_comment = |line: &str| {

@@ -4,6 +4,7 @@
 use std::fs;
 use std::path::Path;
 
+use backlings_base::encoding::without_bom;
 use backlings_base::fs_util::entries;
 use backlings_base::text::{has_word, is_word_break};
 use backlings_course::{Exercise, Runner};
@@ -107,7 +108,7 @@ fn go_reason(path: &Path, name: &str, errors: &str) -> Option<&'static str> {
         "it is a test file"
     } else if name.starts_with(['.', '_']) {
         "Go ignores a file whose name starts with `_` or `.`"
-    } else if code.trim_start_matches('\u{feff}').starts_with("// # ") {
+    } else if without_bom(&code).starts_with("// # ") {
         "it starts with a problem statement, like a backup of an answer"
     } else {
         "its `package` line differs from your answer's"

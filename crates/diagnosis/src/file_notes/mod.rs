@@ -8,6 +8,7 @@ mod left_out;
 use std::collections::HashSet;
 use std::path::Path;
 
+use backlings_base::encoding::{is_utf16, without_bom};
 use backlings_base::text::is_word_break;
 use backlings_base::{invisible, punctuation};
 use backlings_course::project::config::{CONFIG, ProjectConfig};
@@ -167,21 +168,10 @@ fn about_contents(File { name, bytes }: &File) -> Vec<String> {
     notes
 }
 
-/// Recognizes UTF-16 by its byte order mark, or by two ASCII characters that take two bytes each.
-fn is_utf16(bytes: &[u8]) -> bool {
-    matches!(
-        bytes,
-        [0xff, 0xfe, ..]
-            | [0xfe, 0xff, ..]
-            | [1..=0x7f, 0, 1..=0x7f, 0, ..]
-            | [0, 1..=0x7f, 0, 1..=0x7f, ..]
-    )
-}
-
 /// Returns the line of the first `SELECT` or `EXPLAIN` statement that isn't in a trigger's body
 /// or among the scratch queries.
 fn first_query(sql: &str) -> Option<usize> {
-    let mut rest = sql.trim_start_matches('\u{feff}');
+    let mut rest = without_bom(sql);
     let mut starts_statement = true;
     let mut in_trigger = false;
 

@@ -1,5 +1,6 @@
 //! Searches a file of any format for the line numbers and the values in a message.
 
+use backlings_base::encoding::without_bom;
 use backlings_course::File;
 use backlings_judge::Frame;
 use backlings_judge::markers;
@@ -35,7 +36,7 @@ pub(super) struct Line<'t> {
 impl Text {
     pub fn new(file: &File) -> Self {
         let text = file.text();
-        let lines = text.trim_start_matches('\u{feff}').lines().take(MAX_LINES);
+        let lines = without_bom(&text).lines().take(MAX_LINES);
         Self {
             name: file.name.clone(),
             lines: lines

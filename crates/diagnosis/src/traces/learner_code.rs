@@ -4,6 +4,7 @@ use std::collections::HashMap;
 use std::fmt;
 use std::path::Path;
 
+use backlings_base::encoding::without_bom;
 use backlings_course::File;
 use backlings_judge::{Frame, Location};
 
@@ -105,7 +106,7 @@ impl SourceLine<'_> {
     /// Returns the line's text, which is empty if the file has no such line.
     pub(super) fn code(self) -> String {
         let text = self.file.text();
-        let mut lines = text.trim_start_matches('\u{feff}').lines();
+        let mut lines = without_bom(&text).lines();
         let line = lines.nth(self.number.saturating_sub(1)).unwrap_or_default();
         line.trim().chars().take(MAX_CODE_CHARS).collect()
     }

@@ -1,40 +1,16 @@
 //! Decodes source files, and recognizes an exercise by a file's contents.
 
-use std::borrow::Cow;
-
+use backlings_base::encoding;
 use backlings_base::text::is_word_break;
 use backlings_course::problem_text;
 
 /// Converts text to UTF-8 with Unix line endings and no byte order mark. Anything that is neither
 /// UTF-8 nor UTF-16 is returned unchanged.
 pub(super) fn normalize(bytes: &[u8]) -> Vec<u8> {
-    let text = match bytes {
-        [0xff, 0xfe, ..] | [1..=0x7f, 0, 1..=0x7f, 0, ..] => {
-            decode_utf16(bytes, u16::from_le_bytes)
-        }
-        [0xfe, 0xff, ..] | [0, 1..=0x7f, 0, 1..=0x7f, ..] => {
-            decode_utf16(bytes, u16::from_be_bytes)
-        }
-        _ => str::from_utf8(bytes).ok().map(Cow::Borrowed),
-    };
-
-    match text {
-        Some(text) => text
-            .trim_start_matches('\u{feff}')
-            .replace("\r\n", "\n")
-            .into(),
+    match encoding::decode(bytes) {
+        Some(text) => text.replace("\r\n", "\n").into(),
         None => bytes.into(),
     }
-}
-
-fn decode_utf16(bytes: &[u8], to_unit: fn([u8; 2]) -> u16) -> Option<Cow<'static, str>> {
-    let (pairs, odd_byte) = bytes.as_chunks();
-    if !odd_byte.is_empty() {
-        return None;
-    }
-
-    let units: Vec<u16> = pairs.iter().copied().map(to_unit).collect();
-    String::from_utf16(&units).ok().map(Cow::Owned)
 }
 
 /// Returns whether Rust source code declares `name` as a module in another file.

@@ -4,6 +4,7 @@ use std::collections::HashMap;
 use std::io::Read as _;
 
 use anyhow::{Result, ensure};
+use backlings_base::encoding::without_bom;
 use backlings_base::logging::LogError as _;
 use jiff::Timestamp;
 use jiff::civil::DateTime;
@@ -104,7 +105,7 @@ fn parse_entries(documents: &[String]) -> Result<HashMap<String, GradescopeEntry
 /// Splits the text at the markers that start and end a YAML document. In an export, more entries can
 /// follow a `...` without a `---`, which the parser rejects.
 fn split_documents(text: &str) -> Vec<String> {
-    let text = text.trim_start_matches('\u{feff}');
+    let text = without_bom(text);
     let lines: Vec<&str> = text.split_inclusive('\n').collect();
     let is_marker =
         |line: &&str| matches!(line.trim_end(), "---" | "...") || line.starts_with("%YAML");

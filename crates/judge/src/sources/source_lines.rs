@@ -1,5 +1,6 @@
 //! Reads and rewrites the lines of an answer to a code exercise.
 
+use backlings_base::encoding::without_bom;
 use backlings_course::{File, Runner};
 
 use crate::Sources;
@@ -12,7 +13,7 @@ pub fn code(file: &File, runner: Runner) -> Option<&str> {
     }
 
     let text = str::from_utf8(&file.bytes).ok()?;
-    Some(text.trim_start_matches('\u{feff}'))
+    Some(without_bom(text))
 }
 
 /// Returns each line, and whether it is part of `main`. In Python, that means a `__main__` block or a

@@ -4,6 +4,7 @@ use std::collections::{HashSet, VecDeque};
 use std::io;
 use std::path::Path;
 
+use backlings_base::encoding::BOM;
 use jiff::Timestamp;
 use serde::Deserialize;
 
@@ -93,7 +94,7 @@ fn write(disk: &dyn Disk, log: &Path, lines: &[&[u8]]) -> Result<(), StateError>
 }
 
 fn lines(log: &[u8]) -> impl Iterator<Item = &[u8]> {
-    let log = log.strip_prefix("\u{feff}".as_bytes()).unwrap_or(log);
+    let log = log.strip_prefix(BOM.as_bytes()).unwrap_or(log);
     let lines = log.split(|byte| *byte == b'\n').map(<[u8]>::trim_ascii);
     lines.filter(|line| !line.is_empty())
 }

@@ -2,6 +2,8 @@
 
 use std::io::{self, BufRead, BufReader, Read};
 
+use backlings_base::encoding::without_bom;
+
 use crate::file_io::git_merge;
 
 /// The maximum line length, which leaves room for a year's interview plan. Longer lines are skipped
@@ -75,6 +77,6 @@ impl<R: Read> Lines<R> {
 fn text_of(bytes: &[u8]) -> Option<&str> {
     // Validating the whole line as UTF-8 is faster than validating each string separately.
     let text = str::from_utf8(git_merge::without_diff_sign(bytes.trim_ascii())).ok()?;
-    let text = text.strip_prefix('\u{feff}').unwrap_or(text);
+    let text = without_bom(text);
     text.starts_with('{').then_some(text)
 }

@@ -1,6 +1,7 @@
 //! Serializes and parses `progress.toml`. The parser detects truncation and salvages as much as it
 //! can from a corrupted file.
 
+use backlings_base::encoding::without_bom;
 use serde::Serialize;
 use serde::de::DeserializeOwned;
 use toml::Spanned;
@@ -156,7 +157,7 @@ fn has_last_line(text: &str) -> bool {
 /// no data.
 pub fn parse(bytes: &[u8]) -> Parsed {
     let text = String::from_utf8_lossy(bytes);
-    let text = text.strip_prefix('\u{feff}').unwrap_or(&text);
+    let text = without_bom(&text);
     let (table, errors) = DeTable::parse_recoverable(text);
 
     let mut parser = Parser::default();

@@ -1,8 +1,8 @@
 //! Adds today's Git rules to a workspace that 0.15 or an earlier release created.
 
+use backlings_base::encoding::{decode_lossy, has_bom};
 use backlings_base::fs_util::write;
 use backlings_course::File;
-use backlings_judge::gitignore::decode;
 use backlings_progress::RealDisk;
 
 use crate::Workspace;
@@ -62,12 +62,12 @@ fn with_rules(file: &Contents, [first, last]: &[String; 2]) -> Option<Vec<u8>> {
         _ => file.bytes()?,
     };
     // Git can't read UTF-16, and a byte order mark is only valid at the beginning.
-    let decoded = decode(old);
-    let has_bom = matches!(
-        old,
-        [0xff, 0xfe, ..] | [0xfe, 0xff, ..] | [0xef, 0xbb, 0xbf, ..]
-    );
-    let old = if has_bom { decoded.as_bytes() } else { old };
+    let decoded = decode_lossy(old);
+    let old = if has_bom(old) {
+        decoded.as_bytes()
+    } else {
+        old
+    };
 
     let mut bytes = [lacking(old, first).as_bytes(), old].concat();
     if !bytes.is_empty() && !bytes.ends_with(b"\n") {

@@ -2,10 +2,11 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use backlings_base::encoding::decode_lossy;
 use backlings_base::fs_util::entries;
 use backlings_course::File;
 use backlings_course::project::config::ProjectConfig;
-use backlings_judge::gitignore::{GITIGNORE, Rules, decode, exact_line, parents};
+use backlings_judge::gitignore::{GITIGNORE, Rules, exact_line, parents};
 use backlings_judge::{ProjectListing, ProjectTree};
 
 /// Returns `new` with the rules that it lacks for the ignored files that exist now, and for those
@@ -30,8 +31,8 @@ pub(super) fn keep_rules(current: &ProjectTree, new: ProjectTree) -> ProjectTree
         return new;
     }
 
-    let current_rules = decode(current.contents(GITIGNORE).unwrap_or_default());
-    let new_rules = decode(new.contents(GITIGNORE).unwrap_or_default());
+    let current_rules = decode_lossy(current.contents(GITIGNORE).unwrap_or_default());
+    let new_rules = decode_lossy(new.contents(GITIGNORE).unwrap_or_default());
     let names: Vec<&String> = new.names().collect();
 
     let mut lines = String::new();
@@ -53,7 +54,7 @@ pub(super) fn keep_rules(current: &ProjectTree, new: ProjectTree) -> ProjectTree
 /// Appends `lines` to the `.gitignore` of `dir`.
 fn append_rules(mut tree: ProjectTree, dir: &str, lines: &str) -> ProjectTree {
     let name = format!("{dir}{GITIGNORE}");
-    let mut text = decode(tree.contents(&name).unwrap_or_default());
+    let mut text = decode_lossy(tree.contents(&name).unwrap_or_default());
     if !text.is_empty() && !text.ends_with('\n') {
         text.push('\n');
     }

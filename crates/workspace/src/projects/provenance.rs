@@ -2,10 +2,10 @@
 
 use std::collections::HashSet;
 
+use backlings_base::encoding::decode_lossy;
 use backlings_course::project::export::{FORMER_HASHES, README, readme_hashes, text_hash};
 use backlings_course::{ContentHash, Course, CourseError, Exercise, File};
 use backlings_judge::formatting::without_indirect_modules;
-use backlings_judge::gitignore::decode;
 use backlings_judge::project::is_lock_file;
 use backlings_progress::{Entry, Event, StateError, Store};
 use jiff::Timestamp;
@@ -32,7 +32,7 @@ impl Provided {
     }
 
     pub(crate) fn has_readme(&self, contents: &[u8]) -> bool {
-        self.0.contains(&text_hash(&decode(contents)))
+        self.0.contains(&text_hash(&decode_lossy(contents)))
     }
 
     /// Returns whether a [`code_hash`] is that of a reference.

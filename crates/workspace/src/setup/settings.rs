@@ -4,6 +4,7 @@
 
 use std::io;
 
+use backlings_base::encoding::without_bom;
 use backlings_base::fs_util::write;
 use toml::Value;
 
@@ -65,7 +66,7 @@ impl Settings {
     /// Returns the settings that are valid, and the problems with the others.
     fn parse(text: &str) -> (Self, Vec<SettingsError>) {
         let mut settings = Self::default();
-        let text = text.trim_start_matches('\u{feff}');
+        let text = without_bom(text);
         let table = match text.parse::<toml::Table>() {
             Ok(table) => table,
             Err(error) => {

@@ -5,6 +5,8 @@
 
 use std::ops::Range;
 
+use backlings_base::encoding::{BOM, without_bom};
+
 use crate::problem_text;
 use crate::project::patch::align;
 
@@ -150,15 +152,15 @@ impl Text {
     fn new(bytes: &[u8]) -> Option<Self> {
         let text = str::from_utf8(bytes).ok()?;
         Some(Self {
-            lf: text.trim_start_matches('\u{feff}').replace("\r\n", "\n"),
-            bom: text.starts_with('\u{feff}'),
+            lf: without_bom(text).replace("\r\n", "\n"),
+            bom: text.starts_with(BOM),
             crlf: text.matches("\r\n").count() * 2 > text.matches('\n').count(),
         })
     }
 
     /// Converts `text` to this file's line endings and byte order mark.
     fn encode(&self, text: &str) -> String {
-        let bom = if self.bom { "\u{feff}" } else { "" };
+        let bom = if self.bom { BOM } else { "" };
         let newline = if self.crlf { "\r\n" } else { "\n" };
         format!("{bom}{}", text.replace('\n', newline))
     }

@@ -7,6 +7,8 @@ mod python;
 mod tokens;
 mod yaml;
 
+use backlings_base::encoding::without_bom;
+
 use super::rust_source;
 use tokens::{Line, Syntax, Token, drop_trailing_commas, logical_lines, tokenize};
 
@@ -58,7 +60,7 @@ pub fn without_indirect_modules<'a>(name: &str, bytes: &'a [u8]) -> &'a [u8] {
 
 /// Decodes a file, with LF line endings and without a byte order mark or final newlines.
 fn text(bytes: &[u8]) -> Option<String> {
-    let text = str::from_utf8(bytes).ok()?.trim_start_matches('\u{feff}');
+    let text = without_bom(str::from_utf8(bytes).ok()?);
     Some(text.trim_end_matches(['\r', '\n']).replace("\r\n", "\n"))
 }
 

@@ -5,6 +5,7 @@
 
 use std::collections::BTreeMap;
 
+use backlings_base::encoding::decode_lossy;
 use backlings_course::project::config::CONFIG;
 
 use super::pattern::{Pattern, escape};
@@ -142,21 +143,11 @@ pub fn parents(path: &str) -> impl DoubleEndedIterator<Item = &str> {
     slashes.map(|(index, _)| &path[..=index])
 }
 
-/// Decodes a file, which is in UTF-16 if Windows PowerShell wrote it.
-pub fn decode(contents: &[u8]) -> String {
-    let utf16 = |bytes: &[u8], unit: fn([u8; 2]) -> u16| {
-        let units: Vec<u16> = bytes.as_chunks().0.iter().copied().map(unit).collect();
-        String::from_utf16_lossy(&units)
-    };
-    match contents {
-        [0xff, 0xfe, rest @ ..] => utf16(rest, u16::from_le_bytes),
-        [0xfe, 0xff, rest @ ..] => utf16(rest, u16::from_be_bytes),
-        [0xef, 0xbb, 0xbf, rest @ ..] | rest => String::from_utf8_lossy(rest).into_owned(),
-    }
-}
-
 fn parse(contents: &[u8]) -> Vec<Rule> {
-    decode(contents).lines().filter_map(Rule::parse).collect()
+    decode_lossy(contents)
+        .lines()
+        .filter_map(Rule::parse)
+        .collect()
 }
 
 fn last_match<'r>(rules: &'r [Rule], path: &str) -> Option<&'r Rule> {

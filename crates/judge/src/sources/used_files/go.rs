@@ -1,5 +1,6 @@
 //! Decides which of the files next to a Go answer are part of it.
 
+use backlings_base::encoding::without_bom;
 use backlings_course::{File, Runner, go};
 
 /// Returns the added files that belong to the answer's package, and the README for an export.
@@ -25,5 +26,5 @@ pub(crate) fn used_files<E>(
 /// Returns a UTF-8 file's text, without its byte order mark.
 fn text(file: &File) -> Option<&str> {
     let text = str::from_utf8(&file.bytes).ok()?;
-    (!text.contains('\0')).then(|| text.trim_start_matches('\u{feff}'))
+    (!text.contains('\0')).then(|| without_bom(text))
 }

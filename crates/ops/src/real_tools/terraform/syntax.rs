@@ -3,9 +3,8 @@
 
 use std::collections::HashSet;
 
+use backlings_base::encoding::BOM;
 use hcl_edit::structure::Body;
-
-const BYTE_ORDER_MARK: &str = "\u{feff}";
 
 /// Returns the file's blocks and attributes, whose spans are offsets in `text`.
 pub(super) fn parse(text: &str) -> Result<Body, String> {
@@ -16,8 +15,8 @@ pub(super) fn parse(text: &str) -> Result<Body, String> {
     check_heredocs(text)?;
 
     let mut text = text.to_string();
-    if text.starts_with(BYTE_ORDER_MARK) {
-        let length = BYTE_ORDER_MARK.len();
+    if text.starts_with(BOM) {
+        let length = BOM.len();
         text.replace_range(..length, &" ".repeat(length));
     }
 

@@ -11,12 +11,12 @@
 //! | `file:PATH`, `code:IDENTIFIER` | the project has that file, or uses that identifier |
 //! | `dependency:NAME` | a manifest, such as `requirements.txt`, has that lowercase name |
 
+use backlings_base::encoding::decode_lossy;
 use backlings_base::text::has_word;
 use backlings_course::project::config::{CONFIG, ProjectConfig};
 use backlings_course::project::export::{README, README_TEMPLATE};
 use backlings_course::{CourseError, File};
 use backlings_judge::ProjectTree;
-use backlings_judge::gitignore::decode;
 
 use super::replay::Scope;
 use super::template;
@@ -164,7 +164,7 @@ fn depends_on(tree: &ProjectTree, package: &str) -> bool {
         let mut words = code.split(|it: char| !it.is_alphanumeric() && !"-_".contains(it));
         !line.ends_with("// indirect") && words.any(|word| word.eq_ignore_ascii_case(package))
     };
-    manifests.any(|it| decode(&it.bytes).lines().any(names_package))
+    manifests.any(|it| decode_lossy(&it.bytes).lines().any(names_package))
 }
 
 /// Quotes an argument for a POSIX shell.
