@@ -62,6 +62,14 @@ pub fn capitalized(name: &str) -> String {
     first.chain(letters).collect()
 }
 
+/// Lists items as in "a, b and c".
+pub fn and_list<S: std::borrow::Borrow<str>>(items: &[S]) -> String {
+    match items {
+        [] | [_] => items.concat(),
+        [others @ .., last] => format!("{} and {}", others.join(", "), last.borrow()),
+    }
+}
+
 /// Lists the first three names and counts the rest, as in "a, b, c and 2 more".
 pub fn first_few(names: &[String]) -> String {
     match names.split_at(names.len().min(3)) {
@@ -114,6 +122,12 @@ mod tests {
                 "12 h 30 min"
             ]
         );
+    }
+
+    #[test]
+    fn the_last_item_of_a_list_follows_and() {
+        let lists = [0, 1, 2, 3].map(|length| and_list(&["a", "b", "c"][..length]));
+        assert_eq!(lists, ["", "a", "a and b", "a, b and c"]);
     }
 
     #[test]

@@ -3,7 +3,7 @@
 use std::path::Path;
 
 use backlings_base::paths;
-use backlings_base::text::is_word_break;
+use backlings_base::text::{and_list, is_word_break};
 use backlings_course::{Course, Exercise, steps};
 use backlings_judge::{Failure, Location, Sources};
 
@@ -106,12 +106,14 @@ fn broken_rules(course: &Course, exercise: &Exercise, test: &str) -> Option<Stri
         .and_then(|(stage, test)| Some((course.exercise(stage)?, test)));
     let (exercise, test) = earlier.unwrap_or((exercise, test));
     let numbers = Vec::from_iter(exercise.rules.get(test)?.iter().map(u32::to_string));
-    let rules = match numbers.split_last()? {
-        (only, []) => format!("rule {only}"),
-        (last, others) => format!("rules {} and {last}", others.join(", ")),
+    let rules = match numbers.len() {
+        0 => return None,
+        1 => "rule",
+        _ => "rules",
     };
     Some(format!(
-        "See {rules} in {}",
+        "See {rules} {} in {}",
+        and_list(&numbers),
         paths::shown(exercise.main_path())
     ))
 }

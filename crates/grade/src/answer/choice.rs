@@ -2,6 +2,8 @@
 
 use std::collections::HashSet;
 
+use backlings_base::text::and_list;
+
 use super::catalog::Catalog;
 use super::finding::{Answer, Finding};
 use super::names::{canonical, directories, extension, is_portable, split};
@@ -502,11 +504,5 @@ fn paths<'f>(mut files: impl Iterator<Item = &'f Found>) -> String {
         0 => {}
         more => paths.push(format!("{more} more")),
     }
-
-    let last = paths.pop().unwrap_or_default();
-    if paths.is_empty() {
-        last
-    } else {
-        format!("{} and {last}", paths.join(", "))
-    }
+    and_list(&paths)
 }

@@ -1,6 +1,6 @@
 //! Says which servers and programs a learner's roadmap is waiting for, and how much depends on them.
 
-use backlings_base::text::count;
+use backlings_base::text::{and_list, count};
 use backlings_course::{Course, Exercise, FULL_ROADMAP};
 use backlings_judge::EnvironmentError;
 use backlings_judge::needs::{missing_products, missing_software};
@@ -32,13 +32,11 @@ impl<'c> Waiting<'c> {
 
     /// Says how much work is left out, and what to install.
     pub fn summary(&self) -> String {
-        let mut products: Vec<_> = self.products().into_iter().map(|it| it.product).collect();
-        let last = products.pop().unwrap_or_default();
-        let and = if products.is_empty() { "" } else { " and " };
+        let products: Vec<_> = self.products().into_iter().map(|it| it.product).collect();
         format!(
-            "Skipping {} until you install {}{and}{last}.",
+            "Skipping {} until you install {}.",
             amount(&self.0),
-            products.join(", ")
+            and_list(&products)
         )
     }
 

@@ -1,6 +1,6 @@
 //! Renders a pass: the verdict, as much of the explanation as fits, and what comes next.
 
-use backlings_base::text::{self, count};
+use backlings_base::text::{self, and_list, count};
 use backlings_ui::verdict::{self, Viewport};
 use backlings_ui::{Mark, Tone, markdown};
 
@@ -135,12 +135,8 @@ fn offers(pass: &Pass, fit: Fit) -> Vec<String> {
         details.push(count(pass.advice.len(), "lint suggestion"));
     }
 
-    match details.as_slice() {
-        [] => {}
-        [only] => offers.push(format!("Press a to read {only}.")),
-        [others @ .., last] => {
-            offers.push(format!("Press a to read {} and {last}.", others.join(", ")))
-        }
+    if !details.is_empty() {
+        offers.push(format!("Press a to read {}.", and_list(&details)));
     }
     offers
 }

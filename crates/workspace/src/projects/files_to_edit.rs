@@ -2,6 +2,7 @@
 
 use backlings_base::logging::LogError;
 use backlings_base::paths;
+use backlings_base::text::and_list;
 use backlings_course::project::part_files::{self, PartFile};
 
 use super::{ProjectCode, language_of};
@@ -29,12 +30,11 @@ impl FilesToEdit {
             let remark = if file.is_new { " (new)" } else { "" };
             names.push(format!("`{}`{remark}", file.name));
         }
+        if names.is_empty() {
+            return None;
+        }
 
-        let list = match names.as_slice() {
-            [] => return None,
-            [only] => only.clone(),
-            [others @ .., last] => format!("{} and {last}", others.join(", ")),
-        };
+        let list = and_list(&names);
         let dir = paths::shown(&self.dir);
         if dir == "." {
             return Some(format!("Edit {list}."));
