@@ -1,5 +1,7 @@
 //! Fits a screen's content into a number of rows by leaving out what matters least.
 
+use std::ops::Range;
+
 use backlings_base::text;
 
 /// How much some lines matter, from most to least.
@@ -12,15 +14,61 @@ pub enum Priority {
     Low,
 }
 
-/// Groups of lines in the order of the screen. Each group is shown whole or not at all.
+/// When a group of rows is shown.
+#[derive(Clone, Copy, Debug)]
+pub(crate) enum Shown {
+    Always,
+    IfItFits,
+    /// If it fits, and the row above it is shown.
+    WithRowAbove,
+}
+
+/// Consecutive rows that are shown whole or not at all.
+#[derive(Debug)]
+pub(crate) struct Group<R> {
+    pub rank: R,
+    pub rows: Range<usize>,
+    pub shown: Shown,
+}
+
+/// Returns for each row whether it is kept in `height`. The most important group comes first.
+pub(crate) fn select<R>(groups: &[Group<R>], mut height: usize) -> Vec<bool> {
+    let mut is_kept = vec![false; groups.iter().map(|group| group.rows.len()).sum()];
+    for Group { rows, shown, .. } in groups {
+        let fits = rows.len() <= height;
+        let is_shown = match shown {
+            Shown::Always => true,
+            Shown::IfItFits => fits,
+            Shown::WithRowAbove => fits && is_kept[..rows.start].last() != Some(&false),
+        };
+        if is_shown {
+            height = height.saturating_sub(rows.len());
+            is_kept[rows.clone()].fill(true);
+        }
+    }
+    is_kept
+}
+
+/// Groups of lines in the order of the screen.
 #[derive(Debug, Default)]
 pub struct Layout {
-    groups: Vec<(Priority, Vec<String>)>,
+    lines: Vec<String>,
+    groups: Vec<Group<Priority>>,
 }
 
 impl Layout {
+    /// Adds lines that are shown together or not at all.
     pub fn add(&mut self, priority: Priority, lines: Vec<String>) {
-        self.groups.push((priority, lines));
+        let start = self.lines.len();
+        self.lines.extend(lines);
+        self.groups.push(Group {
+            rank: priority,
+            rows: start..self.lines.len(),
+            shown: match priority {
+                Priority::Required => Shown::Always,
+                _ => Shown::IfItFits,
+            },
+        });
     }
 
     /// Adds a blank line that only appears if there is room to spare.
@@ -29,23 +77,12 @@ impl Layout {
     }
 
     /// Returns the groups that fit in `rows`. Among those of equal priority, the upper ones come first.
-    pub fn fit(self, rows: usize) -> Vec<String> {
-        let mut groups = Vec::from_iter(self.groups.into_iter().enumerate());
-        groups.sort_by_key(|(_, (priority, _))| *priority);
+    pub fn fit(mut self, rows: usize) -> Vec<String> {
+        self.groups.sort_by_key(|group| group.rank);
 
-        let mut used = 0;
-        groups.retain(|(_, (priority, lines))| {
-            let is_shown = *priority == Priority::Required || used + lines.len() <= rows;
-            if is_shown {
-                used += lines.len();
-            }
-            is_shown
-        });
-
-        groups.sort_by_key(|(position, _)| *position);
-        groups
-            .into_iter()
-            .flat_map(|(_, (_, lines))| lines)
+        let lines = self.lines.into_iter().zip(select(&self.groups, rows));
+        lines
+            .filter_map(|(line, is_kept)| is_kept.then_some(line))
             .collect()
     }
 }

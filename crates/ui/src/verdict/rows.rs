@@ -1,10 +1,9 @@
 //! Ranks the rows of a verdict, so that the least useful ones are cut first.
 
-use std::ops::Range;
-
 use backlings_base::text;
 
 use super::wrapping::Format;
+use crate::layout::{Group, Shown, select};
 use crate::style::{Mark, Tone};
 
 /// A longer failure is mostly a log, which mustn't crowd out the other failures.
@@ -133,30 +132,37 @@ pub(super) fn demote_after(count: usize, tier: Tier, rows: &mut [Row]) {
 pub(super) struct Ranking {
     rows: Vec<Row>,
     /// The runs of rows that are bound together, from the most important one.
-    units: Vec<(Rank, Range<usize>)>,
+    groups: Vec<Group<Rank>>,
 }
 
 impl Ranking {
     pub fn new(rows: Vec<Row>) -> Self {
-        let mut units: Vec<(Rank, Range<usize>)> = Vec::new();
+        let mut groups: Vec<Group<Rank>> = Vec::new();
         for (index, row) in rows.iter().enumerate() {
-            match units.last_mut() {
-                Some((rank, unit)) if row.link == Link::Bound => {
-                    *rank = row.rank.min(*rank);
-                    unit.end += 1;
+            match groups.last_mut() {
+                Some(group) if row.link == Link::Bound => {
+                    group.rank = row.rank.min(group.rank);
+                    group.rows.end += 1;
                 }
-                _ => units.push((row.rank, index..index + 1)),
+                _ => groups.push(Group {
+                    rank: row.rank,
+                    rows: index..index + 1,
+                    shown: match row.link {
+                        Link::Depends => Shown::WithRowAbove,
+                        _ => Shown::IfItFits,
+                    },
+                }),
             }
         }
 
-        units.sort_by_key(|(rank, _)| *rank);
-        Self { rows, units }
+        groups.sort_by_key(|group| group.rank);
+        Self { rows, groups }
     }
 
     /// Returns the height that shows every row up to `tier`.
     pub fn height(&self, tier: Tier) -> usize {
-        let units = self.units.iter().filter(|(rank, _)| rank.tier <= tier);
-        units.map(|(_, unit)| unit.len()).sum()
+        let groups = self.groups.iter().filter(|group| group.rank.tier <= tier);
+        groups.map(|group| group.rows.len()).sum()
     }
 
     /// Returns the height that these rows get before the next block gets any.
@@ -169,14 +175,14 @@ impl Ranking {
 
     /// Returns whether nothing but spacing is lost in `height` rows.
     pub fn fits(&self, height: usize) -> bool {
-        let mut rows = self.rows.iter().zip(self.select(height));
+        let mut rows = self.rows.iter().zip(select(&self.groups, height));
         rows.all(|(row, is_kept)| is_kept || row.rank.tier == Tier::Spacing)
     }
 
     /// Returns the most useful rows that fit in `height`. A gap is marked at the end of the row above
     /// it, so it takes no row of its own.
     pub fn lines(&self, height: usize, format: Format<'_>) -> Vec<String> {
-        let is_kept = self.select(height);
+        let is_kept = select(&self.groups, height);
 
         let mut lines = Vec::new();
         let mut is_first = true;
@@ -202,20 +208,6 @@ impl Ranking {
             });
         }
         lines
-    }
-
-    /// Returns for each row whether it is one of the best `height`.
-    fn select(&self, mut height: usize) -> Vec<bool> {
-        let mut is_kept = vec![false; self.rows.len()];
-        for (_, unit) in &self.units {
-            let is_orphan = self.rows[unit.start].link == Link::Depends
-                && is_kept[..unit.start].last() == Some(&false);
-            if unit.len() <= height && !is_orphan {
-                height -= unit.len();
-                is_kept[unit.clone()].fill(true);
-            }
-        }
-        is_kept
     }
 }
 
