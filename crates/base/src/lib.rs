@@ -15,4 +15,5 @@ pub mod pinned_dir;
 pub mod punctuation;
 pub mod supervise;
 pub mod sync;
+pub mod syntax;
 pub mod text;

@@ -1,5 +1,7 @@
 //! Finds the typographic punctuation that a web page or a word processor puts into pasted code.
 
+use crate::syntax::looks_like_comment;
+
 /// A typographic character, and what to type instead.
 struct Typographic {
     character: char,
@@ -64,9 +66,7 @@ fn find(line: &str, quotes: &str) -> Option<Typographic> {
 }
 
 fn starts_comment(text: &str) -> bool {
-    ["# ", "//", "-- ", "/*"]
-        .iter()
-        .any(|it| text.starts_with(it))
+    looks_like_comment(text) || text.starts_with("/*")
 }
 
 /// Recognizes a typographic character. An apostrophe or a dash inside a word is ordinary prose.

@@ -3,6 +3,7 @@
 use std::cell::OnceCell;
 
 use backlings_base::encoding::without_bom;
+use backlings_base::syntax::Syntax;
 use backlings_base::text::one_line;
 
 use crate::{File, problem_text};
@@ -115,12 +116,12 @@ fn lines_of(file: &File) -> Vec<Line<'_>> {
     let text = str::from_utf8(&file.bytes).unwrap_or_default();
     let text = searched_part(without_bom(text));
     let statement_lines = problem_text::header(&file.name, text).lines().count();
-    let is_comment = |line: &str| ["//", "#", "-- "].iter().any(|it| line.starts_with(it));
+    let syntax = Syntax::of(&file.name);
 
     (1..)
         .zip(text.lines().map(str::trim))
         .skip(statement_lines)
-        .filter(|(_, text)| !text.is_empty() && !is_comment(text))
+        .filter(|(_, text)| syntax.is_code(text))
         .map(|(number, text)| Line {
             file: &file.name,
             number,

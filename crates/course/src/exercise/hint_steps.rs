@@ -2,6 +2,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use backlings_base::syntax::Syntax;
 use backlings_base::text::is_word_break;
 
 use super::{Exercise, Hint, steps};
@@ -52,7 +53,7 @@ fn open_steps(exercise: &Exercise, files: &[File]) -> OpenSteps {
 /// Returns the name of the last function that starts at or before `line`.
 fn function_at(source: &str, line: usize) -> Option<String> {
     let code = source.lines().take(line);
-    let code = code.filter(|line| !line.trim_start().starts_with("//"));
+    let code = code.filter(|line| !Syntax::RUST.is_comment(line));
     let names = code.filter_map(|line| {
         let mut words = line.split(is_word_break);
         words.find(|word| ["fn", "def"].contains(word))?;

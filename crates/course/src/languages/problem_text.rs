@@ -1,18 +1,15 @@
 //! The problem statement, which is the leading comment of an exercise's main file. Only the stub
 //! needs to contain it.
 
+use backlings_base::syntax::Syntax;
 use backlings_base::text;
 
 use crate::File;
 
-/// Returns the line comment markers for a file, based on its extension.
-pub fn markers(file: &str) -> &'static [&'static str] {
-    match file.rsplit('.').next() {
-        Some("rs") => &["//!"],
-        Some("go") => &["//"],
-        Some("sql" | "lua") => &["--"],
-        _ => &["#", "//", "--", ";"],
-    }
+/// Returns the marker of the comment that `source` starts with, if that can be a problem statement.
+pub(crate) fn marker(file: &str, source: &str) -> Option<&'static str> {
+    let mut markers = Syntax::of(file).statement_markers.iter().copied();
+    markers.find(|marker| source.starts_with(marker))
 }
 
 /// Delimits a Python docstring.
@@ -32,10 +29,7 @@ pub fn header<'t>(file: &str, source: &'t str) -> &'t str {
         return &source[..end + rest_of_line.map_or(0, str::len)];
     }
 
-    let Some(marker) = markers(file)
-        .iter()
-        .find(|marker| source.starts_with(**marker))
-    else {
+    let Some(marker) = marker(file, source) else {
         return "";
     };
     let lines = source.split_inclusive('\n');
@@ -65,10 +59,7 @@ pub(crate) fn extend_header(
         return format!("{QUOTES}{new_docstring}{closing_quotes_and_code}");
     }
 
-    let Some(marker) = markers(file)
-        .iter()
-        .find(|marker| source.starts_with(**marker))
-    else {
+    let Some(marker) = marker(file, source) else {
         return source.into();
     };
 

@@ -20,8 +20,7 @@ impl Exercise {
             problem_text::docstring(file, stub).unwrap_or(problem_text::header(file, stub));
         let header = escape_controls(header);
 
-        let mut markers = problem_text::markers(file).iter();
-        let marker = markers.find(|marker| header.starts_with(**marker));
+        let marker = problem_text::marker(file, &header);
         let lines: Vec<&str> = header
             .lines()
             .map(|line| match marker {

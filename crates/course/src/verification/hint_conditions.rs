@@ -2,6 +2,7 @@
 //! same tests with the same messages, so the failures alone don't settle that.
 
 use backlings_base::encoding::without_bom;
+use backlings_base::syntax::Syntax;
 
 use crate::{File, Language, WrongAnswer, problem_text};
 
@@ -55,14 +56,8 @@ fn without_comments(file: &File) -> String {
     let text = without_bom(&text);
     let lines = text[problem_text::header(&file.name, text).len()..].lines();
 
-    let is_comment = |line: &str| {
-        ["//", "# ", "-- "]
-            .iter()
-            .any(|marker| line.starts_with(marker))
-    };
-    lines
-        .filter(|line| !is_comment(line.trim_start()))
-        .collect()
+    let syntax = Syntax::of(&file.name);
+    lines.filter(|line| syntax.is_code(line)).collect()
 }
 
 fn normalize(code: &str) -> String {
@@ -95,5 +90,10 @@ mod tests {
         assert!(fits(header, "AWK 1"));
         assert!(!fits(header, "grep x\n  # not awk"));
         assert!(!fits(header, "awk 1 | sort"));
+    }
+
+    #[test]
+    fn a_comment_needs_no_space_after_its_marker() {
+        assert!(fits("hint: x\nunless: sort", "uniq\n#sort | uniq"));
     }
 }

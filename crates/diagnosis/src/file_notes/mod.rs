@@ -9,7 +9,7 @@ use std::collections::HashSet;
 use std::path::Path;
 
 use backlings_base::encoding::{is_utf16, without_bom};
-use backlings_base::text::is_word_break;
+use backlings_base::syntax::{Syntax, Token, file_type};
 use backlings_base::{invisible, punctuation};
 use backlings_course::project::config::{CONFIG, ProjectConfig};
 use backlings_course::{
@@ -137,7 +137,7 @@ fn misspelled_language(files: &[File]) -> Option<String> {
 }
 
 fn format_of(path: &str) -> &str {
-    match path.rsplit(['.', '/']).next().unwrap_or_default() {
+    match file_type(path) {
         "yml" => "yaml",
         format => format,
     }
@@ -176,36 +176,32 @@ fn first_query(sql: &str) -> Option<usize> {
     let mut in_trigger = false;
 
     loop {
-        rest = rest.trim_start();
-        let (token, after) = rest.split_at(sql_token_length(rest)?);
+        let (token, after) = Syntax::SQL.next_token(rest.trim_start())?;
         rest = after;
 
-        match token.to_uppercase().as_str() {
-            "SELECT" | "EXPLAIN" if starts_statement && !in_trigger => {
-                return Some(sql[..sql.len() - rest.len()].lines().count());
+        match &token {
+            Token::Comment(comment) => {
+                let compact: String = comment.split_whitespace().collect();
+                if compact.eq_ignore_ascii_case("name:scratch") {
+                    return None;
+                }
+                continue;
             }
-            comment if comment.split_whitespace().collect::<String>() == "--NAME:SCRATCH" => {
-                return None;
-            }
-            // A `BEGIN` that starts a statement opens a transaction, not a trigger's body.
-            "BEGIN" if !starts_statement => in_trigger = true,
-            "END" if starts_statement => in_trigger = false,
-            _ if token.starts_with("--") || token.starts_with("/*") => continue,
+            // The rest of the file is in a string that is never closed.
+            Token::Symbol('\'' | '"' | '`') => return None,
+            Token::Word(word) => match word.to_uppercase().as_str() {
+                "SELECT" | "EXPLAIN" if starts_statement && !in_trigger => {
+                    return Some(sql[..sql.len() - rest.len()].lines().count());
+                }
+                // A `BEGIN` that starts a statement opens a transaction, not a trigger's body.
+                "BEGIN" if !starts_statement => in_trigger = true,
+                "END" if starts_statement => in_trigger = false,
+                _ => {}
+            },
             _ => {}
         }
-        starts_statement = token == ";";
+        starts_statement = token == Token::Symbol(';');
     }
-}
-
-/// Returns the length of the comment, quoted text, word or other character that `sql` starts with.
-fn sql_token_length(sql: &str) -> Option<usize> {
-    let length = match sql.chars().next()? {
-        '-' if sql.starts_with("--") => sql.find('\n')?,
-        '/' if sql.starts_with("/*") => sql.find("*/")? + 2,
-        quote @ ('\'' | '"' | '`') => sql[1..].find(quote)? + 2,
-        other => sql.split(is_word_break).next()?.len().max(other.len_utf8()),
-    };
-    Some(length)
 }
 
 /// Returns the first key that its object already has, and its line.

@@ -3,6 +3,7 @@
 use std::path::Path;
 
 use backlings_base::paths;
+use backlings_base::syntax::Syntax;
 use backlings_base::text::{and_list, is_word_break};
 use backlings_course::{Course, Exercise, steps};
 use backlings_judge::{Failure, Location, Sources};
@@ -80,7 +81,7 @@ fn failed_script(exercise: &Exercise, sources: &Sources, failure: &Failure) -> O
 
     let reported_line = bash_error_line(&failure.message, &script.name)
         .or_else(|| bash_error_line(&failure.output, &script.name));
-    let is_command = |line: &str| line.trim_start().starts_with(|it| it != '#');
+    let is_command = |line: &str| Syntax::SCRIPT.is_code(line);
     let line = match reported_line {
         // bash reports an unexpected end of file after the last line.
         Some(line) => line.min(line_count),

@@ -1,6 +1,7 @@
 //! Searches a file of any format for the line numbers and the values in a message.
 
 use backlings_base::encoding::without_bom;
+use backlings_base::syntax::Syntax;
 use backlings_course::File;
 use backlings_judge::Frame;
 use backlings_judge::markers;
@@ -59,11 +60,8 @@ impl Text {
 
     /// Returns the lines that aren't blank or comments.
     pub fn code(&self) -> impl DoubleEndedIterator<Item = Line<'_>> {
-        self.lines().filter(|line| {
-            let text = line.text.trim();
-            let is_comment = ["#", "//", "-- "].iter().any(|it| text.starts_with(it));
-            !text.is_empty() && text != "--" && !is_comment
-        })
+        let syntax = Syntax::of(&self.name);
+        self.lines().filter(move |line| syntax.is_code(line.text))
     }
 }
 

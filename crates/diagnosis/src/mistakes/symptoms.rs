@@ -2,6 +2,7 @@
 
 use std::path::Path;
 
+use backlings_base::syntax::Syntax;
 use backlings_course::project::frameworks::{FRAMEWORKS, HASHERS, HASHING_VARIABLE};
 use backlings_course::{Course, Exercise};
 use backlings_judge::markers::{ACTUAL_STATUS, REPRODUCTION_HEADING, RESPONSE_LABEL};
@@ -143,7 +144,7 @@ fn late_headers(code: &str) -> Vec<(usize, &str)> {
     // block.
     let mut depth: Option<usize> = None;
     for (number, line) in (1..).zip(code.lines().map(str::trim)) {
-        if line.starts_with("//") {
+        if Syntax::GO.is_comment(line) {
             continue;
         }
 

@@ -1,5 +1,6 @@
 //! The conventions of Go versions, and their kit.
 
+use backlings_base::syntax::Syntax;
 use backlings_base::text::is_word_break;
 
 use crate::{Bundle, CourseError, Exercise, File};
@@ -55,27 +56,14 @@ fn module(name: &str, path: &str, kit: &str) -> File {
 pub fn package(source: &str) -> Option<&str> {
     let mut rest = source;
     loop {
-        rest = skip_comments(rest);
+        rest = Syntax::GO.skip_comments(rest);
         if let Some(after) = rest.strip_prefix("package")
             && after.starts_with(is_word_break)
         {
-            return skip_comments(after).split(is_word_break).next();
+            return Syntax::GO.skip_comments(after).split(is_word_break).next();
         }
         // This line is a syntax error, which the compiler reports.
         (_, rest) = rest.split_once('\n')?;
-    }
-}
-
-/// Returns the code after any whitespace and comments.
-fn skip_comments(mut code: &str) -> &str {
-    loop {
-        code = code.trim_start();
-        let end = match code.get(..2) {
-            Some("//") => "\n",
-            Some("/*") => "*/",
-            _ => return code,
-        };
-        code = code[2..].split_once(end).unwrap_or_default().1;
     }
 }
 

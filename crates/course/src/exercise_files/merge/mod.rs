@@ -6,6 +6,7 @@
 use std::ops::Range;
 
 use backlings_base::encoding::{BOM, without_bom};
+use backlings_base::syntax::{Syntax, Token, file_type};
 
 use crate::problem_text;
 use crate::project::patch::align;
@@ -33,7 +34,7 @@ pub fn merge_exercise(name: &str, base: &[u8], learner: &[u8], new: &[u8]) -> Op
 
     let (text, skipped_code) = if problem_text::docstring(name, &base.lf).is_some() {
         merge_docstring(name, &base.lf, &learner.lf, &new.lf)
-    } else if let Some(syntax) = Syntax::of(name) {
+    } else if let Some(syntax) = StubSyntax::of(name) {
         merge_comments(syntax, &base.lf, &learner.lf, &new.lf)
     } else {
         (diffy::merge(&base.lf, &learner.lf, &new.lf).ok()?, false)
@@ -67,7 +68,7 @@ fn merge_docstring(name: &str, base: &str, learner: &str, new: &str) -> (String,
 }
 
 /// Merges a file whose statement is a comment. Also returns whether code changes were skipped.
-fn merge_comments(syntax: Syntax, base: &str, learner: &str, new: &str) -> (String, bool) {
+fn merge_comments(syntax: StubSyntax, base: &str, learner: &str, new: &str) -> (String, bool) {
     let (old_statement, old_body) = syntax.split_statement(base);
     let (new_statement, new_body) = syntax.split_statement(new);
     let (header, body) = syntax.update_statement(learner, old_statement, new_statement);
@@ -166,37 +167,54 @@ impl Text {
     }
 }
 
-/// The line comment syntax of a file type.
+/// The file types whose comments are merged apart from their code.
+const COMMENTED_TYPES: [&str; 14] = [
+    "rs",
+    "proto",
+    "go",
+    "sql",
+    "py",
+    "yaml",
+    "yml",
+    "toml",
+    "tf",
+    "tfvars",
+    "graphql",
+    "sh",
+    "Dockerfile",
+    "dockerignore",
+];
+
+/// How a stub writes its comments and its steps.
 #[derive(Clone, Copy)]
-struct Syntax {
-    marker: &'static str,
+struct StubSyntax {
+    language: Syntax,
     /// The call that marks a step, and how its message must start.
     step: (&'static str, &'static str),
 }
 
-impl Syntax {
+impl StubSyntax {
     fn of(name: &str) -> Option<Self> {
-        const TODO: (&str, &str) = ("todo!(", "");
-        let (marker, step) = match name.rsplit(['.', '/']).next()? {
-            "rs" | "proto" => ("//", TODO),
-            "go" => ("//", ("panic(", "step ")),
-            "sql" => ("--", TODO),
-            "py" | "yaml" | "yml" | "toml" | "tf" | "tfvars" | "graphql" | "sh" => ("#", TODO),
-            "Dockerfile" | "dockerignore" => ("#", TODO),
-            _ => return None,
+        let step = match file_type(name) {
+            "go" => ("panic(", "step "),
+            _ => ("todo!(", ""),
         };
-        Some(Self { marker, step })
+        let language = Syntax::of(name);
+        COMMENTED_TYPES
+            .contains(&file_type(name))
+            .then_some(Self { language, step })
     }
 
     fn is_comment(self, line: &str) -> bool {
-        line.trim_start().starts_with(self.marker)
+        self.language.is_comment(line)
     }
 
     /// Splits a stub into its problem statement, which is the leading comment, and the rest.
     fn split_statement(self, stub: &str) -> (&str, &str) {
+        let marker = self.language.line_comment;
         let statement = stub
             .split_inclusive('\n')
-            .take_while(|line| line.starts_with(self.marker) && !line.starts_with("///"));
+            .take_while(|line| line.starts_with(marker) && !line.starts_with("///"));
         stub.split_at(statement.map(str::len).sum())
     }
 
@@ -280,7 +298,7 @@ impl Syntax {
             text.replace_range(message, "");
         }
 
-        let trailing = format!(" {} ", self.marker);
+        let trailing = format!(" {} ", self.language.line_comment);
         let code = text.lines().filter(|line| !self.is_comment(line));
         code.flat_map(|line| line.split(&trailing).next())
             .flat_map(str::split_whitespace)
@@ -360,7 +378,7 @@ fn replace_blocks(mut text: &str, blocks: &[(String, String)]) -> String {
 }
 
 /// Rewords the `todo!` messages that the learner hasn't changed.
-fn reword_todos(syntax: Syntax, text: &str, old: &str, new: &str) -> String {
+fn reword_todos(syntax: StubSyntax, text: &str, old: &str, new: &str) -> String {
     let old_messages = todo_texts(syntax, old);
     let new_messages = todo_texts(syntax, new);
     let mut text = text.to_string();
@@ -386,7 +404,7 @@ fn reword_todos(syntax: Syntax, text: &str, old: &str, new: &str) -> String {
     text
 }
 
-fn todo_texts(syntax: Syntax, text: &str) -> Vec<&str> {
+fn todo_texts(syntax: StubSyntax, text: &str) -> Vec<&str> {
     todo_messages(syntax, text)
         .into_iter()
         .map(|range| &text[range])
@@ -394,38 +412,22 @@ fn todo_texts(syntax: Syntax, text: &str) -> Vec<&str> {
 }
 
 /// Returns the byte range of the message of each `todo!` or Go step, without its quotes.
-fn todo_messages(syntax: Syntax, text: &str) -> Vec<Range<usize>> {
+fn todo_messages(syntax: StubSyntax, text: &str) -> Vec<Range<usize>> {
     let (call, prefix) = syntax.step;
     let mut messages = Vec::new();
     let mut offset = 0;
 
     while let Some((_, arguments)) = text[offset..].split_once(call) {
         offset = text.len() - arguments.len();
-        let Some(after_quote) = arguments.trim_start().strip_prefix('"') else {
-            continue;
-        };
-
-        if after_quote.starts_with(prefix)
-            && let Some(length) = closing_quote(after_quote)
+        if let Some((Token::Quoted(_, message), after)) =
+            Syntax::RUST.next_token(arguments.trim_start())
+            && message.starts_with(prefix)
         {
-            let start = text.len() - after_quote.len();
-            offset = start + length;
-            messages.push(start..offset);
+            offset = text.len() - after.len() - "\"".len();
+            messages.push(offset - message.len()..offset);
         }
     }
     messages
-}
-
-/// Returns the index of the first double quote that isn't escaped.
-fn closing_quote(text: &str) -> Option<usize> {
-    let mut is_escaped = false;
-    for (index, character) in text.char_indices() {
-        if character == '"' && !is_escaped {
-            return Some(index);
-        }
-        is_escaped = character == '\\' && !is_escaped;
-    }
-    None
 }
 
 #[cfg(test)]

@@ -6,6 +6,7 @@
 
 use std::collections::HashSet;
 
+use backlings_base::syntax::Syntax;
 use backlings_base::text::is_word_break;
 use backlings_course::{Course, Exercise, File};
 
@@ -88,7 +89,7 @@ pub(crate) fn with_shadowed_prelude(
 fn words(source: &str) -> impl Iterator<Item = &str> {
     source
         .lines()
-        .filter(|line| !line.trim_start().starts_with("//"))
+        .filter(|line| !Syntax::RUST.is_comment(line))
         .flat_map(|line| line.split(is_word_break))
 }
 

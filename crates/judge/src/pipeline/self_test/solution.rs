@@ -7,6 +7,7 @@ use std::time::Duration;
 use std::{env, fs};
 
 use backlings_base::fs_util;
+use backlings_base::syntax::Syntax;
 use backlings_course::ContentHash;
 
 use crate::context::plan::COMPLETE;
@@ -103,7 +104,7 @@ fn describe(failure: &Failure, solution: &Sources) -> String {
 fn programs_in(script: &str) -> Vec<String> {
     let mut words: BTreeSet<&str> = script
         .lines()
-        .filter(|line| !line.trim_start().starts_with('#'))
+        .filter(|line| !Syntax::SCRIPT.is_comment(line))
         .flat_map(|line| line.split([' ', '(']))
         .collect();
     words.insert("bash");

@@ -1,5 +1,6 @@
 //! Suggests a `build` step for a project whose start command compiles it.
 
+use backlings_base::syntax::Syntax;
 use backlings_course::project::config::CONFIG;
 
 use crate::project::build::Build;
@@ -15,7 +16,7 @@ const BUILD_TOOLS: [&str; 7] = ["cargo", "crystal", "dotnet", "go", "sbt", "swif
 /// Returns the note for the verdict, if every start compiles.
 pub(crate) fn note(build: &Build) -> Option<String> {
     let text = start_script(build);
-    let lines = text.lines().filter(|it| !it.trim_start().starts_with('#'));
+    let lines = text.lines().filter(|it| !Syntax::SCRIPT.is_comment(it));
     let mut commands = lines.flat_map(|it| it.split([';', '&', '|']));
     let advice = commands.find_map(|it| advice(it, !build.config.build.is_empty()))?;
     Some(format!(

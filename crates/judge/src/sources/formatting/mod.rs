@@ -8,9 +8,10 @@ mod tokens;
 mod yaml;
 
 use backlings_base::encoding::without_bom;
+use backlings_base::syntax::{Syntax, Token, file_type};
 
 use super::rust_source;
-use tokens::{Line, Syntax, Token, drop_trailing_commas, logical_lines, tokenize};
+use tokens::{Line, drop_trailing_commas, logical_lines, tokenize};
 
 /// Returns whether two revisions of the file `name` have the same code and comments.
 pub fn is_equivalent(name: &str, one: &[u8], other: &[u8]) -> bool {
@@ -27,16 +28,18 @@ pub fn is_equivalent(name: &str, one: &[u8], other: &[u8]) -> bool {
         return true;
     }
 
-    let file_type = name.rsplit(['.', '/']).next().unwrap_or_default();
-    match file_type {
+    let syntax = Syntax::of(name);
+    match file_type(name) {
         "rs" => rust_source::is_equivalent(&one, &other),
         "py" => python::normalize(&one) == python::normalize(&other),
         "yaml" | "yml" => yaml::normalize(&one) == yaml::normalize(&other),
         "sql" => sql(&one) == sql(&other),
-        "json" | "proto" => free_form(&one, "//") == free_form(&other, "//"),
-        "graphql" | "promql" => free_form(&one, "#") == free_form(&other, "#"),
-        "go" => statements(&one, "//") == statements(&other, "//"),
-        "ini" | "tf" | "tfvars" | "toml" => statements(&one, "#") == statements(&other, "#"),
+        "json" | "proto" | "graphql" | "promql" => {
+            free_form(&one, syntax) == free_form(&other, syntax)
+        }
+        "go" | "ini" | "tf" | "tfvars" | "toml" => {
+            statements(&one, syntax) == statements(&other, syntax)
+        }
         "Dockerfile" | "dockerignore" | "md" | "mod" => {
             lines(&one).map(squeeze).eq(lines(&other).map(squeeze))
         }
@@ -76,24 +79,26 @@ fn squeeze(line: &str) -> (Vec<&str>, &str) {
 }
 
 /// Returns the tokens of a language in which a line break is like any other whitespace.
-fn free_form(text: &str, comment: &'static str) -> Vec<Token> {
-    let mut tokens = tokenize(text, Syntax::with_comments(comment));
+fn free_form(text: &str, syntax: Syntax) -> Vec<Token> {
+    let mut tokens = tokenize(text, syntax);
     tokens.retain(|token| !matches!(token, Token::Indent(_)));
     tokens
 }
 
 /// SQL formatters also change the case of keywords.
 fn sql(text: &str) -> Vec<Token> {
-    let tokens = free_form(text, "--").into_iter().map(|token| match token {
-        Token::Word(word) => Token::Word(word.to_lowercase()),
-        other => other,
-    });
+    let tokens = free_form(text, Syntax::SQL)
+        .into_iter()
+        .map(|token| match token {
+            Token::Word(word) => Token::Word(word.to_lowercase()),
+            other => other,
+        });
     tokens.collect()
 }
 
 /// Returns the lines of a language in which a line break ends a statement.
-fn statements(text: &str, comment: &'static str) -> Vec<Line> {
-    let mut lines = logical_lines(tokenize(text, Syntax::with_comments(comment)));
+fn statements(text: &str, syntax: Syntax) -> Vec<Line> {
+    let mut lines = logical_lines(tokenize(text, syntax));
     for line in &mut lines {
         line.indent = 0;
         drop_trailing_commas(&mut line.code);

@@ -1,13 +1,15 @@
 //! Reduces Python code to what Ruff, Black and isort leave alone.
 
-use super::tokens::Token::{self, Quoted, Symbol, Word};
-use super::tokens::{Line, Syntax, logical_lines, normalize_indents, tokenize};
+use backlings_base::syntax::Syntax;
+use backlings_base::syntax::Token::{self, Quoted, Symbol, Word};
+
+use super::tokens::{Line, logical_lines, normalize_indents, tokenize};
 
 /// The keywords after which a formatter may put parentheses around an expression.
 const KEYWORDS: &str = "assert del elif else for if import in return while with yield";
 
 pub(super) fn normalize(text: &str) -> Vec<Line> {
-    let mut lines = logical_lines(tokenize(text, Syntax::with_comments("#")));
+    let mut lines = logical_lines(tokenize(text, Syntax::SCRIPT));
     normalize_indents(&mut lines);
     for line in &mut lines {
         line.code = without_optional_punctuation(&with_plain_strings(&line.code));

@@ -1,85 +1,16 @@
-//! Splits source code into the tokens that a formatter leaves alone.
+//! Splits source code into the tokens and lines that a formatter leaves alone.
 
-/// What a language's words and comments look like.
-#[derive(Clone, Copy)]
-pub(super) struct Syntax {
-    /// The marker that starts a comment, which continues to the end of the line.
-    pub(super) comment: &'static str,
-    pub(super) is_word: fn(char) -> bool,
-}
+use backlings_base::syntax::{Syntax, Token};
 
-impl Syntax {
-    /// Returns the syntax of a language whose words are identifiers and numbers.
-    pub(super) fn with_comments(comment: &'static str) -> Self {
-        let is_word = |it: char| it.is_alphanumeric() || it == '_';
-        Self { comment, is_word }
-    }
-}
-
-#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub(super) enum Token {
-    Word(String),
-    Symbol(char),
-    /// A string literal's delimiter and contents.
-    Quoted(&'static str, String),
-    Comment(String),
-    /// The start of a line, with the width of its indentation.
-    Indent(usize),
-}
-
-const QUOTES: [&str; 5] = ["\"\"\"", "'''", "\"", "'", "`"];
-const BLANKS: [char; 2] = [' ', '\t'];
-
-pub(super) fn tokenize(text: &str, syntax: Syntax) -> Vec<Token> {
-    // This gives the first line an `Indent` token too.
-    let text = format!("\n{text}");
-    let mut tokens = Vec::new();
-    let mut remaining = text.as_str();
-
-    while let Some((token, after)) = next_token(remaining, syntax) {
-        tokens.push(token);
-        remaining = after.trim_start_matches(BLANKS);
-    }
-    tokens
-}
-
-/// Returns the token that `text` starts with, and the text after it.
-fn next_token(text: &str, syntax: Syntax) -> Option<(Token, &str)> {
-    let first = text.chars().next()?;
-
-    if let Some(line) = text.strip_prefix('\n') {
-        let after = line.trim_start_matches(BLANKS);
-        return Some((Token::Indent(line.len() - after.len()), after));
-    }
-    if let Some(line) = text.strip_prefix(syntax.comment) {
-        let (comment, after) = line.split_at(line.find('\n').unwrap_or(line.len()));
-        return Some((Token::Comment(comment.trim().into()), after));
-    }
-    if let Some(quote) = QUOTES.into_iter().find(|it| text.starts_with(it))
-        && let Some((contents, after)) = split_at_quote(&text[quote.len()..], quote)
-    {
-        return Some((Token::Quoted(quote, contents.into()), after));
-    }
-    if (syntax.is_word)(first) {
-        let end = text.find(|it| !(syntax.is_word)(it));
-        let (word, after) = text.split_at(end.unwrap_or(text.len()));
-        return Some((Token::Word(word.into()), after));
-    }
-    Some((Token::Symbol(first), &text[first.len_utf8()..]))
-}
-
-/// Splits `text` around the first `quote` that isn't escaped.
-fn split_at_quote<'t>(text: &'t str, quote: &str) -> Option<(&'t str, &'t str)> {
-    let mut chars = text.char_indices();
-    while let Some((at, next)) = chars.next() {
-        if let Some(after) = text[at..].strip_prefix(quote) {
-            return Some((&text[..at], after));
-        }
-        if next == '\\' {
-            chars.next();
-        }
-    }
-    None
+/// Returns the tokens of `text`. A formatter may indent the lines of a block comment, so those count
+/// as code. It may also change a string's quotes, so every kind of quote counts.
+pub(super) fn tokenize(text: &str, language: Syntax) -> Vec<Token> {
+    let syntax = Syntax {
+        line_comment: language.line_comment,
+        is_word: language.is_word,
+        ..Syntax::SCRIPT
+    };
+    syntax.tokenize(text)
 }
 
 /// Removes the commas that a formatter adds when it puts a closing bracket on its own line.

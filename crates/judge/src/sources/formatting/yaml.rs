@@ -1,17 +1,12 @@
 //! Reduces YAML to what Prettier and yamlfmt leave alone.
 
-use super::tokens::Token::{Quoted, Symbol, Word};
-use super::tokens::{
-    Line, Syntax, drop_trailing_commas, logical_lines, normalize_indents, tokenize,
-};
+use backlings_base::syntax::Syntax;
+use backlings_base::syntax::Token::{Quoted, Symbol, Word};
 
-const SYNTAX: Syntax = Syntax {
-    comment: "#",
-    is_word: |it| !" \t\n[]{},".contains(it),
-};
+use super::tokens::{Line, drop_trailing_commas, logical_lines, normalize_indents, tokenize};
 
 pub(super) fn normalize(text: &str) -> Vec<Line> {
-    let mut lines = logical_lines(tokenize(text, SYNTAX));
+    let mut lines = logical_lines(tokenize(text, Syntax::YAML));
     remove_document_marker(&mut lines);
     let mut lines = join_wrapped_values(lines);
 

@@ -12,6 +12,7 @@ use std::process::Command;
 
 use backlings_base::fs_util;
 use backlings_base::supervise::{self, Cancel, Supervisor};
+use backlings_base::syntax::{Syntax, Token};
 use backlings_course::File;
 use backlings_course::project::config::ProjectConfig;
 
@@ -38,7 +39,7 @@ const DROPPED_FLAGS: [&str; 8] = [
 /// `go env -w`.
 const NO_FLAGS: (&str, &str) = ("GOFLAGS", " ");
 /// The imports that only work with cgo.
-const CGO_IMPORTS: [&str; 2] = ["import \"C\"", "\"github.com/mattn/go-sqlite3\""];
+const CGO_IMPORTS: [&str; 2] = ["C", "github.com/mattn/go-sqlite3"];
 /// Keeps a query from switching to another toolchain.
 pub(crate) const LOCAL: (&str, &str) = ("GOTOOLCHAIN", "local");
 /// Lets a query switch toolchains, but not download one.
@@ -217,8 +218,8 @@ impl<'a> Go<'a> {
             .filter(|file| file.name.ends_with(".go"))
             .filter_map(|file| str::from_utf8(&file.bytes).ok())
             .filter(|source| !source.contains("//go:build"))
-            .flat_map(lines_without_comments)
-            .any(|line| packages.iter().any(|package| line.contains(package)))
+            .flat_map(imported_packages)
+            .any(|path| packages.contains(&path.as_str()))
     }
 
     /// Builds and runs an empty program, which finds any other setting that is broken.
@@ -234,7 +235,7 @@ impl<'a> Go<'a> {
         let module = tempfile::tempdir()?;
         let mut code = String::from("package main\n");
         // If cgo is enabled, `net` needs a working C compiler.
-        if self.imports(&["\"net\"", "\"net/http\""]) || self.imports(&CGO_IMPORTS) {
+        if self.imports(&["net", "net/http"]) || self.imports(&CGO_IMPORTS) {
             code += "import _ \"net\"\n";
         }
         code += "func main() {}\n";
@@ -289,12 +290,17 @@ impl<'a> Go<'a> {
     }
 }
 
-fn lines_without_comments(source: &str) -> impl Iterator<Item = &str> {
-    source
-        .split("*/")
-        .filter_map(|chunk| chunk.split("/*").next())
-        .flat_map(str::lines)
-        .filter_map(|line| line.split("//").next())
+/// Returns the strings before a file's first declaration, which are its imports.
+fn imported_packages(source: &str) -> Vec<String> {
+    let mut packages = Vec::new();
+    for token in Syntax::GO.tokenize(source) {
+        match token {
+            Token::Quoted(_, path) => packages.push(path),
+            Token::Word(word) if ["const", "func", "type", "var"].contains(&word.as_str()) => break,
+            _ => {}
+        }
+    }
+    packages
 }
 
 /// Returns the `go` that the build or start command runs directly.
