@@ -3,6 +3,7 @@
 pub mod attributes;
 pub mod clutter;
 pub mod dir_handle;
+pub mod encoding;
 pub mod exit;
 pub mod file_manager;
 pub mod fs_util;
@@ -14,4 +15,5 @@ pub mod pinned_dir;
 pub mod punctuation;
 pub mod supervise;
 pub mod sync;
+pub mod syntax;
 pub mod text;

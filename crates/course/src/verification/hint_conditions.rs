@@ -1,6 +1,9 @@
 //! Decides whether a wrong answer's hint can be true of the learner's code. Two mistakes may fail the
 //! same tests with the same messages, so the failures alone don't settle that.
 
+use backlings_base::encoding::without_bom;
+use backlings_base::syntax::Syntax;
+
 use crate::{File, Language, WrongAnswer, problem_text};
 
 impl WrongAnswer {
@@ -50,17 +53,11 @@ impl WrongAnswer {
 /// Returns a file's text without its statement and the lines that are only a comment.
 fn without_comments(file: &File) -> String {
     let text = file.text();
-    let text = text.trim_start_matches('\u{feff}');
+    let text = without_bom(&text);
     let lines = text[problem_text::header(&file.name, text).len()..].lines();
 
-    let is_comment = |line: &str| {
-        ["//", "# ", "-- "]
-            .iter()
-            .any(|marker| line.starts_with(marker))
-    };
-    lines
-        .filter(|line| !is_comment(line.trim_start()))
-        .collect()
+    let syntax = Syntax::of(&file.name);
+    lines.filter(|line| syntax.is_code(line)).collect()
 }
 
 fn normalize(code: &str) -> String {
@@ -93,5 +90,10 @@ mod tests {
         assert!(fits(header, "AWK 1"));
         assert!(!fits(header, "grep x\n  # not awk"));
         assert!(!fits(header, "awk 1 | sort"));
+    }
+
+    #[test]
+    fn a_comment_needs_no_space_after_its_marker() {
+        assert!(fits("hint: x\nunless: sort", "uniq\n#sort | uniq"));
     }
 }
