@@ -52,8 +52,17 @@ CONDUIT_CHAPTERS = tuple(
     file.relative_to(ROOT).as_posix() for file in ROOT.glob("exercises/22_conduit/conduit_*.md")
 )
 LABS = ("crates/judge/src/labs/*",)
-PROJECTS = ("crates/judge/src/project/*",)
-PYTHON = ("kit/python/*", "crates/judge/src/python/*")
+PROJECTS = (
+    "crates/judge/src/project/*",
+    "crates/judge/src/toolchains/go/*",
+    "crates/judge/src/toolchains/sample.rs",
+)
+PYTHON = (
+    "kit/python/*",
+    "crates/judge/src/*python*",
+    "crates/judge/src/pipeline/call_main.py",
+    "crates/judge/src/sources/used_files/find_imports.py",
+)
 REAL_TOOLS = ("crates/ops/src/real_tools/*",)
 
 # In order of priority.
@@ -63,12 +72,17 @@ DEEP_TESTS = (
         owns=(*(f"{crate}/*" for crate in registry_crates()), "tools/ci/clippy-wrapper.sh"),
     ),
     DeepTest("deep_book_crate", owns=("kit/book/*",)),
-    DeepTest("deep_python", owns=PYTHON, uses=("crates/judge/src/driver/*",)),
+    DeepTest("deep_python", owns=PYTHON, uses=("crates/judge/src/languages/driver/*",)),
     DeepTest("deep_interpreters", owns=PYTHON),
     DeepTest("deep_kernel", owns=("crates/base/src/supervise/*", "crates/grade/*")),
     DeepTest(
         "deep_shell",
-        owns=("kit/shellbed/*", "crates/judge/src/self_test/*", "crates/judge/src/untrusted/*"),
+        owns=(
+            "kit/shellbed/*",
+            "crates/judge/src/context/untrusted/*",
+            "crates/judge/src/pipeline/self_test/*",
+            "crates/judge/src/pipeline/submission.rs",
+        ),
     ),
     DeepTest("deep_no_proc", owns=("kit/subprocess/*",)),
     DeepTest(
@@ -129,17 +143,17 @@ DEEP_TESTS = (
     ),
     DeepTest(
         "deep_traces",
-        owns=("crates/judge/src/trace/*", "*/sitecustomize.py", "*/stack_dumps.rs"),
+        owns=("crates/diagnosis/src/traces/*", "*/sitecustomize.py", "*/stack_dumps.rs"),
         uses=("kit/subprocess/*",),
     ),
     DeepTest("deep_output", owns=("kit/subprocess/*",), uses=("kit/socketbed/*", "kit/raftbed/*")),
-    DeepTest("deep_advice", owns=("*/advice/*", "*/remedy/*", "*/project/symptoms.rs")),
+    DeepTest("deep_advice", owns=("*/advice/*", "*/remedy/*", "*/mistakes/symptoms.rs")),
     DeepTest("deep_typed_text", owns=("kit/learner-files/*",)),
     DeepTest("deep_flask_build", owns=("exercises/22_conduit/*/starter/python.diff",)),
     DeepTest("deep_browser", owns=("crates/report/*", "kit/book/*")),
     DeepTest("deep_neovim", owns=("crates/ui/src/editor/*", "*/real_editors.rs")),
     DeepTest("deep_code_server", owns=("*/auto_open.rs", "*/tasks.json.txt", "tools/editor/*")),
-    DeepTest("deep_ruff", owns=("crates/judge/src/linters.rs", "*/python/advice.rs")),
+    DeepTest("deep_ruff", owns=("crates/judge/src/pipeline/linters/*", "*/python/advice.rs")),
     DeepTest("deep_chat_page", owns=("exercises/*/chat_websocket/*", "*/chat_page.py")),
     DeepTest("deep_web_client", owns=("*/web_client*", "crates/*/src/serve/*")),
     DeepTest(

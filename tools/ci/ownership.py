@@ -28,12 +28,16 @@ FIXED_STAGE = "conduit_health"
 
 # The parts of the judge that only some exercises use.
 LANGUAGE_CODE = {
-    Language.PYTHON: ("kit/python/*", "crates/judge/src/python/*", "crates/judge/src/driver/*"),
+    Language.PYTHON: (
+        "kit/python/*",
+        "crates/judge/src/languages/python/*",
+        "crates/judge/src/languages/driver/*",
+    ),
     Language.GO: (
         "kit/go/*",
         "exercises/go.mod",
-        "crates/judge/src/go/*",
-        "crates/judge/src/driver/*",
+        "crates/judge/src/languages/go/*",
+        "crates/judge/src/languages/driver/*",
     ),
 }
 PROJECT_CODE = ("crates/judge/src/project/*", "crates/course/src/project/*")
@@ -42,7 +46,8 @@ LAB_CODE = ("crates/judge/src/labs/*",)
 JUDGE_CODE = ("crates/judge/*", "crates/base/src/supervise/*")
 # This code treats all dependency groups alike, so the fixed sample is enough.
 CHECKER_CODE = (
-    *("crates/base/*", "crates/course/*", "crates/dev/src/check/*", "src/commands/dev/check.rs"),
+    *("crates/base/*", "crates/course/*", "crates/diagnosis/*"),
+    *("crates/dev/src/check/*", "src/commands/dev/check.rs"),
     *("Cargo.*", "info.toml", ".ci/*", "tools/ci/*", "tools/setup/*"),
 )
 

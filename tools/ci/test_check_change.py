@@ -182,11 +182,17 @@ class SharedCode(unittest.TestCase):
         self.assertEqual(len(groups - {None}), 28)
 
     def test_a_part_of_the_judge_only_runs_the_exercises_that_use_it(self):
-        self.assertEqual(set(names(choose(["crates/judge/src/go/mod.rs"]).exercises)), fixed("go"))
+        plan = choose(["crates/judge/src/languages/go/mod.rs"])
+        self.assertEqual(set(names(plan.exercises)), fixed("go"))
 
         plan = choose(["crates/judge/src/labs/redis.rs"])
         others = [check for check in plan.exercises if check.exercise.name != "two_sum"]
         self.assertEqual({check.exercise.needs_server for check in others}, {True})
+
+    def test_diagnosis_runs_the_same_sample_as_the_checker(self):
+        exercises = choose(["crates/diagnosis/src/explain.rs"]).exercises
+        self.assertTrue(exercises)
+        self.assertEqual(exercises, choose(["crates/dev/src/check/mod.rs"]).exercises)
 
     def test_the_user_interface_judges_no_exercise(self):
         self.assertEqual(chosen("crates/ui/src/bar.rs"), ["deep_cross"])

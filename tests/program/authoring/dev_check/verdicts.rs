@@ -74,7 +74,7 @@ fn assert_verdicts(cases: &[Case]) {
     assert!(
         changed.is_empty(),
         "These verdicts have changed since the exercises were verified. If that is intended, \
-         increment `JUDGE_VERSION` in crates/judge/src/fingerprint/mod.rs to invalidate the \
+         increment `JUDGE_VERSION` in crates/judge/src/cache/fingerprint/mod.rs to invalidate the \
          cached verdicts, and update the verdicts here:\n{changed}"
     );
 }
