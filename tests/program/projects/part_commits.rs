@@ -10,7 +10,7 @@ use jiff::tz::TimeZone;
 use super::fixture::export::assert_log;
 use super::fixture::{diff, pass, script};
 use crate::support::pty::Terminal;
-use crate::support::{TestProject, assert_has, skip_without_git, write};
+use crate::support::{TestProject, assert_has, skip_without_git, stderr, stdout, write};
 
 const WORDS: [&str; 3] = ["uno", "eins", "one"];
 const SHOW_PART: [&str; 4] = ["solution", "one", "--spoil", "--part"];
@@ -97,6 +97,27 @@ fn a_series_with_an_empty_commit_survives_the_round_trip_through_git() {
         fs::read_to_string(changes_path(&project)).unwrap(),
         original
     );
+}
+
+#[test]
+#[ignore = "slow tier"]
+fn slow_dev_bench_times_the_pass_of_the_first_part() {
+    let project = course(&["uno", "uno eins", "uno eins one"]);
+
+    // The benchmark uses the reference in the project's first language.
+    let path = project.course_dir().join("info.toml");
+    let info = fs::read_to_string(&path).unwrap();
+    write(
+        &path,
+        &info.replace(r#"["rust", "sh"]"#, r#"["sh", "rust"]"#),
+    );
+
+    let mut bench = project.command(&["--track", "track", "dev", "bench", "--quick"]);
+    bench.args(["--project", "counter", "--stages", "one", "--parts"]);
+    let output = bench.output().unwrap();
+
+    let report = stdout(&output) + &stderr(&output);
+    assert_has(&report, "one, save to part 1's pass");
 }
 
 #[test]

@@ -19,17 +19,15 @@ mod stats;
 #[cfg(unix)]
 mod baseline;
 #[cfg(unix)]
+mod harness;
+#[cfg(unix)]
 pub mod parts;
 #[cfg(unix)]
 pub mod project;
 #[cfg(unix)]
 mod rustlings;
 #[cfg(unix)]
-mod stage_workspace;
-#[cfg(unix)]
 mod watch;
-#[cfg(unix)]
-mod watched_stage;
 #[cfg(unix)]
 pub mod whole_run;
 

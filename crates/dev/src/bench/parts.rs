@@ -14,14 +14,13 @@ use backlings_course::project::config::{CONFIG, ProjectConfig};
 use backlings_course::{Course, Exercise, File};
 use backlings_judge::markers::PARTIAL_SOLUTION;
 use backlings_judge::{Sources, TestFilter, TestPlan};
-use backlings_progress::{OperationKind, Store};
+use backlings_progress::OperationKind;
+use backlings_workspace::new_judge;
 use backlings_workspace::projects::ProjectCode;
-use backlings_workspace::{Workspace, new_judge};
 
+use super::harness::{Harness, runnable};
 use super::row::Row;
-use super::stage_workspace::{StageWorkspace, announce_stage};
 use super::stats::Samples;
-use super::watched_stage::WatchedStage;
 
 /// The target for how much later than its own tests a part's pass appears, in milliseconds.
 const MAX_DELAY_MS: f64 = 1000.0;
@@ -39,28 +38,17 @@ pub fn measure(
     runs: usize,
     on: &mut dyn FnMut(&str),
 ) -> anyhow::Result<Vec<Row>> {
-    let setup = StageWorkspace::new(course)?;
+    let harness = Harness::new(program, course)?;
 
     let mut rows = Vec::new();
-    for stage in stages {
+    for stage in runnable(stages, on) {
         let Some(code) = solution_of_first_part(course, stage)? else {
             continue;
         };
-        let can_run = announce_stage(stage, on);
-        if !can_run {
-            continue;
-        }
 
-        let bench = PartBench {
-            program,
-            course,
-            workspace: &setup.workspace,
-            stage,
-            runs,
-        };
-        bench.install(code)?;
-        let test_times = bench.time_own_tests()?;
-        let save_times = bench.time_saves()?;
+        install(&harness, stage, code)?;
+        let test_times = time_own_tests(&harness, stage, runs)?;
+        let save_times = time_saves(&harness, stage, runs)?;
 
         let name = &stage.name;
         let delay = save_times.median() - test_times.median();
@@ -100,92 +88,75 @@ fn solution_of_first_part(course: &Course, stage: &Exercise) -> anyhow::Result<O
     Ok(Some(answer?.apply(&base)?))
 }
 
-struct PartBench<'a> {
-    program: &'a Path,
-    course: &'a Course,
-    workspace: &'a Workspace,
-    stage: &'a Exercise,
-    runs: usize,
+/// Joins the project at the stage, and replaces its starting code with `code`.
+fn install(harness: &Harness<'_>, stage: &Exercise, code: Vec<File>) -> anyhow::Result<()> {
+    let config = ProjectConfig::among(&code)?;
+    let language = config.language.context("the reference names no language")?;
+    let project = ProjectCode::new(&harness.workspace, harness.course, stage);
+    project.reset_to_language(language, OperationKind::Join, &mut harness.store()?)?;
+
+    let dir = harness.code_dir(stage);
+    for file in Sources::read(harness.workspace.root(), stage)?.files {
+        fs::remove_file(dir.join(file.name))?;
+    }
+    for file in code {
+        fs_util::write(&dir.join(file.name), file.bytes)?;
+    }
+    Ok(())
 }
 
-impl PartBench<'_> {
-    /// Joins the project at the stage, and replaces its starting code with `code`.
-    fn install(&self, code: Vec<File>) -> anyhow::Result<()> {
-        let config = ProjectConfig::among(&code)?;
-        let language = config.language.context("the reference names no language")?;
-        let (mut store, _) = Store::open(&self.workspace.state())?;
-        let project = ProjectCode::new(self.workspace, self.course, self.stage);
-        project.reset_to_language(language, OperationKind::Join, &mut store)?;
+/// Times the judge with only the first part's tests, after a run that fills the caches.
+fn time_own_tests(harness: &Harness<'_>, stage: &Exercise, runs: usize) -> anyhow::Result<Samples> {
+    let course = harness.course;
+    let mut later_tests = course.apparent_tests(stage)?;
+    later_tests.retain(|test| stage.parts.of_test(test) != Some(1));
+    let filter = TestFilter::Except(later_tests);
+    let show_output = false;
+    let plan = TestPlan::interactive(Some(filter), show_output);
 
-        let dir = self.workspace.root().join(self.stage.code_dir());
-        for file in self.sources()?.files {
-            fs::remove_file(dir.join(file.name))?;
+    let supervisor = Supervisor::new(harness.program);
+    let judge = new_judge(&harness.workspace, course, supervisor).with_plan(plan);
+
+    let mut times = Samples::default();
+    for run in 0..=runs {
+        let start = Instant::now();
+        save(harness, stage)?;
+        let sources = Sources::read(harness.workspace.root(), stage)?;
+        let verdict = judge.judge(course, stage, &sources, &Cancel::new(), &mut drop)?;
+        ensure!(
+            verdict.passed(),
+            "the solution of part 1 of {} doesn't pass it: {:?}",
+            stage.name,
+            verdict.kind
+        );
+        if run > 0 {
+            times.push_time(start.elapsed());
         }
-        for file in code {
-            fs_util::write(&dir.join(file.name), file.bytes)?;
-        }
-        Ok(())
+    }
+    Ok(times)
+}
+
+fn time_saves(harness: &Harness<'_>, stage: &Exercise, runs: usize) -> anyhow::Result<Samples> {
+    let mut watched = harness.watch(stage)?;
+    let mut store = harness.store()?;
+
+    let mut times = Samples::default();
+    for _ in 0..runs {
+        // A pass is only announced once, so each run has to forget it.
+        std::thread::sleep(PROGRESS_POLL);
+        store.update(|progress| progress.parts.clear())?;
+        std::thread::sleep(PROGRESS_POLL);
+
+        times.push_time(watched.time_save(Milestone::PartPassed, || save(harness, stage))?);
     }
 
-    /// Times the judge with only the first part's tests, after a run that fills the caches.
-    fn time_own_tests(&self) -> anyhow::Result<Samples> {
-        let mut later_tests = self.course.apparent_tests(self.stage)?;
-        later_tests.retain(|test| self.stage.parts.of_test(test) != Some(1));
-        let filter = TestFilter::Except(later_tests);
-        let show_output = false;
-        let plan = TestPlan::interactive(Some(filter), show_output);
+    watched.quit()?;
+    Ok(times)
+}
 
-        let supervisor = Supervisor::new(self.program);
-        let judge = new_judge(self.workspace, self.course, supervisor).with_plan(plan);
-
-        let mut times = Samples::default();
-        for run in 0..=self.runs {
-            let start = Instant::now();
-            self.save()?;
-            let sources = self.sources()?;
-            let verdict =
-                judge.judge(self.course, self.stage, &sources, &Cancel::new(), &mut drop)?;
-            ensure!(
-                verdict.passed(),
-                "the solution of part 1 of {} doesn't pass it: {:?}",
-                self.stage.name,
-                verdict.kind
-            );
-            if run > 0 {
-                times.push_time(start.elapsed());
-            }
-        }
-        Ok(times)
-    }
-
-    fn time_saves(&self) -> anyhow::Result<Samples> {
-        let mut watched = WatchedStage::start(self.program, self.workspace, self.stage)?;
-        let (mut store, _) = Store::open(&self.workspace.state())?;
-
-        let mut times = Samples::default();
-        for _ in 0..self.runs {
-            // A pass is only announced once, so each run has to forget it.
-            std::thread::sleep(PROGRESS_POLL);
-            store.update(|progress| progress.parts.clear())?;
-            std::thread::sleep(PROGRESS_POLL);
-
-            let verdicts = watched.count(Milestone::Verdict)?;
-            times.push_time(watched.time(Milestone::PartPassed, || self.save())?);
-            watched.wait_for(Milestone::Verdict, verdicts + 1)?;
-        }
-
-        watched.terminal.send("q")?;
-        Ok(times)
-    }
-
-    /// Changes the project in a way that needs no build, because that takes equally long either way.
-    fn save(&self) -> std::io::Result<()> {
-        let dir = self.workspace.root().join(self.stage.code_dir());
-        let mut file = fs::File::options().append(true).open(dir.join(CONFIG))?;
-        file.write_all(b"# Saved again.\n")
-    }
-
-    fn sources(&self) -> anyhow::Result<Sources> {
-        Ok(Sources::read(self.workspace.root(), self.stage)?)
-    }
+/// Changes the project in a way that needs no build, because that takes equally long either way.
+fn save(harness: &Harness<'_>, stage: &Exercise) -> std::io::Result<()> {
+    let path = harness.code_dir(stage).join(CONFIG);
+    let mut file = fs::File::options().append(true).open(path)?;
+    file.write_all(b"# Saved again.\n")
 }

@@ -10,14 +10,12 @@ use backlings_base::logging::{LogError, Milestone};
 use backlings_course::{Course, Exercise};
 use backlings_judge::Toolchain;
 use backlings_progress::Store;
-use backlings_workspace::Workspace;
 use backlings_workspace::projects::ProjectCode;
 
+use super::harness::{FINE, Harness, PATIENCE, poll, runnable};
 use super::row::Row;
-use super::stage_workspace::{StageWorkspace, announce_stage};
 use super::stats::{Samples, millis};
 use super::watch::settle;
-use super::watched_stage::{PATIENCE, WatchedStage};
 use crate::command::stdout;
 
 /// The target for how much later than a plain build the median stage's result appears, in
@@ -49,25 +47,16 @@ pub fn measure(
     runs: usize,
     on: &mut dyn FnMut(&str),
 ) -> anyhow::Result<Vec<Row>> {
-    let setup = StageWorkspace::new(course)?;
-    let workspace = &setup.workspace;
-    let (mut store, _) = Store::open(&workspace.state())?;
+    let harness = Harness::new(program, course)?;
+    let mut store = harness.store()?;
 
     let mut stage_times = Vec::new();
-    for stage in stages {
-        let can_run = announce_stage(stage, on);
-        if !can_run {
-            continue;
-        }
-
-        let project = ProjectCode::new(workspace, course, stage);
+    for stage in runnable(stages, on) {
+        let project = ProjectCode::new(&harness.workspace, course, stage);
         let language = project.reference_language(store.progress());
         project.take_reference(language, &mut store)?;
 
-        let plain_dir = setup.temp_dir.path().join("plain");
-        write_plain_copy(course, stage, &plain_dir)?;
-        let times = time_saves(program, course, workspace, stage, &plain_dir, runs)?;
-        stage_times.push((*stage, times));
+        stage_times.push((stage, time_saves(&harness, stage, runs)?));
     }
 
     let (without_servers, with_servers): (Vec<_>, Vec<_>) = stage_times
@@ -124,15 +113,10 @@ fn summary(stages: &[(&Exercise, Times)], suffix: &str, max_delay: f64) -> Vec<R
     rows
 }
 
-/// Makes the same edits in the workspace's project and in its copy at `plain_dir`, in turns.
-fn time_saves(
-    program: &Path,
-    course: &Course,
-    workspace: &Workspace,
-    stage: &Exercise,
-    plain_dir: &Path,
-    runs: usize,
-) -> anyhow::Result<Times> {
+/// Makes the same edits in the workspace's project and in a plain copy of it, in turns.
+fn time_saves(harness: &Harness<'_>, stage: &Exercise, runs: usize) -> anyhow::Result<Times> {
+    let plain_dir = &harness.temp_dir.path().join("plain");
+    write_plain_copy(harness.course, stage, plain_dir)?;
     let source = fs::read_to_string(plain_dir.join(MAIN))
         .with_context(|| format!("the reference for {} has no {MAIN}", stage.name))?;
 
@@ -141,7 +125,7 @@ fn time_saves(
     cargo.arg("build").current_dir(plain_dir);
     cargo.env("CARGO_TARGET_DIR", plain_dir.join("target"));
 
-    let workspace_main = workspace.root().join(stage.code_dir()).join(MAIN);
+    let workspace_main = harness.code_dir(stage).join(MAIN);
     let edit = |statement: &str| {
         edited(&source, statement).with_context(|| format!("{MAIN} has no `fn main`"))
     };
@@ -155,8 +139,8 @@ fn time_saves(
     let warm_up = edit("assert_eq!(std::env::args().count(), 0);")?;
     time_plain_build(&warm_up)?;
     fs::write(&workspace_main, warm_up)?;
-    let (store, _) = Store::open(&workspace.state())?;
-    let mut watched = WatchedStage::start(program, workspace, stage)?;
+    let store = harness.store()?;
+    let mut watched = harness.watch(stage)?;
 
     // A stage's servers keep running, so they aren't background work that will end.
     let settle_timeout = if stage.needs().servers.is_empty() {
@@ -165,7 +149,7 @@ fn time_saves(
         Duration::from_secs(2)
     };
     // A first stage has no regression tests, so its own tests give the verdict.
-    let milestone = if course.earlier_stages(stage).is_empty() {
+    let milestone = if harness.course.earlier_stages(stage).is_empty() {
         Milestone::Verdict
     } else {
         Milestone::OwnTestsPassed
@@ -178,16 +162,17 @@ fn time_saves(
         settle(&watched.terminal, settle_timeout);
         times.cargo.push_time(time_plain_build(&revision)?);
 
-        let earlier_attempts = attempts(&store)?.len();
-        let earlier_verdicts = watched.count(Milestone::Verdict)?;
-
+        let earlier_passes = passes(&store)?.len();
         let start = Instant::now();
         let save = || fs::write(&workspace_main, revision);
-        let stage_time = millis(watched.time(milestone, save)?);
-        watched.wait_for(Milestone::Verdict, earlier_verdicts + 1)?;
-        let build_time = wait_for_pass(&store, earlier_attempts)?
-            .with_context(|| format!("the reference for {} doesn't pass", stage.name))?;
+        let stage_time = millis(watched.time_save(milestone, save)?);
+
+        let is_recorded = || Ok(passes(&store)?.len() > earlier_passes);
+        let has_passed = poll(FINE, RECORDING_TIMEOUT, is_recorded)?;
+        ensure!(has_passed, "the reference for {} doesn't pass", stage.name);
         times.regressions.push_time(start.elapsed());
+
+        let build_time = passes(&store)?[earlier_passes];
         ensure!(
             stage_time >= build_time as f64,
             "the result of {} appeared before its build had finished",
@@ -196,32 +181,19 @@ fn time_saves(
         times.stage.push(stage_time);
     }
 
-    watched.terminal.send("q")?;
+    watched.quit()?;
     Ok(times)
 }
 
-/// Returns the build time of each recorded attempt in milliseconds, or `None` if it failed.
-fn attempts(store: &Store) -> anyhow::Result<Vec<Option<u64>>> {
-    let mut attempts = Vec::new();
+/// Returns the build time of each recorded pass, in milliseconds. A part's pass doesn't count.
+fn passes(store: &Store) -> anyhow::Result<Vec<u64>> {
+    let mut build_times = Vec::new();
     store.history(|entry| {
-        if let Some(build_time) = entry.compile_ms {
-            attempts.push(entry.passed().then_some(build_time));
+        if entry.passed() {
+            build_times.extend(entry.compile_ms);
         }
     })?;
-    Ok(attempts)
-}
-
-/// Waits for a passing attempt after the `known` ones, and returns its build time. The attempts before
-/// it don't mean failure, because each part's pass is recorded as one.
-fn wait_for_pass(store: &Store, known: usize) -> anyhow::Result<Option<u64>> {
-    let start = Instant::now();
-    while start.elapsed() < RECORDING_TIMEOUT {
-        if let Some(build_time) = attempts(store)?.into_iter().skip(known).flatten().next() {
-            return Ok(Some(build_time));
-        }
-        std::thread::sleep(Duration::from_millis(10));
-    }
-    Ok(None)
+    Ok(build_times)
 }
 
 /// Adds a statement at the start of `main`.

@@ -7,21 +7,18 @@ use std::time::{Duration, Instant};
 
 use anyhow::ensure;
 use backlings_base::fs_util;
-use backlings_base::logging::{LogError, Milestone};
 use backlings_course::Exercise;
 use backlings_progress::Store;
 
 use super::comparison::{self, Comparison};
 use super::contender::Contender;
+use super::harness::{WatchedStage, runnable};
 use super::row::Row;
-use super::stage_workspace::announce_stage;
 use super::stats::Samples;
-use super::watched_stage::{PATIENCE, WatchedStage};
 use crate::command::{logged_output, stdout};
 
 /// With this filter, `run` builds everything and tests nothing.
 const NO_TEST: &str = "no_test_has_this_name";
-const POLL_INTERVAL: Duration = Duration::from_millis(100);
 
 /// The times of one run, from the start of watch mode.
 struct Times {
@@ -40,11 +37,8 @@ pub fn prepare(
     stages: &[&Exercise],
     on: &mut dyn FnMut(&str),
 ) -> anyhow::Result<()> {
-    for stage in stages {
-        let can_run = announce_stage(stage, on);
-        if can_run {
-            contenders_at(comparison, stage)?;
-        }
+    for stage in runnable(stages, on) {
+        contenders_at(comparison, stage)?;
     }
     Ok(())
 }
@@ -60,12 +54,7 @@ pub fn measure(
     on: &mut dyn FnMut(&str),
 ) -> anyhow::Result<Vec<Row>> {
     let mut rows = Vec::new();
-    for stage in stages {
-        let can_run = announce_stage(stage, on);
-        if !can_run {
-            continue;
-        }
-
+    for stage in runnable(stages, on) {
         let mut times_by_binary: Vec<Vec<Times>> = Vec::new();
         for _ in 0..runs {
             // A stage that is already done is judged differently, so each run gets new workspaces.
@@ -174,26 +163,9 @@ fn time_pass(contender: &Contender, stage: &Exercise) -> anyhow::Result<Times> {
 
     // Releases up to 0.15 also log that the stage's own tests have passed, but make the learner wait.
     let can_go_on = format!("Checking {} in the background", stage.name);
-    let mut until_going_on = None;
-    while watched.count(Milestone::Verdict)? == 0 {
-        ensure!(
-            start.elapsed() < PATIENCE && watched.terminal.is_running()?,
-            "watch mode didn't reach a verdict on {}",
-            stage.name
-        );
-        if until_going_on.is_none() && watched.terminal.has_shown(&can_go_on) {
-            until_going_on = Some(start.elapsed());
-        }
-        std::thread::sleep(POLL_INTERVAL);
-    }
+    let went_on_at = watched.time_text(&can_go_on)?;
     let wall_clock = start.elapsed();
-
-    // A process's CPU time only counts once it has been waited for, and so do its servers'.
-    while watched.terminal.is_running()? {
-        ensure!(start.elapsed() < PATIENCE, "watch mode didn't quit");
-        watched.terminal.send("q").log_error("quitting watch mode");
-        std::thread::sleep(POLL_INTERVAL);
-    }
+    watched.quit()?;
 
     let (store, _) = Store::open(&workspace.state())?;
     ensure!(
@@ -205,7 +177,7 @@ fn time_pass(contender: &Contender, stage: &Exercise) -> anyhow::Result<Times> {
 
     let cpu_times = cpu_before.zip(cpu_time_of_children());
     Ok(Times {
-        until_going_on: until_going_on.unwrap_or(wall_clock),
+        until_going_on: went_on_at.map_or(wall_clock, |at| at - start),
         wall_clock,
         cpu: cpu_times.map(|(before, after)| after.saturating_sub(before)),
     })
