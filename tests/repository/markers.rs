@@ -12,10 +12,11 @@ fn read(path: &str) -> String {
 }
 
 /// Returns a kit file's code without its comments, docstrings and unit tests. Its only line breaks
-/// are those that its strings print, so a parameter such as `expected: u32` doesn't pass for a
-/// marker.
+/// are those that its strings print, and it has no `::`, so neither a parameter such as `expected: u32`
+/// nor a path such as `Request::new` passes for a marker.
 fn code_of(path: &str) -> String {
-    let source = read(&format!("kit/{path}"));
+    // The slashes of a URL don't start a comment.
+    let source = read(&format!("kit/{path}")).replace("://", ":");
     let is_python = path.ends_with(".py");
 
     let code = if is_python {
@@ -30,7 +31,7 @@ fn code_of(path: &str) -> String {
 
     // A backslash at the end of a line continues a string.
     let one_line = code.replace("\\\n", "").replace('\n', " ");
-    one_line.replace("\\n", "\n")
+    one_line.replace("\\n", "\n").replace("::", " ")
 }
 
 #[track_caller]
@@ -38,9 +39,24 @@ fn assert_written(marker: &str, writers: &[&str]) {
     for path in writers {
         assert!(
             code_of(path).contains(marker),
-            "kit/{path} doesn't write {marker:?}, which crates/judge/src/markers.rs expects"
+            "kit/{path} doesn't write {marker:?}, which crates/judge/src/verdict/markers.rs expects"
         );
     }
+}
+
+/// Checks a list of markers, each of which has one writer.
+#[track_caller]
+fn assert_each_written<const N: usize>(markers: [&str; N], writers: [&str; N]) {
+    for (marker, writer) in markers.into_iter().zip(writers) {
+        assert_written(marker, &[writer]);
+    }
+}
+
+/// Checks that `writers` print `label` before a value, and returns the value that `marker` has there.
+#[track_caller]
+fn value_after<'a>(label: &str, marker: &'a str, writers: &[&str]) -> &'a str {
+    assert_written(&format!("\n{label}"), writers);
+    marker.strip_prefix(label).unwrap()
 }
 
 #[test]
@@ -71,6 +87,10 @@ fn inputs_and_results() {
         markers::ACTUAL,
         &["python/thread_scheduler.py", "go/problem/limits.go"],
     );
+
+    let got = format!("{} ", markers::GOT_LABEL);
+    assert_written(&format!("\n{got}"), &["labbed/src/lib.rs"]);
+    assert_written(&format!("  {got}"), &["ordersbed/src/invariants.rs"]);
 
     // `expect!` writes the label and the value from separate strings.
     let value_start = markers::CAUGHT_PANIC.find(':').unwrap() + ":   ".len();
@@ -168,6 +188,10 @@ fn commands_that_reproduce_a_failure() {
         markers::REPRODUCTION_HEADING,
         &["blackbox/src/reproduce/mod.rs"],
     );
+    assert_written(
+        markers::REPRODUCTION_REMARK,
+        &["blackbox/src/reproduce/mod.rs"],
+    );
 }
 
 #[test]
@@ -188,6 +212,9 @@ fn labels_in_reports() {
     );
 
     assert_written(markers::WRONG_PORT, &["subprocess/src/readiness.rs"]);
+    assert_written(markers::REQUEST_LABEL, &["blackbox/src/report.rs"]);
+    assert_written(markers::PROCESS_LABEL, &["blackbox/src/report.rs"]);
+    assert_written(markers::EMPTY_LOG, &["blackbox/src/report.rs"]);
     assert_written(markers::RESPONSE_LABEL, &["blackbox/src/report.rs"]);
     assert_written(markers::LOG_TAIL_LABEL, &["blackbox/src/report.rs"]);
     assert_written(
@@ -203,11 +230,209 @@ fn labels_in_reports() {
 }
 
 #[test]
+fn traffic_and_asides_in_reports() {
+    assert_written(markers::TRAFFIC_LABEL, &["socketbed/src/report.rs"]);
+    assert_written(markers::CLIENT_SENDS, &["gateway-api/src/pending.rs"]);
+
+    // `socketbed` writes the client's name and its action from separate strings.
+    let action = markers::CLIENT_SENDS.trim_start();
+    assert_written(&format!("\"{action}{{}}\""), &["socketbed/src/report.rs"]);
+
+    let nothing = format!("\"{}\"", markers::NOTHING_RECEIVED);
+    assert_written(&nothing, &["socketbed/src/receive.rs"]);
+
+    assert_each_written(
+        markers::ASIDE_LABELS,
+        [
+            "gateway-api/src/report.rs",
+            "httpd-api/src/expect.rs",
+            "blackbox/src/report.rs",
+            "socketbed/src/report.rs",
+            "ordersbed/src/trace.rs",
+            "subprocess/src/stacks.rs",
+        ],
+    );
+}
+
+#[test]
 fn hangs_and_exits() {
+    assert_written(markers::NOT_LISTENING, &["subprocess/src/readiness.rs"]);
+    assert_written(markers::AWAITED_CLOSE, &["socketbed/src/receive.rs"]);
     assert_written(markers::STACKS_LABEL, &["subprocess/src/stacks.rs"]);
     assert_written(markers::BUSY_PROGRAM, &["subprocess/src/stacks.rs"]);
     assert_written(markers::NO_HTTP_RESPONSE, &["blackbox/src/http.rs"]);
     assert_written(markers::EXIT_STATUS, &["subprocess/src/process.rs"]);
+}
+
+#[test]
+fn exceeded_limits() {
+    let go = "go/problem/limits.go";
+    let python = "python/practice_budgets.py";
+    assert_written(
+        markers::CPU_TIME,
+        &["counted/src/deadline.rs", "subprocess/src/readiness.rs", go],
+    );
+    assert_written(markers::GO_TIME_LIMIT, &[go]);
+    assert_written(markers::TOO_SLOW, &["python/practice_interpreter.py", go]);
+    assert_written(markers::STEP_LIMIT, &["counted/src/budget.rs"]);
+    assert_written(markers::QUERY_LIMIT, &["sqlcheck/src/questions.rs"]);
+    assert_written(markers::ALLOCATION_LIMIT, &[python, go]);
+    assert_written(markers::CALL_LIMIT, &[python, "awssim/src/faults.rs"]);
+    assert_written(markers::READ_LIMIT, &[python]);
+
+    let assertions = ["counted/src/expect.rs", "go/check/check.go"];
+    let bound = value_after("expected: ", markers::UPPER_BOUND, &assertions);
+    assert_written(&format!("\"{bound}\""), &assertions);
+
+    let call = value_after(
+        "actual:   ",
+        markers::REJECTED_CALL,
+        &["python/practice_results.py"],
+    );
+    assert_written(
+        &format!("\"{call}"),
+        &["../exercises/01_data_structures/binary_search/python/test_binary_search.py"],
+    );
+}
+
+#[test]
+fn missing_results() {
+    assert_written(
+        markers::ANY_TIMEOUT,
+        &["socketbed/src/client.rs", "socketbed/src/receive.rs"],
+    );
+    assert_written(markers::NO_RETURN, &["go/problem/limits.go"]);
+    assert_written(
+        markers::NO_RESPONSE,
+        &["blackbox/src/request.rs", "awssim/src/faults.rs"],
+    );
+    assert_written(
+        markers::CLOSED_CONNECTION,
+        &[
+            "blackbox/src/http.rs",
+            "loopback/src/client.rs",
+            "socketbed/src/receive.rs",
+        ],
+    );
+    assert_written(
+        markers::ANY_EXIT,
+        &["subprocess/src/process.rs", "shellbed/src/run.rs"],
+    );
+
+    let deadlock = format!("\"{}: ", markers::DEADLOCK);
+    assert_written(
+        &deadlock,
+        &["python/thread_scheduler.py", "go/turns/report.go"],
+    );
+}
+
+#[test]
+fn coarse_results_and_crashes() {
+    assert_written(markers::EXPECTED_STATUS, &["blackbox/src/response.rs"]);
+    assert_written(markers::WRONG_EXIT_STATUS, &["shellbed/src/run.rs"]);
+    assert_written(
+        markers::PYTHON_EXCEPTION,
+        &["python/practice_interpreter.py"],
+    );
+    assert_written(
+        markers::GO_PANIC,
+        &["go/check/report_panic.go", "go/problem/limits.go"],
+    );
+
+    let panic = format!("{}: {{message}}", markers::RUST_PANIC);
+    assert_written(
+        &panic,
+        &["counted/src/expect.rs", "prodsim/src/cluster/ingress.rs"],
+    );
+
+    // The kits write the label, and each language spells the value.
+    let assertions = [
+        "counted/src/expect.rs",
+        "python/practice_results.py",
+        "go/check/check.go",
+    ];
+    let value = |marker| value_after("actual:   ", marker, &assertions);
+    assert_eq!(
+        markers::BOOLEAN_RESULTS.map(value),
+        ["true", "false", "True", "False"]
+    );
+    assert_eq!(value(markers::NONE_RESULT), "None");
+}
+
+#[test]
+fn errors_in_any_configuration_file() {
+    assert_written(
+        markers::LINE_REFERENCE,
+        &["plansim/src/syntax.rs", "prodsim/src/handover/file.rs"],
+    );
+    assert_written(markers::UNKNOWN_KEY, &["learner-files/src/keys.rs"]);
+
+    let comparison = format!(
+        "{}{{expected:?}},{}",
+        markers::INLINE_EXPECTED,
+        markers::INLINE_ACTUAL
+    );
+    assert_written(
+        &comparison,
+        &[
+            "clustersim/src/cluster/autoscaler.rs",
+            "counted/src/problem.rs",
+        ],
+    );
+
+    assert_each_written(
+        markers::SUGGESTIONS,
+        [
+            "simkit/src/yaml/node.rs",
+            "cisim/src/github/runs_on.rs",
+            "clustersim/src/manifests.rs",
+            "simkit/src/yaml/node.rs",
+            "awssim/src/lambda/mappings.rs",
+            "clustersim/src/route.rs",
+        ],
+    );
+}
+
+#[test]
+fn errors_in_yaml() {
+    assert_written(markers::DUPLICATE_KEY, &["simkit/src/yaml/load.rs"]);
+    for error in markers::NODE_ERRORS {
+        assert_written(&format!("\"{error}"), &["simkit/src/yaml/node.rs"]);
+    }
+
+    let object = format!("{{name:?}}{}", markers::INVALID_OBJECT);
+    assert_written(&object, &["clustersim/src/validate/mod.rs"]);
+    let kind = format!(
+        "{}{{kind:?}}{}",
+        markers::UNKNOWN_KIND,
+        markers::KIND_VERSION
+    );
+    assert_written(&kind, &["clustersim/src/kinds.rs"]);
+    let rule = format!("{}{{name}}{}", markers::RULE_GROUP, markers::RULE_NUMBER);
+    assert_written(&rule, &["promsim/src/rules/file.rs"]);
+
+    assert_written(
+        markers::WRONG_TARGET_PORT,
+        &["../exercises/12_containers/k8s_manifests/tests.rs"],
+    );
+    assert_written(
+        markers::PUBLISHED_PORTS,
+        &["../exercises/12_containers/compose_stack/tests.rs"],
+    );
+}
+
+#[test]
+fn errors_in_terraform_and_dockerfiles() {
+    assert_written(markers::DECLARED_TWICE, &["plansim/src/config.rs"]);
+    let function = format!("{{name}}{} ", markers::FAILED_FUNCTION);
+    assert_written(&function, &["plansim/src/functions/mod.rs"]);
+
+    assert_written(markers::FAILED_INSTRUCTION, &["buildsim/src/error.rs"]);
+    assert_written(markers::FAILED_EXEC, &["buildsim/src/shell/mod.rs"]);
+    assert_written(
+        markers::CACHE_MISS,
+        &["../exercises/12_containers/docker_multistage/tests.rs"],
+    );
 }
 
 #[test]
@@ -217,9 +442,13 @@ fn every_marker_is_tested() {
     let is_separator = |character: char| !character.is_alphanumeric() && character != '_';
     let words: HashSet<&str> = tests.split(is_separator).collect();
 
-    let module = read("crates/judge/src/markers.rs");
+    let module = read("crates/judge/src/verdict/markers.rs");
     for declaration in module.split("pub const ").skip(1) {
-        let (name, _) = declaration.split_once(':').unwrap();
-        assert!(words.contains(name), "no test checks who writes {name}");
+        let (name, rest) = declaration.split_once(':').unwrap();
+        // A list of other markers has no phrase of its own.
+        let (value, _) = rest.split_once(";\n").unwrap();
+        if value.contains('"') {
+            assert!(words.contains(name), "no test checks who writes {name}");
+        }
     }
 }

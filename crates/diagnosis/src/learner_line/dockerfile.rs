@@ -1,12 +1,13 @@
 //! Finds the instruction of a Dockerfile that a message quotes.
 
 use backlings_base::text::one_line;
+use backlings_judge::markers::{CACHE_MISS, FAILED_EXEC, FAILED_INSTRUCTION};
 
 use super::search::{Line, Text};
 
 pub(super) const NAME: &str = "Dockerfile";
 /// What precedes a quoted instruction, from the most specific.
-const LABELS: [&str; 2] = ["first step that missed the cache: ", "\n  in: "];
+const LABELS: [&str; 2] = [CACHE_MISS, FAILED_INSTRUCTION];
 
 pub(super) fn find<'t>(message: &str, texts: &[&'t Text]) -> Option<Line<'t>> {
     let text = texts.iter().find(|text| text.name == NAME)?;
@@ -19,7 +20,7 @@ pub(super) fn find<'t>(message: &str, texts: &[&'t Text]) -> Option<Line<'t>> {
             .map(|(line, _)| line);
     }
 
-    if message.contains(": exec ") {
+    if message.contains(FAILED_EXEC) {
         let last = |keyword| {
             text.code()
                 .rfind(|it| it.text.to_uppercase().starts_with(keyword))

@@ -14,6 +14,7 @@ mod yaml;
 pub use relocate::relocate_failure;
 
 use backlings_course::{Exercise, File};
+use backlings_judge::markers::UNKNOWN_KEY;
 use backlings_judge::{Diagnostic, Failure, Frame, Location, Sources, Trace, TraceKind, Verdict};
 
 use search::{Line, Text};
@@ -58,9 +59,7 @@ pub(crate) fn add_frames(exercise: &Exercise, sources: &Sources, verdict: &mut V
 
 /// Finds a misspelled key, which some formats ignore, so that only a note reports it.
 fn ignored_key<'t>(notes: &[String], texts: &'t [Text]) -> Option<Line<'t>> {
-    let note = notes
-        .iter()
-        .find(|note| note.contains(" the unknown key `"))?;
+    let note = notes.iter().find(|note| note.contains(UNKNOWN_KEY))?;
     yaml::find(note, &Vec::from_iter(texts))
 }
 

@@ -9,15 +9,6 @@ const MAX_LINES: usize = 5_000;
 const MAX_LINE_CHARS: usize = 500;
 /// How many of a message's values are looked up.
 pub(super) const MAX_TERMS: usize = 16;
-/// What follows these words is a suggestion or a requirement, as opposed to the learner's text.
-const SUGGESTIONS: [&str; 6] = [
-    "(did you mean",
-    "(try ",
-    "; the ",
-    "needs the ",
-    " requires ",
-    ", but the ",
-];
 
 /// One of the learner's files.
 pub(super) struct Text {
@@ -107,7 +98,7 @@ pub(super) fn named_line<'t>(message: &str, text: &'t Text) -> Option<Line<'t>> 
             return None;
         }
         let rest = &message[start + name.len()..];
-        let number = [", line ", ": line ", ":"]
+        let number = [markers::LINE_REFERENCE, ": line ", ":"]
             .iter()
             .find_map(|it| rest.strip_prefix(it))?;
         text.line(leading_number(number)?)
@@ -152,7 +143,10 @@ pub(super) fn bare_terms(error: &str) -> Vec<&str> {
 }
 
 fn without_suggestion(error: &str) -> &str {
-    let end = SUGGESTIONS.iter().filter_map(|it| error.find(it)).min();
+    let end = markers::SUGGESTIONS
+        .iter()
+        .filter_map(|it| error.find(it))
+        .min();
     &error[..end.unwrap_or(error.len())]
 }
 
@@ -166,8 +160,11 @@ pub(super) fn offending_value<'t>(message: &str, texts: &[&'t Text]) -> Option<L
     let complaint = message.lines().rfind(is_complaint)?;
 
     // An expected value says nothing about where the mistake is, but an address that was used does.
-    let (scenario, actual) = match complaint.split_once("expected ") {
-        Some((scenario, rest)) => (scenario, rest.split_once(" got ").unwrap_or_default().1),
+    let (scenario, actual) = match complaint.split_once(markers::INLINE_EXPECTED) {
+        Some((scenario, rest)) => {
+            let (_, actual) = rest.split_once(markers::INLINE_ACTUAL).unwrap_or_default();
+            (scenario, actual)
+        }
         None => ("", complaint),
     };
     let has_port = |term: &&str| {

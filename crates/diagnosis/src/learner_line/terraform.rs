@@ -1,6 +1,7 @@
 //! Finds the line of a Terraform error, which starts with an address such as `aws_vpc.this: `.
 
 use backlings_base::text::is_word_break;
+use backlings_judge::markers::{DECLARED_TWICE, FAILED_FUNCTION};
 
 use super::search::{Line, MAX_TERMS, Text, bare_terms, only, quoted_terms};
 
@@ -8,7 +9,7 @@ pub(super) fn find<'t>(message: &str, texts: &[&'t Text]) -> Option<Line<'t>> {
     let files = texts.iter().filter(|text| text.name.ends_with(".tf"));
     let lines = Vec::from_iter(files.flat_map(|text| text.code()));
 
-    if let Some((start, _)) = message.split_once(" is declared twice") {
+    if let Some((start, _)) = message.split_once(DECLARED_TWICE) {
         let blocks = declarations(start.rsplit(' ').next()?, &lines);
         return blocks.last().map(|block| block[0]);
     }
@@ -31,7 +32,7 @@ pub(super) fn find<'t>(message: &str, texts: &[&'t Text]) -> Option<Line<'t>> {
 fn culprit<'t>(error: &str, block: &[Line<'t>]) -> Option<Line<'t>> {
     let calls = error
         .split_whitespace()
-        .filter_map(|it| it.strip_suffix("():"));
+        .filter_map(|it| it.strip_suffix(FAILED_FUNCTION));
     let mut terms = quoted_terms(error)
         .into_iter()
         .chain(bare_terms(error))

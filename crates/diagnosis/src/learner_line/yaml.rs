@@ -4,6 +4,7 @@
 //! collection or an alias ends at the line where that starts.
 
 use backlings_base::text::has_word;
+use backlings_judge::markers::{self, INVALID_OBJECT, KIND_VERSION, UNKNOWN_KIND};
 
 use super::has_extension;
 use super::search::{Line, MAX_TERMS, Text, leading_number, only, quoted_terms};
@@ -15,8 +16,8 @@ const ITEM: &str = "-";
 
 /// Symptoms that name no field, and the key that decides them.
 const SYMPTOMS: [(&str, &str); 2] = [
-    ("reach a pod on port", "targetPort"),
-    ("published ports", "ports"),
+    (markers::WRONG_TARGET_PORT, "targetPort"),
+    (markers::PUBLISHED_PORTS, "ports"),
 ];
 
 /// A key, a list item or a line of a long value.
@@ -70,7 +71,8 @@ pub(super) fn find<'t>(message: &str, texts: &[&'t Text]) -> Option<Line<'t>> {
 
 /// Finds the repetition of a key in the mapping that starts on `start`, which the parser reports.
 pub(super) fn duplicate_key<'t>(message: &str, start: Line<'t>) -> Option<Line<'t>> {
-    let (key, _) = message.split_once("duplicate key `")?.1.split_once('`')?;
+    let (_, rest) = message.split_once(markers::DUPLICATE_KEY)?;
+    let (key, _) = rest.split_once('`')?;
     let nodes = nodes(start.file);
     let first = nodes
         .iter()
@@ -88,10 +90,8 @@ fn paths(message: &str) -> impl Iterator<Item = (&str, &str)> {
         .filter_map(move |word| {
             rest = &rest[word.len()..];
             let path = word.trim_end().trim_matches(['`', '"', ':', ',', '.']);
-            let is_subject = word.starts_with('`')
-                && ["has the ", "must be ", "needs the "]
-                    .iter()
-                    .any(|it| rest.starts_with(it));
+            let is_subject =
+                word.starts_with('`') && markers::NODE_ERRORS.iter().any(|it| rest.starts_with(it));
             let is_nested = path.contains(['.', '[']) && !has_extension(path, &EXTENSIONS);
             (is_subject || is_nested).then_some((path, rest))
         });
@@ -121,7 +121,7 @@ fn follow<'t>(path: &str, error: &str, message: &str, document: &[Node<'t>]) -> 
         line: culprit.unwrap_or(tree[0].line),
         evidence: (
             kind.is_some_and(|kind| has_word(message, kind)),
-            name.is_some_and(|name| message.contains(&format!("{name:?} is "))),
+            name.is_some_and(|name| message.contains(&format!("{name:?}{INVALID_OBJECT}"))),
             depth,
             culprit.is_some(),
         ),
@@ -144,9 +144,7 @@ fn unknown_kind<'t>(message: &str, document: &[Node<'t>]) -> Option<Line<'t>> {
 
     let kind = value(document, "kind")?;
     let version = value(document, "apiVersion")?;
-    if !message.contains(&format!(
-        "no matches for kind {kind:?} in version {version:?}"
-    )) {
+    if !message.contains(&format!("{UNKNOWN_KIND}{kind:?}{KIND_VERSION}{version:?}")) {
         return None;
     }
     let wrong_key = if has_word(COMMON_KINDS, kind) {
@@ -159,7 +157,9 @@ fn unknown_kind<'t>(message: &str, document: &[Node<'t>]) -> Option<Line<'t>> {
 
 /// Handles an error in "group NAME, rule NUMBER". One that names no key is about the expression.
 fn prometheus_rule<'t>(message: &str, document: &[Node<'t>]) -> Option<Line<'t>> {
-    let (name, error) = message.split_once("group ")?.1.split_once(", rule ")?;
+    let (_, rest) = message.split_once(markers::RULE_GROUP)?;
+    let (name, error) = rest.split_once(markers::RULE_NUMBER)?;
+
     let mut groups = children(&child(document, "groups")?[1..]);
     let group = groups.find(|group| value(&group[1..], "name") == Some(name))?;
     let mut rules = children(&child(&group[1..], "rules")?[1..]);

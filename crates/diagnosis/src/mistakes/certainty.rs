@@ -2,8 +2,38 @@
 //! algorithm fails the same test with the same message, and so does every service that loses data.
 
 use backlings_course::ExpectedFailure;
-use backlings_judge::markers::{COARSE_RESULT, CRASH, NO_RESULT, OVER_LIMIT};
+use backlings_judge::markers::{self, OVER_LIMIT};
 use backlings_judge::{Certainty, Failure, Verdict, hashing};
+
+/// How the kits and the runtimes report that there was no result to compare.
+const NO_RESULT: [&str; 10] = [
+    markers::ANY_TIMEOUT,
+    markers::NO_RETURN,
+    markers::DEADLOCK,
+    markers::NO_RESPONSE,
+    markers::CLOSED_CONNECTION,
+    markers::ANY_EXIT,
+    "assertion failed: ",
+    "RecursionError",
+    "stack overflow",
+    "overflowed its stack",
+];
+
+/// Results with so few possible values that unrelated mistakes produce the same one.
+const COARSE_RESULT: [&str; 4] = [
+    markers::EXPECTED_STATUS,
+    markers::WRONG_EXIT_STATUS,
+    "left: true",
+    "left: false",
+];
+
+/// How the kits report an exception, a panic or a missing return value.
+const CRASH: [&str; 4] = [
+    markers::PYTHON_EXCEPTION,
+    markers::RUST_PANIC,
+    markers::GO_PANIC,
+    markers::NONE_RESULT,
+];
 
 /// Judges a match by the failures that the learner shares with the `known` wrong answer.
 pub(super) fn of_match(
@@ -35,7 +65,8 @@ pub(super) fn of_match(
 
 /// Returns whether a failure's message would probably differ for another mistake.
 fn is_specific(failure: &Failure, verdict: &Verdict) -> bool {
-    if failure.says(&OVER_LIMIT) || failure.says(&NO_RESULT) || failure.says(&COARSE_RESULT) {
+    let is_coarse = failure.says(&COARSE_RESULT) || failure.says(&markers::BOOLEAN_RESULTS);
+    if is_coarse || failure.says(&OVER_LIMIT) || failure.says(&NO_RESULT) {
         return false;
     }
 

@@ -1,6 +1,6 @@
 //! Picks a line from a log that has no stack trace in a known format.
 
-use backlings_judge::Trace;
+use backlings_judge::{Trace, markers};
 
 use super::error::Reported;
 use super::learner_code::LearnerCode;
@@ -24,7 +24,7 @@ const ROUTINE: [&str; 11] = [
     "] shutting down: master",
     "] reason: ",
     "gunicorn.errors.haltserver",
-    "(the service printed nothing)",
+    markers::EMPTY_LOG,
 ];
 
 pub(super) fn logged_error(lines: &[&str], code: &LearnerCode<'_>) -> Option<Trace> {

@@ -1,5 +1,6 @@
 //! Parses Rust's panics, and the error that `main` returns.
 
+use backlings_judge::markers::{AWAITED_CLOSE, NOT_LISTENING};
 use backlings_judge::{Trace, TraceKind};
 
 use super::error::Reported;
@@ -66,13 +67,13 @@ pub(crate) fn usual_reasons_for_hang(message: &str, is_http: bool, cpu: CpuUse) 
     let summary = if cpu == CpuUse::Busy {
         "Your program keeps using the CPU. Look for an infinite loop, such as one that doesn't \
          advance, or that continues after `read` returns 0 at the end of the stream."
-    } else if message.contains("didn't accept connections") {
+    } else if message.contains(NOT_LISTENING) {
         "Your program is blocked before it listens. Look for a deadlock, or a background loop that \
          is called or awaited instead of spawned."
     } else if is_http {
         "Your program is blocked. The usual reason is a deadlock: it locks a `Mutex` again while a \
          guard is alive, holds a guard across `.await`, or waits for a pooled connection or a channel."
-    } else if message.contains("to close the connection") {
+    } else if message.contains(AWAITED_CLOSE) {
         "Your program is blocked. A connection stays open while any clone of its stream exists, so \
          look for a stored clone, a thread that still waits on a channel, or a deadlock."
     } else {

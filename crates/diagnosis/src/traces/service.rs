@@ -67,7 +67,7 @@ impl Report<'_> {
 
         let actual = self.text(SectionKind::Actual);
         let has_responded = response.starts_with(char::is_numeric)
-            || !actual.is_empty() && !actual.starts_with("nothing");
+            || !actual.is_empty() && !actual.starts_with(markers::NOTHING_RECEIVED);
         if has_responded {
             None
         } else {

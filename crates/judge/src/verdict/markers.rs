@@ -35,6 +35,9 @@ pub const EXPECTED: &str = "\nexpected: ";
 /// Starts the actual value, after [`EXPECTED`]. The screen keeps their first difference visible.
 pub const ACTUAL: &str = "\nactual: ";
 
+/// Takes the place of [`ACTUAL`] in the assertions of `labbed` and `ordersbed`.
+pub const GOT_LABEL: &str = "got:";
+
 /// Precedes the message of a panic that `counted::expect!` caught. The failure then points to that
 /// panic instead of the assertion.
 pub const CAUGHT_PANIC: &str = "\nactual:   panicked: ";
@@ -122,6 +125,31 @@ pub const ACTUAL_LABEL: &str = "Actual:";
 /// Takes the place of [`ACTUAL_LABEL`] in the reports of `socketbed`, `httpd-api` and `respd-api`.
 pub const RECEIVED_LABEL: &str = "Received:";
 
+/// Starts the value after [`RECEIVED_LABEL`] if the service didn't respond. Its log may then say why.
+pub const NOTHING_RECEIVED: &str = "nothing";
+
+/// Labels the request in `blackbox`'s report. The screen shows its first lines.
+pub const REQUEST_LABEL: &str = "Request:";
+
+/// Labels the last events on a test's connections in `socketbed`'s report.
+pub const TRAFFIC_LABEL: &str = "Traffic:";
+
+/// Follows a client's name in those events. The screen prefers the last thing that a client sent.
+pub const CLIENT_SENDS: &str = " sends ";
+
+/// Labels the process that failed in `blackbox`'s report.
+pub const PROCESS_LABEL: &str = "Process:";
+
+/// Label the sections that describe a test's circumstances instead of its failure.
+pub const ASIDE_LABELS: [&str; 6] = [
+    "Config:",
+    "Head:",
+    "In .env:",
+    "Note:",
+    "Output:",
+    STACKS_LABEL,
+];
+
 /// Labels the response in `blackbox`'s report. Hints inspect the response, and the screen shows the
 /// log after a 5xx status.
 pub const RESPONSE_LABEL: &str = "Response:";
@@ -131,6 +159,9 @@ pub const LOG_LABEL: &str = "Log:";
 
 /// Takes the place of [`LOG_LABEL`] when `blackbox` quotes the end of the whole log.
 pub const LOG_TAIL_LABEL: &str = "Log tail:";
+
+/// Takes the place of an empty log in `blackbox`'s report, so it isn't quoted as the service's words.
+pub const EMPTY_LOG: &str = "(the service printed nothing)";
 
 /// Labels what `subprocess` finds out about a service that doesn't respond. The judge finds the line
 /// that waits or loops in it.
@@ -142,55 +173,176 @@ pub const BUSY_PROGRAM: &str = "The program is using the CPU.";
 /// Appears in `blackbox`'s message when a handler hangs. The usual reasons in Rust depend on it.
 pub const NO_HTTP_RESPONSE: &str = "before the service began to respond";
 
+/// Appears in `subprocess`'s message when a service hangs before it listens. The usual reasons in Rust
+/// depend on it.
+pub const NOT_LISTENING: &str = "didn't accept connections";
+
+/// Appears in `socketbed`'s message when a connection stays open. The usual reasons in Rust depend on it.
+pub const AWAITED_CLOSE: &str = "to close the connection";
+
 /// Precedes the status when `subprocess` describes an exit. The end of the log then says why.
 pub const EXIT_STATUS: &str = "exited with status ";
 
 /// Starts the commands at the end of `blackbox`'s report. Hints don't treat them as part of the response.
 pub const REPRODUCTION_HEADING: &str = "To reproduce";
 
+/// Starts the remarks after those commands, which the screen may leave out.
+pub const REPRODUCTION_REMARK: &str = "\nIf ";
+
 // Kinds of failures, which decide how much a match with a known mistake means
+
+/// Appears when `counted`, `subprocess` or the Go kit stops code that has run for too long.
+pub const CPU_TIME: &str = "of CPU time";
+
+/// Appears in the Go kit's message when a call exceeds its time limit.
+pub const GO_TIME_LIMIT: &str = "didn't return in time";
+
+/// One of the explanations that the Python and Go kits offer for an exceeded time limit.
+pub const TOO_SLOW: &str = "too slow";
+
+/// Starts `counted`'s message when code exceeds a budget of steps.
+pub const STEP_LIMIT: &str = "exceeded the limit of ";
+
+/// Appears in `sqlcheck`'s message when a correct query does too much work.
+pub const QUERY_LIMIT: &str = "steps on the large database";
+
+/// Appears when Python or Go code exceeds its limit on memory.
+pub const ALLOCATION_LIMIT: &str = "allocated more than ";
+
+/// Appears when Python code compares too often, or a function calls `awssim` too often.
+pub const CALL_LIMIT: &str = "made more than ";
+
+/// Appears when Python code reads too many elements.
+pub const READ_LIMIT: &str = "read more than ";
+
+/// An upper bound as the [`EXPECTED`] value of `counted` or the Go kit.
+pub const UPPER_BOUND: &str = "expected: at most ";
+
+/// The [`ACTUAL`] value when a Python exercise's tests reject a call, such as one too many.
+pub const REJECTED_CALL: &str = "actual:   called ";
 
 /// How the kits report that code needed too much time, memory or work.
 pub const OVER_LIMIT: [&str; 12] = [
     PYTHON_TIME_LIMIT,
     OPERATION_LIMIT,
-    "of CPU time",
-    "didn't return in time",
-    "exceeded the limit of ",
-    "expected: at most ",
-    "steps on the large database",
-    "allocated more than ",
-    "made more than ",
-    "read more than ",
-    "actual:   called ",
-    "too slow",
+    CPU_TIME,
+    GO_TIME_LIMIT,
+    TOO_SLOW,
+    STEP_LIMIT,
+    QUERY_LIMIT,
+    ALLOCATION_LIMIT,
+    CALL_LIMIT,
+    READ_LIMIT,
+    UPPER_BOUND,
+    REJECTED_CALL,
 ];
 
-/// How the kits report that there was no result to compare.
-pub const NO_RESULT: [&str; 10] = [
-    "timed out",
-    "didn't return",
-    "deadlock",
-    "no response",
-    "closed the connection",
-    "exited with ",
-    "assertion failed: ",
-    "RecursionError",
-    "stack overflow",
-    "overflowed its stack",
-];
+/// Appears in [`TIMED_OUT`], and when one of `socketbed`'s clients gives up.
+pub const ANY_TIMEOUT: &str = "timed out";
 
-/// Results with so few possible values that unrelated mistakes produce the same one.
-pub const COARSE_RESULT: [&str; 8] = [
-    "expected status ",
-    "wrong exit status",
+/// Appears when the Go kit stops a call for any reason.
+pub const NO_RETURN: &str = "didn't return";
+
+/// Appears when the Python or Go kit finds that every thread or goroutine is blocked.
+pub const DEADLOCK: &str = "deadlock";
+
+/// Appears when `blackbox` or `awssim` gives up waiting for a response.
+pub const NO_RESPONSE: &str = "no response";
+
+/// Appears when a service hangs up on `blackbox`, `loopback` or `socketbed`.
+pub const CLOSED_CONNECTION: &str = "closed the connection";
+
+/// Appears in [`EXIT_STATUS`], and when a script doesn't fail where `shellbed` expects it to.
+pub const ANY_EXIT: &str = "exited with ";
+
+/// Precedes the status code that `blackbox` expected.
+pub const EXPECTED_STATUS: &str = "expected status ";
+
+/// Appears in `shellbed`'s message when only a script's exit status is wrong.
+pub const WRONG_EXIT_STATUS: &str = "wrong exit status";
+
+/// A Boolean as the [`ACTUAL`] value, in each language's spelling.
+pub const BOOLEAN_RESULTS: [&str; 4] = [
     "actual:   true",
     "actual:   false",
     "actual:   True",
     "actual:   False",
-    "left: true",
-    "left: false",
 ];
 
-/// How the kits report an exception, a panic or a missing return value.
-pub const CRASH: [&str; 4] = ["raised ", "panicked", "panic: ", "actual:   None"];
+/// The [`ACTUAL`] value of a Python function that returns nothing.
+pub const NONE_RESULT: &str = "actual:   None";
+
+/// Precedes the type of an exception that the Python kit caught.
+pub const PYTHON_EXCEPTION: &str = "raised ";
+
+/// Appears in [`CAUGHT_PANIC`], and when a handler panics in `prodsim`.
+pub const RUST_PANIC: &str = "panicked";
+
+/// Precedes the value of a panic that the Go kit caught.
+pub const GO_PANIC: &str = "panic: ";
+
+// Errors in a configuration file, which lead to the learner's line
+
+/// Comes between a file's name and a line's number in the errors of `plansim` and `prodsim`.
+pub const LINE_REFERENCE: &str = ", line ";
+
+/// Precedes the expected value in a message of one line.
+pub const INLINE_EXPECTED: &str = "expected ";
+
+/// Precedes the actual value, after [`INLINE_EXPECTED`].
+pub const INLINE_ACTUAL: &str = " got ";
+
+/// What follows these words is a suggestion or a requirement, as opposed to the learner's text.
+pub const SUGGESTIONS: [&str; 6] = [
+    "(did you mean",
+    "(try ",
+    "; the ",
+    "needs the ",
+    " requires ",
+    ", but the ",
+];
+
+/// Precedes a misspelled key in a note from `learner-files`.
+pub const UNKNOWN_KEY: &str = " the unknown key `";
+
+/// Precedes a key that `simkit` found twice in a YAML mapping.
+pub const DUPLICATE_KEY: &str = "duplicate key `";
+
+/// One of these follows the path of the YAML node that an error from `simkit` is about.
+pub const NODE_ERRORS: [&str; 3] = ["has the ", "must be ", "needs the "];
+
+/// Follows the quoted name of a Kubernetes object that `clustersim` rejects.
+pub const INVALID_OBJECT: &str = " is ";
+
+/// Precedes a manifest's `kind` if `clustersim` doesn't know it.
+pub const UNKNOWN_KIND: &str = "no matches for kind ";
+
+/// Precedes the manifest's `apiVersion`, after [`UNKNOWN_KIND`].
+pub const KIND_VERSION: &str = " in version ";
+
+/// Appears when an exercise's tests find that a Service has the wrong `targetPort`.
+pub const WRONG_TARGET_PORT: &str = "reach a pod on port";
+
+/// Appears when an exercise's tests find that a Compose file has the wrong `ports`.
+pub const PUBLISHED_PORTS: &str = "published ports";
+
+/// Precedes the name of the group in which `promsim` rejects a rule.
+pub const RULE_GROUP: &str = "group ";
+
+/// Precedes the number of that rule.
+pub const RULE_NUMBER: &str = ", rule ";
+
+/// Follows a Terraform address that `plansim` found twice.
+pub const DECLARED_TWICE: &str = " is declared twice";
+
+/// Follows the name of a Terraform function that failed in `plansim`.
+pub const FAILED_FUNCTION: &str = "():";
+
+/// Precedes the Dockerfile instruction that failed in `buildsim`.
+pub const FAILED_INSTRUCTION: &str = "\n  in: ";
+
+/// Precedes the instruction that an exercise's tests blame for a slow rebuild.
+pub const CACHE_MISS: &str = "first step that missed the cache: ";
+
+/// Appears when `buildsim` can't start a container's command.
+pub const FAILED_EXEC: &str = ": exec ";

@@ -45,9 +45,9 @@ pub enum SectionKind {
 impl SectionKind {
     fn of_label(label: &str) -> Self {
         match label {
-            "Request:" => Self::Request,
-            "Traffic:" => Self::Traffic,
-            "Process:" => Self::Process,
+            markers::REQUEST_LABEL => Self::Request,
+            markers::TRAFFIC_LABEL => Self::Traffic,
+            markers::PROCESS_LABEL => Self::Process,
             markers::RESPONSE_LABEL => Self::Response,
             markers::EXPECTED_LABEL => Self::Expected,
             markers::ACTUAL_LABEL | markers::RECEIVED_LABEL => Self::Actual,

@@ -11,7 +11,7 @@ use super::wrapping::Format;
 const EXPECTED: [&str; 6] = [
     markers::EXPECTED_LABEL,
     markers::EXPECTED.trim_ascii(),
-    "expected",
+    markers::INLINE_EXPECTED.trim_ascii(),
     "want:",
     "want",
     "right:",
@@ -20,8 +20,8 @@ const ACTUAL: [&str; 6] = [
     markers::ACTUAL_LABEL,
     markers::RECEIVED_LABEL,
     markers::ACTUAL.trim_ascii(),
-    "got:",
-    "got",
+    markers::GOT_LABEL,
+    markers::INLINE_ACTUAL.trim_ascii(),
     "left:",
 ];
 

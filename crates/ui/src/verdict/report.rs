@@ -1,6 +1,7 @@
 //! Lays out a failure's details: a stage's exchange, log and replay command, or a traceback.
 
 use backlings_base::text;
+use backlings_judge::markers::{ASIDE_LABELS, CLIENT_SENDS, REPRODUCTION_REMARK};
 use backlings_judge::{Failure, Section, SectionKind, Trace, TraceKind};
 
 use super::rows::{Link, Rank, Row, Tier, bind, demote_after, ranked};
@@ -14,12 +15,8 @@ const INDENT: &str = "              ";
 const MAX_DISTANCE: usize = 8;
 /// Longer instructions for reproducing a failure would hide the exchange.
 const SHORT_REPLAY_ROWS: usize = 4;
-/// Starts the line that `feedback::annotate` adds to name the rules that a test checks.
+/// Starts the line that the `diagnosis` crate adds to name the rules that a test checks.
 const RULE_REFERENCE: &str = "See rule";
-/// The labels of the sections that describe a test's circumstances instead of its failure.
-const ASIDES: [&str; 6] = [
-    "Config:", "Head:", "In .env:", "Note:", "Output:", "Stacks:",
-];
 
 pub(super) fn rows(failure: &Failure, format: Format<'_>) -> Vec<Row> {
     let sections = failure.sections();
@@ -113,7 +110,7 @@ impl Report<'_> {
 
         let best_ranks: &[Rank] = match section.kind {
             SectionKind::Request => &[Tier::Input.at(1), Tier::Input.at(2)],
-            _ if ASIDES.contains(&section.label) => &[Tier::Detail.at(3)],
+            _ if ASIDE_LABELS.contains(&section.label) => &[Tier::Detail.at(3)],
             // The error in the log may be unrelated to a wrong value, so both are shown.
             _ if self.is_explained() && is_compared => &[Tier::Input.at(0)],
             _ if self.is_explained() => &[Tier::Detail.at(0)],
@@ -130,7 +127,9 @@ impl Report<'_> {
 
     /// Prefers the latest events, and above all the last thing that a client sent.
     fn traffic(&self, events: &[String]) -> Vec<Row> {
-        let last_sent = events.iter().rposition(|event| event.contains(" sends "));
+        let last_sent = events
+            .iter()
+            .rposition(|event| event.contains(CLIENT_SENDS));
 
         let mut rows = Vec::new();
         for (index, event) in events.iter().enumerate() {
@@ -179,7 +178,8 @@ impl Report<'_> {
 
     /// Keeps the commands together with their heading, but not with the remarks that follow them.
     fn replay(&self, text: &str) -> Vec<Row> {
-        let (commands, remarks) = text.split_at(text.find("\nIf ").unwrap_or(text.len()));
+        let commands_end = text.find(REPRODUCTION_REMARK).unwrap_or(text.len());
+        let (commands, remarks) = text.split_at(commands_end);
         let mut rows = message::rows(&self.lines(commands), self.format);
         let rank = if rows.len() <= SHORT_REPLAY_ROWS {
             Tier::Lead.at(1)
