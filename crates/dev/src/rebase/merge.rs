@@ -1,6 +1,7 @@
 //! A three-way merge that aligns files by their code and ignores comments when it looks for
 //! conflicts.
 
+use backlings_base::syntax::Syntax;
 use backlings_course::problem_text;
 
 /// A conflict in which the current solution and the wrong answer both changed the same code.
@@ -159,18 +160,14 @@ fn pick<'a>(base: &str, wrong: &'a str, current: &'a str) -> &'a str {
 /// Splits a source file into its problem statement and its lines of code. An empty line is appended
 /// as a sentinel.
 fn parse<'a>(file: &str, source: &'a str) -> (&'a str, Vec<Line<'a>>) {
-    let comment_markers: &[&str] = match file.rsplit('.').next() {
-        Some("rs") => &["//"],
-        Some("sql" | "lua") => &["--"],
-        _ => &["#", "//"],
-    };
+    let marker = Syntax::of(file).line_comment;
     let header = problem_text::header(file, source);
 
     let mut comments_start = header.len();
     let mut line_start = header.len();
     let mut lines = Vec::new();
     for text in source[comments_start..].split_inclusive('\n') {
-        let code = without_comment(text, comment_markers);
+        let code = without_comment(text, marker);
         if !code.is_empty() {
             let above = &source[comments_start..line_start];
             lines.push(Line { above, text, code });
@@ -189,14 +186,14 @@ fn parse<'a>(file: &str, source: &'a str) -> (&'a str, Vec<Line<'a>>) {
 
 /// Strips a line's trailing comment. A comment marker counts only at the start of a word and
 /// outside double quotes.
-fn without_comment<'a>(line: &'a str, markers: &[&str]) -> &'a str {
+fn without_comment<'a>(line: &'a str, marker: &str) -> &'a str {
     let starts_comment = |at: &usize| {
         let before = &line[..*at];
         before.chars().next_back().is_none_or(char::is_whitespace)
             && before.matches('"').count().is_multiple_of(2)
     };
-    let found = markers.iter().flat_map(|marker| line.match_indices(marker));
-    let start = found.map(|(at, _)| at).filter(starts_comment).min();
+    let mut found = line.match_indices(marker).map(|(at, _)| at);
+    let start = found.find(starts_comment);
     line[..start.unwrap_or(line.len())].trim_end()
 }
 
@@ -262,9 +259,15 @@ mod tests {
     }
 
     #[test]
+    fn floor_division_in_python_is_not_a_comment() {
+        let (_, lines) = parse("x.py", "half = size // 2  # rounded down\n");
+        assert_eq!(lines[0].code, "half = size // 2");
+    }
+
+    #[test]
     fn a_marker_in_a_string_is_not_a_comment() {
         assert_eq!(
-            without_comment("f(\"a // b\"); // c\n", &["//"]),
+            without_comment("f(\"a // b\"); // c\n", "//"),
             "f(\"a // b\");"
         );
     }
