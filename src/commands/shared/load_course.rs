@@ -1,6 +1,7 @@
 //! Loads the course for a command, and locates a workspace's course if it has moved.
 
 use std::path::{Path, PathBuf};
+use std::sync::Once;
 
 use anyhow::{Context as _, ensure};
 use backlings_base::logging::LogError;
@@ -12,6 +13,9 @@ use backlings_workspace::{Workspace, update};
 
 use super::options::Global;
 use crate::official;
+
+/// How many faults of one kind are reported when a course is loaded.
+const MAX_SHOWN: usize = 3;
 
 /// Loads the course given by `--track`, or the official course, skipping broken exercises.
 pub(crate) fn from_options(global: &Global) -> anyhow::Result<Course> {
@@ -114,17 +118,18 @@ fn prompt_location(old_dir: &Path) -> Option<PathBuf> {
 fn open(dir: Option<&Path>) -> anyhow::Result<Course> {
     let course = dir.map_or_else(official::course, Course::from_dir_lenient)?;
     report_broken(course.broken_exercises());
+    report_unknown_steps(&course);
     Ok(course.with_advice_from(official::bundle()))
 }
 
 fn open_official(workspace: &Workspace) -> anyhow::Result<Course> {
     let cache_dir = workspace.state().join("cache");
     let course = Course::from_bundle_cached(official::bundle(), &cache_dir)?;
+    report_unknown_steps(&course);
     Ok(course.with_advice_from(official::bundle()))
 }
 
 fn report_broken(broken: &[BrokenExercise]) {
-    const MAX_SHOWN: usize = 3;
     broken.iter().take(MAX_SHOWN).for_each(output::note);
     if broken.len() > MAX_SHOWN {
         let more = broken.len() - MAX_SHOWN;
@@ -133,4 +138,21 @@ fn report_broken(broken: &[BrokenExercise]) {
              broken exercises"
         ));
     }
+}
+
+/// Warns only once, because setup and watch mode load the course again.
+fn report_unknown_steps(course: &Course) {
+    static REPORTED: Once = Once::new();
+
+    REPORTED.call_once(|| {
+        let warnings = course.unknown_steps();
+        warnings.iter().take(MAX_SHOWN).for_each(output::note);
+        if warnings.len() > MAX_SHOWN {
+            let more = warnings.len() - MAX_SHOWN;
+            output::note(format!(
+                "left out {more} more; run `backlings dev check` in the course directory to list \
+                 all unknown steps"
+            ));
+        }
+    });
 }

@@ -387,3 +387,27 @@ fn slow_a_kit_module_can_be_moved_between_checks() {
         );
     }
 }
+
+#[test]
+fn an_unknown_step_is_reported_once_and_the_course_still_works() {
+    let project = TestProject::new(&[
+        Exercise::answer("first").with_toml("aliases = [\"initial\"]\n"),
+        Exercise::answer("second"),
+        Exercise::answer("broken"),
+    ]);
+    let course = project.course_dir();
+    let roadmap = "[[roadmap]]\nname = 'short'\ntitle = 'Short'\ngoal = 'the basics'\n\
+        phase = [{ title = 'All', block = [{ steps = ['initial', 'secnod', 'broken'] }] }]\n";
+    let info = fs::read_to_string(course.join("info.toml")).unwrap();
+    write(&course.join("info.toml"), &(info + roadmap));
+    write(&course.join("exercises/01_basics/broken/exercise.toml"), "");
+
+    let output = project.run(&["list", "--format", "json"]);
+
+    assert!(output.status.success());
+    serde_json::from_slice::<serde_json::Value>(&output.stdout).unwrap();
+    let notes = stderr(&output);
+    let warnings = Vec::from_iter(notes.lines().filter(|line| line.contains("the step")));
+    assert_eq!(warnings.len(), 1, "{notes}");
+    assert_has_all(warnings[0], &["info.toml", "\"secnod\"", "\"second\""]);
+}

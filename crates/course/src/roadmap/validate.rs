@@ -25,6 +25,29 @@ impl Course {
         errors
     }
 
+    /// Returns a warning for each step that names no exercise. The course works without such a step.
+    pub fn unknown_steps(&self) -> Vec<String> {
+        // A broken exercise has its own report.
+        let is_known =
+            |name: &&str| self.exercise(name).is_some() || self.broken_exercise(name).is_some();
+
+        let mut warnings = Vec::new();
+        for roadmap in self.roadmaps() {
+            let steps = roadmap.blocks().flat_map(|block| &block.steps);
+            let names = steps.filter_map(BlockStep::exercise);
+            for name in names.filter(|name| !is_known(name)) {
+                warnings.push(format!(
+                    "{}: roadmap \"{}\" leaves out the step \"{name}\", because no topic lists \
+                     that exercise{}",
+                    self.manifest.place,
+                    roadmap.name,
+                    names::hint(name, self.exercise_names())
+                ));
+            }
+        }
+        warnings
+    }
+
     /// Reports the steps that don't exist, are repeated or come before something they build on.
     fn step_errors(&self, roadmap: &Roadmap) -> Vec<String> {
         let order: Vec<_> = self
@@ -41,7 +64,7 @@ impl Course {
         let steps = roadmap.blocks().flat_map(|block| &block.steps);
         for name in steps.filter_map(BlockStep::exercise) {
             let Some(exercise) = self.exercise(name) else {
-                let hint = names::hint(name, self.exercises().iter().map(|it| it.name.as_str()));
+                let hint = names::hint(name, self.exercise_names());
                 add(format!("there is no exercise \"{name}\"{hint}"));
                 continue;
             };
