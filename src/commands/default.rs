@@ -9,7 +9,7 @@ use backlings_workspace::setup::SourceClone;
 
 use super::init::Then;
 use super::shared::load_course;
-use super::shared::open::{DEFAULT_WORKSPACE_DIR, current_dir, find_workspace};
+use super::shared::open::{DEFAULT_WORKSPACE_DIR, current_dir, is_workspace_chosen};
 use super::shared::options::Global;
 use super::{init, watch};
 
@@ -83,12 +83,6 @@ pub(crate) fn in_workspace(
         return Ok(Exit::Passed);
     }
     command()
-}
-
-/// Whether the learner named a workspace or is in one.
-fn is_workspace_chosen(global: &Global) -> anyhow::Result<bool> {
-    let cwd = current_dir()?;
-    Ok(global.workspace.is_some() || find_workspace(global, &cwd).is_some())
 }
 
 fn no_workspace(next: &str) -> UsageError {

@@ -54,7 +54,7 @@ pub use next_exercise::sequence::{
 pub use reviews::review_questions::review_questions;
 pub use roadmap::{
     blocks, comes_first, first_project, for_learner, is_in_roadmap, main_project,
-    offered_exercises, roadmap_exercises, roadmap_order, suggested_topics,
+    offered_exercises, offered_roadmaps, roadmap_exercises, roadmap_order, suggested_topics,
 };
 pub use schedule::learner_speed::LearnerSpeed;
 pub use schedule::{Pace, Schedule, ScheduleStatus, ScheduledBlock, reschedule};
@@ -66,4 +66,4 @@ pub use interview_plan as plan;
 pub use mock_interview as interview;
 pub use next_exercise::{catch_up, servers};
 pub use reviews::{quiz, weak_subjects};
-pub use roadmap::{migration as roadmap_migration, outline, reading};
+pub use roadmap::{migration as roadmap_migration, outline, reading, selection};

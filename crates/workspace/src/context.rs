@@ -83,11 +83,7 @@ impl Context {
     }
 
     pub fn status(&self, exercise: &Exercise) -> Status {
-        if self.store.progress().is_done(&exercise.name) {
-            Status::Done
-        } else {
-            Status::Pending
-        }
+        backlings_study::selection::status(self.store.progress(), exercise)
     }
 
     /// Reads the learner's source files for an exercise.

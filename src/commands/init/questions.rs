@@ -91,10 +91,7 @@ fn ask_roadmap<'a>(course: &'a Course, languages: &Languages) -> anyhow::Result<
     let mut progress = Progress::default();
     progress.languages = languages.clone();
 
-    // List the full course last, because beginners are better served by a focused roadmap.
-    let mut roadmaps = Vec::from_iter(course.roadmaps());
-    roadmaps.sort_by_key(|roadmap| roadmap.name == FULL_ROADMAP);
-
+    let roadmaps = backlings_study::offered_roadmaps(course);
     let rows = roadmaps.iter().map(|roadmap| {
         let blocks = backlings_study::blocks(course, &progress, &roadmap.name);
         let exercises = Vec::from_iter(blocks.into_iter().flat_map(|it| it.exercises));

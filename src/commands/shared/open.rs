@@ -26,18 +26,29 @@ pub(crate) fn context(global: &Global) -> anyhow::Result<Opened> {
             Some(dir) => dir.display().to_string(),
             None => "the current directory".into(),
         };
-        UsageError(format!(
-            "{place} is not in a workspace; change to your workspace, or create one with \
-             `backlings init` and run this command again"
-        ))
+        not_found(&place)
     })?;
     at(workspace, global, cwd).map(Opened::new)
+}
+
+/// Returns the error for a `place` that has no workspace.
+pub(crate) fn not_found(place: &str) -> UsageError {
+    UsageError(format!(
+        "{place} is not in a workspace; change to your workspace, or create one with \
+         `backlings init` and run this command again"
+    ))
+}
+
+/// Returns whether the learner named a workspace or is in one.
+pub(crate) fn is_workspace_chosen(global: &Global) -> anyhow::Result<bool> {
+    let cwd = current_dir()?;
+    Ok(global.workspace.is_some() || find_workspace(global, &cwd).is_some())
 }
 
 /// Like [`context`], for a command that prints a report on many exercises and then exits.
 pub(crate) fn for_report(global: &Global) -> anyhow::Result<Opened> {
     let opened = context(global)?;
-    backlings_judge::keep_inventory(&opened.workspace.state().join("cache"));
+    backlings_judge::keep_inventory(Some(&opened.workspace.state().join("cache")));
     Ok(opened)
 }
 

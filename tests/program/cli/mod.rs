@@ -5,5 +5,7 @@ mod bug_report;
 mod cargo_run;
 mod diagnostics;
 mod hints;
+#[cfg(unix)]
+mod preview;
 mod search;
 mod time_zone;

@@ -2,6 +2,8 @@
 
 use std::fs;
 
+#[cfg(unix)]
+use crate::support::pty::Terminal;
 use crate::support::{Exercise, TestProject, stderr, stdout, write};
 
 const SECTIONS: &str = r#"
@@ -57,6 +59,44 @@ fn list_searches_titles_and_aliases_but_check_does_not() {
         assert_eq!(output.status.code(), Some(2), "{query}");
         assert!(stderr(&output).contains("in its name"), "{query}");
     }
+}
+
+#[cfg(unix)]
+#[test]
+fn a_terminal_gets_whole_words_first_and_scripts_get_the_course_order() {
+    let project = TestProject::new(&["kubernetes", "uber_trips"].map(Exercise::answer));
+    let is_in_course_order =
+        |text: &str| text.find("kubernetes").unwrap() < text.find("uber_trips").unwrap();
+
+    let terminal = Terminal::spawn(&project.workspace(), &["list", "uber"]);
+    assert!(!is_in_course_order(&terminal.wait_for_text("2 exercises")));
+
+    assert!(is_in_course_order(&project.stdout_of(&["list", "uber"])));
+    let names = column(&project, &["list", "uber"], "exercises", "name");
+    assert_eq!(names, ["kubernetes", "uber_trips"]);
+}
+
+#[test]
+fn a_search_without_results_points_to_the_chapter_about_the_term() {
+    let project = course();
+    for filters in [&["dfs"][..], &["false", "positive"], &["traversal"]] {
+        let error = project.fail(2, &[&["list"], filters].concat());
+        assert!(error.contains("`backlings read graphs`"), "{error}");
+    }
+    assert!(!project.fail(2, &["list", "zebra"]).contains("read"));
+}
+
+#[cfg(unix)]
+#[test]
+fn a_search_that_only_matches_inside_words_points_to_the_chapter_too() {
+    let project = course();
+    let path = project.course_dir().join("info.toml");
+    let info = fs::read_to_string(&path).unwrap();
+    write(&path, &info.replace("\"normalization\"", "\"rack\""));
+
+    let terminal = Terminal::spawn(&project.workspace(), &["list", "rack"]);
+    assert!(terminal.wait_for_text("graphs`").contains("brackets"));
+    assert!(!project.stdout_of(&["list", "rack"]).contains("graphs`"));
 }
 
 #[test]

@@ -7,4 +7,4 @@ pub(crate) mod glossary;
 pub mod language_tabs;
 mod lookup;
 pub mod questions;
-mod term_search;
+pub(crate) mod term_search;

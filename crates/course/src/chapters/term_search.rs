@@ -118,7 +118,7 @@ fn words(text: &str) -> Vec<&str> {
 }
 
 /// Returns whether the words of `phrase` appear consecutively in `text`.
-fn contains_words(text: &str, phrase: &str) -> bool {
+pub fn contains_words(text: &str, phrase: &str) -> bool {
     let phrase = words(phrase);
     let is_phrase = |window: &[&str]| window.iter().zip(&phrase).all(|(a, b)| same_word(a, b));
     !phrase.is_empty() && words(text).windows(phrase.len()).any(is_phrase)

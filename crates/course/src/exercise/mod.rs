@@ -126,6 +126,13 @@ pub struct Exercise {
 }
 
 impl Exercise {
+    /// Returns the texts that a search looks at.
+    pub fn names_and_titles(&self) -> impl Iterator<Item = &String> {
+        [&self.name, &self.title]
+            .into_iter()
+            .chain(&self.other_titles)
+    }
+
     /// Returns whether any hint mentions one of rustc's error codes.
     pub fn has_hints_for_errors(&self) -> bool {
         let texts = self.hints.iter().map(|hint| &hint.text);

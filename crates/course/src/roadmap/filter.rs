@@ -318,9 +318,8 @@ impl Condition {
 
         match self {
             Self::Name(substring) => exercise.name.contains(substring.as_str()),
-            Self::Search(text) => [&exercise.name, &exercise.title]
-                .into_iter()
-                .chain(&exercise.other_titles)
+            Self::Search(text) => exercise
+                .names_and_titles()
                 .any(|name| name.to_lowercase().contains(text)),
             Self::Topic(topics) => topics.contains(&exercise.topic_index),
             Self::OneOf(names) | Self::Roadmap { names, .. } | Self::Week { names, .. } => {

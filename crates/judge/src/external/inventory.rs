@@ -20,15 +20,16 @@ static INVENTORY: OnceLock<Inventory> = OnceLock::new();
 type Versions = BTreeMap<PathBuf, (SystemTime, Option<Version>)>;
 
 struct Inventory {
-    versions_file: PathBuf,
+    versions_file: Option<PathBuf>,
     /// What is wrong with each product that has been searched for.
     problems: Mutex<BTreeMap<&'static str, Option<EnvironmentError>>>,
 }
 
-/// Makes this process search for each product only once, and keep the servers' versions in `cache_dir`.
-pub fn keep_inventory(cache_dir: &Path) {
+/// Makes this process search for each product only once, and keep the servers' versions in `cache_dir`
+/// if there is one.
+pub fn keep_inventory(cache_dir: Option<&Path>) {
     INVENTORY.get_or_init(|| Inventory {
-        versions_file: cache_dir.join("server-versions.json"),
+        versions_file: cache_dir.map(|dir| dir.join("server-versions.json")),
         problems: Mutex::default(),
     });
 }
@@ -54,11 +55,12 @@ pub(crate) fn version(
     executable: &Path,
     probe: impl FnOnce() -> Result<Option<Version>, String>,
 ) -> Result<Option<Version>, String> {
-    let (Some(inventory), Some(time)) = (INVENTORY.get(), modified(executable)) else {
+    let versions_file = INVENTORY.get().and_then(|it| it.versions_file.as_deref());
+    let (Some(versions_file), Some(time)) = (versions_file, modified(executable)) else {
         return probe();
     };
 
-    let mut versions: Versions = read_cache(&inventory.versions_file).unwrap_or_default();
+    let mut versions: Versions = read_cache(versions_file).unwrap_or_default();
     if let Some(&(known_time, version)) = versions.get(executable)
         && known_time == time
     {
@@ -67,6 +69,6 @@ pub(crate) fn version(
 
     let version = probe()?;
     versions.insert(executable.into(), (time, version));
-    write_cache(&inventory.versions_file, &versions);
+    write_cache(versions_file, &versions);
     Ok(version)
 }

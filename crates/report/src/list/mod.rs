@@ -1,22 +1,23 @@
 //! Lists exercises, for `list`.
 
+mod learner;
 mod search;
+mod terms;
 mod weeks;
 
 use std::io::{IsTerminal, stdout};
-use std::ops::RangeInclusive;
 
-use backlings_course::{Exercise, ExerciseKind, Section, Status};
+use backlings_base::exit::UsageError;
+use backlings_course::{Course, Exercise, ExerciseKind, Filter, Section, Status};
+use backlings_study::outline::Assignment;
+use backlings_study::{is_optional, is_skipped, selection};
 use backlings_ui::table::{Column, Table};
 use backlings_ui::terminal::Terminal;
 use backlings_ui::{Mark, Style, Tone, output};
-use backlings_workspace::{Context, planning};
 
 use super::language::language_mark;
-use backlings_study::unfinished::Unfinished;
-use backlings_study::{is_optional, is_skipped};
-pub use search::search_results;
-pub use weeks::{by_week, filtered_by_week};
+pub use learner::Learner;
+use terms::Terms;
 
 /// The heading for the problems of a mock interview. They are listed first and separately, because
 /// their place in the course would reveal the pattern.
@@ -30,45 +31,94 @@ const NOTE_ROWS: usize = 9;
 /// How many rows above the current exercise are repeated with it.
 const ROWS_ABOVE_CURRENT: usize = 2;
 
+/// What the learner has asked for.
+pub struct Query<'a> {
+    /// The filters as they were typed.
+    pub filters: &'a [String],
+    pub filter: Filter,
+    /// Whether to list the roadmap week by week instead, if it has weeks.
+    pub wants_overview: bool,
+}
+
+/// Parses the filters of a search. If they match no exercise, the error points to a chapter that does.
+pub fn parse(course: &Course, filters: &[String]) -> anyhow::Result<Filter> {
+    course.require_intact(filters)?;
+
+    Filter::search(filters, course).map_err(|error| {
+        let Some(advice) = Terms::of(filters).chapter_advice(course) else {
+            return error.into();
+        };
+        UsageError(format!("{error}\n{advice}")).into()
+    })
+}
+
+/// Renders the list as text. In a terminal, the exercises that have the search terms as whole words
+/// come first.
+pub fn render(learner: &Learner<'_>, query: &Query<'_>) -> anyhow::Result<Vec<String>> {
+    if query.wants_overview
+        && let Some(lines) = weeks::by_week(learner)
+    {
+        return Ok(lines);
+    }
+
+    let filter = &query.filter;
+    let mut selected = selection::matching(learner.course, learner.progress, filter);
+    if filter.asks_for_weeks() || filter.asks_for_started() {
+        return Ok(weeks::filtered_by_week(learner, filter, &selected));
+    }
+    if !stdout().is_terminal() {
+        return search::search_results(learner, query.filters, selected);
+    }
+
+    let terms = Terms::of(query.filters);
+    selected.sort_by_cached_key(|exercise| !terms.are_words_in(exercise));
+
+    let mut lines = search::search_results(learner, query.filters, selected)?;
+    if let Some(advice) = terms.chapter_advice(learner.course) {
+        lines.extend(output::paragraph(&advice));
+    }
+    Ok(lines)
+}
+
 /// How much of an exercise a row stands for.
 struct Portion {
-    /// The numbers of its parts, or `None` for the whole exercise.
-    parts: Option<RangeInclusive<usize>>,
+    first_part: usize,
+    /// The names of its parts, or `None` for the whole exercise.
+    label: Option<String>,
     minutes: u32,
     is_done: bool,
 }
 
 impl Portion {
-    fn whole(context: &Context, exercise: &Exercise) -> Self {
+    fn whole(learner: &Learner<'_>, exercise: &Exercise) -> Self {
         Self {
-            parts: None,
+            first_part: 1,
+            label: None,
             minutes: exercise.minutes,
-            is_done: context.status(exercise) == Status::Done,
+            is_done: learner.progress.is_done(&exercise.name),
         }
+    }
+
+    /// Describes an exercise's steps in one week, unless they are all of its steps.
+    fn of(assignment: &Assignment<'_, '_>) -> Option<Self> {
+        Some(Self {
+            first_part: *assignment.parts.as_ref()?.start(),
+            label: assignment.parts_label(),
+            minutes: assignment.minutes,
+            is_done: assignment.is_done,
+        })
     }
 
     /// Whether a learner who has passed this many parts has come as far as these.
     fn is_reached(&self, passed: usize) -> bool {
-        self.parts
-            .as_ref()
-            .is_none_or(|parts| passed + 1 >= *parts.start())
-    }
-
-    fn label(&self) -> Option<String> {
-        let parts = self.parts.as_ref()?;
-        Some(if parts.start() == parts.end() {
-            format!("part {}", parts.start())
-        } else {
-            format!("parts {}-{}", parts.start(), parts.end())
-        })
+        passed + 1 >= self.first_part
     }
 }
 
 /// A table whose rows are grouped under headings.
 struct Listing<'a> {
-    context: &'a Context,
+    learner: &'a Learner<'a>,
     current: Option<&'a str>,
-    unfinished: Vec<Unfinished>,
     style: Style,
     table: Table,
     headings: Vec<String>,
@@ -77,12 +127,10 @@ struct Listing<'a> {
 }
 
 impl<'a> Listing<'a> {
-    fn new(context: &'a Context) -> Self {
+    fn new(learner: &'a Learner<'a>) -> Self {
         Self {
-            context,
-            current: context.current().map(|exercise| exercise.name.as_str()),
-            // The list is still useful without the history, and `backlings progress` reports the error.
-            unfinished: planning::unfinished(context).unwrap_or_default(),
+            learner,
+            current: learner.current().map(|exercise| exercise.name.as_str()),
             style: Style::stdout(),
             table: Table::new([
                 ("  exercise", Column::Left),
@@ -96,13 +144,14 @@ impl<'a> Listing<'a> {
     }
 
     fn exercise(&mut self, heading: &str, exercise: &Exercise) {
-        self.portion(heading, exercise, &Portion::whole(self.context, exercise));
+        self.portion(heading, exercise, &Portion::whole(self.learner, exercise));
     }
 
     /// Adds a row for an exercise, or for those of its parts that are in one week.
     fn portion(&mut self, heading: &str, exercise: &Exercise, portion: &Portion) {
-        let progress = self.context.store.progress();
+        let progress = self.learner.progress;
         let unfinished = self
+            .learner
             .unfinished
             .iter()
             .find(|it| it.name == exercise.name)
@@ -140,7 +189,7 @@ impl<'a> Listing<'a> {
         if language_mark(progress, exercise).is_some() {
             labels.push(exercise.language().to_string());
         }
-        labels.extend(portion.label());
+        labels.extend(portion.label.clone());
         let prefix: String = labels.iter().map(|label| format!("[{label}] ")).collect();
 
         if is_current {
@@ -156,7 +205,7 @@ impl<'a> Listing<'a> {
     }
 
     fn chapter(&mut self, heading: &str, section: &Section) {
-        let is_read = self.context.store.progress().read.contains(&section.id);
+        let is_read = self.learner.progress.read.contains(&section.id);
         self.headings.push(heading.into());
         self.table.row([
             format!("{} {}", self.style.sign(Mark::done_if(is_read)), section.id),
@@ -194,7 +243,11 @@ impl<'a> Listing<'a> {
         if let Some(current_line) = current_line
             && let Some(excerpt) = excerpt_if_scrolled_off(&lines, current_line)
         {
-            let title = "You are here (scroll up for the whole list):";
+            let title = if self.learner.has_workspace {
+                "You are here (scroll up for the whole list):"
+            } else {
+                "You would start here (scroll up for the whole list):"
+            };
             lines.extend([String::new(), self.style.strong(Tone::Info, title)]);
             lines.extend(excerpt);
         }

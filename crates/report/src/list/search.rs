@@ -3,42 +3,41 @@
 use std::collections::HashMap;
 
 use backlings_base::text::{self, count};
-use backlings_course::{Course, Exercise, Language, Level, Status};
+use backlings_course::{Course, Exercise, Language, Level};
 use backlings_judge::needs::missing_software;
 use backlings_study::plan::rank;
 use backlings_study::{Optional, is_skipped, today, why_optional};
 use backlings_ui::{Style, Tone, output};
-use backlings_workspace::{Context, interviews};
 
-use super::{Listing, MISSING_SERVER, MOCK_INTERVIEW};
+use super::{Learner, Listing, MISSING_SERVER, MOCK_INTERVIEW};
 
 /// The heading for exercises that fit a company but aren't interview preparation.
 const UNRANKED: &str = "Beyond the interview";
 
 /// Renders `selected`, which is the result of `filters`.
-pub fn search_results(
-    context: &Context,
+pub(super) fn search_results(
+    learner: &Learner<'_>,
     filters: &[String],
     mut selected: Vec<&Exercise>,
 ) -> anyhow::Result<Vec<String>> {
-    let company_headings = rank_for_company(context, filters, &mut selected)?;
+    let company_headings = rank_for_company(learner, filters, &mut selected)?;
     // The unsolved problems of a mock interview come first.
-    let mock_problems = interviews::unsolved_problems(context);
+    let mock_problems = &learner.mock_problems;
     selected.sort_by_key(|exercise| !mock_problems.contains(&exercise.name));
 
-    let mut listing = Listing::new(context);
+    let mut listing = Listing::new(learner);
     for exercise in &selected {
         let heading = if mock_problems.contains(&exercise.name) {
             MOCK_INTERVIEW
         } else if let Some(company_headings) = &company_headings {
             company_headings.get(&*exercise.name).unwrap_or(&UNRANKED)
         } else {
-            chapter(&context.course, exercise)
+            chapter(learner.course, exercise)
         };
         listing.exercise(heading, exercise);
     }
 
-    let mut lines = emphasis(&context.course, filters, &listing.style)?;
+    let mut lines = emphasis(learner.course, filters, &listing.style)?;
     lines.extend(listing.lines());
     lines.extend(summary(&listing, &selected));
     if company_headings.is_some() {
@@ -51,19 +50,17 @@ pub fn search_results(
 
 /// Counts the exercises that a filter has selected.
 pub(super) fn summary(listing: &Listing<'_>, selected: &[&Exercise]) -> Vec<String> {
-    let context = listing.context;
-    let progress = context.store.progress();
+    let learner = listing.learner;
+    let progress = learner.progress;
 
-    let done = selected
-        .iter()
-        .filter(|it| context.status(it) == Status::Done);
+    let done = selected.iter().filter(|it| progress.is_done(&it.name));
     let mut summary = format!(
         "{}, {} done",
         count(selected.len(), "exercise"),
         done.count()
     );
     let is_selected = |name: &str| selected.iter().any(|it| it.name == name);
-    let started = listing
+    let started = learner
         .unfinished
         .iter()
         .filter(|unfinished| is_selected(&unfinished.name))
@@ -108,28 +105,28 @@ pub(super) fn summary(listing: &Listing<'_>, selected: &[&Exercise]) -> Vec<Stri
 /// If the filters name one company, sorts the exercises by their value for its interviews and
 /// returns the heading for each ranked exercise.
 fn rank_for_company<'c>(
-    context: &'c Context,
+    learner: &Learner<'c>,
     filters: &[String],
     exercises: &mut [&Exercise],
 ) -> anyhow::Result<Option<HashMap<&'c str, &'static str>>> {
     let [company] = &companies(filters)[..] else {
         return Ok(None);
     };
-    let guide = context.course.guide()?;
+    let guide = learner.course.guide()?;
     if guide.plan.is_none() {
         return Ok(None);
     }
 
-    let level = match context.store.progress().active_interview_plan(today()) {
+    let level = match learner.progress.active_interview_plan(today()) {
         Some(plan) => plan.level,
-        None => Level::of_roadmap(context.roadmap()),
+        None => Level::of_roadmap(learner.roadmap),
     };
     let ranking = rank(
-        &context.course,
+        learner.course,
         &guide,
         level,
         Some(company),
-        &context.store.progress().languages,
+        &learner.progress.languages,
         &Language::KNOWN,
     );
 

@@ -2,31 +2,30 @@
 
 use std::collections::HashSet;
 
-use backlings_base::text::first_few;
+use backlings_base::text::{count, first_few};
 use backlings_course::{Exercise, Filter};
 use backlings_judge::needs::missing_software;
-use backlings_study::outline::{Content, Entry, State, Unit, outline};
+use backlings_study::outline::{Content, Entry, Unit, outline};
 use backlings_study::reading::steps;
-use backlings_study::{Completion, Sequence, roadmap_exercises, today};
+use backlings_study::{Completion, Sequence, offered_roadmaps, roadmap_exercises, today};
 use backlings_ui::{agenda, output};
-use backlings_workspace::{Context, interviews};
 
 use super::search::summary;
-use super::{Listing, MISSING_SERVER, MOCK_INTERVIEW, Portion};
+use super::{Learner, Listing, MISSING_SERVER, MOCK_INTERVIEW, Portion};
 
 const OUTSIDE: &str = "Outside your roadmap";
 
 /// Lists the roadmap, and the unfinished work outside it. Returns `None` if the roadmap has no weeks.
-pub fn by_week(context: &Context) -> Option<Vec<String>> {
-    let course = &context.course;
-    let progress = context.store.progress();
+pub(super) fn by_week(learner: &Learner<'_>) -> Option<Vec<String>> {
+    let course = learner.course;
+    let progress = learner.progress;
     let units = outline(course, progress);
     if units.iter().all(|unit| unit.weeks.is_none()) {
         return None;
     }
 
     // The other chapters are offered along with their exercises.
-    let blocks = steps(course, progress, context.roadmap());
+    let blocks = steps(course, progress, learner.roadmap);
     let standalone_chapters: HashSet<&str> = blocks
         .iter()
         .flat_map(|block| &block.steps)
@@ -34,8 +33,8 @@ pub fn by_week(context: &Context) -> Option<Vec<String>> {
         .map(|section| section.id.as_str())
         .collect();
 
-    let mut listing = Listing::new(context);
-    let mock_problems = interviews::unsolved_problems(context);
+    let mut listing = Listing::new(learner);
+    let mock_problems = &learner.mock_problems;
     for exercise in mock_problems
         .iter()
         .filter_map(|name| course.exercise(name))
@@ -48,7 +47,7 @@ pub fn by_week(context: &Context) -> Option<Vec<String>> {
         Content::Step(exercise, _) => !mock_problems.contains(&exercise.name),
     });
 
-    let started_elsewhere: Vec<_> = listing
+    let started_elsewhere: Vec<_> = learner
         .unfinished
         .iter()
         .filter(|unfinished| !unfinished.is_on_roadmap)
@@ -60,21 +59,30 @@ pub fn by_week(context: &Context) -> Option<Vec<String>> {
     }
 
     let mut lines = listing.lines();
-    let has_reading = !standalone_chapters.is_empty();
-    for note in notes(&listing, has_reading) {
+    let notes = if learner.has_workspace {
+        let has_reading = !standalone_chapters.is_empty();
+        notes(&listing, has_reading)
+    } else {
+        preview_notes(learner)
+    };
+    for note in notes {
         lines.extend(output::paragraph(&note));
     }
     Some(lines)
 }
 
 /// Lists `selected`, which is the result of a `filter` that has `week=` or `status=started`.
-pub fn filtered_by_week(context: &Context, filter: &Filter, selected: &[&Exercise]) -> Vec<String> {
-    let units = outline(&context.course, context.store.progress());
-    let unsolved = interviews::unsolved_problems(context);
+pub(super) fn filtered_by_week(
+    learner: &Learner<'_>,
+    filter: &Filter,
+    selected: &[&Exercise],
+) -> Vec<String> {
+    let units = outline(learner.course, learner.progress);
+    let unsolved = &learner.mock_problems;
     let (mock_problems, regular_exercises): (Vec<&Exercise>, Vec<&Exercise>) =
         selected.iter().partition(|it| unsolved.contains(&it.name));
 
-    let mut listing = Listing::new(context);
+    let mut listing = Listing::new(learner);
     for exercise in mock_problems {
         listing.exercise(MOCK_INTERVIEW, exercise);
     }
@@ -115,15 +123,9 @@ impl Listing<'_> {
     /// Adds the entries that `is_shown` accepts, under their weeks. An exercise whose parts span several
     /// weeks has a row in each.
     fn weeks(&mut self, units: &[Unit<'_>], is_shown: impl Fn(&Entry<'_>) -> bool) {
-        let is_same_row =
-            |one: &Entry<'_>, next: &Entry<'_>| match (one.exercise(), next.exercise()) {
-                (Some(first), Some(second)) => first.name == second.name && one.week == next.week,
-                _ => false,
-            };
-
         for unit in units {
-            for entries in unit.entries.chunk_by(is_same_row) {
-                let first = &entries[0];
+            for assignment in unit.assignments() {
+                let first = assignment.first;
                 if !is_shown(first) {
                     continue;
                 }
@@ -134,7 +136,7 @@ impl Listing<'_> {
                 };
                 match &first.content {
                     Content::Chapter(section) => self.chapter(&heading, section),
-                    Content::Step(exercise, _) => match portion(exercise, entries) {
+                    Content::Step(exercise, _) => match Portion::of(&assignment) {
                         Some(portion) => self.portion(&heading, exercise, &portion),
                         None => self.exercise(&heading, exercise),
                     },
@@ -144,39 +146,21 @@ impl Listing<'_> {
     }
 }
 
-/// Describes an exercise's steps in one week, unless they are all of its steps.
-fn portion(exercise: &Exercise, entries: &[Entry<'_>]) -> Option<Portion> {
-    let number = |entry: &Entry<'_>| match &entry.content {
-        Content::Step(_, step) => step.part.as_ref().map(|part| part.number),
-        Content::Chapter(_) => None,
-    };
-    let parts = number(entries.first()?)?..=number(entries.last()?)?;
-    if entries.len() == exercise.parts.len() {
-        return None;
-    }
-
-    Some(Portion {
-        parts: Some(parts),
-        minutes: entries.iter().map(|entry| entry.minutes).sum(),
-        is_done: entries.iter().all(|entry| entry.state == State::Done),
-    })
-}
-
 /// Returns the paragraphs below the list: where the learner is, and what else they can do.
 fn notes(listing: &Listing<'_>, has_reading: bool) -> Vec<String> {
-    let context = listing.context;
-    let course = &context.course;
-    let progress = context.store.progress();
+    let learner = listing.learner;
+    let course = learner.course;
+    let progress = learner.progress;
 
     let Completion { done, total } = Sequence::of_roadmap(course, progress).completion();
     let current = listing.current.map(|name| format!(" You're on {name}."));
     let mut notes = vec![format!(
         "The {} roadmap: {done} of {total} steps done.{}",
-        context.roadmap(),
+        learner.roadmap,
         current.unwrap_or_default()
     )];
 
-    let unfinished: Vec<_> = listing.unfinished.iter().map(agenda::unfinished).collect();
+    let unfinished: Vec<_> = learner.unfinished.iter().map(agenda::unfinished).collect();
     if !unfinished.is_empty() {
         notes.push(format!("Unfinished: {}.", first_few(&unfinished)));
     }
@@ -195,5 +179,27 @@ fn notes(listing: &Listing<'_>, has_reading: bool) -> Vec<String> {
     notes.push(format!(
         "Filter with `week=N` or `status=started`. `backlings list --all` shows all {course_total}."
     ));
+    notes
+}
+
+/// Returns the paragraphs below the list for someone who hasn't chosen a roadmap yet.
+fn preview_notes(learner: &Learner<'_>) -> Vec<String> {
+    let exercises = roadmap_exercises(learner.course, learner.progress);
+    let mut notes = vec![format!(
+        "The {} roadmap has {}.",
+        learner.roadmap,
+        count(exercises.len(), "exercise")
+    )];
+
+    if exercises.iter().any(|it| missing_software(it).is_some()) {
+        notes.push(MISSING_SERVER.into());
+    }
+
+    let others: Vec<String> = offered_roadmaps(learner.course)
+        .iter()
+        .filter(|roadmap| roadmap.name != learner.roadmap)
+        .map(|roadmap| format!("`roadmap={}`", roadmap.name))
+        .collect();
+    notes.push(format!("Filter with {} or `week=N`.", others.join(", ")));
     notes
 }

@@ -4,10 +4,11 @@ pub(crate) mod entry_stages;
 pub mod migration;
 pub mod outline;
 pub mod reading;
+pub mod selection;
 
 use std::collections::HashSet;
 
-use backlings_course::{BlockExercises, Course, Exercise, Filter};
+use backlings_course::{BlockExercises, Course, Exercise, FULL_ROADMAP, Filter, Roadmap};
 use backlings_progress::{FirstProject, KeptPlaces, Progress};
 
 use crate::{is_for_other_learners, is_optional};
@@ -17,6 +18,14 @@ pub fn roadmap_exercises<'c>(course: &'c Course, progress: &Progress) -> Vec<&'c
     let mut exercises = roadmap_order(course, progress);
     exercises.retain(|exercise| !is_optional(progress, exercise));
     exercises
+}
+
+/// Returns the roadmaps in the order in which they are offered to a new learner. The full course is
+/// last, because beginners are better served by a focused roadmap.
+pub fn offered_roadmaps(course: &Course) -> Vec<&Roadmap> {
+    let mut roadmaps = Vec::from_iter(course.roadmaps());
+    roadmaps.sort_by_key(|roadmap| roadmap.name == FULL_ROADMAP);
+    roadmaps
 }
 
 /// Returns the name of the course's main project.

@@ -38,6 +38,47 @@ pub enum Content<'c> {
     Step(&'c Exercise, Step),
 }
 
+/// A chapter, or all the steps that one exercise has in one week.
+#[derive(Debug)]
+pub struct Assignment<'u, 'c> {
+    /// The entry that it begins with.
+    pub first: &'u Entry<'c>,
+    /// The numbers of its parts, if the exercise has others in another week.
+    pub parts: Option<RangeInclusive<usize>>,
+    pub minutes: u32,
+    pub is_done: bool,
+}
+
+impl<'u, 'c> Assignment<'u, 'c> {
+    fn new(entries: &'u [Entry<'c>]) -> Self {
+        let first = &entries[0];
+        let parts = match &first.content {
+            Content::Step(exercise, step) if entries.len() < exercise.parts.len() => {
+                let start = step.part.as_ref().map(|part| part.number);
+                start.map(|start| start..=start + entries.len() - 1)
+            }
+            Content::Step(..) | Content::Chapter(_) => None,
+        };
+
+        Self {
+            first,
+            parts,
+            minutes: entries.iter().map(|entry| entry.minutes).sum(),
+            is_done: entries.iter().all(|entry| entry.state == State::Done),
+        }
+    }
+
+    /// Names its parts, as in "parts 2-3", unless it is a chapter or a whole exercise.
+    pub fn parts_label(&self) -> Option<String> {
+        let parts = self.parts.as_ref()?;
+        Some(if parts.start() == parts.end() {
+            format!("part {}", parts.start())
+        } else {
+            format!("parts {}-{}", parts.start(), parts.end())
+        })
+    }
+}
+
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum State {
     Pending,
@@ -81,7 +122,17 @@ impl<'c> Entry<'c> {
     }
 }
 
-impl Unit<'_> {
+impl<'c> Unit<'c> {
+    /// Groups the entries by exercise. An exercise whose parts span several weeks has a group in each.
+    pub fn assignments(&self) -> impl Iterator<Item = Assignment<'_, 'c>> {
+        let belong_together =
+            |one: &Entry<'_>, next: &Entry<'_>| match (one.exercise(), next.exercise()) {
+                (Some(first), Some(second)) => first.name == second.name && one.week == next.week,
+                _ => false,
+            };
+        self.entries.chunk_by(belong_together).map(Assignment::new)
+    }
+
     /// Returns the label and the theme, as in "Weeks 5-6: Databases".
     pub fn heading(&self) -> String {
         let mut parts = vec![&*self.label, &self.theme];
