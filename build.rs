@@ -56,7 +56,7 @@ fn course_files(root: &Path) -> Vec<(String, PathBuf)> {
         walk(&root.join(source_dir), course_dir, &mut files);
     }
 
-    files.retain(|(name, _)| name != "solutions/README.md");
+    files.retain(|(name, _)| !is_repository_page(name));
     if let Ok(patterns) = fs::read_to_string(root.join(FILE_MANAGER_PATTERNS)) {
         println!("cargo:rerun-if-changed={FILE_MANAGER_PATTERNS}");
         let patterns = Vec::from_iter(patterns.lines());
@@ -106,6 +106,13 @@ fn write_embedded_course(files: Vec<(String, PathBuf)>) {
     ] {
         fs::write(out.join(name), bytes).expect("OUT_DIR should be writable");
     }
+}
+
+/// Returns whether a file is a page for the repository's readers, such as `exercises/README.md`. The
+/// program doesn't use those.
+fn is_repository_page(path: &str) -> bool {
+    path.split_once('/')
+        .is_some_and(|(dir, name)| dir != "kit" && !name.contains('/') && name.ends_with(".md"))
 }
 
 /// Returns whether the file at `path` has one of the names in `patterns`.

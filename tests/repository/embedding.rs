@@ -26,7 +26,10 @@ fn embedded_course_matches_the_source_directory() {
     let (bundle, folder) = (embedded(), Bundle::folder(root()).unwrap());
     for part in COURSE_DIRS {
         let mut there = folder.list(part).unwrap();
-        there.retain(|path| path != "solutions/README.md");
+        if part != "kit" {
+            // The pages at the top of these directories are only for the repository's readers.
+            there.retain(|path| !path.ends_with(".md") || path.matches('/').count() > 1);
+        }
         assert_eq!(bundle.list(part).unwrap(), there);
         for path in there {
             assert!(

@@ -8,6 +8,7 @@
 mod architecture;
 mod command_line;
 mod course;
+mod course_pages;
 #[cfg(target_os = "linux")]
 mod cross;
 mod embedding;

@@ -78,7 +78,8 @@ fn is_listed(course: &Course, path: &str) -> bool {
 
     let components: Vec<&str> = path.split('/').collect();
     match components[..] {
-        [_, ".keep"] | ["solutions", "README.md"] => true,
+        // A page at this level is for the readers of the course's repository.
+        [_, name] => name == ".keep" || name.ends_with(".md"),
         ["exercises", dir, "README.md"] => course.topics().iter().any(|topic| topic.dir() == dir),
         [_, dir, name, _, ..] => course.topics().iter().any(|topic| {
             topic.dir() == dir && topic.exercises.iter().any(|exercise| exercise == name)
