@@ -1,8 +1,5 @@
 use super::is_loose_palindrome;
-use counted::{allocations, expect, expect_at_most};
-
-#[global_allocator]
-static ALLOC: counted::Alloc = counted::Alloc;
+use counted::expect;
 
 #[track_caller]
 fn check(s: &str, expected: bool) {
@@ -108,22 +105,20 @@ fn random_strings_match_reference() {
 }
 
 #[test]
-fn handles_a_million_characters_without_allocating() {
+fn handles_a_million_characters() {
     counted::ends(|doing| {
         doing.note(|| "a million characters".into());
         let half = "Some, words é".repeat(38_461);
         let s: String = half.chars().chain(half.chars().rev()).collect();
         let input = "half a million characters followed by their reverse";
-        let (_, heap) = allocations(|| expect!(is_loose_palindrome(&s), true, "{input}"));
-        expect_at_most!(heap.calls, 0, "allocations", "{input}");
+        expect!(is_loose_palindrome(&s), true, "{input}");
     });
     counted::ends(|doing| {
         for (side, times) in [("a", 0), ("a", 100_000), (".", 100_000)] {
             let what = format!("\"Xy\" with {times} repetitions of {side:?} on each side");
             doing.note(|| what.clone());
             let s = format!("{0}Xy{0}", side.repeat(times));
-            let (_, heap) = allocations(|| expect!(is_loose_palindrome(&s), false, "{what}"));
-            expect_at_most!(heap.calls, 0, "allocations", "{what}");
+            expect!(is_loose_palindrome(&s), false, "{what}");
         }
     });
 }

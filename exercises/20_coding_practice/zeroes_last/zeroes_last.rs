@@ -3,14 +3,12 @@
 //! Deleting elements one at a time from the middle of a large array shifts all later elements each
 //! time. It is faster to overwrite deleted records with empty ones and then move all the empty
 //! records to the end in one pass. Write `zeroes_last`. An element is empty if it equals
-//! `T::default()`.
+//! `T::default()`, which is 0 for numbers.
 //!
 //! 1. All empty elements must end up after all non-empty ones.
 //! 2. The non-empty elements keep their relative order.
-//! 3. Work in place, without allocating. You can move and swap elements or create them with
-//!    `T::default()`, but you can't clone or copy them.
-//! 4. Compare each element with the default at most once. The running time must be better than
-//!    O(n²).
+//! 3. Work in place, without allocating.
+//! 4. Take O(n) time, with at most `3 n` comparisons for `n` elements.
 //!
 //! Example: `[0, 5, 0, 0, 3, 8]` becomes `[5, 3, 8, 0, 0, 0]`.
 //!
@@ -21,7 +19,7 @@
 //! shifting the rest for each zero takes minutes).
 
 /// Moves all elements that equal the default to the end, preserving the order of the others.
-pub fn zeroes_last<T: Default + PartialEq + std::fmt::Debug>(xs: &mut [T]) {
+pub fn zeroes_last<T: Copy + Default + PartialEq + std::fmt::Debug>(xs: &mut [T]) {
     todo!("step 1: use one index to read and another to mark where the next non-empty element goes")
 }
 
