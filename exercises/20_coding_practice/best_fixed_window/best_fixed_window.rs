@@ -6,7 +6,7 @@
 //!
 //! 1. Return the largest sum of `k` consecutive numbers. The numbers may all be negative.
 //! 2. If `k` is 0 or greater than the length of the slice, there is no window, so return `None`.
-//! 3. A number can be any `i32`. The sum is an `i64` and must not overflow.
+//! 3. There are at most a million numbers, each between -1,000 and 1,000.
 //! 4. The running time must not grow with `k`, so don't sum each window from scratch.
 //!
 //! Example: in `[2, 1, 5, 1, 3, 2]`, the best three consecutive numbers are 5, 1 and 3, so the

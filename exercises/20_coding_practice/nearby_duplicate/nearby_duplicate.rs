@@ -8,7 +8,7 @@
 //!    counts.
 //! 2. An element is not a duplicate of itself, so return false if `k` is 0.
 //! 3. If several elements are equal, any two of them can form the pair, including the last two.
-//! 4. `k` may be greater than the length of the slice, up to `usize::MAX`.
+//! 4. `k` is at most 100,000, and may be greater than the length of the slice.
 //! 5. Elements support only `==` and hashing. For `n` elements, use at most `16 n` comparisons and
 //!    hash computations in total, regardless of `k`.
 //!

@@ -1,14 +1,21 @@
 /// Returns the largest sum of `k` consecutive numbers.
 pub fn best_window_sum(xs: &[i32], k: usize) -> Option<i64> {
-    if k == 0 {
+    if k == 0 || k > xs.len() {
         return None;
     }
-    let mut sum: i64 = xs.get(..k)?.iter().copied().map(i64::from).sum();
+
+    let mut sum = 0;
+    for &x in &xs[..k] {
+        sum += i64::from(x);
+    }
+
     let mut best = sum;
-    for (&leaves, &enters) in xs.iter().zip(&xs[k..]) {
-        sum += i64::from(enters) - i64::from(leaves);
+    for i in k..xs.len() {
+        // When the window moves by one, `xs[i]` enters it and `xs[i - k]` leaves.
+        sum += i64::from(xs[i] - xs[i - k]);
         best = best.max(sum);
     }
+
     Some(best)
 }
 

@@ -5,12 +5,16 @@ use std::hash::Hash;
 pub fn has_nearby_duplicate<T: Eq + Hash>(xs: &[T], k: usize) -> bool {
     let mut last_index = HashMap::new();
     for (i, x) in xs.iter().enumerate() {
-        if let Some(previous) = last_index.insert(x, i)
+        if let Some(&previous) = last_index.get(x)
             && i - previous <= k
         {
             return true;
         }
+
+        // Only the latest index matters, because it is the closest to every later element.
+        last_index.insert(x, i);
     }
+
     false
 }
 
