@@ -1,8 +1,5 @@
 use super::cheapest_climb;
-use counted::{allocations, ends, expect};
-
-#[global_allocator]
-static ALLOC: counted::Alloc = counted::Alloc;
+use counted::{big_stack, ends, expect};
 
 #[track_caller]
 fn check(costs: &[u32], expected: u64) {
@@ -40,11 +37,6 @@ fn zero_or_one_stair_costs_nothing() {
     check(&[8], 0);
 }
 
-#[test]
-fn totals_exceed_u32() {
-    check(&[u32::MAX; 4], 2 * u64::from(u32::MAX));
-}
-
 /// Returns the minimum cost from a given stair by trying both choices.
 fn from(costs: &[u32], place: usize) -> u64 {
     match costs.get(place) {
@@ -57,7 +49,7 @@ fn from(costs: &[u32], place: usize) -> u64 {
 fn random_staircases_match_brute_force() {
     seeded::cases(2_000, |rng| {
         let len = rng.below(rng.size() / 8 + 2).min(14);
-        let dearest = *rng.pick(&[3, 20, u32::MAX]);
+        let dearest = *rng.pick(&[3, 20, 10_000]);
         let costs = rng.vec(len, |rng| rng.range(0..=dearest));
         check(&costs, from(&costs, 0).min(from(&costs, 1)));
     });
@@ -68,27 +60,9 @@ fn handles_long_staircases() {
     ends(|doing| {
         doing.note(|| "100 stairs that cost 3 each".into());
         check(&[3; 100], 150);
-        doing.note(|| "5,000 stairs that cost u32::MAX each".into());
-        expect!(
-            cheapest_climb(&[u32::MAX; 5_000]),
-            2_500 * u64::from(u32::MAX),
-            "5,000 stairs that cost u32::MAX each"
-        );
-    });
-}
-
-#[test]
-fn nothing_is_allocated() {
-    for len in 0..=20 {
-        let costs = vec![3; len];
-        let (_, heap) = allocations(|| cheapest_climb(&costs));
-        expect!(heap.calls, 0, "{len} stairs: your allocations");
-    }
-    ends(|doing| {
-        doing.note(|| "100,000 stairs that cost 3 each".into());
-        let costs = vec![3; 100_000];
-        let (got, heap) = counted::big_stack(|| allocations(|| cheapest_climb(&costs)));
-        expect!(got, 150_000, "100,000 stairs that cost 3 each");
-        expect!(heap.calls, 0, "100,000 stairs: your allocations");
+        let what = "100,000 stairs that cost 10,000 each";
+        doing.note(|| what.into());
+        let costs = vec![10_000; 100_000];
+        expect!(big_stack(|| cheapest_climb(&costs)), 500_000_000, "{what}");
     });
 }

@@ -6,19 +6,17 @@
 //!
 //! 1. Row 0 is `[1]`. Every other row starts and ends with 1, and each inner entry is the sum of
 //!    the two entries above it. Row `n` has `n + 1` entries.
-//! 2. All entries must be exact up to row 67, the last row whose entries fit in a `u64`.
-//! 3. If an entry doesn't fit, return `None`. This applies to every `n` above 67.
-//! 4. Don't recompute entries over and over. Each call may allocate at most 8 times.
+//! 2. `n` is at most 60, and the entries must be exact.
+//! 3. Don't recompute entries over and over. Take O(n²) time or better.
 //!
 //! Example: row 4 is `[1, 4, 6, 4, 1]`, computed from row 3, `[1, 3, 3, 1]`.
 //!
-//! How it's tested: the tests cover examples for each rule. All rows up to 70 are checked against
-//! sums in `u128` and must finish within two seconds (naive recursion on the two entries above
-//! takes years). Allocations are counted for the rows up to 67.
+//! How it's tested: the tests cover examples for each rule. All rows up to 60 must finish within
+//! two seconds (naive recursion on the two entries above takes years).
 
-/// Returns row `n` of Pascal's triangle, or `None` if an entry overflows.
-pub fn pascal_row(n: usize) -> Option<Vec<u64>> {
-    todo!("step 1: how do you compute the next row from the previous one, in place?")
+/// Returns row `n` of Pascal's triangle.
+pub fn pascal_row(n: usize) -> Vec<u64> {
+    todo!("step 1: how do you compute the next row from the previous one?")
 }
 
 #[cfg(test)]

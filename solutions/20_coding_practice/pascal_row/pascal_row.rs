@@ -1,15 +1,16 @@
-/// Returns row `n` of Pascal's triangle, or `None` if an entry overflows.
-pub fn pascal_row(n: usize) -> Option<Vec<u64>> {
-    let mut row = vec![1_u64];
+/// Returns row `n` of Pascal's triangle.
+pub fn pascal_row(n: usize) -> Vec<u64> {
+    let mut row = vec![1];
     for _ in 0..n {
-        // Iterate from the right, so that the left neighbor still holds its value from the previous
-        // row.
-        for i in (1..row.len()).rev() {
-            row[i] = row[i].checked_add(row[i - 1])?;
+        // Each row depends only on the previous one, so the earlier rows aren't kept.
+        let mut next = vec![1; row.len() + 1];
+        for i in 1..row.len() {
+            next[i] = row[i - 1] + row[i];
         }
-        row.push(1);
+        row = next;
     }
-    Some(row)
+
+    row
 }
 
 #[cfg(test)]
