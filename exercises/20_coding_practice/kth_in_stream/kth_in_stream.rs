@@ -5,12 +5,12 @@
 //!
 //! 1. `push` takes the next item and returns the kth largest item so far, including the new one.
 //! 2. Duplicates count separately.
-//! 3. Return `None` until k items have arrived. k may be far too large for k items to fit in
-//!    memory.
+//! 3. Return `None` until k items have arrived. k is at most 1,000.
 //! 4. Never keep more than k + 1 items. Drop all the others.
 //! 5. Use at most 40 comparisons per push on average, even for k = 1,000.
 //!
-//! Example: with k = 2, pushing 5, 9, 7, 9 returns `None`, `Some(5)`, `Some(7)`, `Some(9)`.
+//! Example: with k = 2, pushing 5, 9, 7, 9 returns `None`, `Some(5)`, `Some(7)`, `Some(9)`. A
+//! `NonZeroUsize` is a `usize` that can't be 0, and `k.get()` returns its value.
 //!
 //! How it's tested: the tests cover examples for each rule, as well as 300 random streams of 60
 //! items checked by sorting everything seen so far. On increasing, decreasing and shuffled streams,

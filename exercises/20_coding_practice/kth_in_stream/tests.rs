@@ -25,6 +25,17 @@ fn check(k: usize, items: &[u32]) {
 }
 
 #[test]
+fn reports_the_second_largest_so_far() {
+    let mut stream = kth(2);
+    let results = [5, 9, 7, 9].map(|item| stream.push(item).copied());
+    expect!(
+        results,
+        [None, Some(5), Some(7), Some(9)],
+        "k = 2, pushing 5, 9, 7 and 9"
+    );
+}
+
+#[test]
 fn with_k_1_the_answer_is_the_largest() {
     check(1, &[5, 3, 9, 7]);
 }
@@ -40,15 +51,6 @@ fn returns_kth_largest() {
 fn returns_none_before_k_items() {
     check(3, &[8, 9]);
     check(4, &[1, 2, 3, 4]);
-}
-
-#[test]
-fn handles_huge_k() {
-    let mut stream = KthLargest::new(NonZeroUsize::MAX);
-    for item in [8, 9] {
-        expect!(stream.push(item), None, "k = {}, pushed {item}", usize::MAX);
-    }
-    check((1 << 48) + 1, &[8, 9]);
 }
 
 #[test]
