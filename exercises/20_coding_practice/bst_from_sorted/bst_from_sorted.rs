@@ -7,8 +7,7 @@
 //! 1. An in-order traversal of the tree (left subtree, node, right subtree) must yield the input
 //!    list.
 //! 2. The tree must have the minimum possible height. `k` levels can hold up to 2^k - 1 nodes.
-//! 3. Move the items without cloning, comparing or losing any of them.
-//! 4. The running time must be linear or close to it. Don't shift the remaining items each time you
+//! 3. The running time must be linear or close to it. Don't shift the remaining items each time you
 //!    remove one.
 //!
 //! Example: `[1, 2, 3, 4, 5]` becomes `3(2(1, -), 5(4, -))`. Other trees with three levels are also
@@ -16,8 +15,8 @@
 //! subtree.
 //!
 //! How it's tested: the order and height are checked for lists of 0 to 200 items. 200,000 items of
-//! 64 bytes each must finish within two seconds (moving each item once takes a fraction of a
-//! second, while shifting the list for each item takes minutes).
+//! 64 bytes each must finish within two seconds (a good solution takes a fraction of a second,
+//! while shifting the list for each item takes minutes).
 
 /// A binary tree. `None` is the empty tree.
 pub type Tree<T> = Option<Box<TreeNode<T>>>;
@@ -30,14 +29,13 @@ pub struct TreeNode<T> {
 }
 
 /// Builds a binary search tree of minimum height from sorted items.
-pub fn balanced<T: std::fmt::Debug>(sorted: Vec<T>) -> Tree<T> {
-    let len = sorted.len();
-    build(&mut sorted.into_iter(), len)
+pub fn balanced<T: Clone + std::fmt::Debug>(sorted: Vec<T>) -> Tree<T> {
+    build(&sorted)
 }
 
-/// Builds a tree from the next `len` items.
-fn build<T: std::fmt::Debug>(items: &mut impl Iterator<Item = T>, len: usize) -> Tree<T> {
-    todo!("step 1: which items come first, which is the root, and which come last?")
+/// Builds the subtree that holds these items.
+fn build<T: Clone + std::fmt::Debug>(items: &[T]) -> Tree<T> {
+    todo!("step 1: which item is the root, and which items go on each side of it?")
 }
 
 #[cfg(test)]

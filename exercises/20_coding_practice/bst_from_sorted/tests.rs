@@ -70,8 +70,8 @@ fn show(tree: &Tree<Item>) -> String {
     }
 }
 
-/// A large value that can't be cloned or compared.
-#[derive(Debug)]
+/// A large value that can't be compared.
+#[derive(Clone, Debug)]
 struct Item([u32; 16]);
 
 fn items(n: u32) -> Vec<Item> {

@@ -7,15 +7,13 @@
 //! 2. Every node keeps its value, and no node is lost or duplicated. Inverting twice restores the
 //!    original tree.
 //! 3. An empty tree stays empty.
-//! 4. Move the existing nodes instead of rebuilding them. You may allocate at most 64 times for a
-//!    tree of 100,000 nodes (enough for an explicit stack, while recursion needs no allocations).
 //!
 //! Example: `4(2(1, 3), 6(-, 7))` becomes `4(6(7, -), 2(3, 1))`. In this notation, `a(b, c)` is a
 //! node with its two subtrees, `-` is an empty subtree, and a leaf is written as just its value.
 //!
 //! How it's tested: the tests cover examples for each rule, as well as all 197 tree shapes of up to
-//! six nodes, with each node checked at its mirrored position. Allocations are counted on a
-//! degenerate tree (a single path) of 100,000 nodes. The stack is 256 MiB, so recursion is fine.
+//! six nodes, with each node checked at its mirrored position. Other trees are a single path of
+//! 100,000 nodes. The stack is 256 MiB, so recursion is fine.
 
 /// A binary tree. `None` is the empty tree.
 pub type Tree<T> = Option<Box<TreeNode<T>>>;

@@ -8,20 +8,23 @@ pub struct TreeNode<T> {
 }
 
 /// Builds a binary search tree of minimum height from sorted items.
-pub fn balanced<T>(sorted: Vec<T>) -> Tree<T> {
-    let len = sorted.len();
-    build(&mut sorted.into_iter(), len)
+pub fn balanced<T: Clone>(sorted: Vec<T>) -> Tree<T> {
+    build(&sorted)
 }
 
-/// Builds a tree from the next `len` items.
-fn build<T>(items: &mut impl Iterator<Item = T>, len: usize) -> Tree<T> {
-    if len == 0 {
+/// Builds the subtree that holds these items.
+fn build<T: Clone>(items: &[T]) -> Tree<T> {
+    if items.is_empty() {
         return None;
     }
-    let left = build(items, len / 2);
-    let value = items.next()?;
-    let right = build(items, len - 1 - len / 2);
-    Some(Box::new(TreeNode { value, left, right }))
+
+    // With the middle item as the root, the sizes of the two subtrees differ by at most one.
+    let middle = items.len() / 2;
+    Some(Box::new(TreeNode {
+        value: items[middle].clone(),
+        left: build(&items[..middle]),
+        right: build(&items[middle + 1..]),
+    }))
 }
 
 #[cfg(test)]
