@@ -1,27 +1,31 @@
-/// The row and column offsets of the four neighbors of a cell.
-const DIRECTIONS: [(isize, isize); 4] = [(-1, 0), (1, 0), (0, -1), (0, 1)];
-
 /// Recolors the region that contains the given cell.
 pub fn fill(image: &mut [Vec<u8>], row: usize, col: usize, color: u8) {
-    let Some(&old) = image.get(row).and_then(|cells| cells.get(col)) else {
-        return;
-    };
-    if old == color {
+    let old = image[row][col];
+
+    // The new color marks a cell as visited, which only works if it differs from the old one.
+    if old != color {
+        paint(image, row, col, old, color);
+    }
+}
+
+/// Runs a depth-first search (DFS) through the cells that still have the old color.
+fn paint(image: &mut [Vec<u8>], row: usize, col: usize, old: u8, new: u8) {
+    if image[row][col] != old {
         return;
     }
-    image[row][col] = color;
-    // Painted cells whose neighbors haven't been checked yet.
-    let mut stack = vec![(row, col)];
-    while let Some((r, c)) = stack.pop() {
-        for (dr, dc) in DIRECTIONS {
-            let (Some(y), Some(x)) = (r.checked_add_signed(dr), c.checked_add_signed(dc)) else {
-                continue;
-            };
-            if y < image.len() && x < image[y].len() && image[y][x] == old {
-                image[y][x] = color;
-                stack.push((y, x));
-            }
-        }
+    image[row][col] = new;
+
+    if row > 0 {
+        paint(image, row - 1, col, old, new);
+    }
+    if row + 1 < image.len() {
+        paint(image, row + 1, col, old, new);
+    }
+    if col > 0 {
+        paint(image, row, col - 1, old, new);
+    }
+    if col + 1 < image[row].len() {
+        paint(image, row, col + 1, old, new);
     }
 }
 
