@@ -1,8 +1,5 @@
 use super::bit_counts;
-use counted::{allocations, expect, no_panic};
-
-#[global_allocator]
-static ALLOC: counted::Alloc = counted::Alloc;
+use counted::{expect, no_panic};
 
 /// Counts the 1 bits of a number by repeated division.
 fn ones(mut i: usize) -> u8 {
@@ -72,14 +69,4 @@ fn all_entries_match_repeated_division() {
     (0..=70).for_each(check);
     check(4_096);
     check(70_001);
-}
-
-#[test]
-fn does_not_allocate_per_number() {
-    let (_, heap) = allocations(|| bit_counts(100_000));
-    assert!(
-        heap.calls <= 64,
-        "bit_counts(100,000): {} allocations, but the limit is 64",
-        heap.calls
-    );
 }

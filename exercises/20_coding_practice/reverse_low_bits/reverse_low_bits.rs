@@ -8,15 +8,13 @@
 //! 2. All bits of the result above the lowest `width` bits are 0, regardless of their values in
 //!    `x`.
 //! 3. Zero bits are reversed too, so the field's leading zeros become trailing zeros.
-//! 4. The width can be anything from 0 to 64. For a width of 0, return 0.
-//! 5. Don't allocate on the heap.
+//! 4. The width can be anything from 1 to 64.
 //!
 //! Example: the lowest four bits of `0b1_0011` are 0011, so the result for width 4 is `0b1100`. For
 //! width 6, the field is 010011 and the result is `0b11_0010`.
 //!
 //! How it's tested: the tests cover examples for each rule. Every width is tested with single bits,
 //! alternating bits, all ones and 100 random numbers, checked by reversing a binary string.
-//! Allocations are counted over 2,000 calls.
 
 /// Returns the lowest `width` bits in reverse order. `width` is at most 64.
 pub fn reverse_low(x: u64, width: u32) -> u64 {
