@@ -1,6 +1,6 @@
 use super::{NodeRef, clone_graph, new_node};
-use counted::problem::bounded::{expect, run};
-use counted::{at_most, ends, small_stack};
+use counted::at_most;
+use counted::problem::bounded::{expect, large, run};
 use seeded::cases;
 use std::collections::HashMap;
 use std::rc::Rc;
@@ -42,7 +42,7 @@ fn random_graphs_match_their_copies() {
 }
 
 #[test]
-fn very_long_cycles_need_no_recursion() {
+fn copies_a_very_long_cycle() {
     let what = "a cycle of 40,000 nodes. An O(n^2) solution also times out on this input, for \
                 example one that searches a list for each node's copy";
     large(what, u64::MAX, || {
@@ -50,15 +50,6 @@ fn very_long_cycles_need_no_recursion() {
             &Vec::from_iter(0..40_000),
             &Vec::from_iter((1..=40_000).map(|to| vec![to % 40_000])),
         )
-    });
-}
-
-/// Runs a test on a large input and aborts it after `steps` counted operations.
-fn large(what: &str, steps: u64, test: impl FnOnce() + Send + 'static) {
-    let what = what.to_string();
-    ends(move |doing| {
-        doing.note(|| what.clone());
-        small_stack(256, || at_most(steps, test));
     });
 }
 

@@ -7,20 +7,16 @@
 //! 1. Each cell is 1 (land) or 0 (water). Land cells that share a side belong to the same island.
 //!    Diagonal cells are not connected, and the map doesn't wrap around.
 //! 2. Return the number of islands. All rows have the same length, and the map may have no cells.
-//! 3. Run in O(n) time: at most `20 n` reads for `n` cells.
-//! 4. An island may be huge, so don't recurse from cell to cell.
+//! 3. Take O(n) time for `n` cells.
 //!
 //! Example: the rows `110`, `010` and `101` contain three islands.
 //!
-//! Treat the type `N` as a number that fits in a `u32`. `into()` converts it to a `u64`, and the
-//! tests count each conversion as one read.
-//!
-//! How it's tested: the tests cover examples; 800 random maps; and 201 by 201 grids that are solid
-//! land or contain a winding corridor, on a 256 KiB stack. Tests with large inputs also have a
-//! two-second CPU time limit.
+//! How it's tested: the tests cover examples; 800 random maps; and maps of 40,000 cells or more,
+//! including solid land and a winding corridor, with a two-second CPU time limit each. The stack is
+//! 256 MiB for those, so recursion is fine.
 
 /// Returns the number of connected areas of land.
-pub fn islands<N: Copy + Into<u64> + std::fmt::Debug>(map: &[Vec<N>]) -> usize {
+pub fn islands(map: &[Vec<u8>]) -> usize {
     todo!("step 1: count each unvisited land cell and mark its whole island as visited")
 }
 

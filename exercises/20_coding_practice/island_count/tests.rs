@@ -1,11 +1,13 @@
 use super::islands;
-use counted::problem::bounded::expect;
-use counted::problem::equal;
-use counted::{Probe, at_most, ends, small_stack};
+use counted::big_stack;
+use counted::problem::{equal, expect, large};
 use seeded::{Rng, cases};
 
 #[test]
 fn adjacent_land_is_one_island() {
+    let map = [vec![1, 1, 0], vec![0, 1, 0], vec![1, 0, 1]];
+    expect(format_args!("islands({map:?})"), 3, || islands(&map));
+
     check(grid("1101"));
     check(grid("101 111"));
 }
@@ -32,7 +34,7 @@ fn handles_many_islands() {
     expect(
         format_args!("islands in one row of 1, 0 repeated 300 times"),
         300,
-        || islands(&watched(&grid(&"10".repeat(300)))),
+        || islands(&grid(&"10".repeat(300))),
     );
 }
 
@@ -42,18 +44,10 @@ fn random_maps_match_label_propagation() {
 }
 
 #[test]
-fn very_large_islands_need_few_reads_and_no_recursion() {
-    for (what, map) in [
-        ("solid land", vec![vec![1; 201]; 201]),
-        ("a winding corridor", corridor()),
-    ] {
-        large(
-            &format!("201 by 201 cells, {what}"),
-            20 * 201 * 201,
-            move || equal(islands(&watched(&map)), 1),
-        );
-    }
-    for (what, map, expected) in [
+fn takes_linear_time() {
+    let maps = [
+        ("201 by 201 cells, solid land", vec![vec![1; 201]; 201], 1),
+        ("201 by 201 cells, a winding corridor", corridor(), 1),
         ("a column of 66,000 cells of land", vec![vec![1]; 66_000], 1),
         ("a row of 66,000 cells of land", vec![vec![1; 66_000]], 1),
         (
@@ -61,45 +55,27 @@ fn very_large_islands_need_few_reads_and_no_recursion() {
             vec![[1, 0].repeat(66_000)],
             66_000,
         ),
-    ] {
-        let cells = map.len() * map[0].len();
-        large(what, 20 * cells as u64, move || {
-            equal(islands(&watched(&map)), expected)
-        });
+    ];
+
+    for (what, map, expected) in maps {
+        large(what, move || equal(big_stack(|| islands(&map)), expected));
     }
 }
 
-/// Runs a test on a large input and aborts it after `steps` counted operations.
-fn large(what: &str, steps: u64, test: impl FnOnce() + Send + 'static) {
-    let what = what.to_string();
-    ends(move |doing| {
-        doing.note(|| what.clone());
-        small_stack(256, || at_most(steps, test));
-    });
-}
-
-fn probes<T>(values: impl IntoIterator<Item = T>) -> Vec<Probe<T>> {
-    values.into_iter().map(Probe::new).collect()
-}
-
 /// Parses a grid of digits whose rows are separated by spaces.
-fn grid(text: &str) -> Vec<Vec<u64>> {
-    let row = |row: &str| row.bytes().map(|b| u64::from(b - b'0')).collect();
+fn grid(text: &str) -> Vec<Vec<u8>> {
+    let row = |row: &str| row.bytes().map(|b| b - b'0').collect();
     text.split_whitespace().map(row).collect()
 }
 
-fn random_grid(rng: &mut Rng, values: &[u64]) -> Vec<Vec<u64>> {
+fn random_grid(rng: &mut Rng, values: &[u8]) -> Vec<Vec<u8>> {
     let most = 2 + rng.size() / 22;
     let (rows, columns) = (rng.range(1..=most), rng.range(1..=most));
     rng.vec(rows, |rng| rng.vec(columns, |rng| *rng.pick(values)))
 }
 
-fn watched(cells: &[Vec<u64>]) -> Vec<Vec<Probe<u64>>> {
-    cells.iter().map(|row| probes(row.clone())).collect()
-}
-
 /// Returns all pairs of adjacent cells, in both directions. Cells are numbered in row-major order.
-fn touching(cells: &[Vec<u64>]) -> Vec<(usize, usize)> {
+fn touching(cells: &[Vec<u8>]) -> Vec<(usize, usize)> {
     let width = cells.first().map_or(0, Vec::len);
     let mut pairs = Vec::new();
     for i in 0..cells.len() * width {
@@ -114,14 +90,14 @@ fn touching(cells: &[Vec<u64>]) -> Vec<(usize, usize)> {
 }
 
 /// Builds a 201 by 201 grid with a corridor of 20,401 ones winding from the top left corner.
-fn corridor() -> Vec<Vec<u64>> {
+fn corridor() -> Vec<Vec<u8>> {
     let open = |r: usize, c: usize| matches!((r % 4, c), (0 | 2, _) | (1, 200) | (3, 0));
     (0..201)
-        .map(|r| (0..201).map(|c| u64::from(open(r, c))).collect())
+        .map(|r| (0..201).map(|c| u8::from(open(r, c))).collect())
         .collect()
 }
 
-fn check(map: Vec<Vec<u64>>) {
+fn check(map: Vec<Vec<u8>>) {
     let (cells, pairs) = (map.concat(), touching(&map));
     let mut labels = Vec::from_iter(0..cells.len());
     while let Some(&(a, b)) = pairs
@@ -135,6 +111,6 @@ fn check(map: Vec<Vec<u64>>) {
         (0..cells.len())
             .filter(|&i| cells[i] == 1 && labels[i] == i)
             .count(),
-        || islands(&watched(&map)),
+        || islands(&map),
     );
 }

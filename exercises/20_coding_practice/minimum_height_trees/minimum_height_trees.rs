@@ -6,7 +6,7 @@
 //! 1. The nodes are numbered from 0 to `n - 1`, and the undirected `edges` connect them without a
 //!    cycle. `n` may be 0 or 1.
 //! 2. A node's height is its distance, in edges, to the node that is farthest from it. Return all
-//!    nodes with the minimum height, in ascending order.
+//!    nodes with the minimum height, in any order.
 //! 3. Take O(n) time.
 //!
 //! Example: nodes 1 and 3 have height 2, and all others have height 3, so the result is `[1, 3]`.
@@ -21,7 +21,7 @@
 //! ones, checked against a search from every node; and a path of 50,000 nodes and a star with
 //! 100,000 leaves, under a two-second CPU time limit. Those tests have enough stack for recursion.
 
-/// Returns the nodes whose greatest distance to any node is smallest, in ascending order.
+/// Returns the nodes whose greatest distance to any node is smallest, in any order.
 pub fn min_height_roots(n: usize, edges: &[(usize, usize)]) -> Vec<usize> {
     todo!("step 1: find the roots that give the minimum height")
 }

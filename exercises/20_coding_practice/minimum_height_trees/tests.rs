@@ -15,15 +15,32 @@ fn height(edges: &[(usize, usize)], node: usize, parent: usize) -> usize {
         .unwrap_or(0)
 }
 
+/// Returns your result in ascending order.
+fn sorted_roots(n: usize, edges: &[(usize, usize)]) -> Vec<usize> {
+    let mut roots = min_height_roots(n, edges);
+    roots.sort();
+    roots
+}
+
 fn check(n: usize, edges: &[(usize, usize)]) {
     let heights: Vec<usize> = (0..n).map(|node| height(edges, node, node)).collect();
     let expected: Vec<usize> = (0..n)
         .filter(|&node| heights.iter().all(|&h| h >= heights[node]))
         .collect();
     expect(
-        format_args!("min_height_roots({n}, {edges:?})"),
+        format_args!("min_height_roots({n}, {edges:?}), sorted"),
         expected,
-        || min_height_roots(n, edges),
+        || sorted_roots(n, edges),
+    );
+}
+
+#[test]
+fn finds_the_middle_of_a_path() {
+    let edges = [(0, 1), (1, 2)];
+    expect(
+        format_args!("min_height_roots(3, {edges:?})"),
+        vec![1],
+        || min_height_roots(3, &edges),
     );
 }
 
@@ -85,7 +102,7 @@ fn takes_linear_time() {
         let edges: Vec<(usize, usize)> = path.windows(2).map(|w| (w[0], w[1])).collect();
         let middle = &mut path[24_999..=25_000];
         middle.sort();
-        same_items(&big_stack(|| min_height_roots(50_000, &edges)), middle);
+        same_items(&big_stack(|| sorted_roots(50_000, &edges)), middle);
     });
 }
 

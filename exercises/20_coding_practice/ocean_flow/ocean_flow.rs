@@ -5,27 +5,20 @@
 //!
 //! 1. Water flows to any cell that shares a side and has the same or a lower height. From a cell on
 //!    an edge of the map, it flows into the ocean on that edge.
-//! 2. Return the cells from which water reaches both oceans, as `(row, column)` pairs in ascending
-//!    order.
+//! 2. Return each cell from which water reaches both oceans once, as `(row, column)`, in any order.
 //! 3. All rows have the same length, and the map may have no cells.
-//! 4. Run in O(n) time: at most `40 n` reads for `n` cells.
+//! 4. Take O(n) time for `n` cells.
 //!
 //! Example: the rows `1 2` and `4 3` return `[(0, 1), (1, 0), (1, 1)]`. From the 1, water reaches
 //! only the first ocean.
 //!
 //! Before you start: there are many cells but only two oceans. Where should a search start?
 //!
-//! Treat the type `N` as a number that fits in a `u32`. `into()` converts it to a `u64`, and the
-//! tests count each conversion as one read.
-//!
-//! How it's tested: the tests cover examples, 600 random maps, and read counts on 120 by 120 maps.
-//! The tests use a large stack, so recursion is fine. Tests with large inputs also have a
-//! two-second CPU time limit.
+//! How it's tested: the tests cover examples, 600 random maps, and maps of up to 14,400 cells with
+//! a two-second CPU time limit each. The stack is 256 MiB for those, so recursion is fine.
 
 /// Returns the cells from which water reaches both oceans.
-pub fn reaches_both<N: Copy + Into<u64> + std::fmt::Debug>(
-    heights: &[Vec<N>],
-) -> Vec<(usize, usize)> {
+pub fn reaches_both(heights: &[Vec<u32>]) -> Vec<(usize, usize)> {
     todo!("step 1: find the cells that drain into each ocean, then intersect the two sets")
 }
 

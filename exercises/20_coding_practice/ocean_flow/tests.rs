@@ -1,12 +1,16 @@
 use super::reaches_both;
-use counted::Probe;
-use counted::problem::bounded::{expect, large};
-use counted::problem::equal;
+use counted::big_stack;
+use counted::problem::{equal, expect, large};
 use seeded::{Rng, cases};
 
 #[test]
 fn water_flows_downhill() {
-    check(grid("12 43"));
+    let map = [vec![1, 2], vec![4, 3]];
+    expect(
+        format_args!("reaches_both({map:?}), sorted"),
+        vec![(0, 1), (1, 0), (1, 1)],
+        || sorted_cells(&map),
+    );
 }
 
 #[test]
@@ -31,8 +35,8 @@ fn narrow_maps_touch_both_oceans() {
 
 #[test]
 fn handles_large_heights() {
-    check(vec![vec![1, 1 << 31], vec![u32::MAX.into(), 2]]);
-    let top = u64::from(u32::MAX);
+    check(vec![vec![1, 1 << 31], vec![u32::MAX, 2]]);
+    let top = u32::MAX;
     check(vec![vec![top - 1, top], vec![top, top]]);
 }
 
@@ -43,35 +47,34 @@ fn random_maps_match_brute_force() {
 
 #[test]
 fn does_not_search_from_every_cell() {
-    large("120 by 120 equal cells", 576_000, || {
+    large("120 by 120 equal cells", || {
         equal(
-            reaches_both(&watched(&vec![vec![1; 120]; 120])).len(),
+            big_stack(|| reaches_both(&vec![vec![1; 120]; 120])).len(),
             14_400,
         )
     });
-    large("120 by 120 cells, a flat basin with a rim", 576_000, || {
+    large("120 by 120 cells, a flat basin with a rim", || {
         let mut map = vec![vec![1; 120]; 120];
         for row in &mut map[1..119] {
             row[1..119].fill(0);
         }
-        equal(reaches_both(&watched(&map)).len(), 476);
+        equal(big_stack(|| reaches_both(&map)).len(), 476);
     });
     for (rows, columns) in [(303, 15), (15, 303)] {
         large(
             &format!("{rows} by {columns} cells, a level canal that winds from ocean to ocean"),
-            40 * 303 * 15,
             move || {
                 let height = |r: usize, c: usize| {
                     let (along, across) = if rows > columns { (r, c) } else { (c, r) };
-                    u64::from(!matches!(
+                    u32::from(!matches!(
                         (along % 4, across),
                         (1 | 3, 1..=13) | (0, 1) | (2, 13)
                     ))
                 };
-                let map: Vec<_> = (0..rows)
-                    .map(|r| probes((0..columns).map(|c| height(r, c))))
+                let map: Vec<Vec<u32>> = (0..rows)
+                    .map(|r| (0..columns).map(|c| height(r, c)).collect())
                     .collect();
-                let got = reaches_both(&map);
+                let got = big_stack(|| sorted_cells(&map));
                 equal(got.len(), rows * columns);
                 for (i, cell) in got.into_iter().enumerate() {
                     equal(cell, (i / columns, i % columns));
@@ -81,28 +84,27 @@ fn does_not_search_from_every_cell() {
     }
 }
 
-fn probes<T>(values: impl IntoIterator<Item = T>) -> Vec<Probe<T>> {
-    values.into_iter().map(Probe::new).collect()
+/// Returns your result in ascending order.
+fn sorted_cells(map: &[Vec<u32>]) -> Vec<(usize, usize)> {
+    let mut cells = reaches_both(map);
+    cells.sort();
+    cells
 }
 
 /// Parses a grid of digits whose rows are separated by spaces.
-fn grid(text: &str) -> Vec<Vec<u64>> {
-    let row = |row: &str| row.bytes().map(|b| u64::from(b - b'0')).collect();
+fn grid(text: &str) -> Vec<Vec<u32>> {
+    let row = |row: &str| row.bytes().map(|b| u32::from(b - b'0')).collect();
     text.split_whitespace().map(row).collect()
 }
 
-fn random_grid(rng: &mut Rng, values: &[u64]) -> Vec<Vec<u64>> {
+fn random_grid(rng: &mut Rng, values: &[u32]) -> Vec<Vec<u32>> {
     let most = 2 + rng.size() / 22;
     let (rows, columns) = (rng.range(1..=most), rng.range(1..=most));
     rng.vec(rows, |rng| rng.vec(columns, |rng| *rng.pick(values)))
 }
 
-fn watched(cells: &[Vec<u64>]) -> Vec<Vec<Probe<u64>>> {
-    cells.iter().map(|row| probes(row.clone())).collect()
-}
-
 /// Returns all pairs of adjacent cells, in both directions. Cells are numbered in row-major order.
-fn touching(cells: &[Vec<u64>]) -> Vec<(usize, usize)> {
+fn touching(cells: &[Vec<u32>]) -> Vec<(usize, usize)> {
     let width = cells.first().map_or(0, Vec::len);
     let mut pairs = Vec::new();
     for i in 0..cells.len() * width {
@@ -116,7 +118,7 @@ fn touching(cells: &[Vec<u64>]) -> Vec<(usize, usize)> {
     pairs
 }
 
-fn check(map: Vec<Vec<u64>>) {
+fn check(map: Vec<Vec<u32>>) {
     let (cells, pairs, width) = (
         map.concat(),
         touching(&map),
@@ -137,11 +139,11 @@ fn check(map: Vec<Vec<u64>>) {
         seas[a] |= seas[b];
     }
     expect(
-        format_args!("reaches_both({map:?})"),
+        format_args!("reaches_both({map:?}), sorted"),
         (0..cells.len())
             .filter(|&i| seas[i] == 3)
             .map(place)
             .collect(),
-        || reaches_both(&watched(&map)),
+        || sorted_cells(&map),
     );
 }

@@ -8,17 +8,13 @@
 //! 2. Return the number of minutes until no cell is fresh, or `Some(0)` if none is fresh to begin
 //!    with.
 //! 3. If some cell never rots, return `None`.
-//! 4. All rows have the same length, and the grid may have no cells. Run in O(n) time: at most
-//!    `20 n` reads for `n` cells.
+//! 4. All rows have the same length, and the grid may have no cells. Take O(n) time for `n` cells.
 //!
 //! Example: the row rotten, fresh, fresh, fresh, rotten returns `Some(2)`.
 //!
-//! Treat the type `C` as `Cell`. `into()` returns the cell, and the tests count each conversion as
-//! one read.
-//!
 //! How it's tested: the tests cover examples; 1,000 random grids, checked against a
-//! minute-by-minute simulation; and 201 by 201 grids with a winding corridor and with many rotten
-//! cells. Tests with large inputs also have a two-second CPU time limit.
+//! minute-by-minute simulation; and grids of 40,000 cells or more, including a winding corridor and
+//! a row of rotten cells. Tests with large inputs have a two-second CPU time limit.
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Cell {
@@ -28,7 +24,7 @@ pub enum Cell {
 }
 
 /// Returns the number of minutes until no cell is fresh (Rotting Oranges).
-pub fn minutes<C: Copy + Into<Cell> + std::fmt::Debug>(cells: &[Vec<C>]) -> Option<usize> {
+pub fn minutes(cells: &[Vec<Cell>]) -> Option<usize> {
     todo!("step 1: search from all rotten cells at once")
 }
 

@@ -1,11 +1,12 @@
 use super::{Cell, minutes};
-use counted::Probe;
-use counted::problem::bounded::{expect, large};
-use counted::problem::equal;
+use counted::problem::{equal, expect, large};
 use seeded::{Rng, cases};
 
 #[test]
 fn rot_spreads_one_cell_per_minute() {
+    let row = [vec![Cell::Rotten, Cell::Fresh, Cell::Fresh]];
+    expect(format_args!("minutes({row:?})"), Some(2), || minutes(&row));
+
     for text in ["211", "112", "2 1 1", "11 12"] {
         check(grid(text));
     }
@@ -37,39 +38,26 @@ fn random_grids_match_simulation() {
 
 #[test]
 fn searches_grid_once() {
-    large(
-        "a corridor of 20,401 cells with rot at one end",
-        20 * 201 * 201,
-        || {
-            let mut cells = corridor();
-            cells[0][0] = 2;
-            equal(minutes(&watched(&cells)), Some(20_400));
-        },
-    );
-    large(
-        "201 by 201 cells with a rotten first row",
-        20 * 201 * 201,
-        || {
-            let mut cells = vec![vec![1; 201]; 201];
-            cells[0].fill(2);
-            equal(minutes(&watched(&cells)), Some(200));
-        },
-    );
+    large("a corridor of 20,401 cells with rot at one end", || {
+        let mut cells = corridor();
+        cells[0][0] = 2;
+        equal(minutes(&oranges(&cells)), Some(20_400));
+    });
+    large("20 by 2,000 cells with a rotten first row", || {
+        let mut cells = vec![vec![1; 2_000]; 20];
+        cells[0].fill(2);
+        equal(minutes(&oranges(&cells)), Some(19));
+    });
     for (rows, columns) in [(1, 66_000), (300, 1)] {
         large(
             &format!("{rows} by {columns} cells, only the last one rotten"),
-            20 * (rows * columns) as u64,
             move || {
                 let mut cells = vec![vec![1; columns]; rows];
                 cells[rows - 1][columns - 1] = 2;
-                equal(minutes(&watched(&cells)), Some(rows * columns - 1));
+                equal(minutes(&oranges(&cells)), Some(rows * columns - 1));
             },
         );
     }
-}
-
-fn probes<T>(values: impl IntoIterator<Item = T>) -> Vec<Probe<T>> {
-    values.into_iter().map(Probe::new).collect()
 }
 
 /// Parses a grid of digits whose rows are separated by spaces.
@@ -84,8 +72,13 @@ fn random_grid(rng: &mut Rng, values: &[u64]) -> Vec<Vec<u64>> {
     rng.vec(rows, |rng| rng.vec(columns, |rng| *rng.pick(values)))
 }
 
-fn watched(cells: &[Vec<u64>]) -> Vec<Vec<Probe<u64>>> {
-    cells.iter().map(|row| probes(row.clone())).collect()
+/// Converts the digits 0, 1 and 2 to empty, fresh and rotten cells.
+fn oranges(digits: &[Vec<u64>]) -> Vec<Vec<Cell>> {
+    let cell = |&digit: &u64| [Cell::Empty, Cell::Fresh, Cell::Rotten][digit as usize];
+    digits
+        .iter()
+        .map(|row| row.iter().map(cell).collect())
+        .collect()
 }
 
 /// Returns all pairs of adjacent cells, in both directions. Cells are numbered in row-major order.
@@ -111,12 +104,6 @@ fn corridor() -> Vec<Vec<u64>> {
         .collect()
 }
 
-impl From<Probe<u64>> for Cell {
-    fn from(digit: Probe<u64>) -> Self {
-        [Cell::Empty, Cell::Fresh, Cell::Rotten][*digit as usize]
-    }
-}
-
 fn check(cells: Vec<Vec<u64>>) {
     let (mut now, pairs, mut time) = (cells.concat(), touching(&cells), 0);
     loop {
@@ -134,6 +121,6 @@ fn check(cells: Vec<Vec<u64>>) {
     expect(
         format_args!("minutes of {cells:?} (0 empty, 1 fresh, 2 rotten)"),
         (!now.contains(&1)).then_some(time),
-        || minutes(&watched(&cells)),
+        || minutes(&oranges(&cells)),
     );
 }

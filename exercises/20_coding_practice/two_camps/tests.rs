@@ -1,11 +1,18 @@
 use super::two_camps;
-use counted::problem::bounded::run;
-use counted::{at_most, ends, small_stack};
+use counted::problem::bounded::{large, run};
 use seeded::cases;
 
 #[test]
 fn separates_rivals() {
-    check(3, &[(0, 1), (1, 2)]);
+    let camps = two_camps(3, &vec![(0, 1), (1, 2)].into());
+    assert!(
+        matches!(
+            camps.as_deref(),
+            Some([true, false, true] | [false, true, false])
+        ),
+        "two_camps(3, [(0, 1), (1, 2)]): expected service 1 alone in its group, got {camps:?}"
+    );
+
     check(4, &[(0, 2), (1, 3), (2, 3)]);
     check(2, &[(1, 0), (1, 0)]);
 }
@@ -90,15 +97,6 @@ fn very_long_chains_need_one_search() {
             },
         );
     }
-}
-
-/// Runs a test on a large input and aborts it after `steps` counted operations.
-fn large(what: &str, steps: u64, test: impl FnOnce() + Send + 'static) {
-    let what = what.to_string();
-    ends(move |doing| {
-        doing.note(|| what.clone());
-        small_stack(256, || at_most(steps, test));
-    });
 }
 
 fn splits(n: usize, rivals: &[(usize, usize)], camps: &[bool]) -> bool {

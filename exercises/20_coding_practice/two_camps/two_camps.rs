@@ -8,8 +8,7 @@
 //! 2. If there is no valid assignment, return `None`. This is always the case if a service
 //!    conflicts with itself.
 //! 3. Pairs may repeat, in either order. A service may have no conflicts, and `n` may be 0.
-//! 4. Make at most `10 m` reads for `m` pairs. Chains of conflicts may be long, so don't follow
-//!    them recursively.
+//! 4. Make at most `10 m` reads for `m` pairs.
 //!
 //! Unlike the well-known problem, this version returns the assignment instead of a boolean.
 //!
@@ -19,8 +18,8 @@
 //! A `CountedVec` is a `Vec` with `len()`, `iter()` and `[i]` that counts every element you read.
 //!
 //! How it's tested: the tests cover examples; 1,000 random cases, checked against all possible
-//! assignments; and a chain of 40,000 services on a 256 KiB stack. Tests with large inputs also
-//! have a two-second CPU time limit.
+//! assignments; and a chain of 40,000 services. The stack is 256 MiB for large inputs, so recursion
+//! is fine. Those tests also have a two-second CPU time limit.
 
 use counted::CountedVec;
 

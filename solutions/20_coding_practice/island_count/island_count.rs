@@ -1,7 +1,7 @@
 /// Returns the number of connected areas of land.
-pub fn islands<N: Copy + Into<u64>>(map: &[Vec<N>]) -> usize {
+pub fn islands(map: &[Vec<u8>]) -> usize {
     let (rows, columns) = (map.len(), map.first().map_or(0, Vec::len));
-    let is_land = |r: usize, c: usize| map[r][c].into() == 1;
+    let is_land = |r: usize, c: usize| map[r][c] == 1;
     let mut visited = vec![vec![false; columns]; rows];
     let mut count = 0;
     for row in 0..rows {

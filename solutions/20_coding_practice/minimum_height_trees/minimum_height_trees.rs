@@ -1,4 +1,4 @@
-/// Returns the nodes whose greatest distance to any node is smallest, in ascending order.
+/// Returns the nodes whose greatest distance to any node is smallest, in any order.
 pub fn min_height_roots(n: usize, edges: &[(usize, usize)]) -> Vec<usize> {
     let mut neighbors = vec![Vec::new(); n];
     for &(a, b) in edges {
@@ -20,7 +20,7 @@ pub fn min_height_roots(n: usize, edges: &[(usize, usize)]) -> Vec<usize> {
             }
         }
     }
-    leaves.sort_unstable();
+
     leaves
 }
 

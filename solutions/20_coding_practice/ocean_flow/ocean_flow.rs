@@ -1,5 +1,5 @@
 /// Returns the cells from which water reaches both oceans.
-pub fn reaches_both<N: Copy + Into<u64>>(heights: &[Vec<N>]) -> Vec<(usize, usize)> {
+pub fn reaches_both(heights: &[Vec<u32>]) -> Vec<(usize, usize)> {
     let (rows, columns) = (heights.len(), heights.first().map_or(0, Vec::len));
     let (mut top_left, mut bottom_right) = (Vec::new(), Vec::new());
     for r in 0..rows {
@@ -26,10 +26,7 @@ pub fn reaches_both<N: Copy + Into<u64>>(heights: &[Vec<N>]) -> Vec<(usize, usiz
 }
 
 /// Marks the cells that drain to `coast`, using a multi-source depth-first search (DFS).
-fn search_uphill<N: Copy + Into<u64>>(
-    heights: &[Vec<N>],
-    coast: Vec<(usize, usize)>,
-) -> Vec<Vec<bool>> {
+fn search_uphill(heights: &[Vec<u32>], coast: Vec<(usize, usize)>) -> Vec<Vec<bool>> {
     let (rows, columns) = (heights.len(), heights.first().map_or(0, Vec::len));
     let mut visited = vec![vec![false; columns]; rows];
     let mut stack = coast;
@@ -38,9 +35,9 @@ fn search_uphill<N: Copy + Into<u64>>(
             continue;
         }
         visited[r][c] = true;
-        let height = heights[r][c].into();
+        let height = heights[r][c];
         for (y, x) in beside((r, c), rows, columns) {
-            if heights[y][x].into() >= height {
+            if heights[y][x] >= height {
                 stack.push((y, x));
             }
         }

@@ -8,13 +8,13 @@ pub enum Cell {
 }
 
 /// Returns the number of minutes until no cell is fresh (Rotting Oranges).
-pub fn minutes<C: Copy + Into<Cell>>(cells: &[Vec<C>]) -> Option<usize> {
+pub fn minutes(cells: &[Vec<Cell>]) -> Option<usize> {
     let (rows, columns) = (cells.len(), cells.first().map_or(0, Vec::len));
     let mut fresh = vec![vec![false; columns]; rows];
     let mut queue = VecDeque::new();
     for (r, row) in cells.iter().enumerate() {
         for (c, &cell) in row.iter().enumerate() {
-            match cell.into() {
+            match cell {
                 Cell::Empty => {}
                 Cell::Fresh => fresh[r][c] = true,
                 Cell::Rotten => queue.push_back(((r, c), 0)),
