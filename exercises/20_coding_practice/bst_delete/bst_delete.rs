@@ -6,9 +6,9 @@
 //!
 //! 1. Remove the key and return it. If the key is not in the tree, return `None` and change
 //!    nothing.
-//! 2. Afterward, the tree is a valid BST that contains all the other keys.
-//! 3. The height of the tree must not increase. The tree doesn't have to be balanced.
-//! 4. A call makes at most four comparisons per level of the tree and doesn't allocate.
+//! 2. Afterward, the tree is a valid BST that contains all the other keys. Any such tree is
+//!    accepted.
+//! 3. A call makes at most four comparisons per level of the tree.
 //!
 //! Unlike the well-known problem, this version returns the removed key instead of the new root.
 //!
@@ -18,8 +18,8 @@
 //! Before you start: which keys could replace the deleted one without violating the BST property?
 //!
 //! How it's tested: the tests cover examples, deleting each key from every tree shape with up to
-//! six nodes, random trees that are emptied one key at a time, and comparison and allocation counts
-//! on a tree of 4,095 keys. The tests use a large stack, so recursion is fine.
+//! six nodes, random trees that are emptied one key at a time, and comparison counts on a tree of
+//! 4,095 keys. The tests use a large stack, so recursion is fine.
 
 /// A binary tree. `None` is the empty tree.
 pub type Tree<T> = Option<Box<TreeNode<T>>>;
@@ -32,7 +32,7 @@ pub struct TreeNode<T> {
 }
 
 /// Removes `key` from the tree and returns it.
-pub fn delete<T: Ord + std::fmt::Debug>(root: &mut Tree<T>, key: &T) -> Option<T> {
+pub fn delete<T: Ord + Clone + std::fmt::Debug>(root: &mut Tree<T>, key: &T) -> Option<T> {
     todo!("step 1: find the node, remove its key and reconnect the tree")
 }
 

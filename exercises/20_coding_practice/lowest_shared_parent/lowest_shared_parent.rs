@@ -7,10 +7,9 @@
 //! 1. Return the value of the deepest node whose subtree contains both `a` and `b`.
 //! 2. A node is part of its own subtree, so the result may be `a` or `b`. The two values may be
 //!    equal.
-//! 3. If `a` or `b` is not in the tree, return `None`.
+//! 3. Both values are always in the tree. The result is an `Option` so that a recursive call can
+//!    report a subtree that contains neither.
 //! 4. Run in O(n) time: at most `8 n` comparisons for `n` nodes.
-//!
-//! Unlike the well-known problem, this version doesn't guarantee that both values are in the tree.
 //!
 //! Example: in `1(2(4, 5), 3)`, the LCA of 4 and 5 is 2, the LCA of 4 and 3 is 1, and the LCA of 2
 //! and 5 is 2. Here `a(b, c)` is a node with its two subtrees, and `-` is an empty subtree.
@@ -38,7 +37,7 @@ pub fn shared_parent<'a, T: PartialEq + std::fmt::Debug>(
     a: &T,
     b: &T,
 ) -> Option<&'a T> {
-    todo!("step 1: have each subtree report which of the two values it contains")
+    todo!("step 1: have each subtree report what it found")
 }
 
 #[cfg(test)]

@@ -6,13 +6,9 @@
 //!
 //! 1. Return the values that are exactly `k` edges away from the node `from`. A path may go up and
 //!    then down, but it never uses an edge twice.
-//! 2. Return the values in ascending order.
-//! 3. For `k = 0`, the result contains only `from`. If `from` is not in the tree, the result is
-//!    empty for every `k`.
-//! 4. `k` may be any `usize`. Make at most `50 n` node accesses for `n` nodes.
-//!
-//! Unlike the well-known problem, this version sorts the result, and doesn't guarantee that `from`
-//! is in the tree.
+//! 2. The values may be in any order.
+//! 3. `from` is always in the tree. For `k = 0`, the result contains only `from`.
+//! 4. `k` is at most 100,000. Make at most `50 n` node accesses for `n` nodes.
 //!
 //! Example: in `1(2(4, 5), 3)`, the nodes two edges away from 4 are `[1, 5]`. Here `a(b, c)` is a
 //! node with its two subtrees, and `-` is an empty subtree.
@@ -39,7 +35,7 @@ pub struct TreeNode<T> {
     pub right: Tree<T>,
 }
 
-/// Returns the values that are `k` edges away from `from`, in ascending order.
+/// Returns the values that are `k` edges away from `from`, in any order.
 pub fn at_distance(root: &Tree<i64>, from: i64, k: usize) -> Vec<i64> {
     todo!(
         "step 1: find `from`, then collect from its subtree, its ancestors and their other subtrees"

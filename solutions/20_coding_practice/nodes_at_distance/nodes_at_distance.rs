@@ -12,11 +12,11 @@ pub struct TreeNode<T> {
     pub right: Tree<T>,
 }
 
-/// Returns the values that are `k` edges away from `from`, in ascending order.
+/// Returns the values that are `k` edges away from `from`, in any order.
 pub fn at_distance(root: &Tree<i64>, from: i64, k: usize) -> Vec<i64> {
     let mut found = Vec::new();
     search(root, from, k, &mut found);
-    found.sort_unstable();
+
     found
 }
 

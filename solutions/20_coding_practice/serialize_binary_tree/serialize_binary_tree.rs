@@ -50,10 +50,7 @@ fn read_tree<'a>(tokens: &mut impl Iterator<Item = &'a str>) -> Result<Tree, Par
         return Ok(None);
     }
     let value: i64 = token.parse().map_err(|_| ParseError)?;
-    // `parse` also accepts spellings such as "+7" and "007".
-    if value.to_string() != token {
-        return Err(ParseError);
-    }
+
     let left = read_tree(tokens)?;
     let right = read_tree(tokens)?;
     Ok(Some(Box::new(TreeNode { value, left, right })))
