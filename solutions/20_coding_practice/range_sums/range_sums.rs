@@ -20,9 +20,12 @@ impl RangeSums {
 
     /// Returns the sum of the numbers in a range, or `None` if the range is invalid.
     pub fn sum(&self, range: Range<usize>) -> Option<i64> {
-        let before_end = self.prefix.get(range.end)?;
-        let before_start = self.prefix.get(range.start)?;
-        (range.start <= range.end).then(|| before_end - before_start)
+        if range.start > range.end || range.end >= self.prefix.len() {
+            return None;
+        }
+
+        // The numbers before the start are part of both prefix sums, so they cancel out.
+        Some(self.prefix[range.end] - self.prefix[range.start])
     }
 }
 

@@ -20,10 +20,15 @@ fn same<T: PartialEq>(a: &Tree<T>, b: &Tree<T>) -> bool {
 
 /// Returns whether some subtree of `big` equals `small`.
 pub fn contains<T: PartialEq>(big: &Tree<T>, small: &Tree<T>) -> bool {
-    same(big, small)
-        || big
-            .as_ref()
-            .is_some_and(|node| contains(&node.left, small) || contains(&node.right, small))
+    if same(big, small) {
+        return true;
+    }
+
+    // A failed match says nothing about the subtrees, so start over with all of `small` in each.
+    match big {
+        Some(node) => contains(&node.left, small) || contains(&node.right, small),
+        None => false,
+    }
 }
 
 #[cfg(test)]

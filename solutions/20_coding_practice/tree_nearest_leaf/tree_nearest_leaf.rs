@@ -11,9 +11,18 @@ pub fn nearest_leaf<N: LazyTree>(root: N) -> usize {
     loop {
         let mut next = Vec::new();
         for node in level {
-            match node.children() {
-                (None, None) => return depth,
-                (left, right) => next.extend(left.into_iter().chain(right)),
+            let (left, right) = node.children();
+
+            // No earlier level had a leaf, so the first one on this level is the nearest.
+            if left.is_none() && right.is_none() {
+                return depth;
+            }
+
+            if let Some(child) = left {
+                next.push(child);
+            }
+            if let Some(child) = right {
+                next.push(child);
             }
         }
         level = next;
