@@ -9,7 +9,6 @@
 //! 2. 1 is happy. 0 is not, because it stays 0.
 //! 3. The function must terminate even if the sequence never reaches 1.
 //! 4. The starting number can be any `u64`.
-//! 5. Don't allocate, which means that you can't store the numbers you have seen.
 //!
 //! Unlike the well-known problem, this version takes the base as an argument.
 //!
@@ -17,9 +16,8 @@
 //! it leads back to itself: 4, 16, 37, 58, 89, 145, 42, 20, 4.
 //!
 //! How it's tested: the tests cover examples for each rule, as well as all starting numbers up to
-//! 100 in every base, plus 100 larger ones, checked against a reference that uses a set.
-//! Allocations are counted. All of these together must finish within two seconds, so an infinite
-//! loop fails.
+//! 100 in every base, plus 100 larger ones, checked against a reference that uses a set. They must
+//! finish within two seconds, so an infinite loop fails.
 
 /// Returns the sum of the squares of the digits.
 fn next(n: u64, base: u64) -> u64 {
@@ -28,7 +26,7 @@ fn next(n: u64, base: u64) -> u64 {
 
 /// Returns whether repeatedly summing squared digits leads from `start` to 1. The base is 2 to 16.
 pub fn is_happy(start: u64, base: u64) -> bool {
-    todo!("step 2: follow the sequence with a fast pointer and a slow pointer")
+    todo!("step 2: follow the sequence; how do you notice that it repeats?")
 }
 
 #[cfg(test)]

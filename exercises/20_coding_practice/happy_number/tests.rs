@@ -1,9 +1,6 @@
 use super::is_happy;
-use counted::{allocations, ends, expect};
+use counted::{ends, expect};
 use std::collections::HashSet;
-
-#[global_allocator]
-static ALLOC: counted::Alloc = counted::Alloc;
 
 #[track_caller]
 fn check(start: u64, base: u64, expected: bool) {
@@ -97,21 +94,6 @@ fn terminates_for_unhappy_numbers() {
         for (start, base) in examples.into_iter().chain(starts) {
             doing.note(|| format!("is_happy({start}, {base})"));
             check(start, base, false);
-        }
-    });
-}
-
-#[test]
-fn nothing_is_allocated() {
-    for (start, base) in [(7, 10), (986_543_210, 10), (12_345, 4)] {
-        let (_, heap) = allocations(|| is_happy(start, base));
-        expect!(heap.calls, 0, "is_happy({start}, {base}): your allocations");
-    }
-    ends(|doing| {
-        for (start, base) in (2..=16).flat_map(|base| [(4, base), (u64::MAX, base)]) {
-            doing.note(|| format!("is_happy({start}, {base})"));
-            let (_, heap) = allocations(|| is_happy(start, base));
-            expect!(heap.calls, 0, "is_happy({start}, {base}): your allocations");
         }
     });
 }

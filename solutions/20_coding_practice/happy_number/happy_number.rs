@@ -1,3 +1,5 @@
+use std::collections::HashSet;
+
 /// Returns the sum of the squares of the digits.
 fn next(mut n: u64, base: u64) -> u64 {
     let mut sum = 0;
@@ -10,14 +12,19 @@ fn next(mut n: u64, base: u64) -> u64 {
 
 /// Returns whether repeatedly summing squared digits leads from `start` to 1. The base is 2 to 16.
 pub fn is_happy(start: u64, base: u64) -> bool {
-    let step = |n| next(n, base);
-    // In a cycle, the fast pointer catches up with the slow one. 1 is a cycle of length one.
-    let (mut slow, mut fast) = (start, step(start));
-    while slow != fast {
-        slow = step(slow);
-        fast = step(step(fast));
+    let mut seen = HashSet::new();
+    let mut n = start;
+    while n != 1 {
+        // Each number determines the next, so after one repeat the sequence cycles forever.
+        if seen.contains(&n) {
+            return false;
+        }
+
+        seen.insert(n);
+        n = next(n, base);
     }
-    slow == 1
+
+    true
 }
 
 #[cfg(test)]

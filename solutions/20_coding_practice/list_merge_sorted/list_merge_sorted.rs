@@ -7,18 +7,23 @@ pub struct ListNode<T> {
     pub next: List<T>,
 }
 
-/// Merges two sorted lists in ascending order. Among equal values, those from `a` come first.
+/// Merges two sorted lists in ascending order.
 pub fn merge_sorted<T: Ord>(mut a: List<T>, mut b: List<T>) -> List<T> {
     let mut merged = None;
-    let mut end = &mut merged;
+    // The empty link at the end of the result. Keeping it makes each append O(1).
+    let mut tail = &mut merged;
+
     while let (Some(x), Some(y)) = (&a, &b) {
-        let smaller = if y.value < x.value { &mut b } else { &mut a };
-        if let Some(mut node) = smaller.take() {
-            *smaller = node.next.take();
-            end = &mut end.insert(node).next;
-        }
+        let smaller = if x.value <= y.value { &mut a } else { &mut b };
+        let mut node = smaller.take().expect("both lists have a head");
+        *smaller = node.next.take();
+
+        let appended = tail.insert(node);
+        tail = &mut appended.next;
     }
-    *end = a.or(b);
+
+    // At most one list has nodes left, and they are already in order.
+    *tail = if a.is_some() { a } else { b };
     merged
 }
 
