@@ -5,7 +5,7 @@ use seeded::{Rng, cases};
 
 #[test]
 fn adjacent_land_is_one_island() {
-    let map = [vec![1, 1, 0], vec![0, 1, 0], vec![1, 0, 1]];
+    let map: [Vec<u8>; 3] = [vec![1, 1, 0], vec![0, 1, 0], vec![1, 0, 1]];
     expect(format_args!("islands({map:?})"), 3, || islands(&map));
 
     check(grid("1101"));

@@ -49,12 +49,12 @@ fn random_maps_match_brute_force() {
 fn does_not_search_from_every_cell() {
     large("120 by 120 equal cells", || {
         equal(
-            big_stack(|| reaches_both(&vec![vec![1; 120]; 120])).len(),
+            big_stack(|| reaches_both(&vec![vec![1_u32; 120]; 120])).len(),
             14_400,
         )
     });
     large("120 by 120 cells, a flat basin with a rim", || {
-        let mut map = vec![vec![1; 120]; 120];
+        let mut map = vec![vec![1_u32; 120]; 120];
         for row in &mut map[1..119] {
             row[1..119].fill(0);
         }
