@@ -4,11 +4,7 @@ pub fn best_window_sum(xs: &[i32], k: usize) -> Option<i64> {
         return None;
     }
 
-    let mut sum = 0;
-    for &x in &xs[..k] {
-        sum += i64::from(x);
-    }
-
+    let mut sum: i64 = xs[..k].iter().map(|&x| i64::from(x)).sum();
     let mut best = sum;
     for i in k..xs.len() {
         // When the window moves by one, `xs[i]` enters it and `xs[i - k]` leaves.

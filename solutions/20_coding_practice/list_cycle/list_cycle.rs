@@ -2,13 +2,10 @@
 pub fn has_cycle(start: usize, next: impl Fn(usize) -> Option<usize>) -> bool {
     let mut slow = start;
     let mut fast = start;
-    loop {
-        for _ in 0..2 {
-            match next(fast) {
-                Some(node) => fast = node,
-                None => return false,
-            }
-        }
+    while let Some(halfway) = next(fast)
+        && let Some(ahead) = next(halfway)
+    {
+        fast = ahead;
         slow = next(slow).expect("the fast pointer has already followed this link");
 
         // In a cycle, the fast pointer gains one node per round, so it can't skip the slow one.
@@ -16,6 +13,8 @@ pub fn has_cycle(start: usize, next: impl Fn(usize) -> Option<usize>) -> bool {
             return true;
         }
     }
+
+    false
 }
 
 #[cfg(test)]

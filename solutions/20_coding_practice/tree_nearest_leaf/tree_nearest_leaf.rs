@@ -5,7 +5,7 @@ pub trait LazyTree: Sized {
 }
 
 /// Returns the minimum depth: the number of nodes on the shortest path from the root to a leaf.
-pub fn nearest_leaf<N: LazyTree>(root: N) -> usize {
+pub fn nearest_leaf<N: LazyTree + std::fmt::Debug>(root: N) -> usize {
     let mut level = vec![root];
     let mut depth = 1;
     loop {
