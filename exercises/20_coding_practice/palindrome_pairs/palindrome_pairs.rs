@@ -5,7 +5,7 @@
 //!
 //! 1. Return all pairs of indexes `(i, j)` for which `words[i]` followed by `words[j]` is a
 //!    palindrome. The two indexes must be different. The list may be empty.
-//! 2. Sort the pairs and list each one once. `(i, j)` and `(j, i)` are different pairs.
+//! 2. List each pair once, in any order. `(i, j)` and `(j, i)` are different pairs.
 //! 3. The words are distinct ASCII strings, and one of them may be empty. Case matters.
 //! 4. There are many short words, so don't try all pairs.
 //!
@@ -19,7 +19,7 @@
 //! How it's tested: the tests cover examples; random lists, checked against all pairs; and 15,000
 //! words of 10 characters, under a two-second CPU time limit.
 
-/// Returns the sorted pairs of indexes whose words form a palindrome when joined.
+/// Returns the pairs of indexes whose words form a palindrome when joined.
 pub fn palindrome_pairs(words: &[&str]) -> Vec<(usize, usize)> {
     todo!("step 1: find the pairs that form a palindrome")
 }

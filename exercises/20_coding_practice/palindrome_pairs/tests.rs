@@ -19,6 +19,12 @@ fn strings(max_len: u32, alphabet: &str) -> Vec<String> {
     all
 }
 
+/// Sorts a result, because any order is accepted.
+fn sorted<T: Ord>(mut items: Vec<T>) -> Vec<T> {
+    items.sort_unstable();
+    items
+}
+
 fn check(words: &[&str]) {
     let mut expected = Vec::new();
     for (i, a) in words.iter().enumerate() {
@@ -32,7 +38,17 @@ fn check(words: &[&str]) {
     expect(
         format_args!("palindrome_pairs({words:?})"),
         expected,
-        || palindrome_pairs(words),
+        || sorted(palindrome_pairs(words)),
+    );
+}
+
+#[test]
+fn solves_the_example() {
+    let words = ["top", "pot", "race", "car", "spot"];
+    expect(
+        format_args!("palindrome_pairs({words:?})"),
+        vec![(0, 1), (0, 4), (1, 0), (2, 3)],
+        || sorted(palindrome_pairs(&words)),
     );
 }
 
@@ -55,7 +71,6 @@ fn first_word_may_be_longer() {
 #[test]
 fn second_word_may_be_longer() {
     check(&["top", "spot"]);
-    check(&["top", "pot", "race", "car", "spot"]);
 }
 
 #[test]
@@ -96,7 +111,7 @@ fn does_not_try_all_pairs() {
         words.push(words[1_234].chars().rev().collect());
         let words: Vec<&str> = words.iter().map(String::as_str).collect();
         same_items(
-            &palindrome_pairs(&words),
+            &sorted(palindrome_pairs(&words)),
             &[(1_234, 14_999), (14_999, 1_234)],
         );
     });
@@ -111,7 +126,7 @@ fn handles_many_words_with_the_same_ends() {
             words.push(words[1_234].chars().rev().collect());
             let words: Vec<&str> = words.iter().map(String::as_str).collect();
             same_items(
-                &palindrome_pairs(&words),
+                &sorted(palindrome_pairs(&words)),
                 &[(1_234, 14_999), (14_999, 1_234)],
             );
         },

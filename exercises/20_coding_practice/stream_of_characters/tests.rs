@@ -1,10 +1,7 @@
 use super::StreamChecker;
 use counted::problem::{equal, expect, large, run};
-use counted::{Probe, allocations, at_most, counts};
+use counted::{Probe, at_most, counts};
 use seeded::{Rng, cases};
-
-#[global_allocator]
-static ALLOC: counted::Alloc = counted::Alloc;
 
 /// Checks that a call makes at most `limit` comparisons and hash computations.
 #[track_caller]
@@ -54,6 +51,19 @@ fn check(words: &[&str], stream: &str) {
             || checker.push(c),
         );
     }
+}
+
+#[test]
+fn solves_the_example() {
+    let words = [vec!['e', 'r', 'r'], vec!['r', 'r']];
+    expect(
+        format_args!("words {words:?}, pushing e, e, r, r, r and o"),
+        [false, false, false, true, true, false],
+        || {
+            let mut checker = StreamChecker::new(&words);
+            ['e', 'e', 'r', 'r', 'r', 'o'].map(|item| checker.push(item))
+        },
+    );
 }
 
 #[test]
@@ -133,46 +143,4 @@ fn does_not_test_each_possible_item() {
             }
         });
     });
-}
-
-#[test]
-fn memory_does_not_grow_with_the_stream() {
-    large("30,000 pushes", || {
-        let mut checker = StreamChecker::new(&[vec![1_u64, 2, 3]]);
-        let ((), used) = allocations(|| {
-            for i in 0..30_000 {
-                checker.push(i % 5);
-            }
-        });
-        assert!(
-            used.peak <= 4_096,
-            "expected at most 4,096 more bytes, got {}",
-            used.peak
-        );
-    });
-}
-
-#[test]
-fn memory_does_not_grow_whatever_matches() {
-    for words in [vec![], vec![vec![]], vec![vec![0, 0]], vec![vec![0, 0, 1]]] {
-        for (stream, step) in [("equal", 0), ("distinct", 1)] {
-            let words: Vec<Vec<u64>> = words.clone();
-            large(
-                &format!("words {words:?} and 10,000 {stream} items, starting at 0"),
-                move || {
-                    let mut checker = StreamChecker::new(&words);
-                    let ((), used) = allocations(|| {
-                        for i in 0..10_000 {
-                            checker.push(i * step);
-                        }
-                    });
-                    assert!(
-                        used.peak <= 4_096,
-                        "expected at most 4,096 more bytes, got {}",
-                        used.peak
-                    );
-                },
-            );
-        }
-    }
 }

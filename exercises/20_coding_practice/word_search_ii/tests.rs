@@ -39,6 +39,12 @@ fn on_board(board: &[Vec<char>], word: &str) -> bool {
     !paths.is_empty()
 }
 
+/// Sorts a result, because any order is accepted.
+fn sorted<T: Ord>(mut items: Vec<T>) -> Vec<T> {
+    items.sort_unstable();
+    items
+}
+
 fn check(rows: &[&str], words: &[&str]) {
     let board: Vec<Vec<char>> = rows.iter().map(|row| row.chars().collect()).collect();
     let mut expected: Vec<&str> = words
@@ -51,7 +57,18 @@ fn check(rows: &[&str], words: &[&str]) {
     expect(
         format_args!("find_words({rows:?}, {words:?})"),
         expected,
-        || find_words(&board, words),
+        || sorted(find_words(&board, words)),
+    );
+}
+
+#[test]
+fn solves_the_example() {
+    let board = [vec!['t', 'e', 'x'], vec!['o', 'a', 'm']];
+    let words = ["tea", "team", "mat", "meet"];
+    expect(
+        format_args!("find_words({board:?}, {words:?})"),
+        vec!["tea", "team"],
+        || sorted(find_words(&board, &words)),
     );
 }
 
@@ -118,7 +135,7 @@ fn shares_work_between_words() {
                 .map(|ending| format!("aaaaaa{ending}"))
                 .collect();
             let words: Vec<&str> = words.iter().map(String::as_str).collect();
-            same_items(&find_words(&board, &words), &["aaaaaa", "aaaaaaz"]);
+            same_items(&sorted(find_words(&board, &words)), &["aaaaaa", "aaaaaaz"]);
         },
     );
 }
@@ -138,7 +155,7 @@ fn shares_work_when_words_differ_in_the_middle() {
                 .map(|middle| format!("aaaaaa{middle}aaaaaa"))
                 .collect();
             let words: Vec<&str> = words.iter().map(String::as_str).collect();
-            same_items(&find_words(&board, &words), &["aaaaaabzaaaaaa"]);
+            same_items(&sorted(find_words(&board, &words)), &["aaaaaabzaaaaaa"]);
         },
     );
 }

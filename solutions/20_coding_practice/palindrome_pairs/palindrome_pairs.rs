@@ -1,6 +1,6 @@
 use std::collections::HashMap;
 
-/// Returns the sorted pairs of indexes whose words form a palindrome when joined.
+/// Returns the pairs of indexes whose words form a palindrome when joined.
 pub fn palindrome_pairs(words: &[&str]) -> Vec<(usize, usize)> {
     let mut reversed: HashMap<Vec<u8>, usize> = HashMap::new();
     for (i, word) in words.iter().enumerate() {
@@ -25,7 +25,6 @@ pub fn palindrome_pairs(words: &[&str]) -> Vec<(usize, usize)> {
             }
         }
     }
-    pairs.sort_unstable();
     pairs
 }
 

@@ -3,7 +3,7 @@ use std::collections::BTreeMap;
 /// The row and column offsets of the four neighbors of a cell.
 const DIRECTIONS: [(isize, isize); 4] = [(-1, 0), (1, 0), (0, -1), (0, 1)];
 
-/// Returns the distinct words that can be traced on the board, in sorted order.
+/// Returns the distinct words that can be traced on the board.
 pub fn find_words<'a>(board: &[Vec<char>], words: &[&'a str]) -> Vec<&'a str> {
     let mut root = Node::default();
     for &word in words {
@@ -24,7 +24,6 @@ pub fn find_words<'a>(board: &[Vec<char>], words: &[&'a str]) -> Vec<&'a str> {
             explore(&mut cells, (r, c), &mut root, &mut found);
         }
     }
-    found.sort_unstable();
     found
 }
 
