@@ -8,7 +8,7 @@
 //! 2. Every cell appears exactly once.
 //! 3. All rows have the same length, but the matrix doesn't have to be square. It may have no rows
 //!    or no columns.
-//! 4. Take O(1) time per cell, and make at most 32 heap allocations for a matrix of 18,000 cells.
+//! 4. Take O(1) time per cell, so don't copy the rest of the matrix after each side.
 //!
 //! Example:
 //!
@@ -19,7 +19,7 @@
 //! ```
 //!
 //! How it's tested: the tests cover examples; every shape up to 7 by 7, checked against a
-//! simulation; and the allocation count for a matrix with 120 rows and 150 columns.
+//! simulation; and a 300 by 300 matrix, for which you may allocate 400 bytes per cell in total.
 
 use std::fmt::Debug;
 

@@ -1,9 +1,19 @@
 use super::spiral_order;
-use counted::allocations;
 use counted::problem::{expect, large, same_items};
+use counted::{allocations, big_stack};
 
 #[global_allocator]
 static ALLOC: counted::Alloc = counted::Alloc;
+
+#[test]
+fn solves_the_example() {
+    let matrix = [vec![1, 2, 3, 4], vec![5, 6, 7, 8], vec![9, 10, 11, 12]];
+    expect(
+        format_args!("spiral_order({matrix:?})"),
+        vec![1, 2, 3, 4, 8, 12, 11, 10, 9, 5, 6, 7],
+        || spiral_order(&matrix),
+    );
+}
 
 #[test]
 fn reads_square_matrix_clockwise() {
@@ -39,26 +49,18 @@ fn all_small_shapes_match_simulation() {
 }
 
 #[test]
-fn does_not_copy_the_matrix() {
-    large("120 rows and 150 columns", || {
-        let matrix = numbered(120, 150);
-        same_items(
-            &allocating(32, || spiral_order(&matrix)),
-            &simulate(120, 150),
+fn does_not_copy_the_matrix_for_every_side() {
+    large("300 rows and 300 columns", || {
+        let matrix = numbered(300, 300);
+        let (cells, heap) = big_stack(|| allocations(|| spiral_order(&matrix)));
+        same_items(&cells, &simulate(300, 300));
+
+        let per_cell = heap.bytes / (300 * 300);
+        assert!(
+            per_cell <= 400,
+            "expected at most 400 allocated bytes per cell, got {per_cell}"
         );
     });
-}
-
-/// Checks that a call makes at most `limit` heap allocations.
-#[track_caller]
-fn allocating<T>(limit: u64, call: impl FnOnce() -> T) -> T {
-    let (got, did) = allocations(call);
-    assert!(
-        did.calls <= limit,
-        "expected at most {limit} allocations, got {}",
-        did.calls
-    );
-    got
 }
 
 fn numbered(rows: usize, columns: usize) -> Vec<Vec<usize>> {
