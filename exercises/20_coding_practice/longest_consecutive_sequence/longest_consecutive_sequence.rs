@@ -6,7 +6,7 @@
 //! 1. Return the length of the longest sequence `v, v + 1, v + 2, ...` whose values all appear in
 //!    `nums`. Their positions in `nums` don't matter.
 //! 2. Duplicates count once. If `nums` is empty, return 0.
-//! 3. The values can be any `i64`. A sequence doesn't wrap around from `i64::MAX` to `i64::MIN`.
+//! 3. The values are between -10⁹ and 10⁹.
 //! 4. Aim for O(n) time. The tests also accept O(n log n), but not O(n²).
 //!
 //! Example: `[31, 8, 6, 30, 7, 8, 5]` contains 5, 6, 7 and 8, so the result is 4.

@@ -8,7 +8,6 @@
 //!    invalid.
 //! 2. The board is invalid if a digit appears twice in the same row, column or box.
 //! 3. Every other board is valid, even if the puzzle can't be completed.
-//! 4. Don't allocate on the heap.
 //!
 //! Example: these top three rows are invalid, because the middle box contains two 4s.
 //!
@@ -18,8 +17,8 @@
 //! 2 0 0   0 0 4   0 0 0
 //! ```
 //!
-//! How it's tested: the tests cover examples; every pair of cells holding the same digit; 500
-//! random boards, checked by comparing all pairs of cells; and an allocation count.
+//! How it's tested: the tests cover examples; every pair of cells holding the same digit; and 500
+//! random boards, checked by comparing all pairs of cells.
 
 /// Returns whether the filled cells obey the rules of Sudoku. `board[r][c]` is 0 if it is empty.
 pub fn is_valid_sudoku(board: &[[u8; 9]; 9]) -> bool {

@@ -1,17 +1,13 @@
 use std::collections::HashMap;
 
-/// Groups the words that are anagrams of each other, in order of first appearance.
+/// Groups the words that are anagrams of each other.
 pub fn group_anagrams<'a>(words: &[&'a str]) -> Vec<Vec<&'a str>> {
-    let mut groups: Vec<Vec<&str>> = Vec::new();
-    let mut index_of = HashMap::new();
+    let mut groups: HashMap<_, Vec<&str>> = HashMap::new();
     for &word in words {
-        let index = *index_of.entry(key(word)).or_insert(groups.len());
-        if index == groups.len() {
-            groups.push(Vec::new());
-        }
-        groups[index].push(word);
+        groups.entry(key(word)).or_default().push(word);
     }
-    groups
+
+    groups.into_values().collect()
 }
 
 /// Returns the letter counts, which are equal exactly for anagrams.

@@ -6,11 +6,11 @@ pub fn longest_consecutive(nums: &[i64]) -> usize {
     let mut longest = 0;
     for &start in &values {
         // Count each sequence only once, from its smallest value.
-        if start > i64::MIN && values.contains(&(start - 1)) {
+        if values.contains(&(start - 1)) {
             continue;
         }
         let (mut end, mut len) = (start, 1);
-        while end < i64::MAX && values.contains(&(end + 1)) {
+        while values.contains(&(end + 1)) {
             end += 1;
             len += 1;
         }
