@@ -8,10 +8,10 @@
 //! 2. `*` and `/` have higher precedence than `+` and `-`. Operators with the same precedence are
 //!    applied from left to right.
 //! 3. Division truncates toward zero. Dividing by zero returns `Err(DivideByZero)`.
-//! 4. If a number or an intermediate result doesn't fit in an `i64`, return `Err(Overflow)`.
+//! 4. Every number and every intermediate result fits in an `i64`.
 //! 5. Return `Err(Syntax)` for anything that isn't a valid expression, such as an empty string,
 //!    `1 2`, `()` or `2 * -3`. If an input has several errors, you may return any of them.
-//! 6. Take O(n) time. Parentheses may be nested 100,000 deep, which is too deep for recursion.
+//! 6. Take O(n) time, however deeply the parentheses are nested.
 //!
 //! Unlike the well-known problem, this version has `*` and `/` but no unary minus, and reports
 //! invalid input.
@@ -26,7 +26,6 @@
 pub enum CalcError {
     Syntax,
     DivideByZero,
-    Overflow,
 }
 
 /// Evaluates an arithmetic expression.

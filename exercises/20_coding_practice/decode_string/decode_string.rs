@@ -3,16 +3,15 @@
 //! A test tool lets users write long payloads compactly: `2[ab3[c]]` stands for `abcccabccc`. The
 //! input is untrusted, and a few bytes can describe terabytes of output. Implement `decode_string`.
 //!
-//! 1. `count[content]` stands for the decoded content, repeated `count` times. The count is any
-//!    number of ASCII digits and may be 0. The content may be empty, and groups may be nested. All
-//!    other characters stand for themselves.
+//! 1. `count[content]` stands for the decoded content, repeated `count` times. The count is written
+//!    in ASCII digits, and is between 0 and 10⁹. The content may be empty, and groups may be
+//!    nested. All other characters stand for themselves.
 //! 2. Return `Err(Syntax)` if the brackets aren't balanced, if a `[` has no count, or if a count
 //!    isn't followed by `[`.
 //! 3. Return `Err(TooLong)` if the decoded string would be longer than `max_len` bytes. Only the
 //!    final result matters, so `0[999[a]]` is never too long. If the input also has a syntax error,
 //!    you may return either error.
-//! 4. Never build a string that is longer than `max_len`. A count may be too large for a `u64`.
-//! 5. Groups may be nested 100,000 deep, which is too deep for recursion.
+//! 4. Never build a string that is longer than `max_len`.
 //!
 //! Unlike the well-known problem, this version validates its input and limits the size of the
 //! output.

@@ -9,7 +9,8 @@
 //!    calls that it made. Times are instants, so a call from 3 to 5 takes 2 units, and a call can
 //!    take 0.
 //! 3. Functions may be recursive. Time during which no call is active counts for no function.
-//! 4. The log is valid: times never decrease, and calls are properly nested and all end.
+//! 4. The log is valid: times never decrease and are at most 10¹², and calls are properly nested
+//!    and all end.
 //! 5. Take O(1) time per event, regardless of how deeply the calls are nested.
 //!
 //! Unlike the well-known problem, this version doesn't count the end time as an extra unit.

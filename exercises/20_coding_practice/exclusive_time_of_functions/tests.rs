@@ -53,17 +53,16 @@ fn handles_recursion() {
 
 #[test]
 fn handles_large_times() {
-    check(&[(0, Start, 1), (0, End, u64::MAX)], &[u64::MAX - 1]);
-    check(&[(0, Start, 1), (0, End, 1 << 63)], &[(1 << 63) - 1]);
-    let max = u64::MAX;
+    let end = 1_000_000_000_000;
+    check(&[(0, Start, 1), (0, End, end)], &[end - 1]);
     check(
         &[
             (0, Start, 0),
             (0, Start, 1),
-            (0, End, max - 1),
-            (0, End, max),
+            (0, End, end - 1),
+            (0, End, end),
         ],
-        &[max],
+        &[end],
     );
 }
 

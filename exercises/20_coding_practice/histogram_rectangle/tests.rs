@@ -1,8 +1,15 @@
 use super::largest_rectangle;
-use counted::Probe;
-use counted::problem::bounded::{expect, large};
-use counted::problem::equal;
+use counted::problem::{equal, expect, large};
 use seeded::cases;
+
+#[test]
+fn solves_the_example() {
+    expect(
+        format_args!("largest_rectangle([1, 4, 5, 3, 1])"),
+        9,
+        || largest_rectangle(&[1_u64, 4, 5, 3, 1]),
+    );
+}
 
 #[test]
 fn shortest_bar_determines_height() {
@@ -44,14 +51,10 @@ fn runs_in_linear_time() {
         ("rising", (0..70_000).collect(), 1_225_000_000),
         ("falling", (0..70_000).rev().collect(), 1_225_000_000),
     ] {
-        large(&format!("70,000 {how} bars"), 1_400_000, move || {
-            equal(largest_rectangle(&probes(heights)), area)
+        large(&format!("70,000 {how} bars"), move || {
+            equal(largest_rectangle(&heights), area)
         });
     }
-}
-
-fn probes<T>(values: impl IntoIterator<Item = T>) -> Vec<Probe<T>> {
-    values.into_iter().map(Probe::new).collect()
 }
 
 /// Returns all lists of up to `most` of these values, shortest first.
@@ -77,6 +80,6 @@ fn check(heights: &[u64]) {
     expect(
         format_args!("largest_rectangle({heights:?})"),
         areas.fold(0, u64::max),
-        || largest_rectangle(&probes(heights.to_vec())),
+        || largest_rectangle(heights),
     );
 }

@@ -6,8 +6,7 @@
 //! 1. `push`, `pop` and `top` work as they do on an ordinary stack.
 //! 2. `min` returns the smallest item that is currently on the stack. Items may be equal.
 //! 3. `pop`, `top` and `min` return `None` if the stack is empty.
-//! 4. Every operation takes amortized O(1) time and makes at most two comparisons. Items can't be
-//!    cloned.
+//! 4. Every operation takes amortized O(1) time and makes at most two comparisons.
 //!
 //! Example: after you push 5, 2 and 8, the minimum is 2. After one `pop`, it is still 2, and after
 //! another, it is 5.
@@ -25,7 +24,7 @@ pub struct MinStack<T> {
     items: Vec<T>,
 }
 
-impl<T: Ord + Debug> MinStack<T> {
+impl<T: Ord + Copy + Debug> MinStack<T> {
     /// Creates an empty stack.
     pub fn new() -> Self {
         todo!("step 1: choose the fields and create an empty stack")
@@ -52,7 +51,7 @@ impl<T: Ord + Debug> MinStack<T> {
     }
 }
 
-impl<T: Ord + Debug> Default for MinStack<T> {
+impl<T: Ord + Copy + Debug> Default for MinStack<T> {
     fn default() -> Self {
         Self::new()
     }

@@ -9,7 +9,7 @@
 //!    number that you can get.
 //! 3. The result has no leading zeros. Dropping them doesn't count toward `k`.
 //! 4. If the result is zero, or if `k` is at least the number of digits, return `"0"`.
-//! 5. Take O(n) time for any `k`, even `usize::MAX`.
+//! 5. Take O(n) time for n digits. `k` is at most 10⁷.
 //!
 //! Unlike the well-known problem, this version allows an empty string, leading zeros, and a `k`
 //! that exceeds the number of digits.

@@ -3,7 +3,6 @@
 pub enum CalcError {
     Syntax,
     DivideByZero,
-    Overflow,
 }
 
 /// Evaluates an arithmetic expression.
@@ -20,7 +19,7 @@ pub fn evaluate(expression: &str) -> Result<i64, CalcError> {
             (b'0'..=b'9', true) => {
                 let mut number = i64::from(byte - b'0');
                 while let Some(digit) = bytes.next_if(u8::is_ascii_digit) {
-                    number = apply(apply(number, b'*', 10)?, b'+', i64::from(digit - b'0'))?;
+                    number = number * 10 + i64::from(digit - b'0');
                 }
                 values.push(number);
                 expect_operand = false;
@@ -64,14 +63,13 @@ fn reduce(values: &mut Vec<i64>, pending: &mut Vec<u8>, min: u8) -> Result<(), C
 }
 
 fn apply(left: i64, operator: u8, right: i64) -> Result<i64, CalcError> {
-    let result = match operator {
-        b'+' => left.checked_add(right),
-        b'-' => left.checked_sub(right),
-        b'*' => left.checked_mul(right),
-        _ if right == 0 => return Err(CalcError::DivideByZero),
-        _ => left.checked_div(right),
-    };
-    result.ok_or(CalcError::Overflow)
+    match operator {
+        b'+' => Ok(left + right),
+        b'-' => Ok(left - right),
+        b'*' => Ok(left * right),
+        _ if right == 0 => Err(CalcError::DivideByZero),
+        _ => Ok(left / right),
+    }
 }
 
 #[cfg(test)]

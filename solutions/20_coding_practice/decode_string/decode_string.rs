@@ -15,8 +15,7 @@ pub fn decode_string(encoded: &str, max_len: usize) -> Result<String, DecodeErro
     let mut count: Option<usize> = None;
     for c in encoded.chars() {
         if let Some(digit) = c.to_digit(10) {
-            let tens = count.unwrap_or(0).saturating_mul(10);
-            count = Some(tens.saturating_add(digit as usize));
+            count = Some(count.unwrap_or(0) * 10 + digit as usize);
         } else if c == '[' {
             let times = count.take().ok_or(DecodeError::Syntax)?;
             if times == 0 {
@@ -31,7 +30,7 @@ pub fn decode_string(encoded: &str, max_len: usize) -> Result<String, DecodeErro
                 open_zeros -= 1;
             }
             let end = output.len();
-            let new_len = (end - start).saturating_mul(times).saturating_add(start);
+            let new_len = start + (end - start) * times;
             if new_len > max_len {
                 return Err(DecodeError::TooLong);
             }
