@@ -3,15 +3,12 @@
 //! An index holds the timestamps of log entries in ascending order, and many entries can share a
 //! timestamp. Implement `find_range`, which locates all entries with a given timestamp.
 //!
-//! The element type is generic so that the tests can count reads. Read an element with
-//! `let value: i64 = sorted[i].into()`.
-//!
 //! 1. Return the half-open range of the indexes whose value equals `target`. The array may be
 //!    empty.
 //! 2. If there are none, return the empty range `i..i`, where `i` is the index at which `target`
 //!    would be inserted.
-//! 3. Any `i64` is a valid value or target.
-//! 4. Take O(log n) time: at most 96 reads for 2^20 elements, even if they are all equal.
+//! 3. The values and the target are between -10⁹ and 10⁹.
+//! 4. Take O(log n) time, even if all elements are equal.
 //!
 //! Unlike the well-known problem, this version returns a half-open range instead of two inclusive
 //! indexes or -1.
@@ -19,13 +16,13 @@
 //! Example: in `[2, 5, 5, 5, 9]`, the range of 5 is `1..4`, and the range of 7 is `4..4`.
 //!
 //! How it's tested: the tests cover examples; all sorted lists of up to six elements with three
-//! possible values, checked against a linear scan; and read counts for 2^20 elements.
+//! possible values, checked against a linear scan; and thousands of searches in a million elements,
+//! with a two-second CPU time limit.
 
-use std::fmt::Debug;
 use std::ops::Range;
 
 /// Returns the indexes at which `target` occurs, or an empty range at its insertion point.
-pub fn find_range<T: Copy + Into<i64> + Debug>(sorted: &[T], target: i64) -> Range<usize> {
+pub fn find_range(sorted: &[i64], target: i64) -> Range<usize> {
     todo!("step 1: find both ends of the range")
 }
 

@@ -1,18 +1,5 @@
 use super::find_range;
 use counted::problem::{equal, expect, large};
-use counted::{Probe, at_most, counts};
-
-/// Checks that a call makes at most `limit` comparisons, hash computations and reads.
-#[track_caller]
-fn within<T>(limit: u64, call: impl FnOnce() -> T) -> T {
-    let (got, did) = counts(|| at_most(4 * limit + 1_000, call));
-    let used = did.comparisons + did.hashes + did.reads;
-    assert!(
-        used <= limit,
-        "expected at most {limit} operations on elements, got {used}"
-    );
-    got
-}
 
 /// Returns all lists of up to `max_len` of these values, shortest first.
 fn lists<T: Copy>(max_len: u32, values: &[T]) -> Vec<Vec<T>> {
@@ -30,24 +17,26 @@ fn lists<T: Copy>(max_len: u32, values: &[T]) -> Vec<Vec<T>> {
     all
 }
 
-fn probes<T>(values: impl IntoIterator<Item = T>) -> Vec<Probe<T>> {
-    values.into_iter().map(Probe::new).collect()
-}
-
 fn check(sorted: &[i64], target: i64) {
     let start = sorted.iter().filter(|&&value| value < target).count();
     let end = sorted.iter().filter(|&&value| value <= target).count();
-    let sorted = probes(sorted.iter().copied());
+
     expect(
         format_args!("find_range({sorted:?}, {target})"),
         start..end,
-        || at_most(1_000, || find_range(&sorted, target)),
+        || find_range(sorted, target),
     );
 }
 
 #[test]
+fn solves_the_example() {
+    expect(format_args!("find_range([2, 5, 5, 5, 9], 5)"), 1..4, || {
+        find_range(&[2_i64, 5, 5, 5, 9], 5)
+    });
+}
+
+#[test]
 fn finds_all_occurrences() {
-    check(&[2, 5, 5, 5, 9], 5);
     check(&[2, 5, 9], 9);
     check(&[4, 4], 4);
 }
@@ -61,9 +50,9 @@ fn missing_target_returns_insertion_point() {
 }
 
 #[test]
-fn handles_extreme_values() {
-    for target in [i64::MIN, i64::MAX] {
-        check(&[i64::MIN, 0, i64::MAX, i64::MAX], target);
+fn handles_the_smallest_and_largest_values() {
+    for target in [-1_000_000_000, 1_000_000_000] {
+        check(&[-1_000_000_000, 0, 1_000_000_000, 1_000_000_000], target);
     }
 }
 
@@ -80,16 +69,16 @@ fn short_lists_match_linear_scan() {
 
 #[test]
 fn uses_logarithmic_time() {
-    for copies in [1, 1_000, 1 << 20] {
+    for copies in [1, 1_000, 1_000_000] {
         large(
-            &format!("2^20 elements, {copies} copies of each value"),
+            &format!("10,000 searches in a million elements, with {copies} copies of each value"),
             move || {
-                let sorted = probes((0..1_i64 << 20).map(|i| i / copies));
-                let target = 700_000 / copies;
-                equal(
-                    within(96, || find_range(&sorted, target)),
-                    (target * copies) as usize..((target + 1) * copies) as usize,
-                );
+                let sorted: Vec<i64> = (0..1_000_000).map(|i| i / copies).collect();
+                for index in (0..1_000_000).step_by(100) {
+                    let target = sorted[index];
+                    let start = (target * copies) as usize;
+                    equal(find_range(&sorted, target), start..start + copies as usize);
+                }
             },
         );
     }
@@ -98,14 +87,11 @@ fn uses_logarithmic_time() {
 #[test]
 fn missing_target_takes_logarithmic_time() {
     large(
-        "the 2^20 even numbers from 0, with targets that are missing",
+        "10,000 searches for odd numbers in a million even ones",
         || {
-            let sorted = probes((0..1_i64 << 20).map(|i| 2 * i));
-            for index in [0, 700_000, 1 << 20] {
-                equal(
-                    within(96, || find_range(&sorted, 2 * index as i64 - 1)),
-                    index..index,
-                );
+            let sorted: Vec<i64> = (0..1_000_000).map(|i| 2 * i).collect();
+            for index in (0..=1_000_000).step_by(100) {
+                equal(find_range(&sorted, 2 * index as i64 - 1), index..index);
             }
         },
     );

@@ -9,14 +9,14 @@
 //!    be no piles.
 //! 2. Return the lowest speed of at least 1 at which all piles take at most `hours` in total.
 //!    Return `None` if no speed is high enough.
-//! 3. The pile sizes and `hours` can be any `u64`.
+//! 3. There are at most 10,000 piles. Their sizes and `hours` are at most 10¹².
 //! 4. Take O(n log m) time for n piles of at most m bananas.
 //!
 //! Example: with piles of `[10, 4, 7]` and 6 hours, the result is `Some(4)`, which takes 3 + 1 + 2
 //! hours. With 2 hours, the result is `None`.
 //!
 //! How it's tested: the tests cover examples; random small inputs, checked by trying every speed;
-//! and 10,000 piles of up to `u64::MAX` bananas, with a two-second CPU time limit.
+//! and 10,000 piles of up to 10¹² bananas, with a two-second CPU time limit.
 
 /// Returns the lowest speed that finishes all piles in time.
 pub fn min_speed(piles: &[u64], hours: u64) -> Option<u64> {

@@ -4,18 +4,17 @@
 //! `TimeMap`, a key-value store that keeps every version.
 //!
 //! 1. `set` stores a value for a key at a timestamp. For any one key, the timestamps never
-//!    decrease. A second write at the same timestamp replaces the first.
+//!    decrease. They are at most 2⁶⁰. A second write at the same timestamp replaces the first.
 //! 2. `get` returns the key's value with the greatest timestamp that is less than or equal to the
 //!    requested one. It returns `None` if there is no such value.
-//! 3. Both operations take O(log n) time or less for n versions, and `get` makes no heap
-//!    allocations.
+//! 3. Both operations take O(log n) time or less for n versions.
 //!
 //! Example: `"mode"` is set to `"fast"` at time 10 and to `"safe"` at time 20. `get` returns `None`
 //! for time 9, `"fast"` for times 10 to 19, and `"safe"` from time 20 on.
 //!
 //! How it's tested: the tests cover examples; random sequences of calls, checked against a list of
-//! all writes; and stores with up to 60,000 versions of one key or 30,000 keys, with an allocation
-//! count and a two-second CPU time limit.
+//! all writes; and stores with up to 60,000 versions of one key or 30,000 keys, with a two-second
+//! CPU time limit.
 
 /// A key-value store that can return past values.
 #[derive(Debug, Default)]

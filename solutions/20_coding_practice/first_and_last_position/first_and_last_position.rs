@@ -1,10 +1,9 @@
-use std::fmt::Debug;
 use std::ops::Range;
 
 /// Returns the indexes at which `target` occurs, or an empty range at its insertion point.
-pub fn find_range<T: Copy + Into<i64> + Debug>(sorted: &[T], target: i64) -> Range<usize> {
-    let start = first_index(sorted.len(), |i| sorted[i].into() >= target);
-    let end = first_index(sorted.len(), |i| sorted[i].into() > target);
+pub fn find_range(sorted: &[i64], target: i64) -> Range<usize> {
+    let start = first_index(sorted.len(), |i| sorted[i] >= target);
+    let end = first_index(sorted.len(), |i| sorted[i] > target);
     start..end
 }
 

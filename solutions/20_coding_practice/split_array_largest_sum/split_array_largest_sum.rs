@@ -1,8 +1,6 @@
 /// Returns the smallest possible sum of the largest part.
-pub fn min_largest_sum(sizes: &[u64], parts: usize) -> Option<u64> {
-    let mut high = sizes
-        .iter()
-        .try_fold(0_u64, |total, &size| total.checked_add(size))?;
+pub fn min_largest_sum(sizes: &[u64], parts: usize) -> u64 {
+    let mut high: u64 = sizes.iter().sum();
     let mut low = sizes.iter().copied().max().unwrap_or(0);
     while low < high {
         let middle = low + (high - low) / 2;
@@ -12,7 +10,7 @@ pub fn min_largest_sum(sizes: &[u64], parts: usize) -> Option<u64> {
             low = middle + 1;
         }
     }
-    Some(low)
+    low
 }
 
 /// Returns the fewest parts with sums of at most `limit`. No single size may exceed `limit`.
