@@ -1,5 +1,5 @@
 use super::longest_palindrome;
-use counted::problem::{expect, large, same_items};
+use counted::problem::{equal, expect, large, run, same_items};
 use counted::{Probe, at_most, counts};
 
 /// Checks that a call makes at most `limit` comparisons and hash computations.
@@ -42,9 +42,24 @@ fn check(text: &str) {
         .flat_map(|len| items.windows(len))
         .find(|part| part.iter().eq(part.iter().rev()))
         .unwrap_or_default();
+
+    run(format_args!("longest_palindrome({text:?})"), || {
+        let got = longest_palindrome(&items);
+        let is_tied = got.len() == expected.len()
+            && got.iter().eq(got.iter().rev())
+            && text.contains(&String::from_iter(got));
+        if !is_tied {
+            equal(String::from_iter(got), String::from_iter(expected));
+        }
+    });
+}
+
+#[test]
+fn solves_the_example() {
+    let items: Vec<char> = "afternoons".chars().collect();
     expect(
-        format_args!("longest_palindrome({text:?})"),
-        String::from_iter(expected),
+        format_args!("longest_palindrome(\"afternoons\")"),
+        "noon".to_string(),
         || String::from_iter(longest_palindrome(&items)),
     );
 }
@@ -63,12 +78,12 @@ fn finds_odd_length_palindrome() {
 
 #[test]
 fn finds_even_length_palindrome() {
-    check("afternoons");
+    check("xabbay");
     check("all");
 }
 
 #[test]
-fn first_palindrome_wins_ties() {
+fn returns_one_of_several_longest_palindromes() {
     check("dadmom");
     check("abc");
 }

@@ -1,11 +1,13 @@
 use super::trapped;
-use counted::problem::bounded::{expect, large};
-use counted::problem::equal;
-use counted::{Probe, allocations};
+use counted::problem::{equal, expect, large};
 use seeded::cases;
 
-#[global_allocator]
-static ALLOC: counted::Alloc = counted::Alloc;
+#[test]
+fn solves_the_example() {
+    expect(format_args!("trapped([4, 1, 2, 0, 3])"), 6, || {
+        trapped(&[4_u64, 1, 2, 0, 3])
+    });
+}
 
 #[test]
 fn lower_wall_determines_level() {
@@ -22,7 +24,7 @@ fn water_runs_off_at_the_ends() {
 
 #[test]
 fn a_low_peak_does_not_split_a_lake() {
-    check(&[4, 1, 2, 0, 3]);
+    check(&[5, 1, 3, 0, 4]);
 }
 
 #[test]
@@ -39,42 +41,23 @@ fn short_lists_match_brute_force() {
 }
 
 #[test]
-fn uses_linear_time_and_constant_space() {
-    for (how, from, water) in [
-        ("in a V", -2_500_i64, 6_250_000),
-        ("rising", 0, 0),
-        ("falling", -5_000, 0),
+fn runs_in_linear_time() {
+    let valley: Vec<u64> = (-50_000..=50_000).map(i64::unsigned_abs).collect();
+    for (shape, heights, water) in [
+        ("in a V", valley, 2_500_000_000),
+        ("rising", (0..100_000).collect(), 0),
+        ("falling", (0..100_000).rev().collect(), 0),
+        ("all equal", vec![7; 100_000], 0),
+        (
+            "alternating between 7 and 0",
+            [7, 0].repeat(50_000),
+            7 * 49_999,
+        ),
     ] {
-        large(&format!("5,001 bars, {how}"), 100_020, move || {
-            let heights = probes((from..=from + 5_000).map(i64::unsigned_abs));
-            equal(in_memory(0, || trapped(&heights)), water);
+        large(&format!("about 100,000 bars, {shape}"), move || {
+            equal(trapped(&heights), water)
         });
     }
-    for (pair, water) in [([7_u64, 7], 0), ([7, 0], 7 * 2_499)] {
-        large(
-            &format!("the bars {pair:?} repeated 2,500 times"),
-            100_000,
-            move || {
-                let heights = probes(pair.repeat(2_500));
-                equal(in_memory(0, || trapped(&heights)), water);
-            },
-        );
-    }
-}
-
-#[track_caller]
-fn in_memory<T>(bytes: u64, call: impl FnOnce() -> T) -> T {
-    let (got, did) = allocations(call);
-    assert!(
-        did.peak <= bytes,
-        "expected peak heap usage of at most {bytes} bytes, got {}",
-        did.peak
-    );
-    got
-}
-
-fn probes<T>(values: impl IntoIterator<Item = T>) -> Vec<Probe<T>> {
-    values.into_iter().map(Probe::new).collect()
 }
 
 /// Returns all lists of up to `most` of these values, shortest first.
@@ -99,6 +82,6 @@ fn check(heights: &[u64]) {
         .map(|i| highest(&heights[..=i]).min(highest(&heights[i..])) - heights[i])
         .sum();
     expect(format_args!("trapped({heights:?})"), expected, || {
-        trapped(&probes(heights.to_vec()))
+        trapped(heights)
     });
 }

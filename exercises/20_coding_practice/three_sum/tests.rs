@@ -3,13 +3,23 @@ use counted::problem::{expect, large, same_items};
 use seeded::cases;
 use std::collections::BTreeSet;
 
+/// Calls `three_sum` and sorts the result, because any order is accepted.
+fn sorted_triplets(nums: &[i32]) -> Vec<[i32; 3]> {
+    let mut triplets = three_sum(nums);
+    for triplet in &mut triplets {
+        triplet.sort_unstable();
+    }
+    triplets.sort_unstable();
+    triplets
+}
+
 fn check(nums: &[i32]) {
     let mut expected = BTreeSet::new();
     for k in 0..nums.len() {
         for j in 0..k {
             for i in 0..j {
                 let mut triplet = [nums[i], nums[j], nums[k]];
-                if triplet.map(i64::from).iter().sum::<i64>() == 0 {
+                if triplet.iter().sum::<i32>() == 0 {
                     triplet.sort_unstable();
                     expected.insert(triplet);
                 }
@@ -19,15 +29,23 @@ fn check(nums: &[i32]) {
     expect(
         format_args!("three_sum({nums:?})"),
         Vec::from_iter(expected),
-        || three_sum(nums),
+        || sorted_triplets(nums),
     );
 }
 
 #[test]
-fn finds_triplets_in_ascending_order() {
+fn solves_the_example() {
+    expect(
+        format_args!("three_sum([3, -2, 5, -2, 4, -1, -3])"),
+        vec![[-3, -2, 5], [-3, -1, 4], [-2, -2, 4], [-2, -1, 3]],
+        || sorted_triplets(&[3, -2, 5, -2, 4, -1, -3]),
+    );
+}
+
+#[test]
+fn finds_triplets_in_unsorted_input() {
     check(&[5, -7, 2]);
     check(&[3, 5, -2, 4, -1, -3]);
-    check(&[3, -2, 5, -2, 4, -1, -3]);
 }
 
 #[test]
@@ -52,13 +70,10 @@ fn reports_each_triplet_once() {
 }
 
 #[test]
-fn handles_extreme_values() {
-    check(&[i32::MIN, i32::MAX, 1]);
-    check(&[i32::MIN, i32::MIN, 0]);
-    check(&[i32::MAX, i32::MAX, 2]);
-    check(&[i32::MIN, 1 << 30, 1 << 30]);
-    check(&[1 << 30, i32::MIN, 1 << 30]);
-    check(&[1 << 30, 1 << 30, i32::MIN]);
+fn handles_large_values() {
+    check(&[-100_000, 100_000, 0]);
+    check(&[50_000, -100_000, 50_000]);
+    check(&[65_536, 0, 0]);
 }
 
 #[test]
@@ -72,10 +87,10 @@ fn random_lists_match_brute_force() {
 fn does_not_try_every_triplet() {
     large("the odd numbers from -899 to 899, and 1,796", || {
         let nums: Vec<i32> = (-899..=899).step_by(2).chain([1_796]).collect();
-        same_items(&three_sum(&nums), &[[-899, -897, 1_796]]);
+        same_items(&sorted_triplets(&nums), &[[-899, -897, 1_796]]);
     });
     large("900 zeros", || {
-        same_items(&three_sum(&[0; 900]), &[[0, 0, 0]])
+        same_items(&sorted_triplets(&[0; 900]), &[[0, 0, 0]])
     });
 }
 
@@ -91,6 +106,9 @@ fn handles_many_triplets() {
                 }
             }
         }
-        same_items(&three_sum(&Vec::from_iter((-300..=300).rev())), &expected);
+        same_items(
+            &sorted_triplets(&Vec::from_iter((-300..=300).rev())),
+            &expected,
+        );
     });
 }

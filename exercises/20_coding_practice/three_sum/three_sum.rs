@@ -6,11 +6,9 @@
 //! 1. Find all triplets of values that come from three different indexes and add up to 0. The list
 //!    may be empty.
 //! 2. Report each combination of values only once, even if several sets of indexes produce it.
-//! 3. Sort each triplet in ascending order, and sort the list of triplets too.
-//! 4. The values can be any `i32`, so a sum may not fit in an `i32`.
+//! 3. The triplets, and the values within each triplet, may be in any order.
+//! 4. The values are between -100,000 and 100,000.
 //! 5. Take O(n²) time.
-//!
-//! Unlike the well-known problem, this version specifies the order of the result.
 //!
 //! Example: `[3, -2, 5, -2, 4, -1, -3]` produces
 //! `[[-3, -2, 5], [-3, -1, 4], [-2, -2, 4], [-2, -1, 3]]`.
@@ -18,7 +16,7 @@
 //! How it's tested: the tests cover examples; 1,000 random lists, checked against all triplets; and
 //! lists of about 600 to 900 numbers, with a two-second CPU time limit.
 
-/// Returns the distinct triplets that add up to 0, in ascending order.
+/// Returns the distinct triplets that add up to 0.
 pub fn three_sum(nums: &[i32]) -> Vec<[i32; 3]> {
     todo!("step 1: find each triplet once")
 }

@@ -1,6 +1,6 @@
 use std::fmt::Debug;
 
-/// Returns the first of the longest palindromes in `items`.
+/// Returns a longest palindrome in `items`.
 pub fn longest_palindrome<T: Eq + Debug>(items: &[T]) -> &[T] {
     let mut best = &items[..0];
     for center in 0..items.len() {

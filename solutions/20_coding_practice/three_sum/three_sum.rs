@@ -1,6 +1,6 @@
 use std::cmp::Ordering;
 
-/// Returns the distinct triplets that add up to 0, in ascending order.
+/// Returns the distinct triplets that add up to 0.
 pub fn three_sum(nums: &[i32]) -> Vec<[i32; 3]> {
     let mut sorted = nums.to_vec();
     sorted.sort_unstable();
@@ -12,7 +12,7 @@ pub fn three_sum(nums: &[i32]) -> Vec<[i32; 3]> {
         let (mut left, mut right) = (i + 1, sorted.len() - 1);
         while left < right {
             let (b, c) = (sorted[left], sorted[right]);
-            match (i64::from(a) + i64::from(b) + i64::from(c)).cmp(&0) {
+            match (a + b + c).cmp(&0) {
                 Ordering::Less => left += 1,
                 Ordering::Greater => right -= 1,
                 Ordering::Equal => {
