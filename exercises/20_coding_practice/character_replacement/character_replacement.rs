@@ -6,7 +6,7 @@
 //! 1. `text` consists of the letters `A` to `Z`. You may replace at most `k` of its letters with
 //!    any other letters.
 //! 2. Return the length of the longest substring of identical letters that you can produce.
-//! 3. `text` may be empty, and `k` may be 0 or larger than the length of `text`.
+//! 3. `text` may be empty, and `k` is between 0 and 10⁶, so it may exceed the length of `text`.
 //! 4. Aim for O(n) time. Trying every substring is too slow.
 //!
 //! Example: for `BCACCAB` and `k = 1`, the result is 4, because replacing the first `A` produces

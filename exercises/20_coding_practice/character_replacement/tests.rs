@@ -17,6 +17,13 @@ fn check(text: &str, k: usize) {
 }
 
 #[test]
+fn solves_the_example() {
+    expect(format_args!("longest_run(\"BCACCAB\", 1)"), 4, || {
+        longest_run("BCACCAB", 1)
+    });
+}
+
+#[test]
 fn handles_zero_replacements() {
     check("", 0);
     check("Z", 0);
@@ -33,7 +40,7 @@ fn replacements_join_runs() {
 fn result_is_limited_by_the_length() {
     check("", 3);
     check("AAB", 3);
-    check("XYZ", usize::MAX);
+    check("XYZ", 1_000_000);
 }
 
 #[test]

@@ -1,5 +1,5 @@
 use super::longest_unique;
-use counted::problem::{equal, expect, large};
+use counted::problem::{equal, expect, large, run};
 use counted::{Probe, at_most, counts};
 
 /// Checks that a call makes at most `limit` comparisons and hash computations.
@@ -47,8 +47,20 @@ fn check(text: &str) {
                 .map(|start| start..start + len)
         })
         .unwrap_or(0..0);
-    expect(format_args!("longest_unique({text:?})"), expected, || {
-        longest_unique(&items)
+
+    run(format_args!("longest_unique({text:?})"), || {
+        let got = longest_unique(&items);
+        let is_tied = got.len() == expected.len() && items.get(got.clone()).is_some_and(unique);
+        if !is_tied {
+            equal(got, expected);
+        }
+    });
+}
+
+#[test]
+fn finds_the_longest_range() {
+    expect(format_args!("longest_unique(\"aabcb\")"), 1..4, || {
+        longest_unique(&['a', 'a', 'b', 'c', 'b'])
     });
 }
 
@@ -58,7 +70,7 @@ fn handles_empty_input() {
 }
 
 #[test]
-fn first_range_wins_ties() {
+fn returns_one_of_several_longest_ranges() {
     check("aaa");
     check("teammate");
 }
@@ -90,7 +102,8 @@ fn short_strings_match_brute_force() {
 fn makes_a_linear_number_of_operations() {
     large("the numbers 0 to 9,999, twice", || {
         let items = probes((0..20_000).map(|i| i % 10_000));
-        equal(within(16 * 20_000, || longest_unique(&items)), 0..10_000);
+        let range = within(16 * 20_000, || longest_unique(&items));
+        equal(items[range].len(), 10_000);
     });
 }
 
@@ -98,6 +111,6 @@ fn makes_a_linear_number_of_operations() {
 fn a_repeat_does_not_scan_the_window() {
     large("the numbers 0 to 49,999, twice", || {
         let items = Vec::from_iter((0..100_000).map(|i| i % 50_000));
-        equal(longest_unique(&items), 0..50_000);
+        equal(items[longest_unique(&items)].len(), 50_000);
     });
 }

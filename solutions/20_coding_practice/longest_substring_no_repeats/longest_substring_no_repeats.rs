@@ -3,7 +3,7 @@ use std::fmt::Debug;
 use std::hash::Hash;
 use std::ops::Range;
 
-/// Returns the first of the longest ranges in which no element repeats.
+/// Returns a longest range in which no element repeats.
 pub fn longest_unique<T: Eq + Hash + Debug>(items: &[T]) -> Range<usize> {
     let mut last_seen: HashMap<&T, usize> = HashMap::new();
     let mut start = 0;

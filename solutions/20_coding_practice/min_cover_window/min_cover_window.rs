@@ -2,8 +2,7 @@ use std::collections::HashMap;
 use std::hash::Hash;
 use std::ops::Range;
 
-/// Returns the minimum window: the first of the shortest ranges of `text` that contain all of
-/// `need`.
+/// Returns the minimum window: a shortest range of `text` that contains all of `need`.
 pub fn min_cover<T: Ord + Hash>(text: &[T], need: &[T]) -> Option<Range<usize>> {
     if need.is_empty() {
         return Some(0..0);
