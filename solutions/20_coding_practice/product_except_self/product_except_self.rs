@@ -1,6 +1,6 @@
 use std::fmt::Debug;
 
-/// A type with an associative multiplication and an identity element.
+/// A number that can be multiplied but not divided.
 pub trait Monoid: Clone + Debug {
     /// Returns the value that leaves any other value unchanged when multiplied with it.
     fn one() -> Self;
@@ -9,7 +9,7 @@ pub trait Monoid: Clone + Debug {
     fn mul(&self, right: &Self) -> Self;
 }
 
-/// Returns, for each index, the product of all the other elements in order.
+/// Returns, for each index, the product of all the other elements.
 pub fn product_except_self<T: Monoid>(items: &[T]) -> Vec<T> {
     let mut products = Vec::with_capacity(items.len());
     let mut prefix = T::one();
