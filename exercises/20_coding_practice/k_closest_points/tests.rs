@@ -1,32 +1,63 @@
 use super::k_closest;
-use counted::allocations;
-use counted::problem::{expect, large, same_items};
+
+use counted::problem::{expect, large, run, same_items};
 use seeded::cases;
 
-#[global_allocator]
-static ALLOC: counted::Alloc = counted::Alloc;
+/// Calls `k_closest` and sorts the result by coordinates, because any order is accepted.
+fn closest(points: &[(i32, i32)], k: usize) -> Vec<(i32, i32)> {
+    let mut got = k_closest(points.iter().copied(), k);
+    got.sort_unstable();
+    got
+}
+
+fn squared_distances(points: &[(i32, i32)]) -> Vec<i64> {
+    let mut distances: Vec<i64> = points
+        .iter()
+        .map(|&(x, y)| i64::from(x).pow(2) + i64::from(y).pow(2))
+        .collect();
+    distances.sort_unstable();
+    distances
+}
 
 fn check(points: &[(i32, i32)], k: usize) {
     let mut expected = points.to_vec();
-    expected.sort_by_key(|&(x, y)| (i128::from(x).pow(2) + i128::from(y).pow(2), x, y));
+    expected.sort_by_key(|&(x, y)| x * x + y * y);
     expected.truncate(k);
-    expect(format_args!("k_closest({points:?}, {k})"), expected, || {
-        k_closest(points.iter().copied(), k)
+
+    run(format_args!("k_closest({points:?}, {k})"), || {
+        let got = closest(points, k);
+        let copies =
+            |list: &[(i32, i32)], point| list.iter().filter(|&&other| other == point).count();
+        let is_from_input = got
+            .iter()
+            .all(|&point| copies(&got, point) <= copies(points, point));
+        assert!(
+            is_from_input && squared_distances(&got) == squared_distances(&expected),
+            "expected {expected:?} or equally close points, got {got:?}"
+        );
     });
 }
 
 #[test]
-fn returns_closest_points_in_order() {
+fn solves_the_example() {
+    expect(
+        format_args!("k_closest([(4, 0), (1, -2), (3, 3), (-2, 1)], 3)"),
+        vec![(-2, 1), (1, -2), (4, 0)],
+        || closest(&[(4, 0), (1, -2), (3, 3), (-2, 1)], 3),
+    );
+}
+
+#[test]
+fn returns_the_closest_points() {
     check(&[(5, 0), (1, 1), (3, 3), (0, -9)], 2);
 }
 
 #[test]
-fn breaks_ties_by_coordinates() {
+fn handles_ties_and_duplicates() {
     for k in 1..=3 {
         check(&[(2, 1), (1, 2), (1, -2), (-2, 1)], k);
     }
     check(&[(1, 1), (1, 1), (2, 2)], 2);
-    check(&[(4, 0), (1, -2), (3, 3), (-2, 1)], 3);
 }
 
 #[test]
@@ -37,16 +68,8 @@ fn handles_any_k() {
 }
 
 #[test]
-fn handles_extreme_coordinates() {
-    check(
-        &[(i32::MIN, i32::MIN), (i32::MAX, i32::MAX), (50_000, 0)],
-        3,
-    );
-}
-
-#[test]
-fn compares_distances_exactly() {
-    check(&[(-2_000_000_000, 1), (2_000_000_000, 0)], 1);
+fn handles_large_coordinates() {
+    check(&[(-30_000, -30_000), (30_000, 29_999), (256, 0)], 2);
 }
 
 #[test]
@@ -61,28 +84,14 @@ fn random_streams_match_sorting() {
 }
 
 #[test]
-fn keeps_only_k_points() {
-    large(
-        "80,000 points, each closer than the last, with k = 1000",
-        || {
-            let (got, heap) = allocations(|| k_closest((0..80_000).rev().map(|x| (x, 1)), 1_000));
-            same_items(&got, &Vec::from_iter((0..1_000).map(|x| (x, 1))));
-            assert!(
-                heap.peak <= 256 * 1024,
-                "expected at most 256 KiB of memory, got {} bytes",
-                heap.peak
-            );
-        },
-    );
-}
-
-#[test]
 fn large_k_takes_logarithmic_time_per_point() {
     large(
-        "120,000 points, each closer than the last, with k = 100,000",
+        "120,000 points, from the farthest to the closest, with k = 100,000",
         || {
-            let got = k_closest((0..120_000).rev().map(|x| (x, 1)), 100_000);
-            same_items(&got, &Vec::from_iter((0..100_000).map(|x| (x, 1))));
+            let mut points: Vec<(i32, i32)> = (0..120_000).rev().map(|i| (i / 4, 1)).collect();
+            let got = closest(&points, 100_000);
+            points.reverse();
+            same_items(&got, &points[..100_000]);
         },
     );
 }

@@ -7,7 +7,7 @@
 //!    Words are case-sensitive. The list may be empty.
 //! 2. Order words with equal counts in ascending order, as `str` compares them. The same order
 //!    decides which words make the cut.
-//! 3. If there are fewer than `k` distinct words, return all of them.
+//! 3. If there are fewer than `k` distinct words, return all of them. `k` is at most 10⁶.
 //! 4. Take O(n log n) time or less. Aim for O(n log k).
 //!
 //! Example: for `["tea", "rye", "oat", "rye", "fig"]` and `k = 2`, the result is

@@ -1,4 +1,4 @@
-use std::cmp::Ordering;
+use std::cmp::Reverse;
 use std::collections::BinaryHeap;
 
 /// A singly linked list in which each node owns the next. `None` is the empty list.
@@ -10,53 +10,31 @@ pub struct ListNode<T> {
 }
 
 /// Merges all nodes into one sorted list.
-pub fn merge_many<T: Ord>(chains: Vec<List<T>>) -> List<T> {
-    let mut fronts: BinaryHeap<_> = chains
-        .into_iter()
-        .enumerate()
-        .filter_map(|(source, chain)| {
-            Some(Front {
-                node: chain?,
-                source,
-            })
-        })
-        .collect();
-    let mut head = None;
-    let mut tail = &mut head;
-    while let Some(Front { mut node, source }) = fronts.pop() {
-        if let Some(next) = node.next.take() {
-            fronts.push(Front { node: next, source });
+pub fn merge_many<T: Ord + Copy>(mut chains: Vec<List<T>>) -> List<T> {
+    // Only the head of a list can come next, so the heap holds one value per list.
+    let mut heads = BinaryHeap::new();
+    for (source, chain) in chains.iter().enumerate() {
+        if let Some(node) = chain {
+            heads.push(Reverse((node.value, source)));
         }
+    }
+
+    let mut merged = None;
+    let mut tail = &mut merged;
+    while let Some(Reverse((_, source))) = heads.pop() {
+        let mut node = chains[source]
+            .take()
+            .expect("a list in the heap has a head");
+        chains[source] = node.next.take();
+        if let Some(next) = &chains[source] {
+            heads.push(Reverse((next.value, source)));
+        }
+
         tail = &mut tail.insert(node).next;
     }
-    head
-}
 
-/// The remainder of a list, ordered so that the head that must come next is the greatest.
-struct Front<T> {
-    node: Box<ListNode<T>>,
-    source: usize,
+    merged
 }
-
-impl<T: Ord> Ord for Front<T> {
-    fn cmp(&self, other: &Self) -> Ordering {
-        (&other.node.value, other.source).cmp(&(&self.node.value, self.source))
-    }
-}
-
-impl<T: Ord> PartialOrd for Front<T> {
-    fn partial_cmp(&self, other: &Self) -> Option<Ordering> {
-        Some(self.cmp(other))
-    }
-}
-
-impl<T: Ord> PartialEq for Front<T> {
-    fn eq(&self, other: &Self) -> bool {
-        self.cmp(other).is_eq()
-    }
-}
-
-impl<T: Ord> Eq for Front<T> {}
 
 #[cfg(test)]
 mod tests;
