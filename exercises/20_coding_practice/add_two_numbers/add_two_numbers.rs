@@ -7,13 +7,13 @@
 //!    digit 0. The result must follow the same format.
 //! 2. The inputs may have different lengths, and the sum may be longer than both.
 //! 3. The numbers may be too large for any built-in integer type.
-//! 4. Take O(n) time for n digits, and don't use recursion.
+//! 4. Take O(n) time for n digits.
 //!
 //! Example: 958 is `8 -> 5 -> 9`, and 67 is `7 -> 6`. Their sum, 1025, is `5 -> 2 -> 0 -> 1`.
 //!
 //! How it's tested: the tests cover examples; random numbers of up to 37 digits, checked against
-//! `u128` arithmetic; and a carry through 50 nines. Numbers with 100,000 digits run on a 256 KiB
-//! stack with a two-second CPU time limit.
+//! `u128` arithmetic; and a carry through 50 nines. Numbers with 100,000 digits have a two-second
+//! CPU time limit.
 
 /// A singly linked list in which each node owns the next. `None` is the empty list.
 pub type List<T> = Option<Box<ListNode<T>>>;

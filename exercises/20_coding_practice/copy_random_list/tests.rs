@@ -1,7 +1,7 @@
 use super::{Node, copy_list};
 use counted::Arena;
 use counted::problem::{expect, large, same_items};
-use counted::{at_most, counts};
+use counted::{at_most, big_stack, counts};
 use seeded::{Rng, cases};
 use std::collections::HashMap;
 
@@ -80,6 +80,16 @@ fn check(entries: &[Entry], others: usize) {
 }
 
 #[test]
+fn solves_the_example() {
+    let entries = [(7, None), (8, Some(2)), (9, Some(0))];
+    expect(
+        format_args!("copying {entries:?}, as (value, index of random)"),
+        vec![(7, None), (8, Some(2)), (9, Some(0))],
+        || copy(&entries, 0),
+    );
+}
+
+#[test]
 fn copies_values_in_order() {
     check(&[], 0);
     check(&[(4, None), (5, None), (6, None)], 0);
@@ -116,6 +126,6 @@ fn copies_random_lists() {
 fn uses_linear_time() {
     large("50,000 nodes, each pointing to its mirror position", || {
         let entries: Vec<Entry> = (0..50_000).map(|i| (i as i32, Some(49_999 - i))).collect();
-        same_items(&copy(&entries, 0), &entries);
+        same_items(&big_stack(|| copy(&entries, 0)), &entries);
     });
 }
