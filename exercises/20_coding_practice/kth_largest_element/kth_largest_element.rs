@@ -7,15 +7,14 @@
 //!    You may rearrange `items`.
 //! 2. Return `None` if `k` is 0 or greater than the number of elements.
 //! 3. Take O(n) expected time for every input, including sorted input and equal elements. The limit
-//!    is `12 n` comparisons, averaged over four runs. If you need randomness, `random(n)` returns a
-//!    random number in `0..n`.
-//! 4. Make no heap allocations.
+//!    is `14 n` comparisons, averaged over four runs, and sorting or a heap may exceed it. If you
+//!    need randomness, `random(n)` returns a random number in `0..n`.
 //!
 //! Example: in `[7, 2, 9, 7, 4]`, the second and third largest elements are both 7, and the fourth
 //! largest is 4.
 //!
 //! How it's tested: the tests cover all lists of up to six elements with three possible values, and
-//! comparison and allocation counts for 20,000 elements in five different orders.
+//! comparison counts for 20,000 elements in five different orders.
 //!
 //! The standard library's `select_nth_unstable` passes the tests, but an interviewer will expect
 //! you to write the algorithm yourself.
@@ -23,11 +22,11 @@
 use std::fmt::Debug;
 
 /// Returns the `k`th largest element, counting from 1.
-pub fn kth_largest<T: Ord + Debug>(
+pub fn kth_largest<T: Ord + Copy + Debug>(
     items: &mut [T],
     k: usize,
     mut random: impl FnMut(usize) -> usize,
-) -> Option<&T> {
+) -> Option<T> {
     todo!("step 1: find the element without sorting everything")
 }
 

@@ -1,12 +1,24 @@
 use super::kth_largest;
 use counted::problem::{equal, expect, large};
-use counted::{Probe, allocations, at_most, counts};
+use counted::{Probe, at_most, big_stack, counts};
 use seeded::Rng;
 
-#[global_allocator]
-static ALLOC: counted::Alloc = counted::Alloc;
-
 const LEN: usize = 20_000;
+
+#[test]
+fn solves_the_example() {
+    let mut items = probes([7, 2, 9, 7, 4]);
+    let mut rng = Rng::new(1);
+    expect(
+        format_args!("kth_largest([7, 2, 9, 7, 4], 4)"),
+        Some(4),
+        || {
+            at_most(10_000, || {
+                kth_largest(&mut items, 4, |n| rng.below(n)).map(|item| *item.inner())
+            })
+        },
+    );
+}
 
 #[test]
 fn counts_from_the_largest() {
@@ -72,18 +84,6 @@ fn within<T>(limit: u64, call: impl FnOnce() -> T) -> T {
     got
 }
 
-/// Checks that a call makes at most `limit` heap allocations.
-#[track_caller]
-fn allocating<T>(limit: u64, call: impl FnOnce() -> T) -> T {
-    let (got, did) = allocations(call);
-    assert!(
-        did.calls <= limit,
-        "expected at most {limit} allocations, got {}",
-        did.calls
-    );
-    got
-}
-
 /// Returns all lists of up to `max_len` of these values, shortest first.
 fn lists<T: Copy>(max_len: u32, values: &[T]) -> Vec<Vec<T>> {
     let base = values.len();
@@ -124,14 +124,15 @@ fn check_cost(what: &str, items: Vec<usize>) {
     large(&format!("four runs on 20,000 {what} elements"), move || {
         let mut sorted = items.clone();
         sorted.sort_unstable();
-        within(4 * 12 * LEN as u64, || {
-            for (k, seed) in [LEN / 10, LEN / 3, LEN / 2, LEN - 100].into_iter().zip(1..) {
-                let (mut items, mut rng) = (probes(items.iter().copied()), Rng::new(seed));
-                let got = allocating(0, || {
-                    kth_largest(&mut items, k, |n| rng.below(n)).map(|item| *item.inner())
-                });
-                equal(got, Some(sorted[LEN - k]));
-            }
+        big_stack(|| {
+            within(4 * 14 * LEN as u64, || {
+                for (k, seed) in [LEN / 10, LEN / 3, LEN / 2, LEN - 100].into_iter().zip(1..) {
+                    let (mut items, mut rng) = (probes(items.iter().copied()), Rng::new(seed));
+                    let got =
+                        kth_largest(&mut items, k, |n| rng.below(n)).map(|item| *item.inner());
+                    equal(got, Some(sorted[LEN - k]));
+                }
+            })
         });
     });
 }

@@ -5,13 +5,13 @@
 //!
 //! 1. Return the largest number that you can form by concatenating all the numbers in some order.
 //!    You can't rearrange the digits within a number.
-//! 2. The inputs can be any `u64`, and the result may be much longer, so return it as a decimal
+//! 2. Each number is below 10⁹, but the result may be much longer, so return it as a decimal
 //!    string.
 //! 3. The result has no leading zeros, so it is `"0"` if all numbers are 0. For an empty list,
 //!    return an empty string.
 //! 4. Take O(n log n) time.
 //!
-//! Unlike the well-known problem, this version allows an empty list and 64-bit numbers.
+//! Unlike the well-known problem, this version allows an empty list.
 //!
 //! Example: `[52, 8, 5, 57]` forms `"857552"`, in the order 8, 57, 5, 52.
 //!

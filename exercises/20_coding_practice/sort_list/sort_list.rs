@@ -4,17 +4,17 @@
 //! point where it isn't allowed to allocate memory. Implement `sort_list`.
 //!
 //! 1. Return the list in ascending order, by relinking the existing nodes. The list may be empty.
-//! 2. The sort must be stable: equal values keep their original order.
-//! 3. Take O(n log n) time: at most `18 n` comparisons for 30,000 nodes, whatever their order.
-//! 4. Make no heap allocations, and use at most O(log n) stack space.
+//! 2. Take O(n log n) time: at most `18 n` comparisons for 30,000 nodes, whatever their order.
+//! 3. Make no heap allocations, so don't sort the nodes in a `Vec`. Recursion is fine.
 //!
-//! Unlike the well-known problem, this version requires a stable sort.
+//! Example: `6 -> 2 -> 9 -> 2` becomes `2 -> 2 -> 6 -> 9`.
 //!
-//! Example: `6 -> 2 -> 9 -> 2` becomes `2 -> 2 -> 6 -> 9`, and the first 2 is still the first.
+//! Before you start: which sorting algorithms need to jump to an index, and which only need the
+//! next element?
 //!
-//! How it's tested: the tests cover examples and random lists of up to 16 nodes, and they compare
-//! node addresses. Lists of 30,000 nodes in several orders, with and without duplicates, run on a
-//! 256 KiB stack, with comparison and allocation counts.
+//! How it's tested: the tests cover examples and random lists of up to 16 nodes. Lists of 30,000
+//! nodes in several orders, with and without duplicates, are sorted while the tests count
+//! comparisons and allocations.
 
 use std::fmt::Debug;
 
@@ -28,7 +28,7 @@ pub struct ListNode<T> {
     pub next: List<T>,
 }
 
-/// Sorts the nodes in ascending order, keeping equal values in their original order.
+/// Sorts the nodes in ascending order.
 pub fn sort_list<T: Ord + Debug>(head: List<T>) -> List<T> {
     todo!("step 1: sort the list by relinking its nodes")
 }

@@ -2,11 +2,11 @@ use std::cmp::Ordering;
 use std::fmt::Debug;
 
 /// Returns the `k`th largest element, counting from 1.
-pub fn kth_largest<T: Ord + Debug>(
+pub fn kth_largest<T: Ord + Copy + Debug>(
     items: &mut [T],
     k: usize,
     mut random: impl FnMut(usize) -> usize,
-) -> Option<&T> {
+) -> Option<T> {
     if k == 0 || k > items.len() {
         return None;
     }
@@ -20,14 +20,14 @@ pub fn kth_largest<T: Ord + Debug>(
         } else if target >= low + greater {
             low += greater;
         } else {
-            return Some(&items[target]);
+            return Some(items[target]);
         }
     }
 }
 
 /// Partitions around the first element, and returns where the equal and the greater items start.
 fn partition<T: Ord>(items: &mut [T]) -> (usize, usize) {
-    // `items[equal]` always equals the pivot, so the pivot doesn't have to be cloned.
+    // `items[equal]` always equals the pivot, because the equal group is never empty.
     let (mut equal, mut next, mut greater) = (0, 1, items.len());
     while next < greater {
         match items[next].cmp(&items[equal]) {

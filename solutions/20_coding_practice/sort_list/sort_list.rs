@@ -10,7 +10,7 @@ pub struct ListNode<T> {
     pub next: List<T>,
 }
 
-/// Sorts the nodes in ascending order, keeping equal values in their original order.
+/// Sorts the nodes in ascending order.
 pub fn sort_list<T: Ord + Debug>(head: List<T>) -> List<T> {
     let len = std::iter::successors(head.as_deref(), |node| node.next.as_deref()).count();
     let mut rest = head;
