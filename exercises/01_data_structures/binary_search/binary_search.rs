@@ -3,8 +3,8 @@
 //! Suppose you need all requests from 9:00 to 9:05 out of a billion log records sorted by time. In
 //! a range query like this, you care less about whether a value exists than about where the range
 //! starts. Binary search finds that index in thirty comparisons. It is also notoriously easy to get
-//! wrong: published versions have looped forever, skipped an element, or overflowed when adding two
-//! indices. Write the loop yourself, without using the standard library's search functions.
+//! wrong: published versions have looped forever or skipped an element. Write the loop yourself,
+//! without using the standard library's search functions.
 //!
 //! 1. In `partition_point(xs, is_before)`, the predicate `is_before` is true for a prefix of `xs`
 //!    and false for the rest. Return the length of that prefix, from 0 to n. This is also the index
@@ -18,14 +18,13 @@
 //! 4. `between(xs, from, to)` returns the part of a sorted slice where from <= x < to. The result
 //!    is empty if there is no such x or if `to` is less than `from`. It may make at most twice as
 //!    many comparisons as rule 2 allows, plus one.
-//! 5. The length can be anything up to `usize::MAX`. (A slice of `()` can be that long.)
 //!
 //! Example: in [10, 20, 20, 30], the lower bound of 20 is 1 and its upper bound is 3. Both bounds
 //! of 25 are 3. Calling `between` with 20 and 30 returns [20, 20].
 //!
 //! How it's tested: the tests try every boundary for every length up to 130 and count the predicate
-//! calls. They also try every sorted array of up to 6 elements drawn from 5 values, and a slice of
-//! `usize::MAX` elements. A limit on calls stops infinite loops.
+//! calls. They also try every sorted array of up to 6 elements drawn from 5 values. A limit on
+//! calls stops infinite loops.
 
 /// Returns the number of leading elements of `xs` that satisfy `is_before`.
 pub fn partition_point<T: std::fmt::Debug>(

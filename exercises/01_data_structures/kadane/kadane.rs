@@ -1,18 +1,16 @@
 //! # Maximum Subarray
 //!
 //! Every minute, a service reports how much its queue grew. The value is negative if the queue
-//! shrank. The worst period of the year is the run of consecutive minutes with the largest sum. The
-//! values arrive as a stream.
+//! shrank. The worst period of the year is the run of consecutive minutes with the largest sum.
 //!
 //! Implement `max_sum_run`. It finds the contiguous subarray with the largest sum and returns its
 //! range of indices together with the sum.
 //!
 //! 1. A subarray contains at least one value. If the input is empty, return `None`.
 //! 2. If all values are negative, the result is the largest single value.
-//! 3. If several subarrays have the largest sum, return the one that starts first. If there is
-//!    still a tie, return the one that ends first.
-//! 4. Any `i64` is a valid value. The sum must be exact, which is why it is an `i128`.
-//! 5. Read each value once, in order, and don't allocate memory.
+//! 3. If several subarrays have the largest sum, return any one of them.
+//! 4. Each value is between -10,000 and 10,000.
+//! 5. Take O(n) time. Trying every subarray is too slow.
 //!
 //! Example: for `[2, -5, 3, 1, -1, 4, -2]`, the result is `Some((2..6, 7))`, which is the subarray
 //! 3, 1, -1, 4.
@@ -26,13 +24,13 @@
 //! sum have to be for starting over to be the better choice?
 //!
 //! How it's tested: there are examples for each rule, including lists that a sliding window gets
-//! wrong. The tests also check 5,000 random lists with zeros, ties and extreme values against a
-//! brute-force search of all subarrays, and count allocations on an input of 1,000 values.
+//! wrong. The tests also check 5,000 random lists against a brute-force search of all subarrays. A
+//! list of 140,000 values must take less than two seconds of CPU time.
 
 use std::ops::Range;
 
 /// Returns the range and the sum of the contiguous subarray with the largest sum.
-pub fn max_sum_run(values: impl IntoIterator<Item = i64>) -> Option<(Range<usize>, i128)> {
+pub fn max_sum_run(values: Vec<i64>) -> Option<(Range<usize>, i64)> {
     todo!(
         "step 1: track the best subarray ending at the current value, and the best subarray overall"
     )

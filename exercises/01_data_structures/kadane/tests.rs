@@ -1,17 +1,17 @@
 use super::max_sum_run;
-use counted::{allocations, expect, expect_at_most};
+use counted::problem::large;
+use counted::{Case, expect};
 use std::ops::Range;
 
-#[global_allocator]
-static ALLOC: counted::Alloc = counted::Alloc;
+/// Calls your function, whichever integer type it uses for the sum.
+fn search(values: &[i64]) -> Option<(Range<usize>, i128)> {
+    let (range, sum) = max_sum_run(values.to_vec())?;
+    Some((range, i128::from(sum)))
+}
 
 #[track_caller]
 fn assert_run(values: &[i64], expected: Option<(Range<usize>, i128)>) {
-    expect!(
-        max_sum_run(values.iter().copied()),
-        expected,
-        "max_sum_run({values:?})"
-    );
+    expect!(search(values), expected, "max_sum_run({values:?})");
 }
 
 #[test]
@@ -24,12 +24,6 @@ fn subarray_can_be_the_whole_list() {
 fn finds_subarray_with_largest_sum() {
     assert_run(&[2, -5, 3, 1], Some((2..4, 4)));
     assert_run(&[2, -5, 3, 1, -1, 4, -2], Some((2..6, 7)));
-    let mut values = [2, -5, 3, 1].into_iter();
-    expect!(
-        max_sum_run(std::iter::from_fn(|| values.next())),
-        Some((2..4, 4)),
-        "[2, -5, 3, 1] without a `size_hint`"
-    );
 }
 
 #[test]
@@ -41,23 +35,15 @@ fn returns_none_for_empty_input() {
 fn returns_largest_value_when_all_are_negative() {
     assert_run(&[-3], Some((0..1, -3)));
     assert_run(&[-4, -2, -9], Some((1..2, -2)));
-    assert_run(&[-2, -2], Some((0..1, -2)));
 }
 
 #[test]
-fn ties_go_to_the_earliest_start() {
-    assert_run(&[4, -9, 4], Some((0..1, 4)));
-    assert_run(&[0, 5], Some((0..2, 5)));
-    assert_run(&[-1, 1, -1, 5], Some((1..4, 5)));
-    assert_run(&[3, -3, 5], Some((0..3, 5)));
-}
-
-#[test]
-fn remaining_ties_go_to_the_earliest_end() {
-    assert_run(&[0, 0], Some((0..1, 0)));
-    assert_run(&[5, 0], Some((0..1, 5)));
-    assert_run(&[5, -2, 2, -1], Some((0..1, 5)));
-    assert_run(&[-1, 0, 0], Some((1..2, 0)));
+fn returns_any_one_of_several_best_subarrays() {
+    assert_any_best(&[4, -9, 4]);
+    assert_any_best(&[0, 5, 0]);
+    assert_any_best(&[3, -3, 5]);
+    assert_any_best(&[-2, -2]);
+    assert_any_best(&[0, 0]);
 }
 
 #[test]
@@ -77,63 +63,58 @@ fn discards_entire_negative_prefix() {
 }
 
 #[test]
-fn sums_outside_i64_range_are_exact() {
-    let max = i128::from(i64::MAX);
-    assert_run(&[i64::MAX, 1], Some((0..2, max + 1)));
-    assert_run(&[i64::MAX; 3], Some((0..3, 3 * max)));
-    assert_run(&[i64::MIN, -1, i64::MIN], Some((1..2, -1)));
-    assert_run(&[i64::MAX, i64::MAX, i64::MIN, 2], Some((0..2, 2 * max)));
-}
-
-#[test]
-fn handles_i64_min() {
-    let min = i128::from(i64::MIN);
-    assert_run(&[i64::MIN], Some((0..1, min)));
-    assert_run(&[i64::MIN, i64::MIN], Some((0..1, min)));
-}
-
-#[test]
 fn random_lists_agree_with_all_their_runs() {
     seeded::cases(5_000, |rng| {
         let (low, high) = *rng.pick(&[(-9, 9), (-2, 2), (-9, -1), (0, 0), (-9, 3), (-1, 1)]);
         let len = rng.below(rng.size() / 4 + 2);
-        let extremes = rng.chance(0.2);
-        let values = rng.vec(len, |rng| match rng.below(4) {
-            0 if extremes => *rng.pick(&[i64::MIN, i64::MAX]),
-            _ => rng.range(low..=high),
-        });
-        assert_run(&values, best_of_all_runs(&values));
+        assert_any_best(&rng.vec(len, |rng| rng.range(low..=high)));
     });
 }
 
-/// Checks every subarray in order of start, then end. This is correct, but O(n^2).
-fn best_of_all_runs(values: &[i64]) -> Option<(Range<usize>, i128)> {
-    let mut best: Option<(Range<usize>, i128)> = None;
+#[test]
+fn does_not_try_every_subarray() {
+    let input = "-10,000 repeated 70,000 times, then 10,000 repeated 70,000 times";
+    large(input, move || {
+        let values = [vec![-10_000; 70_000], vec![10_000; 70_000]].concat();
+        expect!(
+            search(&values),
+            Some((70_000..140_000, 700_000_000)),
+            "{input}"
+        );
+    });
+}
+
+/// Accepts any subarray with the largest sum.
+#[track_caller]
+fn assert_any_best(values: &[i64]) {
+    let Some(best) = largest_sum(values) else {
+        assert_run(values, None);
+        return;
+    };
+
+    let case = Case {
+        input: format_args!("max_sum_run({values:?})"),
+        expected: format_args!("a nonempty range whose values add up to {best}, and that sum"),
+    };
+    let actual = case.run(|| search(values));
+    let is_best = actual.clone().is_some_and(|(range, sum)| {
+        let subarray = values.get(range).unwrap_or_default();
+        !subarray.is_empty() && subarray.iter().sum::<i64>() == best && sum == i128::from(best)
+    });
+    if !is_best {
+        case.fail(format_args!("{actual:?}"));
+    }
+}
+
+/// Tries every subarray. This is correct, but O(n^2).
+fn largest_sum(values: &[i64]) -> Option<i64> {
+    let mut best = None;
     for start in 0..values.len() {
         let mut sum = 0;
-        for (last, &value) in values.iter().enumerate().skip(start) {
-            sum += i128::from(value);
-            if best.as_ref().is_none_or(|(_, most)| sum > *most) {
-                best = Some((start..last + 1, sum));
-            }
+        for value in &values[start..] {
+            sum += value;
+            best = best.max(Some(sum));
         }
     }
     best
-}
-
-#[test]
-fn nothing_is_allocated() {
-    let values = seeded::Rng::new(1).vec(1_000, |rng| rng.range(-9..=9));
-    expect_at_most!(
-        allocations(|| max_sum_run(values.iter().copied())).1.calls,
-        0,
-        "allocations",
-        "1,000 random values"
-    );
-    let values = (0..140_000).map(|i| if i < 70_000 { -1 } else { 1 });
-    expect!(
-        max_sum_run(values),
-        Some((70_000..140_000, 70_000)),
-        "-1 repeated 70,000 times, then 1 repeated 70,000 times"
-    );
 }

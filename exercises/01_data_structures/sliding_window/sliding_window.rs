@@ -5,14 +5,14 @@
 //! that could have been formed from yesterday's millions of requests.
 //!
 //! Implement `longest_within`. It finds the longest subarray (a contiguous run of requests) whose
-//! total cost is at most the budget, and returns it as a range of indices.
+//! total cost is at most the budget, and returns it as a range of indices. `cost(&requests[i])`
+//! returns the cost of request `i`.
 //!
 //! 1. A total equal to the budget is allowed. A request can have a cost of zero.
 //! 2. If several subarrays tie for longest, return the one that starts first.
 //! 3. If no request fits within the budget, return the empty range `0..0`.
-//! 4. Any `u64` is a valid cost. A total that overflows `u64` is simply over budget and must not
-//!    cause a panic.
-//! 5. For n requests, call `cost` at most 2n times. Don't allocate memory.
+//! 4. The costs and the budget are at most 10^9.
+//! 5. Take O(n) time. For n requests, call `cost` at most 6n times.
 //!
 //! Example: with costs `[3, 1, 2, 5, 1, 1]` and a budget of 7, the result is `0..3`, which costs 6.
 //! The subarray `3..6` costs 7 and is just as long, but it starts later. Any four consecutive
@@ -24,8 +24,7 @@
 //! `kadane`, values can be negative.
 //!
 //! How it's tested: there are examples for each rule, and 3,000 random lists are checked against a
-//! brute-force search of all subarrays. The tests count allocations and calls to `cost` on lists of
-//! 1,000 requests.
+//! brute-force search of all subarrays. The tests count calls to `cost` on lists of 1,000 requests.
 
 use std::ops::Range;
 

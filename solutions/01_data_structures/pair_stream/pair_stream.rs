@@ -1,32 +1,17 @@
-use std::collections::hash_map::Entry;
 use std::collections::{HashMap, VecDeque};
-use std::hash::Hash;
-use std::ops::Sub;
-
-/// An amount of money; think of it as `i64`. `a - b` panics on overflow.
-pub trait Amount: Copy + Ord + Hash + Sub<Output = Self> {
-    /// Returns `self - other`, or `None` on overflow.
-    fn checked_sub(self, other: Self) -> Option<Self>;
-}
-
-impl Amount for i64 {
-    fn checked_sub(self, other: i64) -> Option<i64> {
-        i64::checked_sub(self, other)
-    }
-}
 
 /// Pairs up the amounts in a stream.
-pub struct PairStream<A> {
-    target: A,
+pub struct PairStream {
+    target: i64,
     /// The number of amounts pushed so far, which is also the position of the next one.
     pushed: usize,
     /// The open positions for each amount, oldest first. Empty queues are removed.
-    open: HashMap<A, VecDeque<usize>>,
+    open: HashMap<i64, VecDeque<usize>>,
 }
 
-impl<A: Amount> PairStream<A> {
+impl PairStream {
     /// Creates a stream in which two amounts form a pair if they add up to `target`.
-    pub fn new(target: A) -> Self {
+    pub fn new(target: i64) -> Self {
         Self {
             target,
             pushed: 0,
@@ -35,21 +20,22 @@ impl<A: Amount> PairStream<A> {
     }
 
     /// Removes the oldest open amount that matches `amount` and returns its position.
-    fn close_partner_of(&mut self, amount: A) -> Option<usize> {
-        let partner = self.target.checked_sub(amount)?;
-        let Entry::Occupied(mut open) = self.open.entry(partner) else {
-            return None;
-        };
-        let position = open.get_mut().pop_front();
-        if open.get().is_empty() {
-            open.remove();
+    fn close_partner_of(&mut self, amount: i64) -> Option<usize> {
+        let complement = self.target - amount;
+        let positions = self.open.get_mut(&complement)?;
+        let oldest = positions.pop_front();
+
+        // Otherwise, the map would keep an empty queue for every amount that it has ever seen.
+        if positions.is_empty() {
+            self.open.remove(&complement);
         }
-        position
+
+        oldest
     }
 
     /// Adds the next amount and returns the position of the earlier amount it is paired with, if
     /// any.
-    pub fn push(&mut self, amount: A) -> Option<usize> {
+    pub fn push(&mut self, amount: i64) -> Option<usize> {
         let position = self.pushed;
         self.pushed += 1;
         let partner = self.close_partner_of(amount);

@@ -4,19 +4,24 @@ use std::ops::Range;
 pub fn longest_within<T>(requests: &[T], cost: impl Fn(&T) -> u64, budget: u64) -> Range<usize> {
     let mut best = 0..0;
     let mut start = 0;
-    // The cost of start..end. It exceeds the budget by at most one request, so 128 bits are plenty.
-    let mut total = 0_u128;
+    // The cost of the window, which is start..=last.
+    let mut total = 0;
+
     for (last, request) in requests.iter().enumerate() {
-        total += u128::from(cost(request));
-        while total > u128::from(budget) {
-            total -= u128::from(cost(&requests[start]));
+        total += cost(request);
+
+        // No cost is negative, so a start that is over budget now can never fit again.
+        while total > budget {
+            total -= cost(&requests[start]);
             start += 1;
         }
+
         let window = start..last + 1;
         if window.len() > best.len() {
             best = window;
         }
     }
+
     best
 }
 

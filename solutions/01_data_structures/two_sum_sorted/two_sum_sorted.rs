@@ -1,5 +1,3 @@
-use std::cmp::Ordering;
-
 /// Returns the indices of two invoices whose amounts add up to `target`. `invoices` must be sorted
 /// by `amount`.
 pub fn two_sum_sorted<T>(
@@ -7,19 +5,27 @@ pub fn two_sum_sorted<T>(
     amount: impl Fn(&T) -> i64,
     target: i64,
 ) -> Option<(usize, usize)> {
+    if invoices.is_empty() {
+        return None;
+    }
+
     let mut low = 0;
-    let mut high = invoices.len().checked_sub(1)?;
+    let mut high = invoices.len() - 1;
     while low < high {
-        // The sum of two i64 values always fits in an i128.
-        let sum = i128::from(amount(&invoices[low])) + i128::from(amount(&invoices[high]));
-        match sum.cmp(&i128::from(target)) {
+        let sum = amount(&invoices[low]) + amount(&invoices[high]);
+        if sum == target {
+            return Some((low, high));
+        }
+
+        if sum < target {
             // Too small even with the largest remaining amount, so `low` isn't in any pair.
-            Ordering::Less => low += 1,
-            Ordering::Equal => return Some((low, high)),
+            low += 1;
+        } else {
             // Too large even with the smallest remaining amount, so `high` isn't in any pair.
-            Ordering::Greater => high -= 1,
+            high -= 1;
         }
     }
+
     None
 }
 
