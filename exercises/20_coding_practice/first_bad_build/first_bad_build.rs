@@ -8,7 +8,8 @@
 //!    Return the first bad build.
 //! 2. If all builds are good, or there are no builds, return `None`.
 //! 3. Test only builds that exist: never 0 and never `builds + 1`.
-//! 4. The number of builds can be any `u64`. You may run at most 65 tests.
+//! 4. Use O(log n) tests. You may call `is_bad` at most 130 times.
+//! 5. There can be up to 10^19 builds, so the sum of two build numbers can overflow a `u64`.
 //!
 //! Unlike the well-known problem, this version doesn't guarantee that a bad build exists.
 //!
@@ -19,8 +20,8 @@
 //! any other function, as in `is_bad(5)`.
 //!
 //! How it's tested: the tests cover every build count up to 20 with every possible first bad build,
-//! and `u64::MAX` builds where the first bad build is at the start, in the middle, at the end or
-//! absent. Calls to `is_bad` are counted, and a search that doesn't terminate is stopped.
+//! and 10^19 builds where the first bad build is at the start, in the middle, at the end or absent.
+//! Calls to `is_bad` are counted, and a search that doesn't terminate is stopped.
 
 /// Returns the first bad build in `1..=builds`.
 pub fn first_bad(builds: u64, mut is_bad: impl FnMut(u64) -> bool) -> Option<u64> {

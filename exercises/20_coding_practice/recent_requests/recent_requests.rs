@@ -8,10 +8,8 @@
 //!    that is exactly `window_ms` old still counts.
 //! 2. Timestamps never decrease. Several requests may have the same timestamp.
 //! 3. The first requests may arrive before a full window has elapsed since time 0. Window sizes and
-//!    timestamps can be any `u64`.
-//! 4. Discard requests that can no longer be in any window. Memory use must depend only on the
-//!    number of requests in one window.
-//! 5. Each call must take amortized O(1) time.
+//!    timestamps are at most 10^12.
+//! 4. Each call must take amortized O(1) time. Aim to store only the requests in the window.
 //!
 //! Example: with a window of 100, `hit(50)` returns 1, `hit(120)` returns 2 and `hit(150)`
 //! returns 3. `hit(151)` also returns 3, because the first request has expired.
@@ -19,8 +17,7 @@
 //! How it's tested: the tests cover examples for each rule, as well as 300 random sequences of 200
 //! hits checked against a list of all hits. 300,000 hits in one window, followed by 300,000 more
 //! that expire them one by one, must take at most two seconds of CPU time (a queue takes a fraction
-//! of a second, while filtering a list takes minutes). After 100,000 hits with ten per window, you
-//! may hold at most 4 KiB of memory.
+//! of a second, while filtering a list takes minutes).
 
 use std::collections::VecDeque;
 

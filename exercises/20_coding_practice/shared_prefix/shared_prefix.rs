@@ -3,20 +3,18 @@
 //! An object store groups keys into folders, and a shell completes file names. Both need the prefix
 //! that a batch of strings has in common. Write `shared_prefix`.
 //!
-//! 1. Return the longest string that every word starts with. Return a slice of one of the words,
-//!    not a copy, and don't allocate.
+//! 1. Return the longest string that every word starts with. Return it as a slice of one of the
+//!    words. The lifetime `'a` in the signature says that the result borrows from them.
 //! 2. Each additional word can only shorten the prefix or leave it unchanged. If any word is empty,
 //!    or there are no words, return `""`.
 //! 3. The prefix must end on a character boundary. `é` and `è` have the same first byte, but that
 //!    byte alone is not a valid string.
-//! 4. Compare two words in a single pass, however long their common prefix is.
+//! 4. A word has at most 200 characters. Aim to read each one only once.
 //!
 //! Example: the longest common prefix of `["user/7/cart", "user/7/orders", "user/9"]` is `"user/"`.
 //!
-//! How it's tested: the tests cover examples for each rule, with allocations counted, and 2,000
-//! random batches checked by trying every prefix of the first word. Words of two million letters
-//! that are equal, or that share their first half, must finish within two seconds (a single pass
-//! takes a fraction of a second, while starting over for each letter takes minutes).
+//! How it's tested: the tests cover examples for each rule, and 2,000 random batches checked by
+//! trying every prefix of the first word.
 
 /// Returns the longest common prefix of two strings, as a slice of `a`.
 fn common<'a>(a: &'a str, b: &str) -> &'a str {

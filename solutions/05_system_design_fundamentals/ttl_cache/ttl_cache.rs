@@ -29,7 +29,13 @@ impl TtlCache {
 
     pub fn get(&self, key: &str, now: u64) -> Option<&str> {
         let entry = self.entries.get(key)?;
-        (now < entry.expires).then_some(&entry.value)
+
+        // An expired entry stays in the map. It is enough never to return it.
+        if now < entry.expires {
+            Some(entry.value.as_str())
+        } else {
+            None
+        }
     }
 }
 

@@ -7,10 +7,20 @@ pub fn check_brackets(text: &str) -> Result<(), usize> {
             '(' => open.push((at, ')')),
             '[' => open.push((at, ']')),
             '{' => open.push((at, '}')),
-            ')' | ']' | '}' if open.pop().is_none_or(|(_, due)| due != char) => return Err(at),
+            ')' | ']' | '}' => {
+                // Only the most recently opened bracket can be closed.
+                let Some((_, expected)) = open.pop() else {
+                    return Err(at);
+                };
+                if char != expected {
+                    return Err(at);
+                }
+            }
             _ => {}
         }
     }
+
+    // The bottom of the stack is the first bracket that was never closed.
     match open.first() {
         Some(&(at, _)) => Err(at),
         None => Ok(()),

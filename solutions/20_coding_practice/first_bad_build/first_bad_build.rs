@@ -3,9 +3,11 @@ pub fn first_bad(builds: u64, mut is_bad: impl FnMut(u64) -> bool) -> Option<u64
     if builds == 0 {
         return None;
     }
+
     // If any build is bad, the first bad build is in `low..=high`.
     let (mut low, mut high) = (1, builds);
     while low < high {
+        // `(low + high) / 2` could overflow, but the distance between the bounds always fits.
         let middle = low + (high - low) / 2;
         if is_bad(middle) {
             high = middle;
@@ -13,7 +15,8 @@ pub fn first_bad(builds: u64, mut is_bad: impl FnMut(u64) -> bool) -> Option<u64
             low = middle + 1;
         }
     }
-    is_bad(low).then_some(low)
+
+    if is_bad(low) { Some(low) } else { None }
 }
 
 #[cfg(test)]

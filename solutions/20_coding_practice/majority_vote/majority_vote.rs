@@ -1,15 +1,9 @@
 /// Returns the element that makes up more than half of the slice.
-pub fn majority<T: Eq>(items: &[T]) -> Option<&T> {
-    let candidate = candidate(items)?;
-    let votes = items.iter().filter(|item| *item == candidate).count();
-    (votes > items.len() / 2).then_some(candidate)
-}
-
-/// Returns the only element that could be the majority, or `None` for an empty slice.
-fn candidate<T: Eq>(items: &[T]) -> Option<&T> {
-    let mut candidate = items.first()?;
-    let mut lead = 0_usize;
-    for item in items {
+pub fn majority(items: &[i64]) -> Option<i64> {
+    // Different elements cancel out in pairs, and a majority outlasts all the others together.
+    let mut candidate = 0;
+    let mut lead = 0;
+    for &item in items {
         if lead == 0 {
             candidate = item;
             lead = 1;
@@ -19,7 +13,14 @@ fn candidate<T: Eq>(items: &[T]) -> Option<&T> {
             lead -= 1;
         }
     }
-    Some(candidate)
+
+    // Some element is left even if there is no majority, so count its votes.
+    let votes = items.iter().filter(|&&item| item == candidate).count();
+    if votes > items.len() / 2 {
+        Some(candidate)
+    } else {
+        None
+    }
 }
 
 #[cfg(test)]

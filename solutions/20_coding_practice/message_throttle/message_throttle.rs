@@ -1,13 +1,10 @@
-use std::collections::{HashSet, VecDeque};
-use std::rc::Rc;
+use std::collections::HashMap;
 
 /// Allows each message at most once every `window` seconds.
 pub struct Throttle {
     window: u64,
-    /// Messages that were allowed less than one window ago, oldest first.
-    passed: VecDeque<(u64, Rc<str>)>,
-    /// The same messages, for O(1) lookup.
-    blocked: HashSet<Rc<str>>,
+    /// The time at which each message was last allowed.
+    last_allowed: HashMap<String, u64>,
 }
 
 impl Throttle {
@@ -15,23 +12,24 @@ impl Throttle {
     pub fn new(window: u64) -> Self {
         Self {
             window,
-            passed: VecDeque::new(),
-            blocked: HashSet::new(),
+            last_allowed: HashMap::new(),
         }
     }
 
     /// Returns whether the message is allowed at time `now`, in seconds. Timestamps never decrease.
     pub fn allow(&mut self, now: u64, message: &str) -> bool {
-        let window = self.window;
-        while let Some((_, old)) = self.passed.pop_front_if(|(at, _)| now - *at >= window) {
-            self.blocked.remove(&old);
+        let is_waiting = match self.last_allowed.get(message) {
+            Some(&last) => now < last + self.window,
+            None => false,
+        };
+
+        // Don't record a rejected attempt. That would extend the wait.
+        if is_waiting {
+            return false;
         }
-        let message: Rc<str> = message.into();
-        let passes = self.blocked.insert(message.clone());
-        if passes {
-            self.passed.push_back((now, message));
-        }
-        passes
+
+        self.last_allowed.insert(message.to_string(), now);
+        true
     }
 }
 

@@ -19,8 +19,15 @@ impl RecentRequests {
     /// Records a request and returns the number of requests in the window that ends at `at_ms`.
     pub fn hit(&mut self, at_ms: u64) -> usize {
         self.hits.push_back(at_ms);
-        let too_old = |hit: &mut u64| at_ms - *hit > self.window_ms;
-        while self.hits.pop_front_if(too_old).is_some() {}
+
+        while let Some(&oldest) = self.hits.front() {
+            // Compare ages, because `at_ms - self.window_ms` would underflow in the first window.
+            if at_ms - oldest <= self.window_ms {
+                break;
+            }
+            self.hits.pop_front();
+        }
+
         self.hits.len()
     }
 }

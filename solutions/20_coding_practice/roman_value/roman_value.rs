@@ -20,7 +20,9 @@ pub fn to_roman(n: u16) -> Option<String> {
     if !(1..=3999).contains(&n) {
         return None;
     }
-    let (mut rest, mut text) = (n, String::new());
+
+    let mut rest = n;
+    let mut text = String::new();
     for (value, symbol) in SYMBOLS {
         while rest >= value {
             rest -= value;
@@ -32,15 +34,17 @@ pub fn to_roman(n: u16) -> Option<String> {
 
 /// Parses a Roman numeral in standard form.
 pub fn from_roman(s: &str) -> Option<u16> {
-    let (mut rest, mut n) = (s, 0_u16);
+    let mut rest = s;
+    let mut n = 0;
     for (value, symbol) in SYMBOLS {
         while let Some(shorter) = rest.strip_prefix(symbol) {
             rest = shorter;
-            n = n.checked_add(value)?;
+            n += value;
         }
     }
+
     // Each number has only one standard form, so check that the value round-trips.
-    (to_roman(n)? == s).then_some(n)
+    if to_roman(n)? == s { Some(n) } else { None }
 }
 
 #[cfg(test)]

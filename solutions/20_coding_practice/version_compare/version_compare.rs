@@ -1,39 +1,32 @@
 use std::cmp::Ordering;
 
-/// Compares two versions, with the older one ordered first. Returns `None` if either is invalid.
-pub fn compare_versions(a: &str, b: &str) -> Option<Ordering> {
-    Some(numbers(a)?.cmp(&numbers(b)?))
-}
-
-/// Parses a version into a canonical form, so that equal versions compare equal.
-fn numbers(version: &str) -> Option<Vec<Number<'_>>> {
+/// Parses the components of a version. Returns `None` if one of them isn't a number.
+fn numbers(version: &str) -> Option<Vec<u64>> {
     let mut numbers = Vec::new();
     for part in version.split('.') {
-        if part.is_empty() || !part.bytes().all(|byte| byte.is_ascii_digit()) {
-            return None;
+        match part.parse() {
+            Ok(number) => numbers.push(number),
+            Err(_) => return None,
         }
-        numbers.push(Number(part.trim_start_matches('0')));
     }
-    // After trimming, zero is the empty string.
-    while numbers.pop_if(|number| number.0.is_empty()).is_some() {}
     Some(numbers)
 }
 
-/// A number of any length, stored as its digits.
-#[derive(PartialEq, Eq)]
-struct Number<'a>(&'a str);
+/// Compares two versions, with the older one ordered first. Returns `None` if either is invalid.
+pub fn compare_versions(a: &str, b: &str) -> Option<Ordering> {
+    let a = numbers(a)?;
+    let b = numbers(b)?;
 
-impl Ord for Number<'_> {
-    fn cmp(&self, other: &Self) -> Ordering {
-        // Without leading zeros, the number with more digits is the larger one.
-        (self.0.len(), self.0).cmp(&(other.0.len(), other.0))
+    // Go to the end of the longer version, and read a missing component as 0.
+    for i in 0..a.len().max(b.len()) {
+        let x = a.get(i).unwrap_or(&0);
+        let y = b.get(i).unwrap_or(&0);
+        if x != y {
+            return Some(x.cmp(y));
+        }
     }
-}
 
-impl PartialOrd for Number<'_> {
-    fn partial_cmp(&self, other: &Self) -> Option<Ordering> {
-        Some(self.cmp(other))
-    }
+    Some(Ordering::Equal)
 }
 
 #[cfg(test)]

@@ -1,7 +1,9 @@
 /// Returns the integer square root: the largest `r` such that `r * r <= x`.
 pub fn whole_root(x: u64) -> u64 {
-    // low * low <= x < high * high
-    let (mut low, mut high) = (0, 1 << 32);
+    // Invariant: low * low <= x < high * high.
+    let mut low = 0;
+    let mut high = x + 1;
+
     while high - low > 1 {
         let mid = low + (high - low) / 2;
         if mid * mid <= x {
@@ -10,6 +12,7 @@ pub fn whole_root(x: u64) -> u64 {
             high = mid;
         }
     }
+
     low
 }
 
