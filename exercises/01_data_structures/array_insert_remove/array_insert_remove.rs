@@ -76,7 +76,11 @@ impl<T: std::fmt::Debug> DynArray<T> {
 
     /// Returns the value at index `i`, or `None` if `i` is out of bounds.
     pub fn get(&self, i: usize) -> Option<&T> {
-        (i < self.len).then(|| self.slots.get(i))?
+        if i < self.len {
+            self.slots.get(i)
+        } else {
+            None
+        }
     }
 
     /// Appends a value.

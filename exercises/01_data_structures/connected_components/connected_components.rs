@@ -8,12 +8,12 @@
 //!
 //! 1. The result has one element per node, and element v is the component number of node v.
 //! 2. Two nodes have the same number if and only if there is a path between them.
-//! 3. Components are numbered 0, 1, 2 and so on, in order of their smallest nodes.
-//! 4. `neighbors` is called once for each node.
-//! 5. Don't use recursion. The running time is O(V + E), linear in the number of nodes and edges
-//!    rather than quadratic.
+//! 3. Components are numbered 0, 1, 2 and so on, in any order.
+//! 4. The running time is O(V + E), linear in the number of nodes and edges rather than quadratic.
+//!    Recursion is fine.
 //!
-//! The graph is undirected, so an edge between v and w appears in both nodes' adjacency lists.
+//! The nodes are numbered from 0, and `graph[node]` lists the neighbors of `node`. The graph is
+//! undirected, so an edge between v and w appears in both nodes' lists.
 //!
 //! For example, with seven nodes and the edges 0-5, 5-1 and 2-6 (nodes 3 and 4 are isolated):
 //!
@@ -24,31 +24,11 @@
 //!
 //! How it's tested: all 64 graphs with four nodes and 2,000 random graphs with up to 12 nodes,
 //! including self-loops and parallel edges, are compared with a reference implementation that
-//! relabels nodes until nothing changes. The test graph rejects a second `neighbors` call for the
-//! same node. A path of 100,000 nodes is run on a 64 KiB stack. Each test times out after two
-//! seconds.
-
-/// An undirected graph whose nodes are numbered `0..node_count`.
-pub trait Graph {
-    fn node_count(&self) -> usize;
-
-    /// Returns the neighbors of `node`. Self-loops and parallel edges are allowed.
-    fn neighbors(&self, node: usize) -> &[usize];
-}
-
-/// An adjacency list: element v holds the neighbors of v.
-impl Graph for Vec<Vec<usize>> {
-    fn node_count(&self) -> usize {
-        self.len()
-    }
-
-    fn neighbors(&self, node: usize) -> &[usize] {
-        &self[node]
-    }
-}
+//! relabels nodes until nothing changes. A path of 100,000 nodes must take less than two seconds of
+//! CPU time.
 
 /// Returns the component number of each node.
-pub fn components(graph: &(impl Graph + std::fmt::Debug)) -> Vec<usize> {
+pub fn components(graph: &[Vec<usize>]) -> Vec<usize> {
     todo!("step 1: from each unlabeled node, assign a new number to every node it can reach")
 }
 

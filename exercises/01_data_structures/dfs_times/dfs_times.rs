@@ -6,7 +6,9 @@
 //! answer. In SQL, this is called the nested set model. Schedulers and cycle detectors use the
 //! order in which nodes finish.
 //!
-//! Implement `dfs(graph)`, which returns one interval per node:
+//! The nodes are numbered from 0, and `graph[node]` lists the nodes that `node` has an edge to.
+//! Self-loops and parallel edges are allowed. Implement `dfs(graph)`, which returns one interval
+//! per node:
 //!
 //! 1. A clock starts at 0. Entering a node records the current time as its discovery time, `found`.
 //!    Leaving a node records the current time as its finish time, `finished`. Each of these events
@@ -15,10 +17,8 @@
 //!    hasn't been entered yet. It leaves a node when it reaches the end of that node's list.
 //! 3. The search starts at node 0. When it ends, it restarts from the smallest node that hasn't
 //!    been entered, using the same clock, until every node has its times.
-//! 4. `neighbors` is called once for each node.
-//! 5. Don't use recursion.
-//! 6. The running time is O(V + E), linear in the number of nodes and edges rather than quadratic.
-//!    Don't rescan a list at each step.
+//! 4. The running time is O(V + E), linear in the number of nodes and edges rather than quadratic.
+//!    Don't rescan a list at each step. Recursion is fine.
 //!
 //! For example, with edges from 0 to 1 and 2, from 1 to 2, and from 3 to 0:
 //!
@@ -29,28 +29,8 @@
 //! ```
 //!
 //! How it's tested: all 512 graphs with three nodes and 2,000 random graphs with up to 12 nodes are
-//! compared with a recursive reference implementation. The test graph rejects a second `neighbors`
-//! call for the same node. The tests also use a path of 100,000 nodes on a 64 KiB stack, and a node
-//! with 100,000 neighbors. Each test times out after two seconds.
-
-/// A directed graph whose nodes are numbered `0..node_count`.
-pub trait Graph {
-    fn node_count(&self) -> usize;
-
-    /// Returns the targets of the edges from `node`. Self-loops and parallel edges are allowed.
-    fn neighbors(&self, node: usize) -> &[usize];
-}
-
-/// An adjacency list: element v holds the neighbors of v.
-impl Graph for Vec<Vec<usize>> {
-    fn node_count(&self) -> usize {
-        self.len()
-    }
-
-    fn neighbors(&self, node: usize) -> &[usize] {
-        &self[node]
-    }
-}
+//! compared with a recursive reference implementation. The tests also use a path of 100,000 nodes
+//! and a node with 100,000 neighbors. Each test times out after two seconds.
 
 /// A node's discovery and finish times.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -60,9 +40,9 @@ pub struct Interval {
 }
 
 /// Returns the interval of each node.
-pub fn dfs(graph: &(impl Graph + std::fmt::Debug)) -> Vec<Interval> {
+pub fn dfs(graph: &[Vec<usize>]) -> Vec<Interval> {
     todo!(
-        "step 1: keep the path to the current node, along with your position in each neighbor list"
+        "step 1: record a node's discovery time, search its neighbors, then record its finish time"
     )
 }
 

@@ -8,9 +8,8 @@
 //! Build the array on top of `Slots<T>`, which simulates raw memory. It is a fixed-size buffer in
 //! which each slot is either empty or holds one value. `Slots::new(n)` allocates n empty slots,
 //! `put(i, value)` fills an empty slot, `take(i)` empties a full slot and returns its value, and
-//! `get(i)` reads a slot, returning `None` if it is empty. Like raw memory, it doesn't drop the
-//! values left in it when it is dropped. Unlike raw memory, it panics if you take from an empty
-//! slot, put into a full one or use an out-of-bounds index.
+//! `get(i)` reads a slot, returning `None` if it is empty. Unlike raw memory, it panics if you take
+//! from an empty slot, put into a full one or use an out-of-bounds index.
 //!
 //! 1. The first `len` slots hold the values in order, and all other slots are empty. `get(i)`
 //!    returns `None` if i is `len` or greater, and `pop` returns `None` if the array is empty.
@@ -20,17 +19,13 @@
 //!    appended by `extend_from`, whether in one call or many.
 //! 3. Alternating pushes and pops must not allocate a new buffer every time, at any length.
 //! 4. After `shrink_to_fit`, the capacity equals the length.
-//! 5. Each value is dropped exactly once, either by the caller that popped it or when the array is
-//!    dropped.
-//! 6. `extend_from` appends the values that the iterator yields. If the iterator panics partway
-//!    through, the values it yielded before the panic are in the array.
+//! 5. `extend_from` appends the values in order. You can loop over them with `for`.
 //!
 //! Example: push 1, 2 and 3, then pop. The pop returns `Some(3)`, `len()` is 2, and `get(2)` is
 //! `None`.
 //!
-//! How it's tested: `Slots` counts moves and buffer allocations, and the elements (including
-//! zero-sized ones) count their drops. The tests also run 300 random sequences of operations and
-//! compare every result with `Vec`.
+//! How it's tested: `Slots` counts moves and buffer allocations. The tests also run 300 random
+//! sequences of operations and compare every result with `Vec`.
 
 use counted::Slots;
 
@@ -96,12 +91,18 @@ impl<T: std::fmt::Debug> DynArray<T> {
 
     /// Appends everything that `values` yields.
     pub fn extend_from(&mut self, values: impl IntoIterator<Item = T>) {
-        todo!("step 6: append each value, keeping the array consistent in case the iterator panics")
+        todo!("step 6: append each value")
     }
 }
 
-// The last step has no `todo!`. `Slots` doesn't drop the values that are still in it, so the array
-// has to. Write `impl<T: std::fmt::Debug> Drop for DynArray<T>`.
+/// Provided. `Slots` doesn't drop the values that are left in it.
+impl<T: std::fmt::Debug> Drop for DynArray<T> {
+    fn drop(&mut self) {
+        for i in 0..self.len {
+            drop(self.slots.take(i));
+        }
+    }
+}
 
 impl<T: std::fmt::Debug> Default for DynArray<T> {
     fn default() -> Self {

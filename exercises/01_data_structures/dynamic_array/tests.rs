@@ -2,7 +2,6 @@ use super::DynArray;
 use counted::{Counted, Scenario, counts, expect, no_panic};
 use seeded::cases;
 use std::mem::ManuallyDrop;
-use std::panic::{AssertUnwindSafe, catch_unwind, resume_unwind};
 
 /// Runs `test` on a new array, then drops the array. If `test` panics, the array is leaked instead,
 /// so that a broken implementation can't panic a second time.
@@ -14,6 +13,18 @@ fn with_array<T: std::fmt::Debug>(test: impl FnOnce(&mut DynArray<T>)) {
 
 fn values<T: Copy + std::fmt::Debug>(array: &DynArray<T>) -> Vec<Option<T>> {
     (0..array.len()).map(|i| array.get(i).copied()).collect()
+}
+
+#[test]
+fn matches_the_example() {
+    with_array(|array| {
+        for value in [1, 2, 3] {
+            no_panic!(array.push(value), "push({value})");
+        }
+        expect!(array.pop(), Some(3), "pop after pushing 1, 2 and 3");
+        expect!(array.len(), 2, "the length of [1, 2]");
+        expect!(array.get(2), None, "get(2) on [1, 2]");
+    });
 }
 
 #[test]
@@ -312,54 +323,6 @@ fn each_value_is_dropped_exactly_once() {
             "values dropped vs. values created, for an array of length {len}"
         );
     }
-}
-
-#[test]
-fn zero_sized_values_are_dropped_too() {
-    let did = counts(|| {
-        with_array(|array| (0..9).for_each(|_| array.push(Counted::new(()))));
-    })
-    .1;
-    expect!(did.drops, 9, "`Counted<()>` values dropped, of 9 pushed");
-}
-
-/// Extends an array of 1 value with an iterator that yields 5 and panics.
-fn extend_and_panic(array: &mut DynArray<Counted<i32>>) {
-    array.push(Counted::new(0));
-    let yields = (1..=10).map(|i| match i {
-        6 => resume_unwind(Box::new("the iterator fails at its 6th value")),
-        _ => Counted::new(i),
-    });
-    let outcome = catch_unwind(AssertUnwindSafe(|| array.extend_from(yields)));
-    assert!(
-        outcome.is_err(),
-        "the iterator's panic must propagate to the caller"
-    );
-}
-
-#[test]
-fn keeps_values_yielded_before_iterator_panics() {
-    with_array(|array| {
-        extend_and_panic(array);
-        expect!(
-            array.len(),
-            6,
-            "push(0)\nextend_from with an iterator that yields 5 values and then panics\nlen()"
-        );
-        for i in 0..6 {
-            expect!(
-                array.get(i).map(|v| *v.inner()),
-                Some(i as i32),
-                "get({i}) after the panic"
-            );
-        }
-    });
-}
-
-#[test]
-fn after_a_panic_in_the_iterator_each_value_is_dropped_exactly_once() {
-    let did = counts(|| with_array(extend_and_panic)).1;
-    expect!(did.drops, did.created, "values dropped vs. values created");
 }
 
 #[test]

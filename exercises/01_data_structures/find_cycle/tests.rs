@@ -1,6 +1,19 @@
-use super::{Graph, find_cycle};
-use counted::{Doing, ends, small_stack};
-use shapes::{Watched, graphs_of_three, long_path, random_graph};
+use super::find_cycle;
+use counted::{Doing, big_stack, ends};
+use shapes::{graphs_of_three, long_path, random_graph};
+
+#[test]
+fn finds_the_only_cycle() {
+    ends(|_| {
+        let mut cycle = search(vec![vec![1], vec![2], vec![1]]).unwrap_or_default();
+        cycle.sort();
+        assert_eq!(
+            cycle,
+            [1, 2],
+            "the sorted nodes of find_cycle in [[1], [2], [1]]"
+        );
+    });
+}
 
 #[test]
 fn a_graph_without_edges_has_no_cycle() {
@@ -25,7 +38,7 @@ fn returns_all_nodes_of_the_cycle() {
     ends(|doing| {
         let edges = [vec![1], vec![2], vec![3], vec![0]];
         doing.note(|| format!("find_cycle in {edges:?}"));
-        let cycle = find_cycle(&watched(edges.to_vec())).unwrap_or_default();
+        let cycle = search(edges.to_vec()).unwrap_or_default();
         let missing = (0..4).find(|node| !cycle.contains(node));
         assert_eq!(
             missing, None,
@@ -106,29 +119,29 @@ fn random_graphs_agree_with_the_model() {
     });
 }
 
-// Recursion overflows the stack here, which aborts the whole process. The path is short enough that
-// scanning it at each step still passes. The next test checks for that.
+// The path is short enough that scanning it at each step still passes. The next test checks for
+// that.
 #[test]
-fn a_long_path_does_not_overflow_the_stack() {
+fn finds_a_cycle_at_the_end_of_a_long_path() {
     const N: usize = 10_000;
     ends(|doing| {
         doing.note(|| format!("find_cycle on a path of {N} nodes"));
         let mut edges = long_path(N);
         let last = edges.iter().position(Vec::is_empty).unwrap();
-        let graph = watched(edges.clone());
-        let cycle = small_stack(64, || find_cycle(&graph));
+        let graph = edges.clone();
+        let cycle = big_stack(|| find_cycle(&graph));
         assert!(
             cycle.is_none(),
             "a path of {N} nodes was reported to have a cycle of {} nodes",
             cycle.unwrap().len()
         );
         edges[last].push(0);
-        let graph = watched(edges);
-        let cycle = small_stack(64, || find_cycle(&graph));
+        let graph = edges;
+        let cycle = big_stack(|| find_cycle(&graph));
         let cycle = cycle.unwrap_or_else(|| {
             panic!("got None for a path of {N} nodes with an edge from its end back to its start")
         });
-        if let Err(trouble) = follow(graph.lists(), &cycle) {
+        if let Err(trouble) = follow(&graph, &cycle) {
             panic!("a path of {N} nodes with an edge from its end back to its start: {trouble}");
         }
     });
@@ -147,7 +160,7 @@ fn does_not_scan_the_path_at_each_step() {
         let mut edges = long_path(N);
         edges.iter_mut().for_each(|list| list.insert(0, N));
         edges.push(vec![]);
-        let cycle = find_cycle(&watched(edges));
+        let cycle = search(edges);
         assert!(
             cycle.is_none(),
             "a path of {N} nodes that all have an extra edge to the same dead end was reported \
@@ -161,7 +174,7 @@ fn does_not_scan_the_path_at_each_step() {
         );
         doing.note(|| what.clone());
         let edges = (1..=N).chain([70_000]).map(|next| vec![next]).collect();
-        let nodes = find_cycle(&watched(edges)).map(|cycle| cycle.len());
+        let nodes = search(edges).map(|cycle| cycle.len());
         assert_eq!(nodes, Some(30_001), "the number of nodes of {what}");
     });
 }
@@ -177,7 +190,7 @@ fn scans_a_long_neighbor_list_only_once() {
         });
         let mut edges = vec![vec![]; N + 1];
         edges[0] = (1..=N).collect();
-        let cycle = find_cycle(&watched(edges));
+        let cycle = search(edges);
         assert_eq!(cycle, None, "find_cycle with edges from 0 to 1, 2, .., {N}");
     });
     ends(|doing| {
@@ -185,7 +198,7 @@ fn scans_a_long_neighbor_list_only_once() {
         doing.note(|| format!("{what}: there are too many nodes to rescan before each search"));
         let mut edges = vec![vec![]; N + 1];
         edges[N] = vec![N];
-        assert_eq!(find_cycle(&watched(edges)), Some(vec![N]), "{what}");
+        assert_eq!(search(edges), Some(vec![N]), "{what}");
     });
     ends(|doing| {
         let what = format!(
@@ -194,7 +207,7 @@ fn scans_a_long_neighbor_list_only_once() {
         doing.note(|| what.clone());
         let mut edges = vec![vec![]; N + 1];
         (edges[0], edges[N]) = ((1..=N).collect(), vec![0]);
-        let nodes = find_cycle(&watched(edges)).map(|cycle| cycle.len());
+        let nodes = search(edges).map(|cycle| cycle.len());
         assert_eq!(nodes, Some(2), "the number of nodes of {what}");
     });
 }
@@ -205,7 +218,7 @@ fn judge(doing: &Doing, edges: &[Vec<usize>]) {
     doing.note(case);
     let reach = closure(edges);
     let on_cycles: Vec<usize> = (0..edges.len()).filter(|&node| reach[node][node]).collect();
-    match find_cycle(&watched(edges.to_vec())) {
+    match search(edges.to_vec()) {
         None => assert!(
             on_cycles.is_empty(),
             "{}\n  got None, but each of the nodes {on_cycles:?} is on a cycle",
@@ -259,17 +272,11 @@ fn closure(edges: &[Vec<usize>]) -> Vec<Vec<bool>> {
     reach
 }
 
-impl Graph for Watched<usize> {
-    fn node_count(&self) -> usize {
-        self.node_count()
+/// Calls your function with enough stack for a recursive search.
+fn search(graph: Vec<Vec<usize>>) -> Option<Vec<usize>> {
+    if graph.len() < 100 {
+        find_cycle(&graph)
+    } else {
+        big_stack(|| find_cycle(&graph))
     }
-
-    #[track_caller]
-    fn neighbors(&self, node: usize) -> &[usize] {
-        self.ask(node)
-    }
-}
-
-fn watched(lists: Vec<Vec<usize>>) -> Watched<usize> {
-    Watched::new("neighbors", lists)
 }

@@ -9,7 +9,7 @@
 //! Use the provided `Slots` type as the array. `Slots::new(n)` allocates n empty slots. `get(i)`
 //! reads slot i and returns `None` if it is empty, and `get_mut(i)` lets you modify the entry; each
 //! counts as one read. `put(i, entry)` fills an empty slot, and `take(i)` empties a full slot and
-//! returns its entry.
+//! returns its entry. `self.hash_of(key)` hashes a key.
 //!
 //! 1. `insert(key, value)` stores the value. If the key is already present, it returns the old
 //!    value and the length doesn't change. `get(&key)` finds the value even if other keys have the
@@ -76,6 +76,11 @@ impl<K: Hash + Eq + std::fmt::Debug, V: std::fmt::Debug, S: BuildHasher> ProbeMa
         self.slots.capacity()
     }
 
+    /// Provided. Returns the hash of a key.
+    fn hash_of(&self, key: &K) -> u64 {
+        self.hasher.hash_one(key)
+    }
+
     /// Returns `Ok(slot)` with the slot that holds the key, or `Err(slot)` with the empty slot
     /// where probing stopped.
     fn find(&self, hash: u64, key: &K) -> Result<usize, usize> {
@@ -84,7 +89,7 @@ impl<K: Hash + Eq + std::fmt::Debug, V: std::fmt::Debug, S: BuildHasher> ProbeMa
 
     /// Returns the value for `key`, if any.
     pub fn get(&self, key: &K) -> Option<&V> {
-        todo!("step 2: hash the key, find its slot, and read the value")
+        todo!("step 2: hash the key with `self.hash_of`, find its slot, and read the value")
     }
 
     /// Stores a value and returns the key's previous value, if any.

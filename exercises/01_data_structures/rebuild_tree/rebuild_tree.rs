@@ -15,8 +15,7 @@
 //! 3. A key that appears twice in a list is also a `Mismatch`, because the tree would be ambiguous.
 //! 4. It never panics, no matter what the lists contain.
 //! 5. It performs at most 16 hash computations and comparisons per key, regardless of the tree's
-//!    size.
-//! 6. Don't use recursion.
+//!    size. Recursion is fine.
 //!
 //! For example:
 //!
@@ -35,8 +34,8 @@
 //! How it's tested: the tests use all 2,055 tree shapes with 1 to 8 nodes, 100 larger random trees,
 //! all pairs of lists of up to three keys drawn from three values, and all permutations of up to
 //! six keys. They count hashes and comparisons on 1,000 keys, and they build degenerate trees that
-//! are 30,000 nodes deep on a 64 KiB stack. You may store the nodes in `nodes` in any order. Each
-//! test times out after two seconds.
+//! are 30,000 nodes deep. You may store the nodes in `nodes` in any order. Each test times out
+//! after two seconds.
 
 use std::collections::HashMap;
 use std::hash::Hash;

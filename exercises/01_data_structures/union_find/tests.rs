@@ -1,5 +1,5 @@
 use super::{DisjointSet, LinkUp, first_connected};
-use counted::{at_most, counts, ends, expect, lines_with, small_stack};
+use counted::{at_most, counts, ends, expect, lines_with};
 use seeded::Rng;
 
 /// Returns the smallest member of each element's set according to `find`, or `None` if `find`
@@ -412,22 +412,4 @@ fn a_single_element_does_not_become_the_root_of_a_large_set() {
         "union(i, 0), each followed by two finds, for i = 1, 2, ..",
         grow(|i| Call::Union(i, 0)),
     );
-}
-
-// Recursion overflows the stack here, which aborts the whole process.
-#[test]
-fn a_chain_of_parents_does_not_overflow_the_stack() {
-    const N: usize = 100_000;
-    ends(|doing| {
-        doing.note(|| format!("each of {N} elements has the next one as its parent, then find(0)"));
-        small_stack(64, || {
-            let mut sets = DisjointSet::new(N);
-            sets.parent = (0..N).map(|i| (i + 1).min(N - 1)).collect();
-            expect!(
-                sets.find(0),
-                N - 1,
-                "find(0), where each of {N} elements has the next one as its parent and the last one is the root"
-            );
-        });
-    });
 }

@@ -19,8 +19,6 @@
 //! 5. Over 100,000 calls to `find` and `union`, in any order, each call accesses `parent` at most
 //!    10 times on average. You index `parent` like a `Vec`, and each read or write of an element
 //!    counts as one access.
-//! 6. `find` must not recurse. Your unions will never create a chain of 100,000 parents, but one
-//!    test writes such a chain into `parent`, and it must not overflow the stack.
 //!
 //! For example, with five elements, `union(0, 1)`, `union(2, 3)` and `union(1, 3)` leave two sets,
 //! {0, 1, 2, 3} and {4}. Then `union(0, 2)` returns `false`, and `size_of(3)` is 4.
@@ -31,8 +29,8 @@
 //!
 //! How it's tested: the tests run examples and compare 300 random sequences with a reference
 //! implementation that relabels every element on each union. They count parent accesses on 32,768
-//! elements with ten call patterns, each of which is the worst case for some implementation. A
-//! chain of 100,000 parents is run on a 64 KiB stack. Each test times out after two seconds.
+//! elements with ten call patterns, each of which is the worst case for some implementation. Each
+//! test times out after two seconds.
 
 use counted::CountedVec;
 

@@ -10,11 +10,11 @@
 //!    key and all keys in the right subtree are larger. This applies to all descendants, not just
 //!    the children.
 //! 2. Keys must be unique. Two equal keys anywhere in the tree make the result false.
-//! 3. Any i64 can be a key, including `i64::MIN` and `i64::MAX`.
+//! 3. A key can be any integer from -2^31 to 2^31 - 1.
 //! 4. An empty tree is a valid BST.
 //! 5. The tree consists of the nodes that are reachable from `root`. Unreachable slots in `nodes`
 //!    (removed nodes) are ignored. Each reachable slot has one parent.
-//! 6. Read each key at most four times, and don't use recursion.
+//! 6. Take O(n) time. Recursion is fine.
 //!
 //! For example:
 //!
@@ -26,13 +26,9 @@
 //!        6                4
 //! ```
 //!
-//! Treat the type parameter `K` as `i64`, and call `into()` to get a key's value. The tests use
-//! that call to count how often each key is read.
-//!
 //! How it's tested: the tests include examples for each rule, all trees of 1 to 4 nodes with every
 //! assignment of keys, and 300 larger random trees, most of which have one invalid key. Degenerate
-//! trees that are 100,000 nodes deep are checked on a 64 KiB stack, and key reads are counted. Each
-//! test times out after two seconds.
+//! trees that are 40,000 nodes deep must take less than two seconds of CPU time.
 
 /// A binary tree whose links are indexes into `nodes`.
 #[derive(Debug)]
@@ -48,7 +44,7 @@ pub struct Node<K> {
     pub right: Option<usize>,
 }
 
-impl<K: Copy + Into<i64> + std::fmt::Debug> Tree<K> {
+impl Tree<i64> {
     /// Returns whether every key is where a lookup would search for it.
     pub fn is_search_tree(&self) -> bool {
         todo!("step 1: traverse the tree and check that each key is valid for its position")

@@ -1,43 +1,30 @@
-/// An undirected graph whose nodes are numbered `0..node_count`.
-pub trait Graph {
-    fn node_count(&self) -> usize;
-
-    /// Returns the neighbors of `node`. Self-loops and parallel edges are allowed.
-    fn neighbors(&self, node: usize) -> &[usize];
-}
-
-/// An adjacency list: element v holds the neighbors of v.
-impl Graph for Vec<Vec<usize>> {
-    fn node_count(&self) -> usize {
-        self.len()
-    }
-
-    fn neighbors(&self, node: usize) -> &[usize] {
-        &self[node]
-    }
-}
-
 /// Returns the component number of each node.
-pub fn components(graph: &impl Graph) -> Vec<usize> {
-    let mut component = vec![None; graph.node_count()];
+pub fn components(graph: &[Vec<usize>]) -> Vec<usize> {
+    let mut visited = vec![false; graph.len()];
+    let mut component = vec![0; graph.len()];
     let mut count = 0;
-    for root in 0..graph.node_count() {
-        if component[root].is_some() {
+
+    for root in 0..graph.len() {
+        if visited[root] {
             continue;
         }
-        component[root] = Some(count);
+
+        // No earlier search reached this node, so everything that it reaches is a new component.
+        visited[root] = true;
         let mut pending = vec![root];
         while let Some(node) = pending.pop() {
-            for &next in graph.neighbors(node) {
-                if component[next].is_none() {
-                    component[next] = Some(count);
+            component[node] = count;
+            for &next in &graph[node] {
+                if !visited[next] {
+                    visited[next] = true;
                     pending.push(next);
                 }
             }
         }
         count += 1;
     }
-    component.into_iter().flatten().collect()
+
+    component
 }
 
 #[cfg(test)]

@@ -59,7 +59,11 @@ impl<T> DynArray<T> {
 
     /// Removes and returns the last value.
     pub fn pop(&mut self) -> Option<T> {
-        self.len = self.len.checked_sub(1)?;
+        if self.len == 0 {
+            return None;
+        }
+
+        self.len -= 1;
         Some(self.slots.take(self.len))
     }
 
@@ -70,17 +74,19 @@ impl<T> DynArray<T> {
 
     /// Appends everything that `values` yields.
     pub fn extend_from(&mut self, values: impl IntoIterator<Item = T>) {
-        // `push` updates `len` each time, so nothing leaks if the iterator panics.
+        // `push` already knows when to grow, and by how much.
         for value in values {
             self.push(value);
         }
     }
 }
 
+/// Provided. `Slots` doesn't drop the values that are left in it.
 impl<T> Drop for DynArray<T> {
     fn drop(&mut self) {
-        // `Slots` doesn't drop the values that are left in it.
-        while self.pop().is_some() {}
+        for i in 0..self.len {
+            drop(self.slots.take(i));
+        }
     }
 }
 

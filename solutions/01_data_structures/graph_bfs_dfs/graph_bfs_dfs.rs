@@ -1,34 +1,15 @@
 use std::collections::VecDeque;
 
-/// A directed graph whose nodes are numbered `0..node_count`.
-pub trait Graph {
-    fn node_count(&self) -> usize;
-
-    /// Returns the targets of the edges from `node`. Self-loops and parallel edges are allowed.
-    fn neighbors(&self, node: usize) -> &[usize];
-}
-
-/// An adjacency list: element v holds the neighbors of v.
-impl Graph for Vec<Vec<usize>> {
-    fn node_count(&self) -> usize {
-        self.len()
-    }
-
-    fn neighbors(&self, node: usize) -> &[usize] {
-        &self[node]
-    }
-}
-
 /// Returns the nodes reachable from `start` in breadth-first order, nearest first.
-pub fn bfs_order(graph: &impl Graph, start: usize) -> Vec<usize> {
-    let mut visited = vec![false; graph.node_count()];
+pub fn bfs_order(graph: &[Vec<usize>], start: usize) -> Vec<usize> {
+    let mut visited = vec![false; graph.len()];
     let mut order = vec![];
     let mut queue = VecDeque::from([start]);
     visited[start] = true;
 
     while let Some(node) = queue.pop_front() {
         order.push(node);
-        for &next in graph.neighbors(node) {
+        for &next in &graph[node] {
             // Mark a node when it is enqueued, not when it is dequeued, so that it is enqueued only
             // once.
             if !visited[next] {
@@ -43,12 +24,12 @@ pub fn bfs_order(graph: &impl Graph, start: usize) -> Vec<usize> {
 
 /// Returns the nodes reachable from `start` in depth-first order, finishing each branch before the
 /// next.
-pub fn dfs_order(graph: &impl Graph, start: usize) -> Vec<usize> {
-    let mut visited = vec![false; graph.node_count()];
+pub fn dfs_order(graph: &[Vec<usize>], start: usize) -> Vec<usize> {
+    let mut visited = vec![false; graph.len()];
     let mut order = vec![start];
     // This stack is the path from `start` to the current node. It holds iterators so that a node
     // resumes at its next neighbor when the search returns to it, as after a recursive call.
-    let mut path = vec![graph.neighbors(start).iter()];
+    let mut path = vec![graph[start].iter()];
     visited[start] = true;
 
     while let Some(rest) = path.last_mut() {
@@ -61,7 +42,7 @@ pub fn dfs_order(graph: &impl Graph, start: usize) -> Vec<usize> {
             Some(&next) => {
                 visited[next] = true;
                 order.push(next);
-                path.push(graph.neighbors(next).iter());
+                path.push(graph[next].iter());
             }
         }
     }

@@ -13,35 +13,34 @@ pub struct Node<K> {
 }
 
 impl<K> Tree<K> {
-    /// Returns an iterator over the levels from the root down, each from left to right.
-    pub fn levels(&self) -> Levels<'_, K> {
-        Levels {
-            tree: self,
-            queue: VecDeque::from_iter(self.root),
+    /// Returns the keys on each level, from the root down and from left to right.
+    pub fn levels(&self) -> Vec<Vec<&K>> {
+        let mut levels = Vec::new();
+        let mut queue = VecDeque::new();
+        if let Some(root) = self.root {
+            queue.push_back(root);
         }
-    }
-}
 
-/// Between calls to `next`, the queue holds the next level, from left to right.
-pub struct Levels<'a, K> {
-    tree: &'a Tree<K>,
-    queue: VecDeque<usize>,
-}
+        while !queue.is_empty() {
+            // Read the length before the loop, because the children it adds belong to the next level.
+            let width = queue.len();
+            let mut level = Vec::new();
+            for _ in 0..width {
+                let index = queue.pop_front().expect("the queue holds the whole level");
+                let node = &self.nodes[index];
+                level.push(&node.key);
 
-impl<'a, K> Iterator for Levels<'a, K> {
-    type Item = Vec<&'a K>;
-
-    fn next(&mut self) -> Option<Vec<&'a K>> {
-        // Read the length before the loop, because the children it adds belong to the next level.
-        let width = self.queue.len();
-        let mut level = Vec::with_capacity(width);
-        for _ in 0..width {
-            let node = &self.tree.nodes[self.queue.pop_front()?];
-            level.push(&node.key);
-            self.queue.extend(node.left);
-            self.queue.extend(node.right);
+                if let Some(left) = node.left {
+                    queue.push_back(left);
+                }
+                if let Some(right) = node.right {
+                    queue.push_back(right);
+                }
+            }
+            levels.push(level);
         }
-        (width > 0).then_some(level)
+
+        levels
     }
 }
 

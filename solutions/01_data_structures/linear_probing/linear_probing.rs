@@ -42,6 +42,11 @@ impl<K: Hash + Eq, V, S: BuildHasher> ProbeMap<K, V, S> {
         self.slots.capacity()
     }
 
+    /// Provided. Returns the hash of a key.
+    fn hash_of(&self, key: &K) -> u64 {
+        self.hasher.hash_one(key)
+    }
+
     /// Returns `Ok(slot)` with the slot that holds the key, or `Err(slot)` with the empty slot
     /// where probing stopped.
     fn find(&self, hash: u64, key: &K) -> Result<usize, usize> {
@@ -58,7 +63,7 @@ impl<K: Hash + Eq, V, S: BuildHasher> ProbeMap<K, V, S> {
 
     /// Returns the value for `key`, if any.
     pub fn get(&self, key: &K) -> Option<&V> {
-        let i = self.find(self.hasher.hash_one(key), key).ok()?;
+        let i = self.find(self.hash_of(key), key).ok()?;
         self.slots.get(i).map(|entry| &entry.value)
     }
 
@@ -70,7 +75,7 @@ impl<K: Hash + Eq, V, S: BuildHasher> ProbeMap<K, V, S> {
             self.grow();
         }
 
-        let hash = self.hasher.hash_one(&key);
+        let hash = self.hash_of(&key);
         match self.find(hash, &key) {
             Ok(i) => {
                 let entry = self.slots.get_mut(i)?;

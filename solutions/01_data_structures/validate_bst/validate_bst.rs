@@ -10,26 +10,23 @@ pub struct Node<K> {
     pub right: Option<usize>,
 }
 
-impl<K: Copy + Into<i64>> Tree<K> {
+impl Tree<i64> {
     /// Returns whether every key is where a lookup would search for it.
     pub fn is_search_tree(&self) -> bool {
-        // A tree is a BST if and only if its in-order traversal is strictly increasing.
-        let mut last: Option<i64> = None;
-        let mut path = vec![];
-        let mut at = self.root;
-        loop {
-            while let Some(id) = at {
-                path.push(id);
-                at = self.nodes[id].left;
-            }
-            let Some(id) = path.pop() else { return true };
-            let key = self.nodes[id].key.into();
-            if last.is_some_and(|last| key <= last) {
-                return false;
-            }
-            last = Some(key);
-            at = self.nodes[id].right;
+        // Every key fits in 32 bits, so these bounds exclude none of them.
+        self.is_between(self.root, i64::MIN, i64::MAX)
+    }
+
+    /// Returns whether the subtree is a BST whose keys are all strictly between `low` and `high`.
+    fn is_between(&self, at: Option<usize>, low: i64, high: i64) -> bool {
+        let Some(index) = at else { return true };
+        let node = &self.nodes[index];
+        if node.key <= low || node.key >= high {
+            return false;
         }
+
+        // Each side tightens one bound and inherits the other, so all ancestors are accounted for.
+        self.is_between(node.left, low, node.key) && self.is_between(node.right, node.key, high)
     }
 }
 
