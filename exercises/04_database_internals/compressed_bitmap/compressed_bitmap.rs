@@ -100,8 +100,10 @@ impl Bitmap {
     }
 
     /// Returns the positions of the set bits in ascending order.
-    pub fn ones(&self) -> impl Iterator<Item = usize> {
-        todo!("step 6: track the position where each word starts") as std::iter::Empty<usize>
+    pub fn ones(&self) -> Box<dyn Iterator<Item = usize> + '_> {
+        todo!(
+            "step 6: track the position where each word starts, and wrap the iterator in `Box::new`"
+        )
     }
 }
 

@@ -74,14 +74,15 @@ impl Run {
     }
 
     /// Returns the entries whose keys are in the range, in ascending order.
-    pub fn scan(
-        &self,
+    pub fn scan<'a>(
+        &'a self,
         range: RangeInclusive<u64>,
-        disk: &Disk,
-    ) -> impl Iterator<Item = (u64, Entry)> {
+        disk: &'a Disk,
+    ) -> Box<dyn Iterator<Item = (u64, Entry)> + 'a> {
         todo!(
-            "step 3: which blocks could contain keys in the range? Read them lazily, one at a time"
-        ) as std::iter::Empty<(u64, Entry)>
+            "step 3: which blocks could contain keys in the range? Read them lazily, one at a time, \
+             and wrap the iterator in `Box::new`"
+        )
     }
 }
 

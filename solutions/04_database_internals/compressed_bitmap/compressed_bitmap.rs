@@ -129,16 +129,17 @@ impl Bitmap {
     }
 
     /// Returns the positions of the set bits in ascending order.
-    pub fn ones(&self) -> impl Iterator<Item = usize> {
+    pub fn ones(&self) -> Box<dyn Iterator<Item = usize> + '_> {
         let mut start = 0;
-        self.words.iter().flat_map(move |word| {
+        let ones = self.words.iter().flat_map(move |word| {
             let (group, groups) = word.run();
             let bits = start..start + 64 * groups;
             start = bits.end;
             // Skip a fill of zeros without visiting its bits.
             let bits = if group == 0 { 0..0 } else { bits };
             bits.filter(move |bit| group >> (bit % 64) & 1 == 1)
-        })
+        });
+        Box::new(ones)
     }
 }
 

@@ -55,11 +55,11 @@ impl Run {
     }
 
     /// Returns the entries whose keys are in the range, in ascending order.
-    pub fn scan(
-        &self,
+    pub fn scan<'a>(
+        &'a self,
         range: RangeInclusive<u64>,
-        disk: &Disk,
-    ) -> impl Iterator<Item = (u64, Entry)> {
+        disk: &'a Disk,
+    ) -> Box<dyn Iterator<Item = (u64, Entry)> + 'a> {
         let not_above = |key| self.first_keys.partition_point(|first| first <= key);
         let from = not_above(range.start()).saturating_sub(1);
         let to = not_above(range.end());
@@ -68,10 +68,11 @@ impl Run {
         } else {
             from..to
         };
-        self.blocks[blocks]
+        let entries = self.blocks[blocks]
             .iter()
             .flat_map(|block| disk.read(*block))
-            .filter(move |(key, _)| range.contains(key))
+            .filter(move |(key, _)| range.contains(key));
+        Box::new(entries)
     }
 }
 
