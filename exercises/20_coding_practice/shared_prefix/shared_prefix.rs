@@ -1,7 +1,7 @@
 //! # Longest Common Prefix
 //!
 //! An object store groups keys into folders, and a shell completes file names. Both need the prefix
-//! that a batch of strings has in common. Write `shared_prefix`.
+//! that a batch of strings has in common. Write `shared_prefix`. A word has at most 200 characters.
 //!
 //! 1. Return the longest string that every word starts with. Return it as a slice of one of the
 //!    words. The lifetime `'a` in the signature says that the result borrows from them.
@@ -9,7 +9,6 @@
 //!    or there are no words, return `""`.
 //! 3. The prefix must end on a character boundary. `é` and `è` have the same first byte, but that
 //!    byte alone is not a valid string.
-//! 4. A word has at most 200 characters. Aim to read each one only once.
 //!
 //! Example: the longest common prefix of `["user/7/cart", "user/7/orders", "user/9"]` is `"user/"`.
 //!

@@ -28,13 +28,10 @@ impl TtlCache {
     }
 
     pub fn get(&self, key: &str, now: u64) -> Option<&str> {
-        let entry = self.entries.get(key)?;
-
         // An expired entry stays in the map. It is enough never to return it.
-        if now < entry.expires {
-            Some(entry.value.as_str())
-        } else {
-            None
+        match self.entries.get(key) {
+            Some(entry) if now < entry.expires => Some(entry.value.as_str()),
+            _ => None,
         }
     }
 }

@@ -9,11 +9,9 @@ pub fn check_brackets(text: &str) -> Result<(), usize> {
             '{' => open.push((at, '}')),
             ')' | ']' | '}' => {
                 // Only the most recently opened bracket can be closed.
-                let Some((_, expected)) = open.pop() else {
-                    return Err(at);
-                };
-                if char != expected {
-                    return Err(at);
+                match open.pop() {
+                    Some((_, expected)) if expected == char => {}
+                    _ => return Err(at),
                 }
             }
             _ => {}
