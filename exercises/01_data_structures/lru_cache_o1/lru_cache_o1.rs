@@ -21,7 +21,7 @@
 //!    allocates nothing while it is empty.
 //! 5. `resize` changes the capacity. It evicts the entries that no longer fit and returns them in
 //!    eviction order.
-//! 6. `iter` yields the entries from most to least recently used, without allocating.
+//! 6. The provided `iter` yields the entries from most to least recently used.
 //! 7. The entries are stored in the list, and every operation must take O(1) time. On average, the
 //!    tests allow 4 hash computations, 6 key or slot comparisons and 24 node accesses per
 //!    operation. For `resize`, these limits apply to each evicted entry.
@@ -87,9 +87,9 @@ impl<K: Hash + Eq + Clone + std::fmt::Debug, V: std::fmt::Debug> LruCache<K, V> 
         todo!("step 6: set the capacity, then evict entries until the rest fit")
     }
 
-    /// Returns an iterator over the entries, from most to least recently used.
+    /// Given: returns an iterator over the entries, from most to least recently used.
     pub fn iter(&self) -> impl Iterator<Item = (&K, &V)> {
-        todo!("step 7: iterate over the list") as std::iter::Empty<(&K, &V)>
+        self.entries.iter().map(|(key, value)| (key, value))
     }
 }
 

@@ -203,7 +203,8 @@ fn zero_capacity_put_returns_the_entry() {
 
 #[test]
 fn new_does_not_preallocate() {
-    let (cache, heap) = allocations(|| Cache::new(usize::MAX));
+    let (mut cache, heap) = allocations(|| Cache::new(usize::MAX));
+    expect!(cache.get(&1), None, "a new cache: get(1)");
     assert_keys(&cache, [], "a new cache");
     assert!(
         heap.calls == 0,
