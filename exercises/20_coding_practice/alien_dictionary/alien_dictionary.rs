@@ -6,17 +6,16 @@
 //! 1. Words compare by the first letter in which they differ. A word comes before any longer word
 //!    that starts with it. The list may repeat a word, and a letter may be any `char`. The list and
 //!    its words may be empty.
-//! 2. Return all letters that occur in the words, in an order under which the list is sorted. If
-//!    several orders work, return the lexicographically smallest by the usual order of `char`.
+//! 2. Return each letter that occurs in the words once, in any order under which the list is
+//!    sorted.
 //! 3. If a word is directly followed by a shorter word that is its prefix, return
 //!    `OrderError::Prefix`. Otherwise, if no order works, return `OrderError::Cycle`.
 //! 4. For a fixed alphabet, take time proportional to the total length of the words.
 //!
-//! Unlike the well-known problem, this version requires the smallest valid order, and distinguishes
-//! the two kinds of error.
+//! Unlike the well-known problem, this version distinguishes the two kinds of error.
 //!
 //! Example: `["tb", "ta", "ax"]` shows that b and t both come before a. Nothing is known about x,
-//! so the result is b, t, a, x.
+//! so b, t, a, x is one valid result.
 //!
 //! How it's tested: the tests cover examples; random lists over four letters, checked against all
 //! possible orders; and 40,000 short words and two very long ones, under a two-second CPU time
@@ -31,7 +30,7 @@ pub enum OrderError {
     Cycle,
 }
 
-/// Returns the smallest order of the letters under which the words are sorted.
+/// Returns an order of the letters under which the words are sorted.
 pub fn alien_order(words: &[&str]) -> Result<Vec<char>, OrderError> {
     todo!("step 1: derive the order of the letters")
 }

@@ -1,5 +1,5 @@
 use super::{OrderError, alien_order};
-use counted::problem::{equal, expect, large};
+use counted::problem::{equal, expect, large, run};
 use seeded::cases;
 
 /// Returns all strings of up to `max_len` of these characters, shortest first.
@@ -19,16 +19,43 @@ fn strings(max_len: u32, alphabet: &str) -> Vec<String> {
     all
 }
 
+/// Accepts the expected error, or any order that is as valid as the expected one.
 fn check(words: &[&str], expected: Result<&str, OrderError>) {
-    expect(
-        format_args!("alien_order({words:?})"),
-        expected.map(|order| order.chars().collect()),
-        || alien_order(words),
-    );
+    let got = run(format_args!("alien_order({words:?})"), || {
+        alien_order(words)
+    })
+    .map(String::from_iter);
+
+    match (&got, expected) {
+        (Ok(order), Ok(example)) => assert!(
+            letters(order) == letters(example) && words.is_sorted_by_key(|word| key(order, word)),
+            "alien_order({words:?}): expected a valid order such as {example:?}, got {order:?}"
+        ),
+        _ => assert!(
+            got == expected.map(String::from),
+            "alien_order({words:?}): expected {expected:?}, got {got:?}"
+        ),
+    }
+}
+
+fn letters(order: &str) -> Vec<char> {
+    let mut letters: Vec<char> = order.chars().collect();
+    letters.sort();
+    letters
 }
 
 fn key(order: &str, word: &str) -> Vec<Option<usize>> {
     word.chars().map(|c| order.find(c)).collect()
+}
+
+#[test]
+fn finds_the_only_valid_order() {
+    let words = ["ca", "cb", "a"];
+    expect(
+        format_args!("alien_order({words:?})"),
+        Ok(vec!['c', 'a', 'b']),
+        || alien_order(&words),
+    );
 }
 
 #[test]
@@ -43,7 +70,7 @@ fn uses_only_the_first_difference() {
 }
 
 #[test]
-fn returns_the_smallest_valid_order() {
+fn includes_letters_without_constraints() {
     check(&["tb", "ta", "ax"], Ok("btax"));
     check(&["ba", "bad", "c"], Ok("abcd"));
 }
@@ -131,7 +158,7 @@ fn does_not_compare_all_pairs() {
 fn handles_long_words() {
     large("two words that start with the same 100,000 letters", || {
         let start = "é".repeat(100_000);
-        let (first, second) = (format!("{start}b"), format!("{start}a"));
-        equal(alien_order(&[&first, &second]), Ok(vec!['b', 'a', 'é']));
+        let (first, second) = (format!("{start}é"), format!("{start}a"));
+        equal(alien_order(&[&first, &second]), Ok(vec!['é', 'a']));
     });
 }

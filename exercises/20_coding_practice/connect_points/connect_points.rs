@@ -1,15 +1,13 @@
 //! # Min Cost to Connect All Points
 //!
-//! You can run a cable between any two sites, and a function tells you its cost. There are too many
-//! possible cables to store and sort them all. Implement `cheapest_wiring` for the sites
-//! `0..sites`.
+//! You can run a cable between any two sites, and a function tells you its cost. Implement
+//! `cheapest_wiring` for the sites `0..sites`.
 //!
 //! 1. Return the minimum total cost of cables that connect all sites, directly or indirectly. With
 //!    fewer than two sites, the cost is 0.
 //! 2. `cost(a, b)` equals `cost(b, a)`. A cost can be any `u32`, including 0. The total may be
 //!    larger.
-//! 3. Call `cost` at most `n * n` times for `n` sites.
-//! 4. Use O(n) space, not O(n²). The limit is 64 KiB of heap memory for 500 sites.
+//! 3. Take O(n² log n) time or better, with at most `2 n²` calls to `cost` for `n` sites.
 //!
 //! Unlike the well-known problem, this version gets its costs from a function instead of Manhattan
 //! distances.
@@ -20,7 +18,7 @@
 //! to know about each site that isn't connected yet?
 //!
 //! How it's tested: the tests cover examples; 500 random cases, checked against a solution that
-//! sorts all cables; and call counts and memory use for 500 sites.
+//! sorts all cables; and call counts for 300 sites.
 
 /// Returns the total cost of a minimum spanning tree.
 pub fn cheapest_wiring(sites: usize, cost: &dyn Fn(usize, usize) -> u32) -> u64 {

@@ -1,11 +1,16 @@
 use super::cheapest_wiring;
+use counted::Budget;
 use counted::problem::bounded::{expect, large};
 use counted::problem::equal;
-use counted::{Budget, allocations};
 use seeded::cases;
 
-#[global_allocator]
-static ALLOC: counted::Alloc = counted::Alloc;
+#[test]
+fn solves_the_example() {
+    let costs = [[0, 1, 2], [1, 0, 9], [2, 9, 0]];
+    expect(format_args!("3 sites with the costs {costs:?}"), 3, || {
+        cheapest_wiring(3, &|a, b| costs[a][b])
+    });
+}
 
 #[test]
 fn handles_few_sites() {
@@ -45,25 +50,14 @@ fn random_cases_match_kruskal() {
 }
 
 #[test]
-fn does_not_store_all_edges() {
-    large("500 sites in a row", u64::MAX, || {
-        equal(in_memory(65_536, || ask(500, &|a, b| (b - a) as u32)), 499)
+fn does_not_take_cubic_time() {
+    large("300 sites in a row", u64::MAX, || {
+        equal(ask(300, &|a, b| (b - a) as u32), 299)
     });
 }
 
-#[track_caller]
-fn in_memory<T>(bytes: u64, call: impl FnOnce() -> T) -> T {
-    let (got, did) = allocations(call);
-    assert!(
-        did.peak <= bytes,
-        "expected peak heap usage of at most {bytes} bytes, got {}",
-        did.peak
-    );
-    got
-}
-
 fn ask(n: usize, price: &dyn Fn(usize, usize) -> u32) -> u64 {
-    let budget = Budget::new((n * n) as u64, "calls to cost");
+    let budget = Budget::new((2 * n * n) as u64, "calls to cost");
     cheapest_wiring(n, &|a, b| {
         budget.spend();
         if a == b { 0 } else { price(a.min(b), a.max(b)) }

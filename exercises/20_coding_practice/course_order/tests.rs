@@ -1,17 +1,23 @@
 use super::order;
-use counted::problem::bounded::expect;
-use counted::{at_most, ends, small_stack};
+use counted::problem::{expect, large, run};
+use counted::{CountedVec, big_stack};
 use seeded::cases;
-use std::fmt::Debug;
+
+type Pair = (usize, usize);
+
+#[test]
+fn solves_the_example() {
+    expect(
+        format_args!("order(3, [(0, 1), (1, 2)])"),
+        Ok(vec![2, 1, 0]),
+        || call(order, 3, &[(0, 1), (1, 2)]),
+    );
+}
 
 #[test]
 fn prerequisites_come_first() {
     check(0, &[]);
     check(2, &[(0, 1)]);
-}
-
-#[test]
-fn takes_lowest_available_course_next() {
     check(3, &[(0, 1)]);
     check(3, &[(0, 2)]);
 }
@@ -42,77 +48,119 @@ fn random_cases_match_brute_force() {
 }
 
 #[test]
-fn very_many_courses_need_no_scans() {
-    large("70,000 courses in one cycle", 700_000, || {
-        let needs = (0..70_000).map(|i| (i, (i + 1) % 70_000)).collect();
-        equal_lists(
-            order(70_000, &needs).err().unwrap_or_default(),
-            (0..70_000).collect(),
-        )
-    });
-    large(
+fn takes_linear_time() {
+    let cycle = (0..70_000).map(|i| (i, (i + 1) % 70_000)).collect();
+    check_large(
+        "70,000 courses in one cycle",
+        70_000,
+        cycle,
+        (0..70_000).collect(),
+    );
+
+    let chain = (1..40_000).map(|i| (i - 1, i)).collect();
+    check_large(
         "40,000 courses, each of which needs the next",
-        399_990,
-        || {
-            equal_lists(
-                order(40_000, &(1..40_000).map(|i| (i - 1, i)).collect()).unwrap_or_default(),
-                (0..40_000).rev().collect(),
-            )
-        },
+        40_000,
+        chain,
+        vec![],
     );
-    large("40,000 courses that need only course 0", 399_990, || {
-        equal_lists(
-            order(40_000, &(1..40_000).map(|i| (i, 0)).collect()).unwrap_or_default(),
-            (0..40_000).collect(),
-        )
-    });
-    large(
+
+    let star = (1..40_000).map(|i| (i, 0)).collect();
+    check_large(
+        "40,000 courses that need only course 0",
+        40_000,
+        star,
+        vec![],
+    );
+
+    let mut needs: Vec<Pair> = (1..=65_536).map(|i| (0, i)).collect();
+    needs.push((65_536, 65_536));
+    check_large(
         "course 0 needs 65,536 others, of which the last needs itself",
-        655_370,
-        || {
-            let needs = (1..=65_536)
-                .map(|i| (0, i))
-                .chain([(65_536, 65_536)])
-                .collect();
-            equal_lists(
-                order(65_537, &needs).err().unwrap_or_default(),
-                vec![0, 65_536],
-            )
-        },
+        65_537,
+        needs,
+        vec![0, 65_536],
     );
 }
 
-/// Runs a test on a large input and aborts it after `steps` counted operations.
-fn large(what: &str, steps: u64, test: impl FnOnce() + Send + 'static) {
-    let what = what.to_string();
-    ends(move |doing| {
-        doing.note(|| what.clone());
-        small_stack(256, || at_most(steps, test));
+fn check(n: usize, needs: &[Pair]) {
+    let mut blocked = Vec::from_iter(0..n);
+    while let Some(at) = blocked.iter().position(|course| {
+        needs
+            .iter()
+            .all(|(a, b)| a != course || !blocked.contains(b))
+    }) {
+        blocked.remove(at);
+    }
+
+    let input = format!("order({n}, {needs:?})");
+    let got = run(format_args!("{input}"), || call(order, n, needs));
+    if let Err(expected) = verify(n, needs, &blocked, got.clone()) {
+        panic!("{input}: expected {expected}, got {got:?}");
+    }
+}
+
+fn check_large(input: &str, n: usize, needs: Vec<Pair>, blocked: Vec<usize>) {
+    large(input, move || {
+        let got = big_stack(|| call(order, n, &needs));
+        if let Err(expected) = verify(n, &needs, &blocked, got) {
+            panic!("expected {expected:.80}");
+        }
     });
 }
 
-#[track_caller]
-fn equal_lists<T: PartialEq + Debug>(got: Vec<T>, expected: Vec<T>) {
-    for at in 0..got.len().max(expected.len()) {
-        let (got, expected) = (got.get(at), expected.get(at));
-        assert!(
-            got == expected,
-            "index {at}: expected {expected:?}, got {got:?}"
-        );
+/// Accepts any valid result, and otherwise describes what was expected.
+fn verify(
+    n: usize,
+    needs: &[Pair],
+    blocked: &[usize],
+    got: Result<Vec<usize>, Vec<usize>>,
+) -> Result<(), String> {
+    if !blocked.is_empty() {
+        let mut reported = got.err().unwrap_or_default();
+        reported.sort();
+        if reported != blocked {
+            return Err(format!("Err({blocked:?}) in any order"));
+        }
+        return Ok(());
+    }
+
+    let Ok(plan) = got else {
+        return Err("Ok".to_string());
+    };
+    let mut positions = vec![None; n];
+    for (position, &course) in plan.iter().enumerate() {
+        if course < n {
+            positions[course] = Some(position);
+        }
+    }
+    if plan.len() != n || positions.contains(&None) {
+        return Err("each course exactly once".to_string());
+    }
+
+    match needs.iter().find(|&&(a, b)| positions[a] < positions[b]) {
+        Some((a, b)) => Err(format!("course {b} before course {a}")),
+        None => Ok(()),
     }
 }
 
-fn check(n: usize, needs: &[(usize, usize)]) {
-    let (mut done, mut rest) = (Vec::new(), Vec::from_iter(0..n));
-    while let Some(at) = rest
-        .iter()
-        .position(|course| needs.iter().all(|(a, b)| a != course || done.contains(b)))
-    {
-        done.push(rest.remove(at));
+fn call<L: List + ?Sized, R>(answer: fn(usize, &L) -> R, n: usize, needs: &[Pair]) -> R {
+    answer(n, &L::of(needs))
+}
+
+/// Lets the tests call a function that takes either a slice or a `CountedVec`.
+trait List {
+    fn of(items: &[Pair]) -> Box<Self>;
+}
+
+impl List for [Pair] {
+    fn of(items: &[Pair]) -> Box<Self> {
+        items.into()
     }
-    expect(
-        format_args!("order({n}, {needs:?})"),
-        if rest.is_empty() { Ok(done) } else { Err(rest) },
-        || order(n, &needs.to_vec().into()),
-    );
+}
+
+impl List for CountedVec<Pair> {
+    fn of(items: &[Pair]) -> Box<Self> {
+        Box::new(items.to_vec().into())
+    }
 }

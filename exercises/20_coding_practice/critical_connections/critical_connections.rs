@@ -6,7 +6,7 @@
 //! 1. The servers are numbered from 0 to `n - 1`, and each link connects two of them in both
 //!    directions. A link is critical if removing it disconnects two servers that were connected.
 //!    There may be no servers or no links.
-//! 2. Return the indexes of the critical links in ascending order.
+//! 2. Return the indexes of the critical links, in any order.
 //! 3. Several links may connect the same two servers, and a link may connect a server to itself.
 //! 4. The network may already consist of several disconnected parts.
 //! 5. Take O(n + m) time for m links.
@@ -21,8 +21,7 @@
 //! with parallel links, checked by removing each link; and 45,000 servers, under a two-second CPU
 //! time limit. That test has enough stack for recursion.
 
-/// Returns the indexes of the bridges, the links whose removal disconnects two servers, in
-/// ascending order.
+/// Returns the indexes of the bridges, the links whose removal disconnects two servers.
 pub fn critical_links(n: usize, links: &[(usize, usize)]) -> Vec<usize> {
     todo!("step 1: find the critical links")
 }

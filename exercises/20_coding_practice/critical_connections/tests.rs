@@ -20,7 +20,17 @@ fn check(n: usize, links: &[(usize, usize)]) {
     expect(
         format_args!("critical_links({n}, {links:?})"),
         expected,
-        || critical_links(n, links),
+        || sorted_links(n, links),
+    );
+}
+
+#[test]
+fn solves_the_example() {
+    let links = [(0, 1), (1, 2), (2, 0), (2, 3), (3, 4), (4, 3)];
+    expect(
+        format_args!("critical_links(5, {links:?})"),
+        vec![3],
+        || critical_links(5, &links),
     );
 }
 
@@ -81,7 +91,7 @@ fn takes_linear_time() {
                 (0..30_000).map(|i| (i, (i + 1) % 30_000)).collect();
             links.extend((0..15_000).map(|i| (2 * i, 30_000 + i)));
             same_items(
-                &big_stack(|| critical_links(45_000, &links)),
+                &big_stack(|| sorted_links(45_000, &links)),
                 &Vec::from_iter(30_000..45_000),
             );
         },
@@ -96,7 +106,7 @@ fn takes_linear_time_on_a_star_and_on_many_parts() {
             let mut links: Vec<(usize, usize)> = (1..45_000).map(|i| (0, i)).collect();
             links.extend((1..45_000).step_by(2).map(|i| (i, 0)));
             same_items(
-                &big_stack(|| critical_links(45_000, &links)),
+                &big_stack(|| sorted_links(45_000, &links)),
                 &Vec::from_iter((1..44_999).step_by(2)),
             );
         },
@@ -104,8 +114,14 @@ fn takes_linear_time_on_a_star_and_on_many_parts() {
     large("45,000 servers, connected in pairs", || {
         let links: Vec<(usize, usize)> = (0..22_500).map(|i| (2 * i, 2 * i + 1)).collect();
         same_items(
-            &big_stack(|| critical_links(45_000, &links)),
+            &big_stack(|| sorted_links(45_000, &links)),
             &Vec::from_iter(0..22_500),
         );
     });
+}
+
+fn sorted_links(n: usize, links: &[(usize, usize)]) -> Vec<usize> {
+    let mut critical = critical_links(n, links);
+    critical.sort();
+    critical
 }

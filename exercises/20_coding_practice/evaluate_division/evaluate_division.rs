@@ -7,15 +7,14 @@
 //! 2. `ratio(a, b)` returns `a / b` if it follows from the equations, and `None` otherwise.
 //! 3. A unit that appears in no equation is unknown. Every query about it returns `None`, even if
 //!    it asks for the unit divided by itself.
-//! 4. There are many queries, so a query must not search through the equations. Aim for O(log n)
-//!    time or better per query.
+//! 4. One search per query is fast enough, but trying every path is too slow.
 //!
 //! Example: given `("gallon", "quart", 4.0)` and `("quart", "pint", 2.0)`,
 //! `ratio("gallon", "pint")` is `Some(8.0)` and `ratio("pint", "quart")` is `Some(0.5)`.
 //!
-//! How it's tested: the tests cover examples, random equations, and 20,000 queries about a chain of
-//! 20,000 units, under a two-second CPU time limit. All rates are powers of two, so there are no
-//! rounding errors. The large test has enough stack for recursion.
+//! How it's tested: the tests cover examples; random equations; and a chain of 200 units and an
+//! equation for every pair of 16 units, under a two-second CPU time limit. All rates are powers of
+//! two, so there are no rounding errors.
 
 /// Conversion rates between units.
 #[derive(Debug)]

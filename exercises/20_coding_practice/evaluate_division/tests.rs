@@ -1,5 +1,4 @@
 use super::Rates;
-use counted::big_stack;
 use counted::problem::{expect, large, run};
 use seeded::cases;
 use std::collections::BTreeMap;
@@ -35,6 +34,19 @@ fn check(equations: &[(&str, &str, f64)]) {
 }
 
 #[test]
+fn converts_gallons_to_pints() {
+    let equations = [("gallon", "quart", 4.0), ("quart", "pint", 2.0)];
+    let rates = Rates::new(&equations);
+    for (a, b, ratio) in [("gallon", "pint", 8.0), ("pint", "quart", 0.5)] {
+        expect(
+            format_args!("ratio({a:?}, {b:?}) given {equations:?}"),
+            Some(ratio),
+            || rates.ratio(a, b),
+        );
+    }
+}
+
+#[test]
 fn unknown_units_have_no_ratio() {
     check(&[]);
 }
@@ -49,19 +61,6 @@ fn converts_in_both_directions() {
 #[test]
 fn multiplies_along_a_chain() {
     check(&[("a", "b", 4.0), ("b", "c", 2.0)]);
-}
-
-#[test]
-fn converts_gallons_to_pints() {
-    let equations = [("gallon", "quart", 4.0), ("quart", "pint", 2.0)];
-    let rates = Rates::new(&equations);
-    for (a, b, ratio) in [("gallon", "pint", 8.0), ("pint", "quart", 0.5)] {
-        expect(
-            format_args!("ratio({a:?}, {b:?}) given {equations:?}"),
-            Some(ratio),
-            || rates.ratio(a, b),
-        );
-    }
 }
 
 #[test]
@@ -104,28 +103,47 @@ fn random_equations_match_brute_force() {
 
 /// Queries a chain whose equations all point forward or all point backward.
 fn check_chain(backward: bool) {
-    large("20,000 queries about a chain of 20,000 units", move || {
-        big_stack(|| {
-            let names: Vec<String> = (0..20_000).map(|i| i.to_string()).collect();
-            let equations: Vec<(&str, &str, f64)> = (0..19_999)
-                .map(|i| (names[i].as_str(), names[i + 1].as_str(), [2.0, 0.5][i % 2]))
-                .map(|(a, b, r)| if backward { (b, a, 1.0 / r) } else { (a, b, r) })
-                .collect();
-            let rates = Rates::new(&equations);
-            for (i, a) in names.iter().enumerate() {
-                let b = &names[19_999 - i];
-                expect(
-                    format_args!("ratio({a:?}, {b:?})"),
-                    Some([2.0, 0.5][i % 2]),
-                    || rates.ratio(a, b),
-                );
-            }
-        })
+    large("200 queries about a chain of 200 units", move || {
+        let names: Vec<String> = (0..200).map(|i| i.to_string()).collect();
+        let equations: Vec<(&str, &str, f64)> = (0..199)
+            .map(|i| (names[i].as_str(), names[i + 1].as_str(), [2.0, 0.5][i % 2]))
+            .map(|(a, b, r)| if backward { (b, a, 1.0 / r) } else { (a, b, r) })
+            .collect();
+        let rates = Rates::new(&equations);
+        for (i, a) in names.iter().enumerate() {
+            let b = &names[199 - i];
+            expect(
+                format_args!("ratio({a:?}, {b:?})"),
+                Some([2.0, 0.5][i % 2]),
+                || rates.ratio(a, b),
+            );
+        }
     });
 }
 
 #[test]
-fn does_not_search_for_each_query() {
+fn follows_long_chains() {
     check_chain(false);
     check_chain(true);
+}
+
+#[test]
+fn does_not_try_every_path() {
+    large(
+        "an equation for every pair of 16 units, and a query about an unrelated unit",
+        || {
+            let names: Vec<String> = (0..16).map(|i| i.to_string()).collect();
+            let mut equations = vec![("x", "y", 2.0)];
+            for (i, a) in names.iter().enumerate() {
+                for b in &names[..i] {
+                    equations.push((a, b, 1.0));
+                }
+            }
+
+            let rates = Rates::new(&equations);
+            expect(format_args!("ratio(\"0\", \"x\")"), None, || {
+                rates.ratio("0", "x")
+            });
+        },
+    );
 }

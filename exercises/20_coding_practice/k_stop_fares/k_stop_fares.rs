@@ -9,23 +9,19 @@
 //! 2. If `from` equals `to`, return `Some(0)`. If there is no valid trip, return `None`.
 //! 3. Prices may be 0, and totals may not fit in a `u32`. Flights may form cycles, and several
 //!    flights may connect the same airports.
-//! 4. `max_stops` may be any `usize`. Make at most `4 m (airports + 1)` reads for `m` flights.
+//! 4. `max_stops` is less than `airports`. Trying every trip is too slow, so aim for O(k (n + m))
+//!    time for k stops, n airports and m flights.
 //!
 //! Example: if 0 to 1 costs 5, 1 to 2 costs 5 and 0 to 2 costs 20, the trip from 0 to 2 costs 20
 //! nonstop and 10 with one stop.
 //!
-//! A `CountedVec` is a `Vec` with `len()`, `iter()` and `[i]` that counts every element you read.
-//!
 //! How it's tested: the tests cover examples; 1,000 random networks, checked against all possible
-//! trips; and a network with 2^60 trips. Tests with large inputs also have a two-second CPU time
-//! limit.
-
-use counted::CountedVec;
+//! trips; and a network with 2^60 trips, with a two-second CPU time limit.
 
 /// Returns the price of the cheapest trip with at most `max_stops` stops.
 pub fn cheapest(
     airports: usize,
-    flights: &CountedVec<(usize, usize, u32)>,
+    flights: &[(usize, usize, u32)],
     from: usize,
     to: usize,
     max_stops: usize,

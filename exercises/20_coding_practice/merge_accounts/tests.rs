@@ -1,14 +1,23 @@
 use super::merge_accounts;
-use counted::problem::bounded::expect;
-use counted::problem::equal;
-use counted::{at_most, ends, small_stack};
+use counted::problem::bounded::{expect, large};
+use counted::problem::{equal, same_items};
 use seeded::cases;
-use std::fmt::Debug;
 
 #[test]
-fn a_shared_address_merges_under_the_first_name() {
-    check(&[("Bo", vec![1]), ("Ann", vec![1, 2])]);
-    check(&[("", vec![1]), ("Ann", vec![1]), (" zoé ", vec![2])]);
+fn solves_the_example() {
+    let ann = |addresses: &[u32]| ("Ann".to_string(), addresses.to_vec());
+    let accounts = [ann(&[2]), ann(&[1]), ann(&[5]), ann(&[1, 2])];
+    expect(
+        format_args!("merge_accounts({accounts:?})"),
+        vec![ann(&[1, 2]), ann(&[5])],
+        || sorted(merge_accounts(&accounts)),
+    );
+}
+
+#[test]
+fn a_shared_address_merges() {
+    check(&[("Ann", vec![1]), ("Ann", vec![1, 2])]);
+    check(&[(" zoé ", vec![1]), ("Bo", vec![2]), (" zoé ", vec![1])]);
 }
 
 #[test]
@@ -20,9 +29,9 @@ fn a_shared_name_does_not_merge() {
 fn a_later_account_joins_two_groups() {
     check(&[
         ("Ann", vec![2]),
-        ("Bo", vec![1]),
+        ("Ann", vec![1]),
         ("Ann", vec![5]),
-        ("Cy", vec![1, 2]),
+        ("Ann", vec![1, 2]),
     ]);
 }
 
@@ -32,19 +41,21 @@ fn addresses_are_sorted_and_deduplicated() {
 }
 
 #[test]
-fn keeps_account_without_addresses() {
+fn handles_no_accounts() {
     check(&[]);
-    check(&[("Bo", vec![]), ("Ann", vec![])]);
 }
 
 #[test]
 fn random_cases_match_brute_force() {
     cases(600, |rng| {
         check(&rng.vec(2 + rng.size() / 14, |rng| {
-            let n = rng.below(4);
+            // Each person has ten possible addresses, and two people share a name.
+            let person = rng.below(3);
+            let first = 10 * person as u32;
+            let n = rng.range(1..4);
             (
-                *rng.pick(&["Ann", "Bo", "Cy", "Di"]),
-                rng.vec(n, |rng| rng.range(0..12)),
+                ["Ann", "Bo", "Ann"][person],
+                rng.vec(n, |rng| rng.range(first..first + 10)),
             )
         }))
     });
@@ -61,17 +72,15 @@ fn very_long_chains_are_not_compared_pair_by_pair() {
                     .map(|i| i * step % 5_000)
                     .map(|i| {
                         (
-                            i.to_string(),
+                            "Ann".to_string(),
                             Vec::from([i, i + 1].map(counted::Counted::new)),
                         )
                     })
                     .collect();
                 let merged = merge_accounts(&accounts);
                 equal(merged.len(), 1);
-                equal_lists(
-                    merged[0].1.iter().map(|a| *a.inner()).collect(),
-                    (0..=5_000).collect(),
-                );
+                let addresses: Vec<_> = merged[0].1.iter().map(|a| *a.inner()).collect();
+                same_items(&addresses, &Vec::from_iter(0..=5_000));
             },
         );
     }
@@ -81,7 +90,7 @@ fn very_long_chains_are_not_compared_pair_by_pair() {
             400_000,
             move || {
                 let accounts: Vec<_> = (0..2_000)
-                    .map(|i| (i.to_string(), vec![counted::Counted::new(i % people)]))
+                    .map(|i| ("Ann".to_string(), vec![counted::Counted::new(i % people)]))
                     .collect();
                 equal(merge_accounts(&accounts).len(), people as usize);
             },
@@ -109,12 +118,12 @@ fn handles_hash_collisions() {
     expect(
         format_args!("merge_accounts({accounts:?}) when all hashes collide"),
         accounts.to_vec(),
-        || merge_accounts(&accounts),
+        || sorted(merge_accounts(&accounts)),
     );
 }
 
 #[test]
-fn very_many_groups_are_joined_without_recursion() {
+fn joins_very_many_groups() {
     let up = Vec::from_iter(0..10_000);
     let down = Vec::from_iter((0..10_000).rev());
     for (how, links) in [
@@ -138,26 +147,6 @@ fn very_many_groups_are_joined_without_recursion() {
     }
 }
 
-/// Runs a test on a large input and aborts it after `steps` counted operations.
-fn large(what: &str, steps: u64, test: impl FnOnce() + Send + 'static) {
-    let what = what.to_string();
-    ends(move |doing| {
-        doing.note(|| what.clone());
-        small_stack(256, || at_most(steps, test));
-    });
-}
-
-#[track_caller]
-fn equal_lists<T: PartialEq + Debug>(got: Vec<T>, expected: Vec<T>) {
-    for at in 0..got.len().max(expected.len()) {
-        let (got, expected) = (got.get(at), expected.get(at));
-        assert!(
-            got == expected,
-            "index {at}: expected {expected:?}, got {got:?}"
-        );
-    }
-}
-
 fn check(accounts: &[(&str, Vec<u32>)]) {
     let accounts: Vec<_> = accounts
         .iter()
@@ -175,7 +164,14 @@ fn check(accounts: &[(&str, Vec<u32>)]) {
         list.sort();
         list.dedup();
     }
-    expect(format_args!("merge_accounts({accounts:?})"), all, || {
-        merge_accounts(&accounts)
-    });
+    expect(
+        format_args!("merge_accounts({accounts:?})"),
+        sorted(all),
+        || sorted(merge_accounts(&accounts)),
+    );
+}
+
+fn sorted<T: Ord>(mut accounts: Vec<T>) -> Vec<T> {
+    accounts.sort();
+    accounts
 }

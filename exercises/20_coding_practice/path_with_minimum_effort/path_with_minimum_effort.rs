@@ -7,7 +7,8 @@
 //!    or right.
 //! 2. The effort of a path is the largest absolute height difference of any single step. Return the
 //!    minimum effort over all paths.
-//! 3. The grid is rectangular. Return 0 if it has no cells or only one. A height may be any `u32`.
+//! 3. The grid is rectangular. Return 0 if it has no cells or only one. Heights are at most
+//!    1,000,000.
 //! 4. Take close to linear time in the number of cells. A logarithmic factor is fine.
 //!
 //! Example: the best path is 4, 6, 7, 5, 3, and its effort is 2.

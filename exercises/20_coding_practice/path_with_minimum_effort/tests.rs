@@ -40,6 +40,11 @@ fn valley(rows: usize, columns: usize) -> Vec<Vec<u32>> {
 }
 
 #[test]
+fn solves_the_example() {
+    check(&[vec![4, 5, 9], vec![6, 1, 1], vec![7, 5, 3]], 2);
+}
+
+#[test]
 fn needs_no_effort_without_steps() {
     check(&[], 0);
     check(&[vec![]], 0);
@@ -54,7 +59,6 @@ fn takes_the_steepest_step_not_the_sum() {
 
 #[test]
 fn avoids_a_gentle_start_that_ends_steeply() {
-    check(&[vec![4, 5, 9], vec![6, 1, 1], vec![7, 5, 3]], 2);
     check(&[vec![5, 4], vec![7, 9]], 2);
 }
 
@@ -69,8 +73,8 @@ fn may_go_up_or_left() {
 }
 
 #[test]
-fn handles_extreme_heights() {
-    check(&[vec![0, u32::MAX, 0]], u32::MAX);
+fn handles_the_largest_step() {
+    check(&[vec![0, 1_000_000, 0]], 1_000_000);
 }
 
 #[test]
@@ -97,11 +101,10 @@ fn handles_many_different_heights() {
     large(
         "120 by 120 random heights, with a peak in the last cell",
         || {
-            let mut heights =
-                Rng::new(1).vec(120, |rng| rng.vec(120, |rng| rng.range(0..1_000_000)));
-            heights[119][119] = 3_000_000;
+            let mut heights = Rng::new(1).vec(120, |rng| rng.vec(120, |rng| rng.range(0..300_000)));
+            heights[119][119] = 1_000_000;
             // The last step is steeper than any other, so it determines the effort.
-            let expected = 3_000_000 - heights[118][119].max(heights[119][118]);
+            let expected = 1_000_000 - heights[118][119].max(heights[119][118]);
             equal(big_stack(|| minimum_effort(&heights)), expected);
         },
     );

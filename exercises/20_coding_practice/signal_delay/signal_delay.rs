@@ -4,14 +4,15 @@
 //! each link sends a batch on a fixed schedule. Implement `last_arrival` for the hosts `0..hosts`.
 //! There is at least one host.
 //!
-//! 1. Every host in `starts` has the signal at time 0. The list may be empty or contain duplicates.
+//! 1. The hosts in `starts` are distinct, and each has the signal at time 0. The list may be empty.
 //! 2. Links are directed. A link transmits at times 0, `every`, `2 * every` and so on, and the
 //!    signal arrives `delay` later. `every` is at least 1, and `delay` may be 0.
 //! 3. A host forwards the signal on each of its links at that link's next transmission time. A
 //!    signal that arrives exactly at a transmission time is forwarded immediately.
 //! 4. Return the time at which the last host first receives the signal. It may not fit in a `u32`.
 //!    If some host never receives it, return `None`.
-//! 5. `links(host)` returns a host's outgoing links. Call it at most once per host.
+//! 5. `links(host)` returns a host's outgoing links. Call it at most once per host, and take O((n +
+//!    m) log n) time for n hosts and m links.
 //!
 //! Unlike the well-known problem, this version has any number of sources, and a signal may have to
 //! wait for a link.

@@ -7,6 +7,16 @@ use seeded::cases;
 type Line = (usize, usize, u32, u32);
 
 #[test]
+fn solves_the_example() {
+    let lines = [(0, 1, 1, 3), (1, 2, 5, 1)];
+    expect(
+        format_args!("3 hosts, starts [0], links (from, to, every, delay) {lines:?}"),
+        Some(6),
+        || ask(3, &[0], &lines),
+    );
+}
+
+#[test]
 fn uses_fastest_path() {
     check(1, &[0], &[]);
     check(3, &[0], &[(0, 2, 1, 9), (0, 1, 1, 1), (1, 2, 1, 1)]);
@@ -21,14 +31,14 @@ fn waits_for_next_transmission() {
 
 #[test]
 fn all_sources_start_at_time_zero() {
-    check(3, &[0, 1, 0], &[(0, 2, 1, 9), (1, 2, 1, 2)]);
+    check(3, &[0, 1], &[(0, 2, 1, 9), (1, 2, 1, 2)]);
 }
 
 #[test]
 fn returns_none_for_unreachable_host() {
     check(2, &[0], &[(1, 0, 1, 1)]);
     check(1, &[], &[]);
-    check(2, &[0, 0], &[]);
+    check(2, &[0], &[]);
 }
 
 #[test]
@@ -55,7 +65,8 @@ fn random_networks_match_bellman_ford() {
     cases(1_000, |rng| {
         let n = 2 + rng.size() / 20;
         let count = rng.range(1..=2);
-        let starts = rng.vec(count, |rng| rng.below(n));
+        let mut starts = rng.vec(count, |rng| rng.below(n));
+        starts.dedup();
         check(
             n,
             &starts,

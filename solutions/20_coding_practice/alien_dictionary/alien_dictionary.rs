@@ -9,7 +9,7 @@ pub enum OrderError {
     Cycle,
 }
 
-/// Returns the smallest order of the letters under which the words are sorted.
+/// Returns an order of the letters under which the words are sorted.
 pub fn alien_order(words: &[&str]) -> Result<Vec<char>, OrderError> {
     let mut in_degree: BTreeMap<char, usize> = BTreeMap::new();
     for letter in words.iter().flat_map(|word| word.chars()) {

@@ -1,33 +1,31 @@
-use counted::CountedVec;
-use std::cmp::Reverse;
-use std::collections::BinaryHeap;
+use std::collections::VecDeque;
 
-/// Returns the order of all courses, or the courses that can never be taken.
-pub fn order(courses: usize, needs: &CountedVec<(usize, usize)>) -> Result<Vec<usize>, Vec<usize>> {
-    let mut waits = vec![0_usize; courses];
-    let mut opens = vec![Vec::new(); courses];
-    for &(course, needed) in needs.iter() {
-        waits[course] += 1;
-        opens[needed].push(course);
+/// Returns an order of all courses, or the courses that can never be taken.
+pub fn order(courses: usize, needs: &[(usize, usize)]) -> Result<Vec<usize>, Vec<usize>> {
+    let mut unmet = vec![0_usize; courses];
+    let mut dependents = vec![Vec::new(); courses];
+    for &(course, prerequisite) in needs {
+        unmet[course] += 1;
+        dependents[prerequisite].push(course);
     }
-    let mut ready: BinaryHeap<_> = (0..courses)
-        .filter(|&course| waits[course] == 0)
-        .map(Reverse)
-        .collect();
+
+    let mut ready: VecDeque<usize> = (0..courses).filter(|&course| unmet[course] == 0).collect();
     let mut plan = Vec::new();
-    while let Some(Reverse(course)) = ready.pop() {
+    while let Some(course) = ready.pop_front() {
         plan.push(course);
-        for &next in &opens[course] {
-            waits[next] -= 1;
-            if waits[next] == 0 {
-                ready.push(Reverse(next));
+        for &next in &dependents[course] {
+            unmet[next] -= 1;
+            if unmet[next] == 0 {
+                ready.push_back(next);
             }
         }
     }
+
     if plan.len() == courses {
         Ok(plan)
     } else {
-        Err((0..courses).filter(|&course| waits[course] > 0).collect())
+        // A course on a cycle, or one that depends on a cycle, never gets down to 0.
+        Err((0..courses).filter(|&course| unmet[course] > 0).collect())
     }
 }
 

@@ -1,5 +1,4 @@
-/// Returns the indexes of the bridges, the links whose removal disconnects two servers, in
-/// ascending order.
+/// Returns the indexes of the bridges, the links whose removal disconnects two servers.
 pub fn critical_links(n: usize, links: &[(usize, usize)]) -> Vec<usize> {
     let mut neighbors = vec![Vec::new(); n];
     for (link, &(a, b)) in links.iter().enumerate() {
