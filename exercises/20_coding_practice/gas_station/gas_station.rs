@@ -4,12 +4,11 @@
 //! starts. Implement `starting_station`.
 //!
 //! 1. Station `i` provides `fuel[i]` units, and driving from it to the next station takes `cost[i]`
-//!    units. The first station follows the last one. Both amounts can be any `u64`.
+//!    units. The first station follows the last one.
 //! 2. The tank starts empty and has unlimited capacity. The van may arrive at a station with
 //!    exactly zero fuel.
-//! 3. Return the lowest index from which the van can complete the circuit.
-//! 4. Return `None` if there is no such station, if there are no stations, or if the slices have
-//!    different lengths.
+//! 3. Return any index from which the van can complete the circuit, or `None` if there is none.
+//! 4. The slices have the same length, which is at least 1. Amounts are at most 10,000.
 //! 5. Take O(n) time.
 //!
 //! Unlike the well-known problem, this version may have several valid starting stations.
@@ -20,9 +19,9 @@
 //! How it's tested: the tests cover examples; random routes of up to eight stations, checked by
 //! trying every start; and 200,000 stations, with a two-second CPU time limit.
 
-/// Returns the first station from which the van can complete the circuit.
+/// Returns a station from which the van can complete the circuit.
 pub fn starting_station(fuel: &[u64], cost: &[u64]) -> Option<usize> {
-    todo!("step 1: find the first start that works")
+    todo!("step 1: find a start that works")
 }
 
 #[cfg(test)]

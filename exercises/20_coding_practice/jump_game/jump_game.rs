@@ -3,8 +3,8 @@
 //! A message travels along a line of radio relays, and each relay has its own range. Can it get
 //! from the first relay to the last? Implement `can_reach_end`.
 //!
-//! 1. From index `i`, you can jump forward by any distance from 1 to `ranges[i]`. A range can be
-//!    any `u32`, and it may extend past the end of the list.
+//! 1. From index `i`, you can jump forward by any distance from 1 to `ranges[i]`. A range is at
+//!    most a million, and it may extend past the end of the list.
 //! 2. Return whether some sequence of jumps leads from the first index to the last.
 //! 3. For a list with zero or one element, return `true`.
 //! 4. Take O(n) time.

@@ -32,6 +32,12 @@ fn brute_force(ranges: &[u32]) -> bool {
 }
 
 #[test]
+fn solves_the_example() {
+    check(&[2, 3, 0, 0, 0], true);
+    check(&[2, 1, 0, 5], false);
+}
+
+#[test]
 fn short_lists_need_no_jumps() {
     check(&[], true);
     check(&[0], true);
@@ -57,7 +63,7 @@ fn longest_jump_is_not_always_best() {
 
 #[test]
 fn handles_very_long_ranges() {
-    check(&[1, u32::MAX, 0, 0], true);
+    check(&[1, 1_000_000, 0, 0], true);
 }
 
 #[test]

@@ -3,8 +3,8 @@
 //! A message travels along a line of radio relays, and each relay has its own range. Every hop adds
 //! latency. Implement `min_jumps`, which finds the fewest hops.
 //!
-//! 1. From index `i`, you can jump forward by any distance from 1 to `ranges[i]`. A range can be
-//!    any `u32`, and it may extend past the end of the list.
+//! 1. From index `i`, you can jump forward by any distance from 1 to `ranges[i]`. A range is at
+//!    most a million, and it may extend past the end of the list.
 //! 2. Return the fewest jumps from the first index to the last, or `None` if the last index is
 //!    unreachable.
 //! 3. For a list with zero or one element, return `Some(0)`.

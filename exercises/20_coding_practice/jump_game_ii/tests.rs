@@ -50,6 +50,12 @@ fn brute_force(ranges: &[u32]) -> Option<usize> {
 }
 
 #[test]
+fn solves_the_example() {
+    check(&[2, 4, 1, 0, 0, 7], Some(2));
+    check(&[1, 0, 3], None);
+}
+
+#[test]
 fn short_lists_need_no_jumps() {
     check(&[], Some(0));
     check(&[0], Some(0));
@@ -75,7 +81,7 @@ fn unreachable_end_returns_none() {
 
 #[test]
 fn handles_very_long_ranges() {
-    check(&[1, u32::MAX, 0, 0], Some(2));
+    check(&[1, 1_000_000, 0, 0], Some(2));
 }
 
 #[test]

@@ -39,6 +39,13 @@ fn check(text: &str, expected: bool) {
 }
 
 #[test]
+fn solves_the_example() {
+    check("((*)", true);
+    check("*)*", true);
+    check("*(", false);
+}
+
+#[test]
 fn checks_strings_without_wildcards() {
     check("", true);
     check("(())()", true);
@@ -64,13 +71,6 @@ fn wildcard_cannot_close_a_later_parenthesis() {
 fn wildcard_cannot_open_an_earlier_parenthesis() {
     check(")*", false);
     check("())**", false);
-}
-
-#[test]
-fn rejects_other_characters() {
-    check("(a)", false);
-    check("() ", false);
-    check("Ĩ)", false);
 }
 
 #[test]

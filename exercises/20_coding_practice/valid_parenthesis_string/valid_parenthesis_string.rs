@@ -8,7 +8,7 @@
 //!    `(`. The empty string is balanced.
 //! 2. Each `*` independently stands for `(`, `)` or nothing. Return whether at least one choice
 //!    makes the string balanced.
-//! 3. Return `false` if the string contains any other character.
+//! 3. The string contains only `(`, `)` and `*`.
 //! 4. Take O(n) time.
 //!
 //! Example: `"((*)"` and `"*)*"` can be balanced, but `"*("` can't.

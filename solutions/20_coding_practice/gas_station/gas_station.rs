@@ -1,11 +1,8 @@
-/// Returns the first station from which the van can complete the circuit.
+/// Returns a station from which the van can complete the circuit.
 pub fn starting_station(fuel: &[u64], cost: &[u64]) -> Option<usize> {
-    if fuel.is_empty() || fuel.len() != cost.len() {
-        return None;
-    }
     let (mut start, mut tank, mut total) = (0, 0, 0);
     for (i, (&fuel, &cost)) in fuel.iter().zip(cost).enumerate() {
-        let gain = i128::from(fuel) - i128::from(cost);
+        let gain = fuel as i64 - cost as i64;
         total += gain;
         tank += gain;
         // Any start from `start` to `i` would get here with no more fuel than this.

@@ -5,7 +5,7 @@ pub fn can_reach_end(ranges: &[u32]) -> bool {
         if i > farthest {
             return false;
         }
-        farthest = farthest.max(i.saturating_add(range as usize));
+        farthest = farthest.max(i + range as usize);
     }
     true
 }

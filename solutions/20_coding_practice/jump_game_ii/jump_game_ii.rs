@@ -10,7 +10,7 @@ pub fn min_jumps(ranges: &[u32]) -> Option<usize> {
             jumps += 1;
             end = farthest;
         }
-        farthest = farthest.max(i.saturating_add(range as usize));
+        farthest = farthest.max(i + range as usize);
     }
     Some(jumps)
 }

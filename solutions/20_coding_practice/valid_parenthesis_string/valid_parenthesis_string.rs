@@ -6,8 +6,7 @@ pub fn can_balance(text: &str) -> bool {
         let (low, high) = match byte {
             b'(' => (1, 1),
             b')' => (-1, -1),
-            b'*' => (-1, 1),
-            _ => return false,
+            _ => (-1, 1),
         };
         // A choice that closes more than it has opened is invalid, so it leaves the range.
         fewest = (fewest + low).max(0);
