@@ -7,7 +7,7 @@
 //!    fit in a `u32`.
 //! 2. The first and last houses are also adjacent.
 //! 3. A single house has no neighbors. Return 0 if there are no houses.
-//! 4. Run in O(n) time: at most `10 n` reads for `n` houses.
+//! 4. Take O(n) time.
 //!
 //! Example: `[5, 1, 2, 6]` returns 7. If the houses were in a straight line, the result would be
 //! 11.
@@ -15,14 +15,11 @@
 //! Before you start: you can never choose both the first and the last house. What is left of the
 //! circle if you remove one of them?
 //!
-//! Treat the type `N` as a number that fits in a `u32`. `into()` converts it to a `u64`, and the
-//! tests count each conversion as one read.
-//!
 //! How it's tested: the tests cover examples; 500 random inputs, checked against all subsets; and
-//! 50,001 houses. Tests with large inputs also have a two-second CPU time limit.
+//! 50,001 houses, with a two-second CPU time limit.
 
 /// Returns the maximum sum of offers with no two adjacent in the circle (House Robber II).
-pub fn best_ring<N: Copy + Into<u64> + std::fmt::Debug>(offers: &[N]) -> u64 {
+pub fn best_ring(offers: &[u32]) -> u64 {
     todo!("step 1: break the circle and solve the linear cases")
 }
 

@@ -1,26 +1,28 @@
 use super::best_ring;
-use counted::Probe;
-use counted::problem::bounded::{expect, large};
-use counted::problem::equal;
+use counted::big_stack;
+use counted::problem::{equal, expect, large};
 use seeded::cases;
 
-fn probes<T>(values: impl IntoIterator<Item = T>) -> Vec<Probe<T>> {
-    values.into_iter().map(Probe::new).collect()
-}
-
-fn check(offers: &[u64]) {
+fn check(offers: &[u32]) {
     let n = offers.len();
     let allowed = (0..1_u32 << n).filter(|bits| n < 2 || bits & (bits << 1 | bits >> (n - 1)) == 0);
     let expected = allowed
         .map(|bits| {
             (0..n)
                 .filter(|i| bits >> i & 1 == 1)
-                .map(|i| offers[i])
+                .map(|i| u64::from(offers[i]))
                 .sum()
         })
         .fold(0, u64::max);
     expect(format_args!("best_ring({offers:?})"), expected, || {
-        best_ring(&probes(offers.to_vec()))
+        best_ring(offers)
+    });
+}
+
+#[test]
+fn solves_the_example() {
+    expect(format_args!("best_ring([5, 1, 2, 6])"), 7, || {
+        best_ring(&[5_u32, 1, 2, 6])
     });
 }
 
@@ -50,8 +52,8 @@ fn can_skip_two_in_a_row() {
 
 #[test]
 fn handles_large_sums() {
-    check(&[u32::MAX.into(); 4]);
-    check(&[u32::MAX.into()]);
+    check(&[u32::MAX; 4]);
+    check(&[u32::MAX]);
 }
 
 #[test]
@@ -63,10 +65,13 @@ fn random_inputs_match_brute_force() {
 
 #[test]
 fn solves_each_subproblem_once() {
-    large("50,001 offers of 1", 500_010, || {
-        equal(best_ring(&probes(vec![1_u64; 50_001])), 25_000)
+    limited("50,001 offers of 1", || {
+        equal(best_ring(&vec![1_u32; 50_001]), 25_000)
     });
-    large("1,000 offers of 0", 10_000, || {
-        equal(best_ring(&probes(vec![0_u64; 1_000])), 0)
-    });
+    limited("1,000 offers of 0", || equal(best_ring(&[0_u32; 1_000]), 0));
+}
+
+/// Runs a test with a CPU time limit and enough stack for recursion.
+fn limited(input: &str, test: impl FnOnce() + Send + 'static) {
+    large(input, || big_stack(test));
 }

@@ -7,8 +7,8 @@
 //!    and may be empty.
 //! 2. A job occupies the half-open interval `start..end`, where `start < end`. One job may start at
 //!    the moment when another ends.
-//! 3. A time may be any `u64`. The sum of all profits fits in a `u64`.
-//! 4. Take O(n log n) time.
+//! 3. Times and profits are at most a billion.
+//! 4. Take O(n log n) time. Recursion is fine.
 //!
 //! Example: the best choice is A and C, for a profit of 70.
 //!

@@ -1,4 +1,5 @@
 use super::{Job, max_profit};
+use counted::big_stack;
 use counted::problem::{equal, expect, large};
 use seeded::cases;
 
@@ -21,6 +22,15 @@ fn brute_force(jobs: &[Job]) -> u64 {
     let mut compatible = rest.to_vec();
     compatible.retain(|other| other.end <= job.start || job.end <= other.start);
     brute_force(rest).max(job.profit + brute_force(&compatible))
+}
+
+#[test]
+fn solves_the_example() {
+    let jobs =
+        [(0, 2, 30), (1, 4, 60), (2, 6, 40)].map(|(start, end, profit)| Job { start, end, profit });
+    expect(format_args!("max_profit({jobs:?})"), 70, || {
+        max_profit(&jobs)
+    });
 }
 
 #[test]
@@ -52,7 +62,14 @@ fn long_job_can_beat_short_ones() {
 
 #[test]
 fn handles_large_values() {
-    check(&[(0, 1 << 40, 1 << 62), (1 << 41, u64::MAX, 1 << 63)]);
+    let billion = 1_000_000_000;
+    check(&[
+        (0, 1, billion),
+        (1, 2, billion),
+        (2, 3, billion),
+        (3, 4, billion),
+        (4, billion, billion),
+    ]);
 }
 
 #[test]
@@ -76,6 +93,6 @@ fn does_not_scan_for_compatible_jobs() {
             })
             .collect();
         jobs.reverse();
-        equal(max_profit(&jobs), 90_000);
+        equal(big_stack(|| max_profit(&jobs)), 90_000);
     });
 }

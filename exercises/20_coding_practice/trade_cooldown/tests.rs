@@ -1,11 +1,14 @@
 use super::best_with_rest;
-use counted::problem::bounded::{expect, large};
-use counted::problem::equal;
-use counted::{Probe, allocations};
+use counted::big_stack;
+use counted::problem::{equal, expect, large};
 use seeded::cases;
 
-#[global_allocator]
-static ALLOC: counted::Alloc = counted::Alloc;
+#[test]
+fn solves_the_example() {
+    expect(format_args!("best_with_rest([1, 2, 3, 0, 2])"), 3, || {
+        best_with_rest(&[1_u32, 2, 3, 0, 2])
+    });
+}
 
 #[test]
 fn can_sell_next_day_or_later() {
@@ -28,8 +31,8 @@ fn enforces_one_day_cooldown() {
 
 #[test]
 fn handles_large_profits() {
-    check(&[0, u32::MAX.into(), 0, 0, u32::MAX.into()]);
-    check(&[u32::MAX.into(), 0]);
+    check(&[0, u32::MAX, 0, 0, u32::MAX]);
+    check(&[u32::MAX, 0]);
 }
 
 #[test]
@@ -41,36 +44,17 @@ fn short_lists_match_brute_force() {
 }
 
 #[test]
-fn uses_constant_space() {
-    large("60,000 days of 0, 1, 2, 0, 1, 2, ...", 600_000, || {
-        let prices = probes((0..60_000_u64).map(|day| day % 3));
-        equal(in_memory(0, || best_with_rest(&prices)), 20_001);
+fn takes_linear_time() {
+    limited("60,000 days of 0, 1, 2, 0, 1, 2, ...", || {
+        let prices: Vec<u32> = (0..60_000).map(|day| day % 3).collect();
+        equal(best_with_rest(&prices), 20_001);
     });
-    for (how, from, profit) in [("rising", 0_i64, 1_999), ("falling", -1_999, 0)] {
-        large(
-            &format!("2,000 days of prices {how} by 1"),
-            20_000,
-            move || {
-                let prices = probes((from..from + 2_000).map(i64::unsigned_abs));
-                equal(in_memory(0, || best_with_rest(&prices)), profit);
-            },
-        );
-    }
-}
-
-#[track_caller]
-fn in_memory<T>(bytes: u64, call: impl FnOnce() -> T) -> T {
-    let (got, did) = allocations(call);
-    assert!(
-        did.peak <= bytes,
-        "expected peak heap usage of at most {bytes} bytes, got {}",
-        did.peak
-    );
-    got
-}
-
-fn probes<T>(values: impl IntoIterator<Item = T>) -> Vec<Probe<T>> {
-    values.into_iter().map(Probe::new).collect()
+    limited("2,000 days of prices rising by 1", || {
+        equal(best_with_rest(&Vec::from_iter(0..2_000_u32)), 1_999)
+    });
+    limited("2,000 days of prices falling by 1", || {
+        equal(best_with_rest(&Vec::from_iter((0..2_000_u32).rev())), 0)
+    });
 }
 
 /// Returns all lists of up to `most` of these values, shortest first.
@@ -89,21 +73,27 @@ fn lists<T: Copy>(most: u32, values: &[T]) -> Vec<Vec<T>> {
     all
 }
 
-fn all_plans(prices: &[u64]) -> u64 {
+fn all_plans(prices: &[u32]) -> u64 {
     let Some(&paid) = prices.first() else {
         return 0;
     };
     (1..prices.len())
         .map(|day| {
-            prices[day].saturating_sub(paid) + all_plans(prices.get(day + 2..).unwrap_or(&[]))
+            u64::from(prices[day].saturating_sub(paid))
+                + all_plans(prices.get(day + 2..).unwrap_or(&[]))
         })
         .fold(all_plans(&prices[1..]), u64::max)
 }
 
-fn check(prices: &[u64]) {
+fn check(prices: &[u32]) {
     expect(
         format_args!("best_with_rest({prices:?})"),
         all_plans(prices),
-        || best_with_rest(&probes(prices.to_vec())),
+        || best_with_rest(prices),
     );
+}
+
+/// Runs a test with a CPU time limit and enough stack for recursion.
+fn limited(input: &str, test: impl FnOnce() + Send + 'static) {
+    large(input, || big_stack(test));
 }

@@ -8,21 +8,18 @@
 //! 2. The trader can't buy on the day after a sale. This is the cooldown.
 //! 3. Return the maximum total profit, or 0 if no trade is profitable. The profit may not fit in a
 //!    `u32`.
-//! 4. Use O(n) time and O(1) space: at most `10 n` reads for `n` days, and no allocations.
+//! 4. Take O(n) time.
 //!
 //! Example: `[1, 2, 3, 0, 2]` returns 3: buy, sell, cooldown, buy, sell.
 //!
 //! Before you start: which states can the trader be in at the end of a day?
 //!
-//! Treat the type `N` as a number that fits in a `u32`. `into()` converts it to a `u64`, and the
-//! tests count each conversion as one read.
-//!
 //! How it's tested: the tests cover examples; all lists of up to five days with four possible
-//! prices, and longer random lists, checked against all possible strategies; and 60,000 days. Tests
-//! with large inputs also have a two-second CPU time limit.
+//! prices, and longer random lists, checked against all possible strategies; and 60,000 days, with
+//! a two-second CPU time limit.
 
 /// Returns the maximum profit with a one-day cooldown after each sale.
-pub fn best_with_rest<N: Copy + Into<u64> + std::fmt::Debug>(prices: &[N]) -> u64 {
+pub fn best_with_rest(prices: &[u32]) -> u64 {
     todo!("step 1: track the best balance for each state, day by day")
 }
 

@@ -1,29 +1,36 @@
 use super::can_cut;
-use counted::Probe;
-use counted::problem::bounded::{expect, large};
-use counted::problem::equal;
+use counted::big_stack;
+use counted::problem::{equal, expect, large};
 use seeded::cases;
 
-fn probes<T>(values: impl IntoIterator<Item = T>) -> Vec<Probe<T>> {
-    values.into_iter().map(Probe::new).collect()
+fn chars(text: &str) -> Vec<char> {
+    text.chars().collect()
 }
 
 fn all_cuts(text: &str, words: &[&str]) -> bool {
     text.is_empty()
         || words.iter().any(|word| {
-            !word.is_empty()
-                && text
-                    .strip_prefix(word)
-                    .is_some_and(|rest| all_cuts(rest, words))
+            text.strip_prefix(word)
+                .is_some_and(|rest| all_cuts(rest, words))
         })
 }
 
 fn check(text: &str, words: &[&str]) {
-    let list: Vec<_> = words.iter().map(|word| probes(word.chars())).collect();
+    let list: Vec<_> = words.iter().map(|word| chars(word)).collect();
     expect(
         format_args!("splitting {text:?} into {words:?}"),
         all_cuts(text, words),
-        || can_cut(&probes(text.chars()), &list),
+        || can_cut(&chars(text), &list),
+    );
+}
+
+#[test]
+fn solves_the_example() {
+    let words = ["car", "carpets", "pet", "shop"];
+    expect(
+        format_args!("splitting \"carpetshop\" into {words:?}"),
+        true,
+        || can_cut(&chars("carpetshop"), &words.map(chars)),
     );
 }
 
@@ -34,7 +41,7 @@ fn words_can_be_reused() {
     expect(
         format_args!("splitting 600 a's into words of 300 a's"),
         true,
-        || can_cut(&probes(vec!['a'; 600]), &[probes(vec!['a'; 300])]),
+        || can_cut(&['a'; 600], &[vec!['a'; 300]]),
     );
 }
 
@@ -52,11 +59,11 @@ fn does_not_greedily_take_longest_or_shortest_word() {
 }
 
 #[test]
-fn handles_empty_text_list_and_word() {
+fn handles_empty_inputs_and_duplicates() {
     check("", &[]);
     check("a", &[]);
-    check("ab", &["", "a"]);
-    check("a", &["", "a", "a"]);
+    check("ab", &["a"]);
+    check("a", &["a", "a"]);
 }
 
 #[test]
@@ -72,34 +79,22 @@ fn random_cases_match_brute_force() {
 }
 
 #[test]
-fn words_that_do_not_match_cost_nothing() {
-    for (at, letter) in [(0, 'a'), (0, '!'), (1_999, '!')] {
-        large(
-            &format!("2,000 a's with {letter:?} at index {at}, and 2,000 words"),
-            1_000_000,
+fn tries_each_position_once() {
+    for (at, letter) in [(0, 'a'), (0, '!'), (149, '!')] {
+        limited(
+            &format!("150 a's with {letter:?} at index {at}, and 1,000 words"),
             move || {
-                let mut words: Vec<_> = (0..1_790)
-                    .map(|i| probes(format!("a{i:o}").chars()))
-                    .collect();
-                words.extend((1..=200).map(|n| probes(vec!['b'; n])));
-                words.extend((1..=10).map(|n| probes(vec!['a'; n])));
-                let mut text = vec!['a'; 2_000];
+                let mut words: Vec<_> = (1..=10).map(|n| vec!['a'; n]).collect();
+                words.extend((0..990).map(|i| chars(&format!("a{i}"))));
+                let mut text = vec!['a'; 150];
                 text[at] = letter;
-                equal(can_cut(&probes(text), &words), letter == 'a');
+                equal(can_cut(&text, &words), letter == 'a');
             },
         );
     }
 }
 
-#[test]
-fn words_with_other_letters_cost_nothing() {
-    large(
-        "2,000 identical letters and 2,000 distinct one-letter words",
-        1_000_000,
-        || {
-            let letters: Vec<char> = ('a'..).take(2_000).collect();
-            let words: Vec<_> = letters.iter().map(|&letter| probes([letter])).collect();
-            equal(can_cut(&probes(vec![letters[1_000]; 2_000]), &words), true);
-        },
-    );
+/// Runs a test with a CPU time limit and enough stack for recursion.
+fn limited(input: &str, test: impl FnOnce() + Send + 'static) {
+    large(input, || big_stack(test));
 }

@@ -1,28 +1,24 @@
-pub const MODULUS: u64 = 1_000_000_007;
+/// Returns the number of decodings.
+pub fn readings(text: &[u8]) -> u64 {
+    // `ways[i]` is the number of decodings of the first `i` digits.
+    let mut ways = vec![0; text.len() + 1];
+    ways[0] = 1;
 
-/// Returns the number of decodings, modulo `MODULUS`.
-pub fn readings<B: Copy + Into<u8>>(text: &[B]) -> u64 {
-    // The number of decodings of the current prefix, and of that prefix without its last byte.
-    let (mut ways, mut shorter) = (1, 0);
-    let mut previous = None;
-    for &byte in text {
-        let byte = byte.into();
-        let mut next = 0;
+    for i in 1..=text.len() {
         // The last letter is either this digit alone, or this digit and the previous one.
-        if matches!(byte, b'1'..=b'9') {
-            next += ways;
+        let ones = text[i - 1] - b'0';
+        if ones != 0 {
+            ways[i] += ways[i - 1];
         }
-        if matches!(
-            (previous, byte),
-            (Some(b'1'), b'0'..=b'9') | (Some(b'2'), b'0'..=b'6')
-        ) {
-            next += shorter;
+
+        if i >= 2 {
+            let tens = text[i - 2] - b'0';
+            if (10..=26).contains(&(10 * tens + ones)) {
+                ways[i] += ways[i - 2];
+            }
         }
-        shorter = ways;
-        ways = next % MODULUS;
-        previous = Some(byte);
     }
-    ways
+    ways[text.len()]
 }
 
 #[cfg(test)]
