@@ -6,21 +6,19 @@
 //! 1. Return the minimum number of coins that add up to `amount`. Each denomination may be used any
 //!    number of times. There may be no denominations.
 //! 2. If the amount can't be made, return `None`. An amount of 0 takes zero coins.
-//! 3. The denominations are in no particular order. They may repeat, be 0, or exceed the amount.
-//! 4. The amount is at most 100,000. Make at most `5 k (amount + 1)` reads for `k` denominations.
+//! 3. The denominations are from 1 to a billion, in no particular order. They may repeat or exceed
+//!    the amount.
+//! 4. The amount is at most 100,000. Take O(k a) time for k denominations and an amount a.
 //!
 //! Example: with `[1, 3, 4]`, the amount 6 returns `Some(2)`. Starting with the largest coin would
 //! take three coins.
 //!
-//! Treat the type `N` as a number that fits in a `u32`. `into()` converts it to a `u64`, and the
-//! tests count each conversion as one read.
-//!
 //! How it's tested: the tests cover examples; 500 random cases, checked by adding one coin at a
-//! time in every possible way; and large amounts. The tests use a large stack, so recursion is
-//! fine. Tests with large inputs also have a two-second CPU time limit.
+//! time in every possible way; and large amounts, with a two-second CPU time limit. Recursion is
+//! fine.
 
 /// Returns the minimum number of coins that add up to `amount` (the change-making problem).
-pub fn fewest<N: Copy + Into<u64> + std::fmt::Debug>(coins: &[N], amount: usize) -> Option<usize> {
+pub fn fewest(coins: &[u32], amount: usize) -> Option<usize> {
     todo!("step 1: compute the result for each amount from smaller amounts")
 }
 

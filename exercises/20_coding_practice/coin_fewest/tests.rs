@@ -1,14 +1,9 @@
 use super::fewest;
-use counted::Probe;
-use counted::problem::bounded::{expect, large};
-use counted::problem::equal;
+use counted::big_stack;
+use counted::problem::{equal, expect, large};
 use seeded::cases;
 
-fn probes<T>(values: impl IntoIterator<Item = T>) -> Vec<Probe<T>> {
-    values.into_iter().map(Probe::new).collect()
-}
-
-fn check(coins: &[u64], amount: usize) {
+fn check(coins: &[u32], amount: usize) {
     // Bit `s` is set if exactly this many coins can add up to `s`.
     let mut sums = 1_u64;
     let expected = (0..=amount).find(|_| {
@@ -22,8 +17,15 @@ fn check(coins: &[u64], amount: usize) {
     expect(
         format_args!("fewest({coins:?}, {amount})"),
         expected,
-        || fewest(&probes(coins.to_vec()), amount),
+        || fewest(coins, amount),
     );
+}
+
+#[test]
+fn solves_the_example() {
+    expect(format_args!("fewest([1, 3, 4], 6)"), Some(2), || {
+        fewest(&[1_u32, 3, 4], 6)
+    });
 }
 
 #[test]
@@ -50,11 +52,9 @@ fn zero_amount_needs_no_coins() {
 }
 
 #[test]
-fn ignores_unusable_coins() {
-    check(&[u32::MAX.into(), 0, 2, 2], 4);
-    check(&[0], 1);
-    check(&[2, 2, 0, 3], 7);
-    check(&[0], 0);
+fn ignores_unusable_and_repeated_coins() {
+    check(&[1_000_000_000, 2, 2], 4);
+    check(&[2, 2, 3], 7);
 }
 
 #[test]
@@ -63,20 +63,10 @@ fn handles_large_denominations() {
     expect(
         format_args!("fewest([70000, 30000], 100000)"),
         Some(2),
-        || fewest(&probes([70_000_u64, 30_000]), 100_000),
-    );
-    expect(
-        format_args!("fewest([1, 999, 1000], 99900)"),
-        Some(100),
-        || fewest(&probes([1_u64, 999, 1_000]), 99_900),
-    );
-    expect(
-        format_args!("fewest([1, 2, ..., 300], 300)"),
-        Some(1),
-        || fewest(&probes(1..=300_u64), 300),
+        || fewest(&[70_000_u32, 30_000], 100_000),
     );
     expect(format_args!("fewest([100000], 100000)"), Some(1), || {
-        fewest(&probes([100_000_u64]), 100_000)
+        fewest(&[100_000_u32], 100_000)
     });
 }
 
@@ -92,19 +82,27 @@ fn random_cases_match_brute_force() {
 
 #[test]
 fn solves_each_amount_once() {
+    limited("the amount 300 with 1, 2, ..., 300", || {
+        equal(fewest(&Vec::from_iter(1..=300_u32), 300), Some(1))
+    });
+    limited("the amount 29,970 with 1, 999 and 1,000", || {
+        equal(fewest(&[1_u32, 999, 1_000], 29_970), Some(30))
+    });
     for (amount, expected) in [(20_000, Some(1_000)), (20_001, None)] {
-        large(
+        limited(
             &format!("the amount {amount} with 2, 4, ..., 20"),
-            50 * (amount as u64 + 1),
             move || {
-                equal(
-                    fewest(&probes((1..=10_u64).map(|i| 2 * i)), amount),
-                    expected,
-                )
+                let coins: Vec<u32> = (1..=10).map(|i| 2 * i).collect();
+                equal(fewest(&coins, amount), expected)
             },
         );
     }
-    large("the amount 100,000 with ones", 500_005, || {
-        equal(fewest(&probes([1_u64]), 100_000), Some(100_000))
+    limited("the amount 100,000 with ones", || {
+        equal(fewest(&[1_u32], 100_000), Some(100_000))
     });
+}
+
+/// Runs a test with a CPU time limit and enough stack for recursion.
+fn limited(input: &str, test: impl FnOnce() + Send + 'static) {
+    large(input, || big_stack(test));
 }

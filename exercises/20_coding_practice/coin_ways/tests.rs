@@ -1,52 +1,43 @@
 use super::ways;
-use counted::Probe;
-use counted::problem::bounded::{expect, large};
-use counted::problem::equal;
+use counted::big_stack;
+use counted::problem::{equal, expect, large};
 use seeded::cases;
 
-fn probes<T>(values: impl IntoIterator<Item = T>) -> Vec<Probe<T>> {
-    values.into_iter().map(Probe::new).collect()
-}
-
-fn all_ways(coins: &[u64], amount: u64) -> u64 {
+fn all_ways(coins: &[u32], amount: u32) -> u64 {
     match coins {
         [] => u64::from(amount == 0),
-        [coin, rest @ ..] if *coin == 0 || rest.contains(coin) => all_ways(rest, amount),
         [coin, rest @ ..] => (0..=amount / coin)
             .map(|n| all_ways(rest, amount - n * coin))
             .sum(),
     }
 }
 
-fn check(coins: &[u64], amount: usize) {
+fn check(coins: &[u32], amount: usize) {
     expect(
         format_args!("ways({coins:?}, {amount})"),
-        all_ways(coins, amount as u64),
-        || ways(&probes(coins.to_vec()), amount),
+        all_ways(coins, amount as u32),
+        || ways(coins, amount),
     );
+}
+
+#[test]
+fn solves_the_example() {
+    expect(format_args!("ways([1, 2], 4)"), 3, || ways(&[1_u32, 2], 4));
 }
 
 #[test]
 fn reuses_denominations() {
     check(&[2], 6);
-    check(&[u32::MAX.into(), 2], 5);
+    check(&[1_000_000_000, 2], 5);
     check(&[65_537, 2], 5);
-    check(&[50_000, 25_000, 49_999, 25_000], 50_000);
-    check(&[1_000_000_008, 2], 5);
+    check(&[50_000, 25_000, 49_999], 50_000);
+
     check(&[1, 257], 257);
 }
 
 #[test]
 fn ignores_coin_order() {
     check(&[1, 2], 4);
-}
-
-#[test]
-fn ignores_zeros_and_duplicates() {
-    check(&[2, 1, 2], 2);
-    check(&[0, 1], 1);
-    check(&[0], 0);
-    check(&[0, 0], 1);
 }
 
 #[test]
@@ -59,31 +50,28 @@ fn zero_amount_has_one_combination() {
 #[test]
 fn random_cases_match_brute_force() {
     cases(400, |rng| {
-        check(
-            &rng.vec(1 + rng.size() / 30, |rng| rng.range(0..10)),
-            rng.below(2 + rng.size() / 4),
-        )
+        let mut coins = Vec::from_iter(1..10);
+        rng.shuffle(&mut coins);
+        coins.truncate(1 + rng.size() / 30);
+        check(&coins, rng.below(2 + rng.size() / 4))
     });
 }
 
 #[test]
-fn reduces_large_counts_by_modulus() {
-    large("the amount 3,000 with 1 to 40", 5 * 40 * 3_040, || {
-        equal(ways(&probes(1..=40_u64), 3_000), 413_462_430)
+fn solves_each_subproblem_once() {
+    limited("the amount 100 with 1 to 40", || {
+        equal(ways(&Vec::from_iter(1..=40_u32), 100), 184_899_044)
     });
-    large("the amount 50,000 with 1 and 2", 10 * 50_002, || {
-        equal(ways(&probes(1..=2_u64), 50_000), 25_001)
+    limited("the amount 601 with 2, 4, ..., 40", || {
+        let coins: Vec<u32> = (1..=20).map(|i| 2 * i).collect();
+        equal(ways(&coins, 601), 0)
     });
-    large("the amount 2,000 with 1 to 100", 5 * 100 * 2_100, || {
-        equal(ways(&probes(1..=100_u64), 2_000), 1_692_441)
+    limited("the amount 50,000 with 1 and 2", || {
+        equal(ways(&[1_u32, 2], 50_000), 25_001)
     });
 }
 
-#[test]
-fn impossible_amount_stays_within_read_limit() {
-    large(
-        "the amount 1,001 with 2, 4, ..., 40",
-        5 * 20 * 1_021,
-        || equal(ways(&probes((1..=20_u64).map(|i| 2 * i)), 1_001), 0),
-    );
+/// Runs a test with a CPU time limit and enough stack for recursion.
+fn limited(input: &str, test: impl FnOnce() + Send + 'static) {
+    large(input, || big_stack(test));
 }

@@ -1,11 +1,14 @@
 use super::can_halve;
-use counted::problem::bounded::{expect, large};
-use counted::problem::equal;
-use counted::{Probe, allocations};
+use counted::big_stack;
+use counted::problem::{equal, expect, large};
 use seeded::cases;
 
-#[global_allocator]
-static ALLOC: counted::Alloc = counted::Alloc;
+#[test]
+fn solves_the_example() {
+    expect(format_args!("can_halve([3, 3, 2, 2, 2])"), true, || {
+        can_halve(&[3_u32, 3, 2, 2, 2])
+    });
+}
 
 #[test]
 fn subsets_can_differ_in_length() {
@@ -34,26 +37,10 @@ fn subsets_can_be_empty() {
 fn handles_large_totals() {
     check(&[60_000, 100_000, 40_000]);
     check(&[65_537, 1]);
-    let sizes = probes([vec![1_u64; 300], vec![300]].concat());
-    expect(
-        format_args!("can_halve of 300 ones and a 300"),
-        true,
-        || can_halve(&sizes),
-    );
     check(&[30_000, 30_000, 20_000, 20_000, 20_000]);
     check(&[20_000, 40_000, 100_000]);
-    let sizes = probes([vec![3_u64; 2], vec![2; 299]].concat());
-    expect(format_args!("can_halve of 3, 3 and 299 twos"), true, || {
-        can_halve(&sizes)
-    });
     check(&[200_000]);
     check(&[99_999, 100_001]);
-    let sizes = probes([vec![0_u64; 130], vec![1, 3, 2]].concat());
-    expect(
-        format_args!("can_halve of 130 zeros, 1, 3 and 2"),
-        true,
-        || can_halve(&sizes),
-    );
 }
 
 #[test]
@@ -67,37 +54,26 @@ fn random_lists_match_brute_force() {
 }
 
 #[test]
-fn stores_only_one_row() {
-    large(
-        "201 even sizes with a total of 8,002",
-        2 * 201 * 8_204,
-        || {
-            let sizes = probes(
-                (0..100_u64)
-                    .flat_map(|i| [40 - i % 19 * 2, 40 + i % 19 * 2])
-                    .chain([2]),
-            );
-            equal(in_memory(256 * 1024, || can_halve(&sizes)), false);
-        },
-    );
+fn does_not_try_every_subset() {
+    limited("300 ones and a 300", || {
+        equal(can_halve(&[vec![1_u32; 300], vec![300]].concat()), true)
+    });
+    limited("3, 3 and 299 twos", || {
+        equal(can_halve(&[vec![3_u32; 2], vec![2; 299]].concat()), true)
+    });
+    limited("130 zeros, 1, 3 and 2", || {
+        equal(can_halve(&[vec![0_u32; 130], vec![1, 3, 2]].concat()), true)
+    });
+    limited("101 even sizes with a total of 4,002", || {
+        let sizes: Vec<u32> = (0..50)
+            .flat_map(|i| [40 - i % 19 * 2, 40 + i % 19 * 2])
+            .chain([2])
+            .collect();
+        equal(can_halve(&sizes), false);
+    });
 }
 
-#[track_caller]
-fn in_memory<T>(bytes: u64, call: impl FnOnce() -> T) -> T {
-    let (got, did) = allocations(call);
-    assert!(
-        did.peak <= bytes,
-        "expected peak heap usage of at most {bytes} bytes, got {}",
-        did.peak
-    );
-    got
-}
-
-fn probes<T>(values: impl IntoIterator<Item = T>) -> Vec<Probe<T>> {
-    values.into_iter().map(Probe::new).collect()
-}
-
-fn balances(sizes: &[u64], left: u64, right: u64) -> bool {
+fn balances(sizes: &[u32], left: u32, right: u32) -> bool {
     match sizes {
         [] => left == right,
         [size, rest @ ..] => {
@@ -106,10 +82,15 @@ fn balances(sizes: &[u64], left: u64, right: u64) -> bool {
     }
 }
 
-fn check(sizes: &[u64]) {
+fn check(sizes: &[u32]) {
     expect(
         format_args!("can_halve({sizes:?})"),
         balances(sizes, 0, 0),
-        || can_halve(&probes(sizes.to_vec())),
+        || can_halve(sizes),
     );
+}
+
+/// Runs a test with a CPU time limit and enough stack for recursion.
+fn limited(input: &str, test: impl FnOnce() + Send + 'static) {
+    large(input, || big_stack(test));
 }

@@ -8,9 +8,7 @@
 //! 2. Return the minimum number of edits that turn `a` into `b`. Either string may be empty.
 //! 3. `same(x, y)` returns whether two characters count as equal, for example in a case-insensitive
 //!    comparison. The order of its arguments doesn't matter.
-//! 4. Call `same` at most `2 n m` times for strings of `n` and `m` characters.
-//! 5. Keep one or two rows, not a whole table. The limit is 64 KiB of heap memory for two strings
-//!    of 500 characters.
+//! 4. Take O(n m) time: at most `2 n m` calls to `same` for strings of `n` and `m` characters.
 //!
 //! Unlike the well-known problem, this version compares characters with `same` instead of `==`.
 //!
@@ -19,8 +17,8 @@
 //! Before you start: what could have happened to the last character of each string?
 //!
 //! How it's tested: the tests cover examples; all pairs of strings of up to four characters from a
-//! two-letter alphabet, and longer random strings, checked by trying all edits; and call counts and
-//! memory use for two strings of 500 characters.
+//! two-letter alphabet, and longer random strings, checked by trying all edits; and call counts for
+//! two strings of 300 characters.
 
 /// Returns the edit distance (Levenshtein distance): the minimum number of insertions, deletions
 /// and replacements that turn `a` into `b`.

@@ -1,11 +1,15 @@
 use super::edits;
+use counted::Budget;
 use counted::problem::bounded::{expect, large};
 use counted::problem::equal;
-use counted::{Budget, allocations};
 use seeded::cases;
 
-#[global_allocator]
-static ALLOC: counted::Alloc = counted::Alloc;
+#[test]
+fn solves_the_example() {
+    expect(format_args!("edits from \"cache\" to \"catch\""), 2, || {
+        edits("cache", "catch", &|x, y| x == y)
+    });
+}
 
 #[test]
 fn each_kind_of_edit_costs_one() {
@@ -87,27 +91,17 @@ fn short_strings_match_brute_force() {
 }
 
 #[test]
-fn uses_linear_space() {
-    large(
-        "150 a's and 350 b's to 350 b's and 150 c's",
-        u64::MAX,
-        || {
-            let (a, b) = (
-                "a".repeat(150) + &"b".repeat(350),
-                "b".repeat(350) + &"c".repeat(150),
-            );
-            let budget = Budget::new(500_000, "calls to same");
-            equal(
-                in_memory(65_536, || {
-                    edits(&a, &b, &|x, y| {
-                        budget.spend();
-                        x == y
-                    })
-                }),
-                300,
-            );
-        },
-    );
+fn solves_each_subproblem_once() {
+    large("90 a's and 210 b's to 210 b's and 90 c's", u64::MAX, || {
+        let a = "a".repeat(90) + &"b".repeat(210);
+        let b = "b".repeat(210) + &"c".repeat(90);
+        let budget = Budget::new(180_000, "calls to same");
+        let same = |x, y| {
+            budget.spend();
+            x == y
+        };
+        equal(edits(&a, &b, &same), 180);
+    });
 }
 
 #[test]
@@ -130,17 +124,6 @@ fn handles_very_different_lengths() {
             );
         });
     }
-}
-
-#[track_caller]
-fn in_memory<T>(bytes: u64, call: impl FnOnce() -> T) -> T {
-    let (got, did) = allocations(call);
-    assert!(
-        did.peak <= bytes,
-        "expected peak heap usage of at most {bytes} bytes, got {}",
-        did.peak
-    );
-    got
 }
 
 /// Returns all lists of up to `most` of these values, shortest first.

@@ -15,8 +15,8 @@
 //! Before you start: suppose a 3 by 3 square has its bottom right corner at this cell. Which 2 by 2
 //! squares does it contain?
 //!
-//! Treat the type `N` as a number that fits in a `u32`. `into()` converts it to a `u64`, and the
-//! tests count each conversion as one read.
+//! The tests count your reads through the type `N`. The provided `is_free` reads one cell and
+//! returns whether it is 1.
 //!
 //! How it's tested: the tests cover examples; 800 random grids, checked by testing every square;
 //! and read counts on 300 by 300 grids. Tests with large inputs also have a two-second CPU time
@@ -25,6 +25,10 @@
 /// Returns the side length of the largest square of ones.
 pub fn largest_square<N: Copy + Into<u64> + std::fmt::Debug>(plan: &[Vec<N>]) -> usize {
     todo!("step 1: for each cell, find the largest square that ends there")
+}
+
+fn is_free(cell: impl Into<u64>) -> bool {
+    cell.into() == 1
 }
 
 #[cfg(test)]

@@ -7,9 +7,7 @@
 //!    contiguous.
 //! 2. Return the length of the longest common subsequence (LCS) of `a` and `b`. Elements may
 //!    repeat, and either list may be empty.
-//! 3. Make at most `2 n m` comparisons for lists of `n` and `m` elements.
-//! 4. Keep one or two rows, not a whole table. The limit is 64 KiB of heap memory for two lists of
-//!    500 elements.
+//! 3. Take O(n m) time: at most `2 n m` comparisons for lists of `n` and `m` elements.
 //!
 //! Example: the LCS of `stone` and `longest` is `one`, so the result is 3.
 //!
@@ -17,8 +15,8 @@
 //! equal, and what if they aren't?
 //!
 //! How it's tested: the tests cover examples; all pairs of lists of up to four elements drawn from
-//! two values, and longer random lists, checked against all subsequences; and comparison counts and
-//! memory use for two lists of 500 elements.
+//! two values, and longer random lists, checked against all subsequences; and comparison counts for
+//! two lists of 300 elements.
 
 /// Returns the length of the longest common subsequence.
 pub fn longest_shared<T: PartialEq + std::fmt::Debug>(a: &[T], b: &[T]) -> usize {

@@ -1,22 +1,17 @@
-use std::collections::BTreeSet;
+/// Returns the number of combinations that add up to `amount`.
+pub fn ways(coins: &[u32], amount: usize) -> u64 {
+    // `counts[sum]` is the number of combinations of the denominations so far that add up to `sum`.
+    let mut counts = vec![0; amount + 1];
+    counts[0] = 1;
 
-pub const MODULUS: u64 = 1_000_000_007;
-
-/// Returns the number of combinations that add up to `amount`, modulo `MODULUS`.
-pub fn ways<N: Copy + Into<u64>>(coins: &[N], amount: usize) -> u64 {
-    let values: BTreeSet<usize> = coins
-        .iter()
-        .map(|&coin| coin.into() as usize)
-        .filter(|&coin| coin > 0)
-        .collect();
-    let mut row = vec![0; amount + 1];
-    row[0] = 1;
-    for coin in values {
+    // With the denominations in the outer loop, each combination is built in only one order.
+    for &coin in coins {
+        let coin = coin as usize;
         for sum in coin..=amount {
-            row[sum] = (row[sum] + row[sum - coin]) % MODULUS;
+            counts[sum] += counts[sum - coin];
         }
     }
-    row[amount]
+    counts[amount]
 }
 
 #[cfg(test)]

@@ -1,22 +1,30 @@
 /// Returns the side length of the largest square of ones.
 pub fn largest_square<N: Copy + Into<u64>>(plan: &[Vec<N>]) -> usize {
-    // The side length of the square that ends at each cell of a row, after a leading 0 as padding.
-    let mut sides = vec![0; plan.first().map_or(0, Vec::len) + 1];
+    let columns = plan.first().map_or(0, Vec::len);
+
+    // `sides[r + 1][c + 1]` is the side length of the largest square that ends at `plan[r][c]`.
+    // The extra row and column of zeros spare the border a special case.
+    let mut sides = vec![vec![0; columns + 1]; plan.len() + 1];
     let mut best = 0;
-    for row in plan {
-        let mut diagonal = 0;
+
+    for (r, row) in plan.iter().enumerate() {
         for (c, &cell) in row.iter().enumerate() {
-            let (left, above) = (sides[c], sides[c + 1]);
-            sides[c + 1] = if cell.into() == 1 {
-                1 + diagonal.min(left).min(above)
-            } else {
-                0
-            };
-            best = best.max(sides[c + 1]);
-            diagonal = above;
+            if is_free(cell) {
+                let above = sides[r][c + 1];
+                let left = sides[r + 1][c];
+                let diagonal = sides[r][c];
+
+                let side = 1 + usize::min(above, left).min(diagonal);
+                sides[r + 1][c + 1] = side;
+                best = best.max(side);
+            }
         }
     }
     best
+}
+
+fn is_free(cell: impl Into<u64>) -> bool {
+    cell.into() == 1
 }
 
 #[cfg(test)]
