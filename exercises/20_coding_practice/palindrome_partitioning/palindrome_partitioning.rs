@@ -6,8 +6,7 @@
 //! 1. Return every way to split `text` into nonempty substrings that are all palindromes. The empty
 //!    string has one partition, which has no substrings.
 //! 2. Compare and split by `char`, not by byte.
-//! 3. Order the partitions by the length of their first substring, shortest first. Break ties by
-//!    the second substring, and so on.
+//! 3. Each partition appears exactly once, and they may be in any order.
 //! 4. A string with few partitions must be fast, even though it has exponentially many ways to be
 //!    split.
 //!

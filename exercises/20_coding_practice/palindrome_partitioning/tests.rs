@@ -28,7 +28,16 @@ fn check(text: &str) {
     expect(
         format_args!("partitions({text:?})"),
         brute_force(text),
-        || partitions(text),
+        || sorted(partitions(text)),
+    );
+}
+
+#[test]
+fn solves_the_example() {
+    expect(
+        format_args!("partitions(\"noon\")"),
+        vec![vec!["n", "o", "o", "n"], vec!["n", "oo", "n"], vec!["noon"]],
+        || sorted(partitions("noon")),
     );
 }
 
@@ -45,7 +54,7 @@ fn every_substring_is_a_palindrome() {
 }
 
 #[test]
-fn lists_shorter_substrings_first() {
+fn lists_every_partition() {
     check("aaa");
     check("noon");
 }
@@ -90,4 +99,9 @@ fn handles_a_long_string_with_one_partition() {
             vec![["a", "b", "c"].repeat(50)],
         );
     });
+}
+
+fn sorted<T: Ord>(mut all: Vec<T>) -> Vec<T> {
+    all.sort();
+    all
 }

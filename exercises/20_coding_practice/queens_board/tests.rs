@@ -5,40 +5,40 @@ use counted::problem::equal;
 use std::ops::ControlFlow;
 
 #[test]
-fn visits_all_placements_in_order() {
+fn solves_the_example() {
+    expect(
+        format_args!("the placements of 4 queens"),
+        vec![vec![1, 3, 0, 2], vec![2, 0, 3, 1]],
+        || placements(4, &|_, _| true),
+    );
+}
+
+#[test]
+fn finds_all_placements() {
     for n in 1..=6 {
-        check(n, 100, &[]);
+        check(n, &[]);
     }
 }
 
 #[test]
 fn the_empty_board_has_one_placement() {
-    check(0, 100, &[]);
-    check(0, 1, &[]);
+    check(0, &[]);
 }
 
 #[test]
 fn blocked_squares_stay_empty() {
     for square in 0..25 {
-        check(5, 100, &[(square / 5, square % 5)]);
+        check(5, &[(square / 5, square % 5)]);
     }
-    check(1, 100, &[(0, 0)]);
-    check(4, 100, &[(3, 0), (3, 1), (3, 2), (3, 3)]);
-}
-
-#[test]
-fn a_break_ends_the_search() {
-    check(4, 1, &[]);
-    check(4, 2, &[]);
-    check(5, 3, &[]);
-    check(1, 1, &[]);
+    check(1, &[(0, 0)]);
+    check(4, &[(3, 0), (3, 1), (3, 2), (3, 3)]);
 }
 
 #[test]
 fn larger_boards_have_the_known_counts() {
     for (n, count) in [(7, 40), (8, 92)] {
         expect(format_args!("the placements of {n} queens"), count, || {
-            visited(n, 1_000, &|_, _| true).len()
+            placements(n, &|_, _| true).len()
         });
     }
 }
@@ -51,7 +51,7 @@ fn handles_large_boards() {
         || {
             let only: Vec<usize> = (1..30).step_by(2).chain((0..30).step_by(2)).collect();
             equal(
-                visited(30, 100, &|row, column| only[row] == column),
+                placements(30, &|row, column| only[row] == column),
                 vec![only],
             );
         },
@@ -69,7 +69,7 @@ fn handles_large_boards() {
                     expect(
                         format_args!("the number of placements if only {only:?} is free"),
                         usize::from(at_peace(&only)),
-                        || visited(30, 100, &|row, column| only[row] == column).len(),
+                        || placements(30, &|row, column| only[row] == column).len(),
                     );
                 }
             }
@@ -78,48 +78,27 @@ fn handles_large_boards() {
 }
 
 #[test]
-fn finds_first_placement_quickly() {
-    large("the first placement of 17 queens", u64::MAX, || {
-        let first = vec![0, 2, 4, 1, 7, 10, 14, 6, 15, 13, 16, 3, 5, 8, 11, 9, 12];
-        equal(visited(17, 1, &|_, _| true), vec![first])
+fn abandons_invalid_placements_early() {
+    large("the number of placements of 10 queens", u64::MAX, || {
+        equal(placements(10, &|_, _| true).len(), 724)
     });
 }
 
-/// Returns the placements visited if the visitor breaks on visit number `most`.
-fn visited(n: usize, most: usize, free: &dyn Fn(usize, usize) -> bool) -> Vec<Vec<usize>> {
+/// Returns the placements in sorted order.
+fn placements(n: usize, free: &dyn Fn(usize, usize) -> bool) -> Vec<Vec<usize>> {
     let budget = Budget::new(2_000_000, "calls to free");
-    let mut all = Vec::new();
-    let flow = queens(
-        n,
-        &|row, column| {
-            budget.spend();
-            free(row, column)
-        },
-        &mut |placed| {
-            assert!(
-                all.len() < most,
-                "expected no visit after Break, got {placed:?}"
-            );
-            assert!(
-                placed.len() == n && at_peace(placed),
-                "expected {n} non-attacking queens, got {placed:?}"
-            );
-            all.push(placed.to_vec());
-            if all.len() == most {
-                ControlFlow::Break(())
-            } else {
-                ControlFlow::Continue(())
-            }
-        },
-    );
-    equal(
-        flow,
-        if all.len() == most {
-            ControlFlow::Break(())
-        } else {
-            ControlFlow::Continue(())
-        },
-    );
+    let mut all = queens.results(n, &|row, column| {
+        budget.spend();
+        free(row, column)
+    });
+
+    for placed in &all {
+        assert!(
+            placed.len() == n && at_peace(placed),
+            "expected {n} non-attacking queens, got {placed:?}"
+        );
+    }
+    all.sort();
     all
 }
 
@@ -128,7 +107,7 @@ fn at_peace(placed: &[usize]) -> bool {
         .all(|b| (0..b).all(|a| placed[a] != placed[b] && placed[a].abs_diff(placed[b]) != b - a))
 }
 
-fn check(n: usize, most: usize, blocked: &[(usize, usize)]) {
+fn check(n: usize, blocked: &[(usize, usize)]) {
     let free = |row, column| !blocked.contains(&(row, column));
     let mut all: Vec<Vec<usize>> = vec![vec![]];
     for row in 0..n {
@@ -142,10 +121,40 @@ fn check(n: usize, most: usize, blocked: &[(usize, usize)]) {
             .collect();
     }
     all.retain(|placed| at_peace(placed));
-    all.truncate(most);
-    expect(
-        format_args!("{n} queens, blocked {blocked:?}, Break at visit {most}"),
-        all,
-        || visited(n, most, &free),
-    );
+
+    expect(format_args!("{n} queens, blocked {blocked:?}"), all, || {
+        placements(n, &free)
+    });
+}
+
+/// Lets the tests call a function that either returns its results or passes them to a callback.
+trait Answer<Form> {
+    fn results(self, n: usize, free: &dyn Fn(usize, usize) -> bool) -> Vec<Vec<usize>>;
+}
+
+struct Returns;
+struct Visits;
+
+impl<F: Fn(usize, &dyn Fn(usize, usize) -> bool) -> Vec<Vec<usize>>> Answer<Returns> for F {
+    fn results(self, n: usize, free: &dyn Fn(usize, usize) -> bool) -> Vec<Vec<usize>> {
+        self(n, free)
+    }
+}
+
+impl<F> Answer<Visits> for F
+where
+    F: Fn(
+        usize,
+        &dyn Fn(usize, usize) -> bool,
+        &mut dyn FnMut(&[usize]) -> ControlFlow<()>,
+    ) -> ControlFlow<()>,
+{
+    fn results(self, n: usize, free: &dyn Fn(usize, usize) -> bool) -> Vec<Vec<usize>> {
+        let mut all = Vec::new();
+        let _ = self(n, free, &mut |result| {
+            all.push(result.to_owned());
+            ControlFlow::Continue(())
+        });
+        all
+    }
 }

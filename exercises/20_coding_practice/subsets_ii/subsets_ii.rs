@@ -5,8 +5,7 @@
 //!
 //! 1. Return every subset of `items`, including the empty one. `items` isn't sorted and may contain
 //!    duplicates. A subset may contain a value as many times as `items` does. `items` may be empty.
-//! 2. Each subset is in ascending order and appears exactly once. The subsets themselves may be in
-//!    any order.
+//! 2. Each subset appears exactly once. The subsets, and the values in each, may be in any order.
 //! 3. The work must be proportional to the size of the output. The tests allow 40 comparisons and
 //!    clones per element of the input and the output.
 //!
@@ -18,7 +17,7 @@
 
 use std::fmt::Debug;
 
-/// Returns all distinct subsets, each in ascending order.
+/// Returns all distinct subsets.
 pub fn subsets<T: Ord + Clone + Debug>(items: &[T]) -> Vec<Vec<T>> {
     todo!("step 1: return each distinct subset once")
 }

@@ -18,11 +18,23 @@ fn check(items: &[u8]) {
     expect(
         format_args!("subsets({items:?})"),
         Vec::from_iter(expected),
-        || {
-            let mut got = subsets(items);
-            got.sort();
-            got
-        },
+        || sorted(subsets(items)),
+    );
+}
+
+#[test]
+fn solves_the_example() {
+    expect(
+        format_args!("subsets([7, 4, 7])"),
+        vec![
+            vec![],
+            vec![4],
+            vec![4, 7],
+            vec![4, 7, 7],
+            vec![7],
+            vec![7, 7],
+        ],
+        || sorted(subsets(&[7, 4, 7])),
     );
 }
 
@@ -77,4 +89,12 @@ fn does_not_generate_duplicates() {
             same_items(&lengths, &Vec::from_iter(0..=n));
         }
     });
+}
+
+fn sorted(mut all: Vec<Vec<u8>>) -> Vec<Vec<u8>> {
+    for subset in &mut all {
+        subset.sort();
+    }
+    all.sort();
+    all
 }

@@ -6,9 +6,9 @@
 //! 1. The word may start in any cell. Each subsequent letter must be directly above, below, left or
 //!    right of the previous one.
 //! 2. A word can't use the same cell twice.
-//! 3. The board is rectangular and may have no cells. The empty word always exists. Letters may be
-//!    any `char`.
-//! 4. Don't allocate at each step. The tests allow 32 heap allocations for an 8 by 8 board.
+//! 3. The board is rectangular and may have no cells. The empty word always exists. The board and
+//!    the word contain only letters, which aren't always ASCII.
+//! 4. Abandon a path as soon as a letter doesn't match.
 //!
 //! Example: this board contains "stone" and "nets", but not "stop" or "tot".
 //!
@@ -19,8 +19,8 @@
 //! ```
 //!
 //! How it's tested: the tests cover examples; random boards of up to 3 by 3, checked against a list
-//! of all paths; a long word on a 12 by 12 board; and the allocation count for a search with many
-//! dead ends.
+//! of all paths; a long word on a 12 by 12 board; and a search with many dead ends. The last two
+//! have a two-second CPU time limit.
 
 /// Returns whether the word can be traced through adjacent cells, using each at most once.
 pub fn word_exists(board: &[Vec<char>], word: &str) -> bool {

@@ -1,7 +1,7 @@
-/// Returns all combinations of sizes that add up to `target`, in sorted order.
+/// Returns all combinations of sizes that add up to `target`.
 pub fn combination_sum(sizes: &[u32], target: u32) -> Vec<Vec<u32>> {
     let mut sizes = sizes.to_vec();
-    sizes.retain(|&size| size > 0);
+
     sizes.sort_unstable();
     let mut all = Vec::new();
     fill(&sizes, target, &mut Vec::new(), &mut all);

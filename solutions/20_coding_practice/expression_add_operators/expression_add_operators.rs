@@ -1,4 +1,4 @@
-/// Returns all expressions over the digits that evaluate to `target`, in sorted order.
+/// Returns all expressions over the digits that evaluate to `target`.
 pub fn add_operators(digits: &str, target: i64) -> Vec<String> {
     let mut search = Search {
         target,
@@ -8,7 +8,7 @@ pub fn add_operators(digits: &str, target: i64) -> Vec<String> {
     if !digits.is_empty() {
         search.extend(digits, 0, 0);
     }
-    search.found.sort();
+
     search.found
 }
 

@@ -1,34 +1,29 @@
-use std::ops::ControlFlow;
-
-/// Visits every balanced string in lexicographic order, until `visit` returns `Break`.
-pub fn generate_parentheses(
-    pairs: usize,
-    visit: &mut dyn FnMut(&str) -> ControlFlow<()>,
-) -> ControlFlow<()> {
-    extend(&mut String::with_capacity(2 * pairs), pairs, pairs, visit)
+/// Returns every balanced string with this many pairs of parentheses.
+pub fn generate_parentheses(pairs: usize) -> Vec<String> {
+    let mut all = Vec::new();
+    extend(&mut String::new(), pairs, pairs, &mut all);
+    all
 }
 
 /// `open` and `close` are the numbers of parentheses that are still to be placed.
-fn extend(
-    prefix: &mut String,
-    open: usize,
-    close: usize,
-    visit: &mut dyn FnMut(&str) -> ControlFlow<()>,
-) -> ControlFlow<()> {
+fn extend(prefix: &mut String, open: usize, close: usize, all: &mut Vec<String>) {
     if close == 0 {
-        return visit(prefix);
+        all.push(prefix.clone());
+        return;
     }
+
     if open > 0 {
         prefix.push('(');
-        extend(prefix, open - 1, close, visit)?;
+        extend(prefix, open - 1, close, all);
         prefix.pop();
     }
+
+    // A closing parenthesis needs an earlier opening one that is still unmatched.
     if close > open {
         prefix.push(')');
-        extend(prefix, open, close - 1, visit)?;
+        extend(prefix, open, close - 1, all);
         prefix.pop();
     }
-    ControlFlow::Continue(())
 }
 
 #[cfg(test)]

@@ -1,6 +1,6 @@
 use std::fmt::Debug;
 
-/// Returns all distinct permutations in lexicographic order.
+/// Returns all distinct permutations .
 pub fn permutations<T: Ord + Clone + Debug>(items: &[T]) -> Vec<Vec<T>> {
     let mut sorted = items.to_vec();
     sorted.sort();

@@ -1,12 +1,8 @@
-use std::ops::ControlFlow;
-
-/// Visits each placement of `n` queens until `visit` returns `Break`.
-pub fn queens(
-    n: usize,
-    free: &dyn Fn(usize, usize) -> bool,
-    visit: &mut dyn FnMut(&[usize]) -> ControlFlow<()>,
-) -> ControlFlow<()> {
-    Board::new(n).complete(free, visit)
+/// Returns every placement of `n` queens on the free squares.
+pub fn queens(n: usize, free: &dyn Fn(usize, usize) -> bool) -> Vec<Vec<usize>> {
+    let mut all = Vec::new();
+    Board::new(n).complete(free, &mut all);
+    all
 }
 
 /// The queens placed so far, and the columns and diagonals that they attack.
@@ -27,27 +23,29 @@ impl Board {
         }
     }
 
-    fn complete(
-        &mut self,
-        free: &dyn Fn(usize, usize) -> bool,
-        visit: &mut dyn FnMut(&[usize]) -> ControlFlow<()>,
-    ) -> ControlFlow<()> {
-        let (n, row) = (self.columns.len(), self.placed.len());
+    /// Adds every placement that extends the current one to `all`.
+    fn complete(&mut self, free: &dyn Fn(usize, usize) -> bool, all: &mut Vec<Vec<usize>>) {
+        let n = self.columns.len();
+        let row = self.placed.len();
         if row == n {
-            return visit(&self.placed);
+            all.push(self.placed.clone());
+            return;
         }
+
         for column in 0..n {
-            let (up, down) = (row + column, n + row - column);
+            // Each of these numbers is constant along one diagonal direction.
+            let up = row + column;
+            let down = n + row - column;
             if !free(row, column) || self.columns[column] || self.rising[up] || self.falling[down] {
                 continue;
             }
+
             (self.columns[column], self.rising[up], self.falling[down]) = (true, true, true);
             self.placed.push(column);
-            self.complete(free, visit)?;
+            self.complete(free, all);
             self.placed.pop();
             (self.columns[column], self.rising[up], self.falling[down]) = (false, false, false);
         }
-        ControlFlow::Continue(())
     }
 }
 

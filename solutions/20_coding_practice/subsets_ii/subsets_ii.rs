@@ -1,6 +1,6 @@
 use std::fmt::Debug;
 
-/// Returns all distinct subsets, each in ascending order.
+/// Returns all distinct subsets.
 pub fn subsets<T: Ord + Clone + Debug>(items: &[T]) -> Vec<Vec<T>> {
     let mut sorted = items.to_vec();
     sorted.sort();
