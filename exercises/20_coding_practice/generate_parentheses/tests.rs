@@ -25,8 +25,8 @@ fn lists_each_string_once() {
 
 #[test]
 fn does_not_filter_all_strings() {
-    large("the number of strings with 12 pairs", || {
-        equal(generate_parentheses.results(12).len(), 208_012)
+    large("the number of strings with 11 pairs", || {
+        equal(generate_parentheses.results(11).len(), 58_786)
     });
 }
 

@@ -15,7 +15,7 @@
 //! Before you start: which states can the trader be in at the end of a day?
 //!
 //! How it's tested: the tests cover examples; all lists of up to five days with four possible
-//! prices, and longer random lists, checked against all possible strategies; and 60,000 days, with
+//! prices, and longer random lists, checked against all possible strategies; and 30,000 days, with
 //! a two-second CPU time limit.
 
 /// Returns the maximum profit with a one-day cooldown after each sale.
