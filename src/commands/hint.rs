@@ -3,7 +3,6 @@
 use backlings_base::text;
 use backlings_course::{Exercise, hints, standard_names};
 use backlings_study::interview::Help;
-use backlings_study::open_part;
 use backlings_ui::status_line::StepLine;
 use backlings_ui::{Style, Tone, markdown, output};
 use backlings_workspace::interviews::Mocks;
@@ -68,7 +67,7 @@ fn show_again(context: &Context, exercise: &Exercise) -> anyhow::Result<()> {
         ));
     }
 
-    let offered = hints::offered(&exercise.hints, open_part(&context.store, exercise));
+    let offered = hints::offered(&exercise.hints, current_part(context, exercise));
     if feedback::next_hint(&offered, &seen, &[]).is_none() {
         lines.extend(solution_offer(context, exercise));
     }
@@ -85,7 +84,7 @@ fn show_next(context: &mut Context, exercise: &Exercise) -> anyhow::Result<()> {
         return Ok(());
     }
 
-    let offered = hints::offered(&exercise.hints, open_part(&context.store, exercise));
+    let offered = hints::offered(&exercise.hints, current_part(context, exercise));
     let mut seen = feedback::seen_hints(context.working_copy(exercise), &context.store);
     let status_line = StepLine::stderr().announcing_builds(true);
     let advice = feedback::hint_advice(context, exercise, &seen, &mut |step| {
@@ -139,10 +138,14 @@ fn remaining(left: usize, is_for_part: bool, has_skipped: bool) -> String {
 }
 
 fn hint_lines(context: &Context, exercise: &Exercise, index: usize, remark: &str) -> Vec<String> {
-    let label = hints::label(&exercise.hints, index, open_part(&context.store, exercise));
+    let label = hints::label(&exercise.hints, index, current_part(context, exercise));
     let text = exercise.hints[index].text_for(projects::stack_of(&context.workspace, exercise));
     let name = standard_names::label(&exercise.name, &exercise.title);
     titled(format!("{name}, {label}{remark}"), &text)
+}
+
+fn current_part(context: &Context, exercise: &Exercise) -> Option<usize> {
+    answers::current_part(context.working_copy(exercise), context.store.progress())
 }
 
 fn titled(title: String, hint: &str) -> Vec<String> {
@@ -165,7 +168,7 @@ fn solution_offer(context: &Context, exercise: &Exercise) -> Vec<String> {
 
     let progress = context.store.progress();
     let part_solutions = parts_with_solution(context.working_copy(exercise), progress);
-    let advice = match open_part(&context.store, exercise) {
+    let advice = match current_part(context, exercise) {
         Some(number) if part_solutions.contains(&number) => {
             format!("`backlings solution {name} --spoil --part` for the solution to this part")
         }

@@ -5,6 +5,7 @@ use backlings_base::paths;
 use backlings_base::text::{self, count, first_few};
 use backlings_course::{Course, Exercise, Language};
 use backlings_study::note::Audience;
+use backlings_study::passed_parts;
 use backlings_ui::{note, output, prompt};
 use backlings_workspace::projects::MAP;
 use backlings_workspace::rewind::{self, Reset, ResetCode};
@@ -129,7 +130,7 @@ fn reset_several(
 fn reset_part(context: &mut Context, exercise: &Exercise) -> anyhow::Result<()> {
     let exercise = setup::open_version(context, exercise)?;
     let name = &exercise.name;
-    let part = context.store.progress().passed_parts_of(&exercise) + 1;
+    let part = passed_parts(&context.store, &exercise) + 1;
 
     let copy = WorkingCopy::new(&context.workspace, &context.course, &exercise);
     let saved = rewind::reset_part(copy, &mut context.store)?;

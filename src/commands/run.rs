@@ -9,7 +9,7 @@ use backlings_judge::{Sources, TestFilter, TestPlan, Verdict, VerdictKind, disk_
 use backlings_ops::real_tools::{Outcome, Report, Request};
 use backlings_progress::Progress;
 use backlings_study::note::Note;
-use backlings_study::open_part;
+use backlings_study::passed_parts;
 use backlings_ui::status_line::StepLine;
 use backlings_ui::verdict::{self, Viewport};
 use backlings_ui::{Style, note, output, real_report};
@@ -256,11 +256,13 @@ fn judge(
 ) -> anyhow::Result<Verdict> {
     let filter = options.test.clone().map(TestFilter::Contains);
     let mut plan = TestPlan::interactive(filter, options.shows_everything());
+    plan.parts_passed_before = passed_parts(&context.store, exercise);
 
     // The later parts' failures wouldn't be shown, and a stage's tests may take long to fail.
     let is_text = options.format.format == Format::Text;
     if is_text && !options.all && exercise.is_stage() {
-        plan.open_part = open_part(&context.store, exercise);
+        plan.open_part =
+            answers::current_part(context.working_copy(exercise), context.store.progress());
     }
     let judge = context.judge()?.with_plan(plan).with_seed(options.seed);
 

@@ -9,7 +9,8 @@ use backlings_workspace::projects::FilesToEdit;
 use backlings_workspace::{Context, feedback, interviews, reading};
 
 use super::language::language_mark;
-use backlings_study::{is_optional, is_skipped, open_part, passed_parts, revealed_parts};
+use backlings_study::{is_optional, is_skipped, passed_parts, revealed_parts};
+use backlings_workspace::answers::current_part;
 
 /// Renders a heading, a row for each detail that isn't a spoiler, and the names of the tests.
 pub fn lines(
@@ -27,6 +28,7 @@ pub fn lines(
     let mut page = Page {
         context,
         exercise,
+        current_part: current_part(context.working_copy(exercise), context.store.progress()),
         style,
         lines,
     };
@@ -45,18 +47,19 @@ pub fn lines(
 struct Page<'a> {
     context: &'a Context,
     exercise: &'a Exercise,
+    current_part: Option<usize>,
     style: &'a Style,
     lines: Vec<String>,
 }
 
 impl Page<'_> {
-    /// Adds the rules of the part that the learner has reached.
+    /// Adds the rules of the current part.
     fn add_current_part(&mut self) -> Result<(), CourseError> {
         let context = self.context;
         let exercise = self.exercise;
 
-        let number = passed_parts(&context.store, exercise) + 1;
-        if let Some(part) = exercise.parts.get(number - 1)
+        if let Some(number) = self.current_part
+            && let Some(part) = exercise.parts.get(number - 1)
             && !interviews::unsolved_problems(context).contains(&exercise.name)
             && let statement = reading::problem(context.working_copy(exercise))?
             && let files = FilesToEdit::of(context.working_copy(exercise)).describe(number)
@@ -201,8 +204,7 @@ impl Page<'_> {
             self.row("uses", &context.course.group(exercise).about);
         }
 
-        let open_part = open_part(&context.store, exercise);
-        let offered = hints::offered(&exercise.hints, open_part);
+        let offered = hints::offered(&exercise.hints, self.current_part);
         let mut seen = feedback::seen_hints(context.working_copy(exercise), &context.store);
         seen.retain(|index| offered.contains(index));
 
@@ -225,17 +227,16 @@ impl Page<'_> {
         self.lines.extend(test_lines(None, "    "));
 
         let parts_passed = passed_parts(&context.store, exercise);
-        let current_part = parts_passed + 1;
         for (part, number) in exercise.parts.iter().zip(1..) {
-            if exercise.is_practical() && number > current_part {
+            if exercise.is_practical() && number > parts_passed + 1 {
                 break;
             }
 
             let sign = self.style.sign(Mark::done_if(number <= parts_passed));
             self.lines.push(format!("  {sign} Part {number}: {part}"));
 
-            // All of a stage's tests would push the open part's rules off the screen.
-            if !exercise.is_stage() || open_part.is_none_or(|open| open == number) {
+            // All of a stage's tests would push the current part's rules off the screen.
+            if !exercise.is_stage() || self.current_part.is_none_or(|it| it == number) {
                 self.lines.extend(test_lines(Some(number), "      "));
             }
         }

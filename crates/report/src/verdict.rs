@@ -5,8 +5,8 @@ use backlings_course::{Exercise, ExerciseKind, standard_names};
 use backlings_judge::{Sources, Verdict, VerdictKind};
 use backlings_progress::Progress;
 use backlings_study::note::{Audience, Note};
-use backlings_study::passed_parts;
 use backlings_study::recap::Recap;
+use backlings_study::{PassedParts, passed_parts};
 use backlings_ui::verdict::{self, Viewport};
 use backlings_ui::{Mark, Style, Tone, invocation, markdown, note, output};
 use backlings_workspace::interviews::{self, Mocks};
@@ -28,12 +28,16 @@ pub fn lines(
     let name = &exercise.name;
 
     let has_failed_tests = verdict.kind == VerdictKind::TestsFailed;
+    let has_passed_parts = context.store.progress().has_passed_parts(name);
     if has_failed_tests && let Some(runbook) = exercise.runbook_path() {
         let runbook = paths::shown(runbook);
         lines.extend(paragraph(&format!(
             "{sign} Read {runbook}, and run `backlings inspect {name}` to see the dashboard."
         )));
-    } else if has_failed_tests && answers::is_untouched(context.working_copy(exercise), sources) {
+    } else if has_failed_tests
+        && !has_passed_parts
+        && answers::is_untouched(context.working_copy(exercise), sources)
+    {
         // Don't present an untouched stub as a failure. Its headline may have been wrapped.
         let continuation_lines = lines[1..]
             .iter()
@@ -76,7 +80,7 @@ fn how_to_try(
     style: &Style,
 ) -> Vec<String> {
     let passed = passed_parts(&context.store, exercise);
-    let is_new = before.awaits_pass(&exercise.name) && passed > before.passed_parts_of(exercise);
+    let is_new = passed > PassedParts::of(before, exercise).count;
 
     let mut lines = Vec::new();
     if is_new && let Some(how_to_try) = exercise.how_to_try(passed) {
@@ -149,12 +153,18 @@ fn how_to_start(exercise: &Exercise) -> String {
 /// Says how to get what the learner needs to go on: the next part's rules, or the starting code.
 fn next_step(context: &Context, exercise: &Exercise, verdict: &Verdict) -> Option<String> {
     let name = &exercise.name;
-    if let Some(number @ 2..) = verdict.current_part()
-        && number == passed_parts(&context.store, exercise) + 1
+    let passed = PassedParts::of(context.store.progress(), exercise);
+    if let Some(failing) = verdict.failing_part()
+        && let Some(number @ 2..) = passed.current(None)
     {
         let part = &verdict.parts[number - 1];
+        let lead = if failing < number {
+            format!("Once part {failing} passes again, continue with")
+        } else {
+            "Next is".into()
+        };
         return Some(format!(
-            "Next is part {number}: {part}. Run `backlings show {name}` to read about it."
+            "{lead} part {number}: {part}. Run `backlings show {name}` to read about it."
         ));
     }
     let offer = ProjectCode::of(context, exercise).starting_code(context.store.progress())?;

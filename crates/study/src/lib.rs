@@ -36,7 +36,7 @@ mod fixture;
 
 pub use activity::{activity, current_names, today};
 pub use completion::Completion;
-pub use completion::parts::{open_part, passed_parts, revealed_parts};
+pub use completion::parts::{PassedParts, passed_parts, revealed_parts};
 pub use completion::step::{Step, StepPart};
 pub use inclusion::{
     Optional, is_for_other_learners, is_optional, is_skipped, other_language, problem_language,
@@ -48,8 +48,8 @@ pub use next_exercise::project::{
     credited_stages, current_project, open_stage, project_note, reached_stage, set_first_project,
 };
 pub use next_exercise::sequence::{
-    Sequence, advance_sequence, current_exercise, follow_sequence, restart_sequence,
-    resume_sequence,
+    Sequence, advance_sequence, current_exercise, exercise_to_resume, follow_sequence, restart_sequence,
+    resume_sequence, return_to_needed_stage,
 };
 pub use reviews::review_questions::review_questions;
 pub use roadmap::{

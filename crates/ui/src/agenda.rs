@@ -50,7 +50,7 @@ pub fn unfinished(exercise: &Unfinished) -> String {
     let mut notes = Vec::new();
     if exercise.is_waiting {
         notes.push("waiting for its check".into());
-    } else if exercise.parts_passed > 0 {
+    } else if exercise.parts_passed > 0 || exercise.was_reset {
         notes.push(exercise.state());
     }
     if !exercise.is_on_roadmap {

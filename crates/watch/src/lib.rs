@@ -20,6 +20,9 @@ mod threads;
 mod view;
 mod workspace_guard;
 
+#[cfg(test)]
+mod tests;
+
 pub use effects::reload::Reopen;
 pub use event_loop::run;
 pub use options::{Options, Presentation, Summary, WatchError};

@@ -1,5 +1,7 @@
 //! A workspace with a course of one exercise, for unit tests.
 
+pub(crate) mod learner;
+
 use backlings_base::fs_util::write;
 use backlings_course::Course;
 use backlings_judge::Invocation;

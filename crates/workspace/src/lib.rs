@@ -28,6 +28,10 @@ mod fixture;
 mod working_copy;
 mod workspace;
 
+// `fixture::learner` is also part of the `watch` crate's tests, so it uses this crate's public name.
+#[cfg(test)]
+extern crate self as backlings_workspace;
+
 pub use context::{Context, new_judge};
 pub use working_copy::WorkingCopy;
 pub use workspace::{STATE, Workspace};

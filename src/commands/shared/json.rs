@@ -226,7 +226,7 @@ impl VerdictJson {
             passed: verdict.passed.len(),
             failed: verdict.failures.len(),
             failures: verdict.failures.iter().map(FailureJson::new).collect(),
-            part: verdict.current_part(),
+            part: verdict.failing_part(),
             compile_ms: verdict.compile.as_millis(),
             run_ms: verdict.run.as_millis(),
             misconception: verdict.known_mistake.as_ref().map(|it| it.hint.clone()),

@@ -4,11 +4,11 @@ use backlings_base::exit::bail_usage;
 use backlings_base::paths;
 use backlings_course::{Exercise, Language, escape_controls};
 use backlings_progress::PartNumber;
-use backlings_study::open_part;
+use backlings_study::passed_parts;
 use backlings_ui::{Style, Tone, diff, output};
-use backlings_workspace::Context;
 use backlings_workspace::projects::ProjectCode;
 use backlings_workspace::reading::{PartSolution, part_solution};
+use backlings_workspace::{Context, answers};
 
 use super::options::Options;
 use super::stage;
@@ -33,14 +33,14 @@ pub(super) fn find(
         bail_usage!("{name} has no parts; leave out `--part` for its whole solution");
     }
 
-    let current = open_part(&context.store, exercise);
+    let current = answers::current_part(context.working_copy(exercise), context.store.progress());
     let Some(number) = requested.or(current) else {
         bail_usage!(
             "you have passed every part of {name}; leave out `--part` for its whole solution"
         );
     };
 
-    let reached = current.unwrap_or(of);
+    let reached = of.min(passed_parts(&context.store, exercise) + 1);
     if !(1..=reached).contains(&number) {
         bail_usage!(
             "you have reached part {reached} of {name}; choose that part or an earlier one"
@@ -65,7 +65,7 @@ pub(super) fn print_or_take(
 ) -> anyhow::Result<()> {
     let style = Style::stdout();
     let PartNumber { number, of } = part;
-    let has_passed = open_part(&context.store, exercise) != Some(number);
+    let has_passed = number <= passed_parts(&context.store, exercise);
     if !has_passed {
         context.store.record_part_solution(&exercise.name, part)?;
     }

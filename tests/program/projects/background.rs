@@ -75,11 +75,6 @@ fn watch(project: &TestProject, args: &[&str]) -> Terminal {
     )
 }
 
-fn quit(mut terminal: Terminal) {
-    terminal.send("q");
-    terminal.wait_for_exit();
-}
-
 fn is_waiting(project: &TestProject, stage: &str) -> bool {
     project
         .unwrapped(&["progress"])
@@ -133,6 +128,9 @@ fn a_regression_is_reported_after_a_restart() {
 
     assert!(is_waiting(&project, "two"));
     assert_has(&project.succeed(&["list"]), "waiting");
+    assert_has(&project.succeed(&["show", "two"]), "waiting for its check");
+    let index = fs::read_to_string(project.workspace().join("ROADMAP.md")).unwrap();
+    assert_has(&index, "is waiting for its check");
     assert_eq!(
         project.json(&["list"]).1["exercises"][1]["status"],
         "pending"
@@ -220,31 +218,6 @@ fn an_edit_that_is_undone_during_the_check_does_not_pass_the_stage() {
         screen.contains(FAILED)
     });
     assert!(project.path().join("edited").exists() && !project.is_done("two"));
-}
-
-#[test]
-fn a_reset_ends_the_wait_until_it_is_undone() {
-    let (project, gate, terminal) = waiting_with("one two");
-    quit(terminal);
-    gate.open();
-    let index = fs::read_to_string(project.workspace().join("ROADMAP.md")).unwrap();
-    assert_has(&index, "is waiting for its check");
-
-    project.succeed(&["reset", "two"]);
-    assert!(!is_waiting(&project, "two"));
-    project.succeed(&["undo"]);
-    assert!(is_waiting(&project, "two"));
-    project.succeed(&["redo"]);
-    assert!(!is_waiting(&project, "two"));
-    project.succeed(&["undo"]);
-
-    project.succeed(&["solution", "one", "--take"]);
-    assert!(!is_waiting(&project, "two"));
-    project.succeed(&["undo"]);
-    assert_has(&project.succeed(&["show", "two"]), "waiting for its check");
-
-    assert_has(&project.succeed(&["run", "two"]), "Passed: 2 tests");
-    assert!(project.is_done("two"));
 }
 
 #[test]

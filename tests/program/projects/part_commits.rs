@@ -197,7 +197,7 @@ fn a_part_can_be_taken_and_given_back() {
     assert_eq!(project.read_own("main.sh"), script("mine"));
 
     let take_number = |part| ["solution", "one", "--spoil", "--take", part];
-    assert_has(&project.fail(2, &take_number("--part=3")), "reached part 2");
+    assert_has(&project.fail(2, &take_number("--part=2")), "reached part 1");
     assert_has(&project.succeed(&take_number("--part=1")), "as of part 1");
     pass(&project, "one", "uno, eins, one");
     if !skip_without_git() {

@@ -97,6 +97,22 @@ impl Course {
         self.regression_stages(exercise)
     }
 
+    /// Returns the stages that have `stage` among their [earlier](Self::earlier_stages) ones.
+    pub fn later_stages(&self, stage: &Exercise) -> Vec<&Exercise> {
+        let Some(project) = stage.project() else {
+            return Vec::new();
+        };
+        if !stage.is_stage() || stage.is_side_stage() {
+            return Vec::new();
+        }
+
+        let stages = self.all_stages(project).into_iter();
+        stages
+            .skip_while(|it| it.name != stage.name)
+            .skip(1)
+            .collect()
+    }
+
     /// Returns the first stage of the project of `exercise`, whose directory has the starters.
     pub(super) fn first_stage<'a>(&'a self, exercise: &'a Exercise) -> &'a Exercise {
         let first = self.regression_stages(exercise).first().copied();

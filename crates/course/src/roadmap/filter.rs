@@ -31,6 +31,7 @@ pub const COMPANIES: [&str; 5] = ["google", "meta", "amazon", "apple", "netflix"
 
 /// The value of `status=` that selects the pending exercises that the learner has worked on.
 const STARTED: &str = "started";
+const WAITING: &str = "waiting";
 
 /// Whether an exercise is done.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -82,6 +83,8 @@ enum Condition {
         wanted: Vec<Status>,
         /// The exercises that also match, if `started` is wanted. [`Filter::with_started`] adds them.
         started: Option<HashSet<String>>,
+        /// The same for `waiting`, whose stages [`Filter::with_waiting`] adds.
+        waiting: Option<HashSet<String>>,
     },
     /// Some weeks of the learner's roadmap. [`Filter::with_weeks`] adds their exercises.
     Week {
@@ -245,6 +248,21 @@ impl Filter {
         self
     }
 
+    /// Makes `status=waiting` select these stages.
+    #[must_use]
+    pub fn with_waiting(mut self, names: &[String]) -> Self {
+        for condition in &mut self.conditions {
+            if let Condition::Status {
+                waiting: Some(waiting),
+                ..
+            } = condition
+            {
+                waiting.extend(names.iter().cloned());
+            }
+        }
+        self
+    }
+
     /// Makes `week=` select from the exercises of these weeks.
     ///
     /// # Errors
@@ -329,9 +347,13 @@ impl Condition {
             Self::Difficulty(levels) => levels.contains(&exercise.difficulty),
             Self::Concept(concepts) => overlaps(concepts, &exercise.concepts),
             Self::Company(companies) => overlaps(companies, &exercise.companies),
-            Self::Status { wanted, started } => {
-                let is_started = |names: &HashSet<String>| names.contains(&exercise.name);
-                wanted.contains(&status) || started.as_ref().is_some_and(is_started)
+            Self::Status {
+                wanted,
+                started,
+                waiting,
+            } => {
+                let mut named = [started, waiting].into_iter().flatten();
+                wanted.contains(&status) || named.any(|names| names.contains(&exercise.name))
             }
             Self::Kind(kinds) => kinds.contains(&exercise.kind.name()),
             Self::Version(languages) => languages.iter().any(|it| exercise.has_version(*it)),
@@ -402,13 +424,19 @@ fn condition(key: &str, list: &str, course: &Course) -> Result<Condition, Filter
 
 fn status_condition(key: &str, values: &[&str]) -> Result<Condition, FilterError> {
     let statuses = [Status::Done, Status::Pending];
-    let known = [Status::Done.name(), Status::Pending.name(), STARTED];
+    let known = [
+        Status::Done.name(),
+        Status::Pending.name(),
+        STARTED,
+        WAITING,
+    ];
     let chosen = choose(key, values, &known, |it| it)?;
 
     let is_chosen = |status: &Status| chosen.contains(&status.name());
     Ok(Condition::Status {
         wanted: statuses.into_iter().filter(is_chosen).collect(),
         started: chosen.contains(&STARTED).then(HashSet::new),
+        waiting: chosen.contains(&WAITING).then(HashSet::new),
     })
 }
 

@@ -87,7 +87,7 @@ fn cited_rule(course: &Course, exercise: &Exercise, hint: &str) -> Option<String
 /// Recognizes a mistake from the current part alone, because the later parts haven't been written.
 fn recognize_in_part(signatures: &ExpectedFailures, verdict: &Verdict) -> Option<String> {
     let mut seen = verdict.failure_summary();
-    let part = verdict.current_part()?;
+    let part = verdict.failing_part()?;
     seen.messages
         .retain(|test, _| verdict.part_of(test) == Some(part));
 

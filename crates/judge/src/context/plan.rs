@@ -35,6 +35,8 @@ pub struct TestPlan {
     pub first: Vec<String>,
     /// The part that the learner is working on. If set, the run ends with the first part that fails.
     pub open_part: Option<usize>,
+    /// How many parts the learner has passed. This doesn't affect the run, but the verdict repeats it.
+    pub parts_passed_before: usize,
     /// Whether to collect the output of passing tests.
     pub show_output: bool,
     pub stage_scope: StageScope,
@@ -46,6 +48,7 @@ pub(crate) static COMPLETE: TestPlan = TestPlan {
     filter: None,
     first: Vec::new(),
     open_part: None,
+    parts_passed_before: 0,
     show_output: false,
     stage_scope: StageScope::All,
 };
@@ -58,6 +61,7 @@ impl TestPlan {
             filter,
             first: Vec::new(),
             open_part: None,
+            parts_passed_before: 0,
             show_output,
             stage_scope: StageScope::All,
         }

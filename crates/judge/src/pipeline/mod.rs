@@ -102,6 +102,7 @@ impl Request<'_> {
 
         for verdict in &mut verdicts {
             verdict.check_cancelled(self.cancel)?;
+            verdict.parts_passed_before = self.judge.plan.parts_passed_before;
             verdict.rerun = rerun::investigate(self, verdict)?;
         }
         Ok(verdicts)

@@ -36,6 +36,8 @@ pub struct Verdict {
     pub of_project: bool,
     /// The exercise's parts.
     pub parts: Parts,
+    /// How many of them the learner had passed before this run.
+    pub parts_passed_before: usize,
     /// The hash of the sources that were judged.
     pub hash: ContentHash,
     /// The sources that were judged, if they aren't the ones that were submitted. For example, a

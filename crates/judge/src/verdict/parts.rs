@@ -1,4 +1,4 @@
-//! Works out which part of a long exercise the learner has reached.
+//! Works out which parts of a long exercise a verdict passes.
 
 use crate::{Failure, Verdict};
 
@@ -14,7 +14,7 @@ impl Verdict {
     }
 
     /// Returns the number of the first part that doesn't pass, if all tests were meant to run.
-    pub fn current_part(&self) -> Option<usize> {
+    pub fn failing_part(&self) -> Option<usize> {
         if self.parts.is_empty() || self.filter.is_some() || !self.counts() {
             return None;
         }
@@ -22,17 +22,23 @@ impl Verdict {
         open.filter_map(|test| self.part_of(test)).min()
     }
 
-    /// Returns the number of parts before the [current](Self::current_part) one.
+    /// Returns the number of parts before the [failing](Self::failing_part) one.
     pub fn passed_parts(&self) -> Option<usize> {
-        self.current_part().map(|number| number - 1)
+        self.failing_part().map(|number| number - 1)
+    }
+
+    /// Returns the number of the [failing](Self::failing_part) part if it has passed before.
+    pub fn broken_part(&self) -> Option<usize> {
+        self.failing_part()
+            .filter(|&number| number <= self.parts_passed_before)
     }
 
     /// Returns the failures to work on now, which leaves out those of the later parts.
     pub fn current_failures(&self) -> impl Iterator<Item = &Failure> {
         let part = |failure: &Failure| self.part_of(&failure.test);
-        // This is after the current part if a later test's timeout stopped the run.
+        // This is after the failing part if a later test's timeout stopped the run.
         let first = self.failures.iter().filter_map(part).min();
-        let shows_all = self.current_part().is_none();
+        let shows_all = self.failing_part().is_none();
         let failures = self.failures.iter();
         failures.filter(move |failure| shows_all || part(failure) <= first)
     }

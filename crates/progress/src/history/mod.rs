@@ -231,6 +231,11 @@ impl<'a> Entry<'a> {
         self.event == JOIN
     }
 
+    /// Returns whether a stage began to wait, because it passed its own tests.
+    pub fn is_provisional_pass(&self) -> bool {
+        self.event == OWN_TESTS_PASSED
+    }
+
     /// Returns the pass, if this is a passing verdict.
     pub(super) fn pass(&self) -> Option<Done> {
         if !self.passed() {

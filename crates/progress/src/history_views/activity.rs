@@ -12,6 +12,7 @@ use jiff::tz::TimeZone;
 use jiff::{SignedDuration, Timestamp, ToSpan};
 use serde::{Deserialize, Serialize};
 
+use crate::history::operation::OperationKind;
 use crate::history::record::Details;
 use crate::history::{Entry, Event, Line};
 use crate::model::Names;
@@ -60,6 +61,8 @@ pub struct Effort {
     pub last: Option<Timestamp>,
     /// Whether the learner has tested code of their own that they haven't reset since.
     pub has_own_code: bool,
+    /// Whether the learner has reset it since they last started the course over.
+    pub was_reset: bool,
 }
 
 /// One round of work on an exercise, starting from the stub and ending with a pass.
@@ -149,6 +152,8 @@ impl Activity {
         {
             self.follow_hints(&details, names);
             self.follow_redo(&entry, &details);
+            self.follow_undone_take(&entry, &details);
+            self.follow_reset(&entry, &details);
             self.follow_fresh_start(&details);
         }
 
@@ -187,6 +192,33 @@ impl Activity {
             && effort.open.is_none()
         {
             effort.open = effort.canceled.take();
+        }
+    }
+
+    /// A stage whose pass is taken back along with the reference is still one whose solution was seen.
+    fn follow_undone_take(&mut self, entry: &Entry<'_>, details: &Details) {
+        let undone_kind = details.undoing.as_ref().map(|operation| operation.kind);
+        if undone_kind == Some(OperationKind::Take)
+            && entry.is(Event::Reopen)
+            && let Some(effort) = self.exercises.get_mut(&*entry.exercise)
+            && effort.open.is_none()
+        {
+            effort.open = effort.rounds.last().cloned();
+        }
+    }
+
+    /// Remembers the exercises that were reset on their own, and forgets them at a fresh start.
+    fn follow_reset(&mut self, entry: &Entry<'_>, details: &Details) {
+        if !entry.is(Event::Reset) {
+            return;
+        }
+
+        if details.fresh_start().is_some() {
+            for effort in self.exercises.values_mut() {
+                effort.was_reset = false;
+            }
+        } else if let Some(effort) = self.exercises.get_mut(&*entry.exercise) {
+            effort.was_reset = true;
         }
     }
 

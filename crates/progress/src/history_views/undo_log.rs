@@ -38,6 +38,8 @@ pub struct Undoable {
     /// The exercises that the operation has reset.
     pub(crate) reset_exercises: BTreeSet<String>,
     replaced: Vec<Value>,
+    /// If `redo` has repeated the operation, what it replaced the first time.
+    first_replaced: Option<Vec<Value>>,
 }
 
 impl Undoable {
@@ -47,6 +49,24 @@ impl Undoable {
     /// Fails if the history describes the code in a way that this release can't read.
     pub fn replaced<T: DeserializeOwned>(&self) -> serde_json::Result<Vec<T>> {
         self.replaced.iter().map(T::deserialize).collect()
+    }
+
+    /// Like [`Self::replaced`], for the operation's first run. A redo also brings back later edits.
+    ///
+    /// # Errors
+    /// See [`Self::replaced`].
+    pub fn first_replaced<T: DeserializeOwned>(&self) -> serde_json::Result<Vec<T>> {
+        self.first_steps().iter().map(T::deserialize).collect()
+    }
+
+    fn first_steps(&self) -> &[Value] {
+        self.first_replaced.as_ref().unwrap_or(&self.replaced)
+    }
+
+    /// Makes `undo` also reverse these later changes.
+    pub(crate) fn add_changes(&mut self, later: Vec<Change>) {
+        self.changes.extend(later);
+        self.changes = net_changes(&self.changes);
     }
 
     /// Returns whether the interview plan has changed since the operation changed it. It then can't be
@@ -180,6 +200,9 @@ impl Reader {
         details: Details,
         names: &Names,
     ) {
+        let repeated = self.operations.get(&details.redoes);
+        let first_replaced = repeated.map(|it| it.first_steps().to_vec());
+
         let known = match direction {
             Direction::Undo => &mut self.operations,
             Direction::Redo => &mut self.undos,
@@ -192,10 +215,14 @@ impl Reader {
             changes: Vec::new(),
             reset_exercises: BTreeSet::new(),
             replaced: Vec::new(),
+            first_replaced: None,
         });
 
         steps.at = entry.time().unwrap_or(steps.at);
         steps.position = self.position;
+        if first_replaced.is_some() {
+            steps.first_replaced = first_replaced;
+        }
         for change in details.changes {
             steps.changes.push(with_current_names(change, names));
         }

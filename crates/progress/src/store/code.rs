@@ -85,7 +85,7 @@ impl Store {
         let why = VerdictName::Passed.as_str();
 
         let entry = entry_of(passed);
-        let saved = self.save_judged(&entry, code, why)?;
+        let saved = self.save_judged(code, why, passed.at, passed.hash)?;
         self.transact(|transaction, _| {
             transaction.log(&entry);
             if let Ok(name) = &saved {
@@ -132,16 +132,45 @@ impl Store {
         entry: &Entry<'_>,
         code: &Code<'_>,
     ) -> Result<(), StateError> {
+        let at = entry.time().unwrap_or_else(Timestamp::now);
+        self.save_passed_part(exercise, number, Some(entry), at, &entry.hash, code)
+    }
+
+    /// Like [`Self::pass_part`], for a pass of a stage's own tests, which isn't an attempt yet.
+    ///
+    /// # Errors
+    /// Fails if the pass can't be recorded.
+    pub fn pass_part_provisionally(
+        &mut self,
+        stage: &Exercise,
+        number: usize,
+        hash: &str,
+        code: &Code<'_>,
+    ) -> Result<(), StateError> {
+        self.save_passed_part(stage, number, None, Timestamp::now(), hash, code)
+    }
+
+    fn save_passed_part(
+        &mut self,
+        exercise: &Exercise,
+        number: usize,
+        attempt: Option<&Entry<'_>>,
+        at: Timestamp,
+        hash: &str,
+        code: &Code<'_>,
+    ) -> Result<(), StateError> {
         let why = if exercise.former_parts.is_empty() {
             format!("part {number} passed")
         } else {
             format!("part {number} of {} passed", exercise.parts.len())
         };
 
-        let saved = self.save_judged(entry, code, &why)?;
+        let saved = self.save_judged(code, &why, at, hash)?;
         self.transact(|transaction, _| {
             let original_before = transaction.progress().parts_passed(&exercise.name);
-            transaction.log(entry);
+            if let Some(attempt) = attempt {
+                transaction.log(attempt);
+            }
             transaction.change(|progress| progress.pass_parts_of(exercise, number));
             let original_after = transaction.progress().parts_passed(&exercise.name);
 
@@ -169,12 +198,11 @@ impl Store {
     /// can still be recorded.
     fn save_judged(
         &mut self,
-        entry: &Entry<'_>,
         code: &Code<'_>,
         why: &str,
+        at: Timestamp,
+        hash: &str,
     ) -> Result<Result<String, StateError>, StateError> {
-        let at = entry.time().unwrap_or_else(Timestamp::now);
-
         let _lock = self.lock()?;
         let saved = snapshots::save(
             &*self.disk,
@@ -183,7 +211,7 @@ impl Store {
             code.contents,
             why,
             at,
-            &entry.hash,
+            hash,
         );
         Ok(saved.map(|path| self.snapshot_name(&path)))
     }

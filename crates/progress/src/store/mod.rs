@@ -2,6 +2,7 @@
 
 mod code;
 mod conflicts;
+mod later_passes;
 mod legacy_snapshots;
 mod part_solutions;
 mod transaction;

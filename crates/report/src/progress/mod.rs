@@ -79,8 +79,10 @@ struct EffortJson<'a> {
     difficulty: &'a str,
     status: &'a str,
     skipped: bool,
-    /// Whether it is unfinished. Its status is still `pending`.
+    /// Whether it has any of the learner's work. Its status is still `pending`.
     started: bool,
+    #[serde(skip)]
+    is_waiting: bool,
     parts_passed: usize,
     attempts: u32,
     hints: u32,
@@ -95,7 +97,13 @@ impl EffortJson<'_> {
 
     /// Returns the status for people to read.
     fn shown_status(&self) -> &str {
-        if self.started { "started" } else { self.status }
+        if self.is_waiting {
+            "waiting"
+        } else if self.started {
+            "started"
+        } else {
+            self.status
+        }
     }
 }
 
@@ -396,6 +404,7 @@ fn effort<'a>(context: &'a Context, activity: &Activity, exercise: &'a Exercise)
         status: context.status(exercise).name(),
         skipped: is_skipped(context.store.progress(), exercise),
         started: is_started(context.store.progress(), activity, &exercise.name),
+        is_waiting: context.store.progress().is_waiting(&exercise.name),
         parts_passed: passed_parts(&context.store, exercise),
         attempts: effort.map_or(0, |effort| effort.attempts),
         hints: context.store.progress().hints_shown(&exercise.name),

@@ -1,14 +1,16 @@
 //! Finds the exercises that the learner has started but not passed, on their roadmap or outside it.
 
+use std::cell::LazyCell;
 use std::cmp::Reverse;
 
-use backlings_course::{Course, Exercise};
+use backlings_course::Course;
 use backlings_progress::{Activity, Progress};
 use jiff::Timestamp;
 
-use crate::roadmap_exercises;
+use crate::{PassedParts, Sequence, roadmap_exercises};
 
-/// An exercise that is pending, and has passed a part or has the learner's code.
+/// An exercise that is pending, and has passed a part, has the learner's code or was reset behind their
+/// place.
 #[derive(Clone, Debug)]
 pub struct Unfinished {
     pub name: String,
@@ -19,6 +21,8 @@ pub struct Unfinished {
     pub is_on_roadmap: bool,
     /// Whether it is a stage that only needs its check.
     pub is_waiting: bool,
+    /// Whether the learner has reset it, and hasn't started it again.
+    pub was_reset: bool,
     pub last_attempt: Option<Timestamp>,
 }
 
@@ -30,13 +34,15 @@ impl Unfinished {
         }
 
         match self.parts_passed {
+            0 if self.was_reset => "reset".into(),
             0 => "started".into(),
             passed => format!("{passed}/{} parts", self.parts),
         }
     }
 }
 
-/// Returns whether an exercise is unfinished. One that the learner has skipped since isn't.
+/// Returns whether a pending exercise has any of the learner's work. One that they have skipped since
+/// doesn't count.
 pub fn is_started(progress: &Progress, activity: &Activity, name: &str) -> bool {
     if progress.is_done(name) || progress.is_skipped(name) {
         return false;
@@ -49,27 +55,40 @@ pub fn is_started(progress: &Progress, activity: &Activity, name: &str) -> bool 
     progress.has_passed_parts(name) || effort.is_some_and(|effort| effort.has_own_code)
 }
 
-/// Returns how many parts of a pending exercise have passed. The last part only passes with its exercise.
-fn parts_passed(progress: &Progress, exercise: &Exercise) -> usize {
-    let most = exercise.parts.len().saturating_sub(1);
-    progress.passed_parts_of(exercise).min(most)
+/// Returns whether an exercise is pending before the learner's place, so that it won't come up by itself.
+fn is_left_behind(progress: &Progress, sequence: &Sequence, name: &str) -> bool {
+    let place = progress
+        .place_before_review()
+        .or(progress.current.as_deref());
+    let place_position = place.and_then(|place| sequence.position(place));
+
+    match (sequence.position(name), place_position) {
+        (Some(position), Some(place_position)) => {
+            position < place_position && !sequence.is_done(name)
+        }
+        _ => false,
+    }
 }
 
 /// Returns the unfinished exercises, most recent first.
 pub fn unfinished(course: &Course, progress: &Progress, activity: &Activity) -> Vec<Unfinished> {
     let roadmap = roadmap_exercises(course, progress);
+    let sequence = LazyCell::new(|| Sequence::of(course, progress));
 
     let mut started_exercises = Vec::new();
     for exercise in course.exercises() {
         let name = &exercise.name;
-        if is_started(progress, activity, name) {
+        let is_started = is_started(progress, activity, name);
+        let was_reset = activity.exercises.get(name).is_some_and(|it| it.was_reset);
+        if is_started || (was_reset && is_left_behind(progress, &sequence, name)) {
             started_exercises.push(Unfinished {
                 name: name.clone(),
                 title: exercise.title.clone(),
-                parts_passed: parts_passed(progress, exercise),
+                parts_passed: PassedParts::of(progress, exercise).count,
                 parts: exercise.parts.len(),
                 is_on_roadmap: roadmap.iter().any(|it| it.name == *name),
                 is_waiting: progress.is_waiting(name),
+                was_reset: !is_started,
                 last_attempt: activity.exercises.get(name).and_then(|effort| effort.last),
             });
         }

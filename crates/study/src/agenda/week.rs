@@ -124,9 +124,9 @@ pub fn next_exercises(course: &Course, progress: &Progress) -> Vec<String> {
     let place = progress
         .place_before_review()
         .or(progress.current.as_deref());
-    let current = place.unwrap_or_default();
-    let is_pending = sequence.contains(current) && !sequence.has_passed_own_tests(current);
-    let all = std::iter::successors(Some(current.to_string()), |last| {
+    let current = sequence.resume_at(place.unwrap_or_default()).to_string();
+    let is_pending = sequence.contains(&current) && !sequence.has_passed_own_tests(&current);
+    let all = std::iter::successors(Some(current), |last| {
         if sequence.contains(last) {
             sequence.done.insert(last.clone());
         }

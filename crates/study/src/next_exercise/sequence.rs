@@ -23,6 +23,8 @@ pub struct Sequence {
     prerequisites: HashMap<String, String>,
     /// The stages that keep their turn when they are blocked, because they offer starting code.
     entry_stages: HashSet<String>,
+    /// The stages that the learner has skipped, although others build on them.
+    skipped_stages: HashSet<String>,
     /// The exercises that have passed, including those outside the sequence.
     pub done: HashSet<String>,
     /// The stages that have passed their own tests, and are waiting for the others.
@@ -106,6 +108,7 @@ impl Sequence {
             // After a skipped stage, this one keeps its turn, because it offers starting code.
             if progress.is_skipped(&previous.name) {
                 self.entry_stages.insert(stage.name.clone());
+                self.skipped_stages.insert(previous.name.clone());
             }
         }
         self
@@ -153,12 +156,20 @@ impl Sequence {
         self.is_done(exercise) || self.is_waiting(exercise)
     }
 
+    /// Returns the stages that `exercise` builds on, from the latest to the earliest.
+    fn prerequisites_of(&self, exercise: &str) -> impl Iterator<Item = &str> + use<'_> {
+        let previous = |name: &str| self.prerequisites.get(name).map(String::as_str);
+        std::iter::successors(previous(exercise), move |name| previous(name))
+    }
+
+    /// Returns whether `exercise` builds on `stage`, directly or through other stages.
+    pub fn needs(&self, exercise: &str, stage: &str) -> bool {
+        self.prerequisites_of(exercise).any(|name| name == stage)
+    }
+
     /// Returns whether a waiting stage builds on `exercise`, which will pass along with it.
     fn precedes_waiting_stage(&self, exercise: &str) -> bool {
-        self.waiting.iter().any(|stage| {
-            let previous = |name: &&String| self.prerequisites.get(*name);
-            std::iter::successors(previous(&stage), previous).any(|name| name == exercise)
-        })
+        self.waiting.iter().any(|stage| self.needs(stage, exercise))
     }
 
     pub fn has_passed(&self, step: &Step) -> bool {
@@ -166,19 +177,37 @@ impl Sequence {
         self.is_done(&step.exercise) || parts.is_some_and(|&passed| step.is_among(passed))
     }
 
-    /// Returns the stage that `exercise` builds on, if that is still pending. Neither has to be in
-    /// the sequence.
+    /// Returns the earliest stage that `exercise` needs, and that isn't done, waiting or skipped. The
+    /// stages before a waiting one pass along with it.
+    fn needed_stage(&self, exercise: &str) -> Option<&str> {
+        self.prerequisites_of(exercise)
+            .take_while(|stage| !self.is_waiting(stage))
+            .filter(|stage| !self.is_done(stage) && !self.skipped_stages.contains(*stage))
+            .last()
+    }
+
+    /// Returns the stage whose code `exercise` lacks: the one to pass first, or else a skipped one that
+    /// it builds on. Neither has to be in the sequence.
     pub fn blocked_by(&self, exercise: &str) -> Option<&str> {
-        let prerequisite = self.prerequisites.get(exercise)?;
-        if self.has_passed_own_tests(prerequisite) {
-            return None;
+        let previous = self.prerequisites.get(exercise)?;
+        if self.has_passed_own_tests(previous) {
+            return self.needed_stage(exercise);
         }
-        Some(prerequisite)
+        self.needed_stage(exercise).or(Some(previous))
     }
 
     /// Returns whether an exercise is blocked, and has no starting code to offer instead.
     pub fn is_postponed(&self, exercise: &str) -> bool {
         self.blocked_by(exercise).is_some() && !self.entry_stages.contains(exercise)
+    }
+
+    /// Returns the exercise that a learner who is at `place` can pass next. That is `place` itself,
+    /// unless it needs an earlier stage.
+    pub fn resume_at<'s>(&'s self, place: &'s str) -> &'s str {
+        if !self.is_postponed(place) {
+            return place;
+        }
+        self.needed_stage(place).unwrap_or(place)
     }
 
     /// Returns the steps that aren't done, in order.
@@ -244,6 +273,13 @@ pub fn current_exercise<'c>(course: &'c Course, progress: &Progress) -> Option<&
     course.exercise(&next.exercise)
 }
 
+/// Returns the name of the exercise that the learner continues with when they come back, if they have a
+/// place.
+pub fn exercise_to_resume(course: &Course, progress: &Progress) -> Option<String> {
+    let place = progress.current.as_deref()?;
+    Some(Sequence::of(course, progress).resume_at(place).into())
+}
+
 /// Makes the step that follows the exercise `after` the current one, if any step is pending.
 pub fn advance_sequence(course: &Course, progress: &mut Progress, after: &str) {
     if let Some(next) = Sequence::of(course, progress).next(Some(after)) {
@@ -262,6 +298,26 @@ pub fn resume_sequence(course: &Course, progress: &mut Progress, place: &str) {
     if was_detour {
         // The screen of the passed review has to lead here too.
         progress.return_to.clone_from(&progress.current);
+    }
+}
+
+/// Moves the learner's place back if it needs one of the stages that have just become pending again.
+pub fn return_to_needed_stage(course: &Course, progress: &mut Progress, reopened: &[&str]) {
+    let sequence = Sequence::of(course, progress);
+    let Some(place) = progress
+        .place_before_review()
+        .or(progress.current.as_deref())
+    else {
+        return;
+    };
+
+    let is_affected = reopened.iter().any(|stage| sequence.needs(place, stage));
+    if is_affected && let Some(stage) = sequence.needed_stage(place) {
+        if progress.is_at_review() {
+            progress.return_to = Some(stage.into());
+        } else {
+            progress.set_current(stage);
+        }
     }
 }
 
@@ -324,6 +380,28 @@ mod tests {
 
         sequence.done.extend(["three".into(), "other".into()]);
         assert_eq!(next(&sequence, "other"), Some("two"));
+    }
+
+    #[test]
+    fn a_stage_needs_the_earliest_one_that_is_not_done_waiting_or_skipped() {
+        let mut sequence = Sequence::new(["one", "two", "three", "four"]);
+        sequence.require("two", "one");
+        sequence.require("three", "two");
+        sequence.require("four", "three");
+        assert_eq!(sequence.resume_at("four"), "one");
+
+        sequence.done.extend(["two".into(), "three".into()]);
+        assert_eq!(sequence.resume_at("four"), "one");
+        assert_eq!(next(&sequence, "three"), Some("one"));
+
+        sequence.skipped_stages.insert("one".into());
+        assert_eq!(sequence.resume_at("four"), "four");
+
+        sequence.skipped_stages.clear();
+        sequence.done.clear();
+        sequence.waiting.insert("two".into());
+        assert_eq!(sequence.resume_at("four"), "three");
+        assert_eq!(sequence.resume_at("three"), "three");
     }
 
     #[test]

@@ -5,9 +5,9 @@ use backlings_judge::{Verdict, VerdictKind};
 
 use crate::style::{Mark, Style, Tone};
 
-/// Turns the usual headline into one about the current part, if there is one.
+/// Turns the usual headline into one about the failing part, if there is one.
 pub(super) fn headline(verdict: &Verdict, usual: (Mark, String), style: &Style) -> (Mark, String) {
-    let Some(number) = verdict.current_part() else {
+    let Some(number) = verdict.failing_part() else {
         return usual;
     };
 
@@ -37,15 +37,19 @@ pub(super) fn headline(verdict: &Verdict, usual: (Mark, String), style: &Style) 
     let total = verdict.parts.len();
     let title = &verdict.parts[number - 1].title;
     let dot = style.mark(Mark::Dot);
+    if verdict.broken_part().is_some() {
+        let text = format!("Part {number} passed before, but fails now: {title} {dot} {outcome}");
+        return (Mark::Failed, text);
+    }
     (
         mark,
         format!("Part {number} of {total}: {title} {dot} {outcome}"),
     )
 }
 
-/// Renders the line that names the parts before the current one.
+/// Renders the line that names the parts before the failing one.
 pub(super) fn passed(verdict: &Verdict, style: &Style) -> Option<String> {
-    let what = match verdict.current_part()? - 1 {
+    let what = match verdict.failing_part()? - 1 {
         0 => return None,
         1 => "Part 1 passed".into(),
         2 => "Parts 1 and 2 passed".into(),

@@ -6,12 +6,11 @@ use std::process::Command;
 
 use backlings_base::logging::LogError;
 use backlings_judge::Location;
-use backlings_study::open_part;
 use backlings_ui::editor::{Editor, EditorError, Host, NoEditor, Position, Running};
 use backlings_ui::prompt;
 use backlings_workspace::projects::{FilesToEdit, ProjectCode};
 use backlings_workspace::setup::AutoOpen;
-use backlings_workspace::{feedback, reading};
+use backlings_workspace::{answers, feedback, reading};
 
 use super::EffectRunner;
 use crate::session::{Event, Notice};
@@ -125,7 +124,7 @@ impl EffectRunner {
         }
 
         let files = FilesToEdit::of(self.working_copy(item));
-        let file = open_part(&self.store, exercise)
+        let file = answers::current_part(self.working_copy(item), self.progress())
             .and_then(|part| files.to_open(part))
             .unwrap_or_else(|| ProjectCode::new(&self.workspace, course, exercise).file_to_open());
         Position::start(root.join(file))

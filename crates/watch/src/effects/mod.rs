@@ -28,7 +28,7 @@ use backlings_judge::{Judge, Sources, StageScope, TestPlan, Verdict};
 use backlings_progress::{Entry, Event as Logged, Progress, Store};
 use backlings_study::interview::Help;
 use backlings_study::note::Audience;
-use backlings_study::{LearnerSpeed, activity, arrival_note};
+use backlings_study::{LearnerSpeed, activity, arrival_note, passed_parts};
 use backlings_ui::terminal::{Terminal, with_default_stop};
 use backlings_workspace::files::Saved;
 use backlings_workspace::judging::{self, Occasion};
@@ -422,6 +422,7 @@ impl EffectRunner {
             return Some(Event::StageCheck(CheckEvent::Postponed));
         }
 
+        plan.parts_passed_before = passed_parts(&self.store, exercise);
         if !self.allows_checks() {
             plan.stage_scope = StageScope::All;
         }

@@ -81,6 +81,25 @@ fn first_item(
     list.item(&next_step.exercise)
 }
 
+/// Returns whether a command in another terminal, such as `review` or `undo`, has chosen another
+/// exercise than the `shown` one. After a pass, the learner decides when to go on.
+pub(crate) fn was_sent_elsewhere(shown: &str, before: &Progress, progress: &Progress) -> bool {
+    if progress.current == before.current || progress.current.as_deref() == Some(shown) {
+        return false;
+    }
+
+    let has_new_pass = progress
+        .done
+        .iter()
+        .any(|(name, done)| before.done.get(name) != Some(done));
+    let has_lost_wait = before
+        .waiting_stages()
+        .any(|stage| !progress.has_passed_own_tests(stage));
+    let has_only_moved =
+        progress.done == before.done && progress.review == before.review && !has_lost_wait;
+    !has_new_pass && !has_only_moved
+}
+
 impl EffectRunner {
     /// Checks off new passes in the index, and returns any notes. This runs on a tick rather than
     /// after a verdict, so that no save waits for it.
@@ -100,6 +119,7 @@ impl EffectRunner {
 
         let before = std::mem::replace(&mut self.last_progress, progress.clone());
         let course = self.exercise_list.course();
+        let shown = &self.exercise(self.current).name;
         if progress.languages != before.languages {
             Some(Reload::Language)
         } else if self.mode.mock().is_some() {
@@ -108,28 +128,13 @@ impl EffectRunner {
             Some(Reload::Order)
         } else if self.exercise_list.is_outdated(progress) {
             Some(Reload::Sequence)
-        } else if progress.bypassed != before.bypassed || self.was_sent_elsewhere(&before) {
+        } else if progress.bypassed != before.bypassed
+            || was_sent_elsewhere(shown, &before, progress)
+        {
             Some(Reload::Place)
         } else {
             None
         }
-    }
-
-    /// Returns whether a command in another terminal, such as `review` or `undo`, has chosen another
-    /// exercise than the one on screen. After a pass, the learner decides when to go on.
-    fn was_sent_elsewhere(&self, before: &Progress) -> bool {
-        let progress = self.store.progress();
-        let shown = &self.exercise(self.current).name;
-        if progress.current == before.current || progress.current.as_ref() == Some(shown) {
-            return false;
-        }
-
-        let has_new_pass = progress
-            .done
-            .iter()
-            .any(|(name, done)| before.done.get(name) != Some(done));
-        let has_only_moved = progress.done == before.done && progress.review == before.review;
-        !has_new_pass && !has_only_moved
     }
 
     /// Lists the exercises again while the learner is at `current_name`, and queues the notices

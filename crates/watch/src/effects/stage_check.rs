@@ -1,7 +1,7 @@
 //! Checks a waiting stage in the background, while the learner works on the next step.
 //!
-//! The progress says which stages are waiting, and with which code. A check runs whenever that code is
-//! on disk, so a restart, an `undo` or another terminal needs no special handling.
+//! The progress says which stages are waiting, and with which code. A check runs whenever suitable code
+//! is on disk, so a restart, an `undo` or another terminal needs no special handling.
 
 use std::collections::HashMap;
 use std::sync::Arc;

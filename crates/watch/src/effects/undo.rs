@@ -2,6 +2,7 @@
 
 use anyhow::Result;
 use backlings_progress::Direction;
+use backlings_study::passed_parts;
 use backlings_workspace::files::Saved;
 use backlings_workspace::rewind;
 use jiff::Timestamp;
@@ -12,7 +13,7 @@ use crate::session::{Event, Notice, Question, Reload, ResetSize};
 impl EffectRunner {
     pub(super) fn reset(&mut self, item: usize, size: ResetSize) -> Result<Vec<Event>> {
         let name = self.exercise(item).name.clone();
-        let part = self.progress().passed_parts_of(self.exercise(item)) + 1;
+        let part = passed_parts(&self.store, self.exercise(item)) + 1;
 
         let (copy, store) = self.editing(item);
         let (saved, action) = match size {

@@ -15,6 +15,7 @@ use std::time::{Duration, Instant, SystemTime};
 
 use backlings_base::logging::{LogError, Milestone};
 use backlings_study::LearnerSpeed;
+use backlings_study::exercise_to_resume;
 use backlings_ui::editor::Editor;
 use backlings_ui::keyboard::{Input, Key};
 use backlings_ui::terminal::Terminal;
@@ -61,7 +62,7 @@ pub fn run(mut context: Context, options: Options, reopen: Reopen<'_>) -> anyhow
     let installation = Installation::current();
     let rename_notice = update_notice::renamed(&workspace, &course, &mut store);
 
-    let (mode, start) = starting_point(&options, store.progress().current.clone());
+    let (mode, start) = starting_point(&options, exercise_to_resume(&course, store.progress()));
     let (exercise_list, listing) =
         reload::list(Arc::new(course), store.progress(), &mode, start.as_deref())?;
 

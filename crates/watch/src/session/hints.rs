@@ -55,7 +55,7 @@ impl Session {
     }
 
     pub(crate) fn offered_hints(&self) -> Vec<usize> {
-        hints::offered(&self.item().hints, self.open_part())
+        hints::offered(&self.item().hints, self.current_part())
     }
 
     /// Returns the hint that was shown last, leaving out those for other parts.

@@ -255,12 +255,12 @@ impl Session {
         } else {
             None
         };
-        let next = resume_at.unwrap_or(self.current.item + 1);
 
-        if next < self.items.len() {
+        if let Some(next) = resume_at.or_else(|| self.next_to_browse()) {
             let mut notice = None;
             if !self.sequence.has_passed_own_tests(&item.name) {
-                let key = if resume_at.is_some() { 'l' } else { 'p' };
+                let is_adjacent = resume_at.is_none() && next == self.current.item + 1;
+                let key = if is_adjacent { 'p' } else { 'l' };
                 let text = format!("{} stays pending. Press {key} to go back to it.", item.name);
                 notice = Some(Notice::info(text));
             }
@@ -271,12 +271,25 @@ impl Session {
             return effects;
         }
 
+        let is_last = self.current.item + 1 == self.items.len();
         let text = match self.pending_after(self.current.item) {
+            _ if !is_last => "The remaining stages need this one. Press l to choose any exercise.",
             Some(_) => "This is the last exercise. Press l to see what's still pending.",
             None => "This is the last exercise.",
         };
         self.notice = Some(Notice::info(text));
         Vec::new()
+    }
+
+    /// Returns the following item. Leaving a stage for later also leaves the stages that need it.
+    fn next_to_browse(&self) -> Option<usize> {
+        let name = &self.item().name;
+        let is_left_pending = !self.sequence.has_passed_own_tests(name);
+
+        (self.current.item + 1..self.items.len()).find(|&next| {
+            let needs_this_stage = self.sequence.needs(&self.items[next].name, name);
+            !(is_left_pending && needs_this_stage)
+        })
     }
 
     fn previous(&mut self) -> Vec<Effect> {

@@ -470,7 +470,7 @@ impl Session {
             verdict,
             Some(VerdictKind::Environment { .. } | VerdictKind::CompileFailed)
         );
-        self.current.untouched && self.current.read_error.is_none() && !error
+        self.is_at_start() && self.current.read_error.is_none() && !error
     }
 
     /// Whether the item belongs to a chapter in which no exercise is done yet.

@@ -4,6 +4,7 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use backlings_judge::Verdict;
+use backlings_study::PassedParts;
 use backlings_ui::markdown;
 use backlings_workspace::judging::Occasion;
 
@@ -21,14 +22,20 @@ pub(crate) struct EarlyPass {
 }
 
 impl Session {
-    fn current_part(&self) -> Option<usize> {
-        self.current.verdict.as_ref()?.verdict.current_part()
+    fn failing_part(&self) -> Option<usize> {
+        self.current.verdict.as_ref()?.verdict.failing_part()
     }
 
-    /// Returns the path of the file that the current part is named after, as in a shell exercise.
+    /// Returns the number of the part that fails, if that comes before the current one.
+    pub(crate) fn broken_part(&self) -> Option<usize> {
+        let current = self.current_part()?;
+        self.failing_part().filter(|&failing| failing < current)
+    }
+
+    /// Returns the path of the file that the failing part is named after, as in a shell exercise.
     pub(crate) fn file_of_part(&self) -> Option<String> {
         let parts = &self.current.verdict.as_ref()?.verdict.parts;
-        let title = &parts.get(self.current_part()? - 1)?.title;
+        let title = &parts.get(self.failing_part()? - 1)?.title;
 
         let item = self.item();
         let (dir, _) = item.path.rsplit_once('/')?;
@@ -40,9 +47,9 @@ impl Session {
     pub(super) fn part_to_test(&self) -> Option<usize> {
         // The first run starts before the details, which have the parts, are loaded.
         if !self.is_done(self.item()) || self.current.details.in_review {
-            Some(self.parts_passed() + 1)
+            Some(self.recorded_parts() + 1)
         } else {
-            self.current_part()
+            self.failing_part()
         }
     }
 
@@ -87,21 +94,28 @@ impl Session {
         vec![Effect::Record(self.current.item, judged, Occasion::Looking)]
     }
 
-    pub(super) fn parts_passed(&self) -> usize {
+    fn recorded_parts(&self) -> usize {
         let passed = self.sequence.parts.get(&self.item().name);
         passed.copied().unwrap_or(0)
     }
 
-    /// Returns the number of the part to work on, unless the exercise has none or is done.
-    pub(crate) fn open_part(&self) -> Option<usize> {
+    pub(super) fn passed_parts(&self) -> PassedParts {
         let details = &self.current.details;
-        let reached = if self.current.untouched {
-            1
-        } else {
-            self.current_part().unwrap_or(self.parts_passed() + 1)
-        };
-        let is_open = !self.is_done(self.item()) || details.in_review;
-        (is_open && !details.parts.is_empty()).then(|| reached.min(details.parts.len()))
+        let has_passed_all =
+            self.sequence.has_passed_own_tests(&self.item().name) && !details.in_review;
+        PassedParts::new(details.parts.len(), self.recorded_parts(), has_passed_all)
+    }
+
+    /// Returns the number of the part that the header, the hints and the solution are about.
+    pub(crate) fn current_part(&self) -> Option<usize> {
+        // The verdict may be about another language's version, whose details have just been replaced.
+        let parts = self.passed_parts();
+        parts.current(self.failing_part().filter(|&number| number <= parts.total))
+    }
+
+    /// Whether the exercise is as it began. One whose code is gone still has its passed parts.
+    pub(crate) fn is_at_start(&self) -> bool {
+        self.current.untouched && self.recorded_parts() == 0
     }
 
     /// Opens the pass screen if a verdict passes a part for the first time.
@@ -115,8 +129,9 @@ impl Session {
     }
 
     fn passes_new_part(&self, verdict: &Verdict) -> bool {
-        let is_new = verdict.passed_parts().unwrap_or(0) > self.parts_passed();
-        is_new && self.open_part().is_some() && !self.current.untouched
+        let passed = self.passed_parts();
+        let is_new = verdict.passed_parts().unwrap_or(0) > passed.count;
+        is_new && !passed.are_all() && !self.current.untouched
     }
 
     /// Returns the Markdown that says how to see a part of the current exercise work.
@@ -129,10 +144,10 @@ impl Session {
         self.passed.is_none() && self.current.passed_part.is_some()
     }
 
-    /// Returns the problem statement, led by the rules of the open part.
+    /// Returns the problem statement, led by the rules of the current part.
     pub(super) fn statement(&self) -> String {
         let details = &self.current.details;
-        match self.open_part().map(|it| (it, &details.rules[it - 1])) {
+        match self.current_part().map(|it| (it, &details.rules[it - 1])) {
             Some((number, rules)) if !rules.is_empty() => format!(
                 "## Part {number}: {}\n\n{rules}\n## The whole {}\n\n{}",
                 details.parts[number - 1],

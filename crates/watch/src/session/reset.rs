@@ -47,7 +47,7 @@ impl Session {
 
     /// Returns the number of passed parts, if the exercise is unfinished and has any.
     pub(crate) fn parts_to_keep(&self) -> Option<usize> {
-        let passed = self.parts_passed();
-        (passed > 0 && self.open_part().is_some()).then_some(passed)
+        let passed = self.passed_parts();
+        (passed.count > 0 && !passed.are_all()).then_some(passed.count)
     }
 }

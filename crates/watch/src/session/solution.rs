@@ -34,10 +34,10 @@ impl Session {
         Vec::new()
     }
 
-    /// Returns the open part, if it has a solution of its own.
+    /// Returns the current part, if it has a solution of its own.
     fn part_with_solution(&self) -> Option<PartNumber> {
         let details = &self.current.details;
-        let number = self.open_part()?;
+        let number = self.current_part()?;
         let has_solution = details.code_offers.part_solutions.contains(&number);
         has_solution.then_some(PartNumber {
             number,
@@ -48,7 +48,7 @@ impl Session {
     /// Returns the question to ask before showing the solution to a pending exercise.
     pub(crate) fn solution_question(&self) -> String {
         let name = &self.item().name;
-        let question = match (self.part_with_solution(), self.open_part()) {
+        let question = match (self.part_with_solution(), self.current_part()) {
             (Some(PartNumber { number, .. }), _) => {
                 format!("Show the solution to part {number} only?")
             }
@@ -64,18 +64,10 @@ impl Session {
     }
 
     fn take_advice(&self) -> String {
-        let Some(mut command) = self.current.details.code_offers.take.clone() else {
-            return String::new();
-        };
-
-        // Without a number, the command would skip a part that passed once and now fails again.
-        if let Some(part) = self.part_with_solution()
-            && part.number <= self.parts_passed()
-            && command.ends_with("--part")
-        {
-            command += &format!("={}", part.number);
+        match &self.current.details.code_offers.take {
+            Some(command) => format!(" To continue from its code, run `{command}`."),
+            None => String::new(),
         }
-        format!(" To continue from its code, run `{command}`.")
     }
 
     pub(super) fn reveal_solution(&mut self) -> Vec<Effect> {

@@ -4,7 +4,7 @@ use std::sync::Arc;
 
 use backlings_judge::StageScope;
 
-use super::{Effect, Judged, Notice, Session, Work};
+use super::{Effect, Judged, Notice, Overlay, Session, Work};
 
 /// News about the check of a waiting stage.
 #[derive(Clone, Debug)]
@@ -93,6 +93,14 @@ impl Session {
             self.current.verdict = Some(Arc::clone(&judged));
         }
 
+        let stage = &judged.verdict.exercise;
+        if !judged.verdict.passed()
+            && self.sequence.blocked_by(&self.item().name).is_some()
+            && self.sequence.needs(&self.item().name, stage)
+        {
+            return self.return_to_failed_stage(stage);
+        }
+
         let mut effects = self.judge_postponed();
         if judged.verdict.passed() {
             effects.extend(self.confirm_pass(judged));
@@ -107,6 +115,19 @@ impl Session {
         }
 
         self.refresh_pager();
+        effects
+    }
+
+    /// Leaves a stage that can't pass any more, because one that it needs has failed its check.
+    fn return_to_failed_stage(&mut self, stage: &str) -> Vec<Effect> {
+        let left = self.item().name.clone();
+        // The learner may be in the middle of a chapter.
+        let pager = self.overlay.take_if(|it| matches!(it, Overlay::Pager(_)));
+
+        let effects = self.open_exercise(stage.into());
+        self.overlay = pager;
+        let text = format!("{stage} failed its check, and {left} needs it.");
+        self.deferred_notice = Some(Notice::warn(text));
         effects
     }
 

@@ -76,7 +76,7 @@ fn main_lines(session: &Session, rows: usize) -> Vec<String> {
         new_incident(session, rows)
     } else if session.is_not_started() {
         not_started(session, rows)
-    } else if session.current.untouched && session.has_statement() {
+    } else if session.is_at_start() && session.has_statement() {
         error_and_statement(session, rows)
     } else {
         part_pass::lines(session, rows).unwrap_or_else(|| verdict_body(session, rows))
@@ -383,6 +383,15 @@ fn patch_offer(session: &Session) -> Option<Vec<String>> {
     Some(notice::full_width(session, &Notice::note(&note)))
 }
 
+/// Says where the help is for an earlier part that fails.
+fn broken_part_remark(session: &Session) -> Option<Vec<String>> {
+    let broken = session.broken_part()?;
+    let current = session.current_part()?;
+    let text =
+        format!("You are at part {current}. Press a for the rules and hints of part {broken}.");
+    Some(notice::full_width(session, &Notice::info(text)))
+}
+
 fn builds_on(previous: &str) -> String {
     format!("This stage builds on {previous}. Pass that first.")
 }
@@ -464,6 +473,10 @@ fn verdict_body(session: &Session, rows: usize) -> Vec<String> {
         lines.extend(warning);
     } else if let Some(reminder) = previous_stage_reminder(session) {
         lines.extend(reminder);
+    } else if let Some(remark) = broken_part_remark(session)
+        && remark.len() + layout::failure_rows(session) <= rows
+    {
+        lines.extend(remark);
     }
 
     let height = rows.saturating_sub(lines.len());

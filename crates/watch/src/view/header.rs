@@ -40,7 +40,7 @@ struct Header<'a> {
     index: usize,
     item: &'a Item,
     /// The number of the part that the learner is working on.
-    open_part: Option<usize>,
+    current_part: Option<usize>,
 }
 
 impl<'a> Header<'a> {
@@ -48,8 +48,8 @@ impl<'a> Header<'a> {
         let passed = session.passed.as_ref().map(|pass| pass.item);
         let solved = session.debrief().map(|debrief| debrief.item);
         let index = passed.or(solved).unwrap_or(session.current.item);
-        let open_part = if passed.is_none() {
-            session.open_part()
+        let current_part = if passed.is_none() {
+            session.current_part()
         } else {
             None
         };
@@ -58,7 +58,7 @@ impl<'a> Header<'a> {
             session,
             index,
             item: &session.items[index],
-            open_part,
+            current_part,
         }
     }
 
@@ -147,7 +147,7 @@ impl<'a> Header<'a> {
         }
 
         let steps = session.sequence.steps_of(&item.name);
-        if self.open_part.is_some() && steps.len() > 1 {
+        if self.current_part.is_some() && steps.len() > 1 {
             let step = self.step();
             facts.push(format!("part {step}/{}", steps.len()));
             facts.push(format!("{} min", steps[step - 1].minutes));
@@ -187,7 +187,7 @@ impl<'a> Header<'a> {
     /// Returns which of the exercise's own steps the learner is at, counted from 1.
     fn step(&self) -> usize {
         let steps = self.session.sequence.steps_of(&self.item.name).len();
-        self.open_part.map_or(steps, |number| number.min(steps))
+        self.current_part.map_or(steps, |number| number.min(steps))
     }
 
     /// Names what the position counts.

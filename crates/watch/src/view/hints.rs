@@ -13,7 +13,7 @@ pub(super) fn lines(session: &Session, index: usize) -> Vec<String> {
         return Vec::new();
     };
 
-    let title = capitalized(&hints::label(all, index, session.open_part()));
+    let title = capitalized(&hints::label(all, index, session.current_part()));
     let text = hint.text_for(session.current.details.stack);
     let mut lines = vec![session.style.strong(Tone::Info, title)];
     lines.extend(markdown::lines(&text, session.size.width, &session.style));

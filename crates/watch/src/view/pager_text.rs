@@ -70,6 +70,7 @@ fn detail_lines(session: &Session) -> Vec<String> {
         lines.push(String::new());
     }
     lines.extend(hints::seen(session));
+    lines.extend(broken_part_help(session));
     lines.extend(main_details(session));
 
     match &session.current.verdict {
@@ -86,6 +87,30 @@ fn detail_lines(session: &Session) -> Vec<String> {
     // The explanation of an earlier exercise doesn't belong with this one's verdict.
     if !session.is_previous_pass_shown() {
         lines.extend(after_lines(session));
+    }
+    lines
+}
+
+/// Renders the rules and the hints of an earlier part that fails. The other keys stay on the current one.
+fn broken_part_help(session: &Session) -> Vec<String> {
+    let Some(number) = session.broken_part() else {
+        return Vec::new();
+    };
+
+    let details = &session.current.details;
+    let title = &details.parts[number - 1].title;
+    let rules = &details.rules[number - 1];
+    let text = format!("## Part {number}, which passed before: {title}\n\n{rules}");
+
+    let mut lines = markdown::lines(&text, session.size.width, &session.style);
+    lines.push(String::new());
+    for (index, hint) in session.item().hints.iter().enumerate() {
+        // The hints that are for the current part too unlock as usual.
+        let is_offered = session.offered_hints().contains(&index);
+        if hint.parts.contains(&number) && !is_offered {
+            lines.extend(hints::lines(session, index));
+            lines.push(String::new());
+        }
     }
     lines
 }

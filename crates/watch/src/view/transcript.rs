@@ -179,7 +179,7 @@ fn introduction(session: &Session) -> Vec<String> {
     let details = &session.current.details;
 
     let mut lines = message(&format!("Exercise {}: {}", item.name, item.title));
-    if session.current.untouched && !details.statement.is_empty() {
+    if session.is_at_start() && !details.statement.is_empty() {
         lines.push(String::new());
         lines.extend(prose(markdown::without_title(&details.statement), session));
         lines.push(String::new());

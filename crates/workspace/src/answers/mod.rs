@@ -1,9 +1,12 @@
-//! Finds the learner's answer to an exercise: whether they have started it, and in which version.
+//! Finds the learner's answer to an exercise: whether they have started it, in which version, and
+//! which part they are at.
 
+mod current_part;
 mod edited_version;
 mod inactive;
 mod started;
 
+pub use current_part::current_part;
 pub use edited_version::{
     ignored_version_note, select_working_version, version_note, version_to_judge,
     version_to_recheck, working_version,
@@ -11,6 +14,7 @@ pub use edited_version::{
 pub use inactive::prefer_version;
 pub use started::{has_changes, is_started, is_untouched};
 
+pub(crate) use current_part::cache_failing_part;
 pub(crate) use inactive::{
     has_inactive_answer, inactive_answers_file, mark_as_inactive, mark_unselected_as_inactive,
     other_versions, tracks_inactive_answers,

@@ -12,7 +12,7 @@ use backlings_course::{Course, Exercise, Language, hint_steps, hints};
 use backlings_diagnosis::hint_for_error;
 use backlings_judge::{Failure, JudgeStep, Sources, TestPlan, Verdict, VerdictKind};
 use backlings_progress::{StateData, StateError, StateFile, Store};
-use backlings_study::open_part;
+use backlings_study::passed_parts;
 use jiff::Timestamp;
 use serde::{Deserialize, Serialize};
 
@@ -85,14 +85,15 @@ pub fn finished_hints(
     sources: &Sources,
     verdict: &Verdict,
 ) -> Vec<usize> {
-    if let Some(part) = verdict.current_part()
+    if let Some(passed) = verdict.passed_parts()
         && exercise.is_practical()
     {
         // Its steps are its parts, and the stub only has the first one.
+        let passed = passed.max(verdict.parts_passed_before);
         let mut finished = Vec::new();
         for (index, steps) in exercise.hint_steps.iter().enumerate() {
             let last_step = steps.iter().max();
-            if last_step.is_some_and(|step| (*step as usize) < part) {
+            if last_step.is_some_and(|step| *step as usize <= passed) {
                 finished.push(index);
             }
         }
@@ -194,8 +195,10 @@ pub fn hint_advice(
         return Ok(HintAdvice::default());
     };
 
+    let current_part =
+        answers::current_part(context.working_copy(exercise), context.store.progress());
     let skippable_hints = implemented_hints(course, exercise, &sources);
-    let offered_hints = hints::offered(&exercise.hints, open_part(&context.store, exercise));
+    let offered_hints = hints::offered(&exercise.hints, current_part);
     let may_skip_a_hint = exercise.is_practical()
         || next_hint(&offered_hints, seen, &skippable_hints)
             != next_hint(&offered_hints, seen, &[]);
@@ -206,9 +209,10 @@ pub fn hint_advice(
         return Ok(HintAdvice::default());
     }
 
-    let judge = context
-        .judge()?
-        .with_plan(TestPlan::interactive(None, false));
+    let judge = context.judge()?.with_plan(TestPlan {
+        parts_passed_before: passed_parts(&context.store, exercise),
+        ..TestPlan::interactive(None, false)
+    });
     let Ok(verdict) = judge.judge(course, exercise, &sources, &Cancel::new(), on) else {
         return Ok(HintAdvice::default());
     };

@@ -7,15 +7,17 @@ use backlings_base::paths;
 use backlings_course::Exercise;
 use backlings_judge::{Sources, Verdict, VerdictKind};
 use backlings_progress::{
-    Code, Entry, Passed, Progress, Snapshot, SnapshotContents, StateError, Store, original_count,
+    Code, Entry, Event, Passed, Progress, Snapshot, SnapshotContents, StateError, Store,
+    original_count,
 };
 use backlings_study::note::{Audience, Note};
 use backlings_study::{credited_stages, current_names, project_note, servers};
 use jiff::{SignedDuration, Timestamp};
 
 use super::revisions::keep_revision;
+use super::waiting::is_finished_code;
 use crate::interviews::Mocks;
-use crate::projects::{self, ProjectCode};
+use crate::projects::{self, ProjectCode, has_later_reference};
 use crate::setup::CargoPackages;
 use crate::{WorkingCopy, answers, feedback, files, git, reading};
 
@@ -63,6 +65,7 @@ pub fn record(
         ..Recorded::default()
     };
 
+    answers::cache_failing_part(copy, verdict, store.progress());
     if store.progress().is_bypassed(&exercise.name) {
         let stage = exercise.name.clone();
         recorded.note = Some(Note::Bypassed { stage });
@@ -76,7 +79,7 @@ pub fn record(
 
     // A change to the history could keep Git from popping a stash or leaving an old commit.
     let dir = copy.workspace.project_dir(exercise);
-    let ends_wait = ends_wait(exercise, verdict, occasion, store.progress());
+    let ends_wait = ends_wait(copy, verdict, occasion, store.progress());
     if occasion != Occasion::Attempt && git::wrote_last(copy.workspace, &dir, &sources.files) {
         if !ends_wait && !is_news(exercise, verdict, store.progress()) {
             return recorded;
@@ -128,7 +131,7 @@ fn counts(
     if verdict.is_provisional() {
         return !progress.is_done(&exercise.name);
     }
-    if ends_wait(exercise, verdict, occasion, progress) {
+    if ends_wait(copy, verdict, occasion, progress) {
         return true;
     }
 
@@ -136,13 +139,19 @@ fn counts(
         && (verdict.passed() || !answers::is_untouched(copy, sources))
 }
 
-/// Returns whether a waiting stage has failed. Other code than the one that it waits with can't show
-/// that, because it may be the next stage's unfinished work.
-fn ends_wait(stage: &Exercise, verdict: &Verdict, occasion: Occasion, progress: &Progress) -> bool {
-    let Some(hash) = progress.waiting_hash(&stage.name) else {
+/// Returns whether a waiting stage has failed.
+fn ends_wait(
+    copy: WorkingCopy<'_>,
+    verdict: &Verdict,
+    occasion: Occasion,
+    progress: &Progress,
+) -> bool {
+    if verdict.passed() || !progress.is_waiting(&copy.exercise.name) {
         return false;
-    };
-    !verdict.passed() && (occasion == Occasion::Check || hash == verdict.hash.to_string())
+    }
+
+    let hash = verdict.hash.to_string();
+    occasion == Occasion::Check || is_finished_code(copy.course, progress, copy.exercise, &hash)
 }
 
 fn is_news(exercise: &Exercise, verdict: &Verdict, progress: &Progress) -> bool {
@@ -181,11 +190,16 @@ fn store_verdict(
         exercises: &copy.answered(),
     };
 
-    if ends_wait(copy.exercise, verdict, occasion, store.progress()) {
-        store.update(|progress| progress.stop_waiting(name))?;
+    if ends_wait(copy, verdict, occasion, store.progress()) {
+        projects::end_wait(copy.course, name, store)?;
     }
     if !verdict.passed() {
         return record_failure(copy, verdict, &code, store);
+    }
+
+    // The statistics only know whether the learner took this stage's own reference.
+    if !store.progress().is_done(name) && has_later_reference(copy, store)? {
+        store.record(&Entry::event(Timestamp::now(), name, Event::Solution))?;
     }
 
     // The stages after a waiting one began when its own tests passed.
@@ -222,14 +236,23 @@ fn record_provisional_pass(
         }
     };
 
-    store.pass_own_tests(name, &verdict.hash.to_string(), Timestamp::now(), advance)?;
+    // These parts stay passed if the check fails. The last one is recorded with the stage.
+    let hash = verdict.hash.to_string();
+    let parts_to_record = copy.exercise.parts.len().saturating_sub(1);
+    if parts_to_record > store.progress().passed_parts_of(copy.exercise) {
+        store.pass_part_provisionally(copy.exercise, parts_to_record, &hash, code)?;
+    }
+
+    store.pass_own_tests(name, &hash, Timestamp::now(), advance)?;
     Ok(keep_revision(copy, verdict, code.contents, store))
 }
 
 /// Completes an earlier stage whose tests have passed as regression tests. One that was waiting is the
-/// learner's own work, so its pass counts for the statistics and for `export` like any other.
-fn credit(stage: &Exercise, hash: &str, store: &mut Store) -> Result<(), StateError> {
-    if !store.progress().is_waiting(&stage.name) {
+/// learner's own work, unless the reference has replaced it. Its pass then counts for the statistics and
+/// for `export` like any other.
+fn credit(copy: WorkingCopy<'_>, hash: &str, store: &mut Store) -> Result<(), StateError> {
+    let stage = copy.exercise;
+    if !store.progress().is_waiting(&stage.name) || has_later_reference(copy, store)? {
         return store.credit(&stage.name, hash, Timestamp::now());
     }
 
@@ -367,7 +390,8 @@ fn record_pass(
     let mut passed_names = vec![&exercise.name];
     for earlier_stage in credited_stages(course, store.progress(), exercise) {
         if !store.progress().is_done(&earlier_stage.name) {
-            credit(earlier_stage, &hash, store)?;
+            let earlier = WorkingCopy::new(copy.workspace, course, earlier_stage);
+            credit(earlier, &hash, store)?;
             passed_names.push(&earlier_stage.name);
         }
     }

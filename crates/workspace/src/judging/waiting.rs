@@ -3,6 +3,7 @@
 use backlings_course::{Course, Exercise};
 use backlings_judge::{Sources, unavailable};
 use backlings_progress::Progress;
+use backlings_study::Sequence;
 
 use crate::Workspace;
 
@@ -26,18 +27,41 @@ pub fn stages_to_check<'c>(
     stages
 }
 
-/// Any other code than what passed the stage's own tests may be half-written. But no later stage runs
-/// a side stage's tests, so a side stage also accepts the code with which such a stage has passed.
-fn is_finished_code(course: &Course, progress: &Progress, stage: &Exercise, hash: &str) -> bool {
+/// Returns whether a verdict on the code with this hash decides a waiting stage.
+///
+/// Any other code than what passed the stage's own tests may be a later stage's half-written work, unless
+/// the learner has no later stage left. No later stage runs a side stage's tests, so a side stage also
+/// accepts the code with which such a stage has passed.
+pub(super) fn is_finished_code(
+    course: &Course,
+    progress: &Progress,
+    stage: &Exercise,
+    hash: &str,
+) -> bool {
     if progress.waiting_hash(&stage.name) == Some(hash) {
         return true;
     }
     if !stage.is_side_stage() {
-        return false;
+        return !has_later_stage_left(course, progress, stage);
     }
 
     let earlier_stages = course.earlier_stages(stage);
     progress.done.iter().any(|(name, pass)| {
         pass.hash == hash && earlier_stages.iter().all(|earlier| earlier.name != *name)
+    })
+}
+
+/// Returns whether the learner has yet to pass a stage that would complete `stage` too. That may be their
+/// current one, even if their roadmap doesn't have it.
+fn has_later_stage_left(course: &Course, progress: &Progress, stage: &Exercise) -> bool {
+    let mut later_stages = course.later_stages(stage);
+    later_stages.retain(|later| !progress.is_done(&later.name));
+    if later_stages.is_empty() {
+        return false;
+    }
+
+    let sequence = Sequence::of(course, progress);
+    later_stages.iter().any(|later| {
+        sequence.contains(&later.name) || progress.current.as_ref() == Some(&later.name)
     })
 }

@@ -8,11 +8,13 @@ use backlings_study::unfinished::{self, Unfinished};
 
 use crate::Context;
 
-/// Makes `roadmap=`, `week=` and `status=started` select what they mean for this learner.
+/// Makes `roadmap=`, `week=` and `status=` select what they mean for this learner.
 pub fn own_filter(context: &Context, filter: Filter) -> anyhow::Result<Filter> {
     let progress = context.store.progress();
     let mut filter = backlings_study::for_learner(filter, progress);
 
+    let waiting = Vec::from_iter(progress.waiting_stages().cloned());
+    filter = filter.with_waiting(&waiting);
     if filter.asks_for_started() {
         let started = unfinished(context)?.into_iter().map(|it| it.name);
         filter = filter.with_started(&Vec::from_iter(started));

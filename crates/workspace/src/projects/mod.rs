@@ -20,6 +20,7 @@ mod start_recovery;
 mod starts;
 mod take_part;
 mod ticket;
+mod waits;
 
 use std::path::{Path, PathBuf};
 
@@ -32,6 +33,7 @@ use backlings_judge::project::is_lock_file;
 use backlings_judge::{ProjectTree, Sources, Unreadable, list_project, read_project};
 use backlings_progress::{Operation, OperationKind, Store};
 use backlings_study::note::Note;
+use backlings_study::return_to_needed_stage;
 use jiff::Timestamp;
 
 use crate::files::{self, Saved};
@@ -49,10 +51,11 @@ pub use ticket::{TicketRepository, exercise_to_open, sources_without_opening};
 pub(crate) use changes::Current;
 pub(crate) use error::ResetError;
 pub(crate) use notes::{Notes, is_note};
-pub(crate) use provenance::Provided;
+pub(crate) use provenance::{Provided, has_later_reference};
 pub(crate) use replace::Replacement;
 pub(crate) use snapshot::{load_tree, snapshot_contents};
 pub(crate) use starts::{Starts, StartsDir};
+pub(crate) use waits::end_wait;
 
 /// The learner's code for a stage or a ticket, and the course's code that can replace it.
 #[derive(Clone, Copy)]
@@ -220,6 +223,7 @@ impl<'a> ProjectCode<'a> {
                 || progress.has_passed_parts(name)
             {
                 store.reset(&[was_reset], Timestamp::now())?;
+                store.update(|progress| return_to_needed_stage(self.course, progress, &[name]))?;
             }
             Ok(saved)
         })
@@ -259,6 +263,13 @@ impl<'a> ProjectCode<'a> {
 
         let mut starts = self.abandoned_starts(store.progress());
         starts.push((stage, code.clone()));
+
+        // The course's code replaces that of the earlier stages too, so those that wait are bypassed.
+        store.update(|progress| {
+            for earlier in course.earlier_stages(stage) {
+                progress.stop_waiting(&earlier.name);
+            }
+        })?;
 
         let mut new = Replacement::new(code, starts, "reset");
         new.joins_at = Some(stage);

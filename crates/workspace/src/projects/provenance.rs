@@ -7,8 +7,11 @@ use backlings_course::{ContentHash, Course, CourseError, Exercise, File};
 use backlings_judge::formatting::without_indirect_modules;
 use backlings_judge::gitignore::decode;
 use backlings_judge::project::is_lock_file;
-use backlings_progress::{Entry, Event, StateError, Store};
+use backlings_progress::{Entry, Event, OperationKind, StateError, Store};
+use backlings_study::current_names;
 use jiff::Timestamp;
+
+use crate::WorkingCopy;
 
 /// The file in a project that says where things are in its starting code.
 pub const MAP: &str = "MAP.md";
@@ -64,4 +67,53 @@ pub(super) fn record_take(
     let mut entry = Entry::event(Timestamp::now(), &stage.name, Event::Take);
     entry.hash = hash.unwrap_or_default().into();
     store.record(&entry)
+}
+
+/// Returns whether a stage's code came with the reference for a later stage, which the learner has taken
+/// and not given up since.
+pub(crate) fn has_later_reference(
+    copy: WorkingCopy<'_>,
+    store: &Store,
+) -> Result<bool, StateError> {
+    let course = copy.course;
+    let later_stages = course.later_stages(copy.exercise);
+    if later_stages.is_empty() {
+        return Ok(false);
+    }
+
+    // The operations come latest first, and a reset has removed the takes from its stage on.
+    let mut first_reset = later_stages.len();
+    for undoable in store.undo_log(&current_names(course))?.to_undo {
+        let operation = undoable.operation;
+        if operation.kind == OperationKind::StartOver {
+            break;
+        }
+
+        let stage = course.exercise(&operation.exercise);
+        let is_in_project = |it: &&Exercise| it.code_dir() == copy.exercise.code_dir();
+        let Some(stage) = stage.filter(is_in_project) else {
+            continue;
+        };
+        if !replaces_project(operation.kind, stage) {
+            continue;
+        }
+
+        let position = later_stages.iter().position(|it| it.name == stage.name);
+        match (operation.kind, position) {
+            (OperationKind::Restore, _) | (_, None) => break,
+            (OperationKind::Take, Some(position)) if position < first_reset => return Ok(true),
+            (_, Some(position)) => first_reset = first_reset.min(position),
+        }
+    }
+    Ok(false)
+}
+
+/// A required side stage's reference only adds files, and resetting any side stage leaves the code alone.
+fn replaces_project(operation: OperationKind, stage: &Exercise) -> bool {
+    match operation {
+        OperationKind::Take => !stage.is_side_stage() || stage.is_optional_stage(),
+        OperationKind::Reset | OperationKind::Join => !stage.is_side_stage(),
+        OperationKind::Restore => true,
+        _ => false,
+    }
 }

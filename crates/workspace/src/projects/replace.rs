@@ -105,24 +105,9 @@ impl ProjectCode<'_> {
 
         self.record_pending_join(store)?;
         if has_changes {
-            self.end_later_waits(store)?;
+            self.end_replaced_waits(store)?;
         }
         Ok(saved)
-    }
-
-    /// A later stage can't wait for its check once the project has gone back to this stage's code.
-    fn end_later_waits(&self, store: &mut Store) -> Result<(), StateError> {
-        for later in self.course.exercises() {
-            if !store.progress().is_waiting(&later.name) {
-                continue;
-            }
-
-            let earlier_stages = self.course.earlier_stages(later);
-            if earlier_stages.iter().any(|it| it.name == self.stage.name) {
-                store.update(|progress| progress.stop_waiting(&later.name))?;
-            }
-        }
-        Ok(())
     }
 
     /// Saves the whole project with the results of its stages, and returns the snapshot's directory.

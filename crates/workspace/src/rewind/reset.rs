@@ -7,8 +7,8 @@ use backlings_base::logging::LogError;
 use backlings_course::{Course, Exercise, File, Language};
 use backlings_judge::Sources;
 use backlings_progress::{Operation, OperationKind, Snapshot, StateError, Store, WasReset};
-use backlings_study::activity;
 use backlings_study::note::Note;
+use backlings_study::{PassedParts, activity, return_to_needed_stage};
 use jiff::Timestamp;
 
 use super::earlier_code::{load_snapshot, snapshot_log};
@@ -66,7 +66,10 @@ fn log_resets(course: &Course, resets: &[WasReset], store: &mut Store) -> Result
             return Ok(());
         }
     }
-    store.reset(resets, Timestamp::now())
+    store.reset(resets, Timestamp::now())?;
+
+    let names = Vec::from_iter(resets.iter().map(|reset| reset.exercise.as_str()));
+    store.update(|progress| return_to_needed_stage(course, progress, &names))
 }
 
 /// Fails if a project can't be saved, so that a reset of several exercises doesn't stop at it.
@@ -200,15 +203,13 @@ fn restore_stub(copy: WorkingCopy<'_>, why: &str, store: &mut Store) -> Result<S
     Ok(saved)
 }
 
-/// Returns the snapshot that the current part began from, unless that is the first part, or the
-/// previous one passed in another language or in a release up to 0.14.
-fn part_start(copy: WorkingCopy<'_>, store: &Store) -> Result<Option<Snapshot>, StateError> {
-    let name = &copy.exercise.name;
-    let passed = store.progress().passed_parts_of(copy.exercise);
-    if passed == 0 || !store.progress().awaits_pass(name) {
-        return Ok(None);
-    }
-
+/// Returns the snapshot with which a part passed, unless that was in another language or in a release up
+/// to 0.14.
+fn passing_code(
+    copy: WorkingCopy<'_>,
+    passed: usize,
+    store: &Store,
+) -> Result<Option<Snapshot>, StateError> {
     let log = snapshot_log(copy, store)?;
     let path = log.passed_part(copy.exercise, passed).next();
     path.map(|path| store.snapshot(&store.snapshot_name(path)))
@@ -221,22 +222,22 @@ fn part_start(copy: WorkingCopy<'_>, store: &Store) -> Result<Option<Snapshot>, 
 /// It is a usage error if there is no such code. See also [`reset`].
 pub fn reset_part(copy: WorkingCopy<'_>, store: &mut Store) -> anyhow::Result<Saved> {
     let name = &copy.exercise.name;
-    let passed_parts = store.progress().passed_parts_of(copy.exercise);
 
     if copy.exercise.parts.is_empty() {
         bail_usage!("{name} has no parts; to start it over, run `backlings reset {name}`");
     }
-    if !store.progress().awaits_pass(name) {
+    let Some(number) = PassedParts::of(store.progress(), copy.exercise).current(None) else {
         bail_usage!(
-            "{name} is done, so it has no current part; `backlings restore {name} --list` lists \
-             the code with which each part passed"
+            "you have passed every part of {name}; `backlings restore {name} --list` lists the \
+             code with which each one passed"
         );
-    }
+    };
+    let passed_parts = number - 1;
 
     if passed_parts == 0 {
         return Ok(reset(copy, store)?);
     }
-    let Some(start) = part_start(copy, store)? else {
+    let Some(start) = passing_code(copy, passed_parts, store)? else {
         bail_usage!(
             "there is no snapshot of the code that passed part {passed_parts} of {name}, because it \
              passed in another language or with an earlier release; run `backlings restore {name} \
@@ -253,7 +254,6 @@ pub fn reset_part(copy: WorkingCopy<'_>, store: &mut Store) -> anyhow::Result<Sa
         if store.operation_has_steps() {
             // A reset in the history would remove the passed parts.
             store.restore(name, None, Timestamp::now())?;
-            store.update(|progress| progress.stop_waiting(name))?;
         }
         Ok(saved)
     })

@@ -1,18 +1,21 @@
 //! Summarizes how a command has changed the learner's results, for its message.
 
+use std::ops::RangeInclusive;
+
 use backlings_base::text::first_few;
 use backlings_course::Course;
 use backlings_progress::Progress;
+use backlings_study::PassedParts;
 
 /// The exercises in each list are in the course's order.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct ResultChanges {
     pub removed_passes: Vec<String>,
     pub added_passes: Vec<String>,
-    /// The unfinished exercises that have lost their passed parts, each with how many it had.
-    pub removed_parts: Vec<(String, usize)>,
-    /// The unfinished exercises that have gained passed parts, each with how many it has now.
-    pub added_parts: Vec<(String, usize)>,
+    /// The unfinished exercises that have lost passed parts, each with their numbers.
+    pub removed_parts: Vec<(String, RangeInclusive<usize>)>,
+    /// The unfinished exercises that have gained passed parts, each with their numbers.
+    pub added_parts: Vec<(String, RangeInclusive<usize>)>,
     /// The current exercise, if it has changed.
     pub new_place: Option<String>,
 }
@@ -22,17 +25,22 @@ impl ResultChanges {
         let mut changes = Self::default();
         for exercise in course.exercises() {
             let name = &exercise.name;
-            let parts_before = before.passed_parts_of(exercise);
-            let parts_after = after.passed_parts_of(exercise);
+            let parts_before = PassedParts::of(before, exercise).count;
+            let parts_after = PassedParts::of(after, exercise).count;
+            let is_unfinished = before.awaits_pass(name) && after.awaits_pass(name);
 
             if before.is_done(name) && !after.is_done(name) {
                 changes.removed_passes.push(name.clone());
             } else if after.is_done(name) && !before.is_done(name) {
                 changes.added_passes.push(name.clone());
-            } else if after.awaits_pass(name) && parts_after < parts_before {
-                changes.removed_parts.push((name.clone(), parts_before));
-            } else if after.awaits_pass(name) && parts_after > parts_before {
-                changes.added_parts.push((name.clone(), parts_after));
+            } else if is_unfinished && parts_after < parts_before {
+                changes
+                    .removed_parts
+                    .push((name.clone(), parts_after + 1..=parts_before));
+            } else if is_unfinished && parts_after > parts_before {
+                changes
+                    .added_parts
+                    .push((name.clone(), parts_before + 1..=parts_after));
             }
         }
 
@@ -62,12 +70,18 @@ fn passes(names: &[String]) -> Option<String> {
     }
 }
 
-fn parts(exercises: &[(String, usize)]) -> Option<String> {
+fn parts(exercises: &[(String, RangeInclusive<usize>)]) -> Option<String> {
     let names = Vec::from_iter(exercises.iter().map(|(name, _)| name.clone()));
     match exercises {
         [] => None,
-        [(name, 1)] => Some(format!("your pass of part 1 of {name}")),
-        [(name, last)] => Some(format!("your passes of parts 1 to {last} of {name}")),
+        [(name, numbers)] if numbers.start() == numbers.end() => {
+            Some(format!("your pass of part {} of {name}", numbers.start()))
+        }
+        [(name, numbers)] => Some(format!(
+            "your passes of parts {} to {} of {name}",
+            numbers.start(),
+            numbers.end()
+        )),
         _ => Some(format!("the passed parts of {}", first_few(&names))),
     }
 }

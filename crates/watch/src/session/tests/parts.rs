@@ -175,3 +175,34 @@ fn after_a_parts_pass_a_hint_may_fill_a_small_screen() {
     assert!(play.session.is_part_pass_shown());
     assert!(play.screen().contains("close()"), "{}", play.screen());
 }
+
+#[test]
+fn the_help_stays_on_the_current_part_when_an_earlier_one_breaks() {
+    let (mut play, mut verdict) = halfway();
+    let hint = |text: &str, part| Hint {
+        parts: vec![part],
+        ..text.into()
+    };
+    play.session.items[0].hints = vec![hint("Use a map.", 1), hint("Keep a list.", 2)];
+    play.judgement(Some(verdict.clone()), None);
+
+    verdict.parts_passed_before = 1;
+    verdict.failures[0].test = "what_is_put_is_got".into();
+    verdict.expected = vec!["what_is_put_is_got".into()];
+    verdict.passed.clear();
+    play.event(Event::Saved);
+    play.judgement(Some(verdict), None);
+    for words in ["Part 1 passed before", "part 2/2", "3 were removed"] {
+        assert!(play.screen().contains(words), "{}", play.screen());
+    }
+
+    assert_eq!(play.keys("h"), ["ShowHint(0, 2)"]);
+    play.keys("i");
+    let screen = play.screen();
+    assert!(screen.find("Reuse it").unwrap() < screen.find("Store it").unwrap());
+
+    play.keys("qa");
+    for words in ["Store it.", "Use a map."] {
+        assert!(play.screen().contains(words), "{}", play.screen());
+    }
+}

@@ -137,3 +137,24 @@ fn the_course_only_ends_after_the_last_check() {
     assert_eq!(effects, ["Check(2, [0])", "Advise(0)"]);
     assert_shows(&play, "All exercises are done.");
 }
+
+#[test]
+fn a_failed_check_leads_back_from_a_stage_that_needs_it() {
+    let mut play = waiting(&[false, false], true);
+    play.session.sequence.require("b", "a");
+    play.key(Key::Enter);
+
+    end_check(&mut play, VerdictKind::TestsFailed);
+    assert_eq!(play.session.current(), 0);
+    assert_shows(&play, "a failed its check, and b needs it");
+}
+
+#[test]
+fn leaving_a_stage_for_later_passes_over_the_stages_that_need_it() {
+    let mut play = TestSession::new(&[false; 4]);
+    play.session.sequence.require("b", "a");
+    play.session.sequence.require("c", "b");
+
+    play.keys("n");
+    assert_eq!(play.session.current(), 3);
+}

@@ -18,6 +18,8 @@ pub(super) struct Change {
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(super) enum Kind {
     Passed,
+    /// The stage passed its own tests, and the next one began from that code.
+    BeganWaiting,
     /// The stage passed as a regression test of a later one, so it has no code of its own.
     Credited,
     /// The solution was shown. Earlier releases logged nothing else when it was taken.
@@ -29,6 +31,8 @@ pub(super) enum Kind {
     /// The reference's files for a side stage were added to the project.
     Added,
     Reset,
+    /// The stage lost its pass, through a reset or because the reference that passed it was undone.
+    Reopened,
     Restored,
 }
 
@@ -36,6 +40,10 @@ impl Kind {
     pub(super) fn of(entry: &Entry<'_>) -> Option<Self> {
         if entry.passed() {
             Some(Self::Passed)
+        } else if entry.is_provisional_pass() {
+            Some(Self::BeganWaiting)
+        } else if entry.is(Event::Reopen) {
+            Some(Self::Reopened)
         } else if entry.is_part_solution() {
             entry.is(Event::Take).then_some(Self::PartTaken)
         } else if entry.is(Event::Solution) {
@@ -98,66 +106,132 @@ pub(super) struct Replay<'a> {
 
 /// Follows the changes in order, and tracks what the project's code consists of after each.
 pub(super) fn replay<'a>(stages: &[&Exercise], changes: &'a [Change]) -> Replay<'a> {
-    let mut passes = BTreeMap::new();
-    let mut now = Scope::default();
-    // The code that `restore` would bring back.
-    let mut previous_scope = None;
-    let mut reset_stage = None;
-
+    let mut tracker = Tracker::default();
     for change in changes {
+        tracker.follow(stages, change);
+    }
+
+    Replay {
+        passes: tracker.passes,
+        now: tracker.now,
+    }
+}
+
+#[derive(Default)]
+struct Tracker<'a> {
+    passes: BTreeMap<usize, (&'a Change, Scope)>,
+    now: Scope,
+    /// The code that `restore` would bring back.
+    previous_scope: Option<Scope>,
+    reset_stage: Option<usize>,
+    /// The code that the latest take has replaced.
+    before_take: Option<Scope>,
+    /// That code as of each stage's pass. It comes back if the pass is undone along with the take.
+    before_passed_take: BTreeMap<usize, Scope>,
+    /// The stages whose pass was undone, each with the time of that.
+    taken_back: BTreeMap<usize, Timestamp>,
+    /// The code with which each stage began to wait, while that is the next stage's start.
+    waited_with: BTreeMap<usize, Scope>,
+}
+
+impl<'a> Tracker<'a> {
+    fn follow(&mut self, stages: &[&Exercise], change: &'a Change) {
         let stage = change.stage;
         match change.kind {
-            Kind::Passed => {
-                now.reached = now.reached.max(Some(stage));
-                previous_scope = None;
-
-                let was_reset = reset_stage == Some(stage);
-                if was_reset {
-                    reset_stage = None;
-                }
-
-                // A stage's first pass counts, unless the stage was reset and solved again.
-                let has_later_pass = passes.keys().any(|passed_stage| *passed_stage > stage);
-                let is_redone = was_reset && !has_later_pass;
-                if is_redone || !passes.contains_key(&stage) {
-                    passes.insert(stage, (change, now.clone()));
-                }
+            Kind::Passed => self.pass(change),
+            Kind::BeganWaiting => {
+                self.waited_with.insert(stage, self.now.clone());
             }
             Kind::Taken => {
-                previous_scope = Some(now);
-                now = Scope::of_reference(stages, stage);
+                self.waited_with.remove(&stage);
+                self.take(Scope::of_reference(stages, stage));
             }
-            Kind::PartTaken => {
-                previous_scope = Some(now);
-                now = Scope {
-                    reached: stage.checked_sub(1),
-                    partly_taken: Some(stage),
-                    ..Scope::of_reference(stages, stage)
-                };
-            }
+            Kind::PartTaken => self.take(Scope {
+                reached: stage.checked_sub(1),
+                partly_taken: Some(stage),
+                ..Scope::of_reference(stages, stage)
+            }),
             Kind::Added => {
-                previous_scope = Some(now.clone());
-                now.taken.insert(stage);
+                let mut scope = self.now.clone();
+                scope.taken.insert(stage);
+                self.take(scope);
             }
-            Kind::Reset => {
-                previous_scope = Some(now.clone());
-                reset_stage = Some(stage);
-
-                if stages[stage].is_side_stage() {
-                    now.taken.remove(&stage);
-                } else {
-                    let last_pass_before = passes.range(..stage).next_back().map(|(it, _)| *it);
-                    now.go_back_to_start_of(stage, last_pass_before);
-                }
-            }
-            Kind::Restored => {
-                if let Some(previous_scope) = &mut previous_scope {
-                    std::mem::swap(previous_scope, &mut now);
-                }
-            }
+            Kind::Reset => self.reset(stages, stage),
+            Kind::Reopened => self.take_back(change),
+            Kind::Restored => self.restore(change),
             Kind::Credited | Kind::Shown => {}
         }
     }
 
-    Replay { passes, now }
+    fn pass(&mut self, change: &'a Change) {
+        let stage = change.stage;
+        self.now.reached = self.now.reached.max(Some(stage));
+        self.previous_scope = None;
+
+        // A stage's first pass counts, unless it was undone, or the stage was reset and solved again.
+        let was_reset = self.reset_stage.take_if(|it| *it == stage).is_some();
+        let was_taken_back = self.taken_back.remove(&stage).is_some();
+        let has_later_pass = self
+            .passes
+            .keys()
+            .any(|other| *other > stage && !self.taken_back.contains_key(other));
+        let is_redone = was_taken_back || (was_reset && !has_later_pass);
+
+        if is_redone || !self.passes.contains_key(&stage) {
+            self.passes.insert(stage, (change, self.now.clone()));
+        }
+        if let Some(scope) = &self.before_take {
+            self.before_passed_take.insert(stage, scope.clone());
+        }
+    }
+
+    fn take(&mut self, reference: Scope) {
+        let replaced = std::mem::replace(&mut self.now, reference);
+        self.before_take = Some(replaced.clone());
+        self.previous_scope = Some(replaced);
+    }
+
+    fn reset(&mut self, stages: &[&Exercise], stage: usize) {
+        self.previous_scope = Some(self.now.clone());
+        self.reset_stage = Some(stage);
+        self.before_passed_take.remove(&stage);
+        self.waited_with.remove(&stage);
+
+        if stages[stage].is_side_stage() {
+            self.now.taken.remove(&stage);
+            return;
+        }
+
+        let last_pass_before = self.passes.range(..stage).next_back().map(|(it, _)| *it);
+        self.now.go_back_to_start_of(stage, last_pass_before);
+
+        let previous_stage = (0..stage).rfind(|it| !stages[*it].is_side_stage());
+        if let Some(start) = previous_stage.and_then(|it| self.waited_with.get(&it)) {
+            self.now.taken.clone_from(&start.taken);
+        }
+    }
+
+    /// A reset has already gone back, so only an undone take changes anything here.
+    fn take_back(&mut self, change: &Change) {
+        let stage = change.stage;
+        if let Some(before_take) = self.before_passed_take.get(&stage) {
+            self.now = before_take.clone();
+            self.previous_scope = self.passes.get(&stage).map(|(_, scope)| scope.clone());
+            self.taken_back.insert(stage, change.at);
+        }
+    }
+
+    fn restore(&mut self, change: &Change) {
+        // An undo logs an entry for each stage, but replaces the code only once.
+        if self.taken_back.values().any(|at| *at == change.at) {
+            return;
+        }
+
+        if let Some(previous_scope) = &mut self.previous_scope {
+            std::mem::swap(previous_scope, &mut self.now);
+        }
+        // `redo` has brought the reference back, along with its pass.
+        let taken = &self.now.taken;
+        self.taken_back.retain(|stage, _| !taken.contains(stage));
+    }
 }

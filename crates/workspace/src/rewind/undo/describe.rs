@@ -52,11 +52,18 @@ impl Reversal<'_> {
     /// Returns what to ask before undoing an operation that is old, or that work has followed.
     pub fn question(&self, now: Timestamp) -> Option<String> {
         let age = now.duration_since(self.time());
-        let question = format!("Undo {} from {}?", self.name(), ago(age));
+        let mut question = format!("Undo {} from {}?", self.name(), ago(age));
 
+        if self.takes_back_passes {
+            question += " That also takes back what the reference passed.";
+        }
         if let Some(warning) = self.warning() {
             return Some(format!("{question} {warning}"));
         }
+        if self.takes_back_passes {
+            return Some(question);
+        }
+
         let is_surprising = age.abs() > RECENT || self.later_work != LaterWork::default();
         is_surprising.then(|| format!("{question} What you have done since then stays."))
     }

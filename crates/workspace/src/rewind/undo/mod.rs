@@ -6,6 +6,7 @@
 mod describe;
 mod files;
 mod project;
+mod take;
 
 use anyhow::{Context as _, anyhow};
 use backlings_base::exit::bail_usage;
@@ -30,6 +31,8 @@ pub struct Reversal<'a> {
     undoable: Undoable,
     replaced: Vec<Replaced>,
     later_work: LaterWork,
+    /// Whether it takes back what a reference has passed. This is only known for the next reversal.
+    takes_back_passes: bool,
     /// Sentences about the code that can't be put back.
     remarks: Vec<String>,
 }
@@ -83,12 +86,19 @@ pub fn reversals<'a>(
             continue;
         }
 
+        let mut undoable = undoable.clone();
+        let mut takes_back_passes = false;
+        if reversals.is_empty() {
+            takes_back_passes = take::include_its_passes(workspace, course, &mut undoable, store)?;
+        }
+
         reversals.push(Reversal {
             workspace,
             course,
-            undoable: undoable.clone(),
+            later_work: log.work_after(&undoable),
+            undoable,
             replaced,
-            later_work: log.work_after(undoable),
+            takes_back_passes,
             remarks: Vec::new(),
         });
     }
@@ -227,10 +237,12 @@ impl Reversal<'_> {
     fn put_back(&self, store: &mut Store) -> anyhow::Result<Vec<PutBack>> {
         let has_outdated_plan = self.undoable.has_outdated_plan(store.progress());
 
+        let before = store.progress().clone();
         let code = self.put_back_code(store)?;
         let names = Vec::from_iter(code.iter().map(|it| it.exercise.name.clone()));
         store.undo(&self.undoable, &names, |progress| {
-            self.follow_code(progress)
+            self.follow_code(progress);
+            take::return_to_its_stage(self.course, &self.undoable, &before, progress);
         })?;
 
         if has_outdated_plan {
