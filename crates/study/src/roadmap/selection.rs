@@ -8,7 +8,7 @@ use backlings_progress::Progress;
 use super::outline::{exercises_by_week, outline};
 use super::{for_learner, roadmap_order};
 
-/// Makes `roadmap=` and `week=` select what they mean for this learner.
+/// Makes `roadmap=`, `week=` and `status=waiting` select what they mean for this learner.
 ///
 /// # Errors
 /// Fails if the filter names a week that their roadmap doesn't have.
@@ -17,7 +17,8 @@ pub fn for_roadmap(
     progress: &Progress,
     filter: Filter,
 ) -> Result<Filter, FilterError> {
-    let filter = for_learner(filter, progress);
+    let waiting = Vec::from_iter(progress.waiting_stages().cloned());
+    let filter = for_learner(filter, progress).with_waiting(&waiting);
     if !filter.asks_for_weeks() {
         return Ok(filter);
     }

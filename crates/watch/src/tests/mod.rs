@@ -205,7 +205,8 @@ impl Model {
         let progress = learner.progress();
         let next_steps = next_exercises(&learner.context.course, progress);
         let Some(next) = next_steps.first() else {
-            assert!(EXERCISES.iter().all(|name| progress.is_done(name)));
+            let is_over = |name: &&str| progress.has_passed_own_tests(name);
+            assert!(EXERCISES.iter().all(is_over), "after {:?}", self.steps);
             return;
         };
 

@@ -10,8 +10,6 @@ use crate::Context;
 pub fn own_filter(context: &Context, filter: Filter) -> anyhow::Result<Filter> {
     let mut filter = for_roadmap(&context.course, context.store.progress(), filter)?;
 
-    let waiting = Vec::from_iter(progress.waiting_stages().cloned());
-    filter = filter.with_waiting(&waiting);
     if filter.asks_for_started() {
         let started = unfinished(context)?.into_iter().map(|it| it.name);
         filter = filter.with_started(&Vec::from_iter(started));

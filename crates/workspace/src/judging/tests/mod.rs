@@ -8,6 +8,7 @@ use std::process::Command;
 
 use backlings_judge::StageScope;
 use backlings_progress::Direction;
+use backlings_study::passed_parts;
 
 use super::Occasion;
 use crate::fixture::learner::{Learner, OWN_MARK, PARTS};
@@ -49,6 +50,10 @@ impl Learner {
 
     fn redo(&mut self) -> String {
         self.reverse(Direction::Redo).unwrap()
+    }
+
+    fn passed_parts(&self, name: &str) -> usize {
+        passed_parts(&self.context.store, self.exercise(name))
     }
 
     fn is_solved_unaided(&self, name: &str) -> bool {
