@@ -134,6 +134,18 @@ impl LastWork {
 }
 
 impl UndoLog {
+    /// Returns whether the latest operation, undo or redo has made `place` the current exercise, and
+    /// nothing has passed since.
+    pub fn has_just_moved_to(&self, place: &str) -> bool {
+        let candidates = self.to_undo.iter().chain(&self.to_redo);
+        let Some(latest) = candidates.max_by_key(|undoable| undoable.position) else {
+            return false;
+        };
+
+        let is_move = |change: &Change| change.key == Key::Current && change.to == place;
+        latest.changes.iter().any(is_move) && self.work_after(latest).passes.is_empty()
+    }
+
     pub fn work_after(&self, undoable: &Undoable) -> LaterWork {
         let later = |positions: &BTreeMap<String, usize>| {
             positions

@@ -4,8 +4,8 @@ use std::sync::Arc;
 
 use backlings_base::logging::LogError;
 use backlings_course::Course;
-use backlings_progress::Progress;
-use backlings_study::{Sequence, current_exercise, first_project, today};
+use backlings_progress::{Progress, Store};
+use backlings_study::{Sequence, current_exercise, current_names, first_project, today};
 use backlings_workspace::{Context, answers, planning};
 
 use super::mode::Mode;
@@ -81,23 +81,30 @@ fn first_item(
     list.item(&next_step.exercise)
 }
 
-/// Returns whether a command in another terminal, such as `review` or `undo`, has chosen another
+/// Returns whether something in another terminal, such as `undo` or a failed check, has chosen another
 /// exercise than the `shown` one. After a pass, the learner decides when to go on.
-pub(crate) fn was_sent_elsewhere(shown: &str, before: &Progress, progress: &Progress) -> bool {
-    if progress.current == before.current || progress.current.as_deref() == Some(shown) {
+pub(crate) fn was_sent_elsewhere(
+    course: &Course,
+    shown: &str,
+    before: &Progress,
+    store: &Store,
+) -> bool {
+    let progress = store.progress();
+    let Some(place) = progress.current.as_deref() else {
+        return false;
+    };
+    if progress.current == before.current || place == shown {
         return false;
     }
 
-    let has_new_pass = progress
-        .done
-        .iter()
-        .any(|(name, done)| before.done.get(name) != Some(done));
-    let has_lost_wait = before
-        .waiting_stages()
-        .any(|stage| !progress.has_passed_own_tests(stage));
-    let has_only_moved =
-        progress.done == before.done && progress.review == before.review && !has_lost_wait;
-    !has_new_pass && !has_only_moved
+    let mut passed_before = before.done.keys().chain(before.waiting_stages());
+    if passed_before.any(|name| !progress.has_passed_own_tests(name)) {
+        return true;
+    }
+
+    let log = store.undo_log(&current_names(course));
+    log.log_error("reading the last operation")
+        .is_some_and(|log| log.has_just_moved_to(place))
 }
 
 impl EffectRunner {
@@ -129,7 +136,7 @@ impl EffectRunner {
         } else if self.exercise_list.is_outdated(progress) {
             Some(Reload::Sequence)
         } else if progress.bypassed != before.bypassed
-            || was_sent_elsewhere(shown, &before, progress)
+            || was_sent_elsewhere(course, shown, &before, &self.store)
         {
             Some(Reload::Place)
         } else {

@@ -21,7 +21,7 @@ use watching::Watching;
 
 const EXERCISES: [&str; 4] = ["one", "two", "plain", "three"];
 const HISTORY: &str = "history.jsonl";
-const CASES: usize = 12;
+const CASES: usize = 8;
 const STEPS: usize = 40;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

@@ -66,10 +66,10 @@ impl Watching {
 
     /// Notices what has changed outside of watch mode, and dismisses the pass screens.
     pub(super) fn settle(&mut self) {
-        let progress = self.learner.progress().clone();
+        let context = &self.learner.context;
         let shown = &self.session.item().name;
-        let has_to_reload = self.list.is_outdated(&progress)
-            || reload::was_sent_elsewhere(shown, &self.last_progress, &progress);
+        let has_to_reload = self.list.is_outdated(context.store.progress())
+            || reload::was_sent_elsewhere(&context.course, shown, &self.last_progress, &context.store);
 
         self.send_progress();
         if has_to_reload {
