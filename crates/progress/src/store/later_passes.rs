@@ -35,9 +35,18 @@ impl Store {
         for pass in passes_after(&self.graph()?, undoable).iter().rev() {
             let mut gains = diff(&pass.before, &pass.after);
             gains.retain(|change| is_gain_in(exercises, change));
-            if gains.is_empty() || !is_that_code(&self.snapshot(&pass.snapshot)?) {
+            if gains.is_empty() {
                 continue;
             }
+
+            if !is_that_code(&self.snapshot(&pass.snapshot)?) {
+                let was_taken_back = Results::of(&pass.after, exercises).go_beyond(&remaining);
+                if was_taken_back {
+                    continue;
+                }
+                break;
+            }
+            // A pass has no snapshot if the disk was full, or if it was restored.
             if Results::of(&remaining, exercises).go_beyond(&pass.after) {
                 break;
             }

@@ -86,15 +86,17 @@ impl Model {
         &self.watching.learner
     }
 
-    /// Returns the number of each exercise's steps that count as done.
+    /// Returns how many of each exercise's parts are recorded as passed.
     fn results(&self) -> BTreeMap<&'static str, usize> {
         let learner = self.learner();
-        let sequence = Sequence::of(&learner.context.course, learner.progress());
-        let done_steps = |name| {
-            let steps = sequence.steps_of(name).iter();
-            steps.filter(|step| sequence.has_passed(step)).count()
+        let progress = learner.progress();
+        let passed_parts = |name| {
+            if progress.is_done(name) {
+                return PARTS;
+            }
+            progress.passed_parts_of(learner.exercise(name))
         };
-        BTreeMap::from(EXERCISES.map(|name| (name, done_steps(name))))
+        BTreeMap::from(EXERCISES.map(|name| (name, passed_parts(name))))
     }
 
     fn play(&mut self, step: Step, rng: &mut Rng) {
