@@ -1,5 +1,7 @@
 //! Searches a file of any format for the line numbers and the values in a message.
 
+use backlings_base::encoding::without_bom;
+use backlings_base::syntax::Syntax;
 use backlings_course::File;
 use backlings_judge::Frame;
 use backlings_judge::markers;
@@ -9,15 +11,6 @@ const MAX_LINES: usize = 5_000;
 const MAX_LINE_CHARS: usize = 500;
 /// How many of a message's values are looked up.
 pub(super) const MAX_TERMS: usize = 16;
-/// What follows these words is a suggestion or a requirement, as opposed to the learner's text.
-const SUGGESTIONS: [&str; 6] = [
-    "(did you mean",
-    "(try ",
-    "; the ",
-    "needs the ",
-    " requires ",
-    ", but the ",
-];
 
 /// One of the learner's files.
 pub(super) struct Text {
@@ -35,7 +28,7 @@ pub(super) struct Line<'t> {
 impl Text {
     pub fn new(file: &File) -> Self {
         let text = file.text();
-        let lines = text.trim_start_matches('\u{feff}').lines().take(MAX_LINES);
+        let lines = without_bom(&text).lines().take(MAX_LINES);
         Self {
             name: file.name.clone(),
             lines: lines
@@ -58,11 +51,8 @@ impl Text {
 
     /// Returns the lines that aren't blank or comments.
     pub fn code(&self) -> impl DoubleEndedIterator<Item = Line<'_>> {
-        self.lines().filter(|line| {
-            let text = line.text.trim();
-            let is_comment = ["#", "//", "-- "].iter().any(|it| text.starts_with(it));
-            !text.is_empty() && text != "--" && !is_comment
-        })
+        let syntax = Syntax::of(&self.name);
+        self.lines().filter(move |line| syntax.is_code(line.text))
     }
 }
 
@@ -107,7 +97,7 @@ pub(super) fn named_line<'t>(message: &str, text: &'t Text) -> Option<Line<'t>> 
             return None;
         }
         let rest = &message[start + name.len()..];
-        let number = [", line ", ": line ", ":"]
+        let number = [markers::LINE_REFERENCE, ": line ", ":"]
             .iter()
             .find_map(|it| rest.strip_prefix(it))?;
         text.line(leading_number(number)?)
@@ -152,7 +142,10 @@ pub(super) fn bare_terms(error: &str) -> Vec<&str> {
 }
 
 fn without_suggestion(error: &str) -> &str {
-    let end = SUGGESTIONS.iter().filter_map(|it| error.find(it)).min();
+    let end = markers::SUGGESTIONS
+        .iter()
+        .filter_map(|it| error.find(it))
+        .min();
     &error[..end.unwrap_or(error.len())]
 }
 
@@ -166,8 +159,11 @@ pub(super) fn offending_value<'t>(message: &str, texts: &[&'t Text]) -> Option<L
     let complaint = message.lines().rfind(is_complaint)?;
 
     // An expected value says nothing about where the mistake is, but an address that was used does.
-    let (scenario, actual) = match complaint.split_once("expected ") {
-        Some((scenario, rest)) => (scenario, rest.split_once(" got ").unwrap_or_default().1),
+    let (scenario, actual) = match complaint.split_once(markers::INLINE_EXPECTED) {
+        Some((scenario, rest)) => {
+            let (_, actual) = rest.split_once(markers::INLINE_ACTUAL).unwrap_or_default();
+            (scenario, actual)
+        }
         None => ("", complaint),
     };
     let has_port = |term: &&str| {
