@@ -85,7 +85,8 @@ impl DaysOff {
         self.0.is_empty()
     }
 
-    fn includes(&self, date: Date) -> bool {
+    /// Returns whether `date` is a day off.
+    pub fn includes(&self, date: Date) -> bool {
         let index = date.weekday().to_monday_zero_offset().unsigned_abs();
         self.0.contains(&usize::from(index))
     }

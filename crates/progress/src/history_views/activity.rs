@@ -7,6 +7,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::mem;
 
+use backlings_course::DaysOff;
 use jiff::civil::Date;
 use jiff::tz::TimeZone;
 use jiff::{SignedDuration, Timestamp, ToSpan};
@@ -121,18 +122,29 @@ impl Activity {
             .sum()
     }
 
-    /// Returns the current streak of consecutive active days. The streak still counts if there has
-    /// been no activity yet today.
-    pub fn streak(&self, today: Date) -> u32 {
-        let is_active = |day: &Date| self.days.contains_key(day);
-        let earlier = today.series(-1.day()).skip(1).take_while(is_active);
-        earlier.count() as u32 + u32::from(is_active(&today))
+    /// Returns the current streak of consecutive active days. Neither a day off nor today ends it by
+    /// having no activity.
+    pub fn streak(&self, today: Date, days_off: &DaysOff) -> u32 {
+        let mut streak = 0;
+        for day in today.series(-1.day()) {
+            if self.days.contains_key(&day) {
+                streak += 1;
+            } else if day != today && !days_off.includes(day) {
+                break;
+            }
+        }
+        streak
     }
 
-    /// Returns the longest streak of consecutive active days.
-    pub fn longest_streak(&self) -> u32 {
+    /// Returns the longest streak of active days with only days off between them.
+    pub fn longest_streak(&self, days_off: &DaysOff) -> u32 {
+        let continues = |day: &Date, next: &Date| {
+            let mut between = day.series(1.day()).skip(1).take_while(|it| it < next);
+            between.all(|it| days_off.includes(it))
+        };
+
         let days: Vec<Date> = self.days.keys().copied().collect();
-        let streaks = days.chunk_by(|day, next| day.tomorrow().ok() == Some(*next));
+        let streaks = days.chunk_by(continues);
         streaks.map(|days| days.len() as u32).max().unwrap_or(0)
     }
 

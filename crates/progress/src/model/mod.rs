@@ -210,6 +210,16 @@ impl Progress {
         plan.filter(|plan| today <= plan.until)
     }
 
+    /// Returns the days on which the learner doesn't plan to study. An interview plan's come before the
+    /// roadmap's.
+    pub fn days_off(&self, today: Date) -> DaysOff {
+        match (self.active_interview_plan(today), &self.plan) {
+            (Some(plan), _) => plan.days_off.clone(),
+            (None, Some(schedule)) => schedule.days_off.clone(),
+            (None, None) => DaysOff::default(),
+        }
+    }
+
     /// Returns the number of hints shown for an exercise.
     pub fn hints_shown(&self, name: &str) -> u32 {
         self.hints.get(name).copied().unwrap_or(0)

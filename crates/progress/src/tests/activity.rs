@@ -131,13 +131,33 @@ fn streak_counts_consecutive_days_and_survives_until_today_ends() {
         judged("07T23:59", "a", "tests_failed"),
         judged("09T10:00", "a", "tests_failed"),
     ]);
-    let streak = |day| activity.streak(date(2026, 1, day));
+    let no_days_off = DaysOff::default();
+    let streak = |day| activity.streak(date(2026, 1, day), &no_days_off);
     assert_eq!(
         [streak(7), streak(8), streak(9), streak(10), streak(11)],
         [3, 3, 1, 1, 0]
     );
-    assert_eq!(activity.longest_streak(), 3);
-    assert_eq!(Activity::default().streak(date(2026, 1, 5)), 0);
+    assert_eq!(activity.longest_streak(&no_days_off), 3);
+    assert_eq!(
+        Activity::default().streak(date(2026, 1, 5), &no_days_off),
+        0
+    );
+}
+
+#[test]
+fn a_day_off_never_ends_a_streak_and_counts_if_it_was_used() {
+    // January 9 is a Friday.
+    let activity = of(&[
+        judged("07T10:00", "a", "tests_failed"),
+        judged("09T10:00", "a", "tests_failed"),
+        judged("12T10:00", "a", "tests_failed"),
+        judged("13T10:00", "a", "tests_failed"),
+    ]);
+    let days_off: DaysOff = "sat,sun,tue".parse().unwrap();
+
+    let streaks = [11, 12, 14, 15].map(|day| activity.streak(date(2026, 1, day), &days_off));
+    assert_eq!(streaks, [1, 2, 3, 0]);
+    assert_eq!(activity.longest_streak(&days_off), 3);
 }
 
 #[test]

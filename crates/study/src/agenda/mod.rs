@@ -211,7 +211,9 @@ impl AgendaSources<'_> {
             today: self.today,
             focus: self.focus(),
             completion: Sequence::of(course, progress).completion(),
-            streak: self.activity.streak(self.today),
+            streak: self
+                .activity
+                .streak(self.today, &progress.days_off(self.today)),
             reviews_due: reviews.due.len(),
             reviews_today: reviews
                 .suggested()
