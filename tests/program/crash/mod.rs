@@ -186,6 +186,26 @@ fn slow_a_full_disk_is_reported_and_preserves_the_old_state() {
 }
 
 #[test]
+fn a_change_that_reaches_the_history_succeeds_although_the_disk_is_full() {
+    let choose = |learner: &mut Learner| learner.step(Step::Choose(0));
+    let mut learner = Learner::new();
+    learner.machine.fail(None);
+    choose(&mut learner).unwrap();
+    let chosen = learner.store.progress().clone();
+
+    for from in 0..learner.machine.operations().len() {
+        let torn = Torn::Nothing;
+        let mut learner = Learner::new();
+        learner.machine.fail(Some(Fault::Full { from, torn }));
+        let has_succeeded = choose(&mut learner).is_ok();
+
+        learner.machine.fail(None);
+        learner.store.refresh().unwrap();
+        assert_eq!(*learner.store.progress() == chosen, has_succeeded, "{from}");
+    }
+}
+
+#[test]
 fn retrying_an_interrupted_write_makes_it_durable() {
     let choose = |learner: &mut Learner| learner.step(Step::Choose(0));
     let mut learner = Learner::new();

@@ -122,28 +122,27 @@ impl Store {
     /// Appends the transaction to the history, rewrites the progress file if it is outdated, and then
     /// updates the state in memory. The caller must hold the lock.
     fn commit(&mut self, loaded: Loaded, transaction: Transaction) -> Result<(), StateError> {
-        let history_bytes = self.append(&loaded, &transaction)?;
-        let rewrites_file = needs_rewrite(&loaded, &transaction, history_bytes);
-        let has_changes = transaction
-            .records
-            .iter()
-            .any(|record| !record.details.id.is_empty());
+        let history_bytes = self
+            .write_history(&loaded, &transaction)
+            .inspect_err(|_| self.report_partial_write(&loaded))?;
 
-        // A failed attempt isn't worth waiting for the disk.
-        if history_bytes > 0 && (rewrites_file || has_changes) {
-            self.is_synced = false;
-            let history = &self.paths.history;
-            self.disk
-                .sync(history)
-                .map_err(StateError::io("write", history))?;
+        let mut file = loaded.file.clone();
+        let mut is_file_behind = false;
+        if needs_rewrite(&loaded, &transaction, history_bytes) {
+            match self.replace_file(&loaded, &transaction, history_bytes) {
+                Ok(new_file) => file = new_file,
+                // The history has the change, so it counts whatever happens to the file.
+                Err(StateError::Io { source, .. }) if transaction.has_news() => {
+                    is_file_behind = true;
+                    let text = format!(
+                        "your change was saved, but progress.toml could not be updated: {source}"
+                    );
+                    self.notices.push(Notice(text));
+                }
+                Err(error) => return Err(error),
+            }
         }
-
-        let file = if rewrites_file {
-            self.replace_file(&loaded, &transaction, history_bytes)?
-        } else {
-            loaded.file
-        };
-        self.is_synced = true;
+        self.is_synced = !is_file_behind;
 
         if loaded.seen.browsing.is_some() {
             // If the file stays, its changes no longer apply, because their old values are gone.
@@ -154,13 +153,51 @@ impl Store {
         }
 
         // Without the new metadata, the next call reads the files again.
-        let stamp = Stamp::read(&*self.disk, &self.paths)
-            .log_error("reading the progress files' metadata")
-            .unwrap_or_default();
+        let mut stamp = Stamp::default();
+        if !is_file_behind {
+            stamp = Stamp::read(&*self.disk, &self.paths)
+                .log_error("reading the progress files' metadata")
+                .unwrap_or_default();
+        }
         self.loaded = Loaded::new(file, stamp);
         self.loaded
             .set_recorded(transaction.head, transaction.progress);
         Ok(())
+    }
+
+    /// Appends the transaction, makes it durable if that matters, and returns the history's new length.
+    fn write_history(
+        &mut self,
+        loaded: &Loaded,
+        transaction: &Transaction,
+    ) -> Result<u64, StateError> {
+        let history_bytes = self.append(loaded, transaction)?;
+        let has_changes = transaction
+            .records
+            .iter()
+            .any(|record| !record.details.id.is_empty());
+
+        // A failed attempt isn't worth waiting for the disk.
+        if history_bytes > 0 && (has_changes || needs_rewrite(loaded, transaction, history_bytes)) {
+            self.is_synced = false;
+            let history = &self.paths.history;
+            self.disk
+                .sync(history)
+                .map_err(StateError::io("write", history))?;
+        }
+        Ok(history_bytes)
+    }
+
+    /// Adds a notice if a failed write has changed the progress anyway, because some records got through.
+    fn report_partial_write(&mut self, before: &Loaded) {
+        let after = recover::load(&*self.disk, &self.paths).log_error("rereading the progress");
+        if after.is_some_and(|after| after.progress != before.progress) {
+            self.notices.push(Notice(
+                "at least part of that change was saved before the write failed; run `backlings \
+                 progress` to see what counts"
+                    .into(),
+            ));
+        }
     }
 
     /// Appends the transaction's records and returns the history's new length.
