@@ -29,6 +29,16 @@ pub(crate) enum Scope {
     Undoing(Operation),
 }
 
+impl Scope {
+    /// Returns whether the records belong to an undo or a redo.
+    pub(crate) fn is_reversal(&self) -> bool {
+        match self {
+            Self::Performing(operation) => operation.is_redo,
+            Self::Undoing(_) => true,
+        }
+    }
+}
+
 /// What an operation did.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]

@@ -127,7 +127,7 @@ impl<'a> SnapshotContents<'a> {
 }
 
 /// Saves a snapshot durably and returns its directory. If the latest snapshot has the same
-/// contents, it is reused.
+/// contents, it is reused. Reusing an earlier one would hide the order of the changes.
 pub(super) fn save(
     disk: &dyn Disk,
     state: &Path,
@@ -147,7 +147,7 @@ pub(super) fn save(
         .as_ref()
         .map(|name| exercise_dir.join(name.to_string()));
     let path = match newest_path {
-        Some(path) if has_contents(disk, &path, contents) && damage(disk, &path).is_none() => {
+        Some(path) if has_contents(disk, &path, contents) => {
             log::debug!("reusing the identical snapshot {}", path.display());
             path
         }
@@ -163,12 +163,38 @@ pub(super) fn save(
         }
     };
 
-    // Sync from the innermost directory outward. Do so even for existing directories, because a
-    // crashed writer may have created them without syncing.
+    sync_dirs(disk, &dirs)?;
+    Ok(path)
+}
+
+/// Returns the directory of the newest snapshot with these contents, and makes sure that it is durable.
+pub(super) fn reuse(
+    disk: &dyn Disk,
+    state: &Path,
+    folder: &str,
+    contents: &SnapshotContents<'_>,
+) -> Result<Option<PathBuf>, StateError> {
+    let dirs = create_dirs(disk, state, folder)?;
+    let exercise_dir = &dirs[dirs.len() - 1];
+
+    let identical = names(disk, exercise_dir)?
+        .into_iter()
+        .rev()
+        .map(|name| exercise_dir.join(name.to_string()))
+        .find(|path| has_contents(disk, path, contents));
+    if identical.is_some() {
+        sync_dirs(disk, &dirs)?;
+    }
+    Ok(identical)
+}
+
+/// Syncs from the innermost directory outward. Existing directories need that too, because a crashed
+/// writer may have created them without syncing.
+fn sync_dirs(disk: &dyn Disk, dirs: &[PathBuf]) -> Result<(), StateError> {
     for dir in dirs.iter().rev() {
         disk.sync_dir(dir).map_err(StateError::io("write", dir))?;
     }
-    Ok(path)
+    Ok(())
 }
 
 /// Lists an exercise's snapshots, oldest first.
@@ -277,10 +303,19 @@ fn meta(disk: &dyn Disk, snapshot: &Path) -> Option<Meta> {
         .log_error(format_args!("parsing {}", path.display()))
 }
 
-/// Returns whether a snapshot contains exactly these files.
+/// Returns whether a snapshot is intact, and contains exactly these files.
 fn has_contents(disk: &dyn Disk, snapshot: &Path, contents: &SnapshotContents<'_>) -> bool {
     let files = &contents.files;
-    attributes(disk, snapshot).is_ok_and(|saved| saved == contents.attributes)
+
+    // The sizes rule out most snapshots without reading them.
+    let has_same_sizes = files.iter().all(|(name, bytes)| {
+        disk.stat(&snapshot.join(name))
+            .is_ok_and(|saved| saved.len == bytes.len() as u64)
+    });
+
+    has_same_sizes
+        && damage(disk, snapshot).is_none()
+        && attributes(disk, snapshot).is_ok_and(|saved| saved == contents.attributes)
         && load(disk, snapshot).is_ok_and(|saved| {
             saved.len() == files.len()
                 && iter::zip(&saved, files)

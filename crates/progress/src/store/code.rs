@@ -11,6 +11,7 @@ use super::transaction::Transaction;
 use super::{Passed, Store};
 use crate::error::{Notice, StateError};
 use crate::history::Entry;
+use crate::history::operation::Scope;
 use crate::history::record::{Details, Record};
 use crate::history::saved_code::{Results, SavedCode};
 use crate::model::passed_parts::{counts_of, exercise_of, raise};
@@ -61,7 +62,10 @@ impl Store {
     /// # Errors
     /// Fails if the snapshot can't be saved. The caller must not replace the code in that case.
     pub fn save_code(&mut self, code: &Code<'_>, why: &str) -> Result<PathBuf, StateError> {
-        let path = self.save_contents(code.folder, code.contents, why, Timestamp::now(), "")?;
+        let path = match self.snapshot_to_reuse(code)? {
+            Some(path) => path,
+            None => self.save_contents(code.folder, code.contents, why, Timestamp::now(), "")?,
+        };
         let name = self.snapshot_name(&path);
 
         self.transact(|transaction, _| {
@@ -69,6 +73,17 @@ impl Store {
             log_snapshot(transaction, snapshot);
             Ok(path)
         })
+    }
+
+    /// Undoing and redoing go back and forth between the same versions, so they reuse any snapshot that
+    /// has the code.
+    fn snapshot_to_reuse(&mut self, code: &Code<'_>) -> Result<Option<PathBuf>, StateError> {
+        if !self.scope.as_ref().is_some_and(Scope::is_reversal) {
+            return Ok(None);
+        }
+
+        let _lock = self.lock()?;
+        snapshots::reuse(&*self.disk, &self.paths.dir, code.folder, code.contents)
     }
 
     /// Like [`Self::pass_and`], for code that may answer several exercises.

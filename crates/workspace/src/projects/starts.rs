@@ -9,6 +9,7 @@ use std::path::{Path, PathBuf};
 use std::{fs, io};
 
 use backlings_base::fs_util::{self, create_parent, entries};
+use backlings_base::logging::LogError;
 use backlings_course::{Exercise, File};
 use backlings_judge::project::{START_ID, is_mixed_start};
 use backlings_judge::{ProjectTree, Unreadable};
@@ -136,7 +137,9 @@ impl StartsDir {
 
             create_parent(&archive_dir)?;
             if start_dir.exists() {
-                fs::rename(&start_dir, archive_dir)?;
+                fs::rename(&start_dir, &archive_dir)?;
+                // After a failure, the archive only takes more space.
+                link_to_earlier_archives(&archive_dir).log_error("linking identical starts");
             } else if !archive_dir.exists() {
                 // An empty archive means that the stage hadn't begun.
                 fs::create_dir(archive_dir)?;
@@ -213,6 +216,38 @@ impl<'a> ProjectCode<'a> {
 /// Returns the name for the starts that are displaced now, which is the time in nanoseconds.
 pub(super) fn archive_name() -> i64 {
     i64::try_from(Timestamp::now().as_nanosecond()).unwrap_or(i64::MAX)
+}
+
+/// Replaces an archive's files with hard links to identical ones in the stage's other archives. Undoing and
+/// redoing displace the same starts again and again.
+fn link_to_earlier_archives(archive: &Path) -> io::Result<()> {
+    let mut others = entries(archive.parent().unwrap_or(archive));
+    others.retain(|other| other != archive);
+
+    let link = archive.with_extension("link");
+    for name in fs_util::list_files(archive, |_| false)? {
+        let path = archive.join(&name);
+        let mut candidates = others.iter().map(|other| other.join(&name));
+        if let Some(identical) = candidates.find(|other| is_identical(other, &path)) {
+            fs::hard_link(identical, &link)?;
+            fs::rename(&link, &path)?;
+        }
+    }
+    Ok(())
+}
+
+/// Returns whether two paths are regular files with the same contents and permissions.
+fn is_identical(one: &Path, other: &Path) -> bool {
+    let (Ok(one_metadata), Ok(other_metadata)) = (one.symlink_metadata(), other.symlink_metadata())
+    else {
+        return false;
+    };
+
+    one_metadata.is_file()
+        && other_metadata.is_file()
+        && one_metadata.len() == other_metadata.len()
+        && one_metadata.permissions() == other_metadata.permissions()
+        && fs::read(one).is_ok_and(|bytes| fs::read(other).is_ok_and(|it| it == bytes))
 }
 
 fn read(dir: &Path) -> Result<ProjectTree, Unreadable> {
