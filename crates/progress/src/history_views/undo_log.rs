@@ -31,6 +31,8 @@ pub struct Undoable {
     pub direction: Direction,
     /// The time of the last step.
     pub at: Timestamp,
+    /// The number of the only part whose reference the operation took.
+    pub taken_part: Option<usize>,
     /// The position of the last step in the history.
     position: usize,
     /// What the steps changed in the progress, from the first old value to the last new one.
@@ -180,6 +182,14 @@ impl Reader {
         details: Details,
         names: &Names,
     ) {
+        // Only the original operation records its part, so each undo and redo inherits it.
+        let origin = match direction {
+            Direction::Undo => &details.redoes,
+            Direction::Redo => &operation.id,
+        };
+        let inherited_part = self.operations.get(origin).and_then(|it| it.taken_part);
+        let taken_part = details.shown_part.map(|it| it.number).or(inherited_part);
+
         let known = match direction {
             Direction::Undo => &mut self.operations,
             Direction::Redo => &mut self.undos,
@@ -188,6 +198,7 @@ impl Reader {
             operation,
             direction,
             at: Timestamp::UNIX_EPOCH,
+            taken_part: None,
             position: 0,
             changes: Vec::new(),
             reset_exercises: BTreeSet::new(),
@@ -196,6 +207,7 @@ impl Reader {
 
         steps.at = entry.time().unwrap_or(steps.at);
         steps.position = self.position;
+        steps.taken_part = steps.taken_part.or(taken_part);
         for change in details.changes {
             steps.changes.push(with_current_names(change, names));
         }

@@ -37,7 +37,10 @@ fn operation_name(undoable: &Undoable) -> String {
         OperationKind::Skip => format!("skipping {subject}"),
         OperationKind::Unskip => format!("unskipping {subject}"),
         OperationKind::Join => format!("the switch to the starting code for {subject}"),
-        OperationKind::Take => format!("taking the reference for {subject}"),
+        OperationKind::Take => match undoable.taken_part {
+            Some(part) => format!("taking the reference for part {part} of {subject}"),
+            None => format!("taking the reference for {subject}"),
+        },
         OperationKind::Patch => format!("applying the patch of {subject}"),
         OperationKind::Unknown => "the last operation".into(),
     }
