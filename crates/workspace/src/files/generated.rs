@@ -2,10 +2,10 @@
 //! READMEs and evidence.
 //!
 //! The learner may edit these files too. A checksum of each one in `.backlings/cache/checksums`
-//! tells us whether they have. A file without a checksum is assumed to be edited.
+//! tells us whether they have. A file without a checksum is saved too, in case it was edited.
 
 use std::fs;
-use std::path::PathBuf;
+use std::path::{Path, PathBuf};
 
 use backlings_base::fs_util::write;
 use backlings_base::logging::LogError;
@@ -13,7 +13,7 @@ use backlings_course::{ContentHash, File};
 use backlings_progress::{Snapshot, StateError, Store};
 
 use super::contents::Contents;
-use super::overwrite::{IsUntouched, Overwrite, overwrite};
+use super::overwrite::{IsUntouched, Overwrite, Saved, overwrite};
 use crate::Workspace;
 
 /// The snapshot directory for files that belong to no exercise. Its snapshots have the same layout
@@ -39,7 +39,12 @@ pub(crate) fn write_generated_over(
     why: &str,
     is_untouched: &IsUntouched<'_>,
 ) -> Result<Vec<String>, StateError> {
-    let notes = write_from_root(workspace, files, why, is_untouched)?;
+    let saved = save_and_write(workspace, files, why, is_untouched)?;
+    // A new clone has no checksums, and neither does a workspace whose cache was deleted.
+    let is_known_edit =
+        |path: &Path| checksum_path(workspace, &workspace.relative_path(path)).exists();
+    let notes = saved.notes_with(workspace, is_known_edit);
+
     for File { name, bytes } in files {
         if let Some(checksum) = checksum(workspace, name, Some(bytes))
             && !has_checksum(workspace, name, &checksum)
@@ -69,6 +74,15 @@ pub(crate) fn write_from_root(
     why: &str,
     is_untouched: &IsUntouched<'_>,
 ) -> Result<Vec<String>, StateError> {
+    Ok(save_and_write(workspace, files, why, is_untouched)?.notes(workspace))
+}
+
+fn save_and_write(
+    workspace: &Workspace,
+    files: &[File],
+    why: &str,
+    is_untouched: &IsUntouched<'_>,
+) -> Result<Saved, StateError> {
     for file in files {
         // A new file replaces nothing, so it needn't wait for the disk. If it can't be written,
         // `overwrite` reports why.
@@ -81,7 +95,7 @@ pub(crate) fn write_from_root(
 
     let is_current = |file: &File| Contents::of(&workspace.root().join(&file.name)).is(&file.bytes);
     if files.iter().all(is_current) {
-        return Ok(Vec::new());
+        return Ok(Saved::default());
     }
 
     // Some callers run in a background thread, so they can't use the command's store.
@@ -97,7 +111,7 @@ pub(crate) fn write_from_root(
         is_untouched,
         is_reformatted: &|_| false,
     };
-    Ok(overwrite(workspace, &change, &mut store)?.notes(workspace))
+    overwrite(workspace, &change, &mut store)
 }
 
 /// Returns where the checksum of a file, or the checksums of a directory, are stored.
@@ -138,5 +152,28 @@ mod tests {
         let (_, snapshot) = notes[0].split_once(" was saved in ").unwrap();
         let saved = root.path().join(snapshot).join("evidence/logs");
         assert_eq!(fs::read(saved).unwrap(), b"mine");
+    }
+
+    #[test]
+    fn a_file_without_a_checksum_is_saved_but_not_called_the_learners() {
+        let root = tempfile::tempdir().unwrap();
+        let workspace = Workspace::at(root.path());
+        let generate = |text: &str| {
+            let files = ["edited.md", "unknown.md"].map(|name| File::new(name, text));
+            write_generated(&workspace, &files, "update").unwrap()
+        };
+        generate("old");
+        fs::write(root.path().join("edited.md"), "mine").unwrap();
+        fs::remove_file(checksum_path(&workspace, "unknown.md")).unwrap();
+
+        let notes = generate("new");
+        assert!(
+            notes[0].starts_with("Your copy of edited.md was"),
+            "{notes:?}"
+        );
+        assert!(
+            notes[1].contains("previous version of unknown.md"),
+            "{notes:?}"
+        );
     }
 }

@@ -84,20 +84,38 @@ impl Saved {
 
     /// Returns notes that name the saved files and say where they are.
     pub(crate) fn notes(&self, workspace: &Workspace) -> Vec<String> {
+        self.notes_with(workspace, |_| true)
+    }
+
+    /// Like [`Self::notes`], when only some of the files are known to have the learner's edits.
+    pub(super) fn notes_with(
+        &self,
+        workspace: &Workspace,
+        is_known_edit: impl Fn(&Path) -> bool,
+    ) -> Vec<String> {
+        let mut edited = Vec::new();
+        let mut unknown = Vec::new();
+        for file in &self.copied {
+            if is_known_edit(file) {
+                edited.push(workspace.display_path(file));
+            } else {
+                unknown.push(workspace.display_path(file));
+            }
+        }
+
         let mut notes = Vec::new();
-        if let Some(path) = &self.path
-            && !self.copied.is_empty()
-        {
-            let names: Vec<String> = self
-                .copied
-                .iter()
-                .map(|file| workspace.display_path(file))
-                .collect();
-            notes.push(format!(
-                "Your copy of {} was saved in {}",
-                first_few(&names),
-                workspace.display_path(path)
-            ));
+        if let Some(path) = &self.path {
+            let path = workspace.display_path(path);
+            if !edited.is_empty() {
+                let names = first_few(&edited);
+                notes.push(format!("Your copy of {names} was saved in {path}"));
+            }
+            if !unknown.is_empty() {
+                let names = first_few(&unknown);
+                notes.push(format!(
+                    "As a precaution, the previous version of {names} was saved in {path}"
+                ));
+            }
         }
         notes.extend(self.moved_notes(workspace));
         notes
