@@ -101,6 +101,9 @@ pub(crate) fn run(global: &Global, options: &Options) -> anyhow::Result<()> {
     match options.format {
         CalendarFormat::Ics => output::text(&ics::calendar(context, &name)?)?,
         CalendarFormat::Json => output::json(&roadmap())?,
+        CalendarFormat::Text if options.resume && !options.all => {
+            output::lines(output::paragraph(&confirmation.unwrap_or_default()))?
+        }
         CalendarFormat::Text => {
             output::lines(text::lines(context, &roadmap(), confirmation, shows_all))?
         }
