@@ -124,7 +124,7 @@ enum Command {
         #[command(flatten)]
         format: FormatOption,
     },
-    /// List the exercises that are due for review, or start a review
+    /// List today's reviews, or start a review
     Review {
         /// Name or path of the exercise to review
         #[arg(add = exercises())]
@@ -132,7 +132,7 @@ enum Command {
         /// Queue the exercise for review tomorrow instead of starting now
         #[arg(long, requires = "exercise")]
         soon: bool,
-        /// Include reviews that aren't due yet
+        /// Include the reviews that can wait or aren't due yet
         #[arg(long, conflicts_with = "exercise")]
         all: bool,
         #[command(flatten)]

@@ -37,7 +37,7 @@ struct DueJson<'a> {
     queued: bool,
 }
 
-/// Lists the reviews that are due, including upcoming ones if `all` is set.
+/// Lists today's reviews, or all of them. The JSON always has every review that is due.
 pub(crate) fn list(global: &Global, all: bool, format: Format) -> anyhow::Result<()> {
     let context = open::context(global)?;
     let activity = context.activity()?;

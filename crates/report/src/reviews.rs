@@ -1,9 +1,9 @@
-//! Lists the reviews that are due, for `review`.
+//! Lists today's reviews, or all of them, for `review`.
 
 use backlings_base::text::{count, minutes};
 use backlings_course::{Course, standard_names};
 use backlings_progress::{Due, Rating};
-use backlings_study::reviews::{DAILY_MINUTES, Reviews};
+use backlings_study::reviews::Reviews;
 use backlings_ui::table::{Column, Table};
 use backlings_ui::{Mark, Style, Tone, output};
 use backlings_workspace::Context;
@@ -13,9 +13,8 @@ use jiff::tz::TimeZone;
 const LEGEND: &str =
     "Ratings: again = you saw the solution, hard = 2 or more hints, good = 1 hint or a slow pass.";
 
-/// Renders every review that is due, most useful first, and marks today's. `with_upcoming` adds
-/// those that aren't due yet.
-pub fn lines(context: &Context, reviews: &Reviews<'_>, with_upcoming: bool) -> Vec<String> {
+/// Renders today's reviews, most useful first. `shows_all` adds the others, whether or not they are due.
+pub fn lines(context: &Context, reviews: &Reviews<'_>, shows_all: bool) -> Vec<String> {
     let course = &context.course;
     let style = Style::stdout();
     let mut lines = Vec::new();
@@ -36,9 +35,10 @@ pub fn lines(context: &Context, reviews: &Reviews<'_>, with_upcoming: bool) -> V
     }
 
     let suggested = reviews.suggested();
-    let mut listed_reviews = reviews.by_usefulness();
-    listed_reviews.sort_by_key(|due| !suggested.contains(due));
-    if with_upcoming {
+    let mut listed_reviews = suggested.clone();
+    if shows_all {
+        let others = reviews.by_usefulness().into_iter();
+        listed_reviews.extend(others.filter(|due| !suggested.contains(due)));
         listed_reviews.extend(&reviews.upcoming);
     }
     if !listed_reviews.is_empty() {
@@ -52,8 +52,11 @@ pub fn lines(context: &Context, reviews: &Reviews<'_>, with_upcoming: bool) -> V
         let legend = output::paragraph(LEGEND).into_iter();
         lines.extend(legend.map(|line| style.paint(Tone::Dim, line)));
     }
-    for sentence in summary(course, reviews, &suggested) {
-        lines.extend(output::paragraph(&sentence));
+    lines.extend(output::paragraph(&summary(course, reviews, &suggested)));
+    if !shows_all && suggested.len() < reviews.due.len() {
+        lines.extend(output::paragraph(
+            "The others can wait. `backlings review --all` lists them.",
+        ));
     }
     lines
 }
@@ -89,32 +92,24 @@ fn table(course: &Course, reviews: &[&Due<'_>], suggested: &[&Due<'_>]) -> Table
     table
 }
 
-fn summary(course: &Course, reviews: &Reviews<'_>, suggested: &[&Due<'_>]) -> Vec<String> {
-    if reviews.due.is_empty() {
-        return vec![match reviews.upcoming.first() {
-            Some(next) => format!(
-                "No reviews due. The next one is {} on {}.",
-                standard_names::label_in(course, next.exercise),
-                next.day
-            ),
-            None => "No reviews due. Exercises come up for review a few days after you pass them."
-                .into(),
-        }];
+fn summary(course: &Course, reviews: &Reviews<'_>, suggested: &[&Due<'_>]) -> String {
+    if !suggested.is_empty() {
+        let total = count(suggested.len(), "review");
+        let time = minutes(suggested.iter().map(|due| due.minutes).sum());
+        return format!("{total} due today ({time}). Run `backlings review NAME` to start.");
+    }
+    if !reviews.due.is_empty() {
+        return "No reviews are suggested for today.".into();
     }
 
-    let due = count(reviews.due.len(), "review");
-    let mut sentences = vec![format!("{due} due. Run `backlings review NAME` to start.")];
-    if suggested.is_empty() {
-        sentences.push(format!(
-            "None fits in what is left of today's {DAILY_MINUTES} minutes of reviews, so they can wait."
-        ));
-    } else if suggested.len() < reviews.due.len() {
-        let names: Vec<_> = suggested.iter().map(|due| due.exercise).collect();
-        let time = minutes(suggested.iter().map(|due| due.minutes).sum());
-        sentences.push(format!(
-            "Today, do {} ({time}). The rest can wait.",
-            names.join(", ")
-        ));
+    match reviews.upcoming.first() {
+        Some(next) => format!(
+            "No reviews due. The next one is {} on {}.",
+            standard_names::label_in(course, next.exercise),
+            next.day
+        ),
+        None => {
+            "No reviews due. Exercises come up for review a few days after you pass them.".into()
+        }
     }
-    sentences
 }

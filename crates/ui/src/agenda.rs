@@ -94,8 +94,7 @@ pub fn queued(name: &str, estimate: u32) -> String {
         return format!("{name} will be among your first reviews tomorrow.");
     }
     format!(
-        "{name} is due for review tomorrow. It takes {}, which is too long for a day's suggestions, \
-         so start it with `backlings review {name}`.",
+        "{name} is due for review tomorrow. It takes {}, so it will be that day's only review.",
         minutes(estimate)
     )
 }

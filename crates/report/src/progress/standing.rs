@@ -178,8 +178,7 @@ impl<'a> WeakSubjectJson<'a> {
             hints: subject.hints,
             remedy: match subject.remedy {
                 Remedy::Review(exercise) => format!("review {exercise}"),
-                Remedy::Read(section) => format!("read {section}"),
-                Remedy::Open(exercise) => format!("watch {exercise}"),
+                Remedy::Finish(exercise) => format!("watch {exercise}"),
             },
         }
     }

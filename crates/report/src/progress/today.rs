@@ -133,24 +133,18 @@ impl Today {
             .iter()
             .map(|review| standard_names::label(&review.name, &review.title));
         let names: Vec<_> = begun.chain(suggested).collect();
-        let deferred_count = agenda.reviews_due - agenda.reviews_today.len();
 
         if !names.is_empty() {
-            let mut details = match agenda.review_minutes() {
+            let details = match agenda.review_minutes() {
                 0 => String::new(),
                 total => format!(" ({})", minutes(total)),
             };
-            if deferred_count > 0 {
-                details += &format!("; {deferred_count} more can wait");
-            }
 
             let names = list_within(&names, ", ", self.room().saturating_sub(details.len()));
             self.add(Priority::Required, "Review", &(names + &details));
             self.add_note(Priority::Low, "Start with `backlings review NAME`.");
-        } else if deferred_count > 0 {
-            let text =
-                format!("None for today. `backlings review` lists {deferred_count} that can wait.");
-            self.add(Priority::High, "Review", &text);
+        } else if agenda.reviews_due > 0 {
+            self.add(Priority::Medium, "Review", "None for today.");
         } else if let Some(days) = agenda.next_review_in {
             let text = format!("None due. The next one is {}.", words::when(days));
             self.add(Priority::Medium, "Review", &text);

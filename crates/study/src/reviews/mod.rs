@@ -6,13 +6,14 @@ pub mod weak_subjects;
 
 use backlings_course::Course;
 use backlings_judge::unavailable;
-use backlings_progress::{Activity, Due, Progress, Task, TaskKind};
+use backlings_progress::{Activity, Due, Progress, Rating, Task, TaskKind};
 use jiff::civil::Date;
 use jiff::tz::TimeZone;
 
 use weak_subjects::{Remedy, weak_subjects};
 
-/// The most that a day's suggested reviews add up to, in estimated minutes.
+/// The most that a day's suggested reviews add up to, in estimated minutes, unless one long review fills
+/// the day.
 pub const DAILY_MINUTES: u32 = 45;
 
 /// The next review of every exercise that can be reviewed, earliest first.
@@ -74,32 +75,44 @@ impl<'a> Reviews<'a> {
         }
     }
 
-    /// Returns the due reviews, most useful first: those that the learner asked for, those that are
-    /// advised for a weak subject, those that took the most help, and then the most overdue.
+    /// Returns the due reviews, most useful first: those that the learner asked for, those that went
+    /// worst, those that are advised for a weak subject, and then the most overdue.
     pub fn by_usefulness(&self) -> Vec<&Due<'a>> {
         let mut due: Vec<_> = self.due.iter().collect();
         due.sort_by_key(|due| {
             let is_remedy = self.remedies.iter().any(|name| name == due.exercise);
-            (!due.is_queued, !is_remedy, due.rating, due.day)
+            (!due.is_queued, due.rating, !is_remedy, due.day)
         });
         due
     }
 
-    /// Returns the most useful reviews that fit in what is left of today's [`DAILY_MINUTES`], after the
-    /// reviews that have passed today or are in progress.
+    /// Returns the most useful reviews, up to the first that doesn't fit in what is left of today's
+    /// [`DAILY_MINUTES`]. A longer review gets a day to itself, but only if it went badly or was queued.
     pub fn suggested(&self) -> Vec<&Due<'a>> {
+        let is_long = |due: &Due<'_>| due.minutes > DAILY_MINUTES;
+
+        let mut candidates = self.by_usefulness();
+        candidates.retain(|due| !is_long(due) || due.is_queued || due.rating <= Rating::Hard);
+
+        let is_day_free = self.minutes_done_today == 0 && self.begun.is_empty();
+        if let Some(&first) = candidates.first()
+            && is_long(first)
+            && is_day_free
+        {
+            return vec![first];
+        }
+
         // A long review in progress would otherwise hold up all the others.
-        let begun = self.begun.iter().map(|due| due.minutes);
-        let minutes_begun: u32 = begun.filter(|minutes| *minutes <= DAILY_MINUTES).sum();
-        let mut minutes_left =
-            DAILY_MINUTES.saturating_sub(self.minutes_done_today + minutes_begun);
+        let begun = self.begun.iter().filter(|due| !is_long(due));
+        let mut minutes = self.minutes_done_today + begun.map(|due| due.minutes).sum::<u32>();
 
         let mut suggested = Vec::new();
-        for due in self.by_usefulness() {
-            if due.minutes <= minutes_left {
-                minutes_left -= due.minutes;
-                suggested.push(due);
+        for due in candidates {
+            minutes += due.minutes;
+            if minutes > DAILY_MINUTES {
+                break;
             }
+            suggested.push(due);
         }
         suggested
     }
@@ -167,45 +180,53 @@ mod tests {
         }
     }
 
-    #[test]
-    fn the_most_useful_reviews_fill_what_is_left_of_the_day() {
-        let suggested = |minutes_done_today| {
-            let reviews = Reviews {
-                begun: Vec::new(),
-                due: vec![
-                    due("easy", Easy, 5),
-                    due("good", Good, 15),
-                    due("hard", Hard, 20),
-                    due("long", Again, 195),
-                    due("queued", Easy, 15),
-                ],
-                upcoming: Vec::new(),
-                minutes_done_today,
-                remedies: Vec::new(),
-            };
-            Vec::from_iter(reviews.suggested().iter().map(|due| due.exercise))
-        };
-
-        assert_eq!(suggested(0), ["queued", "hard", "easy"]);
-        assert_eq!(suggested(30), ["queued"]);
-        assert_eq!(suggested(60), [""; 0]);
-    }
-
-    #[test]
-    fn the_review_for_a_weak_subject_follows_only_the_queued_ones() {
-        let reviews = Reviews {
+    fn reviews(due: Vec<Due<'_>>) -> Reviews<'_> {
+        Reviews {
             begun: Vec::new(),
-            due: vec![
-                due("again", Again, 20),
-                due("weak", Hard, 25),
-                due("queued", Easy, 15),
-            ],
+            due,
             upcoming: Vec::new(),
             minutes_done_today: 0,
             remedies: vec!["weak".into()],
-        };
+        }
+    }
 
-        let suggested: Vec<_> = reviews.suggested().iter().map(|due| due.exercise).collect();
-        assert_eq!(suggested, ["queued", "weak"]);
+    fn suggested<'a>(reviews: &Reviews<'a>) -> Vec<&'a str> {
+        reviews.suggested().iter().map(|due| due.exercise).collect()
+    }
+
+    #[test]
+    fn the_worst_reviews_follow_the_queued_ones_and_fill_what_is_left_of_the_day() {
+        let mut reviews = reviews(vec![
+            due("easy", Easy, 5),
+            due("good", Good, 15),
+            due("hard", Hard, 10),
+            due("weak", Hard, 10),
+            due("again", Again, 10),
+            due("queued", Easy, 10),
+        ]);
+        assert_eq!(suggested(&reviews), ["queued", "again", "weak", "hard"]);
+
+        reviews.minutes_done_today = 30;
+        assert_eq!(suggested(&reviews), ["queued"]);
+        reviews.minutes_done_today = 60;
+        assert_eq!(suggested(&reviews), [""; 0]);
+    }
+
+    #[test]
+    fn a_long_review_that_went_badly_gets_a_day_to_itself() {
+        let mut reviews = reviews(vec![due("easy", Easy, 5), due("long", Again, 195)]);
+        assert_eq!(suggested(&reviews), ["long"]);
+
+        reviews.minutes_done_today = 5;
+        assert_eq!(suggested(&reviews), [""; 0]);
+    }
+
+    #[test]
+    fn a_long_review_that_went_well_or_is_in_progress_holds_up_no_other() {
+        let mut reviews = reviews(vec![due("easy", Easy, 5), due("long", Good, 195)]);
+        assert_eq!(suggested(&reviews), ["easy"]);
+
+        reviews.begun.push(due("begun", Again, 195));
+        assert_eq!(suggested(&reviews), ["easy"]);
     }
 }

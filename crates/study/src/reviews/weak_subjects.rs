@@ -6,8 +6,6 @@ use backlings_course::{Course, Exercise};
 use backlings_judge::unavailable;
 use backlings_progress::{Activity, Progress, Round};
 
-use super::DAILY_MINUTES;
-
 const MAX_SUBJECTS: usize = 3;
 /// Seeing a solution counts as much as this many hints.
 const SOLUTION_WEIGHT: u32 = 4;
@@ -24,26 +22,24 @@ pub struct WeakSubject<'c> {
     pub remedy: Remedy<'c>,
 }
 
-/// What to do about a weak subject.
+/// What clears the exercise that took the most help in a weak subject.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Remedy<'c> {
     /// Solve this exercise again.
     Review(&'c str),
-    /// Read the chapter of this section, because the exercise is unfinished or takes too long to repeat.
-    Read(&'c str),
-    /// Work on this exercise, which has no chapter.
-    Open(&'c str),
+    /// Finish this exercise, or its review.
+    Finish(&'c str),
 }
 
 /// An exercise whose latest round took help.
 struct Helped<'c, 'a> {
-    exercise: &'c Exercise,
     subject: &'c str,
     round: &'a Round,
+    remedy: Remedy<'c>,
 }
 
 /// Returns the weakest few subjects, weakest first. Only an exercise's latest round counts, so a review
-/// without help clears it.
+/// without help clears it. An exercise that has no remedy doesn't count.
 pub fn weak_subjects<'c>(
     course: &'c Course,
     progress: &Progress,
@@ -53,11 +49,12 @@ pub fn weak_subjects<'c>(
     for exercise in course.exercises() {
         if let Some(round) = latest_round(progress, activity, &exercise.name)
             && weight(round) > 0
+            && let Some(remedy) = remedy(progress, exercise)
         {
             helped_exercises.push(Helped {
-                exercise,
                 subject: subject_of(course, exercise),
                 round,
+                remedy,
             });
         }
     }
@@ -78,7 +75,7 @@ pub fn weak_subjects<'c>(
         title: group[0].subject,
         solutions: group.iter().map(|it| u32::from(it.round.solution)).sum(),
         hints: group.iter().map(|it| it.round.hints).sum(),
-        remedy: remedy(course, progress, group[0].exercise),
+        remedy: group[0].remedy,
     };
     groups.into_iter().map(describe).collect()
 }
@@ -105,26 +102,88 @@ fn subject_of<'c>(course: &'c Course, exercise: &Exercise) -> &'c str {
     }
 }
 
-/// Chooses the remedy for the exercise that took the most help in its subject.
-fn remedy<'c>(course: &'c Course, progress: &Progress, exercise: &'c Exercise) -> Remedy<'c> {
+/// Returns `None` if the learner can't work on the exercise, or has passed one that can't be reviewed,
+/// such as a stage.
+fn remedy<'c>(progress: &Progress, exercise: &'c Exercise) -> Option<Remedy<'c>> {
     let name = &exercise.name;
-    let can_review = !progress.awaits_pass(name)
-        && exercise.can_be_reviewed()
-        && unavailable(exercise).is_none();
-    if can_review && exercise.minutes <= DAILY_MINUTES {
-        return Remedy::Review(name);
+    if progress.is_skipped(name) || progress.is_waiting(name) || unavailable(exercise).is_some() {
+        return None;
     }
 
-    if let Some(section) = course.section_of(exercise) {
-        let chapter = section.chapter_path(course.topic(exercise));
-        if course.bundle().contains(&chapter) {
-            return Remedy::Read(&section.id);
+    if progress.awaits_pass(name) {
+        return Some(Remedy::Finish(name));
+    }
+    exercise.can_be_reviewed().then_some(Remedy::Review(name))
+}
+
+#[cfg(test)]
+mod tests {
+    use backlings_progress::{Entry, Event, Store};
+    use jiff::Timestamp;
+
+    use super::*;
+    use crate::fixture::course;
+
+    struct Learner {
+        store: Store,
+        _dir: tempfile::TempDir,
+    }
+
+    impl Learner {
+        /// Returns a learner who has tried an exercise and seen its solution.
+        fn stuck_at(name: &str) -> Self {
+            let dir = tempfile::tempdir().unwrap();
+            let (store, _) = Store::open(&dir.path().join("state")).unwrap();
+            let mut learner = Self { store, _dir: dir };
+
+            learner.attempt(name, "tests_failed");
+            let solution = Entry::event(Timestamp::now(), name, Event::Solution);
+            learner.store.record(&solution).unwrap();
+            learner
+        }
+
+        fn attempt(&mut self, name: &str, verdict: &str) {
+            let time = std::time::Duration::ZERO;
+            let entry = Entry::judged(Timestamp::now(), name, verdict, time, time, "ab");
+            self.store.record(&entry).unwrap();
+        }
+
+        fn remedies(&self) -> Vec<Remedy<'static>> {
+            let activity = crate::activity(course(), &self.store).unwrap();
+            let subjects = weak_subjects(course(), self.store.progress(), &activity);
+            subjects.iter().map(|it| it.remedy).collect()
         }
     }
 
-    if can_review {
-        Remedy::Review(name)
-    } else {
-        Remedy::Open(name)
+    #[test]
+    fn following_the_remedies_clears_a_subject_however_long_its_exercise_is() {
+        for name in ["two_sum", "dynamic_array"] {
+            let mut learner = Learner::stuck_at(name);
+            assert_eq!(learner.remedies(), [Remedy::Finish(name)]);
+
+            learner.attempt(name, "passed");
+            assert_eq!(learner.remedies(), [Remedy::Review(name)]);
+
+            learner.store.review(name, "ab", Timestamp::now()).unwrap();
+            assert_eq!(learner.remedies(), [Remedy::Finish(name)]);
+
+            learner.attempt(name, "passed");
+            assert_eq!(learner.remedies(), []);
+        }
+    }
+
+    #[test]
+    fn a_stage_is_only_a_weak_spot_until_it_passes() {
+        let mut learner = Learner::stuck_at("chat_echo");
+        learner.attempt("chat_echo", "passed");
+        assert_eq!(learner.remedies(), []);
+    }
+
+    #[test]
+    fn a_skipped_exercise_is_not_a_weak_spot() {
+        let mut learner = Learner::stuck_at("two_sum");
+        let skip = |progress: &mut Progress| progress.set_skipped("two_sum", true);
+        learner.store.update(skip).unwrap();
+        assert_eq!(learner.remedies(), []);
     }
 }

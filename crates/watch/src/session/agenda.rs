@@ -63,7 +63,7 @@ impl Session {
             Purpose::Review => match agenda.review() {
                 Some(review) => return self.start(Work::Review(review.clone())),
                 None if agenda.reviews_due > 0 => {
-                    "No more reviews are suggested today. `backlings review` lists all that are due."
+                    "No more reviews are suggested today. `backlings review --all` lists the others."
                 }
                 None => "No reviews due. Run `backlings review --all` to see upcoming reviews.",
             },

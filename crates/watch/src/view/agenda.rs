@@ -196,10 +196,7 @@ fn plan_task(task: &NextTask, agenda: &Agenda) -> String {
 pub(super) fn review(agenda: &Agenda) -> Option<String> {
     let Some(review) = agenda.review() else {
         if agenda.reviews_due > 0 {
-            return Some(format!(
-                "No reviews for today; {} can wait",
-                agenda.reviews_due
-            ));
+            return Some("No reviews for today".into());
         }
         let when = words::when(agenda.next_review_in?);
         return Some(format!("No reviews due. The next one is {when}"));

@@ -60,10 +60,6 @@ fn reviews(agenda: &Agenda) -> String {
     }
     let mut body = short_list(&items, SHOWN_ITEMS);
 
-    let deferred = agenda.reviews_due - agenda.reviews_today.len();
-    if deferred > 0 {
-        body += &paragraph(&format!("{} can wait.", count(deferred, "due review")));
-    }
     if let Some(cards @ 1..) = agenda.cards_due {
         body += &paragraph(&format!(
             "{} due: `backlings quiz`",
