@@ -44,6 +44,8 @@ pub enum Note {
     Bypassed { stage: String },
     /// A pass doesn't count, because the learner is looking at an old commit or has stashed their work.
     CheckedOut { exercise: String },
+    /// A pass doesn't count as a review, because the code is the learner's old answer.
+    OldAnswer { exercise: String },
     /// A pass doesn't count, because only some tests ran.
     Filtered { exercise: String },
     /// A result doesn't count, because the randomized tests only ran with this seed.

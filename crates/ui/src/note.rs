@@ -63,6 +63,10 @@ pub fn render(note: &Note, audience: Audience) -> String {
             "This result was not recorded, because Git has a stash or a detached HEAD. To record \
              it, save the file again or run `backlings run {exercise}`."
         ),
+        Note::OldAnswer { exercise } => format!(
+            "This is your old answer, so it doesn't count as a review, and the due date stays the \
+             same. To write it from scratch, run `backlings review {exercise}`."
+        ),
         Note::Filtered { exercise } => format!(
             "This result was not recorded. Run `backlings run {exercise}` to run all tests."
         ),

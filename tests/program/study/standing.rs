@@ -163,7 +163,13 @@ fn a_review_without_help_clears_a_weak_subject() {
     );
 
     project.succeed(&["review", "first"]);
-    project.mark_done("first");
+    project.solve("first");
+    assert_has(&project.succeed(&["run", "first"]), "old answer");
+    assert_eq!(weak()[0]["remedy"], "review first");
+
+    project.succeed(&["review", "first"]);
+    project.save("first", "// another answer");
+    project.record("first", VerdictKind::Passed);
     assert_eq!(weak(), json!([]));
 }
 
@@ -209,7 +215,8 @@ fn resuming_moves_the_schedule_and_can_be_undone() {
         "{progress}"
     );
 
-    project.succeed(&["roadmap", "--resume"]);
+    let message = project.stdout_of(&["roadmap", "--resume"]);
+    assert!(!message.contains("Counting"), "{message}");
     assert_eq!(minutes_behind(), 0);
     assert_has(
         &project.stdout_of(&["roadmap", "--resume"]),

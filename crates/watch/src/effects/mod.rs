@@ -27,7 +27,7 @@ use backlings_course::{Course, Exercise};
 use backlings_judge::{Judge, Sources, StageScope, TestPlan, Verdict};
 use backlings_progress::{Entry, Event as Logged, Progress, Store};
 use backlings_study::interview::Help;
-use backlings_study::note::Audience;
+use backlings_study::note::{Audience, Note};
 use backlings_study::{LearnerSpeed, activity, arrival_note};
 use backlings_ui::terminal::{Terminal, with_default_stop};
 use backlings_workspace::files::Saved;
@@ -181,6 +181,7 @@ impl EffectRunner {
             }
             Effect::CopyEdit(item) => return self.copy_edit(item),
             Effect::Reset(item, size) => return self.reset(item, size),
+            Effect::ResetOther(name) => return self.reset_other(&name),
             Effect::Join { item, is_confirmed } => events = self.join(item, is_confirmed),
             Effect::ApplyPatch(item) => events = self.apply_patch(item),
             Effect::Undo { is_confirmed } => return self.undo(is_confirmed),
@@ -499,6 +500,10 @@ impl EffectRunner {
             events.extend(self.week_ended(&before));
         }
 
+        if matches!(recorded.note, Some(Note::OldAnswer { .. })) {
+            // Leaving a review without a new pass would look like another terminal's doing.
+            self.last_progress = self.progress().clone();
+        }
         if let Some(note) = &recorded.note {
             events.push(Event::Notice(Notice::note(note)));
         }

@@ -2,6 +2,7 @@
 //! beforehand, and records the verdict afterwards.
 
 mod check_selection;
+mod old_answer;
 mod provided_files;
 mod recheck;
 mod record;

@@ -13,6 +13,7 @@ use backlings_study::note::{Audience, Note};
 use backlings_study::{credited_stages, current_names, project_note, servers};
 use jiff::{SignedDuration, Timestamp};
 
+use super::old_answer::{give_up_review, is_old_answer};
 use super::revisions::keep_revision;
 use crate::interviews::Mocks;
 use crate::projects::{self, ProjectCode};
@@ -88,7 +89,14 @@ pub fn record(
         }
     }
 
-    match store_verdict(copy, verdict, sources, occasion, store) {
+    let stored = if verdict.passed() && is_old_answer(copy, sources, store) {
+        let exercise = exercise.name.clone();
+        recorded.note = Some(Note::OldAnswer { exercise });
+        give_up_review(copy, store).map(|()| None)
+    } else {
+        store_verdict(copy, verdict, sources, occasion, store)
+    };
+    match stored {
         Ok(warning) => {
             recorded.is_stored = true;
             recorded.warnings.extend(warning);
