@@ -189,6 +189,8 @@ pub const OTHERS: &[(&str, &[(&str, &str)])] = &[
         &[
             ("j k g G", "move (or use the arrow keys, PgUp and PgDn)"),
             ("Enter", "open the selected exercise"),
+            ("x", "reset the selected exercise (asks first)"),
+            ("u", "undo the last reset"),
             ("/", "search the whole course by title, topic or concept"),
             ("d", "toggle showing only completed exercises"),
             ("p", "toggle showing only pending exercises"),

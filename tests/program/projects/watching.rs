@@ -65,7 +65,7 @@ fn watch_mode_follows_a_project_from_stage_to_stage() {
     assert!(!terminal.raw().contains("Polling"));
 
     write(&project.own("main.sh"), &script("one two and more"));
-    terminal.wait_for_text("You saved three");
+    terminal.wait_for_text("three has changed");
 }
 
 #[test]
@@ -79,7 +79,7 @@ fn what_a_build_writes_does_not_bring_back_the_project() {
     write(&project.own("go.sum"), "checksums\n");
     project.solve("plain");
     let screen = terminal.wait_for("a response to the save", |text| {
-        text.contains("3/4 done") || text.contains("You saved")
+        text.contains("3/4 done") || text.contains("has changed")
     });
     assert_has(&screen, "3/4 done");
 }

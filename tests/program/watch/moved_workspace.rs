@@ -90,7 +90,7 @@ fn a_deleted_test_file_is_still_restored() {
             .append(true)
             .open(project.file("second"));
         answer.unwrap().write_all(b"\n").unwrap();
-        watch.text().contains("You saved second")
+        watch.text().contains("second has changed")
     });
 
     let tests = project.folder("first").join("tests.rs");

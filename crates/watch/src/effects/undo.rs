@@ -1,9 +1,9 @@
-//! Resets the current exercise, and undoes the last operation.
+//! Resets an exercise, and undoes the last operation.
 
 use anyhow::Result;
 use backlings_progress::Direction;
 use backlings_workspace::files::Saved;
-use backlings_workspace::rewind;
+use backlings_workspace::{WorkingCopy, answers, rewind, setup};
 use jiff::Timestamp;
 
 use super::EffectRunner;
@@ -23,12 +23,45 @@ impl EffectRunner {
             ),
         };
 
-        let notice = if self.store.operation_has_steps() {
-            Notice::good(format!("{action}{}", self.undo_note(&saved)))
+        let notice = self.reset_notice(&name, &action, &saved);
+        Ok(self.after_replacement(vec![Event::Replaced(notice)]))
+    }
+
+    /// Resets an exercise from the list, in the version that the learner is working on.
+    pub(super) fn reset_other(&mut self, name: &str) -> Result<Vec<Event>> {
+        let course = self.exercise_list.course();
+        let Some(listed) = course.exercise(name) else {
+            return Ok(Vec::new());
+        };
+
+        let listed_copy = WorkingCopy::new(&self.workspace, course, listed);
+        let exercise = answers::version_to_judge(listed_copy, self.store.progress());
+        setup::install_version(&self.workspace, course, &exercise)?;
+        let copy = WorkingCopy::new(&self.workspace, course, &exercise);
+        let saved = rewind::reset(copy, &mut self.store)?;
+
+        // The stages of a project share their code, so the current one may need a new verdict.
+        let notice = self.reset_notice(name, &format!("Reset {name}."), &saved);
+        let event = if exercise.code_dir() == self.exercise(self.current).code_dir() {
+            Event::Replaced(notice)
+        } else {
+            Event::Notice(notice)
+        };
+
+        if self.exercise_list.is_outdated(self.progress()) {
+            self.files.ignore_writes_so_far();
+            self.events_after_reload = vec![event];
+            return Ok(vec![Event::Outdated(Reload::Place)]);
+        }
+        Ok(self.after_replacement(vec![event]))
+    }
+
+    fn reset_notice(&self, name: &str, action: &str, saved: &Saved) -> Notice {
+        if self.store.operation_has_steps() {
+            Notice::good(format!("{action}{}", self.undo_note(saved)))
         } else {
             Notice::info(format!("There is nothing to reset in {name}."))
-        };
-        Ok(self.after_replacement(vec![Event::Replaced(notice)]))
+        }
     }
 
     /// Undoes the last operation. Asks first if it is old, or work has followed it.

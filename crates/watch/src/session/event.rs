@@ -379,6 +379,8 @@ pub enum Effect {
     CopyEdit(usize),
     /// Reset this item.
     Reset(usize, super::ResetSize),
+    /// Reset the named exercise, which isn't the current one.
+    ResetOther(String),
     /// Installs a stage's starting code.
     Join { item: usize, is_confirmed: bool },
     /// Undo the last operation.

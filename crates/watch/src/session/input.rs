@@ -74,7 +74,20 @@ impl Session {
     }
 
     fn list_key(&mut self, mut list: List, key: Key) -> Vec<Effect> {
+        if let Some(index) = list.to_reset.take() {
+            self.overlay = Some(Overlay::List(list));
+            return self.answer_list_reset(index, key);
+        }
+
         match list.key(key, &self.searchable(), self.page()) {
+            Picked::Reset(index) => {
+                let was_rejected = self.intercept_in_interview(Action::Reset);
+                if !was_rejected {
+                    list.to_reset = Some(index);
+                }
+                self.overlay = Some(Overlay::List(list));
+            }
+            Picked::Undo => return self.act(Action::Undo),
             Picked::Nothing => self.overlay = Some(Overlay::List(list)),
             Picked::Back => {}
             Picked::Item(item) if item == self.current.item => self.passed = None,

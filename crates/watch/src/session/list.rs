@@ -76,6 +76,8 @@ pub struct List {
     /// The matching items, in roadmap order. Indices past the session's items refer to the rest of
     /// the course.
     pub visible: Vec<usize>,
+    /// The item that the learner is being asked whether to reset.
+    pub to_reset: Option<usize>,
 }
 
 /// The result of a key press in the list.
@@ -87,6 +89,10 @@ pub enum Picked {
     Back,
     /// This item was chosen.
     Item(usize),
+    /// This item is to be reset, if the learner confirms that.
+    Reset(usize),
+    /// The last operation is to be undone.
+    Undo,
 }
 
 impl List {
@@ -98,6 +104,7 @@ impl List {
             typing: false,
             selected: 0,
             visible: Vec::new(),
+            to_reset: None,
         };
         list.refresh(items, Some(current));
         list
@@ -142,6 +149,8 @@ impl List {
             'G' => return self.key(Key::End, items, page),
             ' ' => return self.key(Key::PageDown, items, page),
             'q' | 'l' => return Picked::Back,
+            'x' => return self.chosen().map_or(Picked::Nothing, Picked::Reset),
+            'u' => return Picked::Undo,
             '/' => self.typing = true,
             'd' => self.toggle(Show::Done, items),
             'p' => self.toggle(Show::Pending, items),

@@ -1,9 +1,11 @@
-//! Asks how much of the current exercise to reset.
+//! Asks how much of the current exercise to reset, or whether to reset one in the list.
 
 use backlings_base::text::count;
 
 use super::{Effect, Notice, Session};
 use crate::keybindings::Key;
+
+const WAY_BACK: &str = "Your code will be saved, and u undoes the reset.";
 
 /// How much of an exercise a reset takes back.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -17,20 +19,19 @@ impl Session {
     /// Returns the question, which names the passes that a reset removes.
     pub(crate) fn reset_question(&self) -> String {
         let name = &self.item().name;
-        let way_back = "Your code will be saved, and u undoes the reset.";
 
         if let Some(passed) = self.parts_to_keep() {
             let lost = count(passed, "passed part");
             return format!(
                 "Reset {name}? Press p to go back to the start of part {}, or y to start over, which \
-                 removes your {lost}. {way_back} (p/y/n)",
+                 removes your {lost}. {WAY_BACK} (p/y/n)",
                 passed + 1
             );
         }
         if self.is_done(self.item()) && !self.current.details.in_review {
-            return format!("Reset {name}? That removes your pass. {way_back} (y/n)");
+            return format!("Reset {name}? That removes your pass. {WAY_BACK} (y/n)");
         }
-        format!("Reset {name}? {way_back} (y/n)")
+        format!("Reset {name}? {WAY_BACK} (y/n)")
     }
 
     pub(super) fn answer_reset(&mut self, key: Key) -> Vec<Effect> {
@@ -43,6 +44,47 @@ impl Session {
             }
         };
         vec![Effect::Reset(self.current.item, size)]
+    }
+
+    /// Returns the question for a row of the list.
+    pub(crate) fn list_reset_question(&self, index: usize) -> String {
+        let item = self.listed(index);
+        let passed_parts = self
+            .searchable()
+            .started(item)
+            .map_or(0, |it| it.parts_passed);
+        let is_in_review = self
+            .agenda
+            .iter()
+            .flat_map(|it| &it.reviews_begun)
+            .any(|it| it.name == item.name);
+
+        let loss = if self.is_done(item) && !is_in_review {
+            " That removes your pass.".into()
+        } else if passed_parts > 0 {
+            format!(" That removes your {}.", count(passed_parts, "passed part"))
+        } else {
+            String::new()
+        };
+        format!("Reset {}?{loss} {WAY_BACK} (y/n)", item.name)
+    }
+
+    /// Answers the list's question. The current exercise stays the same either way.
+    pub(super) fn answer_list_reset(&mut self, index: usize, key: Key) -> Vec<Effect> {
+        if !matches!(key, Key::Char('y' | 'Y')) {
+            self.notice = Some(Notice::info("Nothing was reset."));
+            return Vec::new();
+        }
+        if index == self.current.item {
+            return vec![Effect::Reset(index, ResetSize::Exercise)];
+        }
+
+        // The screen behind the list must not go on showing a pass that is gone.
+        self.finished = false;
+        if self.passed.as_ref().is_some_and(|pass| pass.item == index) {
+            self.passed = None;
+        }
+        vec![Effect::ResetOther(self.listed(index).name.clone())]
     }
 
     /// Returns the number of passed parts, if the exercise is unfinished and has any.

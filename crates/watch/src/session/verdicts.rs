@@ -63,10 +63,11 @@ impl Session {
         })
     }
 
+    /// The notice doesn't say who changed the files, because a command or Git may have.
     pub(super) fn offer_switch(&mut self, saved: String) {
         let current = &self.item().name;
         self.notice = Some(Notice::info(format!(
-            "You saved {saved}, but the current exercise is {current}. Press g to switch to {saved}."
+            "{saved} has changed, but the current exercise is {current}. Press g to switch to {saved}."
         )));
         self.current.elsewhere = Some(saved);
     }

@@ -4,8 +4,9 @@ use backlings_base::text;
 use backlings_ui::{Mark, Style, Tone, sanitize};
 
 use super::line::{fit_keys, justify};
+use super::notice;
 use super::status::status;
-use crate::session::{Document, List, Pager, Search, Session, Show, unstyled};
+use crate::session::{Document, List, Notice, Pager, Search, Session, Show, unstyled};
 
 /// In a narrower list, the status and the difficulty would leave no room for the title.
 const MIN_WIDTH_FOR_FACTS: usize = 60;
@@ -114,12 +115,22 @@ pub(super) fn list(session: &Session, list: &List) -> Vec<String> {
     let counts = style.paint(Tone::Dim, list_counts(session, list));
     let title = justify(&list_title(list, style), &counts, width, style);
 
-    let mut lines = list_page(session, list);
+    let message = list_message(session, list);
+    let rows = session.page() - message.len();
+    let mut lines = list_page(session, list, rows);
     if lines.is_empty() {
         lines.push(style.paint(Tone::Dim, "No matches. Press Esc to clear the search."));
     }
 
-    let keys = if list.typing {
+    lines.resize(rows, String::new());
+    lines.extend(message);
+
+    let keys = if list.to_reset.is_some() {
+        vec![
+            ("y".to_string(), "reset"),
+            ("any other key".into(), "cancel"),
+        ]
+    } else if list.typing {
         vec![
             ("Enter".to_string(), "open"),
             ("Esc".into(), "clear search"),
@@ -128,6 +139,7 @@ pub(super) fn list(session: &Session, list: &List) -> Vec<String> {
         vec![
             ("Enter".to_string(), "open"),
             ("/".into(), "search"),
+            ("x".into(), "reset"),
             ("s".into(), "started"),
             ("d".into(), "done"),
             ("p".into(), "pending"),
@@ -135,6 +147,20 @@ pub(super) fn list(session: &Session, list: &List) -> Vec<String> {
         ]
     };
     framed(session, title, lines, fit_keys(keys, width, style))
+}
+
+/// Renders the question about a reset, or else the notice. It takes at most half of the page.
+fn list_message(session: &Session, list: &List) -> Vec<String> {
+    let question = list
+        .to_reset
+        .map(|index| Notice::warn(session.list_reset_question(index)));
+    let Some(message) = question.as_ref().or(session.notice.as_ref()) else {
+        return Vec::new();
+    };
+
+    let mut lines = notice::full_width(session, message);
+    lines.truncate(session.page().div_ceil(2));
+    lines
 }
 
 fn list_title(list: &List, style: &Style) -> String {
@@ -192,11 +218,10 @@ fn started_count(session: &Session) -> usize {
         .map_or(0, |agenda| agenda.unfinished.len())
 }
 
-/// Renders the rows around the selection.
-fn list_page(session: &Session, list: &List) -> Vec<String> {
+/// Renders `page` rows around the selection.
+fn list_page(session: &Session, list: &List, page: usize) -> Vec<String> {
     let style = &session.style;
     let width = session.size.width;
-    let page = session.page();
 
     let visible = list.visible.iter().map(|&index| session.listed(index));
     let longest_name = session

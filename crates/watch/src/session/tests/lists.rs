@@ -135,3 +135,27 @@ fn the_reason_for_a_reload_is_shown_along_with_a_warning() {
     play.event(Event::LeadingNotice(Notice::info("Press Tab to go back.")));
     assert_eq!(play.notice(), "Press Tab to go back. README.md was added");
 }
+
+#[test]
+fn x_asks_before_it_resets_the_selected_exercise_and_the_learner_stays_in_place() {
+    let mut play = TestSession::new(&[true, false, false]);
+    assert!(play.keys("lkx").is_empty());
+    assert!(play.screen().contains("Reset a? That removes your pass."));
+
+    assert!(play.keys("j").is_empty());
+    assert_eq!(shown(&play).1, 0);
+
+    assert_eq!(play.keys("xy"), ["ResetOther(\"a\")"]);
+    play.event(Event::Notice(Notice::good("Reset a.")));
+    assert!(play.screen().contains("Reset a."));
+    assert_eq!((shown(&play).1, play.session.current()), (0, 1));
+
+    assert_eq!(play.keys("jxy"), ["Reset(1, Exercise)"]);
+}
+
+#[test]
+fn x_is_part_of_a_search() {
+    let mut play = TestSession::new(&[true, false]);
+    assert!(play.keys("l/xy").is_empty());
+    assert!(play.screen().contains("/ xy"));
+}

@@ -157,7 +157,7 @@ fn saving_another_exercise_offers_to_switch_to_it() {
     assert!(play.event(Event::SavedElsewhere(2)).is_empty());
     assert!(
         play.notice()
-            .starts_with("You saved c, but the current exercise is a")
+            .starts_with("c has changed, but the current exercise is a")
     );
     assert_eq!(play.keys("g"), ["Watch(2)", "SetCurrent(2)", "Judge(2, 2)"]);
     assert!(play.keys("g").is_empty());
