@@ -5,7 +5,7 @@ use std::sync::Mutex;
 use backlings_base::exit::Exit;
 use backlings_base::supervise::cores;
 use backlings_base::sync::lock;
-use backlings_base::text::count;
+use backlings_base::text::{count, first_few};
 use backlings_course::{Exercise, no_match};
 use backlings_judge::{JudgeStep, Rechecked, unavailable};
 use backlings_study::labs::SkippedLabs;
@@ -54,7 +54,7 @@ pub(crate) fn run(global: &Global, options: &Options) -> anyhow::Result<Exit> {
     let results = judge(&mut context, &selection.exercises, options)?;
     match format {
         Format::Json => print_json(&selection, &results)?,
-        Format::Text => print(&selection, &results)?,
+        Format::Text => print(&context, &selection, &results)?,
     }
 
     // A check of everything is incomplete if some exercises couldn't be loaded.
@@ -155,13 +155,21 @@ fn print_json(selection: &CheckSelection, results: &[Rechecked]) -> anyhow::Resu
     })
 }
 
-fn print(selection: &CheckSelection, results: &[Rechecked]) -> anyhow::Result<()> {
+fn print(
+    context: &Context,
+    selection: &CheckSelection,
+    results: &[Rechecked],
+) -> anyhow::Result<()> {
     let style = Style::stdout();
     let mut lines = Vec::new();
+    let mut still_done = Vec::new();
     for (exercise, checked) in selection.exercises.iter().zip(results) {
         if let Some(failure) = describe_failure(exercise, checked) {
             let name = style.paint(Tone::Strong, &exercise.name);
             lines.push(format!("{} {name}: {failure}", style.sign(Mark::Failed)));
+            if context.store.progress().is_done(&exercise.name) {
+                still_done.push(exercise.name.clone());
+            }
         }
     }
     let passed = results.len() - lines.len();
@@ -172,8 +180,24 @@ fn print(selection: &CheckSelection, results: &[Rechecked]) -> anyhow::Result<()
     }
 
     let total = count(selection.exercises.len(), "exercise");
+    if let Some(note) = still_done_note(&still_done) {
+        lines.extend(output::paragraph(&note));
+    }
     lines.push(format!("{passed} of {total} passed"));
     output::lines(lines)
+}
+
+/// Says that the completed exercises that failed have kept their passes.
+fn still_done_note(names: &[String]) -> Option<String> {
+    let (verb, name) = match names {
+        [] => return None,
+        [name] => ("counts", name.as_str()),
+        _ => ("count", "NAME"),
+    };
+    Some(format!(
+        "{} still {verb} as done. To find the code that passed, run `backlings restore {name} --list`.",
+        first_few(names)
+    ))
 }
 
 /// Returns `None` if the exercise passes.

@@ -20,8 +20,8 @@ pub(super) const WAY_BACK: &str = "Run `backlings undo` to go back.";
 /// Options for `backlings reset`.
 #[derive(Clone, Debug, clap::Args)]
 pub struct Options {
-    /// Exercise names or paths, or filters such as topic=NAME and status=done
-    #[arg(required_unless_present = "all", value_name = "EXERCISE", add = ArgValueCandidates::new(candidates::exercises))]
+    /// Exercise names or paths, or filters such as topic=NAME and status=done [default: the current exercise]
+    #[arg(value_name = "EXERCISE", add = ArgValueCandidates::new(candidates::exercises))]
     exercises: Vec<String>,
     /// Start the whole course over, with the hints and solutions hidden again
     #[arg(long, conflicts_with_all = ["exercises", "language", "part"])]
@@ -29,7 +29,7 @@ pub struct Options {
     /// Go back to the start of the current part, and keep the parts that have passed
     #[arg(long, conflicts_with = "language")]
     part: bool,
-    /// Reset several exercises without asking for confirmation
+    /// Reset the current exercise, or several, without asking for confirmation
     #[arg(long, short)]
     yes: bool,
     /// Switch an exercise to this language, keeping your code, or start a project's stage from
@@ -45,6 +45,14 @@ pub(crate) fn run(global: &Global, options: &Options) -> anyhow::Result<()> {
     }
 
     let exercise = match options.exercises.as_slice() {
+        [] if options.language.is_none() => {
+            let exercise = context.exercise(None)?.clone();
+            let may_reset = options.yes || confirm_current(context, &exercise, options.part)?;
+            if !may_reset {
+                return output::lines(["Nothing was reset."]);
+            }
+            exercise
+        }
         [word] if word == "all" && context.find_exercise(word).is_none() => {
             bail_usage!("to start the whole course over, run `backlings reset --all`");
         }
@@ -129,7 +137,7 @@ fn reset_several(
 fn reset_part(context: &mut Context, exercise: &Exercise) -> anyhow::Result<()> {
     let exercise = setup::open_version(context, exercise)?;
     let name = &exercise.name;
-    let part = context.store.progress().passed_parts_of(&exercise) + 1;
+    let part = rewind::part_to_reset(&exercise, &context.store)?;
 
     let copy = WorkingCopy::new(&context.workspace, &context.course, &exercise);
     let saved = rewind::reset_part(copy, &mut context.store)?;
@@ -295,6 +303,42 @@ fn starting_language(
             stage.name
         ))),
         _ => Ok(language),
+    }
+}
+
+/// Names the exercise that the learner didn't, and asks whether to reset it or its current part.
+fn confirm_current(context: &Context, exercise: &Exercise, is_part: bool) -> anyhow::Result<bool> {
+    let name = &exercise.name;
+    let (target, consequence) = if is_part {
+        let part = rewind::part_to_reset(exercise, &context.store)?;
+        (format!("{name} to the start of part {part}"), None)
+    } else {
+        (name.clone(), passes_at_stake(context, exercise))
+    };
+    if !prompt::possible() {
+        bail_usage!("this would reset {target}; add --yes to confirm");
+    }
+
+    let mut sentences = Vec::from_iter(consequence);
+    sentences.push("Your code will be saved, and `backlings undo` brings it back.".into());
+    output::lines(output::paragraph(&sentences.join(" ")))?;
+    Ok(prompt::confirm(&format!("Reset {target}?"))?)
+}
+
+/// Says which passes a reset of the whole exercise would remove.
+fn passes_at_stake(context: &Context, exercise: &Exercise) -> Option<String> {
+    let name = &exercise.name;
+    let progress = context.store.progress();
+    if !progress.awaits_pass(name) {
+        return Some(format!("This removes your pass of {name}."));
+    }
+
+    match progress.passed_parts_of(exercise) {
+        0 => None,
+        passed => Some(format!(
+            "This removes your {}. To go back only to the start of the current part, add --part.",
+            count(passed, "passed part")
+        )),
     }
 }
 

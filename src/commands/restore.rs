@@ -3,7 +3,7 @@
 use backlings_progress::Snapshot;
 use backlings_ui::{Style, Tone, diff, output};
 use backlings_workspace::WorkingCopy;
-use backlings_workspace::rewind::{self, CodeChoice, CodeId};
+use backlings_workspace::rewind::{self, CodeChoice, CodeId, Owner};
 use clap_complete::engine::ArgValueCandidates;
 use jiff::tz::TimeZone;
 
@@ -38,6 +38,9 @@ pub(crate) fn run(global: &Global, options: &Options) -> anyhow::Result<()> {
         output::note(note);
     }
     if options.list {
+        rewind::dismiss_merged_edits(copy, &context.store)
+            .iter()
+            .for_each(output::note);
         return list(copy, name, &context.store);
     }
 
@@ -67,30 +70,32 @@ fn list(
     name: &str,
     store: &backlings_progress::Store,
 ) -> anyhow::Result<()> {
-    let earlier_code = rewind::earlier_code(copy, store)?;
+    let earlier_code = rewind::list_code(copy, store)?;
     let edited_tests = rewind::edited_test_snapshots(copy, store)?;
     if earlier_code.is_empty() && edited_tests.is_empty() {
         return output::lines([format!("No snapshot of {name} differs from your files.")]);
     }
 
     let mut rows = Vec::new();
-    for (code, number) in earlier_code.iter().zip(1..) {
+    for code in &earlier_code {
         rows.push(Row {
-            number: Some(number),
-            description: rewind::describe_code(copy.exercise, code),
+            number: Some(code.number),
+            owner: code.owner,
+            description: &code.description,
             snapshot: &code.snapshot,
+            path: copy.workspace.display_path(&code.snapshot.path),
         });
     }
     for snapshot in &edited_tests {
         rows.push(Row {
             number: None,
-            description: snapshot.why.clone(),
+            owner: Owner::Learner,
+            description: &snapshot.why,
             snapshot,
+            path: copy.workspace.display_path(&snapshot.path),
         });
     }
-
-    let width = rows.iter().map(|row| row.description.len()).max();
-    output::lines(rows.iter().map(|row| row.render(width.unwrap_or(0))))?;
+    output::lines(render(&rows))?;
 
     if !earlier_code.is_empty() && output::columns().is_some() {
         output::lines([format!(
@@ -102,33 +107,60 @@ fn list(
 
 /// A line of `--list`.
 struct Row<'a> {
-    /// The position, which `--version` accepts too. A snapshot of the tests has none.
+    /// The number that `--version` accepts. A snapshot of the tests has none.
     number: Option<usize>,
-    description: String,
+    owner: Owner,
+    description: &'a str,
     snapshot: &'a Snapshot,
+    path: String,
 }
 
 impl Row<'_> {
-    fn render(&self, width: usize) -> String {
+    fn owner_label(&self) -> &'static str {
+        match self.owner {
+            Owner::Learner => "yours",
+            Owner::Reference => "reference",
+            Owner::Starter => "starter",
+        }
+    }
+
+    fn without_path(&self, owner_width: usize) -> String {
         let number = self.number.map_or("-".into(), |it| it.to_string());
         let id = self
             .number
             .map_or("-".into(), |_| CodeId::of(self.snapshot).to_string());
         let at = self.snapshot.at.to_zoned(TimeZone::system());
         let time = at.strftime("%Y-%m-%d %H:%M:%S");
-        let row = format!(
-            "{id:id_width$} {number:>3}  {time}  {:width$}",
+        format!(
+            "{id:id_width$} {number:>3}  {time}  {:owner_width$}  {}",
+            self.owner_label(),
             self.description,
             id_width = CodeId::LENGTH
-        );
-        let path = self.snapshot.path.display().to_string();
+        )
+    }
+}
 
-        // A path that wraps would bury the rest. The tests' snapshots can only be copied by hand.
-        let fits = output::columns().is_none_or(|columns| row.len() + 1 + path.len() <= columns);
-        if fits || self.number.is_none() {
-            format!("{row} {}", Style::stdout().paint(Tone::Dim, path))
+fn render(rows: &[Row<'_>]) -> Vec<String> {
+    let owner_width = rows.iter().map(|row| row.owner_label().len()).max();
+    let texts = Vec::from_iter(
+        rows.iter()
+            .map(|row| row.without_path(owner_width.unwrap_or(0))),
+    );
+    let width = texts.iter().map(String::len).max().unwrap_or(0);
+
+    // A path that wraps would bury the rest.
+    let fits = |row: &Row<'_>| output::columns().is_none_or(|it| width + 1 + row.path.len() <= it);
+    let shows_paths = rows.iter().all(fits);
+
+    let mut lines = Vec::new();
+    for (row, text) in rows.iter().zip(texts) {
+        // The tests' snapshots can only be copied by hand.
+        if shows_paths || row.number.is_none() {
+            let path = Style::stdout().paint(Tone::Dim, &row.path);
+            lines.push(format!("{text:width$} {path}"));
         } else {
-            row.trim_end().into()
+            lines.push(text);
         }
     }
+    lines
 }

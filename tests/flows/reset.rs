@@ -87,3 +87,28 @@ fn undo_names_the_later_work_that_it_replaces_and_redo_brings_it_back() {
     assert!(project.is_done("first"));
     project.fail(2, &["redo"]);
 }
+
+#[test]
+fn a_reset_without_a_name_names_the_current_exercise_and_needs_confirmation() {
+    let project = edited_project();
+    assert_has_all(&project.fail(2, &["reset"]), &["reset first", "--yes"]);
+    assert_has_all(
+        &project.fail(2, &["reset", "--part"]),
+        &["first has no parts"],
+    );
+
+    #[cfg(unix)]
+    {
+        let mut terminal = crate::support::pty::Terminal::spawn(&project.workspace(), &["reset"]);
+        terminal.wait_for_text("Reset first?");
+        terminal.send("\r");
+        assert!(terminal.wait_for_exit().success());
+    }
+    assert!(is_edited(&project, "first"));
+
+    project.succeed(&["reset", "--yes"]);
+    assert!(!is_edited(&project, "first") && is_edited(&project, "second"));
+
+    let list = project.stdout_of(&["restore", "first", "--list"]);
+    assert_has_all(&list, &["yours", " .backlings/attempts/"]);
+}

@@ -5,7 +5,7 @@ use std::ops::{Deref, DerefMut};
 
 use backlings_base::logging::LogError;
 use backlings_ui::output;
-use backlings_workspace::{Context, git, planning};
+use backlings_workspace::{Context, git, planning, rewind};
 
 /// The context is only absent while [`Self::into_inner`] takes it.
 pub(crate) struct Opened(Option<Context>);
@@ -37,7 +37,15 @@ impl DerefMut for Opened {
 
 impl Drop for Opened {
     fn drop(&mut self) {
-        if let Some(context) = self.0.take() {
+        if let Some(mut context) = self.0.take() {
+            let mut notices = context.store.take_notices();
+            notices.dedup();
+            notices.iter().for_each(output::note);
+
+            let merged_edits =
+                rewind::merged_edit_notes(&context.workspace, &context.course, &context.store);
+            merged_edits.iter().for_each(output::note);
+
             if let Some(note) = git::tracked_copies_note(&context.workspace, &context.course) {
                 output::note(note);
             }

@@ -6,9 +6,9 @@ use backlings_course::{Exercise, Language, escape_controls};
 use backlings_progress::PartNumber;
 use backlings_study::open_part;
 use backlings_ui::{Style, Tone, diff, output};
-use backlings_workspace::Context;
 use backlings_workspace::projects::ProjectCode;
 use backlings_workspace::reading::{PartSolution, part_solution};
+use backlings_workspace::{Context, rewind};
 
 use super::options::Options;
 use super::stage;
@@ -110,8 +110,16 @@ fn take(
         language.name(),
         part.number
     )];
+    let copy = context.working_copy(stage);
+    lines.extend(rewind::lost_to_take(
+        copy,
+        Some(part.number),
+        &context.store,
+    ));
     lines.extend(saved.describe(&context.workspace));
     lines.push(crate::commands::reset::WAY_BACK.into());
-    lines.push(format!("Run `backlings run {name}` to complete the part."));
+    if open_part(&context.store, stage) == Some(part.number) {
+        lines.push(format!("Run `backlings run {name}` to complete the part."));
+    }
     output::lines(lines)
 }

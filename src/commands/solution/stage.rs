@@ -6,9 +6,9 @@ use backlings_course::{Exercise, Language};
 use backlings_judge::project::is_lock_file;
 use backlings_study::note::Audience;
 use backlings_ui::{Style, diff, note, output};
-use backlings_workspace::Context;
 use backlings_workspace::files::Saved;
 use backlings_workspace::projects::{self, ProjectCode};
+use backlings_workspace::{Context, rewind};
 
 use super::options::Options;
 use crate::commands::shared::project;
@@ -156,13 +156,18 @@ pub(super) fn take(
 ) -> anyhow::Result<()> {
     let name = &stage.name;
     let entry = projects::project_entry_after(context, stage);
-    let (saved, description) = copy_reference(context, stage, language)?;
+    let Taken {
+        saved,
+        description,
+        losses,
+    } = copy_reference(context, stage, language)?;
 
     let mut lines = vec![format!(
         "{} now has the {} reference's {description}.",
         paths::shown(stage.code_dir()),
         language.name()
     )];
+    lines.extend(losses);
     lines.extend(saved.describe(&context.workspace));
     lines.push(crate::commands::reset::WAY_BACK.into());
 
@@ -178,12 +183,20 @@ pub(super) fn take(
     output::lines(lines)
 }
 
-/// Returns the snapshot of the learner's code, and a description of what was copied.
+/// What copying the reference did.
+struct Taken {
+    saved: Saved,
+    /// Says what was copied.
+    description: String,
+    /// Sentences about the stages whose code is gone.
+    losses: Vec<String>,
+}
+
 fn copy_reference(
     context: &mut Context,
     stage: &Exercise,
     language: Language,
-) -> anyhow::Result<(Saved, String)> {
+) -> anyhow::Result<Taken> {
     let name = &stage.name;
     let project = ProjectCode::new(&context.workspace, &context.course, stage);
 
@@ -191,7 +204,11 @@ fn copy_reference(
     if may_add_files
         && let Some(saved) = project.add_reference_files(language, &mut context.store)?
     {
-        return Ok((saved, format!("files for {name}, next to your own code")));
+        return Ok(Taken {
+            saved,
+            description: format!("files for {name}, next to your own code"),
+            losses: Vec::new(),
+        });
     }
 
     let saved = project.take_reference(language, &mut context.store)?;
@@ -200,5 +217,9 @@ fn copy_reference(
     } else {
         format!("code as of the end of {name}")
     };
-    Ok((saved, description))
+    Ok(Taken {
+        saved,
+        description,
+        losses: rewind::lost_to_take(context.working_copy(stage), None, &context.store),
+    })
 }

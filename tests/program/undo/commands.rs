@@ -153,7 +153,7 @@ fn a_tested_revision_is_listed_after_the_snapshots_and_shown_before_it_is_restor
     let list = project.succeed(&["restore", "first", "--list"]);
     let rows = Vec::from_iter(list.lines());
     assert_has(rows[0], "reset");
-    assert_has(rows[2], "1 of 2 tests");
+    assert_has_all(rows[1], &[" 3 ", "1 of 2 tests"]);
 
     let diff = project.succeed(&["restore", "first", "--version", "3", "--diff"]);
     assert_has_all(&diff, &["-    todo!", "+pub fn answer() -> u32 { 2 }"]);
@@ -194,6 +194,19 @@ fn a_pass_is_recorded_whichever_command_finds_it() {
     project.solve("first");
     project.succeed(&[]);
     assert_eq!(project.json(&["review"]).1["begun"], serde_json::json!([]));
+}
+
+#[test]
+fn check_says_that_a_failing_exercise_stays_done() {
+    let project = project();
+    project.mark_done("first");
+    project.save("first", "pub fn answer() -> u32 { 2 }");
+
+    assert_has(
+        &project.fail(1, &["check", "first"]),
+        "first still counts as done",
+    );
+    assert!(project.is_done("first"));
 }
 
 #[test]

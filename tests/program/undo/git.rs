@@ -62,6 +62,47 @@ fn a_merge_and_a_rebase_have_no_conflict_and_keep_both_sides() {
     }
 }
 
+#[cfg(unix)]
+#[test]
+fn an_edit_that_git_merges_into_a_snapshot_is_reported_until_it_is_back() {
+    use crate::support::write;
+
+    if skip_without_git() {
+        return;
+    }
+
+    let project = TestProject::with_script_project();
+    let workspace = project.workspace();
+    let added = project.own("added.sh");
+    write(&added, "one\ntwo\n");
+    git(&workspace, "init --quiet");
+    commit(&workspace);
+    git(&workspace, "branch start");
+
+    git(&workspace, "checkout --quiet -b laptop");
+    run_in(&project, &workspace, &["reset", "one"]);
+    commit(&workspace);
+    run_in(&project, &workspace, &["progress"]);
+
+    git(&workspace, "checkout --quiet start");
+    write(&added, "one\ntwo\nthree\n");
+    commit(&workspace);
+    git(&workspace, "merge --quiet --no-edit laptop");
+    assert!(!added.exists());
+
+    let note = stderr(&project.run(&["progress"]));
+    assert_has(&note, "projects/counter/added.sh");
+    assert_eq!(stderr(&project.run(&["progress"])), note);
+
+    let command = note.split('`').nth(1).unwrap();
+    run_in(
+        &project,
+        &workspace,
+        &Vec::from_iter(command.split(' ').skip(1)),
+    );
+    assert_eq!(fs::read_to_string(&added).unwrap(), "one\ntwo\nthree\n");
+}
+
 #[test]
 fn merely_looking_changes_no_tracked_file() {
     if skip_without_git() {

@@ -114,15 +114,16 @@ fn undoing_the_reset_of_a_ticket_brings_back_its_repository() {
 #[test]
 fn going_back_names_the_later_stages_that_lose_their_code() {
     let project = two_stages_passed();
-    assert_has(
-        &project.succeed(&["restore", "one"]),
-        "before you passed two",
-    );
-    assert_has(&project.succeed(&["reset", "one"]), "before you passed two");
+    for command in [&["restore", "one"][..], &["solution", "one", "--take"]] {
+        assert_has(&project.succeed(command), "before you passed two");
+        project.succeed(&["undo"]);
+    }
 
+    // The second reset changes nothing, so there is only one to undo.
+    project.succeed(&["reset", "one"]);
     project.succeed(&["reset", "one"]);
     project.succeed(&["undo"]);
-    assert_eq!(project.read_own("main.sh"), script("one"));
+    assert_eq!(project.read_own("main.sh"), script("one two"));
 }
 
 #[test]

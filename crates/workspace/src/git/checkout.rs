@@ -66,7 +66,7 @@ fn wait_for_git(git_dir: &Path) {
 }
 
 /// In a linked worktree or a submodule, `.git` is a file that names the directory.
-fn git_dir(workspace: &Workspace) -> Option<PathBuf> {
+pub(super) fn git_dir(workspace: &Workspace) -> Option<PathBuf> {
     let top = top_level(workspace.root())?;
     let path = top.join(".git");
     if path.is_dir() {

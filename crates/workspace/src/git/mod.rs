@@ -5,6 +5,7 @@ mod checkout;
 mod copies;
 mod ignore_files;
 mod ignored_copies;
+mod merged_edits;
 mod repository;
 pub(crate) mod rules;
 
@@ -15,4 +16,5 @@ pub use repository::{
 };
 
 pub(crate) use checkout::{is_work_set_aside, wrote_last};
+pub(crate) use merged_edits::{MergedEdit, dismiss_merged_edits, merged_edits};
 pub(crate) use repository::create_repository_if_needed;

@@ -263,64 +263,6 @@ fn find_by_id(copy: WorkingCopy<'_>, id: &CodeId, store: &Store) -> anyhow::Resu
     Ok(EarlierCode::tested(revision))
 }
 
-/// Says what earlier code was, such as "part 2 passed" or "7 of 9 tests".
-pub fn describe_code(exercise: &Exercise, code: &EarlierCode) -> String {
-    let why = match code.snapshot.why.as_str() {
-        why @ ("reset" | "restore" | "review" | "update" | "undo" | "redo") => {
-            format!("before {why}")
-        }
-        why => why.into(),
-    };
-    match &code.origin {
-        Origin::Tested(tested) => {
-            let outcome = match tested.total_tests {
-                0 => "no tests ran".into(),
-                total => format!("{} of {}", tested.passed_tests, count(total, "test")),
-            };
-            if tested.exercise == exercise.name {
-                outcome
-            } else {
-                format!("{outcome} in {}", tested.exercise)
-            }
-        }
-        Origin::Saved(results) if !why.ends_with("passed") => {
-            match describe_results(exercise, results) {
-                Some(result) => format!("{why} ({result})"),
-                None => why,
-            }
-        }
-        // The snapshot has the number that its part had at the time.
-        Origin::Saved(results) if why.starts_with("part ") && !exercise.former_parts.is_empty() => {
-            describe_parts(exercise, results).unwrap_or(why)
-        }
-        Origin::Saved(_) | Origin::EarlierRelease => why,
-    }
-}
-
-fn describe_parts(exercise: &Exercise, results: &Results) -> Option<String> {
-    let number = results.passed_parts_of(exercise);
-    (number > 0).then(|| format!("part {number} passed"))
-}
-
-/// Says how far code with these results had got.
-fn describe_results(exercise: &Exercise, results: &Results) -> Option<String> {
-    let parts = describe_parts(exercise, results);
-
-    let stages = results.done.len();
-    if stages == 0 {
-        return parts;
-    }
-    if !exercise.is_stage() {
-        return Some("passed".into());
-    }
-
-    let stages = count(stages, "stage");
-    match parts {
-        Some(parts) => Some(format!("{stages} and {parts}")),
-        None => Some(format!("{stages} passed")),
-    }
-}
-
 /// Returns the files that restoring a snapshot would replace or remove, and those that it would write.
 ///
 /// # Errors

@@ -1,24 +1,49 @@
-//! Names the stages that keep their passes when a project goes back to earlier code.
+//! Names the stages whose code is gone when a project goes back to earlier code, or takes a reference.
 
+use backlings_base::logging::LogError;
 use backlings_base::text::first_few;
-use backlings_progress::Progress;
+use backlings_progress::{Progress, Store};
+use backlings_study::activity;
 
 use super::earlier_code::{EarlierCode, Origin};
 use crate::WorkingCopy;
 
-/// Returns a remark about the passed stages that build on one that was reset.
-pub(super) fn after_reset(copy: WorkingCopy<'_>, progress: &Progress) -> Option<String> {
+/// Returns remarks about the stages that build on one that was reset.
+pub(super) fn after_reset(copy: WorkingCopy<'_>, store: &Store) -> Vec<String> {
     if copy.exercise.is_side_stage() {
-        return None;
+        return Vec::new();
     }
 
-    remark(copy, progress, |name| {
+    let builds_on_it = |name: &str| {
         let stage = copy.course.exercise(name);
         let earlier = stage
             .map(|it| copy.course.earlier_stages(it))
             .unwrap_or_default();
         earlier.iter().any(|it| it.name == copy.exercise.name)
-    })
+    };
+
+    let mut remarks = Vec::from_iter(passed_remark(copy, store.progress(), builds_on_it));
+    remarks.extend(unfinished_remark(copy, store, builds_on_it));
+    remarks
+}
+
+/// Returns remarks about the work that the project lacks once it has the reference for a stage, or for the
+/// stage's `part`.
+pub fn lost_to_take(copy: WorkingCopy<'_>, part: Option<usize>, store: &Store) -> Vec<String> {
+    let stage = copy.exercise;
+    let earlier = copy.course.earlier_stages(stage);
+    let is_left_out = |name: &str| name != stage.name && earlier.iter().all(|it| it.name != name);
+
+    let mut remarks = Vec::new();
+    if part.is_some_and(|part| part < backlings_study::passed_parts(store, stage)) {
+        remarks.push(format!(
+            "The project no longer has the code for the later parts of {}, which still count as passed.",
+            stage.name
+        ));
+    }
+    remarks.extend(passed_remark(copy, store.progress(), is_left_out));
+    remarks.extend(unfinished_remark(copy, store, is_left_out));
+    remarks
 }
 
 /// Returns a remark about the stages that have passed since the restored code was saved.
@@ -27,7 +52,7 @@ pub(super) fn after_restore(
     progress: &Progress,
     code: &EarlierCode,
 ) -> Option<String> {
-    remark(copy, progress, |name| match &code.origin {
+    passed_remark(copy, progress, |name| match &code.origin {
         Origin::Saved(results) => !results.done.contains_key(name),
         Origin::Tested(_) | Origin::EarlierRelease => progress
             .done
@@ -36,7 +61,7 @@ pub(super) fn after_restore(
     })
 }
 
-fn remark(
+fn passed_remark(
     copy: WorkingCopy<'_>,
     progress: &Progress,
     is_later: impl Fn(&str) -> bool,
@@ -50,6 +75,33 @@ fn remark(
     let verb = if stages.len() == 1 { "counts" } else { "count" };
     Some(format!(
         "The project now has code from before you passed {}, which still {verb} as done.",
+        first_few(&stages)
+    ))
+}
+
+fn unfinished_remark(
+    copy: WorkingCopy<'_>,
+    store: &Store,
+    is_later: impl Fn(&str) -> bool,
+) -> Option<String> {
+    if !copy.exercise.is_stage() {
+        return None;
+    }
+
+    let progress = store.progress();
+    let activity = activity(copy.course, store).log_error("reading the history")?;
+    let has_work = |name: &str| {
+        let effort = activity.exercises.get(name);
+        progress.has_passed_parts(name) || effort.is_some_and(|it| it.has_own_code)
+    };
+
+    let mut stages = copy.answered();
+    stages.retain(|name| !progress.is_done(name) && has_work(name) && is_later(name));
+    if stages.is_empty() {
+        return None;
+    }
+    Some(format!(
+        "The project no longer has your unfinished work on {}.",
         first_few(&stages)
     ))
 }

@@ -6,6 +6,8 @@ mod damage;
 mod earlier_code;
 mod interview;
 mod later_stages;
+mod listing;
+mod merged_edits;
 mod reset;
 mod reset_selection;
 mod restore;
@@ -14,14 +16,21 @@ mod review;
 mod start_over;
 mod undo;
 
+#[cfg(test)]
+mod tests;
+
 pub use code_id::{CodeChoice, CodeId};
 pub use earlier_code::{
-    compare, describe_code, earlier_code, edited_test_snapshots, find_earlier_code,
-    missing_snapshots_note, version_to_restore,
+    compare, earlier_code, edited_test_snapshots, find_earlier_code, missing_snapshots_note,
+    version_to_restore,
 };
 pub use interview::reset_for_interview;
+pub use later_stages::lost_to_take;
+pub use listing::{ListedCode, Owner, list_code};
+pub use merged_edits::{dismiss_merged_edits, merged_edit_notes};
 pub use reset::{
-    Reset, ResetCode, added_files_note, reset, reset_part, reset_selected, reset_stage_to,
+    Reset, ResetCode, added_files_note, part_to_reset, reset, reset_part, reset_selected,
+    reset_stage_to,
 };
 pub use reset_selection::{is_reset_filter, select_to_reset};
 pub use restore::restore;

@@ -44,9 +44,7 @@ pub fn reset(copy: WorkingCopy<'_>, store: &mut Store) -> Result<Saved, ResetErr
     store.in_operation(operation, |store| {
         let mut saved = reset_files(copy, "reset", store)?;
         log_resets(copy.course, &resets, store)?;
-        saved
-            .remarks
-            .extend(later_stages::after_reset(copy, store.progress()));
+        saved.remarks.extend(later_stages::after_reset(copy, store));
         Ok(saved)
     })
 }
@@ -215,15 +213,13 @@ fn part_start(copy: WorkingCopy<'_>, store: &Store) -> Result<Option<Snapshot>, 
         .transpose()
 }
 
-/// Goes back to the code with which the previous part passed. The earlier parts stay passed.
+/// Returns the number of the part that [`reset_part`] goes back to the start of.
 ///
 /// # Errors
-/// It is a usage error if there is no such code. See also [`reset`].
-pub fn reset_part(copy: WorkingCopy<'_>, store: &mut Store) -> anyhow::Result<Saved> {
-    let name = &copy.exercise.name;
-    let passed_parts = store.progress().passed_parts_of(copy.exercise);
-
-    if copy.exercise.parts.is_empty() {
+/// It is a usage error if the exercise has no current part.
+pub fn part_to_reset(exercise: &Exercise, store: &Store) -> anyhow::Result<usize> {
+    let name = &exercise.name;
+    if exercise.parts.is_empty() {
         bail_usage!("{name} has no parts; to start it over, run `backlings reset {name}`");
     }
     if !store.progress().awaits_pass(name) {
@@ -232,6 +228,16 @@ pub fn reset_part(copy: WorkingCopy<'_>, store: &mut Store) -> anyhow::Result<Sa
              the code with which each part passed"
         );
     }
+    Ok(store.progress().passed_parts_of(exercise) + 1)
+}
+
+/// Goes back to the code with which the previous part passed. The earlier parts stay passed.
+///
+/// # Errors
+/// It is a usage error if there is no such code. See also [`reset`].
+pub fn reset_part(copy: WorkingCopy<'_>, store: &mut Store) -> anyhow::Result<Saved> {
+    let name = &copy.exercise.name;
+    let passed_parts = part_to_reset(copy.exercise, store)? - 1;
 
     if passed_parts == 0 {
         return Ok(reset(copy, store)?);
@@ -366,9 +372,7 @@ pub fn reset_selected(context: &mut Context, exercises: &[Exercise]) -> anyhow::
         log_resets(course, &resets, store)?;
         for ResetCode { exercise, saved } in &mut code {
             let copy = WorkingCopy::new(workspace, course, exercise);
-            saved
-                .remarks
-                .extend(later_stages::after_reset(copy, store.progress()));
+            saved.remarks.extend(later_stages::after_reset(copy, store));
         }
         Ok(code)
     })?;
@@ -394,8 +398,8 @@ pub fn reset_stage_to(
     let project = ProjectCode::new(&context.workspace, &context.course, stage);
     let mut saved =
         project.reset_to_language(language, OperationKind::Reset, &mut context.store)?;
-    let remark = later_stages::after_reset(context.working_copy(stage), context.store.progress());
-    saved.remarks.extend(remark);
+    let remarks = later_stages::after_reset(context.working_copy(stage), &context.store);
+    saved.remarks.extend(remarks);
 
     let exercise = stage.clone();
     Ok(Reset {

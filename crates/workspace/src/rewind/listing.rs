@@ -1,0 +1,191 @@
+//! Lists each version of an exercise's earlier code once, and says whose it is.
+
+use std::cmp::Reverse;
+use std::collections::HashSet;
+
+use backlings_base::logging::LogError;
+use backlings_base::text::count;
+use backlings_course::{ContentHash, Exercise, File};
+use backlings_progress::{Results, Snapshot, StateError, Store};
+
+use super::earlier_code::{EarlierCode, Origin, earlier_code, load_snapshot};
+use crate::files::{self, FORMATTING};
+use crate::projects::{self, Provided, TicketRepository};
+use crate::{WorkingCopy, git};
+
+/// A row of `restore --list`.
+#[derive(Debug)]
+pub struct ListedCode {
+    /// The number that `restore --version` accepts. The copies that aren't listed keep theirs.
+    pub number: usize,
+    pub snapshot: Snapshot,
+    pub owner: Owner,
+    /// Says why the code was kept, and how far it had got.
+    pub description: String,
+}
+
+/// Who wrote a version of the code.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Owner {
+    Learner,
+    /// It is the reference, without any edit.
+    Reference,
+    /// It is the starting code, apart from its formatting.
+    Starter,
+}
+
+/// Returns one row for each version in [`earlier_code`]. Of identical copies, it lists the one that restores
+/// the most passes.
+///
+/// # Errors
+/// Fails if the snapshots or the history are unreadable.
+pub fn list_code(copy: WorkingCopy<'_>, store: &Store) -> Result<Vec<ListedCode>, StateError> {
+    let mut numbered = Vec::from_iter((1..).zip(earlier_code(copy, store)?));
+    numbered.sort_by_key(|(_, code)| Reverse(achievement(code)));
+
+    let mut provided = None;
+    if copy.exercise.edits_project() && !numbered.is_empty() {
+        provided = Provided::load(copy.course, copy.exercise).log_error("loading the references");
+    }
+    let ticket = TicketRepository::new(copy.workspace, copy.course, copy.exercise);
+    let merged_edits = git::merged_edits(copy.workspace, copy.course);
+
+    let mut seen = HashSet::new();
+    let mut rows = Vec::new();
+    for (number, code) in numbered {
+        let snapshot = &code.snapshot;
+        let files = load_version(copy, snapshot, store).log_error("reading a snapshot");
+
+        // The same files can come with different Git repositories.
+        let has_repository = ticket.iter().any(|it| it.was_kept_with(&snapshot.path));
+        let is_repeated = files.as_ref().is_some_and(|it| !seen.insert(hash(it)));
+        if is_repeated && !has_repository {
+            continue;
+        }
+
+        let mut description = describe_code(copy.exercise, &code);
+        let dir = copy.workspace.relative_path(&snapshot.path);
+        if merged_edits.iter().any(|edit| edit.snapshot == dir) {
+            description += ", with a merged edit";
+        }
+        rows.push(ListedCode {
+            number,
+            owner: owner(snapshot, &files.unwrap_or_default(), provided.as_ref()),
+            description,
+            snapshot: code.snapshot,
+        });
+    }
+
+    rows.sort_by_key(|row| row.number);
+    Ok(rows)
+}
+
+/// Ranks a copy by the passes that restoring it brings back, and then by its passed parts.
+fn achievement(code: &EarlierCode) -> (usize, usize) {
+    match &code.origin {
+        Origin::Saved(results) => (results.done.len(), results.parts.values().sum()),
+        Origin::Tested(_) | Origin::EarlierRelease => (0, 0),
+    }
+}
+
+/// Loads the files that identify a version. An exercise's unedited files are only in some of its
+/// snapshots, so they are left out.
+fn load_version(
+    copy: WorkingCopy<'_>,
+    snapshot: &Snapshot,
+    store: &Store,
+) -> Result<Vec<File>, StateError> {
+    if copy.exercise.edits_project() {
+        return Ok(projects::load_tree(snapshot, store)?.files);
+    }
+
+    let stub = files::base_files(copy);
+    let mut files = load_snapshot(copy.exercise, snapshot, store)?;
+    files.retain(|file| !stub.contains(file));
+    Ok(files)
+}
+
+fn hash(files: &[File]) -> String {
+    ContentHash::of(files.iter().map(|it| (&*it.name, &it.bytes[..]))).to_string()
+}
+
+fn owner(snapshot: &Snapshot, files: &[File], provided: Option<&Provided>) -> Owner {
+    if snapshot.why == FORMATTING {
+        return Owner::Starter;
+    }
+    let Some(provided) = provided else {
+        return Owner::Learner;
+    };
+
+    // A take keeps the learner's notes.
+    let mut without_notes = files.to_vec();
+    without_notes.retain(|file| !projects::is_note(&file.name));
+
+    let is_reference = |files: &[File]| provided.has_code(&projects::code_hash(files));
+    if is_reference(files) || is_reference(&without_notes) {
+        Owner::Reference
+    } else {
+        Owner::Learner
+    }
+}
+
+/// Says what earlier code was, such as "part 2 passed" or "7 of 9 tests".
+fn describe_code(exercise: &Exercise, code: &EarlierCode) -> String {
+    let why = match code.snapshot.why.as_str() {
+        why @ ("reset" | "restore" | "review" | "update" | "undo" | "redo") => {
+            format!("before {why}")
+        }
+        "reference" => "before taking the reference".into(),
+        "patch" => "before applying the patch".into(),
+        "copy" => "before copying from the clone".into(),
+        why => why.into(),
+    };
+    match &code.origin {
+        Origin::Tested(tested) => {
+            let outcome = match tested.total_tests {
+                0 => "no tests ran".into(),
+                total => format!("{} of {}", tested.passed_tests, count(total, "test")),
+            };
+            if tested.exercise == exercise.name {
+                outcome
+            } else {
+                format!("{outcome} in {}", tested.exercise)
+            }
+        }
+        Origin::Saved(results) if !why.ends_with("passed") => {
+            match describe_results(exercise, results) {
+                Some(result) => format!("{why} ({result})"),
+                None => why,
+            }
+        }
+        // The snapshot has the number that its part had at the time.
+        Origin::Saved(results) if why.starts_with("part ") && !exercise.former_parts.is_empty() => {
+            describe_parts(exercise, results).unwrap_or(why)
+        }
+        Origin::Saved(_) | Origin::EarlierRelease => why,
+    }
+}
+
+fn describe_parts(exercise: &Exercise, results: &Results) -> Option<String> {
+    let number = results.passed_parts_of(exercise);
+    (number > 0).then(|| format!("part {number} passed"))
+}
+
+/// Says how far code with these results had got.
+fn describe_results(exercise: &Exercise, results: &Results) -> Option<String> {
+    let parts = describe_parts(exercise, results);
+
+    let stages = results.done.len();
+    if stages == 0 {
+        return parts;
+    }
+    if !exercise.is_stage() {
+        return Some("passed".into());
+    }
+
+    let stages = count(stages, "stage");
+    match parts {
+        Some(parts) => Some(format!("{stages} and {parts}")),
+        None => Some(format!("{stages} passed")),
+    }
+}
