@@ -181,6 +181,7 @@ impl EffectRunner {
             }
             Effect::CopyEdit(item) => return self.copy_edit(item),
             Effect::Reset(item, size) => return self.reset(item, size),
+            Effect::ResetOther(name) => return self.reset_other(&name),
             Effect::Join { item, is_confirmed } => events = self.join(item, is_confirmed),
             Effect::ApplyPatch(item) => events = self.apply_patch(item),
             Effect::Undo { is_confirmed } => return self.undo(is_confirmed),
