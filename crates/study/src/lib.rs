@@ -48,8 +48,8 @@ pub use next_exercise::project::{
     credited_stages, current_project, open_stage, project_note, reached_stage, set_first_project,
 };
 pub use next_exercise::sequence::{
-    Sequence, advance_sequence, current_exercise, exercise_to_resume, follow_sequence, restart_sequence,
-    resume_sequence, return_to_needed_stage,
+    Sequence, advance_sequence, current_exercise, exercise_to_resume, follow_sequence,
+    restart_sequence, resume_sequence, return_to_needed_stage,
 };
 pub use reviews::review_questions::review_questions;
 pub use roadmap::{

@@ -69,7 +69,12 @@ impl Watching {
         let context = &self.learner.context;
         let shown = &self.session.item().name;
         let has_to_reload = self.list.is_outdated(context.store.progress())
-            || reload::was_sent_elsewhere(&context.course, shown, &self.last_progress, &context.store);
+            || reload::was_sent_elsewhere(
+                &context.course,
+                shown,
+                &self.last_progress,
+                &context.store,
+            );
 
         self.send_progress();
         if has_to_reload {
