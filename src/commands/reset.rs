@@ -5,6 +5,7 @@ use backlings_base::paths;
 use backlings_base::text::{self, count, first_few};
 use backlings_course::{Course, Exercise, Language};
 use backlings_study::note::Audience;
+use backlings_study::passed_parts;
 use backlings_ui::{note, output, prompt};
 use backlings_workspace::projects::MAP;
 use backlings_workspace::rewind::{self, Reset, ResetCode};
@@ -333,7 +334,7 @@ fn passes_at_stake(context: &Context, exercise: &Exercise) -> Option<String> {
         return Some(format!("This removes your pass of {name}."));
     }
 
-    match progress.passed_parts_of(exercise) {
+    match passed_parts(&context.store, exercise) {
         0 => None,
         passed => Some(format!(
             "This removes your {}. To go back only to the start of the current part, add --part.",

@@ -118,7 +118,7 @@ fn take(
     ));
     lines.extend(saved.describe(&context.workspace));
     lines.push(crate::commands::reset::WAY_BACK.into());
-    if open_part(&context.store, stage) == Some(part.number) {
+    if part.number > passed_parts(&context.store, stage) {
         lines.push(format!("Run `backlings run {name}` to complete the part."));
     }
     output::lines(lines)
