@@ -50,7 +50,7 @@ pub fn unfinished(exercise: &Unfinished) -> String {
     let mut notes = Vec::new();
     if exercise.is_waiting {
         notes.push("waiting for its check".into());
-    } else if exercise.parts_passed > 0 {
+    } else if exercise.parts_passed > 0 || exercise.was_reset {
         notes.push(exercise.state());
     }
     if !exercise.is_on_roadmap {
@@ -94,8 +94,7 @@ pub fn queued(name: &str, estimate: u32) -> String {
         return format!("{name} will be among your first reviews tomorrow.");
     }
     format!(
-        "{name} is due for review tomorrow. It takes {}, which is too long for a day's suggestions, \
-         so start it with `backlings review {name}`.",
+        "{name} is due for review tomorrow. It takes {}, so it will be that day's only review.",
         minutes(estimate)
     )
 }

@@ -7,11 +7,13 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::mem;
 
+use backlings_course::DaysOff;
 use jiff::civil::Date;
 use jiff::tz::TimeZone;
 use jiff::{SignedDuration, Timestamp, ToSpan};
 use serde::{Deserialize, Serialize};
 
+use crate::history::operation::OperationKind;
 use crate::history::record::Details;
 use crate::history::{Entry, Event, Line};
 use crate::model::Names;
@@ -60,6 +62,8 @@ pub struct Effort {
     pub last: Option<Timestamp>,
     /// Whether the learner has tested code of their own that they haven't reset since.
     pub has_own_code: bool,
+    /// Whether the learner has reset it since they last started the course over.
+    pub was_reset: bool,
 }
 
 /// One round of work on an exercise, starting from the stub and ending with a pass.
@@ -121,18 +125,29 @@ impl Activity {
             .sum()
     }
 
-    /// Returns the current streak of consecutive active days. The streak still counts if there has
-    /// been no activity yet today.
-    pub fn streak(&self, today: Date) -> u32 {
-        let is_active = |day: &Date| self.days.contains_key(day);
-        let earlier = today.series(-1.day()).skip(1).take_while(is_active);
-        earlier.count() as u32 + u32::from(is_active(&today))
+    /// Returns the current streak of consecutive active days. Neither a day off nor today ends it by
+    /// having no activity.
+    pub fn streak(&self, today: Date, days_off: &DaysOff) -> u32 {
+        let mut streak = 0;
+        for day in today.series(-1.day()) {
+            if self.days.contains_key(&day) {
+                streak += 1;
+            } else if day != today && !days_off.includes(day) {
+                break;
+            }
+        }
+        streak
     }
 
-    /// Returns the longest streak of consecutive active days.
-    pub fn longest_streak(&self) -> u32 {
+    /// Returns the longest streak of active days with only days off between them.
+    pub fn longest_streak(&self, days_off: &DaysOff) -> u32 {
+        let continues = |day: &Date, next: &Date| {
+            let mut between = day.series(1.day()).skip(1).take_while(|it| it < next);
+            between.all(|it| days_off.includes(it))
+        };
+
         let days: Vec<Date> = self.days.keys().copied().collect();
-        let streaks = days.chunk_by(|day, next| day.tomorrow().ok() == Some(*next));
+        let streaks = days.chunk_by(continues);
         streaks.map(|days| days.len() as u32).max().unwrap_or(0)
     }
 
@@ -149,6 +164,8 @@ impl Activity {
         {
             self.follow_hints(&details, names);
             self.follow_redo(&entry, &details);
+            self.follow_undone_take(&entry, &details);
+            self.follow_reset(&entry, &details);
             self.follow_fresh_start(&details);
         }
 
@@ -187,6 +204,33 @@ impl Activity {
             && effort.open.is_none()
         {
             effort.open = effort.canceled.take();
+        }
+    }
+
+    /// A stage whose pass is taken back along with the reference is still one whose solution was seen.
+    fn follow_undone_take(&mut self, entry: &Entry<'_>, details: &Details) {
+        let undone_kind = details.undoing.as_ref().map(|operation| operation.kind);
+        if undone_kind == Some(OperationKind::Take)
+            && entry.is(Event::Reopen)
+            && let Some(effort) = self.exercises.get_mut(&*entry.exercise)
+            && effort.open.is_none()
+        {
+            effort.open = effort.rounds.last().cloned();
+        }
+    }
+
+    /// Remembers the exercises that were reset on their own, and forgets them at a fresh start.
+    fn follow_reset(&mut self, entry: &Entry<'_>, details: &Details) {
+        if !entry.is(Event::Reset) {
+            return;
+        }
+
+        if details.fresh_start().is_some() {
+            for effort in self.exercises.values_mut() {
+                effort.was_reset = false;
+            }
+        } else if let Some(effort) = self.exercises.get_mut(&*entry.exercise) {
+            effort.was_reset = true;
         }
     }
 

@@ -31,6 +31,8 @@ pub struct Undoable {
     pub direction: Direction,
     /// The time of the last step.
     pub at: Timestamp,
+    /// The number of the only part whose reference the operation took.
+    pub taken_part: Option<usize>,
     /// The position of the last step in the history.
     position: usize,
     /// What the steps changed in the progress, from the first old value to the last new one.
@@ -38,6 +40,8 @@ pub struct Undoable {
     /// The exercises that the operation has reset.
     pub(crate) reset_exercises: BTreeSet<String>,
     replaced: Vec<Value>,
+    /// If `redo` has repeated the operation, what it replaced the first time.
+    first_replaced: Option<Vec<Value>>,
 }
 
 impl Undoable {
@@ -47,6 +51,24 @@ impl Undoable {
     /// Fails if the history describes the code in a way that this release can't read.
     pub fn replaced<T: DeserializeOwned>(&self) -> serde_json::Result<Vec<T>> {
         self.replaced.iter().map(T::deserialize).collect()
+    }
+
+    /// Like [`Self::replaced`], for the operation's first run. A redo also brings back later edits.
+    ///
+    /// # Errors
+    /// See [`Self::replaced`].
+    pub fn first_replaced<T: DeserializeOwned>(&self) -> serde_json::Result<Vec<T>> {
+        self.first_steps().iter().map(T::deserialize).collect()
+    }
+
+    fn first_steps(&self) -> &[Value] {
+        self.first_replaced.as_ref().unwrap_or(&self.replaced)
+    }
+
+    /// Makes `undo` also reverse these later changes.
+    pub(crate) fn add_changes(&mut self, later: Vec<Change>) {
+        self.changes.extend(later);
+        self.changes = net_changes(&self.changes);
     }
 
     /// Returns whether the interview plan has changed since the operation changed it. It then can't be
@@ -114,6 +136,18 @@ impl LastWork {
 }
 
 impl UndoLog {
+    /// Returns whether the latest operation, undo or redo has made `place` the current exercise, and
+    /// nothing has passed since.
+    pub fn has_just_moved_to(&self, place: &str) -> bool {
+        let candidates = self.to_undo.iter().chain(&self.to_redo);
+        let Some(latest) = candidates.max_by_key(|undoable| undoable.position) else {
+            return false;
+        };
+
+        let is_move = |change: &Change| change.key == Key::Current && change.to == place;
+        latest.changes.iter().any(is_move) && self.work_after(latest).passes.is_empty()
+    }
+
     pub fn work_after(&self, undoable: &Undoable) -> LaterWork {
         let later = |positions: &BTreeMap<String, usize>| {
             positions
@@ -180,6 +214,17 @@ impl Reader {
         details: Details,
         names: &Names,
     ) {
+        // Only the original operation records its part, so each undo and redo inherits it.
+        let origin = match direction {
+            Direction::Undo => &details.redoes,
+            Direction::Redo => &operation.id,
+        };
+        let inherited_part = self.operations.get(origin).and_then(|it| it.taken_part);
+        let taken_part = details.shown_part.map(|it| it.number).or(inherited_part);
+
+        let repeated = self.operations.get(&details.redoes);
+        let first_replaced = repeated.map(|it| it.first_steps().to_vec());
+
         let known = match direction {
             Direction::Undo => &mut self.operations,
             Direction::Redo => &mut self.undos,
@@ -188,14 +233,20 @@ impl Reader {
             operation,
             direction,
             at: Timestamp::UNIX_EPOCH,
+            taken_part: None,
             position: 0,
             changes: Vec::new(),
             reset_exercises: BTreeSet::new(),
             replaced: Vec::new(),
+            first_replaced: None,
         });
 
         steps.at = entry.time().unwrap_or(steps.at);
         steps.position = self.position;
+        steps.taken_part = steps.taken_part.or(taken_part);
+        if first_replaced.is_some() {
+            steps.first_replaced = first_replaced;
+        }
         for change in details.changes {
             steps.changes.push(with_current_names(change, names));
         }

@@ -28,7 +28,7 @@ use backlings_judge::{Judge, Sources, StageScope, TestPlan, Verdict};
 use backlings_progress::{Entry, Event as Logged, Progress, Store};
 use backlings_study::interview::Help;
 use backlings_study::note::Audience;
-use backlings_study::{LearnerSpeed, activity, arrival_note};
+use backlings_study::{LearnerSpeed, activity, arrival_note, passed_parts};
 use backlings_ui::terminal::{Terminal, with_default_stop};
 use backlings_workspace::files::Saved;
 use backlings_workspace::judging::{self, Occasion};
@@ -181,6 +181,7 @@ impl EffectRunner {
             }
             Effect::CopyEdit(item) => return self.copy_edit(item),
             Effect::Reset(item, size) => return self.reset(item, size),
+            Effect::ResetOther(name) => return self.reset_other(&name),
             Effect::Join { item, is_confirmed } => events = self.join(item, is_confirmed),
             Effect::ApplyPatch(item) => events = self.apply_patch(item),
             Effect::Undo { is_confirmed } => return self.undo(is_confirmed),
@@ -422,6 +423,7 @@ impl EffectRunner {
             return Some(Event::StageCheck(CheckEvent::Postponed));
         }
 
+        plan.parts_passed_before = passed_parts(&self.store, exercise);
         if !self.allows_checks() {
             plan.stage_scope = StageScope::All;
         }

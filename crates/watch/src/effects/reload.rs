@@ -4,8 +4,8 @@ use std::sync::Arc;
 
 use backlings_base::logging::LogError;
 use backlings_course::Course;
-use backlings_progress::Progress;
-use backlings_study::{Sequence, current_exercise, first_project, today};
+use backlings_progress::{Progress, Store};
+use backlings_study::{Sequence, current_exercise, current_names, first_project, today};
 use backlings_workspace::{Context, answers, planning};
 
 use super::mode::Mode;
@@ -81,6 +81,32 @@ fn first_item(
     list.item(&next_step.exercise)
 }
 
+/// Returns whether something in another terminal, such as `undo` or a failed check, has chosen another
+/// exercise than the `shown` one. After a pass, the learner decides when to go on.
+pub(crate) fn was_sent_elsewhere(
+    course: &Course,
+    shown: &str,
+    before: &Progress,
+    store: &Store,
+) -> bool {
+    let progress = store.progress();
+    let Some(place) = progress.current.as_deref() else {
+        return false;
+    };
+    if progress.current == before.current || place == shown {
+        return false;
+    }
+
+    let mut passed_before = before.done.keys().chain(before.waiting_stages());
+    if passed_before.any(|name| !progress.has_passed_own_tests(name)) {
+        return true;
+    }
+
+    let log = store.undo_log(&current_names(course));
+    log.log_error("reading the last operation")
+        .is_some_and(|log| log.has_just_moved_to(place))
+}
+
 impl EffectRunner {
     /// Checks off new passes in the index, and returns any notes. This runs on a tick rather than
     /// after a verdict, so that no save waits for it.
@@ -100,6 +126,7 @@ impl EffectRunner {
 
         let before = std::mem::replace(&mut self.last_progress, progress.clone());
         let course = self.exercise_list.course();
+        let shown = &self.exercise(self.current).name;
         if progress.languages != before.languages {
             Some(Reload::Language)
         } else if self.mode.mock().is_some() {
@@ -108,28 +135,13 @@ impl EffectRunner {
             Some(Reload::Order)
         } else if self.exercise_list.is_outdated(progress) {
             Some(Reload::Sequence)
-        } else if progress.bypassed != before.bypassed || self.was_sent_elsewhere(&before) {
+        } else if progress.bypassed != before.bypassed
+            || was_sent_elsewhere(course, shown, &before, &self.store)
+        {
             Some(Reload::Place)
         } else {
             None
         }
-    }
-
-    /// Returns whether a command in another terminal, such as `review` or `undo`, has chosen another
-    /// exercise than the one on screen. After a pass, the learner decides when to go on.
-    fn was_sent_elsewhere(&self, before: &Progress) -> bool {
-        let progress = self.store.progress();
-        let shown = &self.exercise(self.current).name;
-        if progress.current == before.current || progress.current.as_ref() == Some(shown) {
-            return false;
-        }
-
-        let has_new_pass = progress
-            .done
-            .iter()
-            .any(|(name, done)| before.done.get(name) != Some(done));
-        let has_only_moved = progress.done == before.done && progress.review == before.review;
-        !has_new_pass && !has_only_moved
     }
 
     /// Lists the exercises again while the learner is at `current_name`, and queues the notices

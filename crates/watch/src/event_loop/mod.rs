@@ -15,12 +15,13 @@ use std::time::{Duration, Instant, SystemTime};
 
 use backlings_base::logging::{LogError, Milestone};
 use backlings_study::LearnerSpeed;
+use backlings_study::exercise_to_resume;
 use backlings_ui::editor::Editor;
 use backlings_ui::keyboard::{Input, Key};
 use backlings_ui::terminal::Terminal;
 use backlings_ui::{Screen, Style};
 use backlings_workspace::reading::seen_tips;
-use backlings_workspace::{Context, answers, git};
+use backlings_workspace::{Context, answers, git, rewind};
 
 use crate::effects::mode::Mode;
 use crate::effects::reload::{self, Reopen};
@@ -61,7 +62,7 @@ pub fn run(mut context: Context, options: Options, reopen: Reopen<'_>) -> anyhow
     let installation = Installation::current();
     let rename_notice = update_notice::renamed(&workspace, &course, &mut store);
 
-    let (mode, start) = starting_point(&options, store.progress().current.clone());
+    let (mode, start) = starting_point(&options, exercise_to_resume(&course, store.progress()));
     let (exercise_list, listing) =
         reload::list(Arc::new(course), store.progress(), &mode, start.as_deref())?;
 
@@ -145,6 +146,7 @@ pub fn run(mut context: Context, options: Options, reopen: Reopen<'_>) -> anyhow
         screen,
         transcript: view::Transcript::default(),
         clone_saved: None,
+        merged_edit_notes: Vec::new(),
         arrivals: Arrivals::default(),
         runner,
         guard,
@@ -180,6 +182,8 @@ struct Watch {
     transcript: view::Transcript,
     /// The item whose copy in the clone was last checked, and when that copy was saved.
     clone_saved: Option<(usize, SystemTime)>,
+    /// The notes about merged edits that this session has shown.
+    merged_edit_notes: Vec<String>,
     arrivals: Arrivals,
     runner: EffectRunner,
     guard: WorkspaceGuard,
@@ -386,7 +390,23 @@ impl Watch {
             self.event(Event::DeferredNotice(notice));
         }
         self.check_clone();
+        self.check_merged_edits();
         self.event(Event::Tick);
+    }
+
+    /// Waits until the session is idle, because the files that Git has merged start a run, which clears the
+    /// notice.
+    fn check_merged_edits(&mut self) {
+        if self.session.is_busy() || self.reload.is_some() || self.session.overlay.is_some() {
+            return;
+        }
+
+        let runner = &self.runner;
+        let notes = rewind::merged_edit_notes(&runner.workspace, runner.course(), &runner.store);
+        if !notes.is_empty() && notes != self.merged_edit_notes {
+            self.event(Event::warning(notes.join(" ")));
+        }
+        self.merged_edit_notes = notes;
     }
 
     fn handle_message(&mut self, message: Message) -> anyhow::Result<()> {

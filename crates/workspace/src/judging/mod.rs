@@ -2,11 +2,14 @@
 //! beforehand, and records the verdict afterwards.
 
 mod check_selection;
+mod old_answer;
 mod provided_files;
 mod recheck;
 mod record;
 mod revisions;
 mod test_filter;
+#[cfg(test)]
+mod tests;
 mod waiting;
 
 pub use check_selection::{CheckSelection, narrow_check};

@@ -6,7 +6,7 @@ use backlings_study::unfinished::{self, Unfinished};
 
 use crate::Context;
 
-/// Makes `roadmap=`, `week=` and `status=started` select what they mean for this learner.
+/// Makes `roadmap=`, `week=` and `status=` select what they mean for this learner.
 pub fn own_filter(context: &Context, filter: Filter) -> anyhow::Result<Filter> {
     let mut filter = for_roadmap(&context.course, context.store.progress(), filter)?;
 

@@ -37,7 +37,10 @@ fn operation_name(undoable: &Undoable) -> String {
         OperationKind::Skip => format!("skipping {subject}"),
         OperationKind::Unskip => format!("unskipping {subject}"),
         OperationKind::Join => format!("the switch to the starting code for {subject}"),
-        OperationKind::Take => format!("taking the reference for {subject}"),
+        OperationKind::Take => match undoable.taken_part {
+            Some(part) => format!("taking the reference for part {part} of {subject}"),
+            None => format!("taking the reference for {subject}"),
+        },
         OperationKind::Patch => format!("applying the patch of {subject}"),
         OperationKind::Unknown => "the last operation".into(),
     }
@@ -52,11 +55,18 @@ impl Reversal<'_> {
     /// Returns what to ask before undoing an operation that is old, or that work has followed.
     pub fn question(&self, now: Timestamp) -> Option<String> {
         let age = now.duration_since(self.time());
-        let question = format!("Undo {} from {}?", self.name(), ago(age));
+        let mut question = format!("Undo {} from {}?", self.name(), ago(age));
 
+        if self.takes_back_passes {
+            question += " That also takes back what the reference passed.";
+        }
         if let Some(warning) = self.warning() {
             return Some(format!("{question} {warning}"));
         }
+        if self.takes_back_passes {
+            return Some(question);
+        }
+
         let is_surprising = age.abs() > RECENT || self.later_work != LaterWork::default();
         is_surprising.then(|| format!("{question} What you have done since then stays."))
     }
