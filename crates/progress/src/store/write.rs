@@ -133,6 +133,12 @@ impl Store {
                 Ok(new_file) => file = new_file,
                 // The history has the change, so it counts whatever happens to the file.
                 Err(StateError::Io { source, .. }) if transaction.has_news() => {
+                    // Replacing the file would also have made a new history's name durable.
+                    let dir = &self.paths.dir;
+                    self.disk
+                        .sync_dir(dir)
+                        .map_err(StateError::io("write", dir))?;
+
                     is_file_behind = true;
                     let text = format!(
                         "your change was saved, but progress.toml could not be updated: {source}"
