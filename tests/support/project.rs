@@ -160,6 +160,17 @@ impl TestProject {
         self.record(exercise, VerdictKind::Passed);
     }
 
+    /// Like [`Self::mark_done`], with an answer that isn't the old one, as a review requires.
+    pub fn pass_review(&self, exercise: &str) {
+        self.solve(exercise);
+        let solution = fs::read_to_string(self.file(exercise)).unwrap();
+        write(
+            &self.file(exercise),
+            &format!("// Written again.\n{solution}"),
+        );
+        self.record(exercise, VerdictKind::Passed);
+    }
+
     /// Records a verdict for the learner's current files, without compiling them.
     pub fn record(&self, exercise: &str, kind: VerdictKind) {
         let course = Course::from_dir(&self.course_dir()).unwrap();

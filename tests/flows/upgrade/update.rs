@@ -291,11 +291,10 @@ fn both_names_of_a_renamed_exercise_work_before_the_update() {
         project.stdout_of(&["review", name]);
         assert_eq!(project.json(&["review"]).1["begun"][0], "new_name");
         // The oldest snapshot is stored under the exercise's old topic and name.
-        let snapshots = project
-            .stdout_of(&["restore", name, "--list"])
-            .lines()
-            .count();
-        project.stdout_of(&["restore", name, "--version", &snapshots.to_string()]);
+        let list = project.stdout_of(&["restore", name, "--list"]);
+        let oldest = list.lines().last().unwrap();
+        let number = oldest.split_whitespace().nth(1).unwrap();
+        project.stdout_of(&["restore", name, "--version", number]);
         assert!(
             fs::read_to_string(&file)
                 .unwrap()

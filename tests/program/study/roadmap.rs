@@ -409,7 +409,7 @@ fn reviewing_a_due_exercise_keeps_it_done() {
     assert_eq!(project.json(&["progress"]).1["repetitions"], 0);
     // Passing after starting over counts as a review.
     project.stdout_of(&["review", "first"]);
-    project.mark_done("first");
+    project.pass_review("first");
     let (_, progress) = project.json(&["progress"]);
     assert_eq!(progress["repetitions"], 1);
     let (_, review) = project.json(&["review"]);

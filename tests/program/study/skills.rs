@@ -50,7 +50,7 @@ fn skills_tell_passes_from_skips_and_from_passes_after_the_solution() {
     assert!(text.contains("`backlings review second`"), "{text}");
 
     project.succeed(&["review", "second"]);
-    project.mark_done("second");
+    project.pass_review("second");
     assert!(project.stdout_of(&["progress"]).contains("1 of 1 met"));
 }
 

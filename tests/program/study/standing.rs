@@ -168,8 +168,7 @@ fn a_review_without_help_clears_a_weak_subject() {
     assert_eq!(weak()[0]["remedy"], "review first");
 
     project.succeed(&["review", "first"]);
-    project.save("first", "// another answer");
-    project.record("first", VerdictKind::Passed);
+    project.pass_review("first");
     assert_eq!(weak(), json!([]));
 }
 

@@ -26,7 +26,7 @@ fn several_reviews_lead_back_to_the_learners_place() {
     let project = ahead();
     project.succeed(&["review", "one"]);
     project.succeed(&["review", "two"]);
-    project.mark_done("one");
+    project.pass_review("one");
     project.solve("two");
     assert_has(&project.succeed(&["run", "two"]), "next: place");
     assert_eq!(current(&project), "place");
@@ -46,7 +46,7 @@ fn a_place_that_is_finished_during_a_review_leads_on_from_there() {
             project.mark_done("place");
         }
 
-        project.mark_done("one");
+        project.pass_review("one");
         assert_eq!(current(&project), "last");
     }
 }

@@ -176,11 +176,8 @@ fn only_an_attempted_mock_interview_completes_its_task() {
 fn a_problem_failed_in_a_mock_interview_comes_back_until_it_passes() {
     for kind in ["coding", "review"] {
         let project = workspace_for_mocks();
-        let pass = || {
-            project.mark_done("first");
-        };
         if kind == "review" {
-            pass();
+            project.mark_done("first");
         }
         // One hour per week leaves no time for any exercise.
         create(
@@ -204,7 +201,7 @@ fn a_problem_failed_in_a_mock_interview_comes_back_until_it_passes() {
             kind
         );
 
-        pass();
+        project.pass_review("first");
         project.stdout_of(&["plan", "--hours", "1"]);
         assert!(!tasks(&plan(&project)).any(is_retry), "{kind}");
     }
