@@ -309,6 +309,15 @@ impl Effort {
         self.open.as_ref()
     }
 
+    /// Returns whether the learner saw the solution before each of their passes. A stage that has only
+    /// passed along with a later one has no completed round, so the round that this ended decides.
+    pub fn needed_solution(&self) -> bool {
+        if self.rounds.is_empty() {
+            return self.canceled.as_ref().is_some_and(|round| round.solution);
+        }
+        self.rounds.iter().all(|round| round.solution)
+    }
+
     /// Applies a history entry and returns whether it completed a round.
     fn apply(&mut self, entry: &Entry<'_>, at: Timestamp, milestone: Option<Timestamp>) -> bool {
         let is_verdict = entry.event.is_empty();

@@ -70,8 +70,7 @@ impl Outcome {
         }
 
         let effort = activity.exercises.get(&exercise.name);
-        let rounds = effort.map_or(&[][..], |effort| &effort.rounds);
-        if !rounds.is_empty() && rounds.iter().all(|round| round.solution) {
+        if effort.is_some_and(|effort| effort.needed_solution()) {
             Self::AfterSolution
         } else {
             Self::Alone

@@ -205,9 +205,8 @@ fn store_verdict(
         return record_failure(copy, verdict, &code, store);
     }
 
-    // The statistics only know whether the learner took this stage's own reference.
-    if !store.progress().is_done(name) && has_later_reference(copy, store)? {
-        store.record(&Entry::event(Timestamp::now(), name, Event::Solution))?;
+    if !store.progress().is_done(name) {
+        record_later_reference(copy, store)?;
     }
 
     // The stages after a waiting one began when its own tests passed.
@@ -223,6 +222,18 @@ fn store_verdict(
         return record_provisional_pass(copy, verdict, &code, store);
     }
     record_pass(copy, verdict, sources, &code, store)
+}
+
+/// If a stage's code came with the reference for a later one, records that its solution was seen and
+/// returns true. The statistics only know whether the learner took the stage's own reference.
+fn record_later_reference(copy: WorkingCopy<'_>, store: &mut Store) -> Result<bool, StateError> {
+    if !has_later_reference(copy, store)? {
+        return Ok(false);
+    }
+
+    let name = &copy.exercise.name;
+    store.record(&Entry::event(Timestamp::now(), name, Event::Solution))?;
+    Ok(true)
 }
 
 /// Makes a stage wait for its check, and advances to the next exercise. Returns a warning if the code
@@ -260,7 +271,7 @@ fn record_provisional_pass(
 /// for `export` like any other.
 fn credit(copy: WorkingCopy<'_>, hash: &str, store: &mut Store) -> Result<(), StateError> {
     let stage = copy.exercise;
-    if !store.progress().is_waiting(&stage.name) || has_later_reference(copy, store)? {
+    if record_later_reference(copy, store)? || !store.progress().is_waiting(&stage.name) {
         return store.credit(&stage.name, hash, Timestamp::now());
     }
 

@@ -9,6 +9,7 @@ use std::process::Command;
 use backlings_judge::StageScope;
 use backlings_progress::Direction;
 use backlings_study::passed_parts;
+use backlings_study::skills::Outcome;
 
 use super::Occasion;
 use crate::fixture::learner::{Learner, OWN_MARK, PARTS};
@@ -58,9 +59,7 @@ impl Learner {
 
     fn is_solved_unaided(&self, name: &str) -> bool {
         let activity = self.context.activity().unwrap();
-        let effort = activity.exercises.get(name);
-        let round = effort.and_then(|effort| effort.rounds.last());
-        round.is_some_and(|round| !round.solution)
+        Outcome::of(self.progress(), &activity, self.exercise(name)) == Outcome::Alone
     }
 
     fn unfinished(&self) -> Vec<String> {
