@@ -192,7 +192,7 @@ fn topics_page(course: &Course, plans: &[Plan<'_>]) -> String {
         "# All chapters and exercises
 
 This page lists [the course](README.md) by topic. Each chapter is followed by its exercises, and each title links to the problem
-statement. The last column says where a roadmap first has the exercise if you work in Rust.
+statement. The last column says where a roadmap first has the exercise if you work in Rust. It is blank for extra practice.
 ",
     );
     for topic in course.topics() {
