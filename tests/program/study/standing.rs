@@ -146,7 +146,7 @@ fn a_queued_review_is_due_tomorrow_until_it_is_undone_or_done() {
 
     project.succeed(&["review", "--soon", "first"]);
     project.succeed(&["review", "first"]);
-    project.mark_done("first");
+    project.pass_review("first");
     assert_eq!(review()["queued"], false);
 }
 
