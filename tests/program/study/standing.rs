@@ -325,9 +325,10 @@ fn assert_progress_fits_at_every_point(roadmap: &str, language: Language) {
         let panel = lines[lines.len().saturating_sub(13)..].join("\n");
         assert_panel_has_the_essentials(&panel, &json, point);
 
-        let reviews = json["reviews_today"].as_array().unwrap().iter();
-        let minutes: u64 = reviews.map(|it| it["minutes"].as_u64().unwrap()).sum();
-        assert!(minutes <= 45, "{text}");
+        // A long review that went badly gets a day to itself.
+        let reviews = json["reviews_today"].as_array().unwrap();
+        let minutes = reviews.iter().map(|it| it["minutes"].as_u64().unwrap());
+        assert!(reviews.len() == 1 || minutes.sum::<u64>() <= 45, "{text}");
         let days_away = (point == Point::AfterBreak).then_some(BREAK_DAYS);
         assert_eq!(json["days_away"], json!(days_away));
     }
