@@ -1,7 +1,7 @@
 //! Defines the command-line interface and dispatches each subcommand.
 
+mod guesses;
 mod help;
-mod rustlings;
 
 use std::process::ExitCode;
 
@@ -179,7 +179,7 @@ pub fn main() -> ExitCode {
 
     let matches = Cli::command().try_get_matches();
     if let Err(parse_error) = &matches
-        && let Some(explanation) = rustlings::explain(parse_error)
+        && let Some(explanation) = guesses::explain(parse_error)
     {
         return commands::report(&explanation.into()).into();
     }
