@@ -179,7 +179,7 @@ pub fn main() -> ExitCode {
 
     let matches = Cli::command().try_get_matches();
     if let Err(parse_error) = &matches
-        && let Some(explanation) = guesses::explain(parse_error)
+        && let Some(explanation) = guesses::explain(Cli::command(), parse_error)
     {
         return commands::report(&explanation.into()).into();
     }

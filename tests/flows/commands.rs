@@ -381,6 +381,45 @@ fn help_starts_with_the_everyday_commands() {
 }
 
 #[test]
+#[cfg(unix)]
+fn the_short_help_fits_one_screen() {
+    use crate::support::pty::Terminal;
+
+    let project = TestProject::course(&[]);
+    let terminal = Terminal::run(&project.course_dir(), project.command(&["-h"]));
+    let screen = terminal.wait_for_text("for all commands and options.");
+    assert!(screen.starts_with("Learn backend"), "{screen}");
+    assert!(screen.trim_end().lines().count() <= 22, "{screen}");
+    assert!(screen.contains("  progress  "), "{screen}");
+
+    let long_help = stdout(&project.run(&["--help"]));
+    for text in ["  doctor  ", "--workspace", "Exit codes:"] {
+        assert!(long_help.contains(text) && !screen.contains(text), "{text}");
+    }
+}
+
+#[test]
+fn a_guess_is_a_usage_error_that_says_what_to_type() {
+    let project = TestProject::course(&[]);
+    for (args, advice) in [
+        (&["status"][..], "run `backlings progress`"),
+        (&["test", "first"], "run `backlings run`"),
+        (&["progress", "--json"], "use `--format json`\n"),
+        (&["list", "first", "--json"], "use `--format json`\n"),
+        (&["roadmap", "--ics"], "use `--format ics`\n"),
+        (&["--json"], "`--format json` after one of these commands"),
+        (&["hint", "--html"], "these commands: inspect, progress"),
+        // The other mistakes are left to clap.
+        (&["progres"], "similar subcommand"),
+        (&["dev", "test"], "unrecognized subcommand"),
+        (&["progress", "--python"], "unexpected argument"),
+    ] {
+        let message = project.fail(2, args);
+        assert!(message.contains(advice), "{args:?}: {message}");
+    }
+}
+
+#[test]
 fn progress_shows_the_topics_of_a_course_without_weeks() {
     let project = TestProject::new(&["first", "second", "third"].map(Exercise::answer));
     project.mark_done("first");
