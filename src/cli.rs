@@ -99,7 +99,7 @@ enum Command {
         #[arg(long, short)]
         yes: bool,
     },
-    /// Show your progress, time spent, streak and interview readiness
+    /// Show how far you are, and what to do next
     Progress(commands::progress::Options),
     /// Show or switch your roadmap, and plan a study schedule
     Roadmap(commands::roadmap::Options),

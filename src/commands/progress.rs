@@ -13,7 +13,7 @@ pub struct Options {
     /// Show attempts, hints, time and reviews for each exercise
     #[arg(long)]
     exercises: bool,
-    /// Also show mock interviews, and your progress by topic, by difficulty and toward interview readiness
+    /// Also show your skills and mock interviews, and your progress by week, topic and difficulty
     #[arg(long)]
     all: bool,
     /// Output format
@@ -29,7 +29,11 @@ pub(crate) fn run(global: &Global, options: &Options) -> anyhow::Result<()> {
         ReportFormat::Json => output::json(&progress)?,
         ReportFormat::Html => output::text(&html::page(&progress, today()))?,
         ReportFormat::Text => {
-            output::lines(text::lines(&progress, options.all, options.exercises))?
+            let lines = match output::rows() {
+                Some(rows) if !options.all && !options.exercises => text::panel(&progress, rows),
+                _ => text::lines(&progress, options.all, options.exercises),
+            };
+            output::lines(lines)?
         }
     }
     Ok(())

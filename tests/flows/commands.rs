@@ -430,8 +430,8 @@ fn progress_shows_the_topics_of_a_course_without_weeks() {
         "{text}"
     );
     // The course and its one topic have the same count.
-    assert_eq!(text.matches(" 1/2 done").count(), 2, "{text}");
-    assert!(stdout(&project.run(&["roadmap"])).contains(" 1/2 done"));
+    assert_eq!(text.matches(" 1/2 ").count(), 2, "{text}");
+    assert!(stdout(&project.run(&["roadmap"])).contains(" 1/2 steps done"));
     assert_eq!(project.json(&["progress"]).1["total"], 3);
 }
 

@@ -8,7 +8,7 @@ use backlings_base::text::{capitalized, count, escape_markdown};
 use backlings_course::{Bundle, Course, Exercise, FULL_ROADMAP, Language, Roadmap, Section, Topic};
 use backlings_progress::Progress;
 use backlings_study::outline::{Assignment, Content, Unit, exercises_by_week, outline};
-use backlings_study::roadmap_exercises;
+use backlings_study::{Step, roadmap_exercises};
 
 use super::root;
 
@@ -18,7 +18,7 @@ const REGENERATE: &str = "UPDATE_REFERENCE=1 cargo test --test repository course
 /// A roadmap as a new learner gets it in the default language.
 struct Plan<'c> {
     roadmap: &'c Roadmap,
-    exercises: Vec<&'c Exercise>,
+    steps: Vec<Step>,
     units: Vec<Unit<'c>>,
 }
 
@@ -27,9 +27,11 @@ impl<'c> Plan<'c> {
         let mut progress = Progress::default();
         progress.set_roadmap(&roadmap.name);
 
+        // Unlike a learner's total, this doesn't depend on the servers that are installed.
+        let exercises = roadmap_exercises(course, &progress);
         Self {
             roadmap,
-            exercises: roadmap_exercises(course, &progress),
+            steps: exercises.into_iter().flat_map(Step::of).collect(),
             units: outline(course, &progress),
         }
     }
@@ -73,9 +75,10 @@ time, week by week. To begin, [run backlings](../README.md). It copies the exerc
 
 ## Roadmaps
 
-Each roadmap continues the one before it, and you can start with any of them.
+Each roadmap continues the one before it, and you can start with any of them. A *step* is an exercise, or one part of a long one.
+Your own total leaves out the steps that need [a server](../docs/labs.md) until you install it.
 
-| Roadmap | Experience | Goal | Exercises |
+| Roadmap | Experience | Goal | Steps |
 | --- | --- | --- | ---: |
 {roadmaps}
 ## Topics
@@ -105,7 +108,7 @@ fn roadmap_row(plan: &Plan<'_>) -> String {
         &format!("[{}]({})", roadmap.name, plan.file()),
         &roadmap.experience,
         &escape_markdown(&capitalized(&roadmap.goal)),
-        &plan.exercises.len().to_string(),
+        &plan.steps.len().to_string(),
     ])
 }
 
@@ -133,12 +136,12 @@ fn roadmap_page(course: &Course, plan: &Plan<'_>) -> String {
         "# The {name} roadmap
 
 This roadmap of [the course](README.md) is for developers with {experience} of experience. It has {} in {}.
-Each title links to the problem statement. These are the steps in Rust. In [Python and Go](../docs/languages.md), some of them
-differ, and `backlings list` shows yours.
+A step is an exercise, or one part of a long one, and each title links to the problem statement. These are the steps in Rust with
+every server installed. In [Python and Go](../docs/languages.md), some of them differ, and `backlings list` shows yours.
 
 Go to week {}.
 ",
-        count(plan.exercises.len(), "exercise"),
+        count(plan.steps.len(), "step"),
         count(weeks.len(), "week"),
         weeks.join(" · ")
     );
@@ -159,7 +162,7 @@ fn unit_section(course: &Course, plan: &Plan<'_>, unit: &Unit<'_>) -> String {
             text += &format!("\n### Week {number}\n");
         }
 
-        text += "\n| | Chapter or exercise | Files | Time |\n| ---: | --- | --- | ---: |\n";
+        text += "\n| Step | Chapter or exercise | Files | Time |\n| ---: | --- | --- | ---: |\n";
         text.extend(week.iter().map(|it| assignment_row(course, plan, it)));
     }
     text
@@ -167,22 +170,26 @@ fn unit_section(course: &Course, plan: &Plan<'_>, unit: &Unit<'_>) -> String {
 
 fn assignment_row(course: &Course, plan: &Plan<'_>, assignment: &Assignment<'_, '_>) -> String {
     let time = format!("{} min", assignment.minutes);
-    let exercise = match assignment.first.content {
+    let (exercise, step) = match &assignment.first.content {
         Content::Chapter(section) => return row(&["", &chapter(course, section), "", &time]),
-        Content::Step(exercise, _) => exercise,
+        Content::Step(exercise, step) => (*exercise, step),
     };
 
-    let index = plan
-        .exercises
-        .iter()
-        .position(|it| it.name == exercise.name);
-    let number = index.unwrap() + 1;
+    let first = plan.steps.iter().position(|it| it == step).unwrap() + 1;
+    let step_count = match &assignment.parts {
+        Some(parts) => parts.clone().count(),
+        None => Step::of(exercise).len(),
+    };
+    let numbers = match step_count {
+        1 => first.to_string(),
+        _ => format!("{first}-{}", first + step_count - 1),
+    };
 
     let mut title = statement(exercise);
     if let Some(parts) = assignment.parts_label() {
         title += &format!(", {parts}");
     }
-    row(&[&number.to_string(), &title, &files(course, exercise), &time])
+    row(&[&numbers, &title, &files(course, exercise), &time])
 }
 
 fn topics_page(course: &Course, plans: &[Plan<'_>]) -> String {

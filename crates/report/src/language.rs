@@ -74,8 +74,7 @@ fn rust_note(
 ) -> Option<String> {
     let languages = &context.store.progress().languages;
     let in_rust = count_rust(required.iter().copied());
-    let total = required.len();
-    let need = format!("Rust is needed for {in_rust} of this roadmap's {total} exercises");
+    let need = format!("Rust is needed for {in_rust} of this roadmap's exercises");
 
     if languages.base() == Language::Rust
         && let Some(alternative) = alternative

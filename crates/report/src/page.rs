@@ -2,8 +2,7 @@
 
 use backlings_base::text;
 use backlings_study::Completion;
-use backlings_ui::bar::bar;
-use backlings_ui::{Mark, Style, Tone, invocation, output};
+use backlings_ui::{Mark, Style, Tone, bar, invocation, output};
 
 pub(crate) struct Page {
     pub(crate) style: Style,
@@ -58,9 +57,18 @@ impl Page {
     }
 
     /// Adds a line with `label`, and a progress bar in the rest of it.
-    pub(crate) fn bar(&mut self, label: &str, Completion { done, total }: Completion) {
-        let room = self.width.saturating_sub(text::width(label));
-        let bar = bar(done, total, room, &self.style);
-        self.lines.push(format!("{label}{bar}"));
+    pub(crate) fn bar(&mut self, label: &str, completion: Completion) {
+        self.bar_between(label, completion, "done");
+    }
+
+    /// Like [`Self::bar`], for all steps of a roadmap or an interview plan.
+    pub(crate) fn total(&mut self, label: &str, steps: Completion) {
+        self.bar_between(label, steps, "steps done");
+    }
+
+    fn bar_between(&mut self, before: &str, Completion { done, total }: Completion, after: &str) {
+        let room = self.width.saturating_sub(text::width(before));
+        let bar = bar::labeled(done, total, after, room, &self.style);
+        self.lines.push(format!("{before}{bar}"));
     }
 }

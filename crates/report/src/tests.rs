@@ -172,6 +172,26 @@ fn progress_has_today_and_all_sixteen_weeks_on_one_screen() {
 }
 
 #[test]
+fn the_panel_has_the_roadmaps_total_and_no_row_that_reports_nothing() {
+    let context = &Learner::new("junior", &[Rust]).context;
+    let guide = context.course.guide().unwrap();
+    let lines = crate::progress::text::panel(&Progress::new(context, &guide).unwrap(), 14);
+
+    let roadmap = backlings_study::Sequence::of_roadmap(&context.course, context.store.progress());
+    let total = format!(" 0/{} steps done", roadmap.completion().total);
+    assert!(
+        lines[0].ends_with(&total) && lines.len() <= 12,
+        "{lines:#?}"
+    );
+
+    let text = lines.join("\n");
+    assert!(text.contains("Next steps"), "{text}");
+    for empty in ["Review ", "Unfinished", "Weak spots", "Current", "0 hints"] {
+        assert!(!text.contains(empty), "{text}");
+    }
+}
+
+#[test]
 fn progress_says_that_its_totals_leave_out_skipped_exercises() {
     let mut learner = Learner::new("junior", &[Rust]);
     let skipped = learner

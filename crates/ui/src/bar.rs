@@ -7,7 +7,12 @@ use super::style::{Mark, Style, Tone};
 /// Renders `█████░░░░░ 12/300 done` in at most `columns` columns. If space is tight, only the
 /// numbers are shown.
 pub fn bar(done: usize, total: usize, columns: usize, style: &Style) -> String {
-    let numbers = format!("{done}/{total} done");
+    labeled(done, total, "done", columns, style)
+}
+
+/// Like [`bar`], with `label` after the numbers.
+pub fn labeled(done: usize, total: usize, label: &str, columns: usize, style: &Style) -> String {
+    let numbers = format!("{done}/{total} {label}");
     let room = columns.saturating_sub(text::width(&numbers) + 1).min(60);
     if room < 6 || !style.draws_bars() {
         return style.cut(&numbers, columns).into_owned();

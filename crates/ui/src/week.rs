@@ -1,6 +1,7 @@
 //! Renders the answer to "what do I do today, and why?" for watch mode and `backlings progress`.
 
 use backlings_base::text::{self, capitalized, minutes};
+use backlings_study::Completion;
 use backlings_study::agenda::{Agenda, Focus, NextTask, Work};
 use backlings_study::week::{Upcoming, UpcomingKind, Week};
 
@@ -17,7 +18,7 @@ const MIN_WIDTH_FOR_DATES: usize = 54;
 pub struct View {
     /// The week and its theme.
     pub heading: String,
-    pub why: String,
+    why: String,
     items: Vec<Item>,
     /// How much is left, and the pace.
     pub facts: String,
@@ -93,16 +94,15 @@ impl View {
     }
 
     fn of_week(week: &Week, agenda: &Agenda, separator: &str) -> Self {
-        let done = format!("{}/{} steps done", week.steps.done, week.steps.total);
-        let period = if week.number.is_some() {
-            " this week"
-        } else {
-            ""
+        let Completion { done, total } = week.steps;
+        let time_left = minutes(week.minutes_left);
+        let work_left = match week.number {
+            Some(_) => format!("This week: {done}/{total} steps done, {time_left} left"),
+            // A count without a week would look like the roadmap's total.
+            None => format!("{} left ({time_left})", text::count(total - done, "step")),
         };
-        let mut facts = vec![format!(
-            "{done}, {} left{period}",
-            minutes(week.minutes_left)
-        )];
+
+        let mut facts = vec![work_left];
         if !agenda.is_behind_after_break() {
             facts.extend(week.pace.map(agenda::pace));
         }

@@ -2,7 +2,6 @@
 
 use std::path::Path;
 
-use backlings_base::text::count;
 use backlings_report::plan;
 use backlings_study::servers;
 use backlings_ui::{Style, Tone, invocation, markdown, output, prompt, terminal};
@@ -22,10 +21,11 @@ pub(super) fn print(
     then: Then,
 ) -> anyhow::Result<bool> {
     let style = Style::stdout();
-    let mut contents = count(created.exercises, "exercise");
-    if created.git {
-        contents += " and a Git repository";
-    }
+    let contents = if created.git {
+        "the exercises and a Git repository"
+    } else {
+        "the exercises"
+    };
     let dir_name = style.strong(Tone::Info, dir.display().to_string());
 
     let mut paragraphs = vec![vec![format!("Created {dir_name} with {contents}.")]];

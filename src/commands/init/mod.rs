@@ -47,13 +47,12 @@ pub(super) fn create(
     }
     let dir = setup::check_new_dir(&options.dir)?;
     let mut course = SourceClone::without_edits(&Workspace::at(&dir), course)?;
-    let Some(choices) = questions::ask(&course, options)? else {
+    let Some(choices) = questions::ask(&mut course, options)? else {
         output::lines(["Canceled. No workspace was created."])?;
         return Ok(false);
     };
 
     let languages = &choices.languages;
-    course.select_languages(|it| languages.version_of(it));
     let init = InitOptions {
         roadmap: choices.roadmap.clone(),
         git: !options.no_git,

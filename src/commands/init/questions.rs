@@ -3,11 +3,11 @@
 use backlings_base::exit::UsageError;
 use backlings_base::text::count;
 use backlings_course::project::Project;
-use backlings_course::{Course, Exercise, FULL_ROADMAP, Hours, Roadmap};
+use backlings_course::{Course, FULL_ROADMAP, Hours, Roadmap};
 use backlings_progress::{InterviewPlan, Languages, Progress};
+use backlings_study::outline::{Unit, outline};
 use backlings_study::plan::Settings;
-use backlings_study::problem_language;
-use backlings_study::{open_stage, reading, warm_up_language};
+use backlings_study::{Sequence, Step, open_stage, problem_language, warm_up_language};
 use backlings_ui::table::{Column, Table};
 use backlings_ui::terminal::Terminal;
 use backlings_ui::{Style, prompt};
@@ -40,10 +40,10 @@ enum Answer {
 }
 
 /// Asks for what the options leave open. With `--roadmap`, the defaults apply instead. Returns
-/// `None` if the learner cancels.
-pub(super) fn ask(course: &Course, options: &Options) -> anyhow::Result<Option<Choices>> {
+/// `None` if the learner cancels. Otherwise, `course` is left in the chosen languages.
+pub(super) fn ask(course: &mut Course, options: &Options) -> anyhow::Result<Option<Choices>> {
     let named_roadmap = match &options.roadmap {
-        Some(name) => Some(course.require_roadmap(name)?.name.as_str()),
+        Some(name) => Some(course.require_roadmap(name)?.name.clone()),
         None => None,
     };
     let may_ask = named_roadmap.is_none() && prompt::possible();
@@ -60,10 +60,14 @@ pub(super) fn ask(course: &Course, options: &Options) -> anyhow::Result<Option<C
         languages.add(warm_up_language(course));
     }
 
+    // An exercise's steps depend on its language.
+    course.select_languages(|exercise| languages.version_of(exercise));
+    let course = &*course;
+
     let roadmap = if may_ask && course.roadmaps().len() > 1 {
         ask_roadmap(course, &languages)?
     } else {
-        Some(named_roadmap.unwrap_or(FULL_ROADMAP))
+        Some(named_roadmap.as_deref().unwrap_or(FULL_ROADMAP))
     };
     let Some(roadmap) = roadmap else {
         return Ok(None);
@@ -93,10 +97,10 @@ fn ask_roadmap<'a>(course: &'a Course, languages: &Languages) -> anyhow::Result<
 
     let roadmaps = backlings_study::offered_roadmaps(course);
     let rows = roadmaps.iter().map(|roadmap| {
-        let blocks = backlings_study::blocks(course, &progress, &roadmap.name);
-        let exercises = Vec::from_iter(blocks.into_iter().flat_map(|it| it.exercises));
-        let chapters = reading::minutes(course, &progress, &roadmap.name);
-        let size = size(&exercises, chapters.iter().sum());
+        progress.set_roadmap(&roadmap.name);
+        let steps = Sequence::of_roadmap(course, &progress).completion();
+        let minutes = outline(course, &progress).iter().map(Unit::minutes).sum();
+        let size = size(steps.total, minutes);
         [roadmap.name.clone(), describe(roadmap), size]
     });
     let picked = pick_row("Which roadmap?", rows)?;
@@ -134,14 +138,12 @@ fn describe(roadmap: &Roadmap) -> String {
     }
 }
 
-/// Describes the number of exercises and the estimated hours, including the reading.
-fn size(exercises: &[&Exercise], reading_minutes: u32) -> String {
-    if exercises.is_empty() {
-        return "no exercises yet".into();
+/// Describes the number of steps and the estimated time, which includes the reading.
+fn size(steps: usize, minutes: u32) -> String {
+    if steps == 0 {
+        return "no steps yet".into();
     }
-    let minutes: u32 = exercises.iter().map(|exercise| exercise.minutes).sum();
-    let hours = (minutes + reading_minutes).div_ceil(60);
-    format!("{}, about {hours} h", count(exercises.len(), "exercise"))
+    format!("{}, about {} h", count(steps, "step"), minutes.div_ceil(60))
 }
 
 /// Offers whatever else the course has for this learner to start with.
@@ -209,8 +211,11 @@ fn first_step_answers(
     if languages.base() == warm_up_language(course)
         && let Some(topic) = course.warm_up()
     {
-        let reading_minutes = topic.sections.iter().map(|it| it.minutes).sum();
-        let size = size(&Vec::from_iter(course.warm_up_exercises()), reading_minutes);
+        let steps: Vec<Step> = course.warm_up_exercises().flat_map(Step::of).collect();
+        let work_minutes: u32 = steps.iter().map(|step| step.minutes).sum();
+        let reading_minutes: u32 = topic.sections.iter().map(|it| it.minutes).sum();
+
+        let size = size(steps.len(), work_minutes + reading_minutes);
         let row = format!("{} ({size})", topic.title);
         answers.push((row, Answer::Step(FirstStep::WarmUp)));
     }

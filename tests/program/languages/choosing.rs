@@ -138,7 +138,7 @@ fn switching_replans_and_plans_and_roadmaps_count_their_rust() {
     assert!(
         project
             .unwrapped(&["roadmap"])
-            .contains("2 of this roadmap's 3 exercises")
+            .contains("2 of this roadmap's exercises")
     );
     let plan = project.unwrapped(&["plan", "--language", "python"]);
     assert!(plan.contains("`backlings watch stage`"), "{plan}");

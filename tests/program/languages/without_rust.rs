@@ -359,7 +359,7 @@ fn watch_mode_offers_a_chapter_in_the_place_of_its_exercises() {
     terminal.send("l");
     let list = terminal.wait_for_text(": Adding");
     assert!(
-        list.contains("0 of 2 done") && !list.contains("rust_only"),
+        list.contains("0 of 2 steps done") && !list.contains("rust_only"),
         "{list}"
     );
     terminal.send("/rust_only");

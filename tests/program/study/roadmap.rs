@@ -170,7 +170,7 @@ fn switching_roadmaps_keeps_progress() {
     project.mark_done("first");
     let text = project.stdout_of(&["roadmap", "long"]);
     assert!(
-        text.contains("Switched to the long roadmap") && text.contains("1/3 done"),
+        text.contains("Switched to the long roadmap") && text.contains("1/3 steps done"),
         "{text}"
     );
     assert!(project.is_done("first"));

@@ -325,6 +325,8 @@ fn assert_progress_fits_at_every_point(roadmap: &str, language: Language) {
         let (_, json) = project.json(&["progress"]);
         let panel = lines[lines.len().saturating_sub(13)..].join("\n");
         assert_panel_has_the_essentials(&panel, &json, point);
+        #[cfg(unix)]
+        assert_panel_has_the_essentials(&progress_in_a_panel(&project), &json, point);
 
         let reviews = json["reviews_today"].as_array().unwrap().iter();
         let minutes: u64 = reviews.map(|it| it["minutes"].as_u64().unwrap()).sum();
@@ -332,6 +334,34 @@ fn assert_progress_fits_at_every_point(roadmap: &str, language: Language) {
         let days_away = (point == Point::AfterBreak).then_some(BREAK_DAYS);
         assert_eq!(json["days_away"], json!(days_away));
     }
+}
+
+/// Returns what `progress` prints at 89x14, after checking that the total and two prompts fit.
+#[cfg(unix)]
+fn progress_in_a_panel(project: &TestProject) -> String {
+    use crate::support::pty::Terminal;
+
+    // The command waits for a line, so that it only sees the new size.
+    let progress = project.command(&["progress"]);
+    let mut shell = std::process::Command::new("/bin/sh");
+    shell.args(["-c", r#"read line; "$0" progress; printf '$'"#]);
+    shell.arg(progress.get_program());
+    for (name, value) in progress.get_envs() {
+        match value {
+            Some(value) => shell.env(name, value),
+            None => shell.env_remove(name),
+        };
+    }
+
+    let terminal = Terminal::run(&project.workspace(), shell);
+    terminal.set_size(89, 14);
+    terminal.send("typed\r");
+    let screen = terminal.wait_for("the prompt", |text| text.trim_end().ends_with("\n$"));
+
+    let lines = Vec::from_iter(screen.trim_end().lines());
+    assert!(lines.len() <= 14 && lines[0] == "typed", "{screen}");
+    assert!(lines[1].ends_with(" steps done"), "{screen}");
+    screen
 }
 
 fn assert_panel_has_the_essentials(panel: &str, json: &Value, point: Point) {

@@ -215,7 +215,7 @@ fn one_key_begins_the_next_task_of_the_plan() {
         text.contains("b  Plan: ") && text.contains("0/3 done")
     });
     for command in ["plan", "progress"] {
-        assert!(stdout(&project.run(&[command])).contains(" 0/3 done"));
+        assert!(stdout(&project.run(&[command])).contains(" 0/3 steps done"));
     }
     // The roadmap has another total.
     assert!(!stdout(&project.run(&["progress"])).contains("0/2"));

@@ -175,20 +175,20 @@ fn notes(listing: &Listing<'_>, has_reading: bool) -> Vec<String> {
         notes.push(MISSING_SERVER.into());
     }
 
-    let course_total = course.exercises().len();
-    notes.push(format!(
-        "Filter with `week=N` or `status=started`. `backlings list --all` shows all {course_total}."
-    ));
+    notes.push(
+        "Filter with `week=N` or `status=started`. `backlings list --all` adds the rest.".into(),
+    );
     notes
 }
 
 /// Returns the paragraphs below the list for someone who hasn't chosen a roadmap yet.
 fn preview_notes(learner: &Learner<'_>) -> Vec<String> {
     let exercises = roadmap_exercises(learner.course, learner.progress);
+    let steps = Sequence::of_roadmap(learner.course, learner.progress).completion();
     let mut notes = vec![format!(
         "The {} roadmap has {}.",
         learner.roadmap,
-        count(exercises.len(), "exercise")
+        count(steps.total, "step")
     )];
 
     if exercises.iter().any(|it| missing_software(it).is_some()) {

@@ -22,7 +22,7 @@ const FACTS: usize = 16;
 /// Renders today's tasks and the next day's.
 pub fn today(report: &Report<'_>) -> Vec<String> {
     let mut page = title_page(report);
-    page.bar("  ", report.steps);
+    page.total("  ", report.steps);
 
     let Some(today) = report.days.iter().find(|day| day.date == report.today) else {
         page.blank();
@@ -77,7 +77,7 @@ pub fn overview(report: &Report<'_>) -> Vec<String> {
 /// Renders every day of a plan.
 pub fn all(report: &Report<'_>) -> Vec<String> {
     let mut page = title_page(report);
-    page.bar("  ", report.steps);
+    page.total("  ", report.steps);
     if !report.emphasis.is_empty() {
         page.paragraph(&format!("Emphasis: {}.", report.emphasis.join(", ")));
     }

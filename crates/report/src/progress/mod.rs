@@ -174,6 +174,8 @@ pub struct Progress<'a> {
     #[serde(skip)]
     has_unfinished_stage: bool,
     #[serde(skip)]
+    is_current_done: bool,
+    #[serde(skip)]
     agenda: Agenda,
     #[serde(skip)]
     units: Vec<Unit<'a>>,
@@ -208,6 +210,8 @@ impl<'a> Progress<'a> {
         let activity = &context.activity()?;
         let progress = context.store.progress();
         let on_roadmap = backlings_study::roadmap_exercises(course, progress);
+
+        let current = context.current().map(|exercise| exercise.name.as_str());
 
         let tally_where = |keep: &dyn Fn(&Exercise) -> bool| {
             Tally::count(context, on_roadmap.iter().copied().filter(|it| keep(it)))
@@ -272,7 +276,7 @@ impl<'a> Progress<'a> {
                 .count(),
             tally: Tally::count(context, on_roadmap.iter().copied()),
             course,
-            current: context.current().map(|exercise| exercise.name.as_str()),
+            current,
             roadmap: context.roadmap(),
             title: course
                 .roadmap(context.roadmap())
@@ -297,6 +301,7 @@ impl<'a> Progress<'a> {
             other_exercises,
             details: StandingJson::new(context, activity, &agenda),
             has_unfinished_stage,
+            is_current_done: current.is_some_and(|name| progress.is_done(name)),
             agenda,
             units: outline(course, progress),
             next: next_exercises(course, progress).into_iter().next(),

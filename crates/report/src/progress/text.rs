@@ -3,15 +3,16 @@
 use backlings_base::text::{self, count, hours};
 use backlings_course::standard_names;
 use backlings_study::Completion;
-use backlings_study::agenda::Focus;
 use backlings_study::interview::{Mock, MockKind};
 use backlings_ui::table::{Column, Table};
-use backlings_ui::{Mark, Style, Tone, output, skills};
+use backlings_ui::{Style, Tone, output, skills};
 use jiff::tz::TimeZone;
 
 use super::{Progress, Tally, today};
 use crate::page::Page;
 use crate::weeks;
+
+const INTERVIEW_PLAN: &str = "Interview plan";
 
 /// The maximum width of a bar's label.
 const MAX_LABEL_WIDTH: usize = 34;
@@ -21,30 +22,38 @@ const RECENT_MOCKS: usize = 3;
 
 /// The rows that a terminal of 24 has above the next prompt.
 const SCREEN_ROWS: usize = 23;
-/// The rows that an editor's panel of 14 has above the next prompt.
-const PANEL_ROWS: usize = 13;
+/// The most rows that today's part takes in a longer report.
+const TODAY_ROWS: usize = 13;
+/// The rows of the line with the command, and of the next prompt.
+const PROMPT_ROWS: usize = 2;
+
+/// Renders the total and what to do next, for a terminal that has `height` rows.
+pub fn panel(progress: &Progress<'_>, height: usize) -> Vec<String> {
+    let mut page = Page::new();
+    if progress.plan.is_some() {
+        add_headline(&mut page, INTERVIEW_PLAN, progress.agenda.completion);
+    } else {
+        add_headline(&mut page, progress.title, progress.tally.shown);
+    }
+
+    let rows = height.saturating_sub(PROMPT_ROWS + page.lines.len());
+    let today = today::lines(progress, &statistics(progress, false), rows);
+    [page.lines, today].concat()
+}
 
 /// Renders the roadmap's weeks or topics, and below them what to do today. `all` adds the other ways to
 /// count, and `exercises` adds the effort for each exercise. Either one puts today's part first.
 pub fn lines(progress: &Progress<'_>, all: bool, exercises: bool) -> Vec<String> {
-    let is_long = all || exercises;
-    let ending = ending(progress, all, exercises);
+    // The overview has the statistics.
+    let today = today::lines(progress, "", TODAY_ROWS);
 
-    // The week's chapters would reveal the pattern of the interview's problem.
-    let mut today = Vec::new();
-    if !progress.is_interviewing {
-        let taken = if is_long { 0 } else { ending.lines.len() };
-        today = today::lines(progress, &ending, PANEL_ROWS.saturating_sub(taken));
-    }
-
-    if is_long {
+    if all || exercises {
         let overview = overview(progress, all, usize::MAX);
-        return separated([today, overview, ending.lines]);
+        return separated([today, overview, ending(progress, all, exercises)]);
     }
 
-    let panel = [today, ending.lines].concat();
-    let rows = SCREEN_ROWS.saturating_sub(panel.len() + 1);
-    separated([overview(progress, all, rows), panel])
+    let rows = SCREEN_ROWS.saturating_sub(today.len() + 1);
+    separated([overview(progress, all, rows), today])
 }
 
 /// Joins sections with a blank line between them.
@@ -66,7 +75,7 @@ fn overview(progress: &Progress<'_>, show_all: bool, rows: usize) -> Vec<String>
 
     let mut page = Page::new();
     if progress.plan.is_some() {
-        add_headline(&mut page, "Interview plan", progress.agenda.completion);
+        add_headline(&mut page, INTERVIEW_PLAN, progress.agenda.completion);
     }
     // The roadmap's counts don't add up to those of an interview plan.
     if show_all || progress.plan.is_none() {
@@ -98,40 +107,27 @@ fn overview(progress: &Progress<'_>, show_all: bool, rows: usize) -> Vec<String>
     }
     if show_all {
         add_bars(&mut page, "By difficulty", progress.levels());
-        page.blank();
+        if !footer.lines.is_empty() {
+            page.blank();
+        }
     }
     [page.lines, footer.lines].concat()
 }
 
-/// Renders the last lines, which follow today's part unless that comes first.
-fn ending(progress: &Progress<'_>, show_all: bool, show_exercises: bool) -> Page {
-    let mut page = Page::new();
+/// Renders what `--all` and `--exercises` add after the overview.
+fn ending(progress: &Progress<'_>, show_all: bool, show_exercises: bool) -> Vec<String> {
+    let mut readiness = Page::new();
+    let mut recent = Page::new();
     if show_all {
-        add_readiness(&mut page, progress);
-    }
-    if show_exercises {
-        page.blank();
-        page.lines.extend(table(progress, &page.style));
-    }
-    if !page.lines.is_empty() && (show_all || show_exercises) {
-        page.blank();
+        add_readiness(&mut readiness, progress);
+        recent.wrapped(&progress.recent.join("; "), "Recently passed: ", "  ");
     }
 
-    let mut footer = Vec::new();
-    if let Some(current) = progress.current
-        && !matches!(progress.agenda.focus, Focus::Finished { .. })
-    {
-        let label = standard_names::label_in(progress.course, current);
-        footer.push(format!("current: {label}"));
+    let mut efforts = Vec::new();
+    if show_exercises {
+        efforts = table(progress, &Style::stdout());
     }
-    if show_all {
-        page.wrapped(&progress.recent.join("; "), "Recently passed: ", "  ");
-    } else {
-        footer.push("more: `backlings progress --all`".into());
-    }
-    let separator = format!(" {} ", page.style.mark(Mark::Dot));
-    page.painted(Tone::Dim, &footer.join(&separator), "");
-    page
+    separated([readiness.lines, efforts, recent.lines])
 }
 
 /// Adds a bar for each topic. If they don't fit in `rows`, those that are under way take precedence.
@@ -169,7 +165,7 @@ fn add_headline(page: &mut Page, title: &str, count: Completion) {
     if !page.lines.is_empty() {
         page.blank();
     }
-    page.bar(&(page.style.strong(Tone::Strong, title) + "  "), count);
+    page.total(&(page.style.strong(Tone::Strong, title) + "  "), count);
 }
 
 /// Adds the results of the latest mock interviews, newest first.
@@ -228,13 +224,20 @@ fn add_readiness(page: &mut Page, progress: &Progress<'_>) {
     }
 }
 
+/// Lists the statistics that aren't zero.
 fn statistics(progress: &Progress<'_>, show_all: bool) -> String {
     let days = |days: u32| count(days as usize, "day");
-    let mut parts = vec![
-        format!("{} spent", hours(progress.seconds)),
-        count(progress.attempts as usize, "attempt"),
-        count(progress.hints as usize, "hint"),
-    ];
+
+    let mut parts = Vec::new();
+    if progress.seconds >= 60 {
+        parts.push(format!("{} spent", hours(progress.seconds)));
+    }
+    if progress.attempts > 0 {
+        parts.push(count(progress.attempts as usize, "attempt"));
+    }
+    if progress.hints > 0 {
+        parts.push(count(progress.hints as usize, "hint"));
+    }
 
     if progress.skipped_by_learner > 0 {
         parts.push(skipped_note(progress));

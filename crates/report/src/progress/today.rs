@@ -1,5 +1,5 @@
-//! Renders the part of `progress` that says what to do today, what is unfinished and what is weak. It
-//! makes sense without the rest, because a small terminal shows nothing else.
+//! Renders the part of `progress` that says what to do today, what is unfinished and what is weak. A
+//! subject that has nothing to report gets no row.
 
 use backlings_base::text::{self, count, minutes};
 use backlings_course::standard_names;
@@ -24,14 +24,21 @@ const FAR_BEHIND_MINUTES: u32 = 8 * 60;
 const STEPS: [Priority; 3] = [Priority::Required, Priority::High, Priority::Medium];
 const SUBJECTS: [Priority; 3] = [Priority::Required, Priority::High, Priority::High];
 
-/// Renders as much as fits in `rows`, at the width and in the style of `page`.
-pub(super) fn lines(progress: &Progress<'_>, page: &Page, rows: usize) -> Vec<String> {
+/// Renders as much as fits in `rows`. The `statistics` come last, if there is room for them.
+pub(super) fn lines(progress: &Progress<'_>, statistics: &str, rows: usize) -> Vec<String> {
     let agenda = &progress.agenda;
+    let Page { width, style, .. } = Page::new();
     let mut today = Today {
         layout: Layout::default(),
-        width: page.width,
-        style: page.style,
+        width,
+        style,
     };
+
+    // The week's chapters would reveal the pattern of the interview's problem.
+    if progress.is_interviewing {
+        today.add_current(progress);
+        return today.layout.fit(rows);
+    }
 
     match &agenda.focus {
         Focus::Finished {
@@ -40,6 +47,9 @@ pub(super) fn lines(progress: &Progress<'_>, page: &Page, rows: usize) -> Vec<St
             ..
         } => today.add_finish(recap, next_roadmap.as_deref()),
         Focus::Week(_) | Focus::Interview { .. } => today.add_next_steps(agenda),
+    }
+    if is_on_detour(progress) {
+        today.add_current(progress);
     }
     today.add_reviews(agenda);
     today.add_unfinished(agenda);
@@ -50,8 +60,24 @@ pub(super) fn lines(progress: &Progress<'_>, page: &Page, rows: usize) -> Vec<St
         today.add(Priority::Medium, "", &offer);
     }
     today.add_weak_subjects(&progress.details.weak_subjects);
+    if !statistics.is_empty() {
+        today.add(Priority::Medium, "So far", statistics);
+    }
 
     today.layout.fit(rows)
+}
+
+/// Returns whether the current exercise is pending, although no other row names it.
+fn is_on_detour(progress: &Progress<'_>) -> bool {
+    let agenda = &progress.agenda;
+    let (Focus::Week(_), Some(current)) = (&agenda.focus, progress.current) else {
+        return false;
+    };
+
+    let is_next = progress.next.as_deref() == Some(current);
+    let is_in_review = agenda.reviews_begun.iter().any(|it| it.name == current);
+    let is_named = is_next || is_in_review || agenda.is_started(current);
+    !is_named && !progress.is_current_done
 }
 
 /// Shortens a title that lists several things, by dropping the last ones.
@@ -95,7 +121,6 @@ impl Today {
     fn add_next_steps(&mut self, agenda: &Agenda) {
         let view = View::of(agenda, &self.style);
         self.add_paragraph(Priority::Required, Tone::Strong, &view.heading);
-        self.add_paragraph(Priority::Low, Tone::Dim, &view.why);
         self.add_paragraph(Priority::Required, Tone::Info, &view.facts);
 
         let minutes_behind = agenda.minutes_behind().unwrap_or(0);
@@ -110,8 +135,10 @@ impl Today {
             && let Some(previous) = &week.previous
         {
             self.add_line(Priority::Medium, "Last week", &recap::headline(previous));
-            let built = list_built(&previous.built, self.room());
-            self.add_line(Priority::Medium, "You built", &built);
+            if !previous.built.is_empty() {
+                let built = list_built(&previous.built, self.room());
+                self.add_line(Priority::Medium, "You built", &built);
+            }
         }
 
         // Some of these belong to later days, so each line says when it is due.
@@ -122,7 +149,14 @@ impl Today {
         }
     }
 
-    /// Adds today's reviews, or says why there are none, followed by the flashcards that are due.
+    fn add_current(&mut self, progress: &Progress<'_>) {
+        if let Some(current) = progress.current {
+            let label = standard_names::label_in(progress.course, current);
+            self.add_line(Priority::High, "Current", &label);
+        }
+    }
+
+    /// Adds today's reviews, followed by the flashcards that are due.
     fn add_reviews(&mut self, agenda: &Agenda) {
         let begun = agenda
             .reviews_begun
@@ -143,11 +177,6 @@ impl Today {
             let names = list_within(&names, ", ", self.room().saturating_sub(details.len()));
             self.add(Priority::Required, "Review", &(names + &details));
             self.add_note(Priority::Low, "Start with `backlings review NAME`.");
-        } else if agenda.reviews_due > 0 {
-            self.add(Priority::Medium, "Review", "None for today.");
-        } else if let Some(days) = agenda.next_review_in {
-            let text = format!("None due. The next one is {}.", words::when(days));
-            self.add(Priority::Medium, "Review", &text);
         }
 
         if let Some(cards @ 1..) = agenda.cards_due {
@@ -159,11 +188,7 @@ impl Today {
     fn add_unfinished(&mut self, agenda: &Agenda) {
         let names: Vec<_> = agenda.unfinished.iter().map(words::unfinished).collect();
         if names.is_empty() {
-            return self.add(
-                Priority::Medium,
-                "Unfinished",
-                "Nothing that you have started",
-            );
+            return;
         }
 
         let list = list_within(&names, ", ", self.room());
@@ -178,10 +203,6 @@ impl Today {
     }
 
     fn add_weak_subjects(&mut self, subjects: &[WeakSubjectJson<'_>]) {
-        if subjects.is_empty() {
-            return self.add(Priority::Medium, "Weak spots", "None right now");
-        }
-
         for (index, (subject, priority)) in subjects.iter().zip(SUBJECTS).enumerate() {
             let advice = format!(" ({}): {}", subject.help(), subject.remedy);
 

@@ -69,7 +69,7 @@ fn add_introduction(page: &mut Page, context: &Context, roadmap: &RoadmapJson<'_
     } else {
         offered_exercises(course, progress, roadmap.name)
     };
-    page.bar("  ", Completion::of_steps(progress, exercises));
+    page.total("  ", Completion::of_steps(progress, exercises));
 
     let skipped = roadmap
         .blocks

@@ -184,7 +184,7 @@ fn list_title(list: &List, style: &Style) -> String {
 fn list_counts(session: &Session, list: &List) -> String {
     if list.show == Show::All && list.query.is_empty() {
         let completion = session.sequence.completion();
-        let done = format!("{} of {} done", completion.done, completion.total);
+        let done = format!("{} of {} steps done", completion.done, completion.total);
         return match started_count(session) {
             0 => done,
             started => format!("{done}, {started} started"),

@@ -55,8 +55,6 @@ impl InitOptions {
 pub struct Created {
     /// The new workspace.
     pub workspace: Workspace,
-    /// The number of exercises installed.
-    pub exercises: usize,
     /// Whether a git repository was created.
     pub git: bool,
     /// Why none was, if Git failed. The workspace works without it.
@@ -177,9 +175,7 @@ fn populate(dir: &Path, course: &Course, options: &InitOptions) -> Result<Create
         Ok(false)
     };
 
-    let exercise_count = versions.chunk_by(|a, b| a.name == b.name).count();
     Ok(Created {
-        exercises: exercise_count,
         workspace,
         git: matches!(has_new_repository, Ok(true)),
         git_error: has_new_repository.err().map(|error| format!("{error:#}")),

@@ -22,7 +22,7 @@ const CSS: &str = include_str!("page.css");
 /// Renders the page as of `today`.
 pub fn page(progress: &Progress<'_>, today: Date) -> String {
     let title = format!(
-        "{}: {} of {} done",
+        "{}: {} of {} steps done",
         progress.title, progress.tally.shown.done, progress.tally.shown.total
     );
     let mut html = head(&title, CSS);
@@ -55,7 +55,7 @@ pub fn page(progress: &Progress<'_>, today: Date) -> String {
 
 fn header(progress: &Progress<'_>, today: Date) -> String {
     let mut html = format!("<h1>{}</h1>\n", text(progress.title));
-    let label = format!("Overall, as of {}", today.strftime("%B %-d, %Y"));
+    let label = format!("Steps done, as of {}", today.strftime("%B %-d, %Y"));
     html += &bar(&label, progress.tally.shown);
 
     if let Some(plan) = &progress.plan {
