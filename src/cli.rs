@@ -1,7 +1,7 @@
 //! Defines the command-line interface and dispatches each subcommand.
 
+mod guesses;
 mod help;
-mod rustlings;
 
 use std::process::ExitCode;
 
@@ -99,7 +99,7 @@ enum Command {
         #[arg(long, short)]
         yes: bool,
     },
-    /// Show your progress, time spent, streak and interview readiness
+    /// Show how far you are, and what to do next
     Progress(commands::progress::Options),
     /// Show or switch your roadmap, and plan a study schedule
     Roadmap(commands::roadmap::Options),
@@ -179,7 +179,7 @@ pub fn main() -> ExitCode {
 
     let matches = Cli::command().try_get_matches();
     if let Err(parse_error) = &matches
-        && let Some(explanation) = rustlings::explain(parse_error)
+        && let Some(explanation) = guesses::explain(Cli::command(), parse_error)
     {
         return commands::report(&explanation.into()).into();
     }
