@@ -50,6 +50,22 @@ impl Exercise {
         (!text.is_empty()).then_some(text)
     }
 
+    /// Returns the Markdown of the rule that mentions a part's title. The parts of SQL and shell
+    /// exercises are named after their queries and scripts.
+    pub fn rule_named_after_part(&self, statement: &str, number: usize) -> Option<String> {
+        let title = &self.parts.get(number - 1)?.title;
+        let is_named = |rule: &String| {
+            let mut words = rule.split([' ', '`', '(', ':', ',']);
+            words.any(|word| word == title)
+        };
+
+        // The rules usually have the same numbers as their parts.
+        std::iter::once(number as u32)
+            .chain(1..)
+            .map_while(|rule| Some(excerpt(statement, &[rule])?.rules))
+            .find(is_named)
+    }
+
     /// Returns the statement's introduction, followed by the text of the first part, provided that
     /// the part has rules of its own.
     pub fn text_up_to_first_part(&self, statement: &str, files: Option<&str>) -> Option<String> {

@@ -102,7 +102,9 @@ impl EffectRunner {
         let files = FilesToEdit::of(self.working_copy(self.current));
         let mut rules: Vec<String> = (1..=parts.len())
             .map(|number| {
-                exercise.text_of_part(&statement, number, files.describe(number).as_deref())
+                exercise
+                    .text_of_part(&statement, number, files.describe(number).as_deref())
+                    .or_else(|| exercise.rule_named_after_part(&statement, number))
             })
             .map(Option::unwrap_or_default)
             .collect();
