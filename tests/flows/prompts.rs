@@ -175,7 +175,7 @@ fn the_first_run_shows_a_task_and_offers_its_chapter() {
         terminal.wait_for_text(question);
         terminal.send("\r");
     }
-    terminal.wait_for_text("press i to see the rest");
+    terminal.wait_for_text("Press i for");
     terminal.send("t");
     terminal.wait_for_text("min read");
     terminal.send("q");

@@ -86,7 +86,8 @@ const fn binding(keys: &'static [Key], action: Action, help: &'static str) -> Bi
     Binding { keys, action, help }
 }
 
-/// The footer's keys and their labels. They are the same in every state, so that they never move.
+/// The footer's keys and their labels. They keep their order in every state. After a pass, the solution
+/// takes the place of the hint.
 pub const FOOTER: [(Action, &str); 7] = [
     (Action::Hint, "hint"),
     (Action::Open, "open"),

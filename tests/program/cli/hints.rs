@@ -93,7 +93,7 @@ fn watch_mode_matches_the_error_and_records_the_solution_once_confirmed() {
     watch.send("s");
     watch.wait_for_text("after the last hint");
     watch.send("hh");
-    watch.wait_for_text("press s for the solution");
+    watch.wait_for_text("s solution");
     watch.send("sn");
     watch.send("h");
     watch.wait_for_text("Show the solution to first?");

@@ -349,13 +349,12 @@ fn watch_mode_offers_a_chapter_in_the_place_of_its_exercises() {
     // The problem's tests would need Python.
     project.unwrapped(&["reset", "both", "--language", "rust"]);
     let terminal = Terminal::spawn(&project.workspace(), &["watch"]);
-    let screen = terminal.wait_for_text("Press Enter to read \"Hashing\" (7 min)");
+    let screen = terminal.wait_for_text("Enter to read \"Hashing\" (7 min)");
     assert!(screen.contains("both.rs"), "{screen}");
-    terminal.wait_for_text("Press t to read this exercise's chapter, \"Sums\"");
     terminal.send("\r");
     terminal.wait_for_text("Buckets.");
     terminal.send("q");
-    terminal.wait_for_text("Press t to read the chapter \"Sums\"");
+    terminal.wait_for_text("t to read \"Sums\"");
     terminal.send("l");
     let list = terminal.wait_for_text(": Adding");
     assert!(
@@ -390,7 +389,7 @@ fn without_the_toolchain_watch_mode_still_shows_the_statement() {
     watch.env("PATH", project.path());
     let terminal = Terminal::run(&project.workspace(), watch);
     let screen = terminal.wait_for("the error and the statement", |screen| {
-        screen.contains("rustup.rs") && screen.contains("press i to see the rest")
+        screen.contains("rustup.rs") && screen.contains("Press i for")
     });
     assert!(!screen.contains("Not started"), "{screen}");
 }

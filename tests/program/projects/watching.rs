@@ -69,6 +69,15 @@ fn watch_mode_follows_a_project_from_stage_to_stage() {
 }
 
 #[test]
+fn finishing_a_project_says_so() {
+    let project = TestProject::with_script_project();
+    write(&project.own("main.sh"), &script("one two three"));
+
+    let terminal = start(&project, &["watch", "three"]);
+    terminal.wait_for_text("you've finished the");
+}
+
+#[test]
 fn what_a_build_writes_does_not_bring_back_the_project() {
     let project = TestProject::with_script_project();
     write(&project.own("main.sh"), &script("one two"));

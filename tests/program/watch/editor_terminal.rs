@@ -68,7 +68,7 @@ fn o_opens_the_file_in_the_editor_around_the_terminal() {
     let workspace = Workspace::new();
     let vscode = VsCode::new();
     let watch = vscode.run(&workspace.root(), &[]);
-    watch.wait_for_text("Press o to open");
+    watch.wait_for_text("Not started");
 
     watch.send("o");
     let runs = vscode.wait_for_runs(1);
@@ -132,7 +132,7 @@ fn flags_override_the_settings_in_both_directions() {
     let mut watch = vscode.run(&workspace.root(), &flags);
     assert!(!watch.wait_for_text("Not started").contains("polling"));
     workspace.save("one", 1);
-    watch.wait_for_text("Press Enter to open it.");
+    watch.wait_for_text("Press Enter to open it");
     watch.send("q");
     watch.wait_for_exit();
 

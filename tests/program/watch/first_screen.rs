@@ -4,8 +4,8 @@ use backlings::course::Course;
 use backlings_ui::Style;
 use backlings_ui::markdown::preview;
 
-/// The rows that an 80x24 terminal has for a statement, below a two-line offer of its chapter.
-const ROWS: usize = 13;
+/// The rows that an 80x24 terminal has for a statement, between the headline and the row of keys.
+const ROWS: usize = 15;
 
 #[test]
 fn every_statement_shows_its_example() {
@@ -15,15 +15,19 @@ fn every_statement_shows_its_example() {
         .exercises()
         .iter()
         .flat_map(|it| it.separate_versions())
+        // An exercise in parts opens with its first part instead.
+        .filter(|it| it.parts.is_empty())
     {
         let statement = course.problem_markdown(exercise).unwrap();
-        let lines = preview::lines(&statement, 80, ROWS, "more", &Style::plain());
+        let lines = preview::statement(&statement, 80, ROWS, &Style::plain()).lines;
         assert!(lines.len() <= ROWS, "{lines:#?}");
         let is_labeled = statement.contains("\n\nExample") || statement.contains("# Example");
         let has_code = statement.contains("\n1. ") && statement.contains("\n```text");
         let shows = |start| lines.iter().any(|it| it.starts_with(start));
         let is_shown = shows("Example") || !is_labeled && (shows("For example") || shows("    "));
-        if (is_labeled || has_code) && !is_shown {
+        // Only the task and the first rule come before the example.
+        let has_room = lines.len() < ROWS || shows("2. ");
+        if (is_labeled || has_code) && has_room && !is_shown {
             hidden.push(exercise.version_key());
         }
     }

@@ -344,7 +344,8 @@ fn pressing_v_starts_a_due_review() {
     );
     // The exercise still counts as done, and rechecking completed exercises skips it.
     watch.wait_for_text("1/3 done");
-    workspace.save("two", 2);
+    let new_answer = format!("// Written again.\n{}", answer("two", 2));
+    fs::write(workspace.file("two"), new_answer).unwrap();
     watch.wait_for_text("Press Enter to continue.");
     watch.send("v");
     watch.wait_for_text("No reviews due.");

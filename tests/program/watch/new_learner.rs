@@ -3,7 +3,7 @@
 use crate::support::pty::Terminal;
 use crate::support::{Exercise, TestProject};
 
-/// The snapshots show the same keys before the first save, after a failure and after a pass.
+/// The snapshots show the same keys before the first save and after a failure.
 #[test]
 fn the_keys_stay_in_place_while_the_tests_run() {
     let project = TestProject::new(&["first", "second"].map(Exercise::answer));
@@ -21,14 +21,17 @@ fn the_keys_stay_in_place_while_the_tests_run() {
 
 #[test]
 fn a_tip_is_not_repeated_after_a_restart() {
-    let project = TestProject::new(&["first", "second", "third", "fourth"].map(Exercise::answer));
-    project.mark_done("first");
-    for (name, count, has_tip) in [("second", "2/4 done", true), ("third", "3/4 done", false)] {
+    let names = ["a1", "a2", "a3", "a4", "a5", "sixth", "seventh", "last"];
+    let project = TestProject::new(&names.map(Exercise::answer));
+    for name in &names[..5] {
+        project.mark_done(name);
+    }
+    for (name, count, has_tip) in [("sixth", "6/8 done", true), ("seventh", "7/8 done", false)] {
         let mut watch = Terminal::spawn(&project.workspace(), &["watch", name]);
         watch.wait_for_text("Not started");
         project.solve(name);
         let screen = watch.wait_for_text(count);
-        assert_eq!(screen.contains("Tip: press s"), has_tip, "{screen}");
+        assert_eq!(screen.contains("Tip: press w"), has_tip, "{screen}");
         watch.send("q");
         assert_eq!(watch.wait_for_exit().code(), Some(0));
     }

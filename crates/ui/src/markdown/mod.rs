@@ -1,6 +1,7 @@
 //! Renders Markdown (CommonMark with tables) as wrapped text for a terminal.
 
 mod inline;
+mod passage;
 pub mod preview;
 mod table;
 mod unwrap;

@@ -1,10 +1,16 @@
-//! Fits a problem statement into a few rows. The task, the example and the first rule come first,
-//! then the story if there is room, and then the other rules.
+//! Fits a text into a few rows: a problem statement, a hint or an afterword.
 
 use backlings_base::text::count;
 use pulldown_cmark::{Event, Options, Parser, Tag};
 
-use crate::style::{Mark, Style, Tone};
+use super::passage::Passage;
+use crate::style::Style;
+
+/// A story of this many rows comes before the later rules, because it often begins the task.
+const SHORT_STORY_ROWS: usize = 2;
+
+/// In fewer rows than these, an example is whole or absent, because its beginning would say too little.
+const MIN_ROWS_TO_CUT_EXAMPLE: usize = 10;
 
 /// How the sentence that states a task begins.
 const TASK_OPENINGS: [&str; 12] = [
@@ -52,59 +58,205 @@ struct Block<'a> {
     role: Role,
 }
 
-/// A rendered block, and how many of its lines are shown.
-struct Passage {
-    role: Role,
-    lines: Vec<String>,
-    shown: usize,
+/// The part of a text that fits.
+pub struct Preview {
+    pub lines: Vec<String>,
+    /// Names what was left out, as in "3 more rules".
+    pub rest: Option<String>,
 }
 
-/// Renders a statement in at most `rows` lines. If it doesn't fit, the last line ends with `more`.
-pub fn lines(
-    statement: &str,
-    columns: usize,
-    rows: usize,
-    more: &str,
-    style: &Style,
-) -> Vec<String> {
+/// Fits a problem statement. The task and the first rule come first, then the example, the other
+/// rules and the story.
+pub fn statement(statement: &str, columns: usize, rows: usize, style: &Style) -> Preview {
     let source = super::without_title(statement);
-    let all_lines = super::lines(source, columns, style);
-    if all_lines.len() <= rows {
-        return all_lines;
+    if let Some(preview) = whole(source, columns, rows, style) {
+        return preview;
     }
-    // The last row says what was left out.
-    let Some(room) = rows.checked_sub(1) else {
-        return Vec::new();
-    };
 
     let mut blocks = blocks(source);
     mark_example(&mut blocks);
     mark_task(&mut blocks);
-    let mut passages: Vec<Passage> = blocks
-        .iter()
-        .map(|block| render(block, columns, style))
-        .collect();
-    share_rows(&mut passages, room);
-    if has_empty_example(&passages) {
-        passages.retain(|passage| passage.role != Role::Example);
-        share_rows(&mut passages, room);
+
+    let mut page = Page::new(&blocks, columns, rows, style);
+    page.share_rows();
+    if page.has_empty_example() || page.has_short_example() {
+        blocks.retain(|block| block.role != Role::Example);
+        page = Page::new(&blocks, columns, rows, style);
+        page.share_rows();
+        return page.into_partial_preview();
+    }
+    page.into_preview()
+}
+
+/// Fits a hint. Its code comes before its prose.
+pub fn code_first(markdown: &str, columns: usize, rows: usize, style: &Style) -> Preview {
+    if let Some(preview) = whole(markdown, columns, rows, style) {
+        return preview;
     }
 
-    let cut = style.mark(Mark::Cut);
-    let mut lines = join(&passages, |line| {
-        style.cut(&format!("{line} {cut}"), columns).into_owned()
-    });
+    let mut blocks = blocks(markdown);
+    for block in &mut blocks {
+        block.role = match block.kind {
+            Kind::Verbatim => Role::Example,
+            Kind::Heading | Kind::Paragraph | Kind::Item => Role::Other,
+        };
+    }
 
-    let hidden_rules = passages
-        .iter()
-        .filter(|passage| passage.role == Role::Rule && passage.shown == 0)
-        .count();
-    let omitted = match hidden_rules {
-        0 => count(all_lines.len() - lines.len(), "more line"),
-        rules => count(rules, "more rule"),
-    };
-    lines.push(style.paint(Tone::Dim, format!("{cut} {omitted}: {more}")));
-    lines
+    let mut page = Page::new(&blocks, columns, rows, style);
+    page.show(Role::Example, rows, Cut::Allowed);
+    page.show(Role::Other, rows, Cut::Allowed);
+    page.into_preview()
+}
+
+/// Fits the beginning of a text.
+pub fn beginning(markdown: &str, columns: usize, rows: usize, style: &Style) -> Preview {
+    if let Some(preview) = whole(markdown, columns, rows, style) {
+        return preview;
+    }
+
+    let mut blocks = blocks(markdown);
+    for block in &mut blocks {
+        block.role = Role::Other;
+    }
+
+    let mut page = Page::new(&blocks, columns, rows, style);
+    page.show(Role::Other, rows, Cut::Allowed);
+    page.into_preview()
+}
+
+fn whole(markdown: &str, columns: usize, rows: usize, style: &Style) -> Option<Preview> {
+    let lines = super::lines(markdown, columns, style);
+    (lines.len() <= rows).then_some(Preview { lines, rest: None })
+}
+
+/// Whether a passage may end early.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Cut {
+    Allowed,
+    Never,
+}
+
+/// The blocks of a text that doesn't fit, which share the rows without blank lines between them.
+struct Page<'a> {
+    passages: Vec<(Role, Passage)>,
+    /// The indices of the headings, which are never shown without what follows them.
+    headings: Vec<usize>,
+    columns: usize,
+    rows: usize,
+    style: &'a Style,
+}
+
+impl<'a> Page<'a> {
+    fn new(blocks: &[Block<'_>], columns: usize, rows: usize, style: &'a Style) -> Self {
+        let passages = blocks
+            .iter()
+            .map(|block| (block.role, render(block, columns, style)));
+        let headings = (0..blocks.len()).filter(|&index| blocks[index].kind == Kind::Heading);
+
+        Self {
+            passages: passages.collect(),
+            headings: headings.collect(),
+            columns,
+            rows,
+            style,
+        }
+    }
+
+    fn with_role(&self, role: Role) -> impl Iterator<Item = &Passage> {
+        let matching = self.passages.iter().filter(move |(own, _)| *own == role);
+        matching.map(|(_, passage)| passage)
+    }
+
+    /// Decides how much of each of a statement's passages is shown.
+    fn share_rows(&mut self) {
+        let rows = self.rows;
+        let first_rule = self.with_role(Role::Rule).next();
+        let first_rule_rows = first_rule.map_or(0, Passage::whole_rows);
+        let task_rows = rows.saturating_sub(first_rule_rows).max(rows.div_ceil(3));
+
+        self.show(Role::Task, task_rows.min(rows * 2 / 3).max(2), Cut::Allowed);
+        // A first sentence can be longer than the task's share.
+        if self.with_role(Role::Task).all(|task| task.rows() == 0) {
+            self.show(Role::Task, rows, Cut::Allowed);
+        }
+        // Only a first rule that is too long for the screen is ever cut.
+        self.show(Role::Rule, first_rule_rows, Cut::Allowed);
+
+        self.show(Role::Example, rows / 3, Cut::Allowed);
+        self.show(Role::Task, rows, Cut::Allowed);
+        self.show(Role::Example, rows, Cut::Allowed);
+        self.show(Role::Story, SHORT_STORY_ROWS, Cut::Never);
+        for role in [Role::Rule, Role::Story, Role::Other] {
+            self.show(role, rows, Cut::Never);
+        }
+    }
+
+    /// Shows the passages with this role in order, until they have `limit` rows or the page is full.
+    fn show(&mut self, role: Role, mut limit: usize, cut: Cut) {
+        let used: usize = self.passages.iter().map(|(_, it)| it.rows()).sum();
+        let mut free = self.rows - used;
+
+        for (_, passage) in self.passages.iter_mut().filter(|(own, _)| *own == role) {
+            let old_rows = passage.rows();
+            let room = limit.min(old_rows + free);
+            if cut == Cut::Allowed || passage.whole_rows() <= room {
+                passage.grow(room);
+            }
+            if !passage.is_whole() {
+                return;
+            }
+
+            free -= passage.rows() - old_rows;
+            limit = limit.saturating_sub(passage.rows());
+        }
+    }
+
+    /// Returns whether there is only room for the line that introduces the example.
+    fn has_empty_example(&self) -> bool {
+        let mut example = self.with_role(Role::Example);
+        match (example.next(), example.next()) {
+            (Some(introduction), Some(body)) => introduction.rows() == 1 && body.rows() == 0,
+            _ => false,
+        }
+    }
+
+    fn has_short_example(&self) -> bool {
+        let is_whole = self.with_role(Role::Example).all(Passage::is_whole);
+        !is_whole && self.rows < MIN_ROWS_TO_CUT_EXAMPLE
+    }
+
+    fn into_preview(self) -> Preview {
+        let is_whole = self.passages.iter().all(|(_, it)| it.is_whole());
+        let mut preview = self.into_partial_preview();
+        if is_whole {
+            preview.rest = None;
+        }
+        preview
+    }
+
+    fn into_partial_preview(mut self) -> Preview {
+        for &index in self.headings.iter().rev() {
+            let section = &self.passages[index + 1..];
+            if section.iter().all(|(_, passage)| passage.rows() == 0) {
+                self.passages[index].1.hide();
+            }
+        }
+
+        let hidden_rules = self.with_role(Role::Rule).filter(|it| it.rows() == 0);
+        let rest = match hidden_rules.count() {
+            0 => "the rest".into(),
+            rules => count(rules, "more rule"),
+        };
+
+        let lines = self
+            .passages
+            .iter()
+            .flat_map(|(_, passage)| passage.lines(self.columns, self.style));
+        Preview {
+            lines: lines.collect(),
+            rest: Some(rest),
+        }
+    }
 }
 
 fn render(block: &Block<'_>, columns: usize, style: &Style) -> Passage {
@@ -119,103 +271,10 @@ fn render(block: &Block<'_>, columns: usize, style: &Style) -> Passage {
         None => block.source.into(),
     };
 
-    let mut lines = super::lines(&source, columns, style);
-    lines.retain(|line| !line.trim().is_empty());
-    Passage {
-        role: block.role,
-        lines,
-        shown: 0,
+    match block.kind {
+        Kind::Verbatim => Passage::code(&source, columns, style),
+        Kind::Heading | Kind::Paragraph | Kind::Item => Passage::prose(&source, columns, style),
     }
-}
-
-/// Decides how many lines of each passage are shown.
-fn share_rows(passages: &mut [Passage], room: usize) {
-    // The first rule often completes the task, so a long example has to share the room with it.
-    let first_rule = passages.iter().find(|it| it.role == Role::Rule);
-    let first_rule_lines = first_rule.map_or(0, |rule| rule.lines.len());
-
-    // Each round lets the passages of one role grow to a number of lines.
-    let rounds = [
-        (Role::Task, room * 2 / 3),
-        (Role::Example, room / 2),
-        (Role::Rule, first_rule_lines),
-        (Role::Task, room),
-        (Role::Example, room),
-        (Role::Story, room),
-        (Role::Rule, room),
-        (Role::Other, room),
-    ];
-    for (role, max_lines) in rounds {
-        let fits = show(passages, role, max_lines, room);
-        let is_full = !fits && max_lines == room;
-        // A story that doesn't fit is left out, so the rules may still have room.
-        if is_full && role != Role::Story {
-            break;
-        }
-    }
-}
-
-/// Returns whether there is only room for the line that introduces the example.
-fn has_empty_example(passages: &[Passage]) -> bool {
-    let mut example = passages.iter().filter(|it| it.role == Role::Example);
-    match (example.next(), example.next()) {
-        (Some(introduction), Some(body)) => introduction.shown == 1 && body.shown == 0,
-        _ => false,
-    }
-}
-
-/// Shows up to `limit` lines of the passages with this role. Returns whether they fit in `room`.
-fn show(passages: &mut [Passage], role: Role, mut limit: usize, room: usize) -> bool {
-    for index in 0..passages.len() {
-        if passages[index].role != role {
-            continue;
-        }
-
-        // A passage never loses the lines that an earlier round gave it.
-        let old_count = passages[index].shown;
-        let new_count = passages[index].lines.len().min(limit).max(old_count);
-        limit = limit.saturating_sub(new_count);
-        passages[index].shown = new_count;
-
-        let total_rows = join(passages, str::to_string).len();
-        if total_rows > room {
-            // The important passages are cut short, and the others are shown whole or not at all.
-            let excess = total_rows - room;
-            passages[index].shown = match role {
-                Role::Task | Role::Rule | Role::Example => {
-                    new_count.saturating_sub(excess).max(old_count)
-                }
-                Role::Story | Role::Other => old_count,
-            };
-            return false;
-        }
-    }
-    true
-}
-
-/// Joins the lines that are shown. `mark_cut` rewrites the last line of an incomplete passage.
-fn join(passages: &[Passage], mark_cut: impl Fn(&str) -> String) -> Vec<String> {
-    let mut lines = Vec::new();
-    let mut previous = None;
-    for passage in passages.iter().filter(|it| it.shown > 0) {
-        // Passages that belong together have no blank line between them.
-        match (previous, passage.role) {
-            (None, _)
-            | (Some(Role::Story | Role::Task), Role::Task)
-            | (Some(Role::Task | Role::Rule), Role::Rule)
-            | (Some(Role::Example), Role::Example) => {}
-            _ => lines.push(String::new()),
-        }
-        previous = Some(passage.role);
-
-        lines.extend_from_slice(&passage.lines[..passage.shown]);
-        if passage.shown < passage.lines.len()
-            && let Some(last) = lines.last_mut()
-        {
-            *last = mark_cut(last);
-        }
-    }
-    lines
 }
 
 /// Splits Markdown into its top-level blocks and list items. The items of a numbered list are rules.
@@ -349,6 +408,14 @@ fn mark_task(blocks: &mut Vec<Block<'_>>) {
         block.role = Role::Task;
     }
 
+    // The rules may continue a short lead-in, such as "The server:".
+    if let Some(last) = introduction[index + 1..].last_mut()
+        && last.source.trim_end().ends_with(':')
+        && last.source.trim().lines().count() == 1
+    {
+        last.role = Role::Task;
+    }
+
     // The task may begin in the middle of its paragraph.
     let (story, task) = blocks[index].source.split_at(task_offset);
     blocks[index].source = story;
@@ -399,7 +466,7 @@ mod tests {
     /// Returns the first screen of a statement that has too many rules to fit.
     fn screen(introduction: &str) -> Vec<String> {
         let statement = format!("{introduction}\n\n{}", "1. A rule.\n".repeat(20));
-        lines(&statement, 80, 8, "more", &Style::plain())
+        super::statement(&statement, 80, 7, &Style::plain()).lines
     }
 
     #[test]
@@ -414,7 +481,7 @@ mod tests {
     }
 
     #[test]
-    fn a_story_that_fits_comes_before_the_later_rules() {
+    fn a_short_story_comes_before_the_later_rules() {
         let screen = screen("Jobs are lost.\n\nWrite `run`.");
         assert_eq!(
             screen[..3],
@@ -435,13 +502,36 @@ mod tests {
         let task = "Write `run`. ".repeat(20);
         let statement = format!("{task}\n\n{rules}\n## Example\n\n```\ncurl\nok\n```");
         for rows in 1..20 {
-            let screen = lines(&statement, 80, rows, "more", &Style::plain()).join("\n");
+            let preview = super::statement(&statement, 80, rows, &Style::plain());
+            let screen = preview.lines.join("\n");
             assert_eq!(
                 screen.contains("Example"),
                 screen.contains("curl"),
                 "{screen}"
             );
         }
+    }
+
+    #[test]
+    fn a_later_rule_is_whole_or_absent() {
+        let text = "Write `run`.\n\n1. It starts.\n2. It stops. That takes a while.\n3. It exits.";
+        let preview = statement(text, 20, 3, &Style::plain());
+        assert_eq!(preview.lines, ["Write `run`.", "1. It starts."]);
+        assert_eq!(preview.rest.unwrap(), "2 more rules");
+    }
+
+    #[test]
+    fn prose_is_cut_at_the_end_of_a_sentence() {
+        let text = "Call `a. b` first. That is 21 steps in all, which is slow.";
+        let preview = beginning(text, 30, 1, &Style::plain());
+        assert_eq!(preview.lines, ["Call `a. b` first. …"]);
+    }
+
+    #[test]
+    fn the_code_of_a_hint_comes_before_its_prose() {
+        let text = "Open it. Then read it to the end.\n\n```\nopen()\nread()\n```";
+        let preview = code_first(text, 20, 3, &Style::plain());
+        assert_eq!(preview.lines, ["Open it. …", "    open()", "    read()"]);
     }
 
     #[test]

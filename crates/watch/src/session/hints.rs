@@ -4,13 +4,20 @@ use backlings_course::hints;
 use backlings_diagnosis::hint_for_error;
 use backlings_workspace::feedback;
 
-use super::{Effect, Notice, Overlay, Question, Session};
+use super::{Effect, Notice, Overlay, Question, Session, Source};
 use crate::keybindings::Action;
+
+const NO_HINTS: &str = "There are no hints for this exercise.";
 
 impl Session {
     /// Shows the hint about the compiler error, the dismissed hint or the next hint, in that order
     /// of preference.
     pub(super) fn next_hint(&mut self) -> Vec<Effect> {
+        if self.passed.is_some() {
+            self.show_passed_hints();
+            return Vec::new();
+        }
+
         let was_dismissed = self.current.hint_dismissed;
         self.current.hint_dismissed = false;
         let judged = self.current.verdict.as_ref();
@@ -45,13 +52,31 @@ impl Session {
         if self.offers_solution() {
             self.overlay = Some(Overlay::Confirm(Question::ShowSolution));
         } else if offered.is_empty() {
-            self.notice = Some(Notice::info("There are no hints for this exercise."));
+            self.notice = Some(Notice::info(NO_HINTS));
         } else {
             self.notice = Some(Notice::info(
                 "That was the last hint. Press a to see them all.",
             ));
         }
         Vec::new()
+    }
+
+    /// Opens all hints of the exercise that has passed. They no longer count as help.
+    fn show_passed_hints(&mut self) {
+        let Some(pass) = &self.passed else {
+            return;
+        };
+        let item = &self.items[pass.item];
+        if item.hints.is_empty() {
+            self.notice = Some(Notice::info(NO_HINTS));
+            return;
+        }
+
+        let mut text = String::new();
+        for (hint, number) in item.hints.iter().zip(1..) {
+            text += &format!("## Hint {number}\n\n{}\n\n", hint.text_for(pass.stack));
+        }
+        self.open_pager(Source::Hints(text), format!("Hints for {}", item.name));
     }
 
     pub(crate) fn offered_hints(&self) -> Vec<usize> {
@@ -83,13 +108,6 @@ impl Session {
     fn show_hint(&mut self, index: usize) -> Vec<Effect> {
         self.current.hints.retain(|&shown| shown != index);
         self.current.hints.push(index);
-        if self.offers_solution() {
-            let is_for_part = self.offered_hints().len() < self.item().hints.len();
-            let scope = if is_for_part { " for this part" } else { "" };
-            self.notice = Some(Notice::info(format!(
-                "There are no more hints{scope}. If you are still stuck, press s for the solution."
-            )));
-        }
         vec![Effect::ShowHint(self.current.item, index)]
     }
 
@@ -98,7 +116,7 @@ impl Session {
         self.latest_hint().is_some() && !self.current.hint_dismissed && self.passed.is_none()
     }
 
-    pub(super) fn offers_solution(&self) -> bool {
+    pub(crate) fn offers_solution(&self) -> bool {
         let next = feedback::next_hint(&self.offered_hints(), &self.current.hints, &[]);
         next.is_none() && !self.is_disabled(Action::Solution) && !self.is_done(self.item())
     }

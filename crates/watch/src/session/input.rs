@@ -101,6 +101,7 @@ impl Session {
     pub(super) fn leave_pager(&mut self, source: &Source, key: Key) -> Vec<Effect> {
         let opened_by = match source {
             Source::Help => Action::Help,
+            Source::Hints(_) => Action::Hint,
             Source::Map(_) => Action::Join,
             Source::Chapter(_) => Action::Chapter,
             Source::Everything | Source::After => Action::Everything,
@@ -230,12 +231,7 @@ impl Session {
 
         let applies_to_current = matches!(
             action,
-            Action::Hint
-                | Action::Chapter
-                | Action::Run
-                | Action::Undo
-                | Action::Join
-                | Action::Open
+            Action::Chapter | Action::Run | Action::Undo | Action::Join | Action::Open
         ) || (action == Action::Inspect && self.has_statement());
 
         if applies_to_current {

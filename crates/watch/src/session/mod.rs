@@ -34,6 +34,7 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use backlings_course::Afterword;
+use backlings_course::project::Stack;
 use backlings_judge::{Failure, JudgeStep, Verdict, VerdictKind};
 use backlings_study::Sequence;
 use backlings_study::agenda::{Agenda, MockChoice, Review};
@@ -86,6 +87,8 @@ pub(super) struct Pass {
     pub(super) verdict: Verdict,
     /// The Markdown that says how to see its last part work.
     pub(super) how_to_try: Option<String>,
+    /// What the code is built with, which its hints depend on.
+    pub(super) stack: Stack,
     /// The exercise's explanation (`after.md`).
     pub(super) after: Afterword,
     /// The compiler's rendered warnings.

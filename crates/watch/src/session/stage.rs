@@ -70,11 +70,6 @@ impl Session {
         }
     }
 
-    /// Whether the learner is working on the project that they have put first.
-    pub(crate) fn is_following_project(&self) -> bool {
-        self.item().stage().is_some_and(|it| it.comes_first)
-    }
-
     /// Puts the project on the screen first, or undoes that. After a pass, the screen still shows
     /// the stage that passed.
     pub(super) fn toggle_project(&self) -> Effect {

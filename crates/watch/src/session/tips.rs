@@ -9,15 +9,12 @@ use super::{AgendaPanel, Effect, Notice, Session};
 const SAVES_BEFORE_MAIN: usize = 2;
 /// After this many failed saves of one exercise, it helps to work on one test at a time.
 const SAVES_BEFORE_FOCUS: usize = 3;
-/// The first pass already introduces the explanation.
-const PASSES_BEFORE_SOLUTION: usize = 2;
 /// Reviews and flashcards have little to offer until the learner has passed this many exercises.
 const PASSES_BEFORE_AGENDA: usize = 6;
 
 /// A key or a feature to teach.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Tip {
-    Solution,
     Agenda,
     Editor,
     Focus,
@@ -26,18 +23,11 @@ pub enum Tip {
 
 impl Tip {
     /// Every tip. If several apply, the first one is shown and the others wait for a later verdict.
-    pub const ALL: [Self; 5] = [
-        Self::Solution,
-        Self::Agenda,
-        Self::Editor,
-        Self::Focus,
-        Self::Main,
-    ];
+    pub const ALL: [Self; 4] = [Self::Agenda, Self::Editor, Self::Focus, Self::Main];
 
     /// Returns the name under which it is stored.
     pub fn name(self) -> &'static str {
         match self {
-            Self::Solution => "solution",
             Self::Agenda => "agenda",
             Self::Editor => "editor",
             Self::Focus => "focus",
@@ -47,7 +37,6 @@ impl Tip {
 
     fn text(self, runner: Runner) -> &'static str {
         match self {
-            Self::Solution => "Tip: press s to compare your code with the reference solution.",
             Self::Agenda => "Tip: press w to see your progress and what to practice today.",
             Self::Editor => "Tip: press o to open your editor at the first error.",
             Self::Focus => "Tip: press f to run only the first failing test until it passes.",
@@ -86,7 +75,6 @@ impl Session {
         let is_pass = self.passed.as_ref().is_some_and(|it| it.next.is_some());
         let verdict = self.current.verdict.as_ref().map(|judged| &judged.verdict);
         match tip {
-            Tip::Solution => is_pass && self.sequence.completion().done >= PASSES_BEFORE_SOLUTION,
             Tip::Agenda => is_pass && self.sequence.completion().done >= PASSES_BEFORE_AGENDA,
             Tip::Editor => {
                 verdict.is_some_and(|it| it.kind == VerdictKind::CompileFailed)

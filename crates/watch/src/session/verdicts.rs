@@ -274,6 +274,7 @@ impl Session {
             item,
             verdict,
             how_to_try: how_to_try.map(String::from),
+            stack: self.current.details.stack,
             after: Afterword::parse(&judged.after),
             warnings: warnings
                 .into_iter()

@@ -7,20 +7,22 @@ use backlings_course::incident::RUNBOOK;
 use backlings_course::standard_names;
 use backlings_judge::{Failure, JudgeStep};
 use backlings_study::note::Note;
-use backlings_ui::markdown::preview;
 use backlings_ui::verdict::{self, Viewport};
 use backlings_ui::{Mark, Style, Tone, agenda, invocation, markdown, sanitize};
 
 use super::status::status;
-use super::{hints, layout, notice, own_main, part_pass, pass, stage_check};
-use crate::keybindings::{self, Action};
-use crate::session::{AgendaPanel, Chapter, Kind, Notice, Overlay, Question, Session, Work};
+use super::{hints, layout, notice, own_main, part_pass, pass, stage_check, task};
+use crate::session::{AgendaPanel, Notice, Overlay, Question, Session, Work};
 
-/// Returns the number of rows that show the first failure in full, along with whatever is below it.
+/// Fewer rows than these say too little to be shown above a hint.
+const MIN_ROWS_ABOVE_HINT: usize = 3;
+
+/// Returns the number of rows that show the first failure and the hint in full, along with whatever
+/// is below them.
 pub(super) fn wanted_rows(session: &Session) -> usize {
     let height = session.size.height;
     let main = layout::failure_rows(session);
-    if main == 0 || session.debrief().is_some() {
+    if (main == 0 && !session.is_hint_shown()) || session.debrief().is_some() {
         return 0;
     }
     let warning = previous_stage_reminder(session).map_or(0, |lines| lines.len());
@@ -47,6 +49,15 @@ pub(super) fn lines(session: &Session, rows: usize) -> Vec<String> {
     let rows = rows.saturating_sub(bottom.len());
     let output = own_main::lines(session, rows);
     let rows = rows - output.len();
+
+    let is_crowded_out = session.is_hint_shown() && rows < MIN_ROWS_ABOVE_HINT;
+    if is_crowded_out {
+        // The hint then starts at the top.
+        let mut lines = Vec::from_iter(status(session).filter(|_| rows > 0));
+        lines.extend(output);
+        lines.extend(bottom);
+        return lines;
+    }
 
     let mut lines = main_lines(session, rows);
     lines.resize(rows, String::new());
@@ -91,8 +102,7 @@ fn error_and_statement(session: &Session, rows: usize) -> Vec<String> {
         lines.extend(notice::full_width(session, &Notice::info(way_back)));
     }
 
-    lines.push(String::new());
-    lines.extend(statement(session, rows.saturating_sub(lines.len())));
+    lines.extend(task::statement(session, rows.saturating_sub(lines.len())));
     lines
 }
 
@@ -117,21 +127,11 @@ fn bottom(session: &Session, rows: usize) -> Vec<String> {
 
     notice_lines.extend(stage_check::line(session));
 
-    // The hint gets at most half of the rows, and yields to the notice, because it can be read in
-    // full elsewhere. After a part's pass, there is no failure to leave room for.
-    let hint_share = if session.is_part_pass_shown() {
-        rows
-    } else {
-        rows.div_ceil(2)
-    };
-    let hint_rows = hint_share.min(rows.saturating_sub(notice_lines.len()));
-    let mut lines = Vec::new();
-    if hint_rows > 0
-        && session.is_hint_shown()
-        && let Some(latest_hint) = session.latest_hint()
-    {
-        lines.push(String::new());
-        lines.extend(hint(session, latest_hint, hint_rows));
+    // The learner asked for the hint, so it only yields to the notice.
+    let hint_rows = rows.saturating_sub(notice_lines.len());
+    let mut lines = hints::shown(session, hint_rows);
+    if !lines.is_empty() && lines.len() < hint_rows {
+        lines.insert(0, String::new());
     }
 
     lines.extend(notice_lines);
@@ -195,23 +195,6 @@ fn skip_ahead_question(session: &Session, stage: &str) -> String {
     )
 }
 
-/// Renders as much of a hint as fits.
-fn hint(session: &Session, index: usize, rows: usize) -> Vec<String> {
-    let style = &session.style;
-
-    let mut lines = hints::lines(session, index);
-    if let Some(title) = lines.first_mut() {
-        title.push_str(&style.paint(Tone::Dim, " (Esc to dismiss)"));
-    }
-
-    if lines.len() > rows {
-        lines.truncate(rows.saturating_sub(1));
-        let more = format!("{} press a to see the full hint", style.mark(Mark::Cut));
-        lines.push(style.paint(Tone::Dim, more));
-    }
-    lines
-}
-
 fn clip(mut lines: Vec<String>, rows: usize) -> Vec<String> {
     if lines.len() > rows && lines.first().is_some_and(String::is_empty) {
         lines.remove(0);
@@ -220,157 +203,12 @@ fn clip(mut lines: Vec<String>, rows: usize) -> Vec<String> {
     lines
 }
 
-/// Renders the instructions for an exercise that hasn't been started, and as much of its problem
-/// statement as fits.
 fn not_started(session: &Session, rows: usize) -> Vec<String> {
-    let style = &session.style;
-    let width = session.size.width;
-
-    let mut paragraphs = vec![style.marked(Mark::Current, &introduction(session), width)];
-    paragraphs.extend(starting_code_offer(session).or_else(|| previous_stage_warning(session)));
-    paragraphs.extend(patch_offer(session));
-
-    let remarks = [
-        reading_remark(session),
-        chapter_remark(session),
-        opening_remark(session),
-        first_part_remark(session),
-    ];
-    for remark in remarks.into_iter().flatten() {
-        paragraphs.push(style.marked(Mark::Bullet, &remark, width));
-    }
-
-    // The status takes the place of a blank line, so that the statement doesn't move.
-    let status = style.paint(Tone::Dim, status(session).unwrap_or_default());
-    let status = text::fold_hanging(&status, width);
-    // In a small panel, the last remarks give way to the status and the key for the statement.
-    const MIN_PARAGRAPHS: usize = 2;
-    while paragraphs.len() > MIN_PARAGRAPHS && paragraphs.concat().len() + status.len() >= rows {
-        paragraphs.pop();
-    }
-
-    let mut lines = paragraphs.concat();
-    lines.extend(status);
-    lines.extend(statement(session, rows.saturating_sub(lines.len())));
-    lines.truncate(rows);
-    lines
-}
-
-fn introduction(session: &Session) -> String {
-    let item = session.item();
-    match &item.kind {
-        Kind::Ticket => format!(
-            "Not started. This ticket's code is a Git repository in {}. Press i for the report. \
-             The tests run every time you save.",
-            paths::shown(&item.path)
-        ),
-        Kind::Stage(stage) => {
-            let which = match stage.number {
-                Some(number) => format!("stage {number} of {}", stage.total),
-                None => "a side stage".into(),
-            };
-            format!("Not started. This is {which}. The tests run every time you save.")
-        }
-        Kind::Stub | Kind::Incident if session.is_done(item) => {
-            "You have passed this before. Solve it again in the file below.".into()
-        }
-        Kind::Stub | Kind::Incident if session.has_editor => {
-            "Not started. Press o to open the file. The tests run every time you save.".into()
-        }
-        Kind::Stub | Kind::Incident => {
-            "Not started. Edit the file below. The tests run every time you save.".into()
-        }
-    }
-}
-
-/// Offers the chapters that the roadmap puts before the exercise.
-fn reading_remark(session: &Session) -> Option<String> {
-    let details = &session.current.details;
-    let (_, Chapter { title, minutes }) = details.reading.first()?;
-
-    let which = match (details.reading.len(), details.builds_on_reading) {
-        (1, false) => "There is also a chapter at this point. Press Enter to read".into(),
-        (number, false) => {
-            format!("There are also {number} chapters at this point. Press Enter to start with")
-        }
-        (1, true) => "A chapter comes first. Press Enter to read".into(),
-        (number, true) => format!("{number} chapters come first. Press Enter to start with"),
-    };
-    Some(format!("{which} \"{title}\" ({minutes} min)."))
-}
-
-/// Offers the exercise's own chapter, if it is new to the learner.
-fn chapter_remark(session: &Session) -> Option<String> {
-    let Chapter { title, minutes } = session.item().chapter.as_ref()?;
-    if !session.is_new_chapter(session.current.item) {
-        return None;
-    }
-
-    let which = if session.current.details.reading.is_empty() {
-        "the chapter"
-    } else {
-        "this exercise's chapter,"
-    };
-    Some(format!(
-        "Press t to read {which} \"{title}\" ({minutes} min)."
-    ))
-}
-
-/// Says how to open the code of a stage or a ticket.
-fn opening_remark(session: &Session) -> Option<String> {
-    let item = session.item();
-    let ending = match item.kind {
-        // In a Rust ticket, `cargo run` would start the ticket's service instead of backlings.
-        Kind::Ticket if invocation::is_cargo_run() => {
-            " and in a terminal. Commands that start with `cargo run --` only work in the \
-             backlings clone."
-        }
-        Kind::Ticket => " and in a terminal.",
-        Kind::Stage(_) if session.current.details.code_offers.start.is_some() => return None,
-        Kind::Stage(_) if session.is_following_project() => ".",
-        Kind::Stage(_) => ", or press n to come back later.",
-        Kind::Stub | Kind::Incident => return None,
-    };
-
-    let verb = match item.kind {
-        Kind::Stage(_) if session.has_editor => "Press o to open",
-        _ => "Open",
-    };
-    let first_file = session.current.details.first_file.as_ref();
-    let path = paths::shown(first_file.unwrap_or(&item.path));
-    Some(format!("{verb} {path} in your editor{ending}"))
-}
-
-fn first_part_remark(session: &Session) -> Option<String> {
-    let details = &session.current.details;
-    details.first_part.as_ref()?;
-
-    let title = &details.parts.first()?.title;
-    let total = details.parts.len();
-    Some(format!(
-        "Part 1 of {total}: {title}. Press i for all rules."
-    ))
-}
-
-/// Renders as much of the problem statement as fits.
-fn statement(session: &Session, rows: usize) -> Vec<String> {
-    let style = &session.style;
-    let width = session.size.width;
-
-    let key = keybindings::key_name(Action::Inspect);
-    let more = format!("press {key} to see the rest");
-    let details = &session.current.details;
-    let mut statement = details.first_part.as_ref().unwrap_or(&details.statement);
-
-    // A stage's introduction would take the place of the first part's goal and files.
-    let has_goal = details.parts.first().is_some_and(|it| it.goal.is_some());
-    if has_goal
-        && session.item().stage().is_some()
-        && markdown::lines(markdown::without_title(statement), width, style).len() > rows
-    {
-        statement = &details.rules[0];
-    }
-    preview::lines(statement, width, rows, &more, style)
+    let mut offers = starting_code_offer(session)
+        .or_else(|| previous_stage_warning(session))
+        .unwrap_or_default();
+    offers.extend(patch_offer(session).unwrap_or_default());
+    task::opening(session, offers, rows)
 }
 
 fn starting_code_offer(session: &Session) -> Option<Vec<String>> {
@@ -420,15 +258,19 @@ fn previous_stage_warning(session: &Session) -> Option<Vec<String>> {
 
 /// Renders the instructions for an incident that hasn't been started, above its failing tests.
 fn new_incident(session: &Session, rows: usize) -> Vec<String> {
-    let mut message = format!(
-        "You are on call. The alert is in the file below, and {RUNBOOK} is next to it. Press i \
-         for the dashboard. Mitigate before you debug: `backlings inspect {} --actions` lists \
+    let has_new_chapter =
+        session.item().chapter.is_some() && session.is_new_chapter(session.current.item);
+    let chapter = if has_new_chapter {
+        ", or t for the chapter"
+    } else {
+        ""
+    };
+    let message = format!(
+        "You are on call. Press i for the dashboard{chapter}. The alert is in the file below, and \
+         {RUNBOOK} is next to it. Mitigate before you debug: `backlings inspect {} --actions` lists \
          what you can do right now.",
         session.item().name
     );
-    if session.item().chapter.is_some() && session.is_new_chapter(session.current.item) {
-        message += " Press t to read the chapter.";
-    }
 
     let style = &session.style;
     let width = session.size.width;
@@ -486,7 +328,12 @@ fn verdict_body(session: &Session, rows: usize) -> Vec<String> {
         let viewport = Viewport {
             width: Some(width),
             height: Some(height),
-            more: "press a to see everything",
+            // A hint's title is the row that explains keys.
+            more: if session.is_hint_shown() {
+                ""
+            } else {
+                "press a to see everything"
+            },
         };
         if is_idle {
             lines.extend(verdict::lines(&judged.verdict, viewport, style));
@@ -497,6 +344,8 @@ fn verdict_body(session: &Session, rows: usize) -> Vec<String> {
                 lines.push(style.paint(Tone::Dim, line));
             }
         }
+    } else if !is_idle && session.has_statement() {
+        lines.extend(task::statement(session, height));
     }
     lines
 }
@@ -522,13 +371,14 @@ fn status_lines(session: &Session, rows: usize) -> Vec<String> {
     let Some(mut status) = status(session) else {
         return Vec::new();
     };
-    if session.current.verdict.is_some() && early_failure(session).is_none() {
+    let has_result = session.current.verdict.is_some() || early_failure(session).is_some();
+    if has_result && early_failure(session).is_none() {
         status.push_str(" (previous result below)");
     }
 
     let status = session.style.strong(Tone::Info, status);
     let mut lines = text::fold_hanging(&status, session.size.width);
-    if rows > 6 {
+    if has_result && rows > 6 {
         lines.push(String::new());
     }
     lines

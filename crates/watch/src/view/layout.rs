@@ -1,11 +1,11 @@
-//! Divides the screen's rows. The first error or failing test has priority over everything else.
+//! Divides the screen's rows. A hint that the learner asks for has priority, and then the first failure.
 
 use std::ops::Range;
 
 use backlings_ui::verdict;
 
 use super::pass::PASS_ROWS;
-use super::{hints, notice, pager_text};
+use super::{file, hints, notice, pager_text};
 use crate::session::{Layout, Notice, Pager, Session, Source, Work};
 
 /// The heights of the header and the footer, from the full size down. Each pair comes with the
@@ -56,8 +56,15 @@ impl Layout for ScreenLayout {
 /// them if they can.
 pub(super) fn margins(session: &Session, body: usize) -> (usize, usize) {
     let height = session.size.height;
+    let path_rows = file::lines(session).len();
     let mut margins = (0, usize::from(height >= 3));
     for ((above, below), _) in MARGINS.into_iter().filter(|(_, min)| height >= *min) {
+        // A footer of one row has no path.
+        let below = if below > 1 {
+            below + path_rows - 1
+        } else {
+            below
+        };
         margins = (above, below);
         if above + body + below <= height {
             break;

@@ -7,6 +7,7 @@ mod file;
 mod header;
 mod help;
 mod hints;
+mod key_row;
 mod layout;
 mod line;
 mod notice;
@@ -18,6 +19,7 @@ mod pass;
 mod stage_check;
 mod status;
 mod summary;
+mod task;
 mod transcript;
 
 use std::borrow::Cow;
@@ -96,7 +98,8 @@ fn footer(session: &Session, rows: usize) -> Vec<String> {
     let keys = key_line(session);
     let Completion { done, total } = session.sequence.completion();
     let progress = bar::bar(done, total, width, style);
-    let path = file::link(session, width);
+    let mut path = file::lines(session);
+    let path_end = path.pop().unwrap_or_default();
     let polling = if session.watching.is_some() {
         "polling"
     } else {
@@ -106,20 +109,20 @@ fn footer(session: &Session, rows: usize) -> Vec<String> {
     match rows {
         0 => Vec::new(),
         1 => vec![keys],
-        2 => {
+        _ if rows == path.len() + 2 => {
             // The bar shares its row with the path, and shrinks to just the numbers if it has to.
-            let beside_path = width.saturating_sub(text::width(&path) + 2);
+            let beside_path = width.saturating_sub(text::width(&path_end) + 2);
             let min_width = text::width(&format!("{done}/{total} done"));
             let bar_width = beside_path.min(SHORT_BAR_WIDTH).max(min_width);
             let short_bar = bar::bar(done, total, bar_width, style);
-            vec![file::link_before(session, &short_bar), keys]
+            let last_rows = vec![justify(&path_end, &short_bar, width, style), keys];
+            [path, last_rows].concat()
         }
-        _ => vec![
-            rule(session),
-            progress,
-            justify(&path, &style.paint(Tone::Warn, polling), width, style),
-            keys,
-        ],
+        _ => {
+            let polling = style.paint(Tone::Warn, polling);
+            let last_rows = vec![justify(&path_end, &polling, width, style), keys];
+            [vec![rule(session), progress], path, last_rows].concat()
+        }
     }
 }
 
@@ -159,6 +162,10 @@ fn key_line(session: &Session) -> String {
 
     let usual_keys = FOOTER
         .into_iter()
+        .map(|key| match key {
+            (Action::Hint, _) if session.passed.is_some() => (Action::Solution, "solution"),
+            key => key,
+        })
         .filter(|(action, _)| !session.is_disabled(*action))
         .map(|(action, label)| (keybindings::key_name(action), label))
         .collect();
@@ -175,7 +182,9 @@ fn key_line(session: &Session) -> String {
 
 /// Returns the action that only applies to what is on screen, with its label.
 fn extra_key(session: &Session) -> Option<(Action, &str)> {
-    if session.offers_review() {
+    if session.passed.is_some() && key_row::is_taken(session) {
+        Some((Action::Everything, "explanation"))
+    } else if session.offers_review() {
         Some((Action::QueueReview, "review soon"))
     } else if session.current.focus.is_some() {
         Some((Action::Focus, "unfocus"))

@@ -15,6 +15,7 @@ pub(super) fn lines(session: &Session, source: &Source) -> Vec<String> {
     let lines = match source {
         Source::Help => help::lines(width, &session.style),
         Source::Chapter(text)
+        | Source::Hints(text)
         | Source::Map(text)
         | Source::Statement(text)
         | Source::Answer(text) => markdown::lines(text, width, &session.style),

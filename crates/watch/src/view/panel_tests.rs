@@ -180,8 +180,85 @@ fn a_new_stage_keeps_its_status_and_the_key_for_its_instructions() {
 
     at_every_size(&mut play, |screen, description| {
         assert!(screen.contains("Starting"), "{description}");
-        assert!(screen.contains("press i"), "{description}");
+        assert!(screen.contains("Press i"), "{description}");
     });
+}
+
+fn open_with_statement(play: &mut TestSession) {
+    play.event(Event::Details(Box::new(Details {
+        statement: format!("Write `run`.\n\n{}", "1. A rule.\n".repeat(40)),
+        ..Details::default()
+    })));
+    play.event(Event::Untouched);
+}
+
+#[test]
+fn the_task_stays_on_screen_until_the_first_result() {
+    let mut play = session();
+    let shows_task = |screen: &str, description: &str| {
+        assert!(screen.contains("Write `run`.\n1. A rule."), "{description}");
+    };
+
+    open_with_statement(&mut play);
+    at_every_size(&mut play, shows_task);
+    play.event(Event::Saved);
+    at_every_size(&mut play, shows_task);
+}
+
+#[test]
+fn at_most_one_row_of_the_body_explains_keys() {
+    let states: [fn(&mut TestSession); 4] = [
+        open_with_statement,
+        |play| {
+            open_with_statement(play);
+            play.keys("hh");
+        },
+        |play| {
+            open_with_statement(play);
+            play.event(Event::Notice(Notice::info("Press p to go back.")));
+        },
+        |play| {
+            play.judged(VerdictKind::Passed);
+            play.set_after("- A point.\n".repeat(40));
+        },
+    ];
+
+    for state in states {
+        let mut play = session();
+        state(&mut play);
+        at_every_size(&mut play, |screen, description| {
+            let explains_keys = |row: &&str| row.contains("ress ") || row.contains("Esc");
+            let key_rows = screen.lines().filter(explains_keys).count();
+            assert_eq!(key_rows, 1, "{description}");
+        });
+    }
+}
+
+#[test]
+fn a_long_hint_gets_the_panel_and_keeps_its_code() {
+    let mut play = session();
+    let prose = "This explains the code. ".repeat(12);
+    let hint = format!("{prose}\n\n```\n{}```", "call();\n".repeat(10));
+    play.session.items[0].hints = vec![hint.as_str().into()];
+    play.event(Event::Resized(Size::new(89, 14)));
+    fail(&mut play, server_error());
+
+    play.keys("h");
+    let screen = play.screen();
+    assert_eq!(screen.matches("call();").count(), 10, "{screen}");
+    assert!(screen.contains("a full hint · s solution"), "{screen}");
+}
+
+#[test]
+fn the_pass_of_a_last_stage_says_that_the_project_ends() {
+    let mut play = session();
+    play.session.items[0].kind = stage(33);
+    play.judged(VerdictKind::Passed);
+    play.session.sequence.done.clear();
+    play.session.sequence.waiting.insert("a".into());
+
+    let screen = play.screen();
+    assert!(screen.contains("That was the last stage."), "{screen}");
 }
 
 #[test]

@@ -1,9 +1,13 @@
 //! Renders the pass of one part of an exercise, with the rules of the next part.
 
-use backlings_base::text;
-use backlings_ui::{Mark, Tone, markdown};
+use backlings_ui::markdown::preview;
+use backlings_ui::{Mark, Tone};
 
+use super::key_row;
 use crate::session::Session;
+
+/// The next part's task keeps these rows, however long the way to try the passed one is.
+const MIN_TASK_ROWS: usize = 4;
 
 /// Renders the pass of a part and the rules of the next one, if a part has just passed.
 pub(super) fn lines(session: &Session, rows: usize) -> Option<Vec<String>> {
@@ -23,29 +27,34 @@ pub(super) fn lines(session: &Session, rows: usize) -> Option<Vec<String>> {
         &format!("{headline} {}", passed_part.title),
         width,
     );
-    if let Some(how_to_try) = session.how_to_try(number) {
-        lines.extend(markdown::lines(how_to_try, width, style));
-    }
-    lines.push(String::new());
 
     let next_up = format!(
         "Next is part {} of {}: {next_part}",
         number + 1,
         parts.len()
     );
-    lines.extend(style.marked(Mark::Current, &next_up, width));
-    let instruction = "Press Enter to see its tests, or keep editing.";
-    lines.extend(text::wrap(instruction, width, "  ", "  "));
-    lines.push(String::new());
+    let next_up = style.marked(Mark::Current, &next_up, width);
+    let key_rows = usize::from(!key_row::is_taken(session));
+    let room = rows.saturating_sub(lines.len() + next_up.len() + key_rows);
 
-    lines.extend(markdown::lines(rules, width, style));
-    if lines.len() > rows {
-        lines.retain(|line| !line.is_empty());
+    let how_to_try = session.how_to_try(number).unwrap_or_default();
+    let how_to_try_rows = room.saturating_sub(MIN_TASK_ROWS);
+    let how_to_try = preview::beginning(how_to_try, width, how_to_try_rows, style).lines;
+    let task = preview::statement(rules, width, room - how_to_try.len(), style);
+    let spare_rows = room - how_to_try.len() - task.lines.len();
+
+    let mut offers = vec!["Enter to see its tests".to_string()];
+    offers.extend(task.rest.map(|rest| format!("i for {rest}")));
+
+    lines.extend(how_to_try);
+    if spare_rows > 0 {
+        lines.push(String::new());
     }
-    if lines.len() > rows && rows > 1 {
-        let more = format!("{} press i to see the rest", style.mark(Mark::Cut));
-        lines.truncate(rows - 1);
-        lines.push(style.paint(Tone::Dim, more));
+    lines.extend(next_up);
+    lines.extend(task.lines);
+    if spare_rows > 1 {
+        lines.push(String::new());
     }
+    lines.extend(key_row::line(session, &offers));
     Some(lines)
 }

@@ -1,23 +1,18 @@
 //! Renders a pass: the verdict, as much of the explanation as fits, and what comes next.
 
 use backlings_base::text::{self, and_list, count};
+use backlings_ui::Mark;
+use backlings_ui::markdown;
+use backlings_ui::markdown::preview::{self, Preview};
 use backlings_ui::verdict::{self, Viewport};
-use backlings_ui::{Mark, Tone, markdown};
 
 use super::status::status;
-use crate::session::{Pass, Session};
+use super::{key_row, notice};
+use crate::session::{Notice, Pass, Session};
 
 /// The maximum number of rows for the verdict on the pass screen: the headline, notes and
 /// any output.
 pub(super) const PASS_ROWS: usize = 8;
-
-/// How much of the explanation is on screen.
-#[derive(Clone, Copy, PartialEq, Eq)]
-enum Fit {
-    Whole,
-    Beginning,
-    Nothing,
-}
 
 /// Renders the pass screen. If there are too few rows, what comes next is kept, along with the first
 /// line of the verdict.
@@ -32,21 +27,30 @@ pub(super) fn lines(session: &Session, pass: &Pass, rows: usize) -> Vec<String> 
         Some(how_to_try) => lines.extend(markdown::lines(how_to_try, width, &session.style)),
         None => lines.extend(server_commands(session, pass)),
     }
+    lines.extend(last_stage_remark(session, pass));
+
     let next_up = next_up(session, pass);
-
-    // The explanation has a blank line on each side.
-    let free_rows = rows.saturating_sub(lines.len() + 2 + next_up.len());
-    let (explanation, fit) = fit_explanation(session, pass, free_rows);
-    if !explanation.is_empty() {
-        lines.push(String::new());
-        lines.extend(explanation);
-    }
-    lines.extend(offer_lines(session, pass, fit));
-    lines.push(String::new());
-
-    let rows_above_next = rows.saturating_sub(next_up.len()).max(1);
+    let key_rows = usize::from(!key_row::is_taken(session));
+    let rows_above_next = rows.saturating_sub(next_up.len() + key_rows).max(1);
     lines.truncate(rows_above_next);
+
+    let room = rows_above_next - lines.len();
+    let source = markdown::without_title(&pass.after.text);
+    let explanation = preview::beginning(source, width, room, &session.style);
+    let offers = offers(session, pass, &explanation);
+
+    // The explanation has a blank line on each side if it leaves room for them.
+    let spare_rows = room - explanation.lines.len();
+    if spare_rows > 1 && !explanation.lines.is_empty() {
+        lines.push(String::new());
+    }
+    lines.extend(explanation.lines);
+    if spare_rows > 0 {
+        lines.push(String::new());
+    }
+
     lines.extend(next_up);
+    lines.extend(key_row::line(session, &offers));
     lines
 }
 
@@ -60,30 +64,21 @@ pub(super) fn verdict_lines(session: &Session, pass: &Pass) -> Vec<String> {
     verdict::lines(&pass.verdict, viewport, &session.style)
 }
 
-/// Renders as much of the explanation as fits in `rows`, leaving room for the offers below it.
-fn fit_explanation(session: &Session, pass: &Pass, rows: usize) -> (Vec<String>, Fit) {
-    let style = &session.style;
-    let source = markdown::without_title(&pass.after.text);
-    let mut lines = markdown::lines(source, session.size.width, style);
-
-    // The offers mention what is left out, so their height depends on the fit.
-    let rows_above_offers = |fit| rows.saturating_sub(offer_lines(session, pass, fit).len());
-    if lines.len() <= rows_above_offers(Fit::Whole) {
-        return (lines, Fit::Whole);
-    }
-
-    let fit = if rows_above_offers(Fit::Beginning) > 0 {
-        Fit::Beginning
-    } else {
-        Fit::Nothing
+/// Announces the end of a project while its last stage is being checked. A notice confirms it.
+fn last_stage_remark(session: &Session, pass: &Pass) -> Vec<String> {
+    let item = &session.items[pass.item];
+    let Some(stage) = item.stage() else {
+        return Vec::new();
     };
-    lines.truncate(rows_above_offers(fit));
-    if let Some(last_line) = lines.last_mut()
-        && !last_line.is_empty()
-    {
-        *last_line += &format!(" {}", style.mark(Mark::Cut));
+    if stage.number != Some(stage.total) || !session.sequence.is_waiting(&item.name) {
+        return Vec::new();
     }
-    (lines, fit)
+
+    let remark = format!(
+        "That was the last stage. The {} project is finished once its check passes.",
+        stage.project
+    );
+    notice::full_width(session, &Notice::good(remark))
 }
 
 /// After a project's first stage, shows how to run the new server and connect to it.
@@ -105,28 +100,15 @@ fn server_commands(session: &Session, pass: &Pass) -> Vec<String> {
     commands.iter().flat_map(render).collect()
 }
 
-fn offer_lines(session: &Session, pass: &Pass, fit: Fit) -> Vec<String> {
-    let offers = offers(pass, fit).join(" ");
-    text::wrap(&offers, session.size.width, "", "")
-        .into_iter()
-        .filter(|line| !line.is_empty())
-        .map(|line| session.style.paint(Tone::Info, line))
-        .collect()
-}
-
-/// Says what else there is to read, and which keys show it.
-fn offers(pass: &Pass, fit: Fit) -> Vec<String> {
-    let mut offers = Vec::new();
-    // The question comes last, so the answer is only offered once the whole explanation is on screen.
-    if pass.after.answer.is_some() && fit == Fit::Whole {
-        offers.push("Press y for the answer.".into());
-    }
+/// Says how to continue, and which keys show what else there is to read.
+fn offers(session: &Session, pass: &Pass, explanation: &Preview) -> Vec<String> {
+    let mut offers = Vec::from_iter(how_to_continue(session, pass).map(String::from));
 
     let mut details = Vec::new();
-    match fit {
-        Fit::Whole => {}
-        Fit::Beginning => details.push("the rest".into()),
-        Fit::Nothing => details.push("the explanation".into()),
+    if explanation.rest.is_some() && explanation.lines.is_empty() {
+        details.push("the explanation".into());
+    } else if explanation.rest.is_some() {
+        details.push("the rest".into());
     }
     if !pass.warnings.is_empty() {
         details.push(count(pass.warnings.len(), "warning"));
@@ -134,14 +116,18 @@ fn offers(pass: &Pass, fit: Fit) -> Vec<String> {
     if !pass.advice.is_empty() {
         details.push(count(pass.advice.len(), "lint suggestion"));
     }
-
     if !details.is_empty() {
-        offers.push(format!("Press a to read {}.", and_list(&details)));
+        offers.push(format!("a to read {}", and_list(&details)));
+    }
+
+    // The question comes last, so the answer is only offered once the whole explanation is on screen.
+    if pass.after.answer.is_some() && explanation.rest.is_none() {
+        offers.push("y for the answer".into());
     }
     offers
 }
 
-/// Renders the next exercise and how to get there.
+/// Renders the next exercise, or what keeps the learner from it.
 fn next_up(session: &Session, pass: &Pass) -> Vec<String> {
     let style = &session.style;
     let width = session.size.width;
@@ -163,25 +149,24 @@ fn next_up(session: &Session, pass: &Pass) -> Vec<String> {
     };
 
     let mut lines = style.marked(Mark::Current, &headline, width);
-    if let Some(instruction) = how_to_continue(session, pass) {
-        lines.extend(text::wrap(&instruction, width, "  ", "  "));
+    let remark = match session.ended_week() {
+        Some(week) if pass.next.is_some() => Some(format!("That ends week {week}.")),
+        _ if pass.moved => None,
+        _ => status(session),
+    };
+    if let Some(remark) = remark {
+        lines.extend(text::wrap(&remark, width, "  ", "  "));
     }
     lines
 }
 
-fn how_to_continue(session: &Session, pass: &Pass) -> Option<String> {
-    if pass.next.is_some()
-        && let Some(week) = session.ended_week()
-    {
-        Some(format!(
-            "That ends week {week}. Press Enter to see what you built."
-        ))
+fn how_to_continue(session: &Session, pass: &Pass) -> Option<&'static str> {
+    if pass.next.is_some() && session.ended_week().is_some() {
+        Some("Enter to see what you built")
     } else if pass.moved {
-        Some("Press Enter to open it.".into())
-    } else if let Some(status) = status(session) {
-        Some(status)
-    } else if pass.next.is_some() || session.finished {
-        Some("Press Enter to continue.".into())
+        Some("Enter to open it")
+    } else if !session.is_busy() && (pass.next.is_some() || session.finished) {
+        Some("Enter to continue")
     } else {
         None
     }

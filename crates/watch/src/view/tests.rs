@@ -200,10 +200,16 @@ fn a_long_title_leaves_room_for_the_done_mark() {
 }
 
 #[test]
-fn a_long_path_keeps_its_file_name() {
+fn a_long_path_continues_on_a_second_row() {
     let mut play = TestSession::new(&[false]);
-    play.session.items[0].path = format!("exercises/{}/two_sum/two_sum.py", "topic".repeat(12));
-    assert!(sized(&mut play, 80, 24).contains("…/two_sum/two_sum.py"));
+    let topic = format!("exercises/{}/", "topic".repeat(12));
+    play.session.items[0].path = format!("{topic}two_sum/two_sum.py");
+
+    for height in [24, 14] {
+        let screen = sized(&mut play, 80, height);
+        let path = format!("\n{topic}\ntwo_sum/two_sum.py");
+        assert!(screen.contains(&path), "{screen}");
+    }
 }
 
 #[test]
@@ -258,7 +264,7 @@ fn the_rest_of_the_explanation_and_the_warnings_are_one_key_away_from_a_pass() {
     play.set_after("- A point.\n".repeat(15) + "- The end.");
     let screen = play.screen();
     assert!(
-        screen.contains("Press a to read the rest and 1 warning."),
+        screen.contains("Press Enter to open it, or a to read the rest and 1 warning."),
         "{screen}"
     );
     assert!(
@@ -286,7 +292,7 @@ fn the_answer_stays_hidden_until_the_learner_asks_for_it() {
         play.keys("aG");
         for screen in [whole, play.screen()] {
             assert!(
-                screen.contains("Why evict?") && screen.contains("Press y"),
+                screen.contains("Why evict?") && screen.contains("y for the answer"),
                 "{screen}"
             );
             assert!(!screen.contains("For room."), "{screen}");

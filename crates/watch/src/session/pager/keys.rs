@@ -45,6 +45,7 @@ impl Session {
         Some(match source {
             Source::Chapter(text) => document(format!("{}.md", file_stem(text)), text),
             Source::Statement(text) => document(format!("{current_name}-instructions.md"), text),
+            Source::Hints(text) => document(format!("{shown_name}-hints.md"), text),
             Source::Map(text) => document(format!("{current_name}-starting-code.md"), text),
             Source::After | Source::Everything => {
                 let text = &self.passed.as_ref()?.after.text;

@@ -22,6 +22,8 @@ pub enum Source {
     Statement(String),
     /// The map of a stage's starting code, as Markdown.
     Map(String),
+    /// All hints of an exercise that has passed, as Markdown.
+    Hints(String),
     /// The full verdict and the hints shown so far.
     Everything,
     /// The explanation shown after a pass.

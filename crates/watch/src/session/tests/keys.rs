@@ -9,10 +9,10 @@ fn hints_are_revealed_one_at_a_time() {
     assert_eq!(play.keys("h"), ["ShowHint(0, 1)"]);
     assert!(
         play.screen()
-            .contains("Hint 1 of 2 (Esc to dismiss)\nLook at `get`.")
+            .contains("Hint 1 of 2 · Esc dismiss\nLook at `get`.")
     );
     assert_eq!(play.keys("h"), ["ShowHint(0, 2)"]);
-    assert!(play.screen().contains("Hint 2 of 2"));
+    assert!(play.screen().contains("Hint 2 of 2 · s solution"));
     assert!(play.keys("h").is_empty());
     assert!(play.screen().contains("Show the solution to a?"));
     assert!(play.keys("n").is_empty());

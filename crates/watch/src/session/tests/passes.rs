@@ -28,7 +28,8 @@ fn a_pass_is_recorded_first_and_the_next_exercise_becomes_current() {
         "Order.",
         "Next: c",
         "2/3 done",
-        "c/c.rs",
+        "Next: exercises/01_data_structures/c/c.rs",
+        "s solution",
         "All about a",
     ] {
         assert!(screen.contains(words), "{words}:\n{screen}");
@@ -162,9 +163,23 @@ fn the_pass_screen_shows_the_solution_to_the_passed_exercise() {
 }
 
 #[test]
+fn the_pass_screen_shows_the_hints_of_the_passed_exercise_without_counting_them() {
+    let mut play = TestSession::new(&[false, false]);
+    play.session.items[0].hints = vec!["Use a map.".into()];
+    passed(&mut play);
+
+    assert!(play.keys("h").is_empty());
+    for words in ["Hints for a", "Use a map."] {
+        assert!(play.screen().contains(words), "{}", play.screen());
+    }
+
+    play.keys("h");
+    assert!(play.screen().contains("Next: b"), "{}", play.screen());
+}
+
+#[test]
 fn keys_for_the_current_exercise_dismiss_the_pass_screen() {
     for (keys, effect) in [
-        ("h", "ShowHint(1, 1)"),
         ("r", "Judge(4, 1)"),
         ("u", "Undo { is_confirmed: false }"),
         ("o", "Open(1, None)"),
@@ -284,7 +299,7 @@ fn lint_suggestions_appear_only_for_their_exercise() {
         0,
         vec!["warning: needless borrow\n --> a.rs:1:1\n".into()],
     ));
-    assert!(play.screen().contains("Press a to read 1 lint suggestion."));
+    assert!(play.screen().contains("a to read 1 lint suggestion."));
     play.keys("a");
     assert!(
         play.screen()

@@ -23,18 +23,16 @@ fn save(play: &mut TestSession, verdict: Verdict) -> bool {
 }
 
 #[test]
-fn tips_that_apply_together_take_turns() {
+fn the_agenda_is_taught_once_after_several_passes() {
     let mut play = new_learner(&[false; 4]);
     let earlier = Vec::from_iter((0..6).map(|number| item(&format!("earlier_{number}"))));
     let names = Vec::from_iter(earlier.iter().map(|it| it.name.clone()));
     play.session.items.extend(earlier);
     play.session.sequence = Sequence::new(play.session.items.iter().map(|it| &it.name));
     play.session.sequence.done.extend(names);
-    for key in ["press s", "press w"] {
-        assert!(save(&mut play, verdict(VerdictKind::Passed, "v")));
-        play.judged(VerdictKind::TestsFailed);
-        assert!(play.notice().contains(key), "{}", play.notice());
-    }
+    assert!(save(&mut play, verdict(VerdictKind::Passed, "v")));
+    play.judged(VerdictKind::TestsFailed);
+    assert!(play.notice().contains("press w"), "{}", play.notice());
     assert!(!save(&mut play, verdict(VerdictKind::Passed, "v")));
 }
 

@@ -1,0 +1,165 @@
+//! Renders the task and the rules, on the opening screen and until the first result arrives.
+
+use backlings_base::text;
+use backlings_ui::markdown::{self, preview};
+use backlings_ui::{Mark, Tone, invocation};
+
+use super::status::status;
+use super::{key_row, notice};
+use crate::session::{Chapter, Kind, Notice, Session};
+
+/// Renders an exercise that hasn't been started. `offers` say how to get the code that it builds on.
+pub(super) fn opening(session: &Session, offers: Vec<String>, rows: usize) -> Vec<String> {
+    let mut lines = vec![headline(session)];
+    lines.extend(offers);
+
+    // In a Rust ticket, `cargo run` would start the ticket's service instead of backlings.
+    if matches!(session.item().kind, Kind::Ticket) && invocation::is_cargo_run() {
+        let remark = "Commands that start with `cargo run --` only work in the backlings clone.";
+        lines.extend(notice::full_width(session, &Notice::info(remark)));
+    }
+
+    lines.extend(statement(session, rows.saturating_sub(lines.len())));
+    lines
+}
+
+/// Renders one row, which also has the status of a run, so that the statement doesn't move.
+fn headline(session: &Session) -> String {
+    let style = &session.style;
+    let item = session.item();
+
+    let state = if session.is_done(item) {
+        "You have passed this before."
+    } else {
+        "Not started."
+    };
+    let mut line = format!("{} {state}", style.sign(Mark::Current));
+    if let Some(status) = status(session) {
+        return format!("{line} {}", style.paint(Tone::Dim, status));
+    }
+
+    for remark in remarks(session) {
+        if text::width(&line) + 1 + text::width(&remark) <= session.size.width {
+            line = format!("{line} {remark}");
+        }
+    }
+    line
+}
+
+/// Returns the sentences for the headline, the most useful first.
+fn remarks(session: &Session) -> Vec<String> {
+    let item = session.item();
+    let parts = &session.current.details.parts;
+    let first_part = parts
+        .first()
+        .map(|part| format!("Part 1 of {}: {}.", parts.len(), part.title));
+
+    let mut remarks = Vec::new();
+    match &item.kind {
+        Kind::Ticket => remarks.push("This ticket's code is in the Git repository below.".into()),
+        Kind::Stage(stage) => remarks.push(match stage.number {
+            Some(number) => format!("This is stage {number} of {}.", stage.total),
+            None => "This is a side stage.".into(),
+        }),
+        Kind::Stub | Kind::Incident if session.is_done(item) => {
+            remarks.push("Solve it again in the file below.".into());
+        }
+        Kind::Stub | Kind::Incident => remarks.push("Edit the file below.".into()),
+    }
+    remarks.push(first_part.unwrap_or_else(|| "The tests run every time you save.".into()));
+    remarks
+}
+
+/// Renders as much of the current task as fits, and the keys for reading more.
+pub(super) fn statement(session: &Session, rows: usize) -> Vec<String> {
+    let has_key_row = rows > 0 && !key_row::is_taken(session) && !offers_code(session);
+    let room = rows - usize::from(has_key_row);
+
+    let text = task_text(session, room);
+    let preview = preview::statement(text, session.size.width, room, &session.style);
+    let mut lines = preview.lines;
+    if has_key_row && let Some(keys) = key_row::line(session, &offers(session, preview.rest)) {
+        if !lines.is_empty() && lines.len() < room {
+            lines.push(String::new());
+        }
+        lines.push(keys);
+    }
+
+    if lines.len() < rows {
+        lines.insert(0, String::new());
+    }
+    lines
+}
+
+/// Whether the screen already explains the key that gets the stage's code, which has to come first.
+fn offers_code(session: &Session) -> bool {
+    let offers = &session.current.details.code_offers;
+    let offers_patch = offers.patch.as_ref().is_some_and(|patch| patch.applies);
+    offers.start.is_some() || (offers_patch && session.is_not_started())
+}
+
+/// Returns the Markdown of the current part, or of the whole exercise if that has no text of its own.
+fn task_text(session: &Session, rows: usize) -> &str {
+    let details = &session.current.details;
+    if let Some(number @ 2..) = session.current_part()
+        && !details.rules[number - 1].is_empty()
+    {
+        return &details.rules[number - 1];
+    }
+
+    // The introduction would take the place of the first part's goal and files.
+    let text = details.first_part.as_ref().unwrap_or(&details.statement);
+    let has_goal = details.parts.first().is_some_and(|it| it.goal.is_some());
+    let body = markdown::without_title(text);
+    if has_goal
+        && session.item().stage().is_some()
+        && markdown::lines(body, session.size.width, &session.style).len() > rows
+    {
+        return &details.rules[0];
+    }
+    text
+}
+
+/// Offers the rest of the statement, and the next chapter to read.
+fn offers(session: &Session, rest: Option<String>) -> Vec<String> {
+    let has_later_parts = session.current.details.first_part.is_some();
+    let rest = rest.or_else(|| has_later_parts.then(|| "all rules".into()));
+    let mut offers = Vec::from_iter(rest.map(|rest| format!("i for {rest}")));
+
+    let Some((key, Chapter { title, minutes }, order)) = next_chapter(session) else {
+        return offers;
+    };
+    let wordings = [
+        format!("{key} to read \"{title}\" ({minutes} min){order}"),
+        format!("{key} to read the chapter ({minutes} min){order}"),
+        format!("{key} for the chapter"),
+    ];
+    for wording in wordings {
+        offers.push(wording);
+        if key_row::fits(session, &offers) {
+            break;
+        }
+        offers.pop();
+    }
+    offers
+}
+
+/// Returns a chapter that the roadmap puts before the exercise, or else the exercise's own if that is
+/// new. It comes with its key, and with " first" if the exercise builds on an earlier chapter.
+fn next_chapter(session: &Session) -> Option<(&'static str, &Chapter, &'static str)> {
+    let details = &session.current.details;
+    if session.is_not_started()
+        && let Some((_, chapter)) = details.reading.first()
+    {
+        let order = if details.builds_on_reading {
+            " first"
+        } else {
+            ""
+        };
+        return Some(("Enter", chapter, order));
+    }
+
+    let chapter = session.item().chapter.as_ref()?;
+    let is_new = session.is_new_chapter(session.current.item);
+    is_new.then_some(("t", chapter, ""))
+}
