@@ -118,7 +118,7 @@ fn the_notice_after_tab_survives_a_switch_to_the_edited_version() {
     project.succeed(&["roadmap", "--project-first"]);
     edit(&project, 7);
     let watch = crate::support::pty::Terminal::spawn(&project.workspace(), &[]);
-    watch.wait_for_text("This is stage 1 of 1");
+    watch.wait_for_text("i instructions");
     watch.send("\t");
     watch.wait_for("the notice and the Rust version", |screen| {
         screen.contains("back in the roadmap's order") && screen.contains("both/both.rs")

@@ -165,7 +165,7 @@ fn a_regression_is_reported_at_the_end_of_the_next_stage_if_that_is_begun_at_onc
     terminal.send("g");
     terminal.wait_for_text("one is missing");
     save(&project, "one two three");
-    terminal.wait_for_text("That was the last stage");
+    terminal.wait_for_text("you've finished the");
     assert!(project.is_done("two") && project.is_done("three"));
 
     // The stage that waited has a commit with its own code.

@@ -69,15 +69,6 @@ fn watch_mode_follows_a_project_from_stage_to_stage() {
 }
 
 #[test]
-fn finishing_a_project_says_so() {
-    let project = TestProject::with_script_project();
-    write(&project.own("main.sh"), &script("one two three"));
-
-    let terminal = start(&project, &["watch", "three"]);
-    terminal.wait_for_text("you've finished the");
-}
-
-#[test]
 fn what_a_build_writes_does_not_bring_back_the_project() {
     let project = TestProject::with_script_project();
     write(&project.own("main.sh"), &script("one two"));
@@ -216,7 +207,7 @@ fn a_hanging_service_ends_when_backlings_is_killed() {
 fn the_last_stage_finishes_the_project() {
     let project = TestProject::with_script_project();
     write(&project.own("main.sh"), &script("one two three"));
-    start(&project, &["watch", "three"]).wait_for_text("That was the last stage");
+    start(&project, &["watch", "three"]).wait_for_text("you've finished the");
     assert_has(
         &project.succeed(&["run", "three"]),
         "That was the last stage",
