@@ -207,7 +207,7 @@ fn a_hanging_service_ends_when_backlings_is_killed() {
 fn the_last_stage_finishes_the_project() {
     let project = TestProject::with_script_project();
     write(&project.own("main.sh"), &script("one two three"));
-    start(&project, &["watch", "three"]).wait_for_text("That was the last stage");
+    start(&project, &["watch", "three"]).wait_for_text("you've finished the");
     assert_has(
         &project.succeed(&["run", "three"]),
         "That was the last stage",
