@@ -111,6 +111,18 @@ mod tests {
     use super::*;
 
     #[test]
+    fn a_trailing_comment_starts_after_a_space_and_outside_strings() {
+        for (syntax, line, code) in [
+            (Syntax::SCRIPT, "a = 1  # it's b", "a = 1"),
+            (Syntax::SCRIPT, "echo $# ' # a'", "echo $# ' # a'"),
+            (Syntax::GO, "get(\"a //b\") // c", "get(\"a //b\")"),
+            (Syntax::SQL, "SELECT 1 --a", "SELECT 1"),
+        ] {
+            assert_eq!(syntax.without_trailing_comment(line), code);
+        }
+    }
+
+    #[test]
     fn the_language_decides_which_lines_are_code() {
         for (file, line, is_code) in [
             ("a.sh", "  #sort | uniq", false),

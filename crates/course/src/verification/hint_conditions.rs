@@ -50,14 +50,17 @@ impl WrongAnswer {
     }
 }
 
-/// Returns a file's text without its statement and the lines that are only a comment.
+/// Returns a file's text without its statement and its line comments.
 fn without_comments(file: &File) -> String {
     let text = file.text();
     let text = without_bom(&text);
     let lines = text[problem_text::header(&file.name, text).len()..].lines();
 
     let syntax = Syntax::of(&file.name);
-    lines.filter(|line| syntax.is_code(line)).collect()
+    lines
+        .filter(|line| syntax.is_code(line))
+        .map(|line| syntax.without_trailing_comment(line))
+        .collect()
 }
 
 fn normalize(code: &str) -> String {
@@ -95,5 +98,10 @@ mod tests {
     #[test]
     fn a_comment_needs_no_space_after_its_marker() {
         assert!(fits("hint: x\nunless: sort", "uniq\n#sort | uniq"));
+    }
+
+    #[test]
+    fn a_comment_after_code_is_ignored_too() {
+        assert!(fits("hint: x\nunless: sort", "uniq # or sort"));
     }
 }
