@@ -45,7 +45,7 @@ const COURSE: Layers = &[
 
 const DIAGNOSIS: Layers = &[
     &["explain"],
-    &["limits"],
+    &["choice", "limits"],
     &["mistakes", "remedy", "traces"],
     &["compiler_errors", "file_notes", "learner_line", "project"],
 ];

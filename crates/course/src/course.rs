@@ -5,7 +5,7 @@ use std::sync::{Mutex, OnceLock};
 
 use backlings_base::exit::UsageError;
 
-use crate::advice::{Advice, Evidence, Remedy, Rule, RuleSet};
+use crate::advice::{Advice, Evidence, Rank, Remedy, Rule, RuleSet};
 use crate::manifest::{Manifest, Messages};
 use crate::{
     Bundle, CourseError, Exercise, Group, HouseRule, Language, Roadmap, Section, Topic, unknown,
@@ -230,10 +230,10 @@ impl Course {
         self.advice.read(&self.bundle, set)
     }
 
-    /// Returns the remedy of the first rule that matches. Rules for a language that the learner has
-    /// no file in are skipped.
-    pub fn remedy(&self, sets: &[RuleSet], evidence: &Evidence<'_>) -> Option<Remedy> {
-        self.advice.remedy(&self.bundle, sets, evidence)
+    /// Returns the remedy of the first rule of this rank that matches. Rules for a language that the
+    /// learner has no file in are skipped.
+    pub fn remedy(&self, sets: &[RuleSet], rank: Rank, evidence: &Evidence<'_>) -> Option<Remedy> {
+        self.advice.remedy(&self.bundle, sets, rank, evidence)
     }
 }
 
@@ -263,7 +263,10 @@ mod tests {
         for set in RuleSet::ALL {
             for rule in course.read_advice(set).unwrap() {
                 assert!(rule.remedy.chars().count() <= 170, "{rule:?}");
-                assert!(!rule.example.is_empty(), "{rule:?}");
+
+                let is_mistake = matches!(rule.rank, Rank::Likely | Rank::Possible);
+                assert_eq!(rule.mistake.is_some(), is_mistake, "{rule:?}");
+                assert!(is_mistake || !rule.example.is_empty(), "{rule:?}");
                 if let Some(pattern) = &rule.pattern {
                     assert!(
                         Regex::new(pattern).is_ok() && !rule.code.is_empty(),
@@ -283,8 +286,10 @@ mod tests {
         for exercise in course.exercises().iter().filter(|it| !it.edits_project()) {
             let files = course.solution(exercise).unwrap();
             let evidence = Evidence::new("wrong result", "", &files, false);
-            let remedy = course.remedy(&[RuleSet::Sql, RuleSet::Jq], &evidence);
-            assert_eq!(remedy, None, "{}", exercise.name);
+            for rank in [Rank::Error, Rank::Pattern] {
+                let remedy = course.remedy(&[RuleSet::Sql, RuleSet::Jq], rank, &evidence);
+                assert_eq!(remedy, None, "{}", exercise.name);
+            }
         }
     }
 }

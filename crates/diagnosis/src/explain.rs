@@ -1,17 +1,18 @@
 //! The order in which a verdict is explained.
 
-use std::path::Path;
-
 use backlings_base::supervise::{Cancel, Cancelled};
+use backlings_course::advice::Rank;
 use backlings_course::{Course, Exercise};
 use backlings_judge::{
     Failure, Judge, JudgeStep, KnownMistake, Request, Sources, Verdict, VerdictKind,
 };
 
-use crate::compiler_errors::ErrorHelp;
+use crate::choice::{Advice, choose};
+use crate::compiler_errors::{ErrorHelp, errors, further_help};
 use crate::mistakes::{recognize_mistake, symptoms};
 use crate::project::Project;
-use crate::{file_notes, learner_line, limits, remedy, traces};
+use crate::remedy::Advisor;
+use crate::{file_notes, learner_line, limits, traces};
 
 /// Calls [`Judge::judge`], and [explains](explain) its verdict and the failures that it reports on the way.
 pub fn judge_and_explain(
@@ -34,8 +35,8 @@ pub fn judge_and_explain(
     Ok(verdict)
 }
 
-/// Adds what every reader of a verdict gets: the traces, the known mistake, the reason for an exceeded
-/// limit and the notes about the files. Call it once, because it shortens the logs.
+/// Adds what every reader of a verdict gets: the errors with the learner's lines, one piece of advice
+/// and the notes about the files. Call it once, because it shortens the logs.
 pub fn explain(request: &Request<'_>, verdict: &mut Verdict) {
     let project = Project::of(request);
     for failure in &mut verdict.failures {
@@ -43,8 +44,23 @@ pub fn explain(request: &Request<'_>, verdict: &mut Verdict) {
     }
 
     // A hang can add a failure that no record has, so the comparison with the records comes first.
-    verdict.known_mistake = known_mistake(request, project.as_ref(), verdict);
-    limits::explain(request, verdict);
+    let mistake = known_mistake(request, project.as_ref(), verdict);
+    let proven = limits::explain(request, verdict);
+    learner_line::add_frames(request.exercise, request.sources, verdict);
+
+    let advisor = Advisor {
+        course: request.course,
+        exercise: request.exercise,
+        files: &request.sources.files,
+    };
+    match choose(verdict, proven, mistake, |rank| {
+        advisor.remedy(rank, verdict)
+    }) {
+        Some(Advice::Mistake(mistake)) => verdict.known_mistake = Some(mistake),
+        Some(Advice::Remedy(remedy)) => verdict.remedy = Some(remedy),
+        None => {}
+    }
+
     file_notes::add(
         request.judge.dir(),
         request.exercise,
@@ -53,20 +69,24 @@ pub fn explain(request: &Request<'_>, verdict: &mut Verdict) {
     );
 }
 
-/// Adds what only a learner gets to an [explained](explain) verdict: their own line for each failure,
-/// and the course's remedy. Returns where to learn more about a compiler error.
-pub fn advise(
-    workspace: &Path,
+/// Returns where to learn more about a verdict's first compiler error.
+pub fn error_help(
     course: &Course,
     exercise: &Exercise,
     sources: &Sources,
-    verdict: &mut Verdict,
+    verdict: &Verdict,
 ) -> Option<ErrorHelp> {
-    learner_line::add_frames(exercise, sources, verdict);
-    for failure in &mut verdict.failures {
-        learner_line::relocate_failure(workspace, course, exercise, sources, failure);
-    }
-    remedy::add(course, exercise, sources, verdict)
+    errors(verdict).next()?;
+
+    let advisor = Advisor {
+        course,
+        exercise,
+        files: &sources.files,
+    };
+    let chapter = advisor
+        .remedy(Rank::Error, verdict)
+        .and_then(|it| it.chapter);
+    further_help(course, exercise, verdict, chapter.as_deref())
 }
 
 fn add_trace(request: &Request<'_>, project: Option<&Project<'_>>, failure: &mut Failure) {
@@ -89,8 +109,7 @@ fn known_mistake(
     }
 
     if let Some(project) = project
-        && let Some(mistake) =
-            symptoms::recognize(request.course, request.exercise, project, verdict)
+        && let Some(mistake) = symptoms::recognize(project, verdict)
     {
         return Some(mistake);
     }

@@ -1,6 +1,7 @@
 //! Explains why an answer failed, from the evidence in the judge's verdict. It runs nothing, and never
 //! changes whether the answer passes. Start reading in `explain.rs`.
 
+mod choice;
 mod compiler_errors;
 mod explain;
 mod file_notes;
@@ -12,5 +13,5 @@ mod remedy;
 mod traces;
 
 pub use compiler_errors::{ErrorHelp, HelpSource, hint_for_error, relocate_errors};
-pub use explain::{advise, explain, judge_and_explain};
+pub use explain::{error_help, explain, judge_and_explain};
 pub use learner_line::relocate_failure;

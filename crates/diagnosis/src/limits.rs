@@ -14,27 +14,24 @@ const RUST_BLOCKED: &str = "Look for a Mutex that is locked again while its guar
 const RUST_BUSY: &str = "Look for a loop whose condition never changes, or a recursion that solves \
     the same subproblem many times.";
 
-pub(crate) fn explain(request: &Request<'_>, verdict: &mut Verdict) {
+/// Adds what the rerun found to the verdict. Returns the remedy if the rerun proved what the cause is.
+pub(crate) fn explain(request: &Request<'_>, verdict: &mut Verdict) -> Option<String> {
     let rerun = std::mem::take(&mut verdict.rerun);
-    if let Some(prints) = rerun.prints {
-        blame_prints(request.exercise, &prints, verdict);
-    }
     if let Some(hang) = rerun.hang {
         add_hang(request, *hang, verdict);
     }
-}
 
-fn blame_prints(exercise: &Exercise, prints: &Prints, verdict: &mut Verdict) {
-    let named = name_prints(exercise, prints);
+    let prints = rerun.prints?;
+    let named = name_prints(request.exercise, &prints);
     if prints.are_cause {
-        verdict.known_mistake = None;
-        verdict.remedy = Some(format!(
+        return Some(format!(
             "This test passes if you remove {named}. Printing counts toward its limits."
         ));
-    } else {
-        let note = format!("Printing counts toward the limits, so try without {named}.");
-        verdict.notes.push(note);
     }
+
+    let note = format!("Printing counts toward the limits, so try without {named}.");
+    verdict.notes.push(note);
+    None
 }
 
 /// Names the print statements, as in "the print on line 7".

@@ -80,6 +80,7 @@ fn error(ending: &Verdict) -> Option<String> {
         VerdictKind::TestsFailed => {
             let failure = ending.failures.first()?;
             let summary = failure.trace.as_ref().map(|trace| &trace.summary);
+            let summary = summary.filter(|summary| !summary.is_empty());
             return Some(summary.unwrap_or(&failure.message).clone());
         }
         VerdictKind::CompileFailed => {

@@ -109,7 +109,7 @@ fn a_common_compiler_error_is_explained_and_points_to_where_the_course_teaches_i
         stdout(&project.run(&["run", "first"]))
     };
     let text = run("let s = Some(String::new()); s.unwrap(); s.unwrap(); 1");
-    assert!(text.contains("Borrow the value"), "{text}");
+    assert!(text.contains(".as_ref().unwrap()"), "{text}");
     assert!(text.contains("See the exercise moves."), "{text}");
     assert!(!text.contains("/rustc/"), "{text}");
     let text = run("1;");

@@ -9,6 +9,8 @@ mod environment;
 mod error_locations;
 mod exceeded_limits;
 #[cfg(unix)]
+mod explanations;
+#[cfg(unix)]
 mod misbehaving_code;
 mod pass_cache;
 mod practical;

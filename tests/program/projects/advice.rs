@@ -84,7 +84,11 @@ fn a_django_error_without_a_traceback_names_the_setting() {
     let project = reporting_project();
     let response = "Response: 500 <h1>Server Error (500)</h1>\n";
     write(&project.own("report.txt"), response);
+    write(&project.own("settings.py"), "import logging\n");
     assert_has(&failure(&project, "one"), "set LOGGING");
+    let (_, verdict) = project.verdict("one");
+    assert_has(verdict["misconception"].as_str().unwrap(), "set LOGGING");
+
     write(&project.own("settings.py"), "LOGGING = {}\n");
     assert!(!failure(&project, "one").contains("LOGGING"));
 }
@@ -109,13 +113,29 @@ fn write_header_is_only_blamed_if_it_comes_before_the_missing_header() {
 fn to_string_is_only_blamed_for_the_field_that_it_converts() {
     let project = reporting_project();
     let report = r#"Request:  POST /users {"name":"ada","age":36}
-Response: 422 {"errors":{"name":["is invalid"]}}"#;
+Response: 422 {"errors":{"name":["is invalid"]}}
+To reproduce, run:
+  curl -d '{"name":"ada","age":36}'"#;
     write(&project.own("report.txt"), report);
     for (key, is_blamed) in [("name", true), ("age", false)] {
         write(
             &project.own("src/main.rs"),
             &format!("user[{key:?}].to_string()"),
         );
+        let text = failure(&project, "one");
+        assert_eq!(text.contains("keeps its quotes"), is_blamed, "{text}");
+    }
+}
+
+#[test]
+fn to_string_is_only_blamed_for_quotes_that_the_request_did_not_have() {
+    let project = reporting_project();
+    write(&project.own("src/main.rs"), "name.to_string()");
+    for (sent, is_blamed) in [(r#""ada""#, true), (r#""\"ada\"""#, false)] {
+        let response = r#"Response: 201 {"name":"\"ada\""}"#;
+        let report = format!("Request:  POST /users {sent}\n{response}\nTo reproduce, run:");
+        write(&project.own("report.txt"), &report);
+
         let text = failure(&project, "one");
         assert_eq!(text.contains("keeps its quotes"), is_blamed, "{text}");
     }

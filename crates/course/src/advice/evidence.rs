@@ -17,6 +17,8 @@ pub struct Evidence<'a> {
     pub(super) details: Text,
     pub(super) failing_line: Text,
     pub(super) is_project: bool,
+    /// The names of the variables that the project's tests set, if they ran out of time.
+    pub(super) env_at_timeout: Vec<&'a str>,
     files: &'a [File],
 }
 
@@ -29,6 +31,7 @@ impl<'a> Evidence<'a> {
             details: Text::new(&format!("{error}\n{details}")),
             failing_line: Text::new(""),
             is_project,
+            env_at_timeout: Vec::new(),
             files,
         }
     }
@@ -37,6 +40,13 @@ impl<'a> Evidence<'a> {
     #[must_use]
     pub fn with_failing_line(mut self, code: &str) -> Self {
         self.failing_line = Text::new(code);
+        self
+    }
+
+    /// Records that a project's tests ran out of time, and which environment variables they set.
+    #[must_use]
+    pub fn with_timeout(mut self, variables: Vec<&'a str>) -> Self {
+        self.env_at_timeout = variables;
         self
     }
 
@@ -81,8 +91,8 @@ fn searched_part(text: &str) -> &str {
     &text[..text.floor_char_boundary(MAX_SEARCHED)]
 }
 
-/// The learner's code, without the statement and the lines that are only a comment. Few rules get as
-/// far as reading it, so it is split into lines on demand.
+/// The learner's code, without the statement and the line comments. Few rules get as far as reading
+/// it, so it is split into lines on demand.
 pub(super) struct Code<'a> {
     files: Vec<&'a File>,
     lines: OnceCell<Vec<Line<'a>>>,
@@ -122,6 +132,7 @@ fn lines_of(file: &File) -> Vec<Line<'_>> {
         .zip(text.lines().map(str::trim))
         .skip(statement_lines)
         .filter(|(_, text)| syntax.is_code(text))
+        .map(|(number, text)| (number, syntax.without_trailing_comment(text)))
         .map(|(number, text)| Line {
             file: &file.name,
             number,

@@ -12,7 +12,7 @@ use serde::Deserialize;
 use crate::{Bundle, CourseError};
 
 pub use evidence::{Evidence, mentions};
-pub use rule::{Remedy, Rule};
+pub use rule::{Rank, Remedy, Rule};
 
 /// One file of rules.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -24,10 +24,11 @@ pub enum RuleSet {
     Sqlite,
     Sql,
     Jq,
+    Passwords,
 }
 
 impl RuleSet {
-    pub const ALL: [Self; 7] = [
+    pub const ALL: [Self; 8] = [
         Self::Rustc,
         Self::Rust,
         Self::Python,
@@ -35,6 +36,7 @@ impl RuleSet {
         Self::Sqlite,
         Self::Sql,
         Self::Jq,
+        Self::Passwords,
     ];
 
     fn path(self) -> &'static str {
@@ -46,6 +48,7 @@ impl RuleSet {
             Self::Sqlite => "course/advice/sqlite.toml",
             Self::Sql => "course/advice/sql.toml",
             Self::Jq => "course/advice/jq.toml",
+            Self::Passwords => "course/advice/passwords.toml",
         }
     }
 
@@ -55,7 +58,7 @@ impl RuleSet {
             Self::Rustc | Self::Rust => &[".rs"],
             Self::Python => &[".py"],
             Self::Go => &[".go"],
-            Self::Sqlite => &[".rs", ".py", ".go", ".js", ".ts"],
+            Self::Sqlite | Self::Passwords => &[".rs", ".py", ".go", ".js", ".ts"],
             Self::Sql => &[".sql"],
             Self::Jq => &[".sh"],
         };
@@ -95,6 +98,7 @@ impl Advice {
         &self,
         own_files: &Bundle,
         sets: &[RuleSet],
+        rank: Rank,
         evidence: &Evidence<'_>,
     ) -> Option<Remedy> {
         sets.iter().find_map(|&set| {
@@ -104,7 +108,10 @@ impl Advice {
                     .log_error("reading the advice")
                     .unwrap_or_default()
             });
-            rules.iter().find_map(|rule| rule.apply(evidence, &code))
+            rules
+                .iter()
+                .filter(|rule| rule.rank == rank)
+                .find_map(|rule| rule.apply(evidence, &code))
         })
     }
 }

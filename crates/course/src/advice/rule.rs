@@ -6,18 +6,43 @@ use backlings_base::logging::LogError;
 use regex_lite::Regex;
 use serde::Deserialize;
 
-use super::evidence::{Code, Evidence, Text};
+use super::evidence::{Code, Evidence, Line, Text};
+
+/// In a rule's phrases, this stands for what the first group of its pattern captured.
+const CAPTURED: &str = "$1";
+
+/// What a rule's match proves. This decides which other explanations take precedence over it.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Deserialize)]
+#[serde(rename_all = "snake_case")]
+pub enum Rank {
+    /// The failure and the code both point to one mistake.
+    Likely,
+    /// The rule is about the error that was reported.
+    #[default]
+    Error,
+    /// Other mistakes have the same symptom.
+    Possible,
+    /// The code looks wrong, but the failure may have nothing to do with that line.
+    Pattern,
+}
 
 /// The advice for one mistake. All of its conditions must hold, and an absent one always does.
 #[derive(Debug, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Rule {
+    #[serde(default)]
+    pub(crate) rank: Rank,
+    /// The name of the known mistake that a likely or possible rule reports.
+    pub(crate) mistake: Option<String>,
     /// One of these phrases must be in the error.
     #[serde(default)]
     error: Vec<String>,
     /// One of these phrases must be in the error or its details.
     #[serde(default)]
     details: Vec<String>,
+    /// None of these phrases may be there.
+    #[serde(default)]
+    without_details: Vec<String>,
     /// One of these phrases must be on the learner's line that failed.
     #[serde(default)]
     failing_line: Vec<String>,
@@ -31,11 +56,14 @@ pub struct Rule {
     without_code: Vec<String>,
     #[serde(default)]
     projects_only: bool,
+    /// A project's tests must have run out of time, with this environment variable set.
+    timed_out_with: Option<String>,
     /// What to do, and then why.
     pub remedy: String,
     /// The ID of a project's chapter that says more.
     pub chapter: Option<String>,
     /// Code that triggers the rule, by the name of the template that the tests put it in.
+    #[serde(default)]
     pub example: BTreeMap<String, String>,
 }
 
@@ -45,14 +73,15 @@ pub struct Remedy {
     pub text: String,
     /// The ID of the chapter that says more.
     pub chapter: Option<String>,
-    /// Whether the mistake was found in the code, rather than inferred from the error.
-    pub is_seen_in_code: bool,
+    /// The name of the known mistake that the rule reports, if any.
+    pub mistake: Option<String>,
 }
 
 impl Rule {
     /// Returns the remedy if the rule matches.
     pub(super) fn apply(&self, evidence: &Evidence<'_>, code: &Code<'_>) -> Option<Remedy> {
-        if !self.matches_failure(evidence) {
+        // The code is only read if the failure can match, whatever the pattern captures.
+        if !self.matches_failure(evidence, "...") {
             return None;
         }
 
@@ -65,7 +94,9 @@ impl Rule {
         let mut text = self.remedy.clone();
         if let Some(pattern) = &self.pattern {
             let pattern = Regex::new(pattern).log_error("compiling a pattern of the advice")?;
-            let line = lines.iter().find(|line| pattern.is_match(line.text))?;
+            let line = lines
+                .iter()
+                .find(|line| self.blames(line, &pattern, evidence))?;
             text = format!("{}:{}: {text}", line.file, line.number);
         }
 
@@ -76,19 +107,32 @@ impl Rule {
             } else {
                 None
             },
-            is_seen_in_code: self.pattern.is_some() || !self.without_code.is_empty(),
+            mistake: self.mistake.clone(),
         })
     }
 
-    fn matches_failure(&self, evidence: &Evidence<'_>) -> bool {
+    /// Returns whether the pattern finds something on a line that fits the failure.
+    fn blames(&self, line: &Line<'_>, pattern: &Regex, evidence: &Evidence<'_>) -> bool {
+        pattern.captures_iter(line.text).any(|groups| {
+            let captured = groups.get(1).map_or("", |group| group.as_str());
+            self.matches_failure(evidence, captured)
+        })
+    }
+
+    fn matches_failure(&self, evidence: &Evidence<'_>, captured: &str) -> bool {
         let has_any = |text: &Text, phrases: &[String]| {
-            phrases.is_empty() || phrases.iter().any(|phrase| text.mentions(phrase))
+            let is_mentioned = |phrase: &String| text.mentions(&phrase.replace(CAPTURED, captured));
+            phrases.is_empty() || phrases.iter().any(is_mentioned)
         };
+        let is_ruled_out = |phrase: &String| evidence.details.mentions(phrase);
+        let is_set_at_timeout = |variable| evidence.env_at_timeout.contains(&variable);
 
         (evidence.is_project || !self.projects_only)
+            && self.timed_out_with.as_deref().is_none_or(is_set_at_timeout)
             && has_any(&evidence.error, &self.error)
             && has_any(&evidence.details, &self.details)
             && has_any(&evidence.failing_line, &self.failing_line)
+            && !self.without_details.iter().any(is_ruled_out)
     }
 }
 
@@ -116,10 +160,29 @@ mod tests {
             ("without_code = ['connect']", false),
             ("failing_line = ['connect']", false),
             ("projects_only = true", false),
+            ("without_details = ['the log']", false),
+            ("without_details = ['a traceback']", true),
+            ("timed_out_with = 'PORT'", false),
         ] {
-            let found = remedy(conditions, "KeyError:\n  'name'", "connect()\n  # commit\n");
+            let found = remedy(
+                conditions,
+                "KeyError:\n  'name'",
+                "connect() # commit\n  # commit\n",
+            );
             assert_eq!(found.is_some(), matches, "{conditions}");
         }
+    }
+
+    #[test]
+    fn a_phrase_can_require_what_the_pattern_captured() {
+        let conditions = r"error = ['no $1 given']
+            code = ['get(']
+            pattern = 'get\((\w+)\)'";
+        let code = "get(age)\nget(id) + get(name)";
+
+        let found = remedy(conditions, "no name given", code);
+        assert_eq!(found.as_deref(), Some("a.py:2: Fix it."));
+        assert_eq!(remedy(conditions, "no email given", code), None);
     }
 
     #[test]

@@ -10,7 +10,6 @@
 
 pub mod config;
 pub mod export;
-pub mod frameworks;
 pub mod history;
 mod map;
 pub mod part_files;

@@ -11,6 +11,21 @@ const FIRST_LINES: usize = 15;
 const LAST_LINES: usize = 35;
 const MAX_LINE_BYTES: usize = 1000;
 
+/// The errors of code that parses a request from a connection that has sent nothing.
+const MISSING_INPUT: [&str; 8] = [
+    "EOF",
+    "UnexpectedEof",
+    "IncompleteReadError",
+    "IndexError",
+    "not enough values to unpack",
+    "on a `None` value",
+    "index out of bounds",
+    "index out of range",
+];
+
+const OTHER_CONNECTION_NOTE: &str = "Note:     The logged error may come from a connection that sent nothing, \
+    such as the readiness check.";
+
 /// Fills in the failure's trace, and shortens its details to what a person would read.
 pub(crate) fn interpret(failure: &mut Failure, project: &Project<'_>) {
     let code = LearnerCode::new(&project.dir, &project.shown_dir, project.files);
@@ -21,8 +36,16 @@ pub(crate) fn interpret(failure: &mut Failure, project: &Project<'_>) {
         is_rust: project.config.uses_cargo(),
     };
 
-    let trace = report.trace();
-    failure.details = report.shortened();
+    let mut trace = report.trace();
+    let mut details = report.shortened();
+    if trace
+        .take_if(|trace| report.is_from_other_connection(trace))
+        .is_some()
+    {
+        details = format!("{OTHER_CONNECTION_NOTE}\n{details}");
+    }
+
+    failure.details = details;
     failure.trace = trace.map(Box::new);
 }
 
@@ -41,6 +64,27 @@ impl Report<'_> {
         log.error()
             .or_else(|| self.hang())
             .or_else(|| self.fallback(&log))
+    }
+
+    /// A TCP server's log also covers the readiness check, which connects and sends nothing. If the
+    /// test's own client got a complete response, an error about missing input isn't about that client.
+    fn is_from_other_connection(&self, trace: &Trace) -> bool {
+        let is_tcp_server = !self.text(SectionKind::Traffic).is_empty();
+        let has_exited = !self.text(SectionKind::Process).is_empty();
+        let is_cut_short = [markers::CLOSED_CONNECTION, markers::ANY_TIMEOUT]
+            .iter()
+            .any(|phrase| self.message.contains(phrase));
+        let lacks_input = MISSING_INPUT.iter().any(|it| trace.summary.contains(it));
+
+        is_tcp_server && lacks_input && self.has_responded() && !has_exited && !is_cut_short
+    }
+
+    fn has_responded(&self) -> bool {
+        let has_status = self
+            .text(SectionKind::Response)
+            .starts_with(char::is_numeric);
+        let actual = self.text(SectionKind::Actual);
+        has_status || !actual.is_empty() && !actual.starts_with(markers::NOTHING_RECEIVED)
     }
 
     fn hang(&self) -> Option<Trace> {
@@ -65,10 +109,7 @@ impl Report<'_> {
             return log.logged_error().or_else(|| log.last_message());
         }
 
-        let actual = self.text(SectionKind::Actual);
-        let has_responded = response.starts_with(char::is_numeric)
-            || !actual.is_empty() && !actual.starts_with(markers::NOTHING_RECEIVED);
-        if has_responded {
+        if self.has_responded() {
             None
         } else {
             log.logged_error()
@@ -159,6 +200,53 @@ mod tests {
         );
         assert_eq!(summary("Response: 404\nLog:      error: no user"), None);
         assert_eq!(summary("Received: \"a\"\nLog:      error: EOF"), None);
+    }
+
+    #[test]
+    fn an_error_about_missing_input_is_not_the_cause_of_a_complete_response() {
+        const ANSWERED: &str = "Traffic:  a connects\nReceived: hi";
+        const NO_INPUT: &str = "called `Option::unwrap()` on a `None` value";
+
+        for (message, details, error, is_from_other) in [
+            ("a different body", ANSWERED, NO_INPUT, true),
+            ("a different body", ANSWERED, "no such user", false),
+            (
+                "the server closed the connection",
+                ANSWERED,
+                NO_INPUT,
+                false,
+            ),
+            ("the read timed out", ANSWERED, NO_INPUT, false),
+            (
+                "",
+                "Traffic:  a connects\nReceived: nothing",
+                NO_INPUT,
+                false,
+            ),
+            (
+                "",
+                &format!("{ANSWERED}\nProcess:  exited"),
+                NO_INPUT,
+                false,
+            ),
+            ("", "Response: 500", NO_INPUT, false),
+        ] {
+            let failure = Failure {
+                details: format!(
+                    "{details}\nLog:      thread 'a' panicked at src/main.rs:1:2:\n          {error}"
+                ),
+                ..Failure::default()
+            };
+            let report = Report {
+                message,
+                sections: failure.sections(),
+                code: &LearnerCode::new(Path::new("/app"), "app", &[]),
+                is_rust: true,
+            };
+
+            let found = report.is_from_other_connection(&report.trace().unwrap());
+            assert_eq!(found, is_from_other, "{message}: {}", failure.details);
+        }
     }
 
     #[test]

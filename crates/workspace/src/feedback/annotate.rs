@@ -1,7 +1,7 @@
 //! Prepares a verdict for display, in the same way for `run` and for watch mode.
 
 use backlings_course::Exercise;
-use backlings_diagnosis::{ErrorHelp, advise, relocate_errors};
+use backlings_diagnosis::{ErrorHelp, error_help, relocate_errors, relocate_failure};
 use backlings_judge::labs::client_command;
 use backlings_judge::{Sources, Verdict};
 use backlings_study::note::{Audience, Note};
@@ -17,7 +17,7 @@ pub struct Annotations {
 }
 
 /// Points a verdict's failures to the learner's code, and returns the notes to show with it. A
-/// script keeps the original locations of failed tests, and gets no suggestions.
+/// script keeps the original locations of failed tests, and isn't told what to run or read next.
 pub fn annotate(
     copy: WorkingCopy<'_>,
     sources: &Sources,
@@ -55,7 +55,11 @@ pub fn annotate(
         notes.extend(connection_notes(exercise, verdict));
     }
 
-    let error_help = advise(workspace.root(), course, exercise, sources, verdict);
+    for failure in &mut verdict.failures {
+        relocate_failure(workspace.root(), course, exercise, sources, failure);
+    }
+
+    let error_help = error_help(course, exercise, sources, verdict);
     Annotations { notes, error_help }
 }
 

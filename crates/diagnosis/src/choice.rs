@@ -1,0 +1,152 @@
+//! Chooses the one piece of advice that a verdict gets. ARCHITECTURE.md states the order.
+
+use backlings_course::advice::{Rank, Remedy};
+use backlings_judge::{Certainty, KnownMistake, TraceKind, Verdict};
+
+#[derive(Debug, PartialEq, Eq)]
+pub(crate) enum Advice {
+    Mistake(KnownMistake),
+    Remedy(String),
+}
+
+/// Returns the best supported advice. `proven` is the remedy that a rerun has confirmed, `mistake` is
+/// the known mistake that the failures match, and `matching_rule` searches the course's advice.
+pub(crate) fn choose(
+    verdict: &Verdict,
+    proven: Option<String>,
+    mistake: Option<KnownMistake>,
+    matching_rule: impl Fn(Rank) -> Option<Remedy>,
+) -> Option<Advice> {
+    let rule = |rank| matching_rule(rank).map(|remedy| Advice::of_rule(remedy, rank));
+
+    if let Some(remedy) = proven {
+        return Some(Advice::Remedy(remedy));
+    }
+
+    let possible_mistake = match mistake {
+        Some(likely) if likely.certainty == Certainty::Likely => {
+            return Some(Advice::Mistake(likely));
+        }
+        other => other,
+    };
+    if let Some(advice) = rule(Rank::Likely).or_else(|| rule(Rank::Error)) {
+        return Some(advice);
+    }
+
+    // A service's exception and its line say more than a guess from the symptom.
+    if !has_service_crashed(verdict)
+        && let Some(advice) = rule(Rank::Possible).or(possible_mistake.map(Advice::Mistake))
+    {
+        return Some(advice);
+    }
+
+    rule(Rank::Pattern)
+}
+
+fn has_service_crashed(verdict: &Verdict) -> bool {
+    let trace = verdict.first_failure().and_then(|it| it.trace.as_ref());
+    verdict.of_project && trace.is_some_and(|it| it.kind == TraceKind::Error && it.frame.is_some())
+}
+
+impl Advice {
+    fn of_rule(remedy: Remedy, rank: Rank) -> Self {
+        let Some(name) = remedy.mistake else {
+            return Self::Remedy(remedy.text);
+        };
+
+        let certainty = if rank == Rank::Likely {
+            Certainty::Likely
+        } else {
+            Certainty::Possible
+        };
+        Self::Mistake(KnownMistake {
+            name,
+            why: remedy.text.clone(),
+            hint: remedy.text,
+            certainty,
+        })
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use backlings_judge::{Failure, Frame, Trace, VerdictKind};
+
+    use super::*;
+
+    fn mistake(certainty: Certainty) -> KnownMistake {
+        KnownMistake {
+            name: "off_by_one".into(),
+            why: String::new(),
+            hint: "mistake".into(),
+            certainty,
+        }
+    }
+
+    /// Returns the text of the advice, if rules of these `ranks` match.
+    fn chosen(verdict: &Verdict, certainty: Option<Certainty>, ranks: &[Rank]) -> Option<String> {
+        let matching_rule = |rank| {
+            ranks.contains(&rank).then(|| Remedy {
+                text: format!("{rank:?}"),
+                chapter: None,
+                mistake: None,
+            })
+        };
+
+        match choose(verdict, None, certainty.map(mistake), matching_rule)? {
+            Advice::Mistake(mistake) => Some(mistake.hint),
+            Advice::Remedy(text) => Some(text),
+        }
+    }
+
+    #[test]
+    fn a_likely_mistake_precedes_a_rule_on_the_error_a_possible_mistake_and_a_pattern() {
+        let both = [Rank::Pattern, Rank::Error];
+        for (certainty, ranks, expected) in [
+            (Some(Certainty::Likely), &both[..], "mistake"),
+            (None, &[Rank::Error, Rank::Likely], "Likely"),
+            (Some(Certainty::Possible), &both, "Error"),
+            (None, &[Rank::Possible, Rank::Error], "Error"),
+            (Some(Certainty::Possible), &[Rank::Pattern], "mistake"),
+            (Some(Certainty::RuleOnly), &[Rank::Pattern], "mistake"),
+            (None, &[Rank::Pattern], "Pattern"),
+        ] {
+            let advice = chosen(&Verdict::default(), certainty, ranks);
+            assert_eq!(advice.as_deref(), Some(expected), "{certainty:?} {ranks:?}");
+        }
+    }
+
+    #[test]
+    fn what_a_rerun_proved_precedes_a_likely_mistake() {
+        let proven = Some("Remove the print.".into());
+        let likely = Some(mistake(Certainty::Likely));
+
+        let advice = choose(&Verdict::default(), proven, likely, |_| None);
+        assert_eq!(advice, Some(Advice::Remedy("Remove the print.".into())));
+    }
+
+    #[test]
+    fn a_service_that_crashed_gets_no_possible_cause() {
+        let trace = Trace {
+            kind: TraceKind::Error,
+            summary: "ValueError".into(),
+            frame: Some(Frame {
+                path: "main.py".into(),
+                line: 1,
+                code: "parse()".into(),
+            }),
+        };
+        let verdict = Verdict {
+            kind: VerdictKind::TestsFailed,
+            of_project: true,
+            failures: vec![Failure {
+                trace: Some(Box::new(trace)),
+                ..Failure::default()
+            }],
+            ..Verdict::default()
+        };
+
+        let advice = chosen(&verdict, Some(Certainty::Possible), &[Rank::Possible]);
+        assert_eq!(advice, None);
+    }
+}
