@@ -230,9 +230,19 @@ impl Course {
         self.advice.read(&self.bundle, set)
     }
 
+    /// Returns the remedy of the first rule about the reported error that matches.
+    pub fn remedy(&self, sets: &[RuleSet], evidence: &Evidence<'_>) -> Option<Remedy> {
+        self.remedy_of_rank(sets, Rank::Error, evidence)
+    }
+
     /// Returns the remedy of the first rule of this rank that matches. Rules for a language that the
     /// learner has no file in are skipped.
-    pub fn remedy(&self, sets: &[RuleSet], rank: Rank, evidence: &Evidence<'_>) -> Option<Remedy> {
+    pub fn remedy_of_rank(
+        &self,
+        sets: &[RuleSet],
+        rank: Rank,
+        evidence: &Evidence<'_>,
+    ) -> Option<Remedy> {
         self.advice.remedy(&self.bundle, sets, rank, evidence)
     }
 }
@@ -287,7 +297,7 @@ mod tests {
             let files = course.solution(exercise).unwrap();
             let evidence = Evidence::new("wrong result", "", &files, false);
             for rank in [Rank::Error, Rank::Pattern] {
-                let remedy = course.remedy(&[RuleSet::Sql, RuleSet::Jq], rank, &evidence);
+                let remedy = course.remedy_of_rank(&[RuleSet::Sql, RuleSet::Jq], rank, &evidence);
                 assert_eq!(remedy, None, "{}", exercise.name);
             }
         }

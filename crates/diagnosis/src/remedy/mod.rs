@@ -68,16 +68,15 @@ impl Advisor<'_> {
         let message = strip_ansi_codes(message);
         let (title, details) = message.split_once('\n').unwrap_or((&message, ""));
         let evidence = self.evidence(title, details);
-        self.course
-            .remedy(&FOR_COMPILER_ERRORS, Rank::Error, &evidence)
+        self.course.remedy(&FOR_COMPILER_ERRORS, &evidence)
     }
 
     fn for_failure(&self, rank: Rank, evidence: &Evidence<'_>) -> Option<Remedy> {
-        let remedy = self.course.remedy(&FOR_PROGRAMS, rank, evidence);
+        let remedy = self.course.remedy_of_rank(&FOR_PROGRAMS, rank, evidence);
         if remedy.is_some() || self.exercise.edits_project() {
             return remedy;
         }
-        self.course.remedy(&FOR_SCRIPTS, rank, evidence)
+        self.course.remedy_of_rank(&FOR_SCRIPTS, rank, evidence)
     }
 
     /// Gathers the evidence about the first failure, and about a project that ran out of time.
