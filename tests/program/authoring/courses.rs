@@ -233,8 +233,9 @@ fn assert_others_work_without(file: &str) {
     assert_output(
         project.run(&["--track=../track", "init", another.to_str().unwrap()]),
         0,
-        &["1 exercise"],
+        &["Created"],
     );
+    assert!(!another.join(FIRST).join("first.rs").exists());
     fs::rename(&backup, &path).unwrap();
     assert_output(project.run(&["update"]), 0, &["up to date"]);
     assert!(project.is_done("first"));

@@ -274,6 +274,7 @@ impl Session {
             Some(_) => self.dispatch_in_interview(event),
             None => self.dispatch(event),
         };
+        self.forget_parts_taken_back();
         effects.extend(self.advance_interview());
         if self.notice.is_none()
             && self.overlay.is_none()

@@ -106,6 +106,22 @@ impl Session {
         PassedParts::new(details.parts.len(), self.recorded_parts(), has_passed_all)
     }
 
+    /// Keeps the verdict from saying that a part has passed before, once that pass is gone. An undo in
+    /// another terminal replaces the code first, so the run may have begun with the old count.
+    pub(super) fn forget_parts_taken_back(&mut self) {
+        let Some(judged) = &self.current.verdict else {
+            return;
+        };
+        let passed = self.passed_parts();
+        if passed.are_all() || judged.verdict.parts_passed_before <= passed.count {
+            return;
+        }
+
+        let mut judged = Judged::clone(judged);
+        judged.verdict.parts_passed_before = passed.count;
+        self.current.verdict = Some(Arc::new(judged));
+    }
+
     /// Returns the number of the part that the header, the hints and the solution are about.
     pub(crate) fn current_part(&self) -> Option<usize> {
         // The verdict may be about another language's version, whose details have just been replaced.

@@ -206,3 +206,20 @@ fn the_help_stays_on_the_current_part_when_an_earlier_one_breaks() {
         assert!(play.screen().contains(words), "{}", play.screen());
     }
 }
+
+#[test]
+fn a_part_whose_pass_is_undone_elsewhere_has_not_passed_before() {
+    let (mut play, mut verdict) = halfway();
+    let sequence_at_start = play.session.sequence.clone();
+    play.judgement(Some(verdict.clone()), None);
+
+    verdict.parts_passed_before = 1;
+    verdict.failures[0].test = "what_is_put_is_got".into();
+    verdict.expected = vec!["what_is_put_is_got".into()];
+    verdict.passed.clear();
+    play.event(Event::Saved);
+    play.judgement(Some(verdict), None);
+    play.event(Event::Sequence(Box::new(sequence_at_start)));
+
+    assert!(play.screen().contains("Part 1 of 2"), "{}", play.screen());
+}
