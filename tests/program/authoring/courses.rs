@@ -38,7 +38,7 @@ fn slow_a_new_course_works_and_can_opt_in_to_house_rules() {
     assert_output(new(), 2, &["not empty"]);
     fs::remove_dir_all(project.course_dir()).unwrap();
     assert_output(new(), 0, &["README.md"]);
-    assert_output(project.init(&[]), 0, &["1 exercise"]);
+    assert_output(project.init(&[]), 0, &["Created"]);
     project.solve("greeting");
     assert_eq!(project.verdict("greeting").0, 0);
     assert_output(dev_check(&project), 0, &["no problems found"]);

@@ -155,7 +155,7 @@ fn a_missing_warm_up_is_reported() {
 #[cfg(unix)]
 #[test]
 fn an_interactive_init_offers_the_warm_up() {
-    for (keys, first) in [("\r", "first"), ("exercise\r", "hello")] {
+    for (keys, first) in [("\r", "first"), ("Introduction\r", "hello")] {
         let project = course();
         let args = ["init", "workspace", "--no-git", "--track", "track"];
         let mut terminal = Terminal::spawn(project.path(), &args);
