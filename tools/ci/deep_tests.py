@@ -147,7 +147,10 @@ DEEP_TESTS = (
         uses=("kit/subprocess/*",),
     ),
     DeepTest("deep_output", owns=("kit/subprocess/*",), uses=("kit/socketbed/*", "kit/raftbed/*")),
-    DeepTest("deep_advice", owns=("*/advice/*", "*/remedy/*", "*/mistakes/symptoms.rs", "*/diagnosis/src/choice.rs")),
+    DeepTest(
+        "deep_advice",
+        owns=("*/advice/*", "*/remedy/*", "*/mistakes/symptoms.rs", "*/diagnosis/src/choice.rs"),
+    ),
     DeepTest("deep_typed_text", owns=("kit/learner-files/*",)),
     DeepTest("deep_flask_build", owns=("exercises/22_conduit/*/starter/python.diff",)),
     DeepTest("deep_browser", owns=("crates/report/*", "kit/book/*")),
