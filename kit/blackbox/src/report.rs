@@ -1,8 +1,7 @@
 //! Prints the details of a failure: the request, the response, the log and how to reproduce it.
 
+use std::slice;
 use std::sync::{Arc, Mutex, MutexGuard};
-use std::time::Duration;
-use std::{slice, thread};
 
 use subprocess::Log;
 use subprocess::replay::test_name;
@@ -16,7 +15,7 @@ use crate::reproduce::{EarlierTest, Replay, Storage};
 use crate::server_url::ServerUrl;
 use crate::transcript::{Capture, Exchange, Source, Step, Transcript, join};
 use crate::wire::http::header;
-use crate::{compared, dotenv_variables, http, lock, poll, reproduce, request_log};
+use crate::{compared, dotenv_variables, http, lock, reproduce, request_log};
 
 /// The number of rows that backlings shows without scrolling.
 const ROWS: usize = 14;
@@ -121,10 +120,11 @@ impl Reporter {
     }
 
     fn details(&self, exchange: Option<&Arc<Exchange>>, has_crashed: bool) -> String {
-        wait_for_log(exchange.map(Arc::as_ref));
+        let source = exchange.map_or(&self.source, |exchange| &exchange.service);
+        source.log.wait_until_idle();
+
         let transcript = self.transcript();
         let step = exchange.map(|exchange| transcript.position(exchange));
-        let source = exchange.map_or(&self.source, |exchange| &exchange.service);
         let mut details = String::new();
         if let Some(name) = exchange.map_or(source.name.as_deref(), |it| it.recipient()) {
             details += &section("Process:", &[name]);
@@ -149,34 +149,6 @@ impl Reporter {
         let rows = ROWS.saturating_sub(details.lines().count()).max(3);
         details + &replay.show(rows, &self.test, &self.earlier)
     }
-}
-
-/// Gives the service time to log a request, which it often does just after it has responded.
-fn wait_for_log(exchange: Option<&Exchange>) {
-    if let Some(exchange) = exchange {
-        let has_arrived = || (!is_traceback_pending(exchange)).then_some(());
-        poll(Duration::from_secs(1), has_arrived);
-    }
-
-    thread::sleep(Duration::from_millis(20));
-    if let Some((exchange, id)) = exchange.zip(exchange.and_then(request_log::request_id)) {
-        let since = || exchange.service.log.range(exchange.log_start..usize::MAX);
-        let find = || since().into_iter().find(|line| line.contains(id));
-        poll(Duration::from_millis(300), find);
-    }
-}
-
-/// Uvicorn only starts to format the traceback of an unhandled exception once it has sent the 500.
-fn is_traceback_pending(exchange: &Exchange) -> bool {
-    let is_uvicorn_error = exchange.response().is_some_and(|response| {
-        response.status == 500 && header(&response.headers, "Server") == Some("uvicorn")
-    });
-    if !is_uvicorn_error {
-        return false;
-    }
-
-    let lines = exchange.service.log.range(exchange.log_start..usize::MAX);
-    !lines.iter().any(|line| line.contains("Traceback"))
 }
 
 /// Returns the details for a service that didn't start as expected.
@@ -260,36 +232,4 @@ fn crash_log(label: &str, lines: &[String]) -> String {
         return section(label, &["(the service printed nothing)"]);
     }
     log_section(label, lines)
-}
-
-#[cfg(all(test, unix))]
-mod tests {
-    use super::*;
-    use crate::PATIENCE;
-
-    fn exchange(status: u16, server: &str) -> Exchange {
-        let response = Incoming {
-            status,
-            headers: vec![("server".into(), server.into())],
-            body: Vec::new(),
-        };
-        Exchange {
-            outcome: Ok(response).into(),
-            ..Exchange::default()
-        }
-    }
-
-    #[test]
-    fn only_a_500_from_uvicorn_waits_for_its_traceback() {
-        assert!(!is_traceback_pending(&exchange(500, "gunicorn")));
-        assert!(!is_traceback_pending(&exchange(404, "uvicorn")));
-
-        let failed = exchange(500, "uvicorn");
-        assert!(is_traceback_pending(&failed));
-
-        let mut echo = std::process::Command::new("echo");
-        echo.arg("Traceback (most recent call last):");
-        let _process = subprocess::Process::spawn(echo, &failed.service.log).unwrap();
-        assert!(poll(PATIENCE, || (!is_traceback_pending(&failed)).then_some(())).is_some());
-    }
 }

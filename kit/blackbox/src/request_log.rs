@@ -70,7 +70,7 @@ fn neighbors<'a>(
 }
 
 /// Returns the ID that the service gave a request.
-pub(crate) fn request_id(exchange: &Exchange) -> Option<&str> {
+fn request_id(exchange: &Exchange) -> Option<&str> {
     let id = header(&exchange.response()?.headers, "X-Request-Id");
     id.filter(|id| id.len() >= MIN_ID_LENGTH)
 }

@@ -11,9 +11,6 @@ use crate::traffic::Cause;
 const MAX_EVENTS: usize = 14;
 const MAX_LINE_BYTES: usize = 600;
 
-/// The time for a crashing gateway to finish writing its stack trace and exit.
-const CRASH_DELAY: Duration = Duration::from_millis(100);
-
 /// Lists the last events, after any earlier ones of the request that the test was checking.
 pub(crate) fn events(events: &[(Option<Cause>, String)], focus: Option<&Cause>) -> String {
     let describe = |(cause, event): &(Option<Cause>, String)| match cause {
@@ -46,7 +43,8 @@ pub(crate) fn config(config: &Value) -> String {
 }
 
 pub(crate) fn process(process: Option<&Process>, log: &Log) -> String {
-    let exit = process.and_then(|it| it.wait(CRASH_DELAY));
+    log.wait_until_idle();
+    let exit = process.and_then(|it| it.wait(Duration::ZERO));
     let exit = exit.map(|status| format!("the gateway {}", describe_exit(status)));
     section("Process:", exit.as_slice()) + &log_section("Log:", &log.lines())
 }

@@ -15,9 +15,6 @@ const MAX_LINE_BYTES: usize = 400;
 /// Once a test has timed out, the run has failed, and the others often hang in the same way.
 const SHORT_PATIENCE: Duration = Duration::from_secs(2);
 
-/// The time for a crashing service to finish writing its stack trace and exit.
-const CRASH_DELAY: Duration = Duration::from_millis(100);
-
 // Each test runs on a thread of its own.
 thread_local! {
     static NOTES: RefCell<VecDeque<String>> = RefCell::default();
@@ -59,7 +56,8 @@ pub fn fail(expected: &str, actual: impl Display) -> ! {
 
     let programs: Vec<_> = PROGRAMS.take().iter().filter_map(Weak::upgrade).collect();
     for program in &programs {
-        if let Some(status) = program.process.wait(CRASH_DELAY) {
+        program.log.wait_until_idle();
+        if let Some(status) = program.process.wait(Duration::ZERO) {
             print_section(
                 "Process:",
                 format!("{} {}", program.name, describe_exit(status)),

@@ -14,9 +14,6 @@ const MAX_EVENTS: usize = 6;
 /// The most characters for a list of fragments.
 const MAX_FRAGMENTS_WIDTH: usize = 112;
 
-/// The time for a crashing server to finish writing its stack trace and exit.
-const CRASH_DELAY: Duration = Duration::from_millis(150);
-
 pub(crate) fn text(
     test: &str,
     transcript: &Transcript,
@@ -28,13 +25,18 @@ pub(crate) fn text(
         text += &section(label, &detail.lines().collect::<Vec<_>>());
     }
     let failed = client.map(|client| transcript.clients[client].server);
+    let mut has_exited = false;
     for (index, server) in transcript.servers.iter().enumerate() {
         let is_suspect = failed.is_none_or(|it| it == index);
-        let exit = server.process.upgrade().and_then(|it| it.wait(CRASH_DELAY));
+        server.log.wait_until_idle();
+        let process = server.process.upgrade();
+        let exit = process.and_then(|it| it.wait(Duration::ZERO));
+        has_exited |= exit.is_some();
         text += &describe_server(server, exit, is_suspect, transcript.servers.len());
     }
     let is_response = |event: &Event| matches!(event, Event::Client(_, Action::Receive(..)));
-    if client.is_some() && !transcript.events.iter().any(is_response) {
+    // An earlier connection can end the process even after this test got a response.
+    if client.is_some() && (has_exited || !transcript.events.iter().any(is_response)) {
         let note = if transcript.servers.iter().any(|it| it.is_reused) {
             "Earlier tests have used the same process."
         } else {

@@ -4,12 +4,14 @@ use std::collections::VecDeque;
 use std::io::{self, BufRead, BufReader, Read};
 use std::ops::Range;
 use std::panic::{AssertUnwindSafe, RefUnwindSafe};
-use std::sync::atomic::{AtomicU64, Ordering};
+use std::sync::atomic::{AtomicU32, AtomicU64, Ordering};
 use std::sync::{Arc, Mutex};
 use std::thread::{self, JoinHandle};
+use std::time::{Duration, Instant};
 use std::{fmt, mem};
 
-use crate::lock;
+use crate::process_tree::ProcessTree;
+use crate::{lock, poll, system};
 
 /// Longer lines are split.
 const MAX_LINE_BYTES: u64 = 64 * 1024;
@@ -17,11 +19,19 @@ const MAX_LINE_BYTES: u64 = 64 * 1024;
 /// The oldest lines are dropped to stay below this size.
 const MAX_BYTES: usize = 4 * 1024 * 1024;
 
+/// A program has finished logging once it has been idle and silent for this long.
+const QUIET_TIME: Duration = Duration::from_millis(50);
+
+/// A program in an infinite loop never becomes idle.
+const MAX_WAIT: Duration = Duration::from_secs(1);
+
 /// The last 4 MiB of a program's output, without color codes. Clones share their lines.
 #[derive(Clone, Default)]
 pub struct Log {
     lines: Arc<Mutex<Lines>>,
     bytes_written: Arc<AtomicU64>,
+    /// The ID of the latest process that writes to it, or 0 before the first.
+    writer: Arc<AtomicU32>,
     listener: Option<Listener>,
 }
 
@@ -71,6 +81,7 @@ impl Log {
         Self {
             lines: Arc::default(),
             bytes_written: Arc::default(),
+            writer: Arc::default(),
             listener,
         }
     }
@@ -90,6 +101,30 @@ impl Log {
                 log.push(without_colors(line.trim_end_matches(['\r', '\n'])));
             }
         })
+    }
+
+    pub(crate) fn set_writer(&self, pid: u32) {
+        self.writer.store(pid, Ordering::Relaxed);
+    }
+
+    /// Waits until the program is idle or has exited, for up to a second. Call this before you report a
+    /// failure, because a program often closes the connection first, and logs its error afterward.
+    pub fn wait_until_idle(&self) {
+        let pid = self.writer.load(Ordering::Relaxed);
+        if pid == 0 {
+            return;
+        }
+
+        let pids = ProcessTree::of(pid).pids();
+        let mut bytes = self.bytes_written();
+        let mut quiet_since = Instant::now();
+        poll(MAX_WAIT, || {
+            if system::has_runnable_thread(&pids) || self.bytes_written() != bytes {
+                bytes = self.bytes_written();
+                quiet_since = Instant::now();
+            }
+            (quiet_since.elapsed() >= QUIET_TIME).then_some(())
+        });
     }
 
     /// Returns the lines that have arrived.

@@ -119,6 +119,7 @@ impl Process {
     /// Adds the output that the caller doesn't read to `log`.
     fn logging_to(mut self, log: &Log) -> Self {
         let mut child = lock(&self.child);
+        log.set_writer(child.id());
         let stderr = child.stderr.take().map(|pipe| log.drain(pipe));
         let stdout = child.stdout.take().map(|pipe| log.drain(pipe));
         drop(child);

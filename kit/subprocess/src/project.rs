@@ -26,6 +26,10 @@ fn command(dir: &str, start: &str) -> Command {
     command.args(arguments).current_dir(setting(dir));
     // backlings sets this for libtest. It would make `cargo run` rebuild the project.
     command.env_remove("RUSTC_BOOTSTRAP");
+    // Only a backtrace has the learner's line for a panic inside a library. Errors don't get one,
+    // because capturing it is slow, and it would change what they print.
+    command.env("RUST_BACKTRACE", "1");
+    command.env("RUST_LIB_BACKTRACE", "0");
     command
 }
 

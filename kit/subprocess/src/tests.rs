@@ -117,3 +117,14 @@ fn endless_output_ends_the_wait_for_a_start() {
         "{outcome:?}"
     );
 }
+
+#[test]
+fn the_wait_for_an_idle_program_ends_even_if_it_loops() {
+    let (mut command, log) = (Command::new("sh"), Log::default());
+    command.args(["-c", "while :; do :; done"]);
+    let server = Process::spawn(command, &log).unwrap();
+
+    log.wait_until_idle();
+
+    assert!(server.wait(std::time::Duration::ZERO).is_none());
+}
