@@ -69,7 +69,7 @@ impl Judge {
                 is_group_ready && is_project_ready
             }
             Pipeline::Python => true,
-            Pipeline::Go => go::prepare(self, course),
+            Pipeline::Go => go::prepare(self, course, exercise),
         }
     }
 

@@ -7,7 +7,7 @@ use std::{env, fs};
 use backlings_base::fs_util;
 use backlings_base::supervise::{Cancel, ExitKind, Job, Stream, Supervisor, Termination};
 use backlings_base::sync::lock;
-use backlings_course::{ContentHash, Course, File, go};
+use backlings_course::{ContentHash, Course, Exercise, File, go};
 
 use super::BUILD_LIMITS;
 use crate::cache::locks;
@@ -18,6 +18,9 @@ use crate::{EnvironmentError, GoToolchain, Judge, JudgeError, cleanup, set_env};
 /// The kit, and the package that `go test` adds to every test binary.
 const PACKAGES: [&str; 2] = ["./...", "testing/internal/testdeps"];
 
+/// Only the tests that import this package run with the race detector.
+const SCENARIO_PACKAGE: &str = "\"kit/turns\"";
+
 /// The course's Go kit, as one toolchain builds it.
 #[derive(Clone)]
 pub(super) struct Kit {
@@ -25,15 +28,25 @@ pub(super) struct Kit {
     pub(super) go: GoToolchain,
     files: Vec<File>,
     dir: PathBuf,
+    /// Whether the standard library has to be built a second time, with the race detector.
+    needs_race_detector: bool,
 }
 
 impl Kit {
-    pub(super) fn new(judge: &Judge, course: &Course) -> Result<Self, EnvironmentError> {
+    pub(super) fn new(
+        judge: &Judge,
+        course: &Course,
+        exercise: &Exercise,
+    ) -> Result<Self, EnvironmentError> {
+        let exercise_files = course.original_files(exercise)?;
+        let imports_scenarios = |file: &File| file.text().contains(SCENARIO_PACKAGE);
+
         Ok(Self {
             supervisor: judge.supervisor.clone(),
             go: judge.go()?.clone(),
             files: go::kit(course.bundle())?,
             dir: judge.groups.cache.join("go"),
+            needs_race_detector: exercise_files.iter().any(imports_scenarios),
         })
     }
 
@@ -88,69 +101,60 @@ impl Kit {
             }
         }
     }
-}
 
-impl Dependencies for Kit {
-    const RECOUNTS: bool = false;
-
-    fn dir(&self) -> &Path {
-        &self.dir
-    }
-
-    fn dependencies_key(&self) -> String {
+    /// Identifies the kit's files and the toolchain.
+    fn version(&self) -> String {
         let files = self.files.iter().map(|it| (it.name.as_str(), &*it.bytes));
         format!("{} {:?}", ContentHash::of(files), self.go)
     }
 
-    fn is_built(&self) -> bool {
+    fn has_driver(&self) -> bool {
         // Go evicts what hasn't been used for some days, so this checks a file in its cache too.
         let record = fs::read_to_string(self.dir.join("built")).unwrap_or_default();
-        let archive = record.strip_prefix(&self.dependencies_key());
+        let archive = record.strip_prefix(&self.version());
         archive.is_some_and(|it| Path::new(it.trim()).exists()) && self.driver().exists()
     }
 
-    /// Installs the kit, fills Go's build cache with and without the race detector, and builds the
-    /// driver.
-    fn build(&self, is_early: bool, quit: &Cancel, state: &Mutex<State>) -> Result<(), JudgeError> {
-        fs_util::create_dir_all(&self.dir)?;
-        let path = self.dir.with_extension("lock");
-        let _lock = take_turn(state, |on| locks::lock(&path, quit, on))?;
-        if self.is_built() {
-            return Ok(());
-        }
+    fn lacks_race_detector(&self) -> bool {
+        self.needs_race_detector && !self.dir.join("race").exists()
+    }
 
+    /// Installs the kit, fills Go's build cache and builds the driver.
+    fn build_driver(
+        &self,
+        is_early: bool,
+        quit: &Cancel,
+        state: &Mutex<State>,
+    ) -> Result<(), JudgeError> {
         cleanup::remove_others(&self.dir, "", &[])?;
         for file in &self.files {
             fs_util::write(&self.dir.join(&file.name), &file.bytes)?;
         }
 
+        self.build_packages("-race=false", is_early, quit, state)?;
         let query = |args: &[&str]| self.run(args, quit, &mut |_| {});
-        let packages = query(&[["list", "-deps"], PACKAGES].concat())?;
-        let mut done = 0;
-        // Each package is built twice: without the race detector, and with it.
-        let total = 2 * packages.lines().count();
-        let mut build_packages = |race_flag: &str| {
-            let mut args = vec!["build", "-v", race_flag];
-            if is_early {
-                args.push("-p=1");
-            }
-            args.extend(PACKAGES);
-            self.run(&args, quit, &mut |name| {
-                done = total.min(done + 1);
-                let name = name.into();
-                *lock(state) = State::Building { done, total, name };
-            })
-        };
-
-        build_packages("-race=false")?;
         let driver = format!("./{}", go::DRIVER);
         query(&["build", "-o", &self.driver().to_string_lossy(), &driver])?;
 
-        let race_check = match build_packages("-race") {
-            Ok(_) => query(&["run", "-race", &format!("{driver}/probe")]),
-            Err(error) => Err(error),
-        };
-        let race_problem = match race_check {
+        // `has_driver` looks for this archive, because Go evicts files from its cache.
+        let archive = query(&["list", "-export", "-f={{.Export}}", "testing"])?;
+        fs::write(self.dir.join("built"), self.version() + &archive)?;
+        Ok(())
+    }
+
+    /// Fills Go's build cache for the race detector, and records whether that works here.
+    fn build_race_detector(
+        &self,
+        is_early: bool,
+        quit: &Cancel,
+        state: &Mutex<State>,
+    ) -> Result<(), JudgeError> {
+        let probe = format!("./{}/probe", go::DRIVER);
+        let outcome = self
+            .build_packages("-race", is_early, quit, state)
+            .and_then(|()| self.run(&["run", "-race", &probe], quit, &mut |_| {}));
+
+        let problem = match outcome {
             Ok(_) => String::new(),
             Err(JudgeError::Cancelled) => return Err(JudgeError::Cancelled),
             Err(_) if self.go.c_compiler.is_none() => {
@@ -163,11 +167,62 @@ impl Dependencies for Kit {
                 self.dir.display()
             ),
         };
-        fs::write(self.dir.join("race"), race_problem)?;
+        fs::write(self.dir.join("race"), problem)?;
+        Ok(())
+    }
 
-        // `is_built` looks for this archive, because Go evicts files from its cache.
-        let archive = query(&["list", "-export", "-f={{.Export}}", "testing"])?;
-        fs::write(self.dir.join("built"), self.dependencies_key() + &archive)?;
+    fn build_packages(
+        &self,
+        race_flag: &str,
+        is_early: bool,
+        quit: &Cancel,
+        state: &Mutex<State>,
+    ) -> Result<(), JudgeError> {
+        let packages = self.run(&[["list", "-deps"], PACKAGES].concat(), quit, &mut |_| {})?;
+        let total = packages.lines().count();
+
+        let mut args = vec!["build", "-v", race_flag];
+        if is_early {
+            args.push("-p=1");
+        }
+        args.extend(PACKAGES);
+
+        let mut done = 0;
+        self.run(&args, quit, &mut |name| {
+            done = total.min(done + 1);
+            let name = name.into();
+            *lock(state) = State::Building { done, total, name };
+        })?;
+        Ok(())
+    }
+}
+
+impl Dependencies for Kit {
+    const RECOUNTS: bool = false;
+
+    fn dir(&self) -> &Path {
+        &self.dir
+    }
+
+    fn dependencies_key(&self) -> String {
+        format!("{} {}", self.version(), self.needs_race_detector)
+    }
+
+    fn is_built(&self) -> bool {
+        self.has_driver() && !self.lacks_race_detector()
+    }
+
+    fn build(&self, is_early: bool, quit: &Cancel, state: &Mutex<State>) -> Result<(), JudgeError> {
+        fs_util::create_dir_all(&self.dir)?;
+        let path = self.dir.with_extension("lock");
+        let _lock = take_turn(state, |on| locks::lock(&path, quit, on))?;
+
+        if !self.has_driver() {
+            self.build_driver(is_early, quit, state)?;
+        }
+        if self.lacks_race_detector() {
+            self.build_race_detector(is_early, quit, state)?;
+        }
         Ok(())
     }
 }

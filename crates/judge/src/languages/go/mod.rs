@@ -10,7 +10,7 @@ use std::path::{Path, PathBuf};
 use std::time::Duration;
 
 use backlings_base::supervise::{Job, Limits};
-use backlings_course::{Course, go};
+use backlings_course::{Course, Exercise, go};
 
 use super::driver;
 use crate::context::staging::Stage;
@@ -25,8 +25,8 @@ const BUILD_LIMITS: Limits = Limits {
 };
 
 /// Starts building the kit in the background. Returns whether there is nothing left to do.
-pub(crate) fn prepare(judge: &Judge, course: &Course) -> bool {
-    let kit = Kit::new(judge, course).ok();
+pub(crate) fn prepare(judge: &Judge, course: &Course, exercise: &Exercise) -> bool {
+    let kit = Kit::new(judge, course, exercise).ok();
     kit.is_none_or(|kit| judge.first_builds.prepare(&kit))
 }
 
@@ -36,7 +36,7 @@ pub(crate) fn run(request: &Request<'_>) -> driver::Run {
     let course = request.course;
     let exercise = request.exercise;
 
-    let kit = Kit::new(judge, course)?;
+    let kit = Kit::new(judge, course, exercise)?;
     let dependent = Dependent::Group("the Go exercises".into());
     request.wait_for(&kit, &dependent)?;
 
