@@ -10,6 +10,7 @@ use backlings_base::sync::lock;
 use serde::Deserialize;
 
 use super::build::Build;
+use super::build_script;
 use super::cargo_config::{self, Place};
 use super::first_builds::State;
 use crate::EnvironmentError;
@@ -141,6 +142,12 @@ fn failure(build: &Build, outcome: &Outcome) -> EnvironmentError {
     let text = outcome.stderr.text();
     let mentions = |chunk: &str| text.contains(chunk);
     let known_remedy = remedy(&text);
+    if known_remedy.is_none()
+        && let Some(error) = build_script::failure(&text, &build.target)
+    {
+        return error;
+    }
+
     let help = if let Some(known_remedy) = &known_remedy {
         known_remedy.as_str()
     } else if mentions("could not parse TOML") || mentions("could not load Cargo configuration") {
@@ -148,7 +155,7 @@ fn failure(build: &Build, outcome: &Outcome) -> EnvironmentError {
     } else if is_offline(&text) {
         "these crates must be downloaded once: connect to the network, then save again \
          (exercises in other dependency groups still work)"
-    } else if mentions("linker") || mentions("failed to run custom build command") {
+    } else if mentions("linker") {
         INSTALL_C_TOOLCHAIN
     } else {
         "see cargo's message above, or run `backlings doctor` to check the toolchain"

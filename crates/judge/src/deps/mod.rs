@@ -2,6 +2,7 @@
 //! background.
 
 mod build;
+pub(crate) mod build_script;
 pub(super) mod cargo;
 pub(super) mod cargo_config;
 pub(crate) mod first_builds;

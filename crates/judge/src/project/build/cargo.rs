@@ -7,6 +7,7 @@ use backlings_base::supervise::{Cancel, ExitKind, Outcome, Stream, Termination};
 use backlings_course::project::config::CONFIG;
 
 use super::{Build, Built, Place, Progress};
+use crate::deps::build_script;
 use crate::deps::cargo::Message;
 use crate::external::line_buffer::by_line;
 use crate::toolchains::rust::rustc::{self, Compiled};
@@ -215,7 +216,13 @@ impl Build {
                  on the project, so you can work on them in the meantime",
             ));
         }
-        self.command_failed(outcome, &text)
+
+        // A lack of disk space or memory explains a failed script too, so that is checked first.
+        let diagnostic = self.command_failed(outcome, &text)?;
+        match build_script::failure(&text, &self.dir) {
+            Some(error) => Err(error),
+            None => Ok(diagnostic),
+        }
     }
 }
 
