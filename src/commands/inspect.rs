@@ -149,8 +149,9 @@ fn incident<'a>(context: &'a Context, name: Option<&str>) -> anyhow::Result<&'a 
         if let Some(incident) = last_inspected {
             return Ok(incident);
         }
-        let kind = ["an incident", "incidents"];
-        return Err(wrong_kind(course, exercise, kind, Exercise::is_incident).into());
+        let kind = ["an incident", "incidents or stages to inspect"];
+        let can_inspect = |other: &Exercise| course.can_inspect(other);
+        return Err(wrong_kind(course, exercise, kind, can_inspect).into());
     }
     let Some(last_incident) = last_inspected else {
         return Ok(exercise);

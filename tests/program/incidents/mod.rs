@@ -89,11 +89,7 @@ fn failures_are_explained() {
     let spec = course_file(&project, "exercises", "exercise.toml");
     replace(spec, "hints = []", "limits = { seconds = 1 }");
     let project = start(project);
-    assert_fails(
-        &project.run(&["inspect", "plain"]),
-        2,
-        "are incidents: outage",
-    );
+    assert_fails(&project.run(&["inspect", "plain"]), 2, "to inspect: outage");
     assert_fails(
         &inspect(&project, &["--query", "up"]),
         2,

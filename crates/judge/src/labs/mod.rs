@@ -81,9 +81,10 @@ impl Servers {
         servers: &[LabServer],
         job: &mut Job,
         cancel: &Cancel,
+        on: &mut dyn FnMut(JudgeStep),
     ) -> Result<Vec<Lease<'_>>, JudgeError> {
         let mut leases = self.lease_all(servers)?;
-        set_urls(&mut job.env, &ready(&mut leases, cancel, &mut |_| {})?);
+        set_urls(&mut job.env, &ready(&mut leases, cancel, on)?);
         Ok(leases)
     }
 

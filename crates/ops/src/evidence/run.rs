@@ -55,7 +55,9 @@ pub(super) fn run_evidence_test(
         },
     };
 
-    let _leases = judge.servers().connect(&build.servers, &mut job, cancel)?;
+    let _leases = judge
+        .servers()
+        .connect(&build.servers, &mut job, cancel, &mut |_| {})?;
     let outcome = prebuilt::run_tests(judge.supervisor(), &job, cancel, &mut |_, _| {})?;
     Ok(outcome)
 }

@@ -8,7 +8,7 @@ use backlings_base::supervise::{Cancel, Job, Stream, Termination};
 use backlings_course::{Exercise, PORT_VARIABLE, ServerTest};
 use backlings_judge::line_buffer::by_line;
 use backlings_judge::{
-    BACKTRACE_NOTE, Judge, JudgeError, ServerBuild, clean_env, prebuilt, set_env,
+    BACKTRACE_NOTE, Judge, JudgeError, JudgeStep, ServerBuild, clean_env, prebuilt, set_env,
 };
 
 use super::limits::server_limits;
@@ -58,7 +58,14 @@ pub fn run_server_test(
         scratch: Some(judge.cache_dir("tmp")?),
         limits: server_limits(exercise),
     };
-    let _leases = judge.servers().connect(&servers, &mut job, cancel)?;
+    let announce = &mut |step| {
+        if let JudgeStep::StartingServer(server) = step {
+            print(&format!("Starting {}…", server.product()));
+        }
+    };
+    let _leases = judge
+        .servers()
+        .connect(&servers, &mut job, cancel, announce)?;
     job.env.extend(configuration);
 
     let has_learner_code = !exercise.edits_project() && exercise.needs().writes.is_some();

@@ -206,10 +206,10 @@ impl Checker<'_> {
         let cancel = Cancel::new();
         // A lab is always alone in its batch.
         let servers = exercises[0].needs().servers;
-        let _leases = self
-            .judge
-            .servers()
-            .connect(servers, &mut cargo_job, &cancel)?;
+        let _leases =
+            self.judge
+                .servers()
+                .connect(servers, &mut cargo_job, &cancel, &mut |_| {})?;
 
         let mut stdout_bytes = Vec::new();
         let mut stderr_bytes = Vec::new();
