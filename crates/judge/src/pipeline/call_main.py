@@ -13,7 +13,7 @@ class Main(unittest.TestCase):
         directory, name = os.path.split(__file__)
         path = os.path.join(directory, name.removeprefix("test_"))
         with open(path, "rb") as file:
-            code = compile(file.read(), path, "exec")
+            code = compile(file.read(), path, "exec", dont_inherit=True)
 
         script = sys.modules["__main__"] = ModuleType("__main__")
         script.__file__ = sys.argv[0] = path

@@ -7,7 +7,7 @@ use backlings_base::supervise::Cancelled;
 use backlings_course::{Course, Exercise, ExerciseKind, File, Runner, go};
 
 use super::rerun::hangs;
-use crate::cache::BINARIES;
+use crate::cache::{BINARIES, STAGE};
 use crate::context::plan::COMPLETE;
 use crate::runner::PRINTED_TOO_MUCH;
 use crate::sources::source_lines;
@@ -105,8 +105,12 @@ impl Request<'_> {
             .map(|output| output.trim_end())
             .filter(|output| !output.is_empty())
             .collect();
+
+        // A stack trace must lead to the file that the learner edits, and not to its staged copy.
+        let staged_root = judge.cache.join(STAGE).display().to_string();
+        let root = judge.dir().display().to_string();
         Ok(MainRun {
-            output: parts.join("\n"),
+            output: parts.join("\n").replace(&staged_root, &root),
             ending,
         })
     }

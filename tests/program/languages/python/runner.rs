@@ -378,7 +378,13 @@ fn slow_python_watch_mode_runs_a_main_block_once_it_differs_from_the_stubs() {
     terminal.wait_for_text("2 of 2 tests failed");
     assert!(!terminal.redraw().contains("your main"));
 
-    write(&own_file(&project), &(source + "    [][0]\n"));
+    write(&own_file(&project), &format!("{source}    [][0]\n"));
     let screen = terminal.wait_for_text("double.py:6");
     assert_has_all(&screen, &["mine is 7", "IndexError"]);
+
+    // As under `python3`, annotations aren't strings, and the file is the learner's own.
+    let script = "    def half(n: int): ...\n    print(__file__, half.__annotations__)\n";
+    write(&own_file(&project), &format!("{source}{script}"));
+    let screen = terminal.wait_for_text("'int'>");
+    assert!(!screen.contains("cache"), "{screen}");
 }
