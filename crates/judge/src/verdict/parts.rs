@@ -1,6 +1,6 @@
 //! Works out which parts of a long exercise a verdict passes.
 
-use crate::{Failure, Verdict};
+use crate::{Failure, Verdict, VerdictKind};
 
 impl Verdict {
     /// Returns the number of the part that a test belongs to. The learner's own tests have none.
@@ -27,9 +27,21 @@ impl Verdict {
         self.failing_part().map(|number| number - 1)
     }
 
-    /// Returns the number of the [failing](Self::failing_part) part if it has passed before.
+    /// Returns the number of the part that the verdict is about. That is the [failing](Self::failing_part)
+    /// one, unless it has passed before, and only didn't finish because a later test's timeout stopped the run.
+    pub fn reported_part(&self) -> Option<usize> {
+        let failing = self.failing_part()?;
+        if self.kind != VerdictKind::TestsFailed || failing > self.parts_passed_before {
+            return Some(failing);
+        }
+
+        let failed = self.failures.iter().filter_map(|it| self.part_of(&it.test));
+        Some(failed.min().unwrap_or(failing))
+    }
+
+    /// Returns the number of the [reported](Self::reported_part) part if it has passed before.
     pub fn broken_part(&self) -> Option<usize> {
-        self.failing_part()
+        self.reported_part()
             .filter(|&number| number <= self.parts_passed_before)
     }
 
@@ -41,5 +53,30 @@ impl Verdict {
         let shows_all = self.failing_part().is_none();
         let failures = self.failures.iter();
         failures.filter(move |failure| shows_all || part(failure) <= first)
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_part_that_only_did_not_finish_is_not_broken() {
+        let parts = r#"[{"title": "A", "tests": ["a"]}, {"title": "B", "tests": ["b"]}]"#;
+        let verdict = Verdict {
+            kind: VerdictKind::TestsFailed,
+            parts: serde_json::from_str(parts).unwrap(),
+            parts_passed_before: 1,
+            expected: vec!["a".into(), "b".into()],
+            failures: vec![Failure {
+                test: "b".into(),
+                ..Failure::default()
+            }],
+            ..Verdict::default()
+        };
+
+        assert_eq!(verdict.reported_part(), Some(2));
+        assert_eq!(verdict.broken_part(), None);
+        assert_eq!(verdict.passed_parts(), Some(0));
     }
 }
