@@ -87,7 +87,7 @@ fn a_part_names_its_files_if_the_project_has_the_starters_layout() {
     let shown = project.unwrapped(&["show", "one"]).replace('`', "");
     assert_has(
         &shown,
-        "Go north. Edit src/main.rs and src/north.rs (new) in projects/counter.",
+        "Go north. Edit src/main.rs and src/north.rs (new, optional) in projects/counter.",
     );
 
     fs::rename(project.own("src/main.rs"), project.own("server.rs")).unwrap();

@@ -27,7 +27,14 @@ impl FilesToEdit {
     pub fn describe(&self, part: usize) -> Option<String> {
         let mut names = Vec::new();
         for file in self.by_part.get(part - 1)? {
-            let remark = if file.is_new { " (new)" } else { "" };
+            // New code can go into an existing file, but a migration needs its own.
+            let remark = if !file.is_new {
+                ""
+            } else if file.name.ends_with(".sql") {
+                " (new)"
+            } else {
+                " (new, optional)"
+            };
             names.push(format!("`{}`{remark}", file.name));
         }
         if names.is_empty() {
@@ -119,7 +126,7 @@ mod tests {
     fn the_files_follow_what_the_project_has() {
         assert_eq!(
             describe(&["a.go", "c.go"]).unwrap(),
-            "Edit `a.go`, `b.go` (new) and `c.go` in `shop`."
+            "Edit `a.go`, `b.go` (new, optional) and `c.go` in `shop`."
         );
         assert_eq!(
             describe(&["a.go", "b.go", "c.go"]).unwrap(),
