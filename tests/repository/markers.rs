@@ -256,11 +256,8 @@ fn traffic_and_asides_in_reports() {
 
 #[test]
 fn hangs_and_exits() {
-    assert_written(markers::NOT_LISTENING, &["subprocess/src/readiness.rs"]);
-    assert_written(markers::AWAITED_CLOSE, &["socketbed/src/receive.rs"]);
     assert_written(markers::STACKS_LABEL, &["subprocess/src/stacks.rs"]);
     assert_written(markers::BUSY_PROGRAM, &["subprocess/src/stacks.rs"]);
-    assert_written(markers::NO_HTTP_RESPONSE, &["blackbox/src/http.rs"]);
     assert_written(markers::EXIT_STATUS, &["subprocess/src/process.rs"]);
 }
 

@@ -8,11 +8,7 @@ use backlings_judge::{
 };
 
 use crate::traces::exercise::{self, STOPPED_IN_LOOP};
-
-const RUST_BLOCKED: &str = "Look for a Mutex that is locked again while its guard is alive, a `recv` \
-    whose Sender is never dropped, or a Condvar that is never notified.";
-const RUST_BUSY: &str = "Look for a loop whose condition never changes, or a recursion that solves \
-    the same subproblem many times.";
+use crate::traces::{CpuUse, without_stacks};
 
 /// Adds what the rerun found to the verdict. Returns the remedy if the rerun proved what the cause is.
 pub(crate) fn explain(request: &Request<'_>, verdict: &mut Verdict) -> Option<String> {
@@ -77,16 +73,14 @@ fn add_hang(request: &Request<'_>, hang: Hang, verdict: &mut Verdict) {
 }
 
 fn trace(request: &Request<'_>, state: &HangState) -> Option<Trace> {
-    let (summary, frame) = match state {
-        HangState::Blocked => (RUST_BLOCKED, None),
-        HangState::Busy => (RUST_BUSY, None),
-        HangState::InLoop(start) => (STOPPED_IN_LOOP, Some(exercise::frame(request, start)?)),
-        HangState::At(locations) => return exercise::hang(request, locations),
-    };
-
-    Some(Trace {
-        kind: TraceKind::Hang,
-        summary: summary.into(),
-        frame,
-    })
+    match state {
+        HangState::Blocked => Some(without_stacks(CpuUse::Idle)),
+        HangState::Busy => Some(without_stacks(CpuUse::Busy)),
+        HangState::At(locations) => exercise::hang(request, locations),
+        HangState::InLoop(start) => Some(Trace {
+            kind: TraceKind::Hang,
+            summary: STOPPED_IN_LOOP.into(),
+            frame: Some(exercise::frame(request, start)?),
+        }),
+    }
 }

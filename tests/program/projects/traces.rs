@@ -39,6 +39,12 @@ func main() {
 }
 "#;
 
+const LIBRARY_PANIC: &str = r#"fn main() {
+    let mut bytes = vec![0; 4];
+    bytes.drain(..std::env::args().count() + 4);
+}
+"#;
+
 /// Runs `stage` on a project with one source file, and returns the output.
 fn run(project: &TestProject, stage: &str, config: &str, file: &str, code: &str) -> String {
     let (name, _) = stage.split_once('_').unwrap();
@@ -85,4 +91,18 @@ fn deep_traces_name_the_line_that_crashes_or_hangs() {
 
     assert_has(&output, "from a channel");
     assert_has(&output, "/main.go:5");
+}
+
+#[test]
+#[ignore = "slow tier"]
+fn slow_a_rust_services_panic_inside_a_library_has_the_learners_line() {
+    let project = TestProject::official(&["--roadmap=junior", "--language=rust"]);
+    write(
+        &project.workspace().join("projects/chat/src/main.rs"),
+        LIBRARY_PANIC,
+    );
+
+    let output = project.fail(1, &["run", "chat_echo"]);
+
+    assert_has(&output, "projects/chat/src/main.rs:3");
 }

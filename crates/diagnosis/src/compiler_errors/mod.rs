@@ -1,5 +1,6 @@
 //! Finds help for a compiler error: a hint about it, or where it is taught.
 
+mod held_value;
 mod relocate;
 
 use std::cmp::Reverse;

@@ -5,20 +5,25 @@ use backlings_base::text::{has_word, is_word_break};
 use backlings_course::{Course, Exercise, File, Runner};
 use backlings_judge::{Diagnostic, Level, Location, Sources, Verdict};
 
-use super::errors;
+use super::{errors, held_value};
 
 /// How many lines before an error are searched for a use of a changed declaration.
 const CONTEXT_LINES: usize = 12;
 const RUST_KEYWORDS: [&str; 7] = ["fn", "struct", "enum", "trait", "type", "const", "static"];
 const GO_KEYWORDS: [&str; 4] = ["func", "type", "const", "var"];
 
-/// Points each error in a provided file to the learner's line, if one can be found.
+/// Points each error that is reported elsewhere to the learner's line, if one can be found.
 pub fn relocate_errors(
     course: &Course,
     exercise: &Exercise,
     sources: &Sources,
     verdict: &mut Verdict,
 ) {
+    verdict
+        .diagnostics
+        .iter_mut()
+        .for_each(held_value::relocate);
+
     let is_compiled = matches!(exercise.runner(), Runner::Rust | Runner::Go);
     if !is_compiled || exercise.edits_project() || errors(verdict).next().is_none() {
         return;

@@ -111,6 +111,21 @@ pub(super) fn most_suspect(stacks: &[Stack<'_>], cpu: CpuUse) -> Option<Trace> {
     })
 }
 
+/// Describes a hang in Rust, which can't print its stacks on request. The course's advice has the usual
+/// reasons.
+pub(crate) fn without_stacks(cpu: CpuUse) -> Trace {
+    let summary = match cpu {
+        CpuUse::Busy => "Your code keeps using the CPU.",
+        CpuUse::Idle => "Your code is blocked, and uses no CPU.",
+    };
+
+    Trace {
+        kind: TraceKind::Hang,
+        summary: summary.into(),
+        frame: None,
+    }
+}
+
 fn describe(activity: Activity, cpu: CpuUse) -> &'static str {
     match activity {
         Activity::Accepting | Activity::Waiting => "Your code is blocked, waiting at this line.",

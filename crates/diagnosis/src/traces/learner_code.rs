@@ -43,7 +43,10 @@ impl<'a> LearnerCode<'a> {
     }
 
     pub(super) fn line(&self, path: &str, number: usize) -> Option<SourceLine<'a>> {
-        let path = path.replace('\\', "/");
+        let path = match path.strip_prefix("file://") {
+            Some(url_path) => percent_decoded(url_path),
+            None => path.replace('\\', "/"),
+        };
         let mut prefixes = self.prefixes.iter();
         let name = prefixes
             .find_map(|prefix| path.strip_prefix(prefix))
@@ -62,6 +65,19 @@ impl<'a> LearnerCode<'a> {
         self.line(&location.path, location.line?)
     }
 
+    /// Finds the last of the learner's files in `text` that a line number follows, in any format:
+    /// `app.py:3`, `"app.py", line 3` or `"file": "app.py", "lineno": 3`.
+    pub(super) fn last_mention(&self, text: &str) -> Option<SourceLine<'a>> {
+        let text = self.shorten_paths(text);
+        let is_separator = |it: char| it.is_whitespace() || "\"'=:,()[]{}".contains(it);
+        let is_label = |word: &str| ["line", "lineno", "line_number"].contains(&word);
+
+        let words = text.split(is_separator);
+        let words = Vec::from_iter(words.filter(|word| !word.is_empty() && !is_label(word)));
+        let mut pairs = words.windows(2).rev();
+        pairs.find_map(|pair| self.line(pair[0], pair[1].parse().ok()?))
+    }
+
     /// Looks up `name:line`, if only one directory has a file of that name.
     pub(super) fn locate_by_name(&self, location: &str) -> Option<SourceLine<'a>> {
         let location = Location::from(location);
@@ -76,20 +92,22 @@ impl<'a> LearnerCode<'a> {
         }
     }
 
-    /// Returns the only line that starts with `definition` and follows a Python decorator.
-    pub(super) fn decorated_line(&self, definition: &str) -> Option<SourceLine<'a>> {
+    /// Returns the only line that matches in the files whose names end with `suffix`. `matches` gets
+    /// the line before it and the line itself, without their indentation.
+    pub(super) fn only_line(
+        &self,
+        suffix: &str,
+        matches: impl Fn(&str, &str) -> bool,
+    ) -> Option<SourceLine<'a>> {
         let mut found = Vec::new();
-        for file in self
-            .files
-            .values()
-            .filter(|file| file.name.ends_with(".py"))
-        {
+        for file in self.files.values().filter(|it| it.name.ends_with(suffix)) {
             let text = file.text();
-            let lines = Vec::from_iter(text.lines().map(str::trim_start));
-            for (number, pair) in (2..).zip(lines.windows(2)) {
-                if pair[0].starts_with('@') && pair[1].starts_with(definition) {
+            let mut previous = "";
+            for (number, line) in (1..).zip(text.lines().map(str::trim)) {
+                if matches(previous, line) {
                     found.extend(self.line(&file.name, number));
                 }
+                previous = line;
             }
         }
         (found.len() == 1).then(|| found[0])
@@ -100,6 +118,18 @@ impl<'a> LearnerCode<'a> {
         let prefixes = self.prefixes.iter();
         prefixes.fold(text.into(), |text, prefix| text.replace(prefix, ""))
     }
+}
+
+/// Replaces the escapes in a URL's path, such as `%20`.
+fn percent_decoded(path: &str) -> String {
+    let mut parts = path.split('%');
+    let mut bytes = Vec::from(parts.next().unwrap_or_default());
+    for part in parts {
+        let (digits, rest) = part.split_at_checked(2).unwrap_or_default();
+        bytes.extend(u8::from_str_radix(digits, 16).ok());
+        bytes.extend(rest.bytes());
+    }
+    String::from_utf8_lossy(&bytes).into_owned()
 }
 
 impl SourceLine<'_> {

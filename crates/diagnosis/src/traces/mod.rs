@@ -19,9 +19,8 @@ mod structured;
 #[cfg(test)]
 mod tests;
 
-use hang::CpuUse;
+pub(crate) use hang::{CpuUse, without_stacks};
 use learner_code::LearnerCode;
-use rust::usual_reasons_for_hang;
 
 /// How much is read at each end of the output.
 const KEPT_BYTES: usize = 128 << 10;
@@ -74,7 +73,8 @@ impl<'a> Output<'a> {
     /// Returns the lines without the frames of libraries, and with short paths.
     pub(crate) fn without_library_frames(&self) -> Vec<String> {
         let lines = python::without_library_frames(&self.lines(), self.code);
-        let mut lines = go::without_library_frames(&lines, self.code);
+        let lines = go::without_library_frames(&lines, self.code);
+        let mut lines = rust::without_library_frames(&lines, self.code);
         lines.retain(|line| !line.trim().is_empty() && !node::is_library_frame(line, self.code));
 
         let shorten = |line| self.code.shorten_paths(line).replace('\t', "  ");

@@ -18,7 +18,7 @@ fn location(line: &str) -> Option<&str> {
     let in_parentheses = call.strip_suffix(')').and_then(|it| it.split_once(" ("));
     let location = in_parentheses.map_or(call, |(_, location)| location);
     // Rust's backtraces have similar lines.
-    (!location.contains(".rs:")).then(|| location.trim_start_matches("file://"))
+    (!location.contains(".rs:")).then_some(location)
 }
 
 pub(super) fn is_frame(line: &str) -> bool {
@@ -44,9 +44,8 @@ fn error<'a>(block: &[&str], code: &LearnerCode<'a>) -> Option<Reported<'a>> {
 
     // A syntax error's location is above the message, and not among the frames.
     let frames = frames.iter().filter_map(|line| location(line));
-    let above = recent().map(|line| line.trim_start_matches("file://"));
     let source = frames
-        .chain(above)
+        .chain(recent().copied())
         .find_map(|location| code.locate(location));
     Some(Reported::error(&code.shorten_paths(message), source))
 }

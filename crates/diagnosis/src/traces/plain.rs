@@ -1,9 +1,12 @@
-//! Picks a line from a log that has no stack trace in a known format.
+//! Finds the error and the learner's line in any logger's output, whatever its format.
+//!
+//! A stack trace lists its innermost frame next to the error: above it in Python, and below it in
+//! other languages. So the learner's line is the closest one that belongs to the same message.
 
 use backlings_judge::{Trace, markers};
 
 use super::error::Reported;
-use super::learner_code::LearnerCode;
+use super::learner_code::{LearnerCode, SourceLine};
 use super::structured;
 
 /// Older lines are unlikely to be about the failure.
@@ -28,22 +31,50 @@ const ROUTINE: [&str; 11] = [
 ];
 
 pub(super) fn logged_error(lines: &[&str], code: &LearnerCode<'_>) -> Option<Trace> {
-    let line = recent_messages(lines).find(|line| has_any(line, &ERROR_WORDS))?;
-    Some(trace(line, code))
+    let error = recent_messages(lines).find(|&index| has_any(lines[index], &ERROR_WORDS));
+
+    // The error may be indented, and the message that introduces it says less.
+    let start = error.or_else(|| recent_messages(lines).last()).unwrap_or(0);
+    let named_error = (start..lines.len()).rfind(|&index| names_error(lines[index]));
+    Some(trace(lines, named_error.or(error)?, code))
 }
 
 pub(super) fn last_message(lines: &[&str], code: &LearnerCode<'_>) -> Option<Trace> {
-    let line = recent_messages(lines).find(|line| !has_any(line, &["listening"]))?;
-    Some(trace(line, code))
+    let index = recent_messages(lines).find(|&index| !has_any(lines[index], &["listening"]))?;
+    Some(trace(lines, index, code))
 }
 
-/// Returns the newest first. An indented line continues a message.
-fn recent_messages<'t>(lines: &[&'t str]) -> impl Iterator<Item = &'t str> {
-    let newest_first = lines.iter().copied().rev();
+/// Returns the indexes of the lines that start a message, newest first.
+fn recent_messages(lines: &[&str]) -> impl Iterator<Item = usize> {
+    let is_routine = |line: &str| has_any(line, &ROUTINE) && !structured::has_error(line);
+
+    let newest_first = (0..lines.len()).rev();
     newest_first
-        .filter(|line| line.starts_with(|it: char| !it.is_whitespace()))
+        .filter(|&index| !continues_message(lines[index]))
         .take(RECENT_LINES)
-        .filter(|line| !has_any(line, &ROUTINE) || structured::has_error(line))
+        .filter(move |&index| !is_routine(lines[index]))
+}
+
+/// Returns whether a line is blank, indented, part of a drawn box or a stack frame.
+fn continues_message(line: &str) -> bool {
+    let is_drawing = |it: char| ('\u{2500}'..='\u{257f}').contains(&it);
+    line.is_empty()
+        || line.starts_with(char::is_whitespace)
+        || line.starts_with(is_drawing)
+        || is_frame(line)
+}
+
+/// Recognizes a line that starts with a location, such as `/app/main.go:12`.
+fn is_frame(line: &str) -> bool {
+    let word = line.split(' ').next().unwrap_or_default();
+    let number = word.rsplit(':').next().unwrap_or_default();
+    word.contains('/') && word.contains('.') && number.parse::<usize>().is_ok()
+}
+
+/// Recognizes `panic: ...` and `TypeError: ...`.
+fn names_error(line: &str) -> bool {
+    let word = line.split_whitespace().next().unwrap_or_default();
+    word == "panic:" || word.ends_with("Error:") || word.ends_with("Exception:")
 }
 
 fn has_any(line: &str, words: &[&str]) -> bool {
@@ -51,10 +82,36 @@ fn has_any(line: &str, words: &[&str]) -> bool {
     words.iter().any(|word| line.contains(word))
 }
 
-fn trace(line: &str, code: &LearnerCode<'_>) -> Trace {
-    let mut words = line.split([' ', '=', '"', '(', ')']);
-    let source = words.find_map(|word| code.locate(word.trim_end_matches(':')));
+/// Describes the message on the line with this index.
+fn trace(lines: &[&str], mut index: usize, code: &LearnerCode<'_>) -> Trace {
+    let mut message = structured::message(lines[index]);
 
-    let message = code.shorten_paths(&structured::message(line));
-    Reported::error(&message, source).into_trace()
+    // A heading such as `panic recovered:` continues on the last line before its stack trace.
+    let following = &lines[index + 1..];
+    if message.ends_with(':')
+        && let Some(length @ 1..) = following.iter().position(|line| is_frame(line))
+    {
+        index += length;
+        message = format!("{message} {}", lines[index].trim());
+    }
+
+    let source = closest_line(lines, index, code);
+    Reported::error(&code.shorten_paths(&message), source).into_trace()
+}
+
+fn closest_line<'a>(
+    lines: &[&str],
+    index: usize,
+    code: &LearnerCode<'a>,
+) -> Option<SourceLine<'a>> {
+    let below = lines[index + 1..]
+        .iter()
+        .take_while(|it| continues_message(it));
+    let mut same_message = Vec::from_iter([&lines[index]].into_iter().chain(below));
+    if names_error(lines[index]) {
+        let above = lines[..index].iter().rev();
+        same_message.extend(above.take_while(|it| continues_message(it)));
+    }
+
+    same_message.iter().find_map(|line| code.last_mention(line))
 }

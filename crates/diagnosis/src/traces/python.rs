@@ -6,6 +6,7 @@ use super::learner_code::{LearnerCode, SourceLine};
 
 const TRACEBACK_HEADING: &str = "Traceback (most recent call last):";
 const STACK_HEADING: &str = " (most recent call first):";
+const TASK_HEADING: &str = "Task ";
 
 /// The lines between two chained exceptions start with one of these.
 const CHAIN_LINKS: [&str; 2] = [
@@ -40,10 +41,10 @@ struct Call<'t> {
 }
 
 impl<'t> Call<'t> {
-    /// Parses `File "app.py", line 3, in main`. A syntax error has no function.
+    /// Parses `File "app.py", line 3, in main`, after any margin. A syntax error has no function.
     fn parse(line: &'t str) -> Option<Self> {
-        let rest = without_group_margin(line)
-            .trim_start()
+        let rest = line
+            .trim_start_matches(|it: char| !it.is_alphanumeric())
             .strip_prefix("File \"")?;
         let (path, rest) = rest.split_once("\", line ")?;
         let (number, function) = rest.split_once(" in ").unwrap_or((rest, ""));
@@ -136,7 +137,10 @@ fn view_function<'a>(line: &str, code: &LearnerCode<'a>) -> Option<SourceLine<'a
     let rest = line.strip_prefix("TypeError: The view function for '")?;
     let (endpoint, _) = rest.split_once('\'')?;
     let name = endpoint.rsplit('.').next()?;
-    code.decorated_line(&format!("def {name}("))
+    let definition = format!("def {name}(");
+    code.only_line(".py", |previous, line| {
+        previous.starts_with('@') && line.starts_with(&definition)
+    })
 }
 
 /// Combines two chained exceptions. One that never passed through the learner's code is a library's
@@ -169,12 +173,35 @@ fn warning<'a>(line: &str, code: &LearnerCode<'a>) -> Option<Reported<'a>> {
 pub(super) fn stacks<'a>(lines: &[&str], code: &LearnerCode<'a>, cpu: CpuUse) -> Vec<Stack<'a>> {
     let is_heading =
         |line: &str| line.ends_with(STACK_HEADING) || line.ends_with(TRACEBACK_HEADING);
-    lines
+    let mut stacks: Vec<Stack<'a>> = lines
         .chunk_by(|_, next| !is_heading(next))
         .filter(|block| block[0].ends_with(STACK_HEADING))
         .take(MAX_STACKS)
         .map(|block| stack(block, code, cpu))
-        .collect()
+        .collect();
+
+    // If there are tasks and the main thread isn't running one, it is waiting in the event loop.
+    let has_tasks = lines.iter().any(|line| line.starts_with(TASK_HEADING));
+    if has_tasks && let Some(main) = stacks.iter_mut().find(|it| it.role == Role::Main) {
+        main.activity = Activity::Accepting;
+    }
+    stacks
+}
+
+/// Returns whether a library has called the learner's code, as a server calls a handler. Starting
+/// a thread and importing a module don't count.
+fn is_called_by_library(calls: &[Call<'_>], code: &LearnerCode<'_>) -> bool {
+    let only_starts_code = |call: &Call<'_>| {
+        call.path.starts_with('<')
+            || ["threading.py", "runpy.py"]
+                .iter()
+                .any(|it| call.path.ends_with(it))
+    };
+
+    calls.windows(2).any(|pair| {
+        let (callee, caller) = (&pair[0], &pair[1]);
+        callee.locate(code).is_some() && caller.locate(code).is_none() && !only_starts_code(caller)
+    })
 }
 
 fn stack<'a>(block: &[&str], code: &LearnerCode<'a>, cpu: CpuUse) -> Stack<'a> {
@@ -184,11 +211,7 @@ fn stack<'a>(block: &[&str], code: &LearnerCode<'a>, cpu: CpuUse) -> Stack<'a> {
 
     let is_main = heading.starts_with("Main thread");
     let has_connection = heading.contains("with a connection");
-    // Under Gunicorn or asyncio, the main thread also runs handlers.
-    let is_dispatched = calls
-        .iter()
-        .any(|call| ["_run_once", "handle_request"].contains(&call.function));
-    let role = if is_dispatched || has_connection && !is_main {
+    let role = if is_called_by_library(&calls, code) || has_connection && !is_main {
         Role::Handler
     } else if is_main {
         Role::Main
@@ -197,7 +220,7 @@ fn stack<'a>(block: &[&str], code: &LearnerCode<'a>, cpu: CpuUse) -> Stack<'a> {
     };
 
     // The dump only lists a task while it is suspended.
-    let may_be_running = cpu == CpuUse::Busy && !heading.starts_with("Task");
+    let may_be_running = cpu == CpuUse::Busy && !heading.starts_with(TASK_HEADING);
     let activity = match known_activity(&calls, &lines) {
         Some(Activity::Sending | Activity::Writing) | None if may_be_running => Activity::Running,
         Some(activity) => activity,

@@ -1,11 +1,13 @@
 //! Parses Rust's panics, and the error that `main` returns.
 
-use backlings_judge::markers::{AWAITED_CLOSE, NOT_LISTENING};
-use backlings_judge::{Trace, TraceKind};
-
 use super::error::Reported;
-use super::hang::CpuUse;
-use super::learner_code::LearnerCode;
+use super::learner_code::{LearnerCode, SourceLine};
+
+const BACKTRACE_HEADING: &str = "stack backtrace:";
+const BACKTRACE_END: &str = "note: Some details are omitted";
+
+/// The learner's code is among this many of the innermost frames, if it is anywhere.
+const MAX_FRAMES: usize = 30;
 
 pub(super) fn is_panic(line: &str) -> bool {
     panic_location(line).is_some()
@@ -33,11 +35,16 @@ fn panic<'a>(block: &[&str], code: &LearnerCode<'a>) -> Option<Reported<'a>> {
         return None;
     };
 
-    let backtrace = rest
-        .iter()
-        .filter_map(|line| line.trim_start().strip_prefix("at "));
+    let backtrace = rest.iter().filter_map(|line| frame_location(line));
     let mut locations = [panic_location(heading)?].into_iter().chain(backtrace);
-    let source = locations.find_map(|location| code.locate(location));
+    let functions = rest.iter().filter_map(|line| frame_function(line));
+    let source = locations
+        .find_map(|location| code.locate(location))
+        .or_else(|| {
+            functions
+                .take(MAX_FRAMES)
+                .find_map(|it| definition(it, code))
+        });
 
     // Nothing marks the end of a message, but `assert_eq!` indents its values.
     let mut summary = format!("panicked: {message}");
@@ -61,30 +68,51 @@ fn error_with_causes<'a>(lines: &[&str]) -> Option<Reported<'a>> {
     Some(Reported::error(&parts.join(": "), None))
 }
 
-/// Explains a hang without stacks, which a Rust program can't print on request. `message` is the
-/// test's, and `is_http` says whether a framework handles the connections.
-pub(crate) fn usual_reasons_for_hang(message: &str, is_http: bool, cpu: CpuUse) -> Trace {
-    let summary = if cpu == CpuUse::Busy {
-        "Your program keeps using the CPU. Look for an infinite loop, such as one that doesn't \
-         advance, or that continues after `read` returns 0 at the end of the stream."
-    } else if message.contains(NOT_LISTENING) {
-        "Your program is blocked before it listens. Look for a deadlock, or a background loop that \
-         is called or awaited instead of spawned."
-    } else if is_http {
-        "Your program is blocked. The usual reason is a deadlock: it locks a `Mutex` again while a \
-         guard is alive, holds a guard across `.await`, or waits for a pooled connection or a channel."
-    } else if message.contains(AWAITED_CLOSE) {
-        "Your program is blocked. A connection stays open while any clone of its stream exists, so \
-         look for a stored clone, a thread that still waits on a channel, or a deadlock."
-    } else {
-        "Your program is idle. The usual reasons are a missing write or `flush`, a read that waits \
-         for more than was sent (`read_to_end`), a `Mutex` that is still locked (deadlock), or serving \
-         clients without a thread each."
-    };
+/// Returns the function in a backtrace's `  3: chat::serve::{{closure}}`.
+fn frame_function(line: &str) -> Option<&str> {
+    let (number, function) = line.split_once(": ")?;
+    let is_numbered = number.starts_with(' ') && number.trim().parse::<usize>().is_ok();
+    is_numbered.then_some(function)
+}
 
-    Trace {
-        kind: TraceKind::Hang,
-        summary: summary.into(),
-        frame: None,
+/// Returns the location on the line below a frame's function.
+fn frame_location(line: &str) -> Option<&str> {
+    line.trim_start().strip_prefix("at ")
+}
+
+/// Finds the definition of a frame's function. A build without debug info has no other location.
+fn definition<'a>(function: &str, code: &LearnerCode<'a>) -> Option<SourceLine<'a>> {
+    let (crate_name, path) = function.trim_start_matches('<').split_once("::")?;
+    let package = format!("name = \"{crate_name}\"");
+    code.only_line("Cargo.toml", |_, line| line.replace('-', "_") == package)?;
+
+    let name = path.rsplit("::").find(|it| !it.starts_with(['{', '<']))?;
+    let signatures = [format!("fn {name}("), format!("fn {name}<")];
+    code.only_line(".rs", |_, line| {
+        signatures.iter().any(|it| line.contains(it))
+    })
+}
+
+/// Keeps only the locations of the learner's calls in each backtrace.
+pub(super) fn without_library_frames<'t>(
+    lines: &[&'t str],
+    code: &LearnerCode<'_>,
+) -> Vec<&'t str> {
+    let mut kept = Vec::new();
+    let mut is_in_backtrace = false;
+    for &line in lines {
+        if line == BACKTRACE_HEADING || line.starts_with(BACKTRACE_END) {
+            is_in_backtrace = line == BACKTRACE_HEADING;
+            continue;
+        }
+
+        let is_library_frame = match frame_location(line) {
+            Some(location) => code.locate(location).is_none(),
+            None => frame_function(line).is_some(),
+        };
+        if !(is_in_backtrace && is_library_frame) {
+            kept.push(line);
+        }
     }
+    kept
 }

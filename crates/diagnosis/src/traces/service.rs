@@ -3,7 +3,7 @@
 use backlings_judge::markers;
 use backlings_judge::{Failure, Section, SectionKind, Trace};
 
-use super::{CpuUse, LearnerCode, Output, usual_reasons_for_hang};
+use super::{CpuUse, LearnerCode, Output, without_stacks};
 use crate::project::Project;
 
 /// How much of a log the details keep, once the error has been found.
@@ -91,8 +91,7 @@ impl Report<'_> {
         let text = self.text(SectionKind::Stacks);
         let cpu = cpu_use(text.lines().next()?);
         if self.is_rust {
-            let is_http = self.message.contains(markers::NO_HTTP_RESPONSE);
-            return Some(usual_reasons_for_hang(self.message, is_http, cpu));
+            return Some(without_stacks(cpu));
         }
 
         // Python also prints the exceptions of tasks that nothing has awaited.
@@ -250,11 +249,11 @@ mod tests {
     }
 
     #[test]
-    fn a_panic_takes_precedence_over_the_reasons_for_a_hang() {
+    fn a_panic_takes_precedence_over_a_hang() {
         let hang = "Stacks:   The program is idle.";
         let panic = "Log:      thread 'a' panicked at src/main.rs:1:2:\n          no name";
 
-        assert!(summary(hang).unwrap().contains("flush"));
+        assert!(summary(hang).unwrap().contains("blocked"));
         assert_eq!(
             summary(&format!("{panic}\n{hang}")).unwrap(),
             "panicked: no name"

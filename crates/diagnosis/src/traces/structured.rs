@@ -4,7 +4,7 @@
 //! a prefix, or have lost its middle.
 
 const MESSAGE_KEYS: [&str; 3] = ["msg", "message", "event"];
-const ERROR_KEYS: [&str; 5] = ["error", "err", "cause", "panic", "exception"];
+const ERROR_KEYS: [&str; 6] = ["error", "err", "cause", "panic", "exception", "exc_value"];
 
 /// Moves each string that contains a stack frame to the lines below, and leaves `""` in its place.
 pub(super) fn unfold(line: &str, is_frame: fn(&str) -> bool) -> String {

@@ -139,6 +139,93 @@ fn a_log_without_a_stack_trace_falls_back_to_its_error_line() {
 }
 
 #[test]
+fn the_error_and_the_learners_line_are_found_in_any_loggers_format() {
+    let boxed = "╭─ Traceback ─╮\n│ /app/server.py:7 in run │\n│ /app/server.py:9 in talk │\n╰──╯\nTypeError: no";
+    let indented = format!(
+        "[09:00] ERROR ended server.py:3\n  {}",
+        boxed.replace('\n', "\n  ")
+    );
+    for (log, summary, line) in [
+        (
+            "listening\n\n panic: no\n \n -> main.count\n ->   /app/main.go:9\n\n    /app/main.go:30",
+            "panic: no",
+            Some(9),
+        ),
+        (
+            "[Recovery] panic recovered:\nGET / HTTP/1.1\n\nno\n/go/runtime/panic.go:7 (0x1)\n\tgopanic: fn()\n/app/main.go:9 (0x2)",
+            "panic recovered: no",
+            Some(9),
+        ),
+        (&format!("[error] ended\n{boxed}"), "TypeError: no", Some(9)),
+        (&indented, "TypeError: no", Some(9)),
+        (
+            "Traceback (most recent call last):\n> File \"/app/server.py\", line 9, in talk\nTypeError: no",
+            "TypeError: no",
+            Some(9),
+        ),
+        (
+            r#"{"event": "ended", "exception": [{"exc_value": "no", "frames": [{"filename": "/app/server.py", "lineno": 7}, {"filename": "/app/server.py", "lineno": 9}]}]}"#,
+            "ended: no",
+            Some(9),
+        ),
+        (
+            "main.go:3: listening\n  on port 1\nthe query failed\nmain.go:5: bye",
+            "the query failed",
+            None,
+        ),
+    ] {
+        let trace = read(log, |output| output.error().or(output.logged_error())).expect(log);
+
+        assert!(trace.summary.ends_with(summary), "{log}: {trace:?}");
+        assert_eq!(trace.frame.map(|it| it.line), line, "{log}");
+    }
+}
+
+#[test]
+fn a_path_can_be_a_url() {
+    let files = [File::new("server.js", "parse()")];
+    let code = LearnerCode::new(Path::new("/My Café"), "projects/chat", &files);
+    let log = "TypeError: no\n    at echo (file:///My%20Caf%C3%A9/server.js:1:2)";
+
+    assert!(Output::new(log, &code).error().unwrap().frame.is_some());
+}
+
+#[test]
+fn a_panic_in_a_library_gets_the_learners_line_or_else_their_function() {
+    let files = [
+        File::new("Cargo.toml", "[package]\nname = \"my-chat\"\n"),
+        File::new(
+            "src/main.rs",
+            "fn drain() {}\nasync fn serve() {\n    bytes.drain(..9);\n}",
+        ),
+    ];
+    let code = LearnerCode::new(Path::new("/app"), "projects/chat", &files);
+    let backtrace = "thread 'a' panicked at /rustc/index.rs:1:2:\nout of range\nstack backtrace:\n   \
+        0: alloc::vec::Vec::drain\n        at /rustc/vec.rs:1:2\n   1: my_chat::serve::{{closure}}\n";
+
+    for (location, line) in [("        at ./src/main.rs:3:11\n", 3), ("", 2)] {
+        let output = Output::new(&format!("{backtrace}{location}bye"), &code);
+
+        assert_eq!(output.error().unwrap().frame.unwrap().line, line);
+        assert!(!output.without_library_frames().concat().contains("vec"));
+    }
+}
+
+#[test]
+fn a_handler_that_waits_is_blamed_instead_of_the_event_loop() {
+    let main = "Main thread (most recent call first):\n  File \"/lib/runners.py\", line 1 in run\n  \
+        File \"/app/server.py\", line 1 in <module>\nTask (most recent call first):\n";
+    let waiting = "(most recent call first):\n  File \"/lib/pool.py\", line 1 in get\n  \
+        File \"/app/server.py\", line 2 in health\n  File \"/lib/server.py\", line 1 in call\n";
+
+    for handler in ["Task", "Thread"] {
+        let dump = format!("{main}{handler} {waiting}");
+        let trace = read(&dump, |output| output.hang(CpuUse::Idle)).expect(handler);
+        assert_eq!(trace.frame.unwrap().line, 2, "{handler}");
+    }
+}
+
+#[test]
 fn an_error_is_found_at_either_end_of_a_huge_log() {
     let panic = sample("go_panic");
     for filler in [

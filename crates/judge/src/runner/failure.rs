@@ -232,12 +232,14 @@ pub fn panic(text: &str) -> Option<Panic> {
     let index = first_uncaught(&all_panics)?;
     let fatal = &all_panics[index];
 
-    // `counted::expect!` catches a panic, and repeats it along with the test's input. The caught
-    // panic has the more useful location.
-    let origin = match all_panics[..index].last() {
-        Some(previous) if fatal.repeats(previous) => previous,
-        _ => fatal,
-    };
+    // A panic that only passes on an earlier one has the less useful location.
+    let mut origin = fatal;
+    for earlier in all_panics[..index].iter().rev() {
+        if !origin.repeats(earlier) {
+            break;
+        }
+        origin = earlier;
+    }
 
     let before = &text[..origin.start];
     let after = &text[fatal.end..];
@@ -273,11 +275,14 @@ struct PrintedPanic<'a> {
 }
 
 impl PrintedPanic<'_> {
-    /// Returns whether this panic's message quotes `caught` as the actual result.
+    /// Returns whether this panic passes on `caught`. `counted::expect!` does that to add the test's
+    /// input, and so does code that unwraps the result of a Tokio task.
     fn repeats(&self, caught: &Self) -> bool {
         let first_line = caught.message.lines().next().unwrap_or_default();
         let quotation = format!("{}{first_line}", markers::CAUGHT_PANIC);
-        self.message.contains(&quotation)
+        let is_from_task = self.message.contains("JoinError::Panic(");
+
+        self.message.contains(&quotation) || is_from_task
     }
 }
 
@@ -339,6 +344,17 @@ mod tests {
             test panicked in task 'main-thread'\n\
             thread 't' panicked at a.rs:1:1:\ndeadlock\n";
         assert_eq!(failure("t".into(), output, None).output, "mine");
+    }
+
+    #[test]
+    fn a_panic_in_a_task_is_located_in_the_task() {
+        let output = "thread 't' (1) panicked at a.rs:42:9:\nno host\n\
+            thread 't' (1) panicked at a.rs:7:5:\n\
+            called `Result::unwrap()` on an `Err` value: JoinError::Panic(Id(2), \"no host\", ...)\n";
+
+        let location = failure("t".into(), output, None).location.unwrap();
+
+        assert_eq!(location.line, Some(42));
     }
 
     #[test]

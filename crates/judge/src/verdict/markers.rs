@@ -170,16 +170,6 @@ pub const STACKS_LABEL: &str = "Stacks:";
 /// Follows [`STACKS_LABEL`] unless the service is idle.
 pub const BUSY_PROGRAM: &str = "The program is using the CPU.";
 
-/// Appears in `blackbox`'s message when a handler hangs. The usual reasons in Rust depend on it.
-pub const NO_HTTP_RESPONSE: &str = "before the service began to respond";
-
-/// Appears in `subprocess`'s message when a service hangs before it listens. The usual reasons in Rust
-/// depend on it.
-pub const NOT_LISTENING: &str = "didn't accept connections";
-
-/// Appears in `socketbed`'s message when a connection stays open. The usual reasons in Rust depend on it.
-pub const AWAITED_CLOSE: &str = "to close the connection";
-
 /// Precedes the status when `subprocess` describes an exit. The end of the log then says why.
 pub const EXIT_STATUS: &str = "exited with status ";
 

@@ -2,10 +2,11 @@
 
 /// Variables that change how a correct program behaves. For example, `PYTHONSAFEPATH` hides its
 /// modules, and `GODEBUG` can turn off the router's patterns.
-pub(crate) const RUNTIME_SWITCHES: [&str; 10] = [
+pub(crate) const RUNTIME_SWITCHES: [&str; 11] = [
     "GODEBUG",
     "GOGC",
     "GOMEMLIMIT",
+    "GOTRACEBACK",
     "PYTEST_ADDOPTS",
     "PYTHONINSPECT",
     "PYTHONIOENCODING",
