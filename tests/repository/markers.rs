@@ -192,6 +192,28 @@ fn commands_that_reproduce_a_failure() {
         markers::REPRODUCTION_REMARK,
         &["blackbox/src/reproduce/mod.rs"],
     );
+    assert_each_written(
+        markers::POINTERS,
+        [
+            "seeded/src/lib.rs",
+            "raftbed/src/sim/report.rs",
+            "ordersbed/src/trace.rs",
+            "ordersbed/src/trace.rs",
+        ],
+    );
+}
+
+#[test]
+fn evidence_in_reports() {
+    assert_each_written(
+        markers::EVENT_LABELS,
+        ["gateway-api/src/report.rs", "raftbed/src/sim/report.rs"],
+    );
+    assert_written(markers::EVENT_LABELS[0], &["parcels-api/src/report.rs"]);
+    assert_each_written(markers::FINDING_LABELS, ["blackbox/src/compared.rs"; 4]);
+
+    let fault = format!("\"{}", markers::INJECTED_FAULT);
+    assert_written(&fault, &["ordersbed/src/call.rs"]);
 }
 
 #[test]

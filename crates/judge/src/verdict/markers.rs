@@ -109,6 +109,15 @@ pub const SEED_COMMAND: &str = "`backlings run EXERCISE --seed ";
 /// command to how backlings was started.
 pub const SCENARIO_HEADING: &str = "To see the evidence for this test, run:\n";
 
+/// Start the lines that only say how to reproduce a failure, or where its full record is. They give
+/// way to the evidence on a small screen.
+pub const POINTERS: [&str; 4] = [
+    CASE_LINE,
+    "Diagram for a browser: ",
+    "Every request and response: ",
+    "Replay it with ",
+];
+
 // The report of a stage's failure
 
 /// Appears in `subprocess`'s message when a service ignores `PORT`. That failure comes first.
@@ -136,6 +145,16 @@ pub const TRAFFIC_LABEL: &str = "Traffic:";
 
 /// Follows a client's name in those events. The screen prefers the last thing that a client sent.
 pub const CLIENT_SENDS: &str = " sends ";
+
+/// Label a call log or a timeline, oldest first. The screen keeps its end.
+pub const EVENT_LABELS: [&str; 2] = ["Calls:", "Events:"];
+
+/// Starts an event in which `ordersbed` injected a fault. The screen keeps the latest one.
+pub const INJECTED_FAULT: &str = "! ";
+
+/// Label the part of a response that a check in `blackbox` was about. The screen prefers it to the
+/// whole response.
+pub const FINDING_LABELS: [&str; 4] = ["Value:", "Compared:", "Differs:", "Claims:"];
 
 /// Labels the process that failed in `blackbox`'s report.
 pub const PROCESS_LABEL: &str = "Process:";

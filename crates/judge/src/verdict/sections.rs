@@ -26,8 +26,12 @@ pub enum SectionKind {
     Request,
     /// The last events on the test's connections, oldest first.
     Traffic,
+    /// A call log or a timeline, oldest first.
+    Events,
     /// The response's status and body.
     Response,
+    /// The part of the response that the failed check was about.
+    Finding,
     Expected,
     /// The value to compare with the expected one.
     Actual,
@@ -53,6 +57,8 @@ impl SectionKind {
             markers::ACTUAL_LABEL | markers::RECEIVED_LABEL => Self::Actual,
             markers::LOG_LABEL | markers::LOG_TAIL_LABEL => Self::Log,
             markers::STACKS_LABEL => Self::Stacks,
+            _ if markers::EVENT_LABELS.contains(&label) => Self::Events,
+            _ if markers::FINDING_LABELS.contains(&label) => Self::Finding,
             _ => Self::Other,
         }
     }

@@ -11,6 +11,16 @@ use crate::style::Style;
 /// How many rows of a title, a label or a suggestion keep their rank. Types can fill many more.
 const MAX_ROWS: usize = 3;
 
+/// The titles of the warnings that tend to mean a bug, as opposed to clutter such as an unused import.
+const SUSPICIOUS_WARNINGS: [&str; 6] = [
+    "unused variable",
+    "that must be used",
+    "value assigned to",
+    "is assigned to, but never used",
+    "unreachable ",
+    "without recursing",
+];
+
 /// The part of a message that a line is in.
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum Part {
@@ -60,6 +70,38 @@ pub(super) fn rows(diagnostic: &Diagnostic, format: Format<'_>) -> Vec<Row> {
         for row in rows.iter_mut().rev().take(MAX_ROWS) {
             row.rank = row.rank.min(Tier::Input.into());
         }
+    }
+    rows
+}
+
+/// Returns whether a warning may explain why a test fails.
+pub(super) fn is_suspicious(warning: &Diagnostic) -> bool {
+    let title = unstyled(warning.rendered.lines().next().unwrap_or_default());
+    SUSPICIOUS_WARNINGS.iter().any(|it| title.contains(it))
+}
+
+/// Ranks such a warning for a place below a failure, where its title and location are enough.
+pub(super) fn rows_below_failure(warning: &Diagnostic, format: Format<'_>) -> Vec<Row> {
+    let mut rows = rows(warning, format);
+    let title_rows = rows.iter().take_while(|row| row.rank.tier == Tier::Cause);
+    let title_rows = title_rows.count();
+
+    let (title, rest) = rows.split_at_mut(title_rows);
+    title
+        .iter_mut()
+        .for_each(|row| row.rank = Tier::Input.into());
+    bind(title);
+
+    if let [location, snippet @ ..] = rest {
+        location.rank = Tier::Input.at(3);
+        location.link = Link::Depends;
+        snippet
+            .iter_mut()
+            .for_each(|row| row.rank = Tier::Extra.into());
+        bind(snippet);
+    }
+    if let Some(last) = title.last_mut() {
+        last.as_last = Some(last.text.clone());
     }
     rows
 }

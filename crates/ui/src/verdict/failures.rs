@@ -40,7 +40,8 @@ pub(super) fn failure_rows(
     let message = timeouts::message(first, small_inputs_pass);
 
     // A table or a stage's details need the rows more than the other tests' names do.
-    let is_long = !first.details.is_empty() || table::count_rows(&message) > 1;
+    let has_table = table::count_rows(&message) > 1;
+    let is_long = has_table || !first.details.is_empty();
     let max_names = if !format.brief {
         usize::MAX
     } else if is_long {
@@ -49,15 +50,27 @@ pub(super) fn failure_rows(
         MAX_NAMES
     };
     let mut rows = name_rows(failures, max_names, format);
+    if has_table && message.split(' ').next() == Some(&first.test) {
+        // The message names the query too.
+        demote_after(0, Tier::Detail, &mut rows);
+    }
 
-    let lines: Vec<String> = message_lines(&message, format.style)
+    let (pointers, lines): (Vec<String>, Vec<String>) = message_lines(&message, format.style)
         .map(|line| format!("    {line}"))
-        .collect();
+        .partition(|line| message::is_pointer(line));
     rows.extend(message::rows(&lines, format));
     rows.extend(error_rows(first, format));
 
-    let location = location(first, format);
-    let details = report::rows(first, format);
+    let mut location = location(first, format);
+    if has_table {
+        // The whole query is at fault, so its first line says less than its input and its result.
+        demote_after(0, Tier::Pointer, &mut location);
+    }
+
+    let mut details = report::rows(first, format);
+    for pointer in &pointers {
+        details.extend(message::pointer_rows(pointer, format));
+    }
     if first.learner_location().is_some_and(|it| is_in_tests(&it)) {
         rows.extend(details.into_iter().chain(location));
     } else {

@@ -4,9 +4,9 @@ use backlings_base::text::{self, count};
 use backlings_judge::Verdict;
 
 use super::block::{Block, blocks};
-use super::preamble;
 use super::rows::{Ranking, Row, Tier};
 use super::wrapping::Format;
+use super::{diagnostics, preamble};
 use crate::style::{Mark, Tone};
 
 /// Renders the headline, the advice and as many blocks as fit. If anything is left out, a summary
@@ -17,10 +17,9 @@ pub(super) fn lines(
     more: &str,
     format: Format<'_>,
 ) -> Vec<String> {
-    let blocks = blocks(verdict, format);
-    let opening = opening(verdict, blocks.first(), format);
-    let later_blocks = blocks.get(1..).unwrap_or_default();
-    let fill = |height| fill(&opening, later_blocks, height, verdict, format);
+    let mut blocks = blocks(verdict, format);
+    let opening = take_opening(verdict, &mut blocks, format);
+    let fill = |height| fill(&opening, &blocks, height, verdict, format);
 
     let mut page = fill(height);
     if page.omitted.is_empty() || height <= 1 {
@@ -43,16 +42,32 @@ pub(super) fn lines(
 
 /// Returns the height that shows the advice and the first block in full, along with the summary.
 pub(super) fn min_height(verdict: &Verdict, format: Format<'_>) -> usize {
-    let blocks = blocks(verdict, format);
-    opening(verdict, blocks.first(), format).wanted_height() + usize::from(!blocks.is_empty())
+    let mut blocks = blocks(verdict, format);
+    let summary_rows = usize::from(!blocks.is_empty());
+    take_opening(verdict, &mut blocks, format).wanted_height() + summary_rows
 }
 
-/// Ranks the headline, the advice and the first block together, because they compete for rows.
-fn opening(verdict: &Verdict, first: Option<&Block<'_>>, format: Format<'_>) -> Ranking {
+/// Ranks the headline, the advice and the first block together, because they compete for rows. So
+/// does a warning that may explain a failure. The other blocks stay in `blocks`.
+fn take_opening(verdict: &Verdict, blocks: &mut Vec<Block<'_>>, format: Format<'_>) -> Ranking {
     let mut rows = preamble::rows(verdict, format);
-    if let Some(block) = first {
+    if blocks.is_empty() {
+        return Ranking::new(rows);
+    }
+
+    let first = blocks.remove(0);
+    rows.push(Row::new(Tier::Spacing, String::new()));
+    rows.extend(first.rows(verdict, format));
+
+    let is_bug = matches!(&first, Block::Failures(group) if !group[0].is_todo());
+    let is_suspicious =
+        |block: &Block<'_>| matches!(block, Block::Warning(it) if diagnostics::is_suspicious(it));
+    if is_bug
+        && let Some(index) = blocks.iter().position(is_suspicious)
+        && let Block::Warning(warning) = blocks.remove(index)
+    {
         rows.push(Row::new(Tier::Spacing, String::new()));
-        rows.extend(block.rows(verdict, format));
+        rows.extend(diagnostics::rows_below_failure(warning, format));
     }
     Ranking::new(rows)
 }

@@ -1,10 +1,13 @@
 //! Lays out a failure's message around the first difference between its expected and actual results.
 
+use std::cmp::Reverse;
+use std::ops::Range;
+
 use backlings_base::text::{self, shell};
 use backlings_judge::markers;
 use console::strip_ansi_codes;
 
-use super::rows::{Link, Row, Tier, join, ranked};
+use super::rows::{Link, Row, Tier, bind, join, ranked};
 use super::table;
 use super::wrapping::Format;
 
@@ -63,6 +66,20 @@ pub(super) fn rows(lines: &[String], format: Format<'_>) -> Vec<Row> {
     join(&mut rows);
     rank_by_distance(&mut rows, input_rows);
     keep_with_introductions(&mut rows);
+    rank_tables(&mut rows, input_rows);
+    rows
+}
+
+/// Returns whether a line only says how to reproduce a failure, or where its full record is.
+pub(super) fn is_pointer(line: &str) -> bool {
+    let line = line.trim_start();
+    markers::POINTERS.iter().any(|it| line.starts_with(it))
+}
+
+/// Wraps such a line, which is of no use unless it is whole.
+pub(super) fn pointer_rows(line: &str, format: Format<'_>) -> Vec<Row> {
+    let mut rows = format.rows(Tier::Pointer, line);
+    bind(&mut rows);
     rows
 }
 
@@ -93,10 +110,19 @@ fn wrap(lines: &[String], spared_column: Option<usize>, format: Format<'_>) -> V
                 .collect()
         };
 
-        for wrapped_line in wrapped_lines {
+        let is_table = chunk.len() > 1;
+        for (index, wrapped_line) in wrapped_lines.into_iter().enumerate() {
             let mut rows = ranked(Tier::Extra, wrapped_line);
-            if continues_command {
-                rows.iter_mut().for_each(|row| row.link = Link::Bound);
+            for row in &mut rows {
+                if is_table {
+                    // A mark after a table's row would read as more columns.
+                    row.as_last = Some(row.text.clone());
+                }
+                if is_table && index > 0 {
+                    row.link = Link::InTable;
+                } else if continues_command {
+                    row.link = Link::Bound;
+                }
             }
             rows_by_line.push(rows);
         }
@@ -125,6 +151,49 @@ fn keep_with_introductions(rows: &mut [Row]) {
             row.link = Link::Bound;
         }
     }
+}
+
+/// Keeps each table's heading for as long as any of its rows. A table among the first `input_rows` is
+/// whole or absent, because the expected result only follows from all of its rows.
+fn rank_tables(rows: &mut [Row], input_rows: usize) {
+    let mut tables = tables(rows);
+    // The test has shrunk its input, so the table that has kept the most rows says the most.
+    tables.sort_by_key(|table| Reverse(table.len()));
+
+    for (position, table) in tables.into_iter().enumerate() {
+        let is_input = table.start < input_rows;
+        let (table, rest) = rows[table.start..].split_at_mut(table.len());
+        if is_input {
+            let rank = Tier::Input.at(position.min(1));
+            table.iter_mut().for_each(|row| row.rank = rank);
+            bind(table);
+        } else if let Some(best) = table.iter().map(|row| row.rank).min() {
+            table[0].rank = best;
+        }
+
+        // The test may have left out rows too, and then says so in parentheses.
+        if let Some(footnote) = rest.first_mut()
+            && footnote.text.trim_start().starts_with('(')
+        {
+            footnote.rank = table[0].rank;
+            if is_input {
+                footnote.link = Link::Bound;
+            }
+        }
+    }
+}
+
+/// Returns the rows of each table, from its heading on.
+fn tables(rows: &[Row]) -> Vec<Range<usize>> {
+    let mut tables = Vec::new();
+    let mut start = 0;
+    for run in rows.chunk_by(|_, below| below.link == Link::InTable) {
+        if run.len() > 1 {
+            tables.push(start..start + run.len());
+        }
+        start += run.len();
+    }
+    tables
 }
 
 /// Returns the index of the row of a wrapped line that has the character at `offset`.

@@ -3,13 +3,16 @@
 
 mod block;
 mod diagnostics;
+mod events;
 mod failures;
 mod fit;
 mod group_failures;
 mod headline;
+mod log;
 mod message;
 mod output;
 mod parts;
+mod passages;
 mod preamble;
 mod report;
 mod rows;

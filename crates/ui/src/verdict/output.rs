@@ -3,6 +3,7 @@
 use backlings_base::text::{self, shell};
 use backlings_judge::markers::CONTEXT_LINE;
 
+use super::message::is_pointer;
 use super::rows::{Rank, Row, Tier, demote_after, join, ranked};
 use super::wrapping::Format;
 use crate::sanitize;
@@ -33,6 +34,7 @@ pub(super) fn rows(output: &str, indent: &str, format: Format<'_>) -> Vec<Row> {
         let distance = index.min(lines.len() - 1 - index);
         let tier = match distance {
             ..3 if line.starts_with(CONTEXT_LINE) => Tier::Input,
+            _ if is_pointer(line) => Tier::Pointer,
             0 | 1 => Tier::Lead,
             2 => Tier::Detail,
             _ => Tier::Filler,

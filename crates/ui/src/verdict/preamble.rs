@@ -87,8 +87,8 @@ fn note_rows(note: &str, rank: Rank, format: Format<'_>) -> Vec<Row> {
         .skip(1)
         .map(|row| format!("  {row}"))
         .collect();
-    let fitted = message::rows(&lines, format).into_iter();
-    let mut table = ranked(rank, fitted.map(|row| row.text));
+    let mut table = message::rows(&lines, format);
+    table.iter_mut().for_each(|row| row.rank = rank);
     demote_after(TABLE_ROWS, Tier::Lead, &mut table);
 
     let mut rows = sentences(note, rank, format);

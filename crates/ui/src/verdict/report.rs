@@ -1,60 +1,44 @@
 //! Lays out a failure's details: a stage's exchange, log and replay command, or a traceback.
 
-use backlings_base::text;
-use backlings_judge::markers::{ASIDE_LABELS, CLIENT_SENDS, REPRODUCTION_REMARK};
+use backlings_judge::markers::{ASIDE_LABELS, REPRODUCTION_REMARK};
 use backlings_judge::{Failure, Section, SectionKind, Trace, TraceKind};
 
-use super::rows::{Link, Rank, Row, Tier, bind, demote_after, ranked};
+use super::passages::{Passage, TRACEBACK, passages};
+use super::rows::{Link, MAX_DISTANCE, Rank, Row, Tier, bind, demote_after, distant, join};
 use super::wrapping::Format;
-use super::{message, output};
+use super::{events, log, message};
 use crate::sanitize;
 
 /// The indentation of a section's text, which leaves room for its label.
 const INDENT: &str = "              ";
-/// A row that is further than this from its section's most useful one is part of a long body.
-const MAX_DISTANCE: usize = 8;
 /// Longer instructions for reproducing a failure would hide the exchange.
 const SHORT_REPLAY_ROWS: usize = 4;
-/// Starts the line that the `diagnosis` crate adds to name the rules that a test checks.
-const RULE_REFERENCE: &str = "See rule";
 
 pub(super) fn rows(failure: &Failure, format: Format<'_>) -> Vec<Row> {
     let sections = failure.sections();
+    let passages = passages(&sections);
     let report = Report {
         trace: failure.trace.as_deref().filter(|it| !it.summary.is_empty()),
         difference: first_difference(&sections),
+        has_finding: sections.iter().any(|it| it.kind == SectionKind::Finding),
+        has_list: passages.iter().any(|it| matches!(it, Passage::List(_))),
         format,
     };
-    if sections.iter().all(|it| it.kind == SectionKind::Other) {
-        return report.prose(failure.details.trim_end());
-    }
 
     let mut rows = Vec::new();
-    for run in sections.chunk_by(continues_text) {
-        let first = &run[0];
-        if !first.label.is_empty() {
-            rows.extend(report.labeled(first));
-            continue;
-        }
-
-        let text = Vec::from_iter(run.iter().map(Section::to_string)).join("\n");
-        if first.kind == SectionKind::Reproduction {
-            rows.extend(report.replay(&text));
-        } else if text.starts_with(RULE_REFERENCE) {
-            rows.extend(format.rows(Tier::Lead.at(2), &report.lines(&text).concat()));
-        } else {
-            rows.extend(report.prose(&text));
-        }
+    for passage in &passages {
+        rows.extend(match passage {
+            Passage::Labeled(section) => report.labeled(section),
+            Passage::List(section) => report.list(section),
+            Passage::Replay(text) => report.replay(text),
+            Passage::Pointer(text) => message::pointer_rows(&report.lines(text).concat(), format),
+            Passage::RuleReference(text) => {
+                format.rows(Tier::Pointer.at(1), &report.lines(text).concat())
+            }
+            Passage::Prose(text) => report.prose(text.trim_end()),
+        });
     }
     rows
-}
-
-/// Returns whether two sections without labels are one text, such as a heading and its commands.
-fn continues_text(above: &Section<'_>, below: &Section<'_>) -> bool {
-    above.label.is_empty()
-        && below.label.is_empty()
-        && below.kind == SectionKind::Other
-        && !below.lines[0].starts_with(RULE_REFERENCE)
 }
 
 /// Counts the visible characters that the expected and the actual value start with in common.
@@ -72,6 +56,10 @@ struct Report<'a> {
     trace: Option<&'a Trace>,
     /// The result of [`first_difference`].
     difference: usize,
+    /// Whether a section has the part of the response that the check was about.
+    has_finding: bool,
+    /// Whether the test printed a timeline or another list of its own.
+    has_list: bool,
     format: Format<'a>,
 }
 
@@ -88,8 +76,12 @@ impl Report<'_> {
             self.format.style,
         ));
         let mut rows = match section.kind {
-            SectionKind::Log => self.log(&lines),
-            SectionKind::Traffic => self.traffic(&lines),
+            SectionKind::Log => {
+                log::rows(&lines, self.trace, self.is_explained(), INDENT, self.format)
+            }
+            SectionKind::Traffic => self.events(&lines, events::last_sent(&lines), INDENT),
+            SectionKind::Events => self.events(&lines, lines.len().checked_sub(1), INDENT),
+            SectionKind::Finding => self.finding(&lines),
             _ => self.value(section, &lines),
         };
 
@@ -108,7 +100,11 @@ impl Report<'_> {
         let is_compared = matches!(section.kind, SectionKind::Expected | SectionKind::Actual);
         let best_row = message::row_of(if is_compared { self.difference } else { 0 }, &rows);
 
+        // The raw exchange gives way to what the test has made of it.
+        let is_summarized = self.has_finding || self.has_list;
         let best_ranks: &[Rank] = match section.kind {
+            SectionKind::Request if is_summarized => &[Tier::Input.at(6), Tier::Lead.at(6)],
+            SectionKind::Response | SectionKind::Process if is_summarized => &[Tier::Lead.at(7)],
             SectionKind::Request => &[Tier::Input.at(1), Tier::Input.at(2)],
             _ if ASIDE_LABELS.contains(&section.label) => &[Tier::Detail.at(3)],
             // The error in the log may be unrelated to a wrong value, so both are shown.
@@ -125,55 +121,45 @@ impl Report<'_> {
         rows
     }
 
-    /// Prefers the latest events, and above all the last thing that a client sent.
-    fn traffic(&self, events: &[String]) -> Vec<Row> {
-        let last_sent = events
-            .iter()
-            .rposition(|event| event.contains(CLIENT_SENDS));
+    /// Prefers the start of each value that a check was about.
+    fn finding(&self, lines: &[String]) -> Vec<Row> {
+        let best = if self.is_explained() {
+            Tier::Input.at(0)
+        } else {
+            Tier::Cause.at(1)
+        };
 
         let mut rows = Vec::new();
-        for (index, event) in events.iter().enumerate() {
-            let rank = match events.len() - 1 - index {
-                _ if Some(index) == last_sent => Tier::Input.at(1),
-                age @ ..3 if !self.is_explained() => Tier::Input.at(3 + age),
-                age => distant(age),
-            };
-            let mut event_rows = ranked(rank, self.format.indented(INDENT, event));
-            demote_after(1, Tier::Detail, &mut event_rows);
-            demote_after(3, Tier::Filler, &mut event_rows);
-            rows.extend(event_rows);
+        for line in lines {
+            for (depth, text) in self.format.indented(INDENT, line).into_iter().enumerate() {
+                let rank = match depth {
+                    0 => best,
+                    1 => Tier::Input.at(3),
+                    _ => distant(depth),
+                };
+                rows.push(Row::new(rank, text));
+            }
         }
         rows
     }
 
-    /// Prefers the latest of the learner's prints. A stack trace mostly repeats what is shown above.
-    fn log(&self, lines: &[String]) -> Vec<Row> {
-        let trace_start = self.trace_start(lines).unwrap_or(lines.len());
-        let prints = (0..trace_start).rev().filter(|&it| !is_routine(&lines[it]));
-        let latest_prints = Vec::from_iter(prints.take(2));
-
-        let mut rows = Vec::new();
-        for (index, line) in lines.iter().enumerate() {
-            let age = lines.len() - 1 - index;
-            let rank = match latest_prints.iter().position(|&it| it == index) {
-                Some(position) => Tier::Lead.at(position),
-                None if self.is_explained() => distant(age).max(Tier::Extra.at(age)),
-                None => distant(age + 1),
-            };
-            rows.extend(output::line_rows(line, INDENT, rank, self.format));
-        }
-        rows
+    fn events(&self, lines: &[String], key: Option<usize>, indent: &str) -> Vec<Row> {
+        events::rows(lines, key, self.is_explained(), indent, self.format)
     }
 
-    /// Returns the first line that has the error or introduces an indented frame.
-    fn trace_start(&self, lines: &[String]) -> Option<usize> {
-        let error = self.trace?.summary.lines().next()?;
-        let error = error.split_once(": ").map_or(error, |(_, text)| text);
-        (0..lines.len()).find(|&index| {
-            let line = &lines[index];
-            let has_frames = lines.get(index + 1).is_some_and(|it| it.starts_with(' '));
-            line.contains(error) || line.ends_with(':') || has_frames
-        })
+    /// Prefers the end of a list. Its heading is of no use without an entry.
+    fn list(&self, section: &Section<'_>) -> Vec<Row> {
+        let lines = Vec::from_iter(sanitize::lines(&section.to_string(), self.format.style));
+        let Some((heading, entries)) = lines.split_first() else {
+            return Vec::new();
+        };
+
+        let heading = format!("    {heading}");
+        let mut rows = self.format.rows(Tier::Input.at(2), &heading);
+        bind(&mut rows);
+        rows.extend(self.events(entries, entries.len().checked_sub(1), "    "));
+        join(&mut rows);
+        rows
     }
 
     /// Keeps the commands together with their heading, but not with the remarks that follow them.
@@ -182,7 +168,7 @@ impl Report<'_> {
         let (commands, remarks) = text.split_at(commands_end);
         let mut rows = message::rows(&self.lines(commands), self.format);
         let rank = if rows.len() <= SHORT_REPLAY_ROWS {
-            Tier::Lead.at(1)
+            Tier::Pointer.into()
         } else {
             Tier::Detail.at(MAX_DISTANCE)
         };
@@ -204,7 +190,7 @@ impl Report<'_> {
 
     /// Ranks a traceback or another text like a message, but below the failure's own.
     fn prose(&self, text: &str) -> Vec<Row> {
-        let is_repeated = self.trace.is_some() && text.starts_with("Traceback ");
+        let is_repeated = self.trace.is_some() && text.starts_with(TRACEBACK);
         let has_callers = text.matches("  File \"").count() > 1;
         if is_repeated && !has_callers && self.format.brief {
             return Vec::new();
@@ -214,7 +200,10 @@ impl Report<'_> {
         for row in &mut rows {
             row.rank = match row.rank.tier {
                 _ if is_repeated => Tier::Extra.into(),
-                Tier::Cause if !self.is_explained() => Tier::Input.at(1),
+                _ if self.is_explained() => row.rank.max(Tier::Detail.into()),
+                Tier::Cause if self.has_finding => Tier::Lead.at(6),
+                Tier::Cause => Tier::Input.at(1),
+                Tier::Input if !self.has_finding => Tier::Lead.at(6),
                 _ => row.rank.max(Tier::Detail.into()),
             };
         }
@@ -225,22 +214,4 @@ impl Report<'_> {
         let lines = sanitize::lines(text, self.format.style);
         lines.map(|line| format!("    {line}")).collect()
     }
-}
-
-/// Ranks a row by its distance from the most useful one in its section.
-fn distant(distance: usize) -> Rank {
-    match distance {
-        ..4 => Tier::Detail.at(distance),
-        4..=MAX_DISTANCE => Tier::Extra.at(distance),
-        _ => Tier::Filler.at(distance),
-    }
-}
-
-/// Returns whether a line looks like a server's own logging, which has a time of day or announces
-/// the address, as opposed to a debugging print.
-fn is_routine(line: &str) -> bool {
-    let is_time = |it: &[u8]| matches!(it, [b':', b'0'..=b'5', b'0'..=b'9', b':', b'0'..=b'5']);
-    line.trim().is_empty()
-        || text::has_word(line, "listening")
-        || line.as_bytes().windows(5).any(is_time)
 }

@@ -1,6 +1,7 @@
 //! Ranks the rows of a verdict, so that the least useful ones are cut first.
 
-use backlings_base::text;
+use backlings_base::text::{self, count};
+use console::strip_ansi_codes;
 
 use super::wrapping::Format;
 use crate::layout::{Group, Shown, select};
@@ -8,6 +9,8 @@ use crate::style::{Mark, Tone};
 
 /// A longer failure is mostly a log, which mustn't crowd out the other failures.
 const MAX_WANTED_ROWS: usize = 60;
+/// A row that is further than this from its passage's most useful one is part of a long body.
+pub(super) const MAX_DISTANCE: usize = 8;
 
 /// What a row tells the learner, from the most important to the least.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -19,10 +22,12 @@ pub(super) enum Tier {
     Location,
     /// How to fix it.
     Remedy,
-    /// The test's name, and the call or the request that it made.
+    /// The test's name, the call or the request that it made, and the last things that happened.
     Input,
-    /// What helps to investigate: the learner's prints, the replay command and the rule.
+    /// What helps to investigate: the learner's prints, and earlier events.
     Lead,
+    /// Where to look next: a seed, a command that reproduces the failure, or the rule.
+    Pointer,
     /// The rest of a message, an exchange or a compiler's notes.
     Detail,
     /// Blank rows and empty gutters.
@@ -35,7 +40,7 @@ pub(super) enum Tier {
 
 impl Tier {
     /// Ranks a row in this tier, after those with a lower `depth`.
-    pub fn at(self, depth: usize) -> Rank {
+    pub const fn at(self, depth: usize) -> Rank {
         Rank { tier: self, depth }
     }
 }
@@ -53,6 +58,15 @@ impl From<Tier> for Rank {
     }
 }
 
+/// Ranks a row by its distance from the most useful one in its passage.
+pub(super) fn distant(distance: usize) -> Rank {
+    match distance {
+        ..4 => Tier::Detail.at(distance),
+        4..=MAX_DISTANCE => Tier::Extra.at(distance),
+        _ => Tier::Filler.at(distance),
+    }
+}
+
 /// How a row relates to the one above it.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(super) enum Link {
@@ -60,6 +74,8 @@ pub(super) enum Link {
     Starts,
     /// It continues the passage.
     Continues,
+    /// It continues a table, whose hidden rows are counted.
+    InTable,
     /// It is only shown if the row above is.
     Depends,
     /// Neither row is shown without the other, as in a command or a sentence.
@@ -73,7 +89,7 @@ pub(super) struct Row {
     pub link: Link,
     /// The text with its passage's label, for when the earlier rows are hidden.
     pub as_first: Option<String>,
-    /// The text up to the end of a sentence, for when the next row is hidden.
+    /// The text for when the next row is hidden, if a mark can't follow it. A sentence simply ends.
     pub as_last: Option<String>,
 }
 
@@ -169,7 +185,7 @@ impl Ranking {
     pub fn wanted_height(&self) -> usize {
         match self.height(Tier::Extra) {
             whole @ ..=MAX_WANTED_ROWS => whole,
-            _ => self.height(Tier::Lead).min(MAX_WANTED_ROWS),
+            _ => self.height(Tier::Pointer).min(MAX_WANTED_ROWS),
         }
     }
 
@@ -179,44 +195,107 @@ impl Ranking {
         rows.all(|(row, is_kept)| is_kept || row.rank.tier == Tier::Spacing)
     }
 
-    /// Returns the most useful rows that fit in `height`. A gap is marked at the end of the row above
-    /// it, so it takes no row of its own.
+    /// Returns the most useful rows that fit in `height`.
     pub fn lines(&self, height: usize, format: Format<'_>) -> Vec<String> {
-        let is_kept = select(&self.groups, height);
+        // Counting a table's hidden rows takes a row, for which something else has to make room.
+        let mut attempts = (0..=height).rev().map(|room| self.render(room, format));
+        attempts
+            .find(|lines| lines.len() <= height)
+            .unwrap_or_default()
+    }
+
+    /// Renders the `room` most useful rows, and marks every gap in a passage. Outside a table, the
+    /// mark follows the row above the gap or, failing that, precedes the row below it.
+    fn render(&self, room: usize, format: Format<'_>) -> Vec<String> {
+        let mut is_kept = select(&self.groups, room);
 
         let mut lines = Vec::new();
         let mut is_first = true;
+        let mut is_gap_marked = true;
         for (index, row) in self.rows.iter().enumerate() {
-            is_first |= row.link == Link::Starts;
+            if row.link == Link::Starts {
+                is_first = true;
+            }
             if !is_kept[index] {
                 continue;
             }
 
-            let text = match &row.as_first {
-                Some(labeled) if is_first => labeled,
-                _ => &row.text,
+            let follows_gap = row.link != Link::Starts && index > 0 && !is_kept[index - 1];
+            let mut text = match &row.as_first {
+                Some(labeled) if is_first => labeled.clone(),
+                _ if follows_gap && (is_first || !is_gap_marked) => {
+                    marked_before(&row.text, format)
+                }
+                _ => row.text.clone(),
             };
             is_first = false;
 
+            let hidden_rows = self.hidden_table_rows(index + 1, &is_kept);
+            if hidden_rows > 1 {
+                lines.push(text);
+                lines.push(table_gap(&self.rows[index + 1].text, hidden_rows, format));
+                is_gap_marked = true;
+                continue;
+            }
+            if hidden_rows == 1 {
+                // The row takes no more room than its count.
+                is_kept[index + 1] = true;
+            }
+
+            is_gap_marked = false;
             let next = self.rows.get(index + 1);
-            let precedes_gap =
-                next.is_some_and(|it| it.link != Link::Starts && !is_kept[index + 1]);
-            lines.push(match &row.as_last {
-                _ if !precedes_gap => text.clone(),
-                Some(sentence_end) => sentence_end.clone(),
-                None => with_gap_mark(text, format),
-            });
+            if next.is_some_and(|it| it.link != Link::Starts && !is_kept[index + 1]) {
+                if let Some(last) = &row.as_last {
+                    text.clone_from(last);
+                } else if let Some(marked) = marked_after(&text, format) {
+                    text = marked;
+                    is_gap_marked = true;
+                }
+            }
+            lines.push(text);
         }
         lines
     }
+
+    /// Counts the consecutive rows of a table that are hidden, from the one at `start`.
+    fn hidden_table_rows(&self, start: usize, is_kept: &[bool]) -> usize {
+        let is_hidden = |&index: &usize| self.rows[index].link == Link::InTable && !is_kept[index];
+        (start..self.rows.len()).take_while(is_hidden).count()
+    }
 }
 
-fn with_gap_mark(row: &str, format: Format<'_>) -> String {
+/// Appends the mark of a gap, if it fits.
+fn marked_after(row: &str, format: Format<'_>) -> Option<String> {
     let mark = format.style.mark(Mark::Cut);
-    let marked = format!("{row} {}", format.style.paint(Tone::Dim, mark));
-    if row.ends_with(mark) || text::width(&marked) > format.width {
-        row.into()
-    } else {
-        marked
+    if row.ends_with(mark) {
+        return Some(row.into());
     }
+
+    let marked = format!("{row} {}", format.style.paint(Tone::Dim, mark));
+    (text::width(&marked) <= format.width).then_some(marked)
+}
+
+/// Puts the mark of a gap at the end of a row's indentation, if there is enough.
+fn marked_before(row: &str, format: Format<'_>) -> String {
+    let mark = format.style.mark(Mark::Cut);
+    let content = row.trim_start_matches(' ');
+    let indent = row.len() - content.len();
+
+    match indent.checked_sub(text::width(mark) + 1) {
+        Some(rest) => {
+            let mark = format.style.paint(Tone::Dim, mark);
+            format!("{:rest$}{mark} {content}", "")
+        }
+        None => row.into(),
+    }
+}
+
+/// Returns the row that replaces `hidden` rows of a table, of which `first` is one.
+fn table_gap(first: &str, hidden: usize, format: Format<'_>) -> String {
+    let first = strip_ansi_codes(first);
+    let indent = first.len() - first.trim_start().len();
+
+    let mark = format.style.mark(Mark::Cut);
+    let gap = format!("{mark} {}", count(hidden, "more row"));
+    format!("{:indent$}{}", "", format.style.paint(Tone::Dim, gap))
 }

@@ -1,5 +1,6 @@
 //! Tests for rendering verdicts.
 
+mod evidence;
 mod panel;
 mod real_failures;
 
@@ -421,14 +422,17 @@ fn the_first_difference_stays_wherever_it_is() {
 }
 
 #[test]
-fn a_line_that_introduces_others_is_never_shown_without_the_first_of_them() {
+fn a_line_that_introduces_others_is_never_shown_without_the_last_of_them() {
     let mut verdict = verdict(VerdictKind::TestsFailed);
     verdict.failures = vec![failure("no_update_is_lost")];
     verdict.failures[0].details = "Schedule 3 failed.\nIt switched to another goroutine here:\n  \
                                    a.go:1\n  a.go:2\n  a.go:3\n\nTo reproduce it, run the test again.".into();
     for height in 1..20 {
         let shown = plain(&verdict, viewport(80, height));
-        assert_eq!(shown.contains("here:"), shown.contains("a.go:1"), "{shown}");
+        assert!(
+            shown.contains("a.go:3") || !shown.contains("here:"),
+            "{shown}"
+        );
     }
 }
 

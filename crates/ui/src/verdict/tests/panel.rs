@@ -7,7 +7,7 @@ use super::*;
 const REMEDY: &str = "The first sentence has `code. In it`, and is so long that it needs a second \
                       row in any editor's panel. The second sentence ends the remedy.";
 
-fn panel(verdict: &Verdict) -> String {
+pub(super) fn panel(verdict: &Verdict) -> String {
     plain(verdict, viewport(89, 12))
 }
 
@@ -22,7 +22,7 @@ fn compiler_error(location: &str, rendered: &str) -> Verdict {
     verdict
 }
 
-fn stage_failure(message: &str, details: &str) -> Verdict {
+pub(super) fn stage_failure(message: &str, details: &str) -> Verdict {
     let mut verdict = verdict(VerdictKind::TestsFailed);
     verdict.failures = vec![Failure {
         test: "a_test".into(),
