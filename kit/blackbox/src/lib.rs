@@ -60,6 +60,7 @@ mod curl;
 mod database;
 mod dotenv;
 mod http;
+mod jwt;
 mod launch;
 mod layout;
 mod pool;

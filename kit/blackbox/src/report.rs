@@ -136,7 +136,7 @@ impl Reporter {
             details += &section("Request:", &request_lines(&transcript, exchange));
             details += &section("Response:", &[response_line(exchange)]);
             details += &section("Received:", relevant_header(exchange).as_slice());
-            details += &compared::describe(exchange, is_short);
+            details += &compared::describe(&transcript, exchange, is_short);
             details += &exchange_log(&transcript, step, exchange);
         } else if has_crashed {
             details += &crash_log("Log:", &source.log.lines());

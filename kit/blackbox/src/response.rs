@@ -48,12 +48,8 @@ impl Response {
     /// Returns the body as JSON. Fails the test if it isn't JSON.
     #[track_caller]
     pub fn json(&self) -> &Value {
-        let body = &self.incoming().body;
-        match self.json.get_or_init(|| serde_json::from_slice(body).ok()) {
-            Some(json) => json,
-            None if body.is_empty() => self.fail("expected a JSON body, got an empty one"),
-            None => self.fail("expected a JSON body, got something else"),
-        }
+        compared::remember_body(&self.exchange);
+        self.parsed()
     }
 
     /// Returns the value at `pointer`. Fails the test if there is none.
@@ -137,7 +133,7 @@ impl Response {
             let text = expected.to_string();
             // The message doesn't quote a generated value, and a long one hides the difference.
             let is_hidden = variable.is_some() || expected.is_object() || text.len() > 40;
-            if is_hidden && self.json().pointer(pointer).is_some() {
+            if is_hidden && self.parsed().pointer(pointer).is_some() {
                 compared::remember(Operand::Expected(expected));
             }
             self.mismatch(pointer, &variable.unwrap_or(text));
@@ -165,7 +161,7 @@ impl Response {
 
     #[track_caller]
     fn mismatch(&self, pointer: &str, expected: &str) -> ! {
-        let actual = match self.json().pointer(pointer) {
+        let actual = match self.parsed().pointer(pointer) {
             Some(value) => {
                 let transcript = self.reporter.transcript();
                 format!("got {}", transcript.describe(key(pointer), value))
@@ -179,7 +175,17 @@ impl Response {
     #[track_caller]
     fn look_up(&self, pointer: &str) -> Option<&Value> {
         compared::remember(Operand::Field(self.exchange.clone(), pointer.into()));
-        self.json().pointer(pointer)
+        self.parsed().pointer(pointer)
+    }
+
+    #[track_caller]
+    fn parsed(&self) -> &Value {
+        let body = &self.incoming().body;
+        match self.json.get_or_init(|| serde_json::from_slice(body).ok()) {
+            Some(json) => json,
+            None if body.is_empty() => self.fail("expected a JSON body, got an empty one"),
+            None => self.fail("expected a JSON body, got something else"),
+        }
     }
 
     fn passed(&self) -> Self {

@@ -67,19 +67,18 @@ impl Trace {
         let legend = fault.map_or("", |_| " (! marks what the test injected)");
         let heading = format!("  transcript for this scenario{legend}:\n");
         report::print("got this far", &heading);
-        // A small terminal only has room for the first few lines.
-        if let Some(error) = &*self.last_error.borrow() {
-            println!("  (at the end, {})", shorten(error));
-        }
         for (index, entry) in entries.iter().enumerate() {
             if is_shown(index) {
                 println!("  {}", entry.line);
             } else if is_shown(index + 1) {
-                println!("  ...");
+                println!("  …");
             }
         }
         if repeats > 0 {
             println!("  (the last {period} lines repeat {repeats} more times)");
+        }
+        if let Some(error) = &*self.last_error.borrow() {
+            println!("  (at the end, {})", shorten(error));
         }
         if fault.is_none() || self.last_error.borrow().is_some() {
             print!("{}", report::log_section("Log:", &log));

@@ -27,9 +27,12 @@ pub fn every_node_applies_every_write() {
                     })
                     .is_none()
                 {
-                    sim.fail(
+                    let mut behind = all.clone();
+                    behind.retain(|&node| !sim.has_applied(node, call));
+                    sim.fail_stuck(
                         "a node didn't list a write in `applied`",
                         "the write was acknowledged 30 s ago",
+                        &behind,
                     );
                 }
             }

@@ -129,7 +129,11 @@ impl Simulation {
     /// Checks that a write which `node` applies can have been committed.
     fn check_committed(&mut self, node: Node, id: &RequestId, step: usize) {
         let Some(call) = self.clients.find(id) else {
-            let detail = format!("no client sent {id}. Leave no-op entries out");
+            let detail = format!(
+                "no request has client {:?} and seq {}. Is it a no-op entry, or did an entry lose \
+                 its fields in a message?",
+                id.client, id.seq
+            );
             self.fail_at_last_step("`applied` lists an unknown request", Some(detail));
         };
         let was_applied = self.clients.mark_applied(call, step);

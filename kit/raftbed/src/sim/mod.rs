@@ -15,6 +15,7 @@ mod random;
 mod report;
 mod runner;
 mod search;
+mod stall;
 mod steering;
 mod timeline;
 

@@ -76,9 +76,10 @@ impl Simulation {
                 "{} should have one leader, and otherwise followers in its term",
                 names(group)
             );
-            self.fail(
+            self.fail_stuck(
                 "a connected majority didn't agree on a leader within 10 seconds",
                 &detail,
+                group,
             )
         })
     }
@@ -171,7 +172,12 @@ impl Simulation {
             "no reply"
         };
         let detail = format!("{} got {outcome}", self.clients.describe(&record.id));
-        self.fail("a request didn't succeed within 30 seconds", &detail)
+        let nodes = self.nodes();
+        self.fail_stuck(
+            "a request didn't succeed within 30 seconds",
+            &detail,
+            &nodes,
+        )
     }
 
     /// Sends a request until it succeeds, and checks its result.
@@ -216,9 +222,10 @@ impl Simulation {
                     "{request} succeeded, but wasn't listed in `applied` by {}",
                     names(&behind)
                 );
-                self.fail(
+                self.fail_stuck(
                     "a connected node didn't catch up within 30 seconds",
                     &detail,
+                    &behind,
                 );
             }
         }

@@ -5,7 +5,7 @@ use std::path::Path;
 use std::sync::{Mutex, Once};
 use std::{fs, iter};
 
-use subprocess::report::log_section;
+use subprocess::report::{log_section, section};
 use subprocess::{lock, replay};
 
 use super::Simulation;
@@ -16,7 +16,7 @@ use crate::protocol::{Node, Output, is_prose, name};
 
 /// About how many lines a report has.
 const LINES: usize = 14;
-const WIDTH: usize = 200;
+pub(super) const WIDTH: usize = 200;
 
 /// About how much disk space all of a stage's failures may take.
 const MAX_SAVED_BYTES: usize = 64 << 20;
@@ -58,32 +58,24 @@ pub(super) struct Failure {
 impl Simulation {
     /// Fails the test, and shows `detail` and the state of each node. `guarantee` is the panic message.
     pub fn fail(&mut self, guarantee: &str, detail: &str) -> ! {
+        let nodes = self.describe_nodes(&[]);
+        self.fail_with_sections(guarantee, detail, &nodes)
+    }
+
+    /// Fails because the cluster makes no progress, and shows what holds back the `stuck` nodes.
+    pub(crate) fn fail_stuck(&mut self, guarantee: &str, detail: &str, stuck: &[Node]) -> ! {
+        let sections = [
+            self.describe_missing_timers(),
+            self.describe_nodes(stuck),
+            self.describe_last_exchange(stuck),
+        ];
+        self.fail_with_sections(guarantee, detail, &sections.concat())
+    }
+
+    fn fail_with_sections(&mut self, guarantee: &str, detail: &str, sections: &str) -> ! {
         let mut evidence = vec![format!("{:>6} ms  {detail}", self.network.now())];
-        for (node, member) in self
-            .members
-            .iter()
-            .enumerate()
-            .filter(|(_, it)| it.term > 0)
-        {
-            let role = if self.is_up(node) {
-                format!("a {}", member.role)
-            } else {
-                "down".into()
-            };
-            let applied = member
-                .last_applied
-                .map(|(index, _)| format!(", and has applied index {index}"));
-            let timer = if self.is_up(node) && member.wake.is_none() {
-                ", with no `wake`"
-            } else {
-                ""
-            };
-            let (id, term, applied) = (name(node), member.term, applied.unwrap_or_default());
-            evidence.push(format!(
-                "{:11}{id} is {role} in term {term}{timer}{applied}",
-                ""
-            ));
-        }
+        evidence.extend(sections.lines().map(String::from));
+
         let failure = self.failure(guarantee, evidence);
         // A lack of progress is often the late result of an unsafe decision.
         let failure = self.unsafe_decision.take().unwrap_or(failure);
@@ -173,18 +165,17 @@ impl Simulation {
     fn describe_last_step(&self, detail: Option<String>) -> Vec<String> {
         let number = self.timeline.steps.len() - 1;
         let step = &self.timeline.steps[number];
-        let log = log_section("Log:", &Vec::from_iter(step.log.lines()));
-        let mut lines = vec![("in ", step.input.as_str())];
-        lines.extend((!step.output.is_empty()).then_some(("out", step.output.as_str())));
         let heading = detail.unwrap_or_else(|| format!("{} handles this event", name(step.node)));
-        let lines = lines
-            .into_iter()
-            .map(|(label, line)| format!("{label:>9}  {}", shorten(line, WIDTH)));
-        [self.timeline.cite(number, &heading)]
-            .into_iter()
-            .chain(lines)
-            .chain(log.lines().map(String::from))
-            .collect()
+
+        let mut sections = section("In:", &[shorten(&step.input, WIDTH)]);
+        if !step.output.is_empty() {
+            sections += &section("Out:", &[shorten(&step.output, WIDTH)]);
+        }
+        sections += &log_section("Log:", &Vec::from_iter(step.log.lines()));
+
+        let mut evidence = vec![self.timeline.cite(number, &heading)];
+        evidence.extend(sections.lines().map(String::from));
+        evidence
     }
 
     /// Fails the test, after checking for problems that would explain the failure.
@@ -227,27 +218,20 @@ impl Simulation {
     }
 
     fn print_and_panic(&self, failure: &Failure) -> ! {
-        let mut text = String::new();
-        if let Some(title) = self.timeline.schedule(failure.step) {
-            text += &format!("{title}\n");
-        }
         let room = LINES.saturating_sub(failure.evidence.len()).max(4);
-        let notes = self.timeline.notes_before(failure.step, room);
-        if !notes.is_empty() {
-            text += &format!("Leading up to it:\n{}\n", notes.join("\n"));
-        }
-        text = format!("{}\n{text}", failure.evidence.join("\n"));
+        let schedule = self.timeline.schedule(failure.step);
+        let mut events = Vec::from_iter(schedule.map(String::from));
+        events.extend(self.timeline.notes_before(failure.step, room));
+
+        let text = failure.evidence.join("\n") + "\n" + &section("Events:", &events);
         print!("{text}");
         if let Some(root) = replay::dir() {
             let dir = root.join(&self.label);
             match self.save(&dir, failure, &format!("{}\n{text}", failure.guarantee)) {
-                Ok(()) => {
-                    println!(
-                        "Diagram for a browser: {}",
-                        replay::shell_path(&dir.join("timeline.html"))
-                    );
-                    println!("Timeline and debugger input: {}", replay::shell_path(&dir));
-                }
+                Ok(()) => println!(
+                    "Diagram for a browser: {} (for a debugger, see README.txt beside it)",
+                    replay::shell_path(&dir.join("timeline.html"))
+                ),
                 Err(error) => println!(
                     "The timeline can't be written to {}: {error}",
                     dir.display()

@@ -100,7 +100,8 @@ impl Timeline {
         format!("{:>6} ms  {text} ({})", step.time, step.place())
     }
 
-    /// Returns the last `count` notes that precede the step with the number `step` in its schedule.
+    /// Returns the last `count` notes that precede the step with the number `step` in its schedule,
+    /// after a line that counts any earlier ones.
     pub fn notes_before(&self, step: usize, count: usize) -> Vec<String> {
         let notes = &self.notes[..self.notes.partition_point(|note| note.after <= step)];
         let title = self
@@ -108,10 +109,14 @@ impl Timeline {
             .iter()
             .rfind(|&&it| self.notes[it].after < step);
         let notes = &notes[title.map_or(0, |it| it + 1)..];
-        let last = &notes[notes.len().saturating_sub(count)..];
-        last.iter()
-            .map(|note| format!("{:>6} ms  {}", note.time, note.text))
-            .collect()
+        let (earlier, last) = notes.split_at(notes.len().saturating_sub(count));
+
+        let mut lines = Vec::new();
+        if !earlier.is_empty() {
+            lines.push(format!("… ({} more)", earlier.len()));
+        }
+        lines.extend(last.iter().map(|it| format!("{} ms  {}", it.time, it.text)));
+        lines
     }
 
     /// Returns the steps of each process, by the name of its input file.

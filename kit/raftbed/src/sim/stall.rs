@@ -1,0 +1,152 @@
+//! Describes a cluster that makes no progress: its timers, its nodes and their last messages.
+
+use subprocess::report::section;
+
+use super::report::WIDTH;
+use super::timeline::{Step, names, shorten};
+use super::{Simulation, Stage};
+use crate::protocol::{Node, Role, name};
+
+/// How many of the latest steps are searched for a request to a node that is stuck.
+const RECENT_STEPS: usize = 200;
+
+/// A message, and what its receiver sent back.
+struct Exchange<'a> {
+    sender: Node,
+    request: String,
+    /// The step that received the request.
+    step: &'a Step,
+    response: Option<String>,
+}
+
+impl Exchange<'_> {
+    /// Message bodies are opaque, so `false` is the only sign of a rejection.
+    fn looks_rejected(&self) -> bool {
+        self.response
+            .as_ref()
+            .is_some_and(|it| it.contains("false"))
+    }
+}
+
+impl Simulation {
+    /// Names the nodes that will get no more timer events.
+    pub(super) fn describe_missing_timers(&self) -> String {
+        let mut nodes = self.nodes();
+        nodes.retain(|&node| self.is_up(node) && self.members[node].wake.is_none());
+        if nodes.is_empty() || self.stage < Stage::Election {
+            return String::new();
+        }
+
+        let line = format!(
+            "{}: no `wake` is set, so no timer event will come",
+            names(&nodes)
+        );
+        section("Timers:", &[line])
+    }
+
+    /// Lists the nodes by their state, starting with those of `first`. Nodes in the same state share a line.
+    pub(super) fn describe_nodes(&self, first: &[Node]) -> String {
+        if self.stage < Stage::Election {
+            return String::new();
+        }
+
+        let mut nodes = self.nodes();
+        nodes.sort_by_key(|node| !first.contains(node));
+        let states = nodes.into_iter().map(|node| (node, self.state(node)));
+        section("Nodes:", &group_by_state(states))
+    }
+
+    fn state(&self, node: Node) -> String {
+        let member = &self.members[node];
+        let mut state = if self.is_up(node) {
+            format!("{} in term {}", member.role, member.term)
+        } else {
+            format!("down, last in term {}", member.term)
+        };
+
+        if self.stage >= Stage::Replication && self.is_up(node) {
+            state += &match member.last_applied {
+                Some((index, _)) => format!(", has applied index {index}"),
+                None => ", has applied nothing".into(),
+            };
+        }
+        state
+    }
+
+    /// Shows the latest request that one of `stuck` rejected, or else responded to, or else ignored.
+    pub(super) fn describe_last_exchange(&self, stuck: &[Node]) -> String {
+        let recent = self.timeline.steps.iter().rev().take(RECENT_STEPS);
+        let exchanges = recent
+            .filter(|step| stuck.contains(&step.node))
+            .filter_map(|step| self.exchange_at(step));
+        let best = exchanges.min_by_key(|it| (!it.looks_rejected(), it.response.is_none()));
+        let Some(exchange) = best else {
+            return String::new();
+        };
+
+        let step = exchange.step;
+        let (sender, receiver) = (name(exchange.sender), name(step.node));
+        let request = format!(
+            "{sender} to {receiver}: {}",
+            shorten(&exchange.request, WIDTH)
+        );
+        let response = match &exchange.response {
+            Some(body) => format!("{receiver} to {sender}: {}", shorten(body, WIDTH)),
+            None => format!("{receiver} sent nothing back"),
+        };
+
+        let sections = [
+            section("Sent:", &[request]),
+            section("Reply:", &[format!("{response} ({})", step.place())]),
+            section("Output:", &Vec::from_iter(step.log.lines())),
+        ];
+        sections.concat()
+    }
+
+    /// Returns the message that a step received, unless its node leads and so mostly gets responses.
+    fn exchange_at<'a>(&self, step: &'a Step) -> Option<Exchange<'a>> {
+        let sender = self.timeline.steps[step.source?].node;
+        let output = self.parse(&step.output)?;
+        if output.role == Some(Role::Leader) {
+            return None;
+        }
+
+        let input: serde_json::Value = serde_json::from_str(&step.input).ok()?;
+        let response = output.send.into_iter().find(|(to, _)| *to == sender);
+        Some(Exchange {
+            sender,
+            request: input["body"].to_string(),
+            step,
+            response: response.map(|(_, body)| body),
+        })
+    }
+}
+
+/// Returns a line for each state, in the order in which the states first appear.
+fn group_by_state(states: impl Iterator<Item = (Node, String)>) -> Vec<String> {
+    let mut groups: Vec<(Vec<Node>, String)> = Vec::new();
+    for (node, state) in states {
+        match groups.iter_mut().find(|(_, other)| *other == state) {
+            Some((nodes, _)) => nodes.push(node),
+            None => groups.push((vec![node], state)),
+        }
+    }
+
+    let line = |(nodes, state): &(Vec<Node>, String)| format!("{}: {state}", names(nodes));
+    groups.iter().map(line).collect()
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn nodes_in_the_same_state_share_a_line() {
+        let states = [(3, "behind"), (0, "healthy"), (4, "behind"), (1, "healthy")];
+        let states = states.map(|(node, state)| (node, state.to_string()));
+        assert_eq!(
+            group_by_state(states.into_iter()),
+            ["n4, n5: behind", "n1, n2: healthy"]
+        );
+    }
+}
