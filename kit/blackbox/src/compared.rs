@@ -70,7 +70,7 @@ pub(crate) fn describe(
 }
 
 /// Decodes the JWT that the check was about. That is the field that it read, or else a token that the
-/// test captured from the response, or else one that the test built for the request.
+/// test captured from the response, or else the request's, if the test built it or it was rejected.
 fn checked_claims(transcript: &Transcript, failed: &Arc<Exchange>) -> Option<String> {
     let pointer = OPERANDS.with_borrow(|operands| {
         let mut pointers = operands.iter().filter_map(|it| it.pointer_in(failed));
@@ -87,10 +87,11 @@ fn checked_claims(transcript: &Transcript, failed: &Arc<Exchange>) -> Option<Str
     }
 
     let is_captured = |word: &str| transcript.captures.iter().any(|it| it.value == word);
+    let is_rejected = failed.status() == Some(401);
     let headers = failed.request.headers.iter();
     let words = headers.flat_map(|(_, value)| value.split(' '));
     words
-        .filter(|word| !is_captured(word))
+        .filter(|word| is_rejected || !is_captured(word))
         .find_map(jwt::describe)
 }
 

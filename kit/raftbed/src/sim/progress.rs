@@ -172,7 +172,12 @@ impl Simulation {
             "no reply"
         };
         let detail = format!("{} got {outcome}", self.clients.describe(&record.id));
-        let nodes = self.nodes();
+
+        // A node that the leader can't reach is expected to be behind.
+        let mut nodes = self.nodes();
+        if let Some(leader) = self.latest_leader(&nodes) {
+            nodes.retain(|&node| self.is_up(node) && !self.network.cut.contains(&(leader, node)));
+        }
         self.fail_stuck(
             "a request didn't succeed within 30 seconds",
             &detail,

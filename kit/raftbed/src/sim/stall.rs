@@ -1,5 +1,6 @@
 //! Describes a cluster that makes no progress: its timers, its nodes and their last messages.
 
+use serde_json::Value;
 use subprocess::report::section;
 
 use super::report::WIDTH;
@@ -44,14 +45,15 @@ impl Simulation {
         section("Timers:", &[line])
     }
 
-    /// Lists the nodes by their state, starting with those of `first`. Nodes in the same state share a line.
+    /// Lists the nodes, starting with those of `first` that are furthest behind. Nodes in the same state
+    /// share a line.
     pub(super) fn describe_nodes(&self, first: &[Node]) -> String {
         if self.stage < Stage::Election {
             return String::new();
         }
 
         let mut nodes = self.nodes();
-        nodes.sort_by_key(|node| !first.contains(node));
+        nodes.sort_by_key(|&node| (!first.contains(&node), self.last_applied(node)));
         let states = nodes.into_iter().map(|node| (node, self.state(node)));
         section("Nodes:", &group_by_state(states))
     }
@@ -111,14 +113,29 @@ impl Simulation {
             return None;
         }
 
-        let input: serde_json::Value = serde_json::from_str(&step.input).ok()?;
+        let input: Value = serde_json::from_str(&step.input).ok()?;
         let response = output.send.into_iter().find(|(to, _)| *to == sender);
         Some(Exchange {
             sender,
-            request: input["body"].to_string(),
+            request: match &input["body"] {
+                body @ Value::Object(_) => summarize(body),
+                body => body.to_string(),
+            },
             step,
             response: response.map(|(_, body)| body),
         })
+    }
+}
+
+/// Formats a message with only the length of each array, because log entries would hide its other fields.
+fn summarize(message: &Value) -> String {
+    match message {
+        Value::Array(items) if !items.is_empty() => format!("[… {} in all]", items.len()),
+        Value::Object(fields) => {
+            let field = |(key, value)| format!("{key:?}:{}", summarize(value));
+            format!("{{{}}}", Vec::from_iter(fields.iter().map(field)).join(","))
+        }
+        _ => message.to_string(),
     }
 }
 
@@ -139,6 +156,15 @@ fn group_by_state(states: impl Iterator<Item = (Node, String)>) -> Vec<String> {
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn a_messages_entries_are_counted() {
+        let message = serde_json::json!({"entries": [{"term": 1}, {"term": 2}], "prev_index": 7});
+        assert_eq!(
+            summarize(&message),
+            r#"{"entries":[… 2 in all],"prev_index":7}"#
+        );
+    }
 
     #[test]
     fn nodes_in_the_same_state_share_a_line() {
