@@ -250,11 +250,22 @@ impl Ranking {
                 } else if let Some(marked) = marked_after(&text, format) {
                     text = marked;
                     is_gap_marked = true;
+                } else if row.rank.tier > Tier::Cause && !self.resumes(index + 1, &is_kept) {
+                    // No row below can carry the mark, so it replaces the end of this one.
+                    let overlong = format!("{text} {}", format.style.mark(Mark::Cut));
+                    text = format.style.cut(&overlong, format.width).into_owned();
                 }
             }
             lines.push(text);
         }
         lines
+    }
+
+    /// Returns whether a passage shows any of its rows from the one at `start` on.
+    fn resumes(&self, start: usize, is_kept: &[bool]) -> bool {
+        (start..self.rows.len())
+            .take_while(|&index| self.rows[index].link != Link::Starts)
+            .any(|index| is_kept[index])
     }
 
     /// Counts the consecutive rows of a table that are hidden, from the one at `start`.

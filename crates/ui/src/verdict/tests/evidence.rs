@@ -99,6 +99,13 @@ fn a_gap_after_a_full_row_is_marked_on_the_next_one() {
 }
 
 #[test]
+fn a_value_that_is_cut_after_a_full_row_ends_with_the_mark() {
+    let details = format!("Request:  POST /a\n          {}", "x".repeat(900));
+    let shown = plain(&stage_failure("it failed", &details), viewport(89, 5));
+    assert!(shown.ends_with("x…"), "{shown}");
+}
+
+#[test]
 fn the_end_of_a_call_log_or_a_timeline_comes_before_seeds_and_paths() {
     for events in [
         numbered("Calls:", "event", 12),
@@ -116,6 +123,21 @@ fn the_end_of_a_call_log_or_a_timeline_comes_before_seeds_and_paths() {
         let tall = plain(&verdict, viewport(89, 22));
         assert_shows(&tall, &["event 01", "this was", "timeline.html"]);
     }
+}
+
+#[test]
+fn a_stuck_cluster_shows_the_node_and_the_rejection_before_its_events() {
+    let details = format!(
+        " 31000 ms  c0#9 succeeded, but wasn't listed in `applied` by n4, n5\n\
+         Nodes:    n4, n5: follower in term 2, has applied index 1\n          \
+         n1: leader in term 2, has applied index 30\n          \
+         n2, n3: follower in term 2, has applied index 30\n\
+         Sent:     n1 to n4: {{\"entries\":[],\"prev_index\":30}}\n\
+         Reply:    n4 to n1: {{\"success\":false}} (n4.1:612)\n{}",
+        numbered("Events:", "event", 8)
+    );
+    let shown = plain(&stage_failure("no catch-up", &details), viewport(89, 9));
+    assert_shows(&shown, &["n4, n5: follower", "prev_index", "false"]);
 }
 
 #[test]
