@@ -160,12 +160,14 @@ impl Reader<'_> {
 
     fn part_started_by(&self, text: &str) -> Option<Part> {
         let is_before_notes = matches!(self.part, Part::Title | Part::Quote);
-        // A list of the types that implement a trait doesn't say what to do.
-        let is_list = text.contains("the following other types");
+        // A list of the types that implement a trait doesn't say what to do, and neither does a
+        // suggestion that wouldn't compile.
+        let is_aside = text.contains("the following other types")
+            || text.contains("trait bound could be satisfied");
 
-        if text.starts_with("help: ") && !self.has_suggestion && !is_list {
+        if text.starts_with("help: ") && !self.has_suggestion && !is_aside {
             Some(Part::Suggestion)
-        } else if is_list
+        } else if is_aside
             || ["help: ", "note: ", "used at "]
                 .iter()
                 .any(|it| text.starts_with(it))
