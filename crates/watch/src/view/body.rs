@@ -53,7 +53,10 @@ pub(super) fn lines(session: &Session, rows: usize) -> Vec<String> {
     let is_crowded_out = session.is_hint_shown() && rows < MIN_ROWS_ABOVE_HINT;
     if is_crowded_out {
         // The hint then starts at the top.
-        let mut lines = Vec::from_iter(status(session).filter(|_| rows > 0));
+        let mut lines = Vec::new();
+        if rows > 0 {
+            lines.extend(status(session));
+        }
         lines.extend(output);
         lines.extend(bottom);
         return lines;

@@ -8,11 +8,14 @@ use crate::session::Session;
 
 /// Returns the path of the file to edit, relative to the workspace.
 fn file(session: &Session) -> String {
-    let first_file = session.current.details.first_file.clone();
-    session
-        .file_of_part()
-        .or(first_file.filter(|_| session.is_not_started()))
-        .unwrap_or_else(|| session.item().path.clone())
+    if let Some(file) = session.file_of_part() {
+        return file;
+    }
+
+    match &session.current.details.first_file {
+        Some(first_file) if session.is_not_started() => first_file.clone(),
+        _ => session.item().path.clone(),
+    }
 }
 
 /// Renders the file's whole path for the footer. A long one continues on a second row.

@@ -176,14 +176,7 @@ fn after_a_parts_pass_a_hint_may_fill_a_small_screen() {
     assert!(play.screen().contains("close()"), "{}", play.screen());
 }
 
-#[test]
-fn the_help_stays_on_the_current_part_when_an_earlier_one_breaks() {
-    let (mut play, mut verdict) = halfway();
-    let hint = |text: &str, part| Hint {
-        parts: vec![part],
-        ..text.into()
-    };
-    play.session.items[0].hints = vec![hint("Use a map.", 1), hint("Keep a list.", 2)];
+fn pass_and_break_first_part(play: &mut TestSession, mut verdict: Verdict) {
     play.judgement(Some(verdict.clone()), None);
 
     verdict.parts_passed_before = 1;
@@ -192,6 +185,18 @@ fn the_help_stays_on_the_current_part_when_an_earlier_one_breaks() {
     verdict.passed.clear();
     play.event(Event::Saved);
     play.judgement(Some(verdict), None);
+}
+
+#[test]
+fn the_help_stays_on_the_current_part_when_an_earlier_one_breaks() {
+    let (mut play, verdict) = halfway();
+    let hint = |text: &str, part| Hint {
+        parts: vec![part],
+        ..text.into()
+    };
+    play.session.items[0].hints = vec![hint("Use a map.", 1), hint("Keep a list.", 2)];
+
+    pass_and_break_first_part(&mut play, verdict);
     for words in ["Part 1 passed before", "part 2/2", "3 were removed"] {
         assert!(play.screen().contains(words), "{}", play.screen());
     }
@@ -209,16 +214,10 @@ fn the_help_stays_on_the_current_part_when_an_earlier_one_breaks() {
 
 #[test]
 fn a_part_whose_pass_is_undone_elsewhere_has_not_passed_before() {
-    let (mut play, mut verdict) = halfway();
+    let (mut play, verdict) = halfway();
     let sequence_at_start = play.session.sequence.clone();
-    play.judgement(Some(verdict.clone()), None);
 
-    verdict.parts_passed_before = 1;
-    verdict.failures[0].test = "what_is_put_is_got".into();
-    verdict.expected = vec!["what_is_put_is_got".into()];
-    verdict.passed.clear();
-    play.event(Event::Saved);
-    play.judgement(Some(verdict), None);
+    pass_and_break_first_part(&mut play, verdict);
     play.event(Event::Sequence(Box::new(sequence_at_start)));
 
     assert!(play.screen().contains("Part 1 of 2"), "{}", play.screen());
